@@ -26,8 +26,8 @@ func DecideCommand(out, flags string, ids ...string) string {
 	return "isrgrade decide" + words + " " + flags
 }
 
-// Commands returns the shell command that settles the entries in the output folder out, and the one that removes the decisions that they
-// are about. Either is "" if it applies to no entry.
+// Commands returns two shell commands for the output folder out. The first accepts the concern's entries, which removes them
+// from the list. The second undoes the decisions that the entries warn about. Either is "" if it applies to no entry.
 func (c Concern) Commands(out string) (accept, undo string) {
 	var open, decided []string
 	for _, e := range c.Entries {
@@ -41,8 +41,9 @@ func (c Concern) Commands(out string) (accept, undo string) {
 	return DecideCommand(out, "--accept", open...), DecideCommand(out, "--undo", decided...)
 }
 
-// Lines returns the entries as a report prints them. What follows the first semicolon of an entry is usually advice. Entries that have the same
-// come together, and it follows them once, in a line without an id.
+// Lines returns the concern's entries as a report prints them. The text after the first semicolon of an entry is usually
+// advice. To avoid repeating it, Lines groups the entries that have the same advice, cuts the advice from them, and adds it
+// once after the group, as an entry without an id.
 func (c Concern) Lines() []AttentionEntry {
 	var groups [][]AttentionEntry
 	groupOf := map[string]int{}

@@ -28,15 +28,17 @@ type Concern struct {
 type AttentionEntry struct {
 	ID   string // the id of the submission or student; "" if the entry is not about a single one
 	Text string // the student and the reason
-	// Override is a line for "overrides:" in grading.yaml, for a student who has no decision yet.
+	// Override is a line for "overrides:" in grading.yaml that would settle the entry. It is set only if the student has no
+	// decision yet.
 	//
 	// Deprecated: Use [AttentionEntry.Command].
 	Override string
 	Stays    bool // whether the entry stays on the list whatever the instructor decides
-	CanUndo  bool // whether the entry questions a decision that "decide --undo" can remove
+	CanUndo  bool // whether the entry warns about a decision that "decide --undo" can remove
 }
 
-// Command returns the shell command that settles the entry in the output folder out, or "" if none does.
+// Command returns the shell command that settles the entry, which removes it from the list of the output folder out. It returns
+// "" if no decision can settle the entry.
 func (e AttentionEntry) Command(out string) string {
 	if e.Stays {
 		return ""
@@ -97,7 +99,8 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	return wording.MapStrings(unsettled(sections, decisions, outcomes), wording.Visible)
 }
 
-// unsettled returns the entries that no decision settles. If a student has the same key twice, only the first is kept.
+// unsettled builds the final list from the sections. It leaves out the entries that a decision has settled, and the sections
+// that are then empty. If a student has several entries with the same key, only the first is kept.
 func unsettled(sections []section, decisions map[string]decision.Decision, outcomes map[string]decision.Outcome) Attention {
 	var list Attention
 	listed := map[[2]string]bool{}
@@ -181,8 +184,9 @@ func (a Attention) HasOverrides() bool {
 	})
 }
 
-// decisions returns the decisions of a class by student id. A caller may pass only results, which do not record the
-// facts that an override was written for. Such an override is assumed to be about the current results.
+// decisions returns the decisions of a class by student id. They normally come from class.Notices.Decisions. A caller of the Go
+// API may instead pass only results, which show that a student has an override but not which facts it was written for. Such an
+// override is assumed to be up to date.
 func (class Index) decisions() map[string]decision.Decision {
 	all, keys := map[string]decision.Decision{}, EntryKeys(class)
 	for _, id := range class.Notices.Reviewed {

@@ -15,7 +15,7 @@ type Summary struct {
 	Score, MaxScore             result.Points
 	Stages                      []StageScore
 	Mistakes                    []ClaimedMistake
-	BrokenRules                 []result.Rule     // without their traces; set only if no mistake is named
+	BrokenRules                 []result.Rule     // rules that the program breaks, without traces; set only if no mistake is named
 	Behavior                    []result.Behavior // faults that are described but have no name
 	Fingerprint                 string            // hash of the program's output
 	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
@@ -23,13 +23,13 @@ type Summary struct {
 	// grader tried and that does not count toward the score.
 	FailsUnscored         bool
 	Flaky                 bool   // two runs on the same input differed
-	Dialect, OtherDialect string // the format that was graded, and another that the program seems to use
+	Dialect, OtherDialect string // the input and output format that was graded, and another that the program seems to use
 	Late                  string // how late the submission was, as the platform reports it
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
-	HiddenGap             string // see [HiddenGap]
-	EditedCases           string // see [wording.EditedCasesText]
+	HiddenGap             string // a warning that the hidden cases score unlike the visible ones; see [HiddenGap]
+	EditedCases           string // a warning that the program fails slightly edited cases; see [wording.EditedCasesText]
 	Confinement           string // the sandbox level
 	Note                  string // remarks for the column "note" of the results
 	Cause                 string // why the program scored zero; "" if it did not
@@ -38,7 +38,9 @@ type Summary struct {
 	GradedScore           *result.Points // the score before the instructor's override; nil without one
 	Override              string         // the instructor's note on the override
 	PointsSet             bool           // whether the override sets the score directly
-	Reviewed, Starter     bool           // whether the instructor has checked it, and whether it prints the starter's output
+	// Reviewed says whether the instructor has checked the submission. Starter says whether the program prints the same output
+	// as the starter code.
+	Reviewed, Starter bool
 }
 
 // StageScore is a submission's score in one stage.
@@ -79,14 +81,14 @@ type Notices struct {
 	Reviewed        []string        // ids of the students without a submission whom the instructor has checked
 	Ungraded        []result.Person // submissions without a current result
 
-	Settings          []string                     // settings that were dropped, or are not in force
+	Settings          []string                     // warnings about settings that were dropped by accident or not read
 	ConfigFile        string                       // the name of the configuration file that was last used; "" if unknown
-	InSeveralSections []result.PersonSubmissions   // students with different files in several sections
+	InSeveralSections []result.PersonSubmissions   // students with different files in several sections of the course
 	Decisions         map[string]decision.Decision // the decisions and overrides, by id
 	Sheets            decision.Sheets              // what the grade sheets have shown
 	Members           map[string][]students.Member // the members of each group, by the id of its submission
-	WithoutResult     []string                     // the ids in Ungraded, and those that another shard grades
-	Entries           []decision.Entry             // entries that the results do not show, such as a removed override
+	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
+	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
 
 	// Deprecated: Filled is not used.
 	Filled []decision.FilledSheet

@@ -13,9 +13,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An entry is a line of the list, before the settled lines are removed. Its key distinguishes it from the student's
-// other entries, and a decision records the keys that it settles. An empty key means that no decision can settle the
-// entry. Output folders store keys, so their text must not change.
+// An entry is a candidate line of the list "Needs your attention". It is shown unless a decision has settled it. Its key
+// distinguishes it from the student's other entries, and a decision records the keys that it settles. An empty key means that
+// no decision can settle the entry. Output folders store keys, so their text must not change.
 type entry struct{ id, key, text string }
 
 const keyNoEffect = "no effect"
@@ -64,7 +64,8 @@ func hasID(people []result.Person, id string) bool {
 // studentSections returns the sections whose entries are each about one student.
 func studentSections(class Index) []section {
 	roster := class.roster()
-	// A student without a submission has a result if a decision sets points. The checks of programs skip such results.
+	// A student who handed in nothing still has a result if the instructor set points. handedIn omits such results, because
+	// most sections below are about a program.
 	handedIn := slices.DeleteFunc(slices.Clone(class.Summaries), func(s Summary) bool {
 		return s.Program == "" && (s.PointsSet || hasID(roster.Missing, s.ID))
 	})
@@ -96,7 +97,9 @@ func studentSections(class Index) []section {
 			return "", slices.Contains(class.OtherCases, s.ID)
 		})},
 		{"programs that pass every case and fail a further trace", where("fails a further trace", func(s Summary) (string, bool) {
-			return "", s.FailsUnscored && s.EditedCases == "" // the entry about edited cases says more
+			// Skip a program that is already listed for failing its cases after a small edit, since that entry is more
+			// specific.
+			return "", s.FailsUnscored && s.EditedCases == ""
 		})},
 		{"programs that crash or answer differently from run to run, so that the score depends on chance", where("flaky", func(s Summary) (string, bool) { return "", s.Flaky })},
 		{"decisions that differ between the merged folder and a shard or copy; that of the merged folder applies", entriesOfKind(decision.KindConflict, class.Notices.Entries)},
@@ -114,7 +117,9 @@ func studentSections(class Index) []section {
 func missingEntries(people []result.Person) []entry {
 	entries := personEntries(string(decision.KindNoSubmission), people)
 	for i, person := range people {
-		if person.Note != "" { // the student handed in something other than a file, such as typed text
+		// A note means that the student handed in something other than a file, such as typed text. It becomes part of the key,
+		// so that a decision about a plain missing submission does not settle this entry.
+		if person.Note != "" {
 			entries[i].key += decision.KeyDetail + person.Note
 		}
 	}
@@ -155,7 +160,8 @@ func doubtEntries(class []Summary) []entry {
 	for _, s := range class {
 		for _, doubt := range slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride) {
 			text := doubt.Text
-			if doubt.Program != "" && doubt.Kind != result.DoubtUnused { // an unused program would get no points
+			// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
+			if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
 				text += "; to grade that one instead, decide with --program " + wording.ShellWord(wording.Visible(doubt.Program))
 			}
 			entries = append(entries, entry{s.ID, "doubt" + decision.KeyDetail + doubt.Text, s.label(text)})
@@ -187,8 +193,8 @@ func personEntries(key string, people []result.Person) []entry {
 	return entries
 }
 
-// combinedEntry returns a single entry for all the people, or none. It is for concerns that may affect most
-// of a class.
+// combinedEntry returns one entry that names all the given people, or no entry if there are no people. It is for concerns that
+// may affect most of a class.
 func combinedEntry(people []result.Person) []entry {
 	var labels []string
 	for _, person := range people {

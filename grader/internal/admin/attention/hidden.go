@@ -7,10 +7,11 @@ import (
 	"isrgrade/grader/result"
 )
 
-// maxGap is how far the score with variations may be from the score on the visible cases: one point.
+// maxGap is one point, in hundredths. If the hidden cases include variations of the visible ones, [HiddenGap] reports a program
+// whose total score differs by more than this from the score that its visible cases predict.
 const maxGap result.Points = 100
 
-// A tally sums up some cases of a result.
+// A tally counts the cases and adds up the scores of a subset of a result's cases, such as the hidden ones.
 type tally struct {
 	cases, passed   int
 	score, maxScore result.Points
@@ -25,12 +26,15 @@ func (t *tally) add(c result.CaseResult) {
 	}
 }
 
-// HiddenGap describes how a program does on the hidden cases, if that is not what its visible cases suggest. Otherwise it returns "".
-// It states only the facts, because memorized answers are just one possible cause.
+// HiddenGap returns a sentence about a program that does better or worse on the hidden cases than its visible cases predict.
+// For any other program it returns "". The sentence gives only the counts and no accusation, because memorized answers are just
+// one possible cause.
 func HiddenGap(r result.Result) string {
-	var visible, hidden, ofPassed, ofFailed tally // the last two are variations
+	// A variation is a hidden case that repeats a visible one with other numbers. ofPassed counts the variations of the visible
+	// cases that the program passed, and ofFailed those of the cases that it failed.
+	var visible, hidden, ofPassed, ofFailed tally
 	passed := map[string]bool{}
-	for _, c := range r.Cases { // the visible ones come first
+	for _, c := range r.Cases { // the visible cases come first, so passed is complete before any hidden case
 		if !c.Hidden {
 			visible.add(c)
 			passed[c.Name] = c.Verdict == result.Accepted
@@ -53,8 +57,9 @@ func HiddenGap(r result.Result) string {
 	gap := visible.score + hidden.score - expected
 	isFar := ofPassed.cases+ofFailed.cases > 0 && max(gap, -gap) > maxGap
 	count := func(n int) string { return wording.Plural(n, "visible case", "visible cases") }
-	// Hidden cases that are not variations may fairly give another score. Of those, only the extreme is listed, and only if the
-	// edited cases have not shown the cause.
+	// Hidden cases that are not variations test other things, so an honest program may score differently on them. Without
+	// variations, only the extreme outcome is reported: every visible case passes and every hidden one fails. Even that is
+	// skipped if the program fails most of its edited cases (r.Edited), which has its own entry on the list.
 	isExtreme := visible.passed == visible.cases && hidden.passed == 0 && !r.Edited.FailsMost()
 	switch {
 	case !isFar && !isExtreme:

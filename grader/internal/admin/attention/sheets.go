@@ -13,7 +13,7 @@ import (
 
 // This file computes the entries that come from the grade sheets of a learning platform.
 
-// UploadTitle is the heading of [Index.StaleSheets].
+// UploadTitle is the title under which "Needs your attention" shows the line from [Index.StaleSheets].
 const UploadTitle = "grades to upload or verify"
 
 // Scores returns the final scores of the class.
@@ -31,8 +31,9 @@ func (class Index) Scores() []uploaded.Score {
 	return scores
 }
 
-// StaleSheets returns at most one line, which names everyone whose final score differs from the grade that was last
-// filled in or verified, or who has no such grade. It returns nil until a sheet has been filled in or verified.
+// StaleSheets returns the reminder to upload grades, as a slice of at most one line. The line names everyone whose final score
+// differs from the grade that "grades fill" last wrote or "grades verify" last saw, or who has no such grade. StaleSheets
+// returns nil until one of these commands has been run.
 func (class Index) StaleSheets() []string {
 	sheets := class.Notices.Sheets
 	if !sheets.Rows.HasGrades() {
@@ -89,7 +90,7 @@ func (class Index) notInSheetEntries() []entry {
 	}
 	var entries, missing []entry
 	for _, e := range entriesOfKind(decision.KindNotInSheet, sheets.SheetEntries) {
-		if e.key != decision.KeyNotInSheet { // the entry gives a reason
+		if e.key != decision.KeyNotInSheet { // the key has a detail, which says why the submission has no row
 			entries = append(entries, e)
 		} else if !hasGrade[e.id] && !class.isSettled(e.id, e.key) {
 			missing = append(missing, e)
@@ -123,13 +124,14 @@ func (class Index) resubmissionEntries() []entry {
 				text += acceptKeeps
 			}
 			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(text)})
-			delete(graded, row.ID) // a group is listed once
+			delete(graded, row.ID) // a group has a row for each member, but is listed only once
 		}
 	}
 	return entries
 }
 
-// withSheet returns a copy of the class that includes a grade sheet that the output folder has not stored.
+// withSheet returns a copy of the class to which the statuses and entries of the given grade sheet are added. It serves callers
+// that pass a sheet which the output folder has not stored.
 func (class Index) withSheet(sheet SheetGaps) Index {
 	if sheet.Ungraded != nil {
 		class.Notices.Ungraded = sheet.Ungraded
@@ -157,8 +159,9 @@ func (class Index) asInSheets() Index {
 		_, inSheet := sheets.Statuses[p.ID]
 		return inSheet
 	})
-	// Do not list a missing student twice if the sheet already has an entry for that. A zero or an accepted row shows that the
-	// instructor knows about the missing submission, so that student is not listed either.
+	// Remove a student from the roster's list of missing submissions if the sheet's entries already report that student as
+	// missing. Also remove the student if the sheet has a zero or the instructor has accepted the row, since either shows that
+	// the instructor already knows.
 	roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), func(p result.Person) bool {
 		isListed := slices.ContainsFunc(sheets.SheetEntries, func(e decision.Entry) bool { return e.ID == p.ID && e.Kind == decision.KindNoSubmission })
 		hasZero := len(rows[p.ID]) == 1 && (rows[p.ID][0].Grade.IsZero() || rows[p.ID][0].Accepted != nil)

@@ -7,27 +7,30 @@ import (
 	"isrgrade/grader/internal/admin/students"
 )
 
-// A Command is the sum of what "isrgrade decide" has set for a student. It has three parts: the points or a deduction, the
-// program, and the note. Setting one part leaves the others as they are. The student may also have an override in the
-// configuration file, but only one of the two may change the grade.
+// A Command is the accumulated effect of all "isrgrade decide" calls for one student. It has three parts: the points or a
+// deduction, the program to grade, and the note. A call that sets one part leaves the others as they are. The student may also
+// have an override in the configuration file, but the command and the override must not both change the grade.
 type Command struct {
 	Student  students.Student
-	Override Override // holds the three parts
-	Facts    Facts    // what the instructor saw when the last part was set
-	// AcceptedOverride is the override that the student had at that time. The command settles the entries about it,
-	// until a run has another override and sets OverrideChanged.
+	Override Override // the points or deduction, the program and the note
+	Facts    Facts    // what the reports showed of the student at the latest "isrgrade decide"
+	// AcceptedOverride is the override that the student had in the configuration file when the command was given. The command
+	// counts as confirming that override, and so settles the warnings about it. This ends when a later run finds a different
+	// override and sets OverrideChanged.
 	AcceptedOverride Override
 	OverrideChanged  bool
-	Pending          bool // no run has graded the program that the command asks for
+	Pending          bool // whether the command chooses a program that no run has graded yet
 
-	// removed is the removed override whose entry the command has settled. An undo lists that entry again.
+	// removed is set if the command ended a warning that an override had been removed from the configuration file. It holds
+	// that override, so that undoing the command can bring the warning back.
 	removed *Override
 }
 
 // Exists reports whether c is not the zero value.
 func (c Command) Exists() bool { return c.Student.ID != "" }
 
-// With returns o with the parts that next sets.
+// With returns o updated with the values that next sets: the points or deduction, the program, and the note. A value that next
+// leaves empty is kept from o.
 func (o Override) With(next Override) Override {
 	if next.SetsScore() {
 		o.Points, o.Deduct = next.Points, next.Deduct
@@ -39,7 +42,7 @@ func (o Override) With(next Override) Override {
 // SetsScore reports whether o has points or a deduction.
 func (o Override) SetsScore() bool { return o.Points != nil || o.Deduct != nil }
 
-// with returns the command after a record has set some of its parts.
+// with returns c updated by the record of one "isrgrade decide" call. The values that the call does not set are kept.
 func (c Command) with(r Record) Command {
 	c.Student, c.Facts, c.AcceptedOverride, c.OverrideChanged, c.Pending = r.Student, r.Facts, r.AcceptedOverride, r.OverrideChanged, r.Pending
 	c.Override = c.Override.With(r.Set)
@@ -50,7 +53,7 @@ func (c Command) with(r Record) Command {
 	return c
 }
 
-// Record returns a record of the given kind that has all that the command says.
+// Record returns a log record of the given kind that holds the command's student, values and facts.
 func (c Command) Record(kind Kind, stamp Stamp) Record {
 	return Record{
 		Kind: kind, Student: c.Student, Set: c.Override, Facts: c.Facts, Stamp: stamp,
@@ -65,12 +68,14 @@ func (c Command) WithNote(note string, stamp Stamp) Record {
 	return r
 }
 
-// Accepts reports whether the command exists, and is newer than the student's override, if any.
+// Accepts reports whether the command exists and confirms the given override from the configuration file. That is the case if
+// the override is empty, or if it has not changed since the command was given.
 func (c Command) Accepts(override Override) bool {
 	return c.Exists() && (override == Override{} || !c.OverrideChanged && reflect.DeepEqual(c.AcceptedOverride, override))
 }
 
-// Over returns the joint effect of the command, which may be the zero value, and the student's override.
+// Over combines the command, which may be the zero value, with the student's override from the configuration file, and returns
+// the override to apply to the result. The command takes precedence where it changes the grade or has a note.
 func (c Command) Over(override Override) Override {
 	joint := override
 	if c.Override.ChangesGrade() {
@@ -87,7 +92,8 @@ func (c Command) Describe() string {
 	case !c.Exists():
 		return ""
 	case c.Override.ChangesGrade():
-		return c.Override.effects("program ", c.Override.unit()+" deducted") // the program may not be graded yet
+		// The text says "program X" instead of "graded X", because the chosen program may not have been graded yet.
+		return c.Override.effects("program ", c.Override.unit()+" deducted")
 	}
 	return "accepted"
 }

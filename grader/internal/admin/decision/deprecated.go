@@ -5,9 +5,10 @@ type FilledSheet struct {
 	Path    string `json:"path"`
 	Digest  string `json:"digest"`
 	Command string `json:"command"`
-	// Scores holds the final score of each student of the sheet at that time, or "" for none.
+	// Scores holds, by student id, the final score when the file was written, or "" if the student had none.
 	Scores map[string]string `json:"scores,omitempty"`
-	// PointsSet says, for the submissions that share a row, whether their points were set.
+	// PointsSet covers the students who had several submissions for their one row of the sheet. It says, by submission id,
+	// whether the instructor had set that submission's points.
 	PointsSet map[string]bool `json:"points_set,omitempty"`
 	Others    []string        `json:"others,omitempty"`
 }

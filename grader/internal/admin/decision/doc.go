@@ -1,12 +1,14 @@
-// Package decision holds what an instructor has decided about students, and computes the scores and the entries to check
-// that follow from it. It reads and prints nothing.
+// Package decision holds what an instructor has decided about students. From these decisions it computes the final scores, and
+// which entries remain on the list "Needs your attention" (see package attention). It does no I/O.
 //
-// A decision is a command ("isrgrade decide") or an override in the configuration file. Each is appended to a log as a
-// [Record], together with the [Facts] that the instructor could see: the student's files, measured score, lateness and
-// open entries. [Fold] replays the log to get the present decisions. [Decision.Evaluate] then applies two rules:
+// A decision is a command ("isrgrade decide") or an override in the configuration file. Each decision is appended to a log as a
+// [Record], together with the [Facts] that the instructor could see when making it: the student's files, the measured score
+// (what the program earned), lateness, and the student's entries on the list. [Fold] replays the log to get the current
+// decisions. [Decision.Evaluate] then applies two rules:
 //
 //   - A decision always applies to the score.
-//   - It settles the entries that it was made for. If the facts change, it is listed itself.
+//   - A decision "settles" the entries that the student had when it was made, which removes them from the list. If the
+//     facts change later, the decision itself is listed as outdated.
 //
 // For example, Ada's program earns 80 points and is late, so the list has the entry "late".
 //
@@ -16,7 +18,8 @@
 //	decide ada --accept       a command about {100, late}    90           nothing
 //	decide ada --undo         an undo                        100          "late"
 //
-// Records are never changed or removed, so two copies of an output folder can be compared. [Store.MergeCommands] does that
-// for each student as git does for a branch: if only the other log has new records, its decision is taken, and if both
-// have, the merged folder keeps its own and lists a [Conflict].
+// Records are never changed or removed, so the logs of two copies of an output folder can be compared. [Store.MergeCommands]
+// does that for each student, as git does for a branch. If only the other folder's log has new records, the other folder's
+// decision is taken. If both logs have new records, the folder that is merged into keeps its own decision and lists a
+// [Conflict].
 package decision

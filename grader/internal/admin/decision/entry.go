@@ -5,16 +5,16 @@ import "isrgrade/grader/internal/wording"
 // An Entry is a line of the list "Needs your attention" that comes from a decision or a grade sheet, and not from a result.
 type Entry struct {
 	Kind   EntryKind `json:"kind"`
-	ID     string    `json:"id"` // of the submission, or of the student who has none
+	ID     string    `json:"id"` // the id of the submission, or of the student if there is no submission
 	Text   string    `json:"text"`
-	Detail string    `json:"detail,omitempty"` // distinguishes it from the student's other entries of this kind
-	Stays  bool      `json:"stays,omitempty"`  // no decision can settle it
+	Detail string    `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
+	Stays  bool      `json:"stays,omitempty"`  // whether the entry stays on the list whatever the instructor decides
 }
 
 // An EntryKind selects the title under which an [Entry] is listed.
 type EntryKind string
 
-// The kinds of [Entry]. Output folders store them.
+// The kinds of [Entry]. Output folders store these strings, so they must not change.
 const (
 	KindUnfilled        EntryKind = "cell left unchanged"
 	KindNotInSheet      EntryKind = "not in the sheet"
@@ -31,7 +31,8 @@ const (
 	KindFromFirstRun EntryKind = "inherited"
 )
 
-// Key identifies the entry among the facts of its student. It is "" if no decision can settle the entry.
+// Key returns the string that distinguishes the entry from the student's other entries. A decision stores the keys of the
+// entries that it settles (removes from the list) in its [Facts]. Key returns "" if no decision can settle the entry.
 func (e Entry) Key() string {
 	if e.Stays {
 		return ""
@@ -39,11 +40,12 @@ func (e Entry) Key() string {
 	return wording.JoinWith(KeyDetail, string(e.Kind), e.Detail)
 }
 
-// These are the keys of some entries. Output folders store keys, so they must not change.
+// These are the keys (see [Entry.Key]) of the entries for which decisions have special rules. Output folders store keys, so
+// they must not change.
 const (
 	KeyLate         = "late"
 	KeyDraft        = "draft"
 	KeyAboveMaximum = "above the maximum"
 	KeyNotInSheet   = string(KindNotInSheet)
-	KeyDetail       = ": " // separates the kind of an entry from what distinguishes it
+	KeyDetail       = ": " // not a key, but the separator between an entry's Kind and Detail in a key
 )

@@ -13,14 +13,15 @@ type Status struct {
 	Draft bool   `json:"draft,omitempty"`
 }
 
-// Facts are what the instructor can see of one student after a run.
+// Facts are what the instructor can see of one student after a run. Each decision is stored with the facts at the time it was
+// made, so that a later run can tell whether the decision is outdated.
 type Facts struct {
-	Files   string `json:"files,omitempty"`   // a digest; "" without a submission
+	Files   string `json:"files,omitempty"`   // the digest of the submission; "" without a submission
 	Score   string `json:"score,omitempty"`   // the measured score, or "judge_error"; "" without a submission
 	Members string `json:"members,omitempty"` // the names of a group's members, if known
 	Status
-	InSheet *Status  `json:"in_sheet,omitempty"` // the status in the last grade sheet that was filled
-	Entries []string `json:"entries,omitempty"`  // the student's entries on the list, by their keys
+	InSheet *Status  `json:"in_sheet,omitempty"` // the status that a grade sheet had shown; nil if none had
+	Entries []string `json:"entries,omitempty"`  // the keys of the student's entries on the list "Needs your attention"
 	// SheetEntries are the keys of the student's entries that came from a grade sheet.
 	SheetEntries []string `json:"sheet_entries,omitempty"`
 }
@@ -29,28 +30,29 @@ type Facts struct {
 type Decision struct {
 	Name      string // the student's name; needed only if there is no result
 	Seen, Now Facts  // the facts that the decision was made for, and the facts of this run
-	Does      string // its effect, such as "10 points deducted"
+	Does      string // the decision's effect in words, such as "10 points deducted"
 	// Deprecated: Line is not used.
 	Line string
 	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
 	OneMember string
 
-	Points, Deduct *result.Points // the final score, or what to subtract from the measured one
-	Confirmed      bool           // the instructor has reviewed or accepted it
-	Inherited      bool           // it is an override that the output folder's first run already had
-	CanUndo        bool           // a command changes the grade, and "decide --undo" removes that
-	Pending        bool           // it waits for a run to grade another program
+	Points, Deduct *result.Points // the final score, or the points to subtract from the measured score
+	Confirmed      bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
+	Inherited      bool           // whether it is an override that the output folder's first run already had
+	CanUndo        bool           // whether a command changes the grade, so that "decide --undo" would revert that
+	Pending        bool           // whether it chooses a program that no run has graded yet
 }
 
-// An Outcome is what a decision means today.
+// An Outcome is the effect that a decision has, given the student's current facts. [Decision.Evaluate] computes it.
 type Outcome struct {
 	Score   *result.Points // the final score; nil if there is none
-	Listed  []Entry        // the entries about the decision itself, without the student's id and name
-	Settled []string       // the keys of the student's entries that leave the list
+	Listed  []Entry        // warnings about the decision itself; the caller adds the student's id and name
+	Settled []string       // the keys of the entries that the decision removes from "Needs your attention"
 }
 
-// Evaluate applies the rules of a decision. A decision always applies to the score. It settles the entries that were on the
-// list when it was made, and no others. If the facts have changed since then, the decision is listed itself.
+// Evaluate computes the effect of a decision. A decision always applies to the score. It also settles (removes from the list
+// "Needs your attention") the entries that the student had when it was made, and no others. If the student's facts have changed
+// since then, the decision itself is put on the list as outdated.
 func (d Decision) Evaluate() Outcome {
 	outcome := Outcome{Score: d.score(), Settled: d.settled()}
 	list := func(kind EntryKind, text string) {
@@ -87,7 +89,8 @@ func (d Decision) settled() []string {
 			keys = append(keys, KeyLate)
 		}
 	}
-	if d.Confirmed { // otherwise a score above the maximum may be a typing error
+	// A score above the maximum may be a typing error, so its entry is settled only if the instructor has confirmed it.
+	if d.Confirmed {
 		keys = append(keys, KeyAboveMaximum)
 	}
 	return keys
@@ -96,7 +99,8 @@ func (d Decision) settled() []string {
 // Outdated describes how the facts differ from those that the decision was made for. It returns "" if
 // they do not.
 func (d Decision) Outdated() string {
-	if d.Pending { // the facts are still those of the program that was graded before
+	// Until a run has graded the chosen program, the facts describe the previous program, so comparing them means nothing.
+	if d.Pending {
 		return ""
 	}
 	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
@@ -142,7 +146,7 @@ func statusChanges(seen, now Status) []string {
 	case seen.Late == now.Late:
 	case now.Late == "":
 		changes = append(changes, "the work is no longer late")
-	case now.Late == "late": // some platforms say no more
+	case now.Late == "late": // some platforms do not say how late the work is
 		changes = append(changes, "the work is now marked as late")
 	default:
 		changes = append(changes, "the work is now marked as late ("+now.Late+")")
@@ -157,8 +161,9 @@ func statusChanges(seen, now Status) []string {
 	return changes
 }
 
-// removedEntries names the entries that the decision was made for, and that have left the list since. It omits a key with a
-// detail, because such an entry ends when the override or the files change, which is already reported.
+// removedEntries returns a phrase for each entry that the student had when the decision was made, and no longer has. It skips
+// the entry about a draft, which statusChanges reports. It also skips each key that has a detail (see [Entry.Key]), because
+// such an entry ends when the override or the files change, and that change is already reported.
 func removedEntries(seen, now Facts) []string {
 	var changes []string
 	for _, key := range seen.Entries {
@@ -169,8 +174,9 @@ func removedEntries(seen, now Facts) []string {
 	return changes
 }
 
-// WithKnownStatus returns the facts with the given status, if a grade sheet had shown that status to the instructor. A run that
-// finds it later then reports nothing new.
+// WithKnownStatus updates the facts of a decision when a run finds a new status (late or draft). If the instructor had already
+// seen that status in a grade sheet when deciding, it returns the facts with that status, so that the decision is not listed as
+// outdated. Otherwise it returns f unchanged.
 func (f Facts) WithKnownStatus(status Status) Facts {
 	if f.InSheet == nil || *f.InSheet != status {
 		return f
@@ -182,8 +188,9 @@ func (f Facts) WithKnownStatus(status Status) Facts {
 	return f
 }
 
-// WithProgram returns the facts with the result of the program that the instructor has chosen, since a new score is what that
-// choice asked for. If the student's files have changed as well, it returns the facts as they are.
+// WithProgram updates the facts of a decision that chose another program, once a run has graded that program. It takes the
+// score and lateness from now, the facts of that run, and drops the entries that no longer apply. The instructor expected these
+// changes, so they must not make the decision outdated. If the student's files have changed as well, it returns f unchanged.
 func (f Facts) WithProgram(now Facts) Facts {
 	if f.Files == now.Files {
 		f.Score, f.Late = now.Score, now.Late
@@ -192,7 +199,8 @@ func (f Facts) WithProgram(now Facts) Facts {
 	return f
 }
 
-// InSheet returns the decision with the status of a grade sheet in place of the run's, because the sheet is newer.
+// InSheet returns the decision with its current status (late or draft) replaced by the given status from a grade sheet. The
+// sheet takes precedence because it is newer than the run.
 func (d Decision) InSheet(status Status) Decision {
 	d.Now.Status = status
 	if d.Seen.InSheet != nil {

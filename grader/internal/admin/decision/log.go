@@ -10,32 +10,43 @@ import (
 	"isrgrade/grader/internal/wording"
 )
 
-// A Record is one entry of the log. Output folders store records, and only ever append to them.
+// A Record is one element of the decision log, which an output folder stores. It describes one event that concerns one student.
+// Records are only appended to the log, and never changed.
 type Record struct {
-	Kind       Kind             `json:"kind"`
-	Student    students.Student `json:"student"` // only the fields that identify the student are set
-	Set        Override         `json:"set,omitzero"`
-	Facts      Facts            `json:"facts,omitzero"`        // what the instructor could see
-	ClearsNote bool             `json:"clears_note,omitempty"` // an empty note in Set would keep the old one
+	Kind    Kind             `json:"kind"`
+	Student students.Student `json:"student"` // only the fields that identify the student are set
+	// Set holds the values that the command or override sets, such as points or a note.
+	Set Override `json:"set,omitzero"`
+	// Facts is what the reports showed of the student when the instructor made the decision.
+	Facts Facts `json:"facts,omitzero"`
+	// ClearsNote is set if the command removes the student's note. Set cannot express that, because an empty note there means
+	// that the old note is kept.
+	ClearsNote bool `json:"clears_note,omitempty"`
 	Stamp
-	File string `json:"file,omitempty"` // the configuration file of an override
-	From string `json:"from,omitempty"` // the folder in which it was made, if a merge has copied it
-	// FormerID is the id that the student had before, with or without a submission.
+	File string `json:"file,omitempty"` // for an override, the configuration file that contains it
+	From string `json:"from,omitempty"` // if a merge has copied the record, the folder in which it was made
+	// FormerID is the student's previous id, if the id has changed. That happens when a submission appears or disappears,
+	// because a student has the platform's id with a submission and the roster's id without one.
 	FormerID string `json:"former_id,omitempty"`
 
-	// These fields are explained in [Command] and [Written].
+	// The following fields store the fields of the same names in [Command] and [Written], which explain them.
 	AcceptedOverride Override `json:"covers,omitzero"`
 	OverrideChanged  bool     `json:"superseded,omitempty"`
 	Pending          bool     `json:"pending,omitempty"`
 	FromFirstRun     bool     `json:"inherited,omitempty"`
 
-	// Only the record of a merge has these fields.
-	Copied    []Record   `json:"copied,omitempty"`    // the other folder's records, which join the history
-	Replaces  bool       `json:"replaces,omitempty"`  // Set, which may be empty, takes the place of the student's command
-	Conflicts []Conflict `json:"conflicts,omitempty"` // all that the student has after the merge
+	// The following fields are set only in a record of the kind Merged.
+
+	// Copied holds the other folder's records that this log lacked. They are added to the student's history.
+	Copied []Record `json:"copied,omitempty"`
+	// Replaces is set if the merge replaces the student's whole command with Set. If Set is empty, the command is removed.
+	Replaces bool `json:"replaces,omitempty"`
+	// Conflicts holds all conflicts that the student has after the merge, including those from earlier merges.
+	Conflicts []Conflict `json:"conflicts,omitempty"`
 }
 
-// A Stamp says when and by whom a record was made. It is zero for a decision of a release without a log.
+// A Stamp says when and by whom a record was made. It is zero in the records that were converted from the output folder of a
+// release that kept no log.
 type Stamp struct {
 	Time time.Time `json:"time,omitzero"`
 	User string    `json:"user,omitempty"`
@@ -46,39 +57,48 @@ type Kind string
 
 // These kinds record what an instructor does.
 const (
-	Commanded  Kind = "command"  // "isrgrade decide" has set the parts in Set
-	Undone     Kind = "undo"     // "isrgrade decide --undo" has removed all parts
-	Overridden Kind = "override" // the configuration file now has the override in Set, or none if Set is empty
+	Commanded  Kind = "command"  // "isrgrade decide" has set the values in Record.Set
+	Undone     Kind = "undo"     // "isrgrade decide --undo" has removed the student's whole command
+	Overridden Kind = "override" // the configuration file now has the override in Record.Set; none if that is empty
 	Merged     Kind = "merged"   // "isrgrade merge" has added the records of another folder
 )
 
-// These kinds record what a run finds out about a decision.
+// These kinds record the updates that isrgrade itself makes to an existing decision during a run.
 const (
-	Moved         Kind = "moved"          // the command's student now has another id
-	CommandFacts  Kind = "command facts"  // the command is now about the facts in Facts
-	OverrideFacts Kind = "override facts" // the override is now about the facts in Facts
-	// ScoreRestored says that the override in Set had changed a score and was removed, which is listed. If Set is empty,
-	// it says that this is no longer listed.
+	Moved         Kind = "moved"          // the id of a student who has a command has changed from Record.FormerID
+	CommandFacts  Kind = "command facts"  // Record.Facts replaces the facts that are stored with the student's command
+	OverrideFacts Kind = "override facts" // Record.Facts replaces the facts that are stored with the student's override
+	// ScoreRestored says that the override in Record.Set, which had changed a score, was removed from the configuration file.
+	// The list "Needs your attention" then warns of the removal. A later record with an empty Set ends that warning.
 	ScoreRestored Kind = "score restored"
 )
 
-// State is what follows from a log. Its maps are indexed by student id.
+// State holds each student's current decisions, history and merge conflicts, which [Fold] computes by replaying the log. Its
+// maps are indexed by student id.
 type State struct {
 	Commands  map[string]Command
 	Overrides map[string]Written
-	Removed   Overrides             // removed overrides that had changed a score, while they are listed
-	History   map[string][]Record   // what the instructor did, the earliest first
-	Conflicts map[string][]Conflict // what merges did not take, until the student's next decision
+	// Removed holds the overrides that had changed a score and were then removed from the configuration file. Each stays here
+	// as long as the list "Needs your attention" warns of its removal.
+	Removed Overrides
+	// History holds the records of the instructor's commands, undos and overrides, in the order in which they were added.
+	History map[string][]Record
+	// Conflicts holds the decisions of other folders that a merge rejected in favor of this folder's. The instructor's next
+	// decision about the student clears them.
+	Conflicts map[string][]Conflict
 }
 
-// Written is an override with the facts that it was written for.
+// Written is an override from the configuration file, together with the facts that the instructor saw when writing it.
+// Comparing them with the current facts shows whether the override is outdated.
 type Written struct {
-	Override     Override `json:"override"`
-	Facts        Facts    `json:"facts"`
-	FromFirstRun bool     `json:"inherited,omitempty"` // the folder's first run already had it, so it may be of another assignment
+	Override Override `json:"override"`
+	Facts    Facts    `json:"facts"`
+	// FromFirstRun is set if the configuration file already had the override when the output folder was first graded. Such an
+	// override may be left over from another assignment.
+	FromFirstRun bool `json:"inherited,omitempty"`
 }
 
-// Fold returns the present decisions of a log.
+// Fold replays the records of a log in order, and returns the resulting state.
 func Fold(log []Record) State {
 	s := State{map[string]Command{}, map[string]Written{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
 	for _, r := range log {
@@ -130,7 +150,8 @@ func (s State) apply(r Record) {
 	}
 }
 
-// command applies a command. That also settles the entry about a removed override, until the command is undone.
+// command applies the record of a command. The command also ends the warning about the student's removed override, if there is
+// one. That override is saved in the command, so that an undo can bring the warning back.
 func (s State) command(r Record) {
 	id := r.Student.ID
 	c := s.Commands[id].with(r)
@@ -161,7 +182,7 @@ func (s State) merge(r Record) {
 	}
 }
 
-// Joint returns the joint effects of the commands and the given overrides.
+// Joint returns, by student id, the combined effect of each student's command and override. See [Command.Over].
 func (s State) Joint(overrides Overrides) Overrides {
 	all := Overrides{}
 	maps.Copy(all, overrides)
@@ -171,14 +192,14 @@ func (s State) Joint(overrides Overrides) Overrides {
 	return all
 }
 
-// Has reports whether a student has a decision, or had an override that is still listed.
+// Has reports whether a student has a command, an override, or a warning about a removed override.
 func (s State) Has(id string) bool {
 	_, removed := s.Removed[id]
 	_, overridden := s.Overrides[id]
 	return removed || overridden || s.Commands[id].Exists()
 }
 
-// Programs returns the programs that the commands ask for, by id.
+// Programs returns, by student id, the programs that the instructor has chosen with "isrgrade decide --program".
 func (s State) Programs() map[string]string {
 	all := map[string]string{}
 	for id, c := range s.Commands {
@@ -193,7 +214,9 @@ func (s State) Programs() map[string]string {
 func (s State) DescribeHistory(id string) []string {
 	var lines []string
 	for _, r := range slices.SortedStableFunc(slices.Values(s.History[id]), func(a, b Record) int { return a.Time.Compare(b.Time) }) {
-		// An undo without a time was made up by an upgrade, and the merged folder records an override once more itself.
+		// Skip two kinds of records. An undo without a time was generated by the upgrade of an old folder, and is not a
+		// recorded action of the instructor. An override that a merge copied from another folder would appear twice, because
+		// this folder makes its own record of each override that it adopts.
 		if !(r.Kind == Undone && r.Time.IsZero()) && !(r.Kind == Overridden && r.From != "") {
 			lines = append(lines, r.String())
 		}

@@ -9,29 +9,32 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// A Conflict is a decision of another folder that a merge did not take, because both folders had decided.
+// A Conflict describes another folder's decision that a merge rejected, because this folder had made a different decision about
+// the same student.
 type Conflict struct {
-	Record string `json:"record"` // identifies the other folder's last record about the student
-	From   string `json:"from"`   // the name of that folder
-	Does   string `json:"does"`   // the decision in words
+	Record string `json:"record"` // the Identity of the other folder's last command about the student; may be ""
+	From   string `json:"from"`   // the name of the other folder
+	Does   string `json:"does"`   // the rejected decision, in words
 }
 
 // A Source is a shard or a copy of an output folder that is being merged.
 type Source struct {
-	Name    string // for the history and the list, such as "shard 1/2"
+	Name    string // the name that messages use for the folder, such as "shard 1/2"
 	IsShard bool
 	Store   Store
 }
 
-// MergeCommands adds the commands of another folder. For each student, it compares the records of the two logs:
+// MergeCommands merges the commands of another folder into s. For each student, it compares the records of the two logs:
 //
-//   - If the other log has none that this one lacks, nothing changes.
-//   - If only the other log has new ones, its decision replaces this one's, even if that is no decision at all.
-//   - If both have, this folder's decision stays. Unless the two are equal, the other becomes a [Conflict].
+//   - If the other log has no record that this log lacks, nothing changes.
+//   - If only the other log has new records, its command replaces this folder's. That includes an undo.
+//   - If both logs have new records, this folder's command stays. The other command becomes a [Conflict] if it differs.
 //
 // The argument present holds the students of the merged class, who may have other ids than in the source.
 func (s *Store) MergeCommands(source Source, present []students.Student, stamp Stamp) {
-	owners := map[string]string{} // the ids of the students here, by the identity of their records
+	// owners maps the identity of each record in this log to the id that its student has in this folder. A record that both
+	// logs share thus identifies a student whose id differs between the folders.
+	owners := map[string]string{}
 	for id, history := range s.History {
 		for _, r := range history {
 			owners[r.Identity()] = id
@@ -52,7 +55,9 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 	}
 }
 
-// mergedCommand returns the record that merges the commands about a student, who has theirID in the source.
+// mergedCommand returns the record that merges the source's commands about one student into this log, by the rules of
+// [Store.MergeCommands]. The student has the given id in this folder, and theirID in the source. If the source has nothing new,
+// the result is the zero Record.
 func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	ours, theirs := recordsOf(s.History[id], Commanded, Undone), recordsOf(source.Store.History[theirID], Commanded, Undone)
 	own, other := s.Commands[id], source.Store.Commands[theirID]
@@ -61,7 +66,10 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		return Record{}
 	}
 	isBehind := len(source.copies(ours, theirs)) == 0
-	// A folder that has a conflict's record knows best whether that decision still stands.
+	// Combine the conflicts that the two folders have from earlier merges. Each conflict refers to the record of a rejected
+	// decision. If the other folder's log also has that record, the other folder may have resolved the conflict since, so the
+	// conflict is kept only if the other folder still lists it. The same holds in the opposite direction, unless this log is
+	// behind the source's.
 	conflicts := slices.DeleteFunc(slices.Clone(s.Conflicts[id]), func(c Conflict) bool { return hasIdentity(theirs, c.Record) })
 	for _, c := range source.Store.Conflicts[theirID] {
 		if isBehind || !hasIdentity(ours, c.Record) || slices.Contains(s.Conflicts[id], c) {
@@ -77,7 +85,8 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	case !own.Override.hasSameParts(other.Override):
 		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords()})
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
-		// Each of two equal commands has settled the entries that its own folder showed.
+		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
+		// folder showed, so the merged command settles both sets.
 		own.Facts.Entries = lists.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
 		own.Facts.SheetEntries = lists.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
 		r = own.Record(Merged, Stamp{})
@@ -87,11 +96,12 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	return r
 }
 
-// MergeOverride returns the override that a student has after a merge, given those of this folder and of the source. The
-// side that has changed it since the logs' last common record wins. If both have, this folder wins, and lists a conflict.
+// MergeOverride returns the override that a student has after a merge, given this folder's override (ours) and the source's
+// (theirs). It is a three-way merge whose base is the last override that both logs have recorded. If only one side has changed
+// the override since then, that side wins. If both have, this folder wins and records a conflict.
 //
-// The log alone cannot decide this, because a new folder reads its overrides from the configuration file, and so shares no
-// record with any other. Such a folder is compared with lastMerged, the override that the source of the last merge had.
+// The logs may have no record in common, because a newly graded folder reads its overrides from the configuration file and
+// starts its own log. The base for such a source is lastMerged, the override that the source of the previous merge had.
 func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, source Source, stamp Stamp) Override {
 	history := recordsOf(source.Store.History[id], Overridden)
 	var base Override
@@ -116,8 +126,10 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, sour
 	return ours
 }
 
-// KeepOneGrade is called once a student's command and override are merged, and returns the override. If one folder has changed
-// the grade by a command and the other by an override, this folder keeps what it had before, and lists a conflict.
+// KeepOneGrade prevents a merge from leaving a student with both a command and an override that change the grade. That can
+// happen if one folder used a command and the other an override. It is called after both are merged, and returns the override
+// to use. If both change the grade, it restores ownCommand and returns ownOverride, which this folder had before the merge, and
+// records a conflict. Otherwise it returns merged.
 func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged Override, source Source, stamp Stamp) Override {
 	command := s.Commands[id]
 	if !merged.ChangesGrade() || !command.Override.ChangesGrade() {
@@ -133,15 +145,16 @@ func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged 
 	return ownOverride
 }
 
-// MergeRemovals copies the removed overrides that the source still lists. Only a new folder needs that, since any other
-// notices by itself that an override is gone.
+// MergeRemovals copies the source's warnings about overrides that were removed from the configuration file. It is needed only
+// when merging into a new folder. An existing folder notices a removal itself, by comparing with its last run.
 func (s *Store) MergeRemovals(source Source, stamp Stamp) {
 	for _, id := range IDs(source.Store.Removed) {
 		s.Add(Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Set: source.Store.Removed[id], Stamp: stamp})
 	}
 }
 
-// copies returns the records that known lacks, marked with the folder in which they were made.
+// copies returns copies of those records that are not in known. It sets their From to the source's name, unless they already
+// came from a third folder.
 func (source Source) copies(records, known []Record) []Record {
 	var copied []Record
 	for _, r := range records {
@@ -161,7 +174,8 @@ func hasIdentity(records []Record, identity string) bool {
 	return slices.ContainsFunc(records, func(r Record) bool { return r.Identity() == identity })
 }
 
-// Identity is the same for a record and for its copy in another folder.
+// Identity returns a string that identifies a record across output folders. A record and the copy that a merge makes of it have
+// the same identity.
 func (r Record) Identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Set}) }
 
 // hasSameParts reports whether two commands have the same effect on the grade, and the same note.
@@ -181,7 +195,8 @@ func (o Override) asOverride() string {
 	return "the override " + o.Describe() + o.quotedNote()
 }
 
-// DescribeConflicts returns a student's decision beside those that merges did not take, or "" if there are none.
+// DescribeConflicts describes a student's decision in this folder, followed by the other folders' decisions that merges have
+// rejected, as in "10 points deducted here, but accepted in shard 1/2". It returns "" if the student has no conflicts.
 func (s State) DescribeConflicts(id string, override Override) string {
 	if len(s.Conflicts[id]) == 0 {
 		return ""

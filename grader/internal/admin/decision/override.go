@@ -20,11 +20,12 @@ type Override struct {
 	Deduct  *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
 	Program string         `json:"program,omitempty"` // the program to grade; see class.Entry.Choice
 	Note    string         `json:"note,omitempty"`
-	// Reviewed and Revision change no grade. Editing them, like any other field, renews the override: it is then about
-	// the facts of the last run.
+	// Reviewed and Revision do not change the grade. An edit of any field, including these two, counts as a new decision that
+	// is based on the facts of the last run. The instructor can thus confirm an override that is listed as outdated.
 	Reviewed bool `json:"reviewed,omitempty"`
 	Revision int  `json:"revision,omitempty"`
-	// Key is the name under which the instructor wrote it, or "" if that is unknown. class.ResolveOverrides sets it.
+	// Key is the name of the student as the instructor wrote it in the configuration file, or "" if that is unknown.
+	// class.ResolveOverrides sets it.
 	Key string `json:"key,omitempty"`
 }
 
@@ -34,7 +35,8 @@ type Overrides map[string]Override
 // String describes what the override does.
 func (o Override) String() string { return o.effects("graded ", " deducted") }
 
-// Describe is like String, for a sentence on the instructor's list.
+// Describe is like String, but gives a deduction with its unit, as in "10 points deducted". It is used in messages to the
+// instructor.
 func (o Override) Describe() string { return o.effects("graded ", o.unit()+" deducted") }
 
 func (o Override) unit() string {
@@ -100,7 +102,8 @@ func (o Override) Line(key string) string {
 	return wording.YAMLString(key) + ": {" + strings.Join(fields, ", ") + "}"
 }
 
-// Equal compares the values of Points and Deduct, where == would compare the pointers. It ignores Key.
+// Equal reports whether two overrides are the same, apart from Key. Unlike ==, it compares the values of Points and Deduct
+// instead of the pointers.
 func (o Override) Equal(other Override) bool {
 	o.Key = other.Key
 	return reflect.DeepEqual(o, other)
@@ -111,7 +114,7 @@ func equalPoints(a, b *result.Points) bool { return reflect.DeepEqual(a, b) }
 // Apply returns the result with the override's points and note. If the grader itself failed (a judge
 // error), there is no score to deduct from, so only an override that sets Points has an effect.
 func (o Override) Apply(r result.Result) result.Result {
-	o.Reviewed, o.Revision, o.Key = false, 0, "" // the student sees none of these
+	o.Reviewed, o.Revision, o.Key = false, 0, "" // these fields are for the instructor, and must not affect the result
 	if o == (Override{}) || r.Verdict == result.JudgeError && o.Points == nil {
 		return r
 	}
@@ -125,8 +128,9 @@ func (o Override) Apply(r result.Result) result.Result {
 	return r
 }
 
-// Decided is like [Override.Apply]. If the override was written for other facts, outdated says how they differ, and Decided
-// adds that to the result as a doubt.
+// Decided is like [Override.Apply], but also records in the result whether the override is still up to date. The argument
+// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the result's Doubts, and does not mark the
+// result as reviewed.
 func (o Override) Decided(r result.Result, outdated string) result.Result {
 	r = o.Apply(r)
 	r.Reviewed = o.Reviewed && outdated == ""
@@ -140,7 +144,7 @@ func (o Override) Decided(r result.Result, outdated string) result.Result {
 	return r
 }
 
-// IDs returns the sorted ids that occur in any of the sets.
+// IDs returns the student ids that occur in any of the given maps, sorted and without duplicates.
 func IDs(sets ...Overrides) []string {
 	all := Overrides{}
 	for _, set := range sets {

@@ -10,21 +10,26 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// A Run is what a finished run, merge or decision shows.
+// A Run is the input of [Store.After]. It describes the class as the new reports show it, at the end of a batch, a merge or a
+// "decide" command.
 type Run struct {
 	Stamp     Stamp
 	Overrides Overrides
 	File      string            // the configuration file that has the overrides
-	Programs  map[string]string // the programs that commands had asked the run to grade
-	// Facts holds the facts of each student. For the students in Ungraded, who have no current result, it has only entries.
+	Programs  map[string]string // the programs that "decide --program" had chosen for this run, by id
+	// Facts holds the facts of each student, by id. For the students in Ungraded, who have no current result, only the field
+	// Entries is set.
 	Facts    map[string]Facts
 	Ungraded []string
 	FormerID func(id string) string // returns the id that a student had in the last run
 	InShards map[string]Written     // in a merge, the overrides of the other folders with their facts
-	Arrived  Arrivals               // when the files were downloaded, where that is known better than by Stamp
+	// Arrived holds the download times that a merge takes from the folders. Any other student whose files have changed gets the
+	// time in Stamp.
+	Arrived Arrivals
 }
 
-// After returns what to store once the reports of a run are written.
+// After returns the store that the output folder should hold once the reports of a run are written. That store has the run's
+// facts as Shown, and new log records for each override or command that the run has changed. After does not modify s.
 func (s Store) After(run Run) Store {
 	next, current := s.Clone(), maps.Clone(run.Facts)
 	next.Shown = maps.Clone(run.Facts)
@@ -42,7 +47,8 @@ func (s Store) After(run Run) Store {
 	return next
 }
 
-// arrivals returns the times since which the students have the files that a run shows.
+// arrivals returns the new value of s.Arrived after a run, whose facts are in shown. A student whose files differ from those of
+// the last run gets the time of this run, unless run.Arrived has a time for that student.
 func (s Store) arrivals(run Run, shown map[string]Facts) Arrivals {
 	all := Arrivals{}
 	maps.Copy(all, s.Arrived)
@@ -58,8 +64,9 @@ func (s Store) arrivals(run Run, shown map[string]Facts) Arrivals {
 	return all
 }
 
-// commandRecords returns the records that bring the commands up to date after a run: the run has graded the program that
-// one asked for, has another override than it accepted, or confirms a status that only a sheet had shown.
+// commandRecords returns the records that bring the commands up to date after a run. A command needs a record in three cases:
+// the run has graded the program that the command chose, the student's override has changed since the command was given, or the
+// run has found a status (late or draft) that the instructor had already seen in a grade sheet.
 func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
@@ -80,9 +87,10 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
-// overrideRecords returns a record for each override that was added, changed or removed. An override is written outside
-// the output folder, so the facts that it is about have to be inferred. If its student has no current result, the record is
-// left to the run that has one.
+// overrideRecords returns a record for each override that was added, changed or removed since the last run, or whose facts or
+// id need an update. The instructor edits overrides in the configuration file, where isrgrade cannot observe it, so
+// [Store.written] has to infer which facts the instructor saw. If the student has no current result, the override is not
+// recorded until a later run has a result.
 func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
 	kept := map[string]bool{}
@@ -113,7 +121,7 @@ func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
-// removalRecords returns the records that begin or end the listing of a removed override.
+// removalRecords returns the records that start or end a warning that an override was removed from the configuration file.
 func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
 	removed := s.removedOverrides(run, current)
@@ -125,8 +133,9 @@ func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
-// written returns an override with the facts that it was written for. A new or edited override is about the facts of the
-// last run, since the instructor has not seen this one yet.
+// written returns the override that a student has in this run, with the facts that the instructor presumably saw when writing
+// it. An unchanged override keeps its stored facts. A new or edited one normally gets the facts of the last run, because the
+// instructor has not yet seen the reports of this run. The argument now holds the student's facts in this run.
 func (s Store) written(run Run, id string, now Facts) Written {
 	override, lastID := run.Overrides[id], run.FormerID(id)
 	old, found := s.Overrides[lastID]
@@ -139,25 +148,29 @@ func (s Store) written(run Run, id string, now Facts) Written {
 	}
 	seen := s.Shown[lastID]
 	isNewDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct)
-	keepsChoice := override.Program != "" && override.Program == old.Override.Program // the program was chosen among the old files
+	// An override that still chooses the same program is taken to be about the old files, among which that choice was made.
+	keepsChoice := override.Program != "" && override.Program == old.Override.Program
 	switch {
 	case isNewDeduction && !keepsChoice && seen.Files != now.Files && now.Files != "":
-		// The deduction is for work that was about to be graded, whose entries nobody has seen.
+		// A new deduction that arrives together with new files is taken to be for those files. It settles none of their
+		// entries, because the instructor has not seen them yet.
 		seen, seen.Entries = now, nil
 	case override.Program != old.Override.Program:
 		seen = seen.WithProgram(now)
 	}
 	fromFirstRun := old.FromFirstRun && override.ChangesGrade() && override.Describe() == old.Override.Describe()
 	seen = s.WithSheet(lastID, seen)
-	if !override.Reviewed { // see Store.CommandFacts
+	// Only an explicit confirmation settles the entry "not in the sheet"; [Store.CommandFacts] explains why.
+	if !override.Reviewed {
 		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
 	}
 	return Written{override, seen.WithKnownStatus(now.Status), fromFirstRun}
 }
 
-// firstWritten is [Store.written] for a new output folder, which has no last run. In a merge, the other folder knows the
-// facts. Otherwise the override is taken to be about this run. It then settles the student's entries only if it sets points or
-// is marked as reviewed, because that suggests that the instructor has seen the result elsewhere.
+// firstWritten is [Store.written] for a new output folder, which has no last run. In a merge, the facts are taken from the
+// folder that the override comes from. Otherwise the override is assumed to be about the facts of this run. It then settles the
+// student's entries only if it sets points or is marked as reviewed, because that suggests that the instructor has seen the
+// result elsewhere.
 func (run Run) firstWritten(id string, now Facts) Written {
 	override := run.Overrides[id]
 	if inShard, found := run.InShards[id]; found && inShard.Override.Equal(override) {
@@ -169,8 +182,9 @@ func (run Run) firstWritten(id string, now Facts) Written {
 	return Written{override, now, true}
 }
 
-// removedOverrides returns the overrides that this run or an earlier one has dropped, and that had changed a score. A new
-// override for the same student ends the listing.
+// removedOverrides returns the overrides to warn about because they had changed a score and are no longer in the configuration
+// file. It includes those that were removed before an earlier run. A new or edited override for the same student ends such an
+// earlier warning.
 func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
 	removed, successors := Overrides{}, Overrides{}
 	maps.Copy(removed, s.Removed)

@@ -9,13 +9,13 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// Sheets is what the grade sheets of a class have shown. The instructor sees it on the list, so it is among the facts of
-// the decisions that are made next.
+// Sheets holds what an output folder remembers from all grade sheets that "grades fill" and "grades verify" have read. The list
+// "Needs your attention" shows this information, so it becomes part of the [Facts] of any later decision.
 type Sheets struct {
 	Statuses     map[string]Status `json:"sheet,omitempty"` // by the id of a submission
 	SheetEntries []Entry           `json:"sheet_entries,omitempty"`
 	Rows         uploaded.Rows     `json:"sheet_students,omitempty"`
-	Downloads    []string          `json:"filled_downloads,omitempty"` // the digests of the downloads that were filled
+	Downloads    []string          `json:"filled_downloads,omitempty"` // the digests of the downloaded sheets that were filled in
 	Outputs      []string          `json:"written_sheets,omitempty"`   // the digests of the files that "grades fill" wrote
 }
 
@@ -24,14 +24,16 @@ type Sheet struct {
 	Statuses map[string]Status
 	Entries  []Entry
 	Rows     uploaded.Rows
-	// IsPreview is set if the grades in Rows are neither on the platform nor in a file to upload.
+	// IsPreview is set if the sheet was filled in only as a preview. The grades in Rows are then neither on the platform nor in
+	// a file to upload, so they are not remembered.
 	IsPreview bool
-	// Download and Output are the digests of the sheet before and after filling, if it was written to a file. NamedOutput
-	// is that of the file's name and content.
+	// Download and Output are the digests of the sheet before and after it was filled in. NamedOutput is the digest of the
+	// filled file's name together with its content. All three are "" unless the filled sheet was written to a file.
 	Download, Output, NamedOutput string
 }
 
-// With returns what is known after another sheet. What is known of the people who are not in it stays.
+// With returns s updated with a newly read sheet. The information about people who are not in that sheet is kept. The argument
+// scores holds the final scores of the class, and is used to find the people whom the sheet is missing.
 func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next := s
 	next.Statuses = map[string]Status{}
@@ -40,7 +42,9 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next.Rows = s.Rows.With(sheet.Rows)
 	next.SheetEntries = s.entriesBeside(sheet, next.Rows)
 	for _, entry := range sheet.Entries {
-		if entry.Key() != KeyNotInSheet { // the person may have been in another section's sheet
+		// Skip the plain "not in the sheet" entries, because the person may have got a grade from the sheet of another course
+		// section. sheet.lacks adds them back below for the people whose grade is still missing or wrong.
+		if entry.Key() != KeyNotInSheet {
 			next.SheetEntries = append(next.SheetEntries, entry)
 		}
 	}
@@ -55,7 +59,8 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	return next.WithFiles(sheet.Download, sheet.Output).WithFiles("", sheet.NamedOutput)
 }
 
-// Joined adds what another copy of the output folder knows about the grades on the platform, and the files that it has filled.
+// Joined is used in a merge. It returns s with the additions from another copy of the output folder: the grades that the copy
+// remembers from the platform, and the digests of the sheets that were filled in there.
 func (s Sheets) Joined(other Sheets) Sheets {
 	s.Rows = s.Rows.Joined(other.Rows)
 	s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), other.Downloads...)
@@ -63,7 +68,8 @@ func (s Sheets) Joined(other Sheets) Sheets {
 	return s
 }
 
-// lacks returns an entry for each of the people who is not in the sheet, unless the sheet has an entry that says why.
+// lacks returns a "not in the sheet" entry for each of the given people who has no row in the sheet. It skips a person for whom
+// sheet.Entries already has such an entry with a reason.
 func (sheet Sheet) lacks(people []result.Person) []Entry {
 	hasRow, hasReason := map[result.Person]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
@@ -81,7 +87,8 @@ func (sheet Sheet) lacks(people []result.Person) []Entry {
 	return entries
 }
 
-// WithFiles adds the digests of a download and of its filled copy, each unless it is "".
+// WithFiles returns s with the digest of a downloaded sheet added to Downloads, and the digest of a filled sheet added to
+// Outputs. An empty argument is ignored.
 func (s Sheets) WithFiles(download, output string) Sheets {
 	if download != "" {
 		s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), download)
@@ -92,8 +99,9 @@ func (s Sheets) WithFiles(download, output string) Sheets {
 	return s
 }
 
-// entriesBeside returns the stored entries that a sheet does not replace. An entry about a person without a submission
-// ends when none of the rows, which include the sheet's, has its id any more.
+// entriesBeside returns the entries from earlier sheets that remain after a new sheet is read, which are those about people who
+// are not in the new sheet. It drops the "not in the sheet" entries, because the caller computes them again. It also drops a
+// "no submission" entry if its id is no longer in rows, the rows of all sheets including the new one.
 func (s Sheets) entriesBeside(sheet Sheet, rows uploaded.Rows) []Entry {
 	inSheet, hasRow := map[string]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
@@ -105,15 +113,17 @@ func (s Sheets) entriesBeside(sheet Sheet, rows uploaded.Rows) []Entry {
 	var entries []Entry
 	for _, entry := range s.SheetEntries {
 		if !inSheet[entry.ID] && entry.Kind != KindNotInSheet && (hasRow[entry.ID] || entry.Kind != KindNoSubmission) {
-			entry.Stays = false // the student may have left the course, and then no sheet would ever end the entry
+			// Let a decision settle the entry. The student may have left the course, and then no later sheet would remove it.
+			entry.Stays = false
 			entries = append(entries, entry)
 		}
 	}
 	return entries
 }
 
-// afterRun returns what still holds after a run, given the facts before and after it. Where a fact has changed, the run is
-// newer than the sheet.
+// afterRun returns s without the information that a run has made obsolete. The arguments hold each student's facts before and
+// after the run. If a student's status, files or score have changed, the run has newer information than the sheets, so the
+// status or the entries that the sheets gave for that student are dropped.
 func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	s.Statuses = maps.Clone(s.Statuses)
 	maps.DeleteFunc(s.Statuses, func(id string, _ Status) bool {
@@ -126,14 +136,17 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	return s
 }
 
-// WithSheet adds what the sheets showed to a student's facts.
+// WithSheet returns a student's facts with the status and the keys of the entries that the grade sheets have shown for that
+// student.
 func (s Sheets) WithSheet(id string, facts Facts) Facts {
 	if status, found := s.Statuses[id]; found {
 		facts.InSheet = &status
 	}
 	for _, entry := range s.SheetEntries {
 		if entry.ID == id && !entry.Stays {
-			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, entry.Key(), string(entry.Kind)) // also without its detail
+			// Add the bare kind as well as the full key, so that a decision also settles the same kind of entry without a
+			// detail.
+			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, entry.Key(), string(entry.Kind))
 		}
 	}
 	return facts

@@ -11,20 +11,22 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// A Store is the log of an output folder, and the facts that its reports last showed. The next decision is about those
-// facts. The maps are indexed by student id.
+// A Store holds what an output folder remembers about decisions: the log, the facts that the reports last showed of each
+// student, and what the grade sheets have shown. The maps are indexed by student id.
 type Store struct {
-	Shown   map[string]Facts `json:"shown"` // an interrupted run shows nothing, and so leaves it unchanged
+	// Shown holds the facts in the last reports that were written. The instructor's next decision is taken to be based on them.
+	// An interrupted run writes no reports, and therefore leaves Shown unchanged.
+	Shown   map[string]Facts `json:"shown"`
 	Arrived Arrivals         `json:"arrived,omitempty"`
 	Log     []Record         `json:"log,omitempty"`
-	// State is the fold of Log.
+	// State is the result of replaying Log with [Fold]. It is not stored.
 	State `json:"-"`
 
 	Sheets
 }
 
-// Arrivals says when each student's present files were downloaded, or when a run found that they were gone. A merge uses that to
-// tell which of two submissions is the newer one.
+// Arrivals holds, by student id, the time at which the student's current files were downloaded, or at which a run found that
+// the submission was gone. A merge uses these times to tell which of two folders has the newer submission.
 type Arrivals map[string]time.Time
 
 // Clone returns a store to which records can be added without a change to s.
@@ -39,7 +41,7 @@ func (s *Store) Add(r Record) {
 	s.apply(r)
 }
 
-// Students returns the students whom a command or a grade sheet names.
+// Students returns the students who have a command, followed by those who have a row in a grade sheet.
 func (s Store) Students() []students.Student {
 	var all []students.Student
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
@@ -48,7 +50,8 @@ func (s Store) Students() []students.Student {
 	return append(all, s.Rows.Students()...)
 }
 
-// Describe returns a student's command and override with their notes. The override is in the given file.
+// Describe describes a student's command and override in words, with their notes. The argument file is the name to print for
+// the configuration file that contains the override.
 func (s Store) Describe(id string, overrides Overrides, file string) string {
 	var parts []string
 	if c, found := s.Commands[id]; found {
@@ -60,12 +63,14 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 	return strings.Join(parts, "; ")
 }
 
-// CommandFacts returns the facts that a new command is about: those that the reports show of the student, and what the
-// grade sheets have shown.
+// CommandFacts returns the facts to store with a new command, which determine the entries that the command settles. They
+// consist of shown, which is what the reports show of the student, and of what the grade sheets have shown. The argument
+// accepts says whether the command has --accept.
 //
-// Two entries mean that the platform may get a wrong grade or none, so only a command that accepts settles them: a
-// resubmission, and a student whom the last sheet lacks. The second must also be the student's only open entry, or accepting the
-// late work of another section's student would end the reminder to upload that student's grade.
+// Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
+// student has handed in again, and that the student is not in the last grade sheet. "Not in the sheet" is settled only if it is
+// the student's only open entry. Otherwise, accepting the late work of a student from another course section would also end the
+// reminder to upload that student's grade.
 func (s Store) CommandFacts(id string, shown Facts, accepts bool) Facts {
 	old, facts := s.Commands[id].Facts, s.WithSheet(id, shown)
 	isOther := func(key string) bool {
@@ -77,7 +82,8 @@ func (s Store) CommandFacts(id string, shown Facts, accepts bool) Facts {
 	if !accepts {
 		old.SheetEntries = withoutKey(old.SheetEntries, KeyNotInSheet)
 	}
-	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...) // a later sheet may show them again
+	// Keep the sheet entries that the student's previous command settled, because a later sheet may raise them again.
+	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...)
 	for _, row := range s.Rows {
 		if accepts && row.ID == id && row.Submission.IsNewer {
 			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, ResubmissionKey(row))
@@ -90,7 +96,8 @@ func withoutKey(keys []string, key string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(other string) bool { return other == key })
 }
 
-// Follow moves each command to the id that its student has in a new run. The argument present holds that run's students.
+// Follow moves each command to the id that its student has among present, the students of a new run. See [students.CurrentID]
+// for why ids change. A command stays where it is if the new id already has a command.
 func (s *Store) Follow(present []students.Student, stamp Stamp) {
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
 		if next := students.CurrentID(s.Commands[id].Student, present); !s.Commands[next].Exists() {
@@ -99,8 +106,9 @@ func (s *Store) Follow(present []students.Student, stamp Stamp) {
 	}
 }
 
-// RenameFiles records that a student's files are the same as before, but have another digest. The digest also depends
-// on the release, and on the program that a decision chooses.
+// RenameFiles replaces the digest of a student's files in the stored facts. It is called when the files are unchanged but their
+// digest is not, because the digest also depends on the release of isrgrade and on the program that a decision chooses. Without
+// it, the student's decisions would be listed as outdated.
 func (s *Store) RenameFiles(id, digest string, stamp Stamp) {
 	shown := s.Shown[id]
 	old := shown.Files
@@ -124,7 +132,8 @@ func (c Command) factsRecord(stamp Stamp) Record {
 	return Record{Kind: CommandFacts, Student: students.Student{ID: c.Student.ID}, Facts: c.Facts, OverrideChanged: c.OverrideChanged, Pending: c.Pending, Stamp: stamp}
 }
 
-// encoded returns a value as it is stored, so that a nil list equals an empty one.
+// encoded returns the JSON encoding of a value. Comparing encodings finds only the differences that would be stored. For
+// example, a field with a nil slice equals one with an empty slice.
 func encoded(value any) string {
 	text, _ := json.Marshal(value) // cannot fail for the types of this package
 	return string(text)

@@ -19,11 +19,13 @@ type Writer struct {
 	Journal *journal.Journal // the stored results, open for writing
 }
 
-// Change is the only way to change an output folder. It creates the folder if necessary, takes the exclusive lock, and
-// removes what a killed process has left. It then calls change, which reads and writes the folder, and flushes the
-// result to disk. Its own errors are *OutputError, *BusyError, *NewerError, or internal.
+// Change is the only way to change an output folder. It creates the folder if necessary, takes the exclusive lock, and removes
+// the temporary files that a killed process has left. It then calls change, which reads and writes the folder, and flushes the
+// result to disk. Apart from the error of change, it returns an *OutputError, a *BusyError, a *NewerError, or an unexpected I/O
+// error.
 func (f Folder) Change(change func(*Writer) error) error {
-	if err := f.CheckSchema(); err != nil { // opening the journal would drop the lines that this release cannot read
+	// Check the format before opening the journal, because opening it may drop lines that this release cannot read.
+	if err := f.CheckSchema(); err != nil {
 		return err
 	}
 	if err := errors.Join(os.MkdirAll(string(f), 0o755), os.MkdirAll(f.path(), 0o700)); err != nil {
@@ -50,8 +52,9 @@ func (f Folder) Change(change func(*Writer) error) error {
 	return nil
 }
 
-// shareWithGroup lets the group of a setgid folder change the state and replace the reports, also if they were written before
-// the folder was shared. What belongs to another account cannot be changed, and is left to that account's next command.
+// shareWithGroup lets several accounts use one output folder. If the folder has the setgid bit, it gives the folder's group the
+// permission to change the state and replace the reports, even if they were written before the folder was shared. It ignores
+// errors: only a file's owner can change its permissions, so another account's files are fixed by that account's next command.
 func (f Folder) shareWithGroup() {
 	group, isShared := osfile.SharedGroup(string(f))
 	if !isShared {
@@ -68,11 +71,13 @@ func (f Folder) shareWithGroup() {
 // ReadJournal opens the journal for reading. Nobody can change the folder until it is closed.
 func (f Folder) ReadJournal() (*journal.Journal, error) { return waitForLock(f, journal.OpenReadOnly) }
 
-// Hold keeps others from changing the folder until the returned file is closed. Unlike ReadJournal, it reads nothing.
+// Hold takes a shared lock, which keeps other processes from changing the folder until the returned file is closed. Unlike
+// [Folder.ReadJournal], it does not read the journal.
 func (f Folder) Hold() (*os.File, error) { return waitForLock(f, journal.Hold) }
 
-// waitForLock calls open until no other process has the lock. Most commands are short, and worth waiting for. A batch is
-// not, and it shows itself by a mark.
+// waitForLock calls open on the journal, and retries while another process has the lock. Most commands hold the lock only
+// briefly, so it waits up to maxWait before it returns a *BusyError. It does not wait for a batch, which takes much longer. A
+// running batch is recognized by having the mark Unfinished without the mark Deciding.
 func waitForLock[T any](f Folder, open func(path string) (T, error)) (T, error) {
 	const maxWait, pause = 10 * time.Second, 10 * time.Millisecond
 	for start := time.Now(); ; time.Sleep(pause) {
@@ -86,13 +91,13 @@ func waitForLock[T any](f Folder, open func(path string) (T, error)) (T, error) 
 	}
 }
 
-// directories returns the folder and those in it that isrgrade writes to, each before its parent.
+// directories returns the output folder and the subfolders that isrgrade writes to. Each subfolder comes before its parent.
 func (f Folder) directories() []string {
 	return []string{string(f.Sources()), f.path(casesFolder), f.path(), filepath.Join(string(f), pages.PageFolder), string(f)}
 }
 
-// removeLeftovers removes the temporary files of a killed process. The top folder may also hold the user's files, so only
-// those of the reports are removed there.
+// removeLeftovers removes the temporary files that a killed process has left. The top level of the output folder may also hold
+// the user's own files, so there it removes only the temporary files that belong to a report.
 func (f Folder) removeLeftovers() {
 	reports := []string{pages.JSONFile, pages.CSVFile, pages.JUnitFile, pages.IndexFile, pages.FeedbackFile}
 	for _, dir := range f.directories() {

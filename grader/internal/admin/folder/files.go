@@ -49,7 +49,9 @@ func (f Folder) Manifest() (manifest.Run, error) {
 		return manifest.Run{}, fmt.Errorf("read the run's manifest: %w", err)
 	}
 	var m manifest.Run
-	err = json.Unmarshal(text, &m) // it sets the schema even if a newer release has changed the type of another field
+	// Check the schema before err. If a newer release has changed the type of some field, Unmarshal fails but still sets
+	// m.Schema, and the user should be told that the folder is newer.
+	err = json.Unmarshal(text, &m)
 	digits, hasPrefix := strings.CutPrefix(m.Schema, manifest.SchemaPrefix)
 	switch number, _ := strconv.Atoi(digits); {
 	case hasPrefix && number > manifest.SchemaNumber:
@@ -59,12 +61,14 @@ func (f Folder) Manifest() (manifest.Run, error) {
 	case !hasPrefix || number < 1:
 		return manifest.Run{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, currentSchema())
 	}
-	m.Roster = students.WithDistinctIDs(m.Roster, m.Entries) // releases up to 1.4.0 could give two students one id
+	// In releases up to 1.4.0, a student without a submission could have the same id as someone else's submission.
+	m.Roster = students.WithDistinctIDs(m.Roster, m.Entries)
 	return m, nil
 }
 
-// Decisions reads the log and the facts, in the present format. If they are older than release 1.4.0, the result's Shown
-// is nil, and [UpgradeFacts] completes it.
+// Decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A
+// folder from before release 1.4.0 has no such file. The result's Shown is then nil, and the caller must complete the result
+// with [UpgradeFacts].
 func (f Folder) Decisions() (decision.Store, error) {
 	var stored storedFacts
 	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -73,10 +77,11 @@ func (f Folder) Decisions() (decision.Store, error) {
 	return stored.upgraded(), nil
 }
 
-// WriteDecisions stores the log and the facts. They share a file, so that they change together. When it returns, they
-// are on disk.
+// WriteDecisions stores the decision log and the facts that the reports show. Both are in one file, so that they are replaced
+// atomically. When WriteDecisions returns, the file is on disk.
 func (w *Writer) WriteDecisions(store decision.Store) error {
-	// An older release would erase what it does not know, so it must refuse the folder before anything is stored.
+	// If the folder has an older schema, raise it first. Otherwise an older release could still open the folder, and would
+	// erase the parts of the decisions that it does not know.
 	if m, err := w.Manifest(); err == nil && m.Schema != currentSchema() {
 		if err := errors.Join(w.WriteManifest(m), osfile.SyncFolder(w.path())); err != nil {
 			return err
@@ -88,7 +93,7 @@ func (w *Writer) WriteDecisions(store decision.Store) error {
 	return osfile.SyncFolder(w.path())
 }
 
-// Roster is the copy of a roster.
+// Roster is the copy of the instructor's roster file that an output folder stores.
 type Roster struct {
 	File    string `json:"file"` // the absolute path of the original
 	Content []byte `json:"content"`
@@ -114,7 +119,8 @@ func (w *Writer) WriteRoster(roster *Roster) error {
 	return nil
 }
 
-// Reports returns what the reports were made from, or the zero value if that cannot be read.
+// Reports returns the record of the inputs from which the current reports were made. If it cannot be read, Reports returns the
+// zero value, which causes the reports to be rewritten.
 func (f Folder) Reports() pages.Record {
 	var record pages.Record
 	text, err := os.ReadFile(f.path(reportsFile))
@@ -124,7 +130,7 @@ func (f Folder) Reports() pages.Record {
 	return record
 }
 
-// WriteReports stores what the reports were made from.
+// WriteReports stores the record of the inputs from which the reports were made. It does not write the reports themselves.
 func (w *Writer) WriteReports(record pages.Record) error {
 	text, err := json.Marshal(record)
 	if err != nil {
@@ -133,25 +139,27 @@ func (w *Writer) WriteReports(record pages.Record) error {
 	return writeFile(w.path(reportsFile), append(text, '\n'))
 }
 
-// Sources returns the source code that the folder stores for the students' pages. It is stored because a merge has no
-// access to the submissions, and apart from the results because results.json must not contain it.
+// Sources returns the folder's store of students' source code, which their pages show. The code is stored because a merge has
+// no access to the submissions. It is kept separate from the results because results.json must not contain it.
 func (f Folder) Sources() Sources { return Sources(f.path("sources")) }
 
-// Sources holds source code by the digest of a submission.
+// Sources is the path of a folder that holds students' source code, in one file for each submission. Its methods identify a
+// submission by content, the digest of its files.
 type Sources string
 
-// path hashes the digest again, because it is read from the journal, which could have been edited to hold an unsafe path.
+// path returns the file for the submission with the given digest. It hashes the digest again, because the digest comes from the
+// journal, which could have been edited to hold an unsafe path.
 func (s Sources) path(content string) string {
 	return filepath.Join(string(s), journal.HexDigest(content)+".json")
 }
 
-// Has reports whether the source code is stored.
+// Has reports whether the source code of the submission with the given digest is stored.
 func (s Sources) Has(content string) bool {
 	_, err := os.Lstat(s.path(content))
 	return err == nil
 }
 
-// Read returns the source code, or the zero value if it cannot be read.
+// Read returns the source code of the submission with the given digest, or the zero value if it cannot be read.
 func (s Sources) Read(content string) report.Source {
 	var source report.Source
 	if err := readJSON(s.path(content), &source); err != nil {
@@ -160,12 +168,12 @@ func (s Sources) Read(content string) report.Source {
 	return source
 }
 
-// Write stores source code.
+// Write stores the source code of the submission with the given digest.
 func (s Sources) Write(content string, source report.Source) error {
 	return writeJSON(s.path(content), source)
 }
 
-// CopyFrom copies source code, if the other folder has it.
+// CopyFrom copies the source code of the submission with the given digest from other to s. It does nothing if other lacks it.
 func (s Sources) CopyFrom(other Sources, content string) error {
 	return copyFile(other.path(content), s.path(content))
 }

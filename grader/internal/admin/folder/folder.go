@@ -1,5 +1,6 @@
-// Package folder is the only code that knows the state of an output folder: its files, their lock, and their older
-// formats. Every write goes through [Folder.Change], and replaces its file atomically.
+// Package folder reads and writes the files in the subfolder "state" of an output folder. No other package knows their names,
+// how they are locked, or their formats in older releases. Every write goes through [Folder.Change], and replaces its file
+// atomically.
 package folder
 
 import (
@@ -12,8 +13,9 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// StateName is the name of the subfolder that holds the state. Unlike the reports it contains the hidden cases, so only the
-// owner can read it, and the group of a shared folder.
+// StateName is the name of the subfolder in which an output folder keeps its state between runs. Unlike the reports, the state
+// contains the hidden cases. Therefore only its owner can read it, and also the owner's group if the output folder is shared
+// with that group.
 const StateName = "state"
 
 // A Folder is the path of an output folder, which need not exist.
@@ -61,8 +63,8 @@ func (f Folder) CheckSchema() error {
 	return nil
 }
 
-// HasState reports whether the folder has the manifest of a run or, if the run was killed before it wrote that, an
-// empty journal.
+// HasState reports whether a run has used the folder. That is the case if the folder has a manifest, or if it has an empty
+// journal, which a run leaves if it is killed before it writes the manifest.
 func (f Folder) HasState() bool {
 	if info, err := os.Lstat(f.path()); err != nil || !info.IsDir() {
 		return false
@@ -74,17 +76,18 @@ func (f Folder) HasState() bool {
 	return err == nil && info.Mode().IsRegular() && info.Size() == 0
 }
 
-// A Mark is a file that exists while the reports are behind the state. It means "unfinished" rather than "finished"
-// so that folders of earlier releases, which wrote no marks, count as finished.
+// A Mark is the name of a marker file in the state folder. The file exists while the reports do not yet reflect the stored
+// state, so it also reveals an interrupted command. Marks signal unfinished work instead of finished work, so that the folders
+// of earlier releases, which wrote no marks, count as finished.
 type Mark string
 
 // The marks.
 const (
-	Unfinished Mark = "unfinished" // a run has changed something, and has not written its reports
-	Deciding   Mark = "deciding"   // a short command has begun to change the decisions, which the reports may lack
+	Unfinished Mark = "unfinished" // a batch or merge has begun to store results, and has not written its reports
+	Deciding   Mark = "deciding"   // a quick command, such as decide or merge, has begun to change the decisions
 )
 
-// Set sets a mark.
+// Set creates the marker file m.
 func (w *Writer) Set(m Mark) error { return writeFile(w.path(string(m)), []byte("\n")) }
 
 // Has reports whether the folder has a mark.
@@ -93,7 +96,7 @@ func (f Folder) Has(m Mark) bool {
 	return err == nil
 }
 
-// MarkFinished removes both marks.
+// MarkFinished removes the marks Unfinished and Deciding, to record that the reports are up to date.
 func (w *Writer) MarkFinished() error {
 	if err := errors.Join(osfile.RemoveIfExists(w.path(string(Unfinished))), osfile.RemoveIfExists(w.path(string(Deciding)))); err != nil {
 		return fmt.Errorf("mark the run as finished: %w", err)

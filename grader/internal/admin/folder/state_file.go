@@ -15,7 +15,7 @@ import (
 
 // This file reads and writes the private files in which the grading of a class keeps its state between runs.
 
-// writeJSON stores an object with a checksum in a file, as [writeFile] does.
+// writeJSON encodes an object as JSON, adds a checksum, and writes it with [writeFile].
 func writeJSON(path string, object any) error {
 	text, err := json.Marshal(object)
 	if err != nil {
@@ -24,7 +24,7 @@ func writeJSON(path string, object any) error {
 	return writeFile(path, append(journal.WithChecksum(text), '\n'))
 }
 
-// readJSON reads what writeJSON wrote.
+// readJSON decodes a file that writeJSON wrote. It returns journal.ErrChecksum if the file was edited or damaged.
 func readJSON(path string, object any) error {
 	text, err := ReadRegularFile(path)
 	if err != nil {
@@ -48,8 +48,8 @@ func copyFile(from, to string) error {
 	return writeFile(to, text)
 }
 
-// writeFile writes text to a file that only its owner can read, and the group if that can write to its folder. It does nothing if
-// the file already has this content.
+// writeFile writes text to a private file. Only its owner can read the file, and also its group if that group can write to the
+// enclosing folder. writeFile does nothing if the file already has this content.
 func writeFile(path string, text []byte) error {
 	if before, err := ReadRegularFile(path); err == nil && string(before) == string(text) {
 		return nil

@@ -12,30 +12,32 @@ import (
 	"isrgrade/grader/result"
 )
 
-// storedFacts is the file of facts of any release. Releases 1.4.0 and 1.5.0 stored the present decisions, and no log.
+// storedFacts is the content of facts.json, with the fields of all releases, so that any of them can be decoded. Releases 1.4.0
+// and 1.5.0 had no log. They stored only the current decisions, in Written, RemovedEarlier, Given and Merged.
 type storedFacts struct {
 	decision.Store
-	Records        []storedRecord              `json:"log"` // it hides the log of Store
+	Records        []storedRecord              `json:"log"` // decoded instead of Store.Log, which has the same JSON key
 	Written        map[string]decision.Written `json:"decisions"`
 	RemovedEarlier decision.Overrides          `json:"removed"`
 	Given          map[string]storedCommand    `json:"commands"`
 	Merged         map[string]storedCommand    `json:"merged_commands"` // the commands that the shards had at the last merge
-	Filled         []decision.FilledSheet      `json:"filled"`          // release 1.6.0 stored these in place of each person's grade
+	Filled         []decision.FilledSheet      `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
 }
 
 type storedCommand struct {
 	decision.Written
 	Student          students.Student   `json:"student"`
 	AcceptedOverride decision.Override  `json:"covers"`
-	Removed          *decision.Override `json:"removed"` // the removed override whose entry it has settled
+	Removed          *decision.Override `json:"removed"` // a removed override whose warning the command has ended
 	OverrideChanged  bool               `json:"superseded"`
 	Pending          bool               `json:"pending"`
 }
 
-// unknownShard stands for the name of a shard, which release 1.5.0 did not store.
+// unknownShard is the placeholder for the name of the shard that a command came from. Release 1.5.0 did not store that name.
 const unknownShard = "?"
 
-// upgraded returns the store with a log from which the stored decisions follow.
+// upgraded converts the file to the current format. For a release that kept no log, it generates records that yield the stored
+// decisions when they are replayed.
 func (f storedFacts) upgraded() decision.Store {
 	store := f.Store.Clone()
 	log := logUpgrade{&store, map[string]decision.Override{}}
@@ -51,7 +53,8 @@ func (f storedFacts) upgraded() decision.Store {
 		if given.Student.ID != "" && given.Override.Equal(merged.Override) {
 			continue
 		}
-		// The shard's command was replaced or undone in this folder, and the next merge must not bring it back.
+		// The instructor replaced or undid the shard's command in this folder. Record that command followed by an undo, so that
+		// the next merge does not bring it back.
 		log.add(merged.record(unknownShard))
 		store.Add(decision.Record{Kind: decision.Undone, Student: merged.Student})
 	}
@@ -74,11 +77,13 @@ func (f storedFacts) upgraded() decision.Store {
 	return store
 }
 
-// withFilledFile gives the people of a file that release 1.6.0 wrote the scores that they had then.
+// withFilledFile converts release 1.6.0's description of a filled grade sheet to the current format. For each student in the
+// file, it stores the score from that time as the grade that the platform is assumed to have.
 func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.Sheets {
 	for _, id := range slices.Sorted(maps.Keys(file.Scores)) {
 		grade := &uploaded.Grade{Points: new(result.Points)}
-		// Of several submissions in one row, only one with set points was filled in.
+		// If a student had several submissions for one row, the row was filled in only from a submission whose points the
+		// instructor had set. The other submissions, and those without a score, get an empty grade.
 		if isSet, sharesRow := file.PointsSet[id]; sharesRow && !isSet || grade.Points.UnmarshalJSON([]byte(file.Scores[id])) != nil {
 			grade.Points = nil
 		}
@@ -93,7 +98,8 @@ func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.
 	}
 	sheets.SheetEntries = slices.DeleteFunc(sheets.SheetEntries, func(entry decision.Entry) bool {
 		_, inFile := file.Scores[entry.ID]
-		return inFile && entry.Kind == decision.KindNotInSheet // the last sheet was another section's
+		// The student is in this file, so the entry "not in the sheet" came from the sheet of another course section.
+		return inFile && entry.Kind == decision.KindNotInSheet
 	})
 	return sheets.WithFiles("", file.Digest)
 }
@@ -112,8 +118,9 @@ func addOverrides(store *decision.Store, all map[string]decision.Written) {
 	}
 }
 
-// UpgradeFacts completes the store of a release up to 1.3.0, which had no file of facts. The argument m describes the
-// folder's last run, and last holds the facts that the caller has computed from that run's results.
+// UpgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier, which had
+// no facts.json. The argument m describes the folder's last run, and last holds the facts that the caller has computed from
+// that run's results.
 func UpgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
 	all := maps.Clone(last.Overrides)
 	for id, w := range all {
@@ -125,7 +132,7 @@ func UpgradeFacts(store decision.Store, m manifest.Run, last decision.Store) dec
 		default:
 			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
 		}
-		w.FromFirstRun = false // the first run is unknown
+		w.FromFirstRun = false // these releases did not record which overrides the folder's first run had
 		all[id] = w
 	}
 	store.Shown = last.Shown

@@ -6,16 +6,19 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 )
 
-// Release 1.6.0 put the records of shards into the log of the merged folder, and had rules for them in its fold. This file
-// applies those rules once, and stores each outcome as the record of a merge.
+// When release 1.6.0 merged shards, it appended their records directly to the merged folder's log, and applied special rules to
+// them whenever it replayed the log. This file converts such a log. It applies those rules once, and stores each outcome as a
+// record of the kind [decision.Merged].
 
-// storedRecord is a record of any release.
+// storedRecord is a record of the decision log as any release may have stored it.
 type storedRecord struct {
 	decision.Record
-	Shard string `json:"shard"` // the shard from which a merge of release 1.6.0 took it
+	Shard string `json:"shard"` // the shard from which release 1.6.0 merged the record; otherwise ""
 }
 
-// A logUpgrade holds the upgraded log, and the parts that were set in the merged folder itself, which a shard could not change.
+// A logUpgrade converts a stored log record by record, and appends the results to store. The map local holds, by student id,
+// the points, deduction, program and note that commands set in the merged folder itself. In release 1.6.0, a shard's command
+// could not change these values.
 type logUpgrade struct {
 	store *decision.Store
 	local map[string]decision.Override
@@ -43,7 +46,8 @@ func (u logUpgrade) add(stored storedRecord) {
 	u.store.Add(r)
 }
 
-// merged returns the record of a merge that has the effect which a shard's command or undo had.
+// merged converts r, a shard's command or undo, to a record of the kind [decision.Merged] that has the same effect as r had in
+// release 1.6.0.
 func (u logUpgrade) merged(r decision.Record) decision.Record {
 	id := r.Student.ID
 	c, conflicts := u.store.Commands[id], u.store.Conflicts[id]
@@ -59,7 +63,8 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 		if overruled.ChangesGrade() {
 			does := decision.Command{Student: r.Student, Override: overruled}.Describe()
 			conflicts = []decision.Conflict{{Record: r.Identity(), From: r.From, Does: does}}
-		} else if r.Set.SetsScore() && local.SetsScore() || r.Set.Program != "" && local.Program != "" { // the shard now agrees
+		} else if r.Set.SetsScore() && local.SetsScore() || r.Set.Program != "" && local.Program != "" {
+			// The shard now sets the same value as this folder, which resolves any earlier conflict.
 			conflicts = nil
 		}
 		c = withShardFacts(c, r, set, local, isLocal)
@@ -70,7 +75,9 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 	return merged
 }
 
-// splitParts separates the parts of a shard's command that applied from those that differed from a local part.
+// splitParts divides set, the values of a shard's command, in the way of release 1.6.0. The result applied has the values that
+// took effect. The result overruled has those that did not, because local, the merged folder's own command, had set different
+// ones.
 func splitParts(set, local decision.Override) (applied, overruled decision.Override) {
 	applied = set
 	if local.SetsScore() && set.SetsScore() {
@@ -84,13 +91,17 @@ func splitParts(set, local decision.Override) (applied, overruled decision.Overr
 			overruled.Program = set.Program
 		}
 	}
-	if !applied.ChangesGrade() && (set.ChangesGrade() || local.Note != "") { // the note explained what did not apply
+	// Drop the shard's note if none of the changes to the grade that it explained took effect, or if the shard's command
+	// changes no grade and the merged folder has its own note.
+	if !applied.ChangesGrade() && (set.ChangesGrade() || local.Note != "") {
 		applied.Note = ""
 	}
 	return applied, overruled
 }
 
-// withShardFacts returns a command with the facts that it had after the shard's record r.
+// withShardFacts returns the command c with the facts that release 1.6.0 gave it after the shard's record r. If the merged
+// folder had its own command (isLocal) about the same files and score, the settled entries of both are combined. Otherwise the
+// shard's facts replace those of c, unless the folder's own command changes the grade.
 func withShardFacts(c decision.Command, r decision.Record, applied, local decision.Override, isLocal bool) decision.Command {
 	switch {
 	case isLocal && c.Facts.Files == r.Facts.Files && c.Facts.Score == r.Facts.Score:

@@ -26,15 +26,15 @@ type Journal struct {
 	file        *os.File
 	size        int64                          // the offset of the end of the last complete line
 	ByID        map[string]Position            // the latest record of each submission
-	ByRunDigest map[[sha256.Size]byte]Position // records that identical submissions can reuse; no judge errors
+	ByRunDigest map[[sha256.Size]byte]Position // results that an identical submission can reuse, by Key.RunDigest; no judge errors
 	// Invalid lists the edited or damaged lines, except those whose submission has a valid later line.
 	Invalid []InvalidLine
 	history map[string][]Position
 	sync    func() error // flushes the file to disk
 }
 
-// Position locates a record in the file, and summarizes its key, the digests of all that the result
-// depends on.
+// Position locates a record in the journal's file. It also holds the record's [Key], so that a caller can tell whether the
+// result is still valid without reading it.
 type Position struct {
 	Offset         int64
 	length         int
@@ -42,13 +42,13 @@ type Position struct {
 	SettingsDigest [sha256.Size]byte // Key.WithoutContent().Digest
 	Key            Key
 	GraderDigest   string // Key.Grader, the digest of the isrgrade executable
-	IsJudgeError   bool   // the grader itself failed
+	IsJudgeError   bool   // whether the grader itself failed on the submission
 	// noChecksum is set if the line was written by the first release 1.0.0, which had no
 	// checksums.
 	noChecksum bool
 }
 
-// record is one line, without the checksum that follows it.
+// record is the JSON form of one line of the journal, without the checksum at the end of the line.
 type record struct {
 	ID     string          `json:"id"`
 	Key    Key             `json:"key"`
@@ -61,7 +61,7 @@ var ErrBusy = errors.New("the journal is in use")
 // InvalidLine is a line that was edited or damaged.
 type InvalidLine struct {
 	Path string
-	Line int    // from 1
+	Line int    // the line number, counted from 1
 	ID   string // the id of the submission; "" if it is unreadable
 	Err  error
 }
@@ -81,7 +81,8 @@ func Open(path string) (*Journal, error) {
 	return j, nil
 }
 
-// Hold opens the file at path with a shared lock, and reads nothing. It fails if another run is writing to it.
+// Hold opens the journal at path and takes a shared lock, which keeps writers out until the returned file is closed. It does
+// not read the file. It returns ErrBusy if another run is writing to the journal.
 func Hold(path string) (*os.File, error) {
 	file, err := os.Open(path)
 	if err != nil {
@@ -128,7 +129,8 @@ func (j *Journal) prepare() error {
 	if err := lock(j.file, osfile.Exclusive); err != nil {
 		return err
 	}
-	if err := osfile.SyncFolder(filepath.Dir(j.path)); err != nil { // the file may be new
+	// Open may have just created the file. Sync its folder, so that the file survives a crash.
+	if err := osfile.SyncFolder(filepath.Dir(j.path)); err != nil {
 		return err
 	}
 	if err := j.load(); err != nil {
@@ -167,7 +169,7 @@ func (j *Journal) load() error {
 			j.reject(torn...)
 			j.index(summary, Position{Offset: offset, length: len(line), noChecksum: !anyChecksum})
 			torn, j.size = nil, end
-		case errors.Is(err, ErrChecksum): // complete, but edited
+		case errors.Is(err, ErrChecksum): // the line is complete, so it was edited and not cut off by a killed run
 			j.reject(append(torn, invalid)...)
 			torn, j.size = nil, end
 		default:
@@ -282,7 +284,8 @@ func (j *Journal) Had(id, content string) bool {
 	return slices.ContainsFunc(j.history[id], func(at Position) bool { return at.Key.Content == content })
 }
 
-// Precedes reports whether a submission has had the files with both digests, and those with the first one earlier.
+// Precedes reports whether a submission has had results for both digests, content and other, and had its first result for
+// content before its first result for other.
 func (j *Journal) Precedes(id, content, other string) bool {
 	first := slices.IndexFunc(j.history[id], func(at Position) bool { return at.Key.Content == content || at.Key.Content == other })
 	return first >= 0 && j.history[id][first].Key.Content != other && j.Had(id, other)

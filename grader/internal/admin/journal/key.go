@@ -8,7 +8,7 @@ import (
 // Key identifies everything that a result depends on. Each field is a SHA-256 digest in hex. Equal keys
 // yield the same result, apart from time and memory use.
 type Key struct {
-	Content string `json:"content"` // what was handed in
+	Content string `json:"content"` // the files that were handed in
 	Suite   string `json:"suite"`   // cases and right answers
 	Weights string `json:"weights"` // case weights; changing them needs no new runs
 	Options string `json:"options"` // limits, tolerated output differences, level of confinement
@@ -80,8 +80,8 @@ func PartNames(parts []Part) []string {
 	return names
 }
 
-// CountsIn reports whether a result with this key counts in a run with the given settings. That of another build of
-// isrgrade always does, so that upgrading changes no grade.
+// CountsIn reports whether a stored result with this key is valid in a run whose key is settings. It is valid if it was graded
+// with the same settings. A result from another build of isrgrade is always valid, so that upgrading isrgrade changes no grade.
 func (k Key) CountsIn(settings Key) bool {
 	return k.Grader != settings.Grader || len(k.WithoutContent().Diff(settings)) == 0
 }

@@ -9,9 +9,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Early releases did not record the track or the dialect (the input and output format) in their
-// results. These are the only track of the first release 1.0.0, and the only dialect of both
-// releases 1.0.0.
+// Early releases did not record the track or the dialect (the input and output format) in their results, because they had only
+// one. Two releases were called 1.0.0. firstTrack is the only track of the first, and firstDialect is the only dialect of both.
 const (
 	firstTrack   = "isr"
 	firstDialect = "handout"
@@ -40,7 +39,8 @@ func withDefaults(key Key, result result.Result) result.Result {
 	if key.IsFromFirstRelease() {
 		result.Track = cmp.Or(result.Track, firstTrack)
 	}
-	if key.Grader != "" { // every release has stored the digest of its executable
+	// Every release has set key.Grader, so this condition holds for any result that isrgrade itself has stored.
+	if key.Grader != "" {
 		result.Dialect = cmp.Or(result.Dialect, firstDialect)
 	}
 	return result

@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 )
 
-// This file checks that a run fits the output folder of an earlier one.
+// This file checks that a new run may reuse an existing output folder, which must hold the same shard, track and class.
 
 // ShardError reports that an output folder belongs to another shard.
 type ShardError struct {
@@ -35,7 +35,7 @@ func (e *OtherTrackError) Error() string {
 // would be lost.
 type OtherClassError struct {
 	Out        string
-	Has, Wants string // the class folders of the earlier run and of this run
+	Has, Wants string // the folders of submissions of the earlier run and of this run
 	Count      int    // the number of submissions that have results in Out
 }
 
@@ -44,13 +44,15 @@ func (e *OtherClassError) Error() string {
 		e.Out, e.Count, e.Has, e.Wants, e.Out)
 }
 
-// CheckClass prevents a gradebook from being replaced by that of another class: at least one
-// earlier submission must still be present, even if the folder has moved. It returns the graded
-// submissions that are gone.
+// CheckClass prevents the results in the output folder out from being replaced by those of another class. The receiver
+// describes the folder's last run, and entries holds the submissions of the new run, from the folder in. The two count as the
+// same class if they share at least one submission id, whatever their paths. CheckClass returns the submissions that were
+// graded earlier and are not in entries, or an *OtherClassError.
 func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []students.Student) (gone []students.Student, err error) {
 	inClass := map[string]bool{}
 	for _, entry := range entries {
-		inClass[entry.ID] = inClass[entry.ID] || !entry.IsAbsent() // an absent student has points from the instructor, but no files
+		// An entry without files exists only because the instructor set points, so it does not count as a submission.
+		inClass[entry.ID] = inClass[entry.ID] || !entry.IsAbsent()
 	}
 	count, anyPresent := 0, false
 	for _, stored := range m.Entries {
@@ -69,8 +71,8 @@ func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []stude
 	return gone, nil
 }
 
-// MergeGone concatenates lists of gone submissions, without duplicates and without those that are back in
-// entries.
+// MergeGone combines several values of [Run.Gone] into one list. It omits duplicates, and the students who have a submission in
+// entries again.
 func MergeGone(entries []students.Student, lists ...[]students.Student) []students.Student {
 	skip := map[string]bool{}
 	for _, entry := range entries {

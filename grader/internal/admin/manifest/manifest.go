@@ -1,5 +1,5 @@
-// Package manifest describes the run that an output folder holds: its settings, students and overrides. It reads and
-// writes nothing.
+// Package manifest defines the manifest of an output folder, which describes the folder's last run: its settings, students and
+// overrides. The package does no I/O; package folder reads and writes the manifest.
 package manifest
 
 import (
@@ -12,8 +12,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The schema of a run is SchemaPrefix and a number. Every release refuses a folder whose number is higher than its own.
-// Raise SchemaNumber whenever an older release would lose something that this one stores.
+// Run.Schema, the version of an output folder's format, consists of SchemaPrefix and a number. Every release refuses a folder
+// whose number is higher than its own SchemaNumber. Raise SchemaNumber whenever an older release would lose something that this
+// one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
 	SchemaNumber = 5
@@ -27,40 +28,45 @@ type Run struct {
 	Site    string             `json:"site,omitempty"`   // the web site that the pages link to
 	Date    string             `json:"date,omitempty"`   // the date of the run
 	Time    time.Time          `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
-	Folder  string             `json:"folder,omitempty"` // the absolute path of the class's folder
+	Folder  string             `json:"folder,omitempty"` // the absolute path of the folder of submissions
 	Shard   Shard              `json:"shard"`
 	Show    result.Show        `json:"show"`             // how much the reports reveal of hidden cases
-	Key     journal.Key        `json:"key"`              // digests of the run's settings; Content is empty
+	Key     journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
 	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
-	// Feedback is the platform for which the pages are also written into a zip file, or "".
+	// Feedback is the learning platform for which the students' pages are also packed into feedback.zip, or "" for none.
 	Feedback string `json:"feedback,omitempty"`
-	// FirstSuite is the digest of the cases (Key.Suite) as the first release 1.0.0 computed it.
+	// FirstSuite is the digest of this run's cases (Key.Suite), computed in the way of the first of the two releases called
+	// 1.0.0. It can be compared with the keys of the results that that release stored.
 	FirstSuite string `json:"first_suite,omitempty"`
-	// PageShow replaces Show for the pages of individual submissions. It is indexed by submission id.
+	// PageShow holds, by submission id, the exceptions to Show for single students' pages. They come from running batch with
+	// both --only and --show.
 	PageShow  map[string]result.Show `json:"page_show,omitempty"`
 	Overrides decision.Overrides     `json:"overrides,omitempty"` // the instructor's manual corrections of grades
-	// MergedOverrides holds the overrides that the other folders had at the last merge into this one. The next merge
-	// uses it to tell which overrides a new folder has changed.
+	// MergedOverrides holds the overrides that the other folders had at the last merge into this one. The next merge compares
+	// the overrides of a newly graded folder with them, to tell which have changed (see [decision.Store.MergeOverride]).
 	MergedOverrides decision.Overrides `json:"merged_overrides,omitempty"`
-	// Programs holds the programs that commands had asked for when the run began, by id.
+	// Programs holds, by student id, the programs that the instructor had chosen with "decide --program" when the run began. A
+	// choice that differs from this one has not been graded yet.
 	Programs map[string]string `json:"programs,omitempty"`
-	// Bases is no longer written. It is read to upgrade a folder of release 1.2.0 or 1.3.0.
+	// Bases holds, by student id, the facts that each override was written for, as releases 1.2.0 and 1.3.0 stored them. It is
+	// no longer written, and is read only to upgrade a folder of those releases.
 	Bases map[string]OverrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
-	Gone        []students.Student  `json:"gone,omitempty"`
-	Rollbacks   map[string]Rollback `json:"returns,omitempty"` // by id
+	Gone []students.Student `json:"gone,omitempty"`
+	// Rollbacks holds, by id, the submissions that have gone back to older files.
+	Rollbacks   map[string]Rollback `json:"returns,omitempty"`
 	HiddenCases int                 `json:"hidden_cases,omitempty"`
 
-	Settings      []byte                  `json:"settings,omitempty"` // the caller's encoding of the grading options
-	Values        map[string]string       `json:"values,omitempty"`   // as in [Stated]
-	Named         []string                `json:"named,omitempty"`    // as in [Stated]
-	Dropped       map[string]string       `json:"dropped,omitempty"`  // see [DroppedSettings]
+	Settings      []byte                  `json:"settings,omitempty"` // the grading options, in an encoding that the caller chooses
+	Values        map[string]string       `json:"values,omitempty"`   // the value of each setting; see [Stated]
+	Named         []string                `json:"named,omitempty"`    // the settings that were set explicitly; see [Stated]
+	Dropped       map[string]string       `json:"dropped,omitempty"`  // earlier values of settings; see [DroppedSettings]
 	Config        ConfigFile              `json:"config,omitzero"`
-	UnreadConfig  string                  `json:"unread_config,omitempty"`  // see [Stated.Unread]
+	UnreadConfig  string                  `json:"unread_config,omitempty"`  // a warning about an unread grading.yaml; see [Stated]
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
 	EarlierScores map[string]EarlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
-	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score that change affected
+	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score changed with the settings
 	// Ungraded lists the submissions that have no current result because of --only.
 	Ungraded []string `json:"ungraded,omitempty"`
 }
@@ -69,20 +75,24 @@ type Run struct {
 type EarlierScore struct {
 	Content string        `json:"content"` // the digest of the submission
 	Score   result.Points `json:"score"`
-	Changed []string      `json:"changed"` // the settings, as messages name them
+	Changed []string      `json:"changed"` // the settings that changed, under the names that messages use
 }
 
-// OverrideBasis is what releases 1.2.0 and 1.3.0 stored of the facts that an override was written for.
+// An OverrideBasis describes a submission at the time when its override was written. Releases 1.2.0 and 1.3.0 stored it, and
+// later ones store [decision.Facts] instead.
 type OverrideBasis struct {
 	Content string `json:"content"`            // the digest of the submission at that time
-	Changed bool   `json:"changed,omitempty"`  // the submission has another digest now
-	Score   string `json:"measured,omitempty"` // as in decision.Facts; "" if unknown
-	Absent  bool   `json:"absent,omitempty"`   // the student had no submission
+	Changed bool   `json:"changed,omitempty"`  // whether the submission has changed since then
+	Score   string `json:"measured,omitempty"` // the measured score at that time; "" if unknown
+	Absent  bool   `json:"absent,omitempty"`   // whether the student had no submission then
 }
 
-// Known returns all students whom the output folder knows, in the order in which a name is looked up: those with a submission,
-// those without one, those whose submission is gone, and those whom only a decision or a sheet names. If missing is not nil, it
-// is used for the students without a submission, since the roster knows more of their names than the run does.
+// Known returns all students whom the output folder knows, in the order in which they are searched for a name: students with a
+// submission, students of the roster without one, students whose submission is gone, and students who occur only in a decision
+// or a grade sheet. A student may occur more than once.
+//
+// The run stores only the id and name of a student without a submission. A caller that has the roster can pass these students
+// as missing, with their logins and email addresses. Otherwise missing is nil.
 func (m Run) Known(facts decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
 	inSheets := facts.Rows.Students()
@@ -105,7 +115,8 @@ func (m Run) Known(facts decision.Store, missing []students.Student) []students.
 	return known
 }
 
-// Person returns a student, who may have no submission, with a note.
+// Person returns the id and name of a student together with the given note, for use in a message. The student need not have a
+// submission.
 func (m Run) Person(id string, facts decision.Store, note string) result.Person {
 	person := result.Person{ID: id, Note: note}
 	known := m.Entries
@@ -118,7 +129,8 @@ func (m Run) Person(id string, facts decision.Store, note string) result.Person 
 	return person
 }
 
-// A student has the platform's id with a submission, and the roster's id without one.
+// A student's id can change between runs: it is the platform's id while the student has a submission, and the roster's id
+// otherwise. The following two methods find the id that a student had in an earlier run.
 
 // OverrideID returns the id under which the run stored the override of a submission's author. It
 // is one of the roster's ids (entry.Keys) instead of entry.ID if the author had no submission then.
@@ -135,7 +147,8 @@ func (m Run) OverrideID(entry students.Student) string {
 	return entry.ID
 }
 
-// FormerID returns the id that a student of a later run, which has the given entries, had in the run that m describes.
+// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument entries holds the
+// submissions of the later run. If it finds no other id, FormerID returns id.
 func (m Run) FormerID(id string, entries []students.Student) string {
 	if at := students.Index(entries, id); at >= 0 && !entries[at].IsAbsent() {
 		return m.OverrideID(entries[at])

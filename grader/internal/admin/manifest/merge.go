@@ -8,10 +8,12 @@ import (
 	"isrgrade/grader/result"
 )
 
-// WithStudent returns the run with all that another run says about one student. If that run does not have the student's
-// submission, neither does the result. The caller sorts the entries.
+// WithStudent returns m with one student's data replaced by that of the other run: the submission, the chosen program, and the
+// mismatches with the roster. If the other run has no submission of that student, neither does the result. The caller must sort
+// Entries afterwards.
 func (m Run) WithStudent(id string, other Run) Run {
-	var keys []string // the roster lists a student without a submission under one of these
+	// keys collects the student's ids in the roster. Roster.Missing lists a student who has no submission under one of them.
+	var keys []string
 	for _, entries := range [][]students.Student{m.Entries, other.Entries} {
 		if at := students.Index(entries, id); at >= 0 {
 			keys = slices.Concat(keys, entries[at].Keys)
@@ -37,7 +39,7 @@ func (m Run) WithStudent(id string, other Run) Run {
 	return m
 }
 
-// replace returns ours with the elements that match taken from theirs instead.
+// replace returns a copy of ours without the elements that match, followed by the elements of theirs that match.
 func replace[T any](ours, theirs []T, matches func(T) bool) []T {
 	ours = slices.DeleteFunc(slices.Clone(ours), matches)
 	for _, element := range theirs {

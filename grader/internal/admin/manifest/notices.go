@@ -14,7 +14,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Index returns the input of the list "Needs your attention" for a run. The caller adds the results and the decisions.
+// Index returns the data from which package attention computes the list "Needs your attention" for this run. The caller must
+// add the summaries of the results, and the decisions.
 func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	notices := attention.Notices{
 		Warnings: m.Warnings, Rescored: m.Rescored, Settings: m.SettingsToCheck(), Entries: append(m.entriesWithoutEffect(facts), m.rollbackEntries()...),
@@ -23,7 +24,7 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	switch {
 	case m.Config.Path != "":
 		notices.ConfigFile = filepath.Base(m.Config.Path)
-	case len(m.Overrides) > 0: // an earlier release did not store the name
+	case len(m.Overrides) > 0: // earlier releases stored the overrides, but not the name of their file
 		notices.ConfigFile = "your configuration file"
 	}
 	withoutResult := map[string]bool{}
@@ -41,7 +42,9 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 		}
 	}
 	index := attention.Index{Title: m.Title, Date: m.Date, OtherCases: otherCases, Notices: notices}
-	if m.Roster != nil { // a student's entries belong to the folder that has the result
+	// Omit the roster's mismatches for the students who have no result in this folder, for example because another shard grades
+	// them. The folder that has the result lists them.
+	if m.Roster != nil {
 		roster, elsewhere := *m.Roster, func(p result.Person) bool { return withoutResult[p.ID] }
 		roster.Unknown = slices.DeleteFunc(slices.Clone(roster.Unknown), elsewhere)
 		roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), elsewhere)
@@ -51,13 +54,15 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	return index
 }
 
-// inThisShard returns the students whose first submission is in this shard. Their entry is decided by that submission's id.
+// inThisShard takes students who have several submissions, and returns those whose first submission belongs to this shard. The
+// warning about such a student is listed under the id of the first submission, so only that shard should show it.
 func (m Run) inThisShard(students []result.PersonSubmissions) []result.PersonSubmissions {
 	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool { return !m.Shard.Has(cmp.Or(s.Submissions...)) })
 }
 
-// entriesWithoutEffect lists the decisions that do not apply: removed overrides, those that a merge did not take, and
-// commands whose program was not graded.
+// entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect: overrides
+// that were removed from the configuration file, decisions that a merge rejected, and commands that choose a program which has
+// not been graded yet or is not in the submission.
 func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	add := func(entry decision.Entry, note string) {
@@ -83,15 +88,18 @@ func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	return entries
 }
 
-// IsPending reports whether a choice of program waits for the next run; "" is isrgrade's own choice. A student without a submission has nothing to wait for.
+// IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so that
+// another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student without a
+// submission.
 func (m Run) IsPending(id, program string) bool {
 	return program != m.Programs[id] && slices.ContainsFunc(m.Entries, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
 }
 
-// ConfigName names the configuration file in a sentence.
+// ConfigName returns the path of the configuration file for use in a message, or a general phrase if the path is unknown.
 func (m Run) ConfigName() string { return cmp.Or(m.Config.Path, "your configuration file") }
 
-// inSeveralSections returns the students who have different files in several sections.
+// inSeveralSections returns the students who have handed in different files in several sections of the course, each with the
+// ids of those submissions.
 func (m Run) inSeveralSections() []result.PersonSubmissions {
 	var students []result.PersonSubmissions
 	for _, entry := range m.Entries {
@@ -108,7 +116,7 @@ func (m Run) inSeveralSections() []result.PersonSubmissions {
 	return students
 }
 
-// Decisions describes the commands and the overrides of a run for the reports.
+// Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
 func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 	all, inSheets := map[string]decision.Decision{}, facts.Rows.Students()
 	for id, joint := range facts.Joint(m.Overrides) {
@@ -116,7 +124,8 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 		inForce := facts.Overrides[id]
 		if c.Accepts(override) {
 			inForce = decision.Written{Override: c.Override, Facts: c.Facts}
-		} else if !inForce.Override.Equal(override) { // the override has no facts until its student has a result
+			// The log does not have this override yet, because an override is recorded only once its student has a result.
+		} else if !inForce.Override.Equal(override) {
 			continue
 		}
 		d := decision.Decision{

@@ -8,14 +8,17 @@ import (
 	"isrgrade/grader/internal/admin/journal"
 )
 
-// A Rollback records that a submission went back to files that later ones had replaced. Usually someone has graded an old
-// download, but the student may also have handed in the old files again, so the instructor decides. It is stored because the
-// journal cannot tell it from an undone choice of a program, which also changes the digest.
+// A Rollback records that a submission went back to older files, which newer ones had already replaced. Usually the instructor
+// has graded an old download by mistake. But the student may also have handed in the old files again, so the rollback is listed
+// for the instructor to decide.
+//
+// Rollbacks are stored in the manifest because they cannot be derived from the journal. There, undoing a choice of program
+// looks the same, since it also brings back an earlier digest.
 type Rollback struct {
-	Files string    `json:"files"` // the digest of the files that are graded; the record ends when they change
+	Files string    `json:"files"` // the digest of the graded files; the rollback is dropped when they change
 	Newer string    `json:"newer"` // the digest of the files that had replaced the old ones
-	Time  time.Time `json:"time"`  // of the run that found it
-	// Reverted is set once a merge has kept the newer files.
+	Time  time.Time `json:"time"`  // the time of the run that found the rollback
+	// Reverted is set if a merge has undone the rollback, by taking the newer files from another folder.
 	Reverted bool `json:"reverted,omitempty"`
 }
 
@@ -41,21 +44,26 @@ func (m Run) rollbackEntries() []decision.Entry {
 	return entries
 }
 
-// HasOpenRollback reports whether a student's older files are graded, and no decision has accepted that.
+// HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
+// reverted by a merge nor accepted by a decision.
 func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
 	r, found := m.Rollbacks[id]
 	return found && !r.Reverted && !slices.Contains(m.Decisions(facts)[id].Evaluate().Settled, r.entry(id).Key())
 }
 
-// A Step describes the files of a submission from one run to the next, by their digests.
+// A Step describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].
 type Step struct {
-	ID        string
-	From, To  string // the last files that were graded, and the present ones
-	SameFiles bool   // the last reports show the present files, perhaps with another digest
+	ID       string
+	From, To string // the digests of the files that were last graded, and of the current files
+	// SameFiles is set if the current files are those that the last reports showed. From and To may differ even then, because
+	// the digest also depends on the release and on the chosen program.
+	SameFiles bool
 	Time      time.Time
 }
 
-// RollbackAfter returns the record that a submission has in the run after m, if any.
+// RollbackAfter returns the rollback to record for a submission in the run that follows m, and whether there is one. A rollback
+// from m is carried over as long as the files stay the same. Otherwise there is a rollback if the journal shows that the
+// current files are older than those that they replace.
 func (m Run) RollbackAfter(step Step, facts decision.Store, results *journal.Journal) (Rollback, bool) {
 	last, found := m.Rollbacks[step.ID]
 	if found && (last.Files == step.To || last.Files == step.From && step.SameFiles) {
@@ -64,11 +72,15 @@ func (m Run) RollbackAfter(step Step, facts decision.Store, results *journal.Jou
 	}
 	next := Rollback{Files: step.To, Newer: step.From, Time: step.Time}
 	switch {
-	case m.HasOpenRollback(step.ID, facts): // going on to the newer files corrects the return
+	// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
+	// those again ends the rollback.
+	case m.HasOpenRollback(step.ID, facts):
 		next.Newer = last.Newer
 	case step.SameFiles:
 		return Rollback{}, false
-	case found && !last.Reverted && last.Newer == step.To: // the accepted return has made these files the old ones
+	// The instructor accepted the last rollback, so the files that it displaced now count as the old ones. Going back to them
+	// is a new rollback.
+	case found && !last.Reverted && last.Newer == step.To:
 		return next, true
 	}
 	return next, results.Precedes(step.ID, step.To, next.Newer)

@@ -8,15 +8,18 @@ import (
 	"strings"
 )
 
-// Stated describes the settings of a run, so that the reports can list those that it dropped by accident. A setting
-// is identified by its path in grading.yaml, such as "suites.hidden.seed".
+// Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn of
+// settings that have changed by accident since the last run (see [DroppedSettings]). A setting is identified by its path in
+// grading.yaml, such as "suites.hidden.seed".
 type Stated struct {
 	Values map[string]string // the settings of this run, as YAML; a setting without a value is absent
-	// LastValues are those of the last run, decoded from Run.Settings. They are needed for folders of release 1.3.0.
+	// LastValues holds the settings of the last run, decoded from Run.Settings. [DroppedSettings] needs them for a folder of
+	// release 1.3.0, which has no Run.Values.
 	LastValues map[string]string
-	Named      []string   // the settings, or groups of them, that a flag or the configuration file names
+	Named      []string   // the settings, or groups of settings, that a flag or the configuration file sets explicitly
 	File       ConfigFile // the last configuration file that was given
-	// Unread is a warning that the current folder has a grading.yaml with other settings than the run's, or "".
+	// Unread is the text of a warning that the working directory has a grading.yaml which this run did not read, and whose
+	// settings differ from the run's. It is "" if there is nothing to warn of.
 	Unread string
 }
 
@@ -28,16 +31,19 @@ func (s Stated) ChangesSeed() bool {
 	return before != "" && now != "" && before != now
 }
 
-// ConfigFile identifies a configuration file as a run read it.
+// ConfigFile identifies a configuration file, and the content that it had when a run last read it.
 type ConfigFile struct {
-	Path    string `json:"path"`              // absolute
-	Digest  string `json:"digest"`            // of its content
-	Changed bool   `json:"changed,omitempty"` // it has other content now, which this run did not read
+	Path    string `json:"path"`              // an absolute path
+	Digest  string `json:"digest"`            // the digest of the content that was read
+	Changed bool   `json:"changed,omitempty"` // whether the file has been edited since it was last read
 }
 
-// DroppedSettings returns the earlier values of the settings that this run or one before it changed without naming
-// them. A hidden seed that this run replaces is included even if the run names the new one: the usual cause is a lost
-// grading.yaml that init has written again, and the old seed is then stored nowhere else.
+// DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path. A
+// setting counts as dropped if this run or an earlier one changed its value without setting it explicitly, for example because
+// a flag was forgotten. It stays in the result until a run restores its value or sets it explicitly.
+//
+// A changed hidden seed is included even if the new seed is explicit. The usual cause is that grading.yaml was lost and
+// "isrgrade init" wrote a new one, and the old seed is then stored nowhere else.
 func DroppedSettings(last Run, stated Stated) map[string]string {
 	dropped := map[string]string{}
 	if last.Values != nil {
@@ -59,11 +65,13 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 	return dropped
 }
 
-// SettingsToCheck describes the dropped settings, and a configuration file that is not in force.
+// SettingsToCheck returns a warning for each dropped setting (see [DroppedSettings]), and for a configuration file whose
+// current content the run did not use.
 func (m Run) SettingsToCheck() []string {
 	var texts []string
 	for _, path := range slices.Sorted(maps.Keys(m.Dropped)) {
-		if path == hiddenSeed && m.Values[path] != "" { // the seed that is in force must not be shown
+		// The general message below prints the current value, which would reveal the seed of the hidden cases.
+		if path == hiddenSeed && m.Values[path] != "" {
 			texts = append(texts, fmt.Sprintf("the hidden seed has changed; in grading.yaml, write %s to undo that, or run batch again with the new seed to confirm it",
 				nestedYAML(path, m.Dropped[path])))
 			continue

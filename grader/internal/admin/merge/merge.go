@@ -1,5 +1,6 @@
-// Package merge works out what an output folder holds once other folders are added to it: either the shards of a class, or
-// copies of a whole folder. It only reads; the caller copies the results and stores the outcome.
+// Package merge computes what an output folder should hold after other output folders are merged into it. These are either the
+// shards of a class, or copies of a folder with the whole class. The package writes nothing; the caller copies the results and
+// stores the outcome.
 package merge
 
 import (
@@ -14,28 +15,31 @@ import (
 	"isrgrade/grader/internal/intake"
 )
 
-// A Target is the output folder before the merge.
+// A Target is the output folder into which the others are merged, as it was before the merge.
 type Target struct {
 	Source      *Source
-	Interrupted bool           // its last run is unfinished
-	Stamp       decision.Stamp // of the records that the merge adds to the log
+	Interrupted bool           // whether the folder's last run is unfinished
+	Stamp       decision.Stamp // the time and user for the records that the merge adds to the decision log
 }
 
-// A Merger holds the merge of the classes that were added so far. Its maps are indexed by student id.
+// A Merger accumulates the outcome of a merge. It starts with the state of the target folder, and [Merger.Add] merges other
+// folders into that state. Its maps are indexed by student id.
 type Merger struct {
-	Run         manifest.Run
-	Facts       decision.Store
-	Settings    *Source                     // the folder whose settings, cases and roster Run has
-	InShards    map[string]decision.Written // as in [decision.Run]
-	Arrived     decision.Arrivals           // as in [decision.Run]
-	Kept, Taken []string                    // what was newer in the output folder, and the decisions that changed, in words
+	Run      manifest.Run
+	Facts    decision.Store
+	Settings *Source                     // the folder from which Run takes its settings, cases and roster
+	InShards map[string]decision.Written // the other folders' overrides, with the facts that they were written for
+	Arrived  decision.Arrivals           // when the files that count were downloaded
+	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version was
+	// kept instead of another folder's. Taken describes the decisions that the merge has changed.
+	Kept, Taken []string
 
 	own     Target
-	holders map[string]*Source // the folder that has each student's result; the output folder by default
+	holders map[string]*Source // the folder whose result counts for each student; no key means the target
 	added   []*Source
 }
 
-// Into returns the merge of nothing into an output folder.
+// Into returns a Merger that starts with the state of the target folder.
 func Into(own Target) *Merger {
 	return &Merger{
 		Run: own.Source.Run, Facts: own.Source.Facts, Settings: own.Source, own: own,
@@ -43,7 +47,7 @@ func Into(own Target) *Merger {
 	}
 }
 
-// Add merges one class into m.Run and m.Facts.
+// Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
 func (m *Merger) Add(class Class) error {
 	theirs, ours := class.run(), m.Run
 	m.addResults(class, theirs)
@@ -68,12 +72,14 @@ func (m *Merger) Add(class Class) error {
 func (m *Merger) present() []students.Student {
 	var list *students.Roster
 	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
-		list, _ = students.ParseRoster(stored.File, stored.Content) // without it, the students only lack their other ids
+		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
+		list, _ = students.ParseRoster(stored.File, stored.Content)
 	}
 	return append(slices.DeleteFunc(slices.Clone(m.Run.Entries), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
 }
 
-// addDecisions merges the logs of a class into m.Facts, and returns the overrides of the merged class, which had ours.
+// addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
+// ours is m.Run as it was before class was added.
 func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides {
 	present, isNew := m.present(), len(m.Facts.Shown) == 0
 	m.Facts.Follow(present, m.own.Stamp)
@@ -101,7 +107,7 @@ func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides
 		}
 	}
 	if len(overrides) == 0 {
-		return nil // as after a run without any
+		return nil // not an empty map, to match the manifest of a batch without overrides
 	}
 	return overrides
 }

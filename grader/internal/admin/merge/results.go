@@ -14,17 +14,17 @@ import (
 
 // This file decides, for each student, which of two folders has the result that counts after a merge.
 
-// A version is what one folder has for a student.
+// A version describes one student's submission and result in one of the two folders that are being merged.
 type version struct {
-	files    string    // their digest; "" without a submission
-	since    time.Time // when they were downloaded, or found gone; zero in the folder of an earlier release
+	files    string    // the digest of the submitted files; "" without a submission
+	since    time.Time // when the files were downloaded or found to be gone; zero if an earlier release did not store it
 	key      journal.Key
 	hasScore bool
-	record   manifest.Rollback // the zero value for none
-	wentBack bool              // the files had been replaced, and nobody has accepted their return
+	record   manifest.Rollback // the folder's rollback for this student, or the zero value
+	wentBack bool              // whether the files are the result of a rollback that nobody has accepted
 }
 
-// notGraded stands for the digest of files that a folder has never graded.
+// notGraded is the placeholder in version.files for a submission that the folder lists but has never graded.
 const notGraded = "?"
 
 func (f *Source) versionOf(id string, entries map[string]students.Student) version {
@@ -38,16 +38,18 @@ func (f *Source) versionOf(id string, entries map[string]students.Student) versi
 	return v
 }
 
-// HolderOf returns the folder that has a student's result.
+// HolderOf returns the folder whose result counts for a student after the merge.
 func (m *Merger) HolderOf(id string) *Source { return cmp.Or(m.holders[id], m.own.Source) }
 
-// addResults makes m.Run the description of the folder that was graded last, and then replaces each student for whom the
-// other folder has the newer submission.
+// addResults decides, for each student, whether the current result or that of class counts; theirs is the manifest of class.
+// m.Run becomes the manifest of the side that was graded last. Each student whose result is taken from the other side is then
+// copied into m.Run from that side's manifest.
 func (m *Merger) addResults(class Class, theirs manifest.Run) {
 	ours, name := m.Run, class.name()
 	theyAreLater := !ours.Time.After(theirs.Time) || m.own.Interrupted && m.Settings == m.own.Source
 	if ours.Roster != nil && theirs.Roster == nil && ours.Key == theirs.Key && reflect.DeepEqual(ours.Values, theirs.Values) {
-		theyAreLater = false // they would only lose the roster
+		// Both sides have the same settings, but only ours has a roster. Keep our manifest, so that the roster is not lost.
+		theyAreLater = false
 	}
 	earlier := theirs
 	if theyAreLater {
@@ -56,7 +58,8 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		m.Kept = append(m.Kept, "the settings, which are newer than those of "+name)
 	}
 	ourEntries, theirEntries := byID(ours.Entries), byID(theirs.Entries)
-	// A folder that has dropped some of our students was graded on another section, so what we dropped was not withdrawn.
+	// If the other folder lists some of our current submissions as gone, it was last run on another section of the course. The
+	// submissions that it has and we lack then belong to that section and were not withdrawn, so they are taken.
 	isOtherSection := slices.ContainsFunc(theirs.Gone, func(s students.Student) bool { return !ourEntries[s.ID].IsAbsent() })
 	seen, rollbacks := map[string]bool{}, map[string]manifest.Rollback{}
 	for _, student := range slices.Concat(ours.Entries, theirs.Entries) {
@@ -86,16 +89,21 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 	m.Run.Rollbacks = rollbacks
 }
 
-// prefersTheirs reports whether the other folder's version of a student replaces this one's. The journals show which files
-// came first if one folder has had both. Otherwise the times do.
+// prefersTheirs reports whether the other folder's version of a student's submission should replace ours. If the files differ,
+// the newer ones win. If only one side's journal has both sets of files, that side's current files are the newer ones.
+// Otherwise the download times decide. The argument holder is the folder that has the other version, and theyAreLater says
+// whether that side was graded last.
 func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, theyAreLater bool) bool {
 	if own.files == other.files {
-		if theyAreLater { // a failure of the grader does not replace a score
+		// With the same files, the later run wins, unless it has no score (for example, because the grader failed) and we have
+		// a score that is valid under the merged settings.
+		if theyAreLater {
 			return other.hasScore || !own.hasScore || !own.key.CountsIn(m.Run.Key)
 		}
 		return other.hasScore && own.key == other.key && m.HolderOf(id).Journal.ByID[id].IsJudgeError
 	}
-	if other.files == "" { // the other folder may have been graded on a part of the class
+	// Keep our submission. The other folder may lack it only because it was run on a part of the class.
+	if other.files == "" {
 		return false
 	}
 	weHadTheirs := slices.ContainsFunc(append(slices.Clip(m.added), m.own.Source), func(f *Source) bool { return f.Journal.Had(id, other.files) })
@@ -103,7 +111,9 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	switch {
 	case weHadTheirs != theyHadOurs:
 		return theyHadOurs
-	case own.wentBack != other.wentBack && own.files != "" && weHadTheirs: // the time of a return says nothing about its files
+	// Prefer the side without an open rollback. The time of a rollback is recent although its files are old, so comparing the
+	// times would mislead.
+	case own.wentBack != other.wentBack && own.files != "" && weHadTheirs:
 		return own.wentBack
 	case !own.since.Equal(other.since):
 		return other.since.After(own.since)
@@ -111,8 +121,10 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	return theyAreLater
 }
 
-// mergeRollbacks returns the record of the version that counts. If the merge reverts a return, that is listed too, since the
-// student may really have handed in the old files again.
+// mergeRollbacks returns the rollback to record for a student after the merge, and whether there is one. The argument takes
+// says whether the other folder's version won. Normally the result is the winning version's rollback. If the merge undoes the
+// losing version's rollback by keeping the newer files, the result has Reverted set. The instructor is then still told, because
+// the student may really have handed in the old files again.
 func mergeRollbacks(own, other version, takes bool) (manifest.Rollback, bool) {
 	winner, loser := own, other
 	if takes {

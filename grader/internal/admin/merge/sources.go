@@ -34,8 +34,8 @@ func mergeError(remedy, format string, args ...any) error {
 // A Source is an opened output folder: a shard, or a whole class.
 type Source struct {
 	Path    string
-	Run     manifest.Run     // describes its last run
-	Journal *journal.Journal // its stored results
+	Run     manifest.Run     // the manifest of the folder's last run
+	Journal *journal.Journal // the folder's stored results
 	Facts   decision.Store
 }
 
@@ -60,7 +60,8 @@ func Open(path, out string, readFacts func(folder.Folder, manifest.Run, *journal
 	if s.Journal, err = f.ReadJournal(); err != nil {
 		return nil, err
 	}
-	if s.Run, err = f.Manifest(); err == nil { // it may have changed before the lock was free
+	// Read the manifest again, because another process may have changed it while ReadJournal waited for the lock.
+	if s.Run, err = f.Manifest(); err == nil {
 		s.Facts, err = readFacts(f, s.Run, s.Journal)
 	}
 	if err != nil {
@@ -69,7 +70,8 @@ func Open(path, out string, readFacts func(folder.Folder, manifest.Run, *journal
 	return s, nil
 }
 
-// Submissions returns all that the folder has graded, gone or not. They identify its class even after a run on one section.
+// Submissions returns the submissions of the folder's last run, and those that earlier runs graded and that are now gone.
+// Including the latter lets a merge recognize the class even if the last run covered only one section of the course.
 func (f *Source) Submissions() []students.Student { return slices.Concat(f.Run.Entries, f.Run.Gone) }
 
 func (f *Source) decisions() decision.Source {
@@ -79,10 +81,12 @@ func (f *Source) decisions() decision.Source {
 	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Facts}
 }
 
-// A Class is all shards of a class, or one folder with the whole class.
+// A Class is a set of output folders that together hold one whole class: either all of its shards, or a single folder.
 type Class []*Source
 
-// Group returns the sources as one class of shards, or as a class each if they are whole.
+// Group sorts the folders to merge into classes, and checks that they fit together. If any folder is a shard, all folders must
+// be the shards of one class, and Group returns one Class. Otherwise each folder holds the whole class, and becomes its own
+// Class.
 func Group(sources []*Source) ([]Class, error) {
 	first := sources[0]
 	if slices.ContainsFunc(sources, func(f *Source) bool { return !f.Run.Shard.IsWhole() }) {
@@ -115,8 +119,8 @@ func (c Class) holderOf(id string) *Source {
 	return c[slices.IndexFunc(c, func(f *Source) bool { return f.Run.Shard.Has(id) })]
 }
 
-// run describes the whole class. The shards' descriptions differ only in when they ran, in the pages that have their own
-// show setting, and in the submissions that have left the class's folder or gone back to older files.
+// run combines the manifests of the shards into one manifest for the whole class. It starts from the first shard's, because
+// they differ only in their date and time, PageShow, Gone and Rollbacks.
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
 	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
@@ -137,7 +141,7 @@ func (c Class) run() manifest.Run {
 // present exactly once, and that each was graded to the end.
 func checkShards(shards []*Source) error {
 	first := shards[0]
-	seen := map[string]string{} // folders, by shard
+	seen := map[string]string{} // the path of each folder, by the name of its shard
 	for _, shard := range shards {
 		if err := checkSameClass(first, shard); err != nil {
 			return err

@@ -59,7 +59,9 @@ var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
 // mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the ids of the user and
 // of an attachment (see infer_comment_context_from_filename in Canvas).
 func FeedbackName(p Platform, id, program string) string {
-	if strings.Contains(id, "/") { // as in "tue/501": the student has several submissions, but the platform takes one page
+	// An id such as "tue/501" means that the student has submissions in several sections. The platform takes only one page for
+	// each student, so none of these submissions gets a feedback file.
+	if strings.Contains(id, "/") {
 		return ""
 	}
 	item := path.Base(program)
@@ -108,7 +110,7 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 }
 
 // RememberedFeedback returns the platform for which the run in the output folder out wrote feedback, or "". Releases up to
-// 1.9.0 did not store it, so their FeedbackFile tells.
+// 1.9.0 did not store the platform in the manifest, so for their folders it is inferred from the names in FeedbackFile.
 func RememberedFeedback(out string, run manifest.Run) Platform {
 	if run.Feedback != "" {
 		return Platform(run.Feedback)

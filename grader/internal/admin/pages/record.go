@@ -10,7 +10,7 @@ import (
 type Record struct {
 	Inputs  string            `json:"of"`              // a digest of everything the reports depend on
 	Pages   map[string]string `json:"pages,omitempty"` // a digest of the inputs of each student's page, by id
-	Files   map[string]int64  `json:"files"`           // sizes in bytes, by path in the output folder
+	Files   map[string]int64  `json:"files"`           // the size of each report in bytes, by path in the output folder
 	Summary Summary           `json:"summary"`
 }
 

@@ -22,11 +22,13 @@ type Summary struct {
 	// of the submissions that seem to use a different format.
 	Dialect      string
 	OtherDialect []string
-	OtherCases   []string         // the ids of those graded on other cases than the rest of the class
+	OtherCases   []string         // the ids of the submissions graded on other cases than the rest of the class
 	Attention    report.Attention // what the instructor should check before releasing grades
 	StaleSheets  []string         // the line of Attention about grades that still need uploading, if any
-	Absent       int              // students with points but no submission; they are in Count, and in Verdicts as compile errors
-	ConfigFile   string           // as in [report.Notices]
+	// Absent is the number of students who have points from the instructor but no submission. They are included in Count, and
+	// counted as compile errors in Verdicts.
+	Absent     int
+	ConfigFile string // the name of the configuration file that was last used; "" if unknown
 }
 
 // MistakeCount counts the submissions in which the diagnosis named a mistake, separately for its two levels
@@ -78,8 +80,8 @@ func meanAndMedian(scores []result.Points) (mean, median result.Points) {
 func countMistakes(all []report.Summary) []MistakeCount {
 	byID := map[string]*MistakeCount{} // by the id of a mistake, or the description of a behavior
 	for _, student := range all {
-		// A behavior describes a fault that is not in the catalogue, in the words of b.Does. It reproduces every
-		// run, so it counts as certain.
+		// A behavior is a fault that is not in the catalogue, and b.Does describes it. The diagnosis reports a behavior only if
+		// it reproduces the program's output in every run, so it counts as certain.
 		for _, b := range student.Behavior {
 			if byID[b.Does] == nil {
 				byID[b.Does] = &MistakeCount{ID: b.Rule, Title: "behaves as if " + b.Does}

@@ -32,12 +32,13 @@ type Class struct {
 	Out    string
 	Run    manifest.Run
 	Tracks report.Tracks
-	Index  report.Index // Write fills in its Summaries
+	Index  report.Index // the input for the class page; Write fills in its Summaries
 	// IDs lists the submissions that have a current result, in order. The functions below take one of these ids.
 	IDs    []string
 	Result func(id string) (result.Result, error)
 	Source func(id string) report.Source
-	// Inputs returns a string that changes whenever the result or the source does. Write uses it to skip unchanged pages.
+	// Inputs returns a string that changes whenever the submission's result or source code changes. Write uses it to skip the
+	// pages that are up to date.
 	Inputs func(id string) string
 }
 

@@ -19,7 +19,7 @@ const (
 // UnknownIDError reports that a name matches no student, or several.
 type UnknownIDError struct {
 	ID    string
-	Near  []string // submissions that may be meant, with their ids
+	Near  []string // the names and ids of the students whom the user may have meant
 	Known []string // the ids of all submissions
 }
 
@@ -30,14 +30,16 @@ func (e *UnknownIDError) Error() string {
 	return fmt.Sprintf("no submission has the id %q; the ids include %q", e.ID, e.Known[:min(maxExampleIDs, len(e.Known))])
 }
 
-// Resolve returns the student whom a name refers to. An id always wins. Otherwise the name must match exactly one
-// student, by the name, email address or login of that student or of a group member, or by the submission's file name.
-// If a student occurs in all more than once, Resolve returns the first occurrence. Any error is an *UnknownIDError.
+// Resolve returns the student in all whom a name from the user refers to. If the name is a student's id, that student is
+// returned. Otherwise it must match exactly one student, by the name, email address or login of that student or of a group
+// member, or by the submission's file name. If a student occurs in all more than once, Resolve returns the first occurrence.
+// Any error is an *UnknownIDError.
 func Resolve(name string, all []Student) (Student, error) {
 	if at := Index(all, name); at >= 0 {
 		return all[at], nil
 	}
-	if at := slices.IndexFunc(all, func(s Student) bool { return wording.Visible(s.ID) == name }); at >= 0 { // the id as printed, with escapes
+	// Also accept an id in the form in which isrgrade prints it, with its control characters escaped.
+	if at := slices.IndexFunc(all, func(s Student) bool { return wording.Visible(s.ID) == name }); at >= 0 {
 		return all[at], nil
 	}
 	query := Words(name)
@@ -70,7 +72,8 @@ func (s Student) isAgain(earlier Student) bool {
 	return s.IsAbsent() && (slices.Contains(s.Keys, earlier.ID) || slices.Contains(earlier.Keys, s.ID) || isSameStudent(s, earlier))
 }
 
-// ResolveList calls [Resolve] for each value of a flag; see [SplitNames].
+// ResolveList calls [Resolve] for each name in the comma-separated value of a flag. [SplitNames] explains how it handles a name
+// that itself contains a comma.
 func ResolveList(names []string, all []Student) ([]Student, error) {
 	return SplitNames(names, func(name string) (Student, error) { return Resolve(name, all) })
 }
@@ -94,8 +97,8 @@ func SplitNames[T any](names []string, resolve func(string) (T, error)) ([]T, er
 	return nil, failure
 }
 
-// maxNameParts limits the comma-separated parts of one name. It is high because a group's name lists its
-// members.
+// maxNameParts is the largest number of comma-separated values that [SplitNames] tries to join into one name. It is high
+// because a group's name lists all its members.
 const maxNameParts = 12
 
 // names returns all the names by which a user may refer to the submission, including its file name (Program)

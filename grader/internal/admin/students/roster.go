@@ -11,13 +11,13 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// A Roster holds the students of a roster.
+// A Roster is the parsed list of the students who are enrolled in a course.
 type Roster struct{ list *gradesheet.List }
 
 // RosterError describes a mistake in a roster and how to correct it.
 type RosterError struct {
 	File string
-	Line int // from 1
+	Line int // the line number, counted from 1
 	What string
 	Want string // the remedy
 }

@@ -22,13 +22,14 @@ func (r *Roster) Join(entries []Student) *result.RosterGaps {
 	}
 	matcher := r.list.Matcher(class)
 	gaps := &result.RosterGaps{}
-	submissionIDs := make([][]string, len(r.list.Students)) // the ids of a student's submissions
+	submissionIDs := make([][]string, len(r.list.Students)) // the ids of each student's submissions, by index in the roster
 	for i := range entries {
 		known, unknown, why := r.fillNames(matcher, &entries[i])
 		for _, at := range known {
 			submissionIDs[at] = append(submissionIDs[at], entries[i].ID)
 		}
-		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) { // uploaded, but never submitted
+		// A draft is work that the student uploaded to Moodle, but never submitted.
+		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
 			gaps.Drafts = append(gaps.Drafts, entries[i].Person())
 		}
 		if len(unknown) > 0 {

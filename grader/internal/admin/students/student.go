@@ -49,8 +49,9 @@ func Index(all []Student, id string) int {
 	return slices.IndexFunc(all, func(s Student) bool { return s.ID == id })
 }
 
-// WithSheet returns a copy of s that also has the names, logins and email addresses from its rows in a grade sheet. The
-// rows of a group all have the group's id, so several rows become the members if none are known yet.
+// WithSheet returns a copy of s whose Aliases also include the names, logins and email addresses from the student's rows in a
+// grade sheet. Each member of a group has a row with the group's id. So if several rows have the id of s, and s has no members
+// yet, these rows become its members.
 func (s Student) WithSheet(sheet []Student) Student {
 	var members []Member
 	for _, row := range sheet {
@@ -120,8 +121,9 @@ func CurrentID(student Student, present []Student) string {
 	return same[0].ID
 }
 
-// isSameStudent reports whether a and b share an id, login or email address. Numeric ids are compared only if both are
-// the first key from the roster, because numbers from different columns can be equal by coincidence.
+// isSameStudent reports whether a and b share an id, login or email address. A group of several members never matches. A
+// numeric id counts only if it is the first of the Keys of both students, because numbers from different columns of a roster
+// can be equal by coincidence.
 func isSameStudent(a, b Student) bool {
 	if len(a.Members) > 1 || len(b.Members) > 1 {
 		return false

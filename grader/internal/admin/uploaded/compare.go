@@ -14,12 +14,12 @@ type Score struct {
 	ID, Name    string
 	Members     []students.Member // the members of a group, if they are known
 	Points, Max result.Points
-	IsSet       bool // the instructor has set the points
-	IsUnknown   bool // the submission has no current result, or the grader failed
+	IsSet       bool // whether the instructor has set the points
+	IsUnknown   bool // whether there is no score, because there is no current result or the grader failed
 }
 
-// Compare returns the people whose remembered grade is not their final score, and those who have a score and no
-// remembered grade.
+// Compare finds the people whose grade needs to be uploaded. The result different lists those whose remembered grade on the
+// platform is not their final score. The result without lists those who have a score but no remembered grade.
 func (rows Rows) Compare(scores []Score) (different, without []result.Person) {
 	byID, byPerson := map[string]Score{}, map[string]Rows{}
 	for _, score := range scores {
@@ -85,7 +85,9 @@ func (rows Rows) withoutRow(scores []Score) []result.Person {
 		case score.IsUnknown:
 		case len(score.Members) == 0 && count[score.ID] == 0:
 			people = append(people, result.Person{ID: score.ID, Name: score.Name})
-		case count[score.ID] < len(score.Members): // with enough rows, assume that all are there, perhaps under other ids
+		// Look for missing members only if the group has fewer rows than members. A group with enough rows is assumed to be
+		// complete, even if the sheet knows its members under other ids.
+		case count[score.ID] < len(score.Members):
 			for _, member := range score.Members {
 				if !known[strings.ToLower(member.ID)] && !known[strings.ToLower(member.Email)] && !known[score.ID+"\n"+member.Name] {
 					people = append(people, result.Person{ID: score.ID, Name: students.JoinNames([]students.Member{member})})

@@ -7,10 +7,10 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A Grade is the content of a cell. Both Points and Text are unset if the cell is empty.
+// A Grade is the content of a person's cell in a grade sheet. Both Points and Text are unset if the cell is empty.
 type Grade struct {
 	Points *result.Points `json:"points,omitempty"`
-	Text   string         `json:"text,omitempty"` // anything but a number, such as EX
+	Text   string         `json:"text,omitempty"` // the content if it is not a number, such as "EX"
 	Max    result.Points  `json:"max,omitempty"`  // the sheet's maximum; 0 if it has none
 	// Step is what Moodle rounds the grades of the sheet to, such as 0.1 points. It is 0 in any other sheet.
 	Step result.Points `json:"step,omitempty"`
@@ -29,7 +29,8 @@ func (g Grade) rounded(points result.Points) result.Points {
 	return (points + step/2) / step * step
 }
 
-// shows reports whether the cell has the content of an earlier one.
+// shows reports whether g has the same content as a grade that was seen or written earlier. Points are compared after
+// converting the earlier grade to the maximum and precision of g.
 func (g Grade) shows(earlier Grade) bool {
 	if g.Points == nil || earlier.Points == nil {
 		return g.Points == nil && earlier.Points == nil && g.Text == earlier.Text
@@ -54,18 +55,22 @@ func Scale(score, from, to result.Points) result.Points {
 	return (score*to*2 + from) / (from * 2)
 }
 
-// A Base is what a cell holds unless somebody has changed it on the platform, like the base of a three-way merge. Its first
-// element is the grade that was last written, or last seen to agree with the results. After a write, the second is the
-// grade that it was to replace, since the upload may be skipped. A write into an outdated download only adds its grade at the end.
-// A Base is empty for a person of whom nothing is known.
+// A Base lists the grades that a person's cell may hold if nobody has changed it on the platform. Like the base of a three-way
+// merge, it tells which side has changed when the cell and the final score differ. It is empty for a person of whom nothing is
+// known.
+//
+// The first element is the grade that "grades fill" last wrote, or that was last seen to agree with the results. After a write,
+// the second element is the grade that the write replaced, which the platform still has if the instructor skipped the upload.
+// If an outdated download is filled in, the written grade is only appended, because that file may never be uploaded.
 type Base []Grade
 
-// IsChanged reports whether a cell that is not the final score has a grade that was set on the platform.
+// IsChanged reports whether someone has changed the cell on the platform, that is, whether it holds a number that is not in the
+// base. It returns false if the base is empty.
 func (b Base) IsChanged(cell Grade) bool {
 	return cell.Points != nil && len(b) > 0 && !b.Has(cell)
 }
 
-// Has reports whether a cell shows one of the grades.
+// Has reports whether the cell holds one of the grades in the base.
 func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.shows) }
 
 // HasSurvived reports whether the cell has the grade that the last write was to replace. Either the upload was skipped, or
@@ -74,7 +79,9 @@ func (b Base) HasSurvived(cell Grade) bool {
 	return len(b) > 1 && cell.Points != nil && cell.shows(b[1])
 }
 
-// Protected returns the base after a decision to leave a cell as it is. That cell counts as changed from now on.
+// Protected returns the base without the cell's grade. [Base.IsChanged] then treats that grade as set on the platform, so that
+// "grades fill" does not overwrite it. If nothing else remains, the result holds one empty grade, because an empty base would
+// mean that nothing is known.
 func (b Base) Protected(cell Grade) Base {
 	others := slices.DeleteFunc(slices.Clone(b), cell.shows)
 	if len(others) == 0 {
@@ -83,18 +90,19 @@ func (b Base) Protected(cell Grade) Base {
 	return others
 }
 
-// An Acceptance says that the platform is right about a row. It lasts until one of its fields changes, or the person
-// hands in again.
+// An Acceptance records that the instructor has accepted a person's cell on the platform as right, although it differs from the
+// results. Its fields describe the row at that time. It lasts until one of them changes, or the person hands in again.
 type Acceptance struct {
 	Cell   Grade           `json:"cell"`
 	Scores []result.Points `json:"scores,omitempty"` // the final scores of the person's submissions
-	Status string          `json:"status,omitempty"` // what else in the sheet makes a row differ
+	Status string          `json:"status,omitempty"` // whether the row is locked and marked as handed in, as text
 }
 
-// Covers reports whether a, which may be nil, was given for the row as it is now.
+// Covers reports whether the acceptance still holds, that is, whether the row's current cell, scores and status in now are
+// those that were accepted. The receiver may be nil.
 func (a *Acceptance) Covers(now Acceptance) bool {
 	return a.IsAbout(now.Cell) && slices.Equal(a.Scores, now.Scores) && a.Status == now.Status
 }
 
-// IsAbout reports whether a, which may be nil, was given for a cell with this content.
+// IsAbout reports whether the accepted cell had the same content as the given one. The receiver may be nil.
 func (a *Acceptance) IsAbout(cell Grade) bool { return a != nil && cell.shows(a.Cell) }

@@ -1,9 +1,10 @@
 // Package uploaded remembers the grade that a learning platform has for each person, and finds the people whose grade
 // there differs from their final score. It does no I/O.
 //
-// isrgrade cannot observe an upload, so it remembers for each person the grade that "grades verify" last saw or
-// "grades fill" last wrote, and a [Base] that tells its own grades from those that others set. Reading a sheet changes only
-// the people in it, so course sections, groups, late policies and late enrolment need no special rules.
+// isrgrade cannot observe an upload. It therefore remembers, for each person, the grade that "grades verify" last saw or
+// "grades fill" last wrote. It also remembers a [Base], with which it distinguishes the grades that it wrote from those that
+// were set on the platform. Reading a sheet updates only the people in that sheet, so course sections, groups, late policies
+// and late enrolment need no special rules.
 package uploaded
 
 import (
@@ -21,20 +22,25 @@ import (
 // an ID, and a person with two submissions has two rows.
 type Row struct {
 	students.Student
-	Grade *Grade `json:"grade,omitempty"` // nil if no sheet with this person was filled or verified
+	Grade *Grade `json:"grade,omitempty"` // the grade last written or seen; nil if no such sheet was filled or verified
 	Base  Base   `json:"base,omitempty"`
-	// IsRepeated is set if the last write was to replace a grade that had survived or undone an earlier one.
-	IsRepeated bool        `json:"repeated,omitempty"`
-	Accepted   *Acceptance `json:"accepted,omitempty"`
-	// LastAccepted is the latest acceptance of the present cell, even if the score or the submission has changed since.
+	// IsRepeated is set if the last write was a second attempt to give the platform this person's score, because the cell still
+	// showed another grade after the first. If the old grade then appears once more, the platform may be undoing the upload, as
+	// a late policy does.
+	IsRepeated bool `json:"repeated,omitempty"`
+	// Accepted is set if the instructor has accepted the cell as right, although it differs from the results.
+	Accepted *Acceptance `json:"accepted,omitempty"`
+	// LastAccepted is the instructor's latest acceptance of the cell's current content. Unlike Accepted, it is kept when the
+	// score or the submission changes, so that a message can say for which score the cell was accepted.
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
 	Submission   Submission  `json:"submission,omitzero"`
-	// Column is the platform's id of the column that the fields above describe, or "" if the sheet gives none.
+	// Column is the platform's id of the sheet's column that the remembered grade belongs to, or "" if the sheet gives no id.
 	Column       string          `json:"column,omitempty"`
-	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // by id
+	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // what is remembered of other columns, by their ids
 }
 
-// A Cell is what is remembered of a column other than the last one. Its fields are those of [Row].
+// A Cell holds what is remembered of a person's grade in a column other than Row.Column, the column that was used last. Its
+// fields have the same meaning as in [Row].
 type Cell struct {
 	Grade        *Grade      `json:"grade,omitempty"`
 	Base         Base        `json:"base,omitempty"`
@@ -43,7 +49,8 @@ type Cell struct {
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
 }
 
-// inColumn returns the row as it is known in a column. A column without an id is taken for the last one.
+// inColumn returns the row switched to the given column: its grade, base and acceptances are those remembered for that column,
+// and those of the previous column move to OtherColumns. If either column has no id, the two are assumed to be the same.
 func (r Row) inColumn(column string) Row {
 	if column == "" || r.Column == "" || column == r.Column {
 		r.Column = cmp.Or(column, r.Column)
@@ -94,7 +101,8 @@ func (rows Rows) HasGrades() bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
 }
 
-// DescribeScaled says what a score comes to in the last sheet, or returns "" if that has the same maximum.
+// DescribeScaled converts a score to the maximum of the last grade sheet, and returns a text such as "80 of 100, which is 8 of
+// 10 in the sheet". It returns "" if the sheet's maximum is unknown or equals outOf.
 func (rows Rows) DescribeScaled(score, outOf result.Points) string {
 	if len(rows) == 0 {
 		return ""
@@ -106,8 +114,8 @@ func (rows Rows) DescribeScaled(score, outOf result.Points) string {
 	return fmt.Sprintf("%s of %s, which is %s of %s in the sheet", score, outOf, Scale(score, outOf, last.Max), last.Max)
 }
 
-// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the
-// new row has no grade, all that is known about its cell is kept.
+// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the new row
+// has no grade, the remembered grade, base and acceptances are kept.
 func (rows Rows) Updater() func(Row) Row {
 	byName := map[string]Row{}
 	for _, row := range rows {
@@ -166,8 +174,9 @@ func (rows Rows) With(sheet Rows) Rows {
 	return all
 }
 
-// Joined returns the rows, completed by those of another copy of the output folder. If both know a person's grade, rows counts:
-// a grade that only the copy has written then looks as if it was changed on the platform, and so is not overwritten.
+// Joined is used in a merge. It returns rows together with the grades that only another copy of the output folder remembers. If
+// both remember a grade for a person, the one in rows is kept. That is safe: a grade that only the other copy has uploaded then
+// looks as if someone had changed it on the platform, so "grades fill" does not overwrite it.
 func (rows Rows) Joined(other Rows) Rows {
 	known := rows.Updater()
 	return rows.With(slices.DeleteFunc(slices.Clone(other), func(row Row) bool {

@@ -13,9 +13,9 @@ const NoDate = "-"
 // within one language, because their format depends on it.
 type Submission struct {
 	Dates    []string `json:"dates,omitempty"`     // the distinct "last modified" dates in the sheets, newest last
-	Language string   `json:"language,omitempty"`  // the title of the dates' column, which stands for their language
-	FollowUp bool     `json:"follow_up,omitempty"` // whether the status says that it was handed in after grading
-	Changes  int      `json:"changes,omitempty"`   // how many sheets have shown a change
+	Language string   `json:"language,omitempty"`  // the title of the date column, which identifies the language
+	FollowUp bool     `json:"follow_up,omitempty"` // whether Moodle says that the person handed in after being graded
+	Changes  int      `json:"changes,omitempty"`   // how many times a sheet has shown that the submission changed
 	// IsNewer is set while the submission in Moodle is newer than the graded files. IsExpected is set if a run has graded
 	// new files that no sheet has shown yet, so that a new date in the next sheet does not set IsNewer.
 	IsNewer    bool `json:"newer,omitempty"`
@@ -43,7 +43,8 @@ func (s Submission) next(seen Submission) Submission {
 	if seen.Language != s.Language && seen.Date() != "" {
 		s.Language, s.Dates = seen.Language, nil
 	}
-	if date := seen.Date(); date != "" && !slices.Contains(s.Dates, date) { // an old download has an old date
+	// Ignore a date that was seen before. It is either unchanged, or comes from a sheet that was downloaded earlier.
+	if date := seen.Date(); date != "" && !slices.Contains(s.Dates, date) {
 		changed = changed || len(s.Dates) > 0
 		s.Dates = append(slices.Clip(s.Dates), date)
 	}
@@ -66,7 +67,9 @@ func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
 	return rows
 }
 
-// WithDownload returns the rows once a run has read a download. [Rows.WithNewFiles] follows.
+// WithDownload returns the rows updated after a run has read the downloaded submissions. It sets HadSameFiles for each
+// submission that is newer in Moodle. [Rows.WithNewFiles] must be called afterwards, to clear IsNewer where the run did find
+// new files.
 func (rows Rows) WithDownload() Rows {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
@@ -75,7 +78,8 @@ func (rows Rows) WithDownload() Rows {
 	return rows
 }
 
-// HasNewer reports whether Moodle has a newer submission for an id than the graded files, and no run has looked for it.
+// HasNewer reports whether Moodle has a newer submission for an id than the graded files, and there has been no run since a
+// sheet showed that.
 func (rows Rows) HasNewer(id string) bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer && !row.Submission.HadSameFiles })
 }
