@@ -20,9 +20,9 @@ import (
 // from an override.
 func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
-// present returns the students who belong to the class in this run: one for each submission, and then the students on the
+// currentStudents returns the students who belong to the class in this run: one for each submission, and then the students on the
 // roster who have no submission.
-func (p Plan) present() []students.Student {
+func (p Plan) currentStudents() []students.Student {
 	submissions := slices.DeleteFunc(slices.Clone(p.Entries), Entry.isAbsent)
 	return toStored(append(submissions, p.Students.missingEntries(p.Roster)...))
 }
@@ -52,10 +52,10 @@ func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 	return entries
 }
 
-// withDecidedRows updates the placeholder entries in a session that runs no programs, such as that of [Decide] or [Merge]. A
+// syncAbsentEntries updates the placeholder entries in a session that runs no programs, such as that of [Decide] or [Merge]. A
 // student without a submission has such an entry, and thus a row in the reports, exactly while the instructor has set points
-// for that student. withDecidedRows records a result for each new placeholder, and returns m with the updated entries.
-func (s *session) withDecidedRows(m manifest.Run) (manifest.Run, error) {
+// for that student. syncAbsentEntries records a result for each new placeholder, and returns m with the updated entries.
+func (s *session) syncAbsentEntries(m manifest.Run) (manifest.Run, error) {
 	s.plan.Entries = slices.DeleteFunc(slices.Clone(s.plan.Entries), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
 	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
 	s.selectShard()

@@ -93,7 +93,7 @@ func findStudents(names []string, m manifest.Run, facts decision.Store, plan Pla
 			return nil, err
 		}
 		if !facts.Has(student.ID) {
-			student = known[students.Index(known, students.CurrentID(student, plan.present()))]
+			student = known[students.Index(known, students.CurrentID(student, plan.currentStudents()))]
 		}
 		if students.Index(found, student.ID) < 0 {
 			found = append(found, student)
@@ -177,7 +177,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 	for _, student := range found {
 		s.facts.Add(s.recordOf(request, student, m, before.Commands[student.ID].Facts))
 	}
-	m, err := s.withDecidedRows(m)
+	m, err := s.syncAbsentEntries(m)
 	if err != nil {
 		return nil, m, err
 	}

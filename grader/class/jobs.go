@@ -38,7 +38,7 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 		j := newJob(s.key, entry)
 		content := j.key.Content
 		kept, err := b.keepOldResult(&j) // upgrading isrgrade must not change a grade
-		if err = errors.Join(err, b.update.renameFiles(entry, content, j.key.Content), b.update.recordEarlierScore(entry, j.key)); err != nil {
+		if err = errors.Join(err, b.update.updateFilesDigest(entry, content, j.key.Content), b.update.recordEarlierScore(entry, j.key)); err != nil {
 			return nil, nil, err
 		}
 		s.keys[entry.ID] = j.key

@@ -102,7 +102,7 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 		}
 	}
 	m.Ungraded = nil // u.finish recomputes this list
-	if m, err = s.withDecidedRows(m); err != nil {
+	if m, err = s.syncAbsentEntries(m); err != nil {
 		return Report{}, err
 	}
 	if err := s.writer.WriteDecisions(s.facts); err != nil {
@@ -127,7 +127,7 @@ func (u *update) takeResult(entry Entry, from *merge.Source) error {
 	}
 	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder may be
 	// new and lack that score, so look in the output folder first, and then in the source folder.
-	if err := errors.Join(u.renameFiles(entry, at.Key.Content, at.Key.Content), u.recordEarlierScore(entry, at.Key)); err != nil || from.Path == s.plan.Out {
+	if err := errors.Join(u.updateFilesDigest(entry, at.Key.Content, at.Key.Content), u.recordEarlierScore(entry, at.Key)); err != nil || from.Path == s.plan.Out {
 		return err
 	}
 	if earlier, found := from.Run.EarlierScores[entry.ID]; found {

@@ -42,7 +42,7 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, err
 	if s.facts, err = readFacts(s.folder, m, w.Journal); err != nil {
 		return nil, m, err
 	}
-	m, err = s.withDecidedRows(m)
+	m, err = s.syncAbsentEntries(m)
 	return s, m, err
 }
 

@@ -51,7 +51,7 @@ func (e *ConflictError) Error() string {
 // *ConflictError if a command and an override both change one student's grade.
 func (u *update) adoptCommands() error {
 	s := u.session
-	present := s.plan.present()
+	present := s.plan.currentStudents()
 	s.facts.Follow(present, s.stamp)
 	s.facts.Rows = s.facts.Rows.Follow(s.previous.Entries, present)
 	for _, id := range decision.IDs(s.plan.Overrides) {
@@ -86,11 +86,11 @@ func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
 	return s.journal.Add(entry.ID, key, r)
 }
 
-// renameFiles handles a submission whose files are unchanged but have a new digest, which happens because the digest also
+// updateFilesDigest handles a submission whose files are unchanged but have a new digest, which happens because the digest also
 // depends on the release and on the instructor's choice of program. It stores the new digest with the student's decisions, so
 // that the submission does not look as if it had been handed in again. content is the digest of the files as this release
 // computes it, and digest is the one in the key of the current result.
-func (u *update) renameFiles(entry Entry, content, digest string) error {
+func (u *update) updateFilesDigest(entry Entry, content, digest string) error {
 	s := u.session
 	old := s.facts.Shown[entry.ID].Files
 	if old == "" || old == digest {

@@ -107,14 +107,14 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
 		if match.Note != "" {
 			entry.Detail = label
 		}
-		f.list(entry)
+		f.addEntry(entry)
 		if r.Verdict != result.JudgeError || r.GradedScore != nil {
 			student := result.Person{ID: id, Name: r.Name}.Label()
 			f.filling.Differences = append(f.filling.Differences, Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches", NoRow: true})
 		}
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)
-		f.list(report.Entry{Kind: report.KindMatch, ID: r.ID, Text: label, Detail: label})
+		f.addEntry(report.Entry{Kind: report.KindMatch, ID: r.ID, Text: label, Detail: label})
 	}
 	for _, at := range match.Students {
 		f.results[at] = append(f.results[at], r)

@@ -118,7 +118,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	}
 	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) && !r.isAccepted {
 		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, uploaded.DownloadAgain)
-		f.list(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
+		f.addEntry(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
 		person.Note = ""
 	}
 	// Prefer the name in the result, except for a group: its name lists the members at the time of grading, so the student's
@@ -144,7 +144,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	// A failure of the grader needs no warning from here, because the class's reports already list it.
 	if why != "" && why != graderFailed && !r.isAccepted {
 		text := person.Label() + ": " + why
-		f.list(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text})
+		f.addEntry(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text})
 	}
 	return change, why, nil
 }
@@ -156,7 +156,7 @@ func (f *filler) isNotDownloaded(at int, student gradesheet.Student) bool {
 	return student.HandedIn && !student.Reopened && !f.withoutProgram[at]
 }
 
-func (f *filler) list(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
+func (f *filler) addEntry(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
 
 // identify records that the sheet's student with the index at has the given id in the results.
 func (f *filler) identify(at int, id string) {
@@ -184,7 +184,7 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
 	f.filling.Notes = append(f.filling.Notes, person.Label())
-	f.list(report.Entry{Kind: report.KindMatch, ID: results[at].ID, Text: person.Label(), Detail: person.Note})
+	f.addEntry(report.Entry{Kind: report.KindMatch, ID: results[at].ID, Text: person.Label(), Detail: person.Note})
 	return results[at : at+1]
 }
 
@@ -200,7 +200,7 @@ func (f *filler) listMissing(r *row, person result.Person) {
 	if f.isNotDownloaded(at, student) {
 		entry.Text, entry.Stays = entry.Text+"; "+uploaded.DownloadAgain, true
 	}
-	f.list(entry)
+	f.addEntry(entry)
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.

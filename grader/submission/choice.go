@@ -21,9 +21,9 @@ func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, c
 		return r
 	}
 	if r.HiddenCases == 0 || r.Score == r.MaxScore {
-		choice.Rivals = nil
+		choice.Alternatives = nil
 	}
-	for _, alternative := range choice.Rivals {
+	for _, alternative := range choice.Alternatives {
 		measured, err := p.measure(ctx, alternative)
 		switch {
 		case err != nil:

@@ -64,9 +64,9 @@ type Choice struct {
 	Doubts []result.Doubt
 	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
-	// Rivals lists the other programs that tied with the chosen one on the visible cases, or were not tried because the chosen
+	// Alternatives lists the other programs that tied with the chosen one on the visible cases, or were not tried because the chosen
 	// one passed them all. One of them might do better on the hidden cases.
-	Rivals []Candidate
+	Alternatives []Candidate
 	// Own reports whether the chosen program is also the one that looks like the student's solution by its name and place (see
 	// [Candidate.IsOwn]).
 	Own bool
@@ -82,8 +82,8 @@ type Choice struct {
 // [Staged.Choose]: if it passes them all, [Staged.First] is the choice. That requires other source programs, whose trials
 // would be saved. Also, the first must look like the student's own solution, or all others like tests or modules.
 func (s Staged) FirstMaySuffice() bool {
-	rivals := slices.DeleteFunc(slices.Clone(s.Candidates[1:]), Candidate.IsPrebuilt)
-	return len(rivals) > 0 && (s.Candidates[0].IsOwn() || !slices.ContainsFunc(rivals, func(c Candidate) bool { return !c.isMinor() }))
+	otherSources := slices.DeleteFunc(slices.Clone(s.Candidates[1:]), Candidate.IsPrebuilt)
+	return len(otherSources) > 0 && (s.Candidates[0].IsOwn() || !slices.ContainsFunc(otherSources, func(c Candidate) bool { return !c.isMinor() }))
 }
 
 // First returns the [Choice] of the first candidate, without trying the others. The caller must have seen that candidate pass
@@ -272,7 +272,7 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	}
 	choice.Doubts = firstN(slices.Concat(choice.Doubts, s.doubts), maxDoubts)
 	choice.Problems = firstN(choice.Problems, maxListed)
-	choice.Rivals = firstN(choice.Rivals, maxTried)
+	choice.Alternatives = firstN(choice.Alternatives, maxTried)
 	return choice
 }
 
@@ -289,7 +289,7 @@ func (s Staged) WithSource(c Choice, source string) Choice {
 	for i, doubt := range c.Doubts {
 		c.Doubts[i].Text = strings.Replace(doubt.Text, "graded "+c.Name+",", "graded "+name+",", 1)
 	}
-	c.Rivals = slices.DeleteFunc(slices.Clone(c.Rivals), func(other Candidate) bool { return other.Name == name })
+	c.Alternatives = slices.DeleteFunc(slices.Clone(c.Alternatives), func(other Candidate) bool { return other.Name == name })
 	c.Name = name
 	return c
 }
@@ -301,7 +301,7 @@ func (c *Choice) addOther(other Candidate, trial, winner Trial) {
 	doubt := result.Doubt{Kind: result.DoubtUnused, Program: other.Name}
 	switch {
 	case !trial.tried && winner.Right, trial.Answers && trial.Score == winner.Score:
-		c.Rivals = append(c.Rivals, other)
+		c.Alternatives = append(c.Alternatives, other)
 	case trial.Answers:
 		doubt.Kind = result.DoubtChoice
 		doubt.Text = fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", c.Name, winner.Score, other.Name, trial.Score)

@@ -37,7 +37,7 @@ func (a attempt) doubts() []result.Doubt {
 	}
 	return slices.Concat(doubts,
 		a.unusedFiles(isUnsupportedSource, "may be a program, but isrgrade cannot run that kind of file"),
-		a.unusedFiles(isUnnamedSource, "looks like source code, but its name has no language's extension"))
+		a.unusedFiles(isSourceWithoutExtension, "looks like source code, but its name has no language's extension"))
 }
 
 // sourcesWithoutProgram is called on the attempts that are newer than the graded one and contain no program. It returns a note
@@ -88,10 +88,10 @@ func isUnsupportedSource(file string) bool {
 	return slices.Contains(strings.Fields(wellKnown), strings.ToLower(filepath.Ext(file))) && !toolchain.IsSource(file)
 }
 
-// isUnnamedSource reports whether a file without an extension, or with only .txt, looks like source code. It returns false for
-// build files such as Makefile, which are never the program, and for scripts with a #! line, which can be run without an
-// extension.
-func isUnnamedSource(file string) bool {
+// isSourceWithoutExtension reports whether a file without an extension, or with only .txt, looks like source code. It returns
+// false for build files such as Makefile, which are never the program, and for scripts with a #! line, which can be run
+// without an extension.
+func isSourceWithoutExtension(file string) bool {
 	name := strings.ToLower(filepath.Base(file))
 	if filepath.Ext(strings.TrimSuffix(name, ".txt")) != "" || strings.HasSuffix(name, "file") || name == "cmakelists.txt" {
 		return false
