@@ -221,10 +221,10 @@ func (s *session) recordOf(request Request, student students.Student, m manifest
 func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown report.Facts) Decided {
 	override := m.Overrides[student.ID]
 	decided := Decided{
-		Student: student.Person(), Before: old.Over(override).Score(shown), After: next.Over(override).Score(shown),
+		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
 		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Override.Program),
 	}
-	if note := next.Over(override).Note; note == old.Over(override).Note && !reflect.DeepEqual(decided.Before, decided.After) {
+	if note := next.CombinedWith(override).Note; note == old.CombinedWith(override).Note && !reflect.DeepEqual(decided.Before, decided.After) {
 		decided.KeptNote = note
 	}
 	switch {

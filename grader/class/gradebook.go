@@ -59,7 +59,7 @@ func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
 // Decisions returns the students who have a decision, each with a note that describes it.
 func (b Gradebook) Decisions() []result.Person {
 	var all []result.Person
-	for _, id := range decision.IDs(b.facts.Joint(b.run.Overrides)) {
+	for _, id := range decision.IDs(b.facts.Combined(b.run.Overrides)) {
 		all = append(all, b.run.Person(id, b.facts, b.facts.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
 	}
 	return all
@@ -104,7 +104,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 	}
 	out := folder.Folder(filepath.Dir(path))
 	// Without the lock, another command could change the folder between the files that are read here.
-	if lock, err := out.Hold(); err == nil {
+	if lock, err := out.LockShared(); err == nil {
 		defer lock.Close()
 	} else if errors.As(err, new(*BusyError)) && !out.Has(folder.Unfinished) {
 		return Gradebook{}, err

@@ -8,17 +8,17 @@ import (
 // means that an old download is being graded. The argument content is the digest of the submission's present files.
 func (b *batch) recordRollback(entry Entry, content string) {
 	s := b.session
-	step := manifest.Step{ID: entry.ID, To: content, SameFiles: s.facts.Shown[entry.ID].Files == content, Time: s.stamp.Time}
-	if entry.isAbsent() || !step.SameFiles && !b.isSelected(entry.ID) { // there are no files, or --only leaves the new files ungraded
+	change := manifest.FileChange{ID: entry.ID, To: content, SameFiles: s.facts.Shown[entry.ID].Files == content, Time: s.stamp.Time}
+	if entry.isAbsent() || !change.SameFiles && !b.isSelected(entry.ID) { // there are no files, or --only leaves the new files ungraded
 		return
 	}
 	nothing, _ := Entry{}.digest() // the digest recorded for a student who has points but no submission
 	for _, at := range s.journal.History(entry.ID) {
 		if !at.IsJudgeError && at.Key.Content != nothing {
-			step.From = at.Key.Content
+			change.From = at.Key.Content
 		}
 	}
-	if r, found := s.previous.RollbackAfter(step, s.facts, s.journal); found {
+	if r, found := s.previous.RollbackAfter(change, s.facts, s.journal); found {
 		b.rollbacks[entry.ID] = r
 	}
 }

@@ -36,7 +36,7 @@ type session struct {
 	firstReleaseSuite string                 // the digest of the cases as the first release of isrgrade computed it
 	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this
 	// is a merge.
-	inShards map[string]decision.Written
+	inShards map[string]decision.OverrideWithFacts
 	arrived  decision.Arrivals // when each student's files were downloaded, where that is known
 }
 
@@ -79,7 +79,7 @@ func (s *session) measuredResult(entry Entry) (result.Result, error) {
 // command and the override in the configuration file. If they choose a program that was not the one graded, the returned
 // Program is "".
 func (s *session) overrideOf(entry Entry) Override {
-	override := s.facts.Commands[entry.ID].Over(s.plan.Overrides[entry.ID])
+	override := s.facts.Commands[entry.ID].CombinedWith(s.plan.Overrides[entry.ID])
 	if entry.Choice != override.Program && !entry.isAbsent() {
 		override.Program = ""
 	}

@@ -52,7 +52,7 @@ func (e *ConflictError) Error() string {
 func (u *update) adoptCommands() error {
 	s := u.session
 	present := s.plan.currentStudents()
-	s.facts.Follow(present, s.stamp)
+	s.facts.UpdateIDs(present, s.stamp)
 	s.facts.Rows = s.facts.Rows.Follow(s.previous.Entries, present)
 	for _, id := range decision.IDs(s.plan.Overrides) {
 		if override, c := s.plan.Overrides[id], s.facts.Commands[id]; override.ChangesGrade() && c.Override.ChangesGrade() {
@@ -103,7 +103,7 @@ func (u *update) updateFilesDigest(entry Entry, content, digest string) error {
 	if (last == nil || !last.sameContent || last.key.Content != old) && !u.differsOnlyInChoice(entry, old) {
 		return nil
 	}
-	s.facts.RenameFiles(entry.ID, digest, s.stamp)
+	s.facts.UpdateDigest(entry.ID, digest, s.stamp)
 	return nil
 }
 

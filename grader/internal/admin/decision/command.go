@@ -74,9 +74,9 @@ func (c Command) Accepts(override Override) bool {
 	return c.Exists() && (override == Override{} || !c.OverrideChanged && reflect.DeepEqual(c.AcceptedOverride, override))
 }
 
-// Over combines the command, which may be the zero value, with the student's override from the configuration file, and returns
+// CombinedWith combines the command, which may be the zero value, with the student's override from the configuration file, and returns
 // the override to apply to the result. The command takes precedence where it changes the grade or has a note.
-func (c Command) Over(override Override) Override {
+func (c Command) CombinedWith(override Override) Override {
 	joint := override
 	if c.Override.ChangesGrade() {
 		joint.Points, joint.Deduct, joint.Program = c.Override.Points, c.Override.Deduct, c.Override.Program

@@ -29,7 +29,7 @@ type Record struct {
 	// because a student has the platform's id with a submission and the roster's id without one.
 	FormerID string `json:"former_id,omitempty"`
 
-	// The following fields store the fields of the same names in [Command] and [Written], which explain them.
+	// The following fields store the fields of the same names in [Command] and [OverrideWithFacts], which explain them.
 	AcceptedOverride Override `json:"covers,omitzero"`
 	OverrideChanged  bool     `json:"superseded,omitempty"`
 	Pending          bool     `json:"pending,omitempty"`
@@ -77,7 +77,7 @@ const (
 // maps are indexed by student id.
 type State struct {
 	Commands  map[string]Command
-	Overrides map[string]Written
+	Overrides map[string]OverrideWithFacts
 	// Removed holds the overrides that had changed a score and were then removed from the configuration file. Each stays here
 	// as long as the list "Needs your attention" warns of its removal.
 	Removed Overrides
@@ -88,9 +88,9 @@ type State struct {
 	Conflicts map[string][]Conflict
 }
 
-// Written is an override from the configuration file, together with the facts that the instructor saw when writing it.
+// OverrideWithFacts is an override from the configuration file, together with the facts that the instructor saw when writing it.
 // Comparing them with the current facts shows whether the override is outdated.
-type Written struct {
+type OverrideWithFacts struct {
 	Override Override `json:"override"`
 	Facts    Facts    `json:"facts"`
 	// FromFirstRun is set if the configuration file already had the override when the output folder was first graded. Such an
@@ -100,7 +100,7 @@ type Written struct {
 
 // Fold replays the records of a log in order, and returns the resulting state.
 func Fold(log []Record) State {
-	s := State{map[string]Command{}, map[string]Written{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
+	s := State{map[string]Command{}, map[string]OverrideWithFacts{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
 	for _, r := range log {
 		s.apply(r)
 	}
@@ -119,7 +119,7 @@ func (s State) apply(r Record) {
 	case Overridden, OverrideFacts:
 		delete(s.Overrides, cmp.Or(r.FormerID, id))
 		if r.Set != (Override{}) {
-			s.Overrides[id] = Written{r.Set, r.Facts, r.FromFirstRun}
+			s.Overrides[id] = OverrideWithFacts{r.Set, r.Facts, r.FromFirstRun}
 		}
 	case Moved:
 		if c, found := s.Commands[r.FormerID]; found && !s.Commands[id].Exists() {
@@ -182,12 +182,12 @@ func (s State) merge(r Record) {
 	}
 }
 
-// Joint returns, by student id, the combined effect of each student's command and override. See [Command.Over].
-func (s State) Joint(overrides Overrides) Overrides {
+// Combined returns, by student id, the combined effect of each student's command and override. See [Command.CombinedWith].
+func (s State) Combined(overrides Overrides) Overrides {
 	all := Overrides{}
 	maps.Copy(all, overrides)
 	for id, c := range s.Commands {
-		all[id] = c.Over(overrides[id])
+		all[id] = c.CombinedWith(overrides[id])
 	}
 	return all
 }

@@ -61,11 +61,11 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	ours, theirs := recordsOf(s.History[id], Commanded, Undone), recordsOf(source.Store.History[theirID], Commanded, Undone)
 	own, other := s.Commands[id], source.Store.Commands[theirID]
-	copied := source.copies(theirs, ours)
+	copied := source.copyMissing(theirs, ours)
 	if len(copied) == 0 {
 		return Record{}
 	}
-	isBehind := len(source.copies(ours, theirs)) == 0
+	isBehind := len(source.copyMissing(ours, theirs)) == 0
 	// Combine the conflicts that the two folders have from earlier merges. Each conflict refers to the record of a rejected
 	// decision. If the other folder's log also has that record, the other folder may have resolved the conflict since, so the
 	// conflict is kept only if the other folder still lists it. The same holds in the opposite direction, unless this log is
@@ -113,7 +113,7 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, sour
 			base = r.Set
 		}
 	}
-	merged := Record{Kind: Merged, Student: students.Student{ID: id}, Stamp: stamp, Copied: source.copies(history, s.History[id]), Conflicts: s.Conflicts[id]}
+	merged := Record{Kind: Merged, Student: students.Student{ID: id}, Stamp: stamp, Copied: source.copyMissing(history, s.History[id]), Conflicts: s.Conflicts[id]}
 	switch {
 	case theirs.Equal(ours) && theirs.Key != base.Key, !theirs.Equal(base) && ours.Equal(base):
 		ours = theirs
@@ -153,9 +153,9 @@ func (s *Store) MergeRemovals(source Source, stamp Stamp) {
 	}
 }
 
-// copies returns copies of those records that are not in known. It sets their From to the source's name, unless they already
+// copyMissing returns copies of those records that are not in known. It sets their From to the source's name, unless they already
 // came from a third folder.
-func (source Source) copies(records, known []Record) []Record {
+func (source Source) copyMissing(records, known []Record) []Record {
 	var copied []Record
 	for _, r := range records {
 		if !hasIdentity(known, r.Identity()) {

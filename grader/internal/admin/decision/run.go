@@ -21,8 +21,8 @@ type Run struct {
 	// Entries is set.
 	Facts    map[string]Facts
 	Ungraded []string
-	FormerID func(id string) string // returns the id that a student had in the last run
-	InShards map[string]Written     // in a merge, the overrides of the other folders with their facts
+	FormerID func(id string) string       // returns the id that a student had in the last run
+	InShards map[string]OverrideWithFacts // in a merge, the overrides of the other folders with their facts
 	// Arrived holds the download times that a merge takes from the folders. Any other student whose files have changed gets the
 	// time in Stamp.
 	Arrived Arrivals
@@ -89,7 +89,7 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 
 // overrideRecords returns a record for each override that was added, changed or removed since the last run, or whose facts or
 // id need an update. The instructor edits overrides in the configuration file, where isrgrade cannot observe it, so
-// [Store.written] has to infer which facts the instructor saw. If the student has no current result, the override is not
+// [Store.withInferredFacts] has to infer which facts the instructor saw. If the student has no current result, the override is not
 // recorded until a later run has a result.
 func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 	var records []Record
@@ -100,7 +100,7 @@ func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 		if !found {
 			continue
 		}
-		formerID, written := run.FormerID(id), s.written(run, id, now)
+		formerID, written := run.FormerID(id), s.withInferredFacts(run, id, now)
 		kept[formerID] = true
 		r := written.record(Overridden, id, run.Stamp)
 		if r.File = run.File; formerID != id {
@@ -133,10 +133,10 @@ func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 	return records
 }
 
-// written returns the override that a student has in this run, with the facts that the instructor presumably saw when writing
-// it. An unchanged override keeps its stored facts. A new or edited one normally gets the facts of the last run, because the
-// instructor has not yet seen the reports of this run. The argument now holds the student's facts in this run.
-func (s Store) written(run Run, id string, now Facts) Written {
+// withInferredFacts returns the override that a student has in this run, with the facts that the instructor presumably saw when
+// writing it. An unchanged override keeps its stored facts. A new or edited one normally gets the facts of the last run,
+// because the instructor has not yet seen the reports of this run. The argument now holds the student's facts in this run.
+func (s Store) withInferredFacts(run Run, id string, now Facts) OverrideWithFacts {
 	override, lastID := run.Overrides[id], run.FormerID(id)
 	old, found := s.Overrides[lastID]
 	if found && old.Override.Equal(override) {
@@ -144,7 +144,7 @@ func (s Store) written(run Run, id string, now Facts) Written {
 		return old
 	}
 	if len(s.Shown) == 0 { // there is no last run
-		return run.firstWritten(id, now)
+		return run.withFirstRunFacts(id, now)
 	}
 	seen := s.Shown[lastID]
 	isNewDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct)
@@ -164,14 +164,14 @@ func (s Store) written(run Run, id string, now Facts) Written {
 	if !override.Reviewed {
 		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
 	}
-	return Written{override, seen.WithKnownStatus(now.Status), fromFirstRun}
+	return OverrideWithFacts{override, seen.WithKnownStatus(now.Status), fromFirstRun}
 }
 
-// firstWritten is [Store.written] for a new output folder, which has no last run. In a merge, the facts are taken from the
-// folder that the override comes from. Otherwise the override is assumed to be about the facts of this run. It then settles the
-// student's entries only if it sets points or is marked as reviewed, because that suggests that the instructor has seen the
-// result elsewhere.
-func (run Run) firstWritten(id string, now Facts) Written {
+// withFirstRunFacts is [Store.withInferredFacts] for a new output folder, which has no last run. In a merge, the facts are
+// taken from the folder that the override comes from. Otherwise the override is assumed to be about the facts of this run. It
+// then settles the student's entries only if it sets points or is marked as reviewed, because that suggests that the instructor
+// has seen the result elsewhere.
+func (run Run) withFirstRunFacts(id string, now Facts) OverrideWithFacts {
 	override := run.Overrides[id]
 	if inShard, found := run.InShards[id]; found && inShard.Override.Equal(override) {
 		return inShard
@@ -179,7 +179,7 @@ func (run Run) firstWritten(id string, now Facts) Written {
 	if override.Points == nil && !override.Reviewed {
 		now.Entries = nil
 	}
-	return Written{override, now, true}
+	return OverrideWithFacts{override, now, true}
 }
 
 // removedOverrides returns the overrides to warn about because they had changed a score and are no longer in the configuration

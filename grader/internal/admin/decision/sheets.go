@@ -40,15 +40,15 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	maps.Copy(next.Statuses, s.Statuses)
 	maps.Copy(next.Statuses, sheet.Statuses)
 	next.Rows = s.Rows.With(sheet.Rows)
-	next.SheetEntries = s.entriesBeside(sheet, next.Rows)
+	next.SheetEntries = s.remainingEntries(sheet, next.Rows)
 	for _, entry := range sheet.Entries {
 		// Skip the plain "not in the sheet" entries, because the person may have got a grade from the sheet of another course
-		// section. sheet.lacks adds them back below for the people whose grade is still missing or wrong.
+		// section. sheet.notInSheetEntries adds them back below for the people whose grade is still missing or wrong.
 		if entry.Key() != KeyNotInSheet {
 			next.SheetEntries = append(next.SheetEntries, entry)
 		}
 	}
-	next.SheetEntries = append(next.SheetEntries, sheet.lacks(slices.Concat(next.Rows.Compare(scores)))...)
+	next.SheetEntries = append(next.SheetEntries, sheet.notInSheetEntries(slices.Concat(next.Rows.Compare(scores)))...)
 	if sheet.IsPreview {
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i := range sheet.Rows {
@@ -68,9 +68,9 @@ func (s Sheets) Joined(other Sheets) Sheets {
 	return s
 }
 
-// lacks returns a "not in the sheet" entry for each of the given people who has no row in the sheet. It skips a person for whom
-// sheet.Entries already has such an entry with a reason.
-func (sheet Sheet) lacks(people []result.Person) []Entry {
+// notInSheetEntries returns a "not in the sheet" entry for each of the given people who has no row in the sheet. It skips a
+// person for whom sheet.Entries already has such an entry with a reason.
+func (sheet Sheet) notInSheetEntries(people []result.Person) []Entry {
 	hasRow, hasReason := map[result.Person]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
 		hasRow[result.Person{ID: row.ID, Name: row.Name}] = true
@@ -99,10 +99,10 @@ func (s Sheets) WithFiles(download, output string) Sheets {
 	return s
 }
 
-// entriesBeside returns the entries from earlier sheets that remain after a new sheet is read, which are those about people who
+// remainingEntries returns the entries from earlier sheets that remain after a new sheet is read, which are those about people who
 // are not in the new sheet. It drops the "not in the sheet" entries, because the caller computes them again. It also drops a
 // "no submission" entry if its id is no longer in rows, the rows of all sheets including the new one.
-func (s Sheets) entriesBeside(sheet Sheet, rows uploaded.Rows) []Entry {
+func (s Sheets) remainingEntries(sheet Sheet, rows uploaded.Rows) []Entry {
 	inSheet, hasRow := map[string]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
 		inSheet[row.ID] = true

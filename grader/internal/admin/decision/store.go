@@ -96,9 +96,9 @@ func withoutKey(keys []string, key string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(other string) bool { return other == key })
 }
 
-// Follow moves each command to the id that its student has among present, the students of a new run. See [students.CurrentID]
+// UpdateIDs moves each command to the id that its student has among present, the students of a new run. See [students.CurrentID]
 // for why ids change. A command stays where it is if the new id already has a command.
-func (s *Store) Follow(present []students.Student, stamp Stamp) {
+func (s *Store) UpdateIDs(present []students.Student, stamp Stamp) {
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
 		if next := students.CurrentID(s.Commands[id].Student, present); !s.Commands[next].Exists() {
 			s.Add(Record{Kind: Moved, Student: students.Student{ID: next}, FormerID: id, Stamp: stamp})
@@ -106,10 +106,10 @@ func (s *Store) Follow(present []students.Student, stamp Stamp) {
 	}
 }
 
-// RenameFiles replaces the digest of a student's files in the stored facts. It is called when the files are unchanged but their
+// UpdateDigest replaces the digest of a student's files in the stored facts. It is called when the files are unchanged but their
 // digest is not, because the digest also depends on the release of isrgrade and on the program that a decision chooses. Without
 // it, the student's decisions would be listed as outdated.
-func (s *Store) RenameFiles(id, digest string, stamp Stamp) {
+func (s *Store) UpdateDigest(id, digest string, stamp Stamp) {
 	shown := s.Shown[id]
 	old := shown.Files
 	shown.Files = digest
@@ -124,7 +124,7 @@ func (s *Store) RenameFiles(id, digest string, stamp Stamp) {
 	}
 }
 
-func (w Written) record(kind Kind, id string, stamp Stamp) Record {
+func (w OverrideWithFacts) record(kind Kind, id string, stamp Stamp) Record {
 	return Record{Kind: kind, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun, Stamp: stamp}
 }
 

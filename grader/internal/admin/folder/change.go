@@ -71,9 +71,9 @@ func (f Folder) shareWithGroup() {
 // ReadJournal opens the journal for reading. Nobody can change the folder until it is closed.
 func (f Folder) ReadJournal() (*journal.Journal, error) { return waitForLock(f, journal.OpenReadOnly) }
 
-// Hold takes a shared lock, which keeps other processes from changing the folder until the returned file is closed. Unlike
+// LockShared takes a shared lock, which keeps other processes from changing the folder until the returned file is closed. Unlike
 // [Folder.ReadJournal], it does not read the journal.
-func (f Folder) Hold() (*os.File, error) { return waitForLock(f, journal.Hold) }
+func (f Folder) LockShared() (*os.File, error) { return waitForLock(f, journal.LockShared) }
 
 // waitForLock calls open on the journal, and retries while another process has the lock. Most commands hold the lock only
 // briefly, so it waits up to maxWait before it returns a *BusyError. It does not wait for a batch, which takes much longer. A

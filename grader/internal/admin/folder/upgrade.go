@@ -16,16 +16,16 @@ import (
 // and 1.5.0 had no log. They stored only the current decisions, in Written, RemovedEarlier, Given and Merged.
 type storedFacts struct {
 	decision.Store
-	Records        []storedRecord              `json:"log"` // decoded instead of Store.Log, which has the same JSON key
-	Written        map[string]decision.Written `json:"decisions"`
-	RemovedEarlier decision.Overrides          `json:"removed"`
-	Given          map[string]storedCommand    `json:"commands"`
-	Merged         map[string]storedCommand    `json:"merged_commands"` // the commands that the shards had at the last merge
-	Filled         []decision.FilledSheet      `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
+	Records        []storedRecord                        `json:"log"` // decoded instead of Store.Log, which has the same JSON key
+	Written        map[string]decision.OverrideWithFacts `json:"decisions"`
+	RemovedEarlier decision.Overrides                    `json:"removed"`
+	Given          map[string]storedCommand              `json:"commands"`
+	Merged         map[string]storedCommand              `json:"merged_commands"` // the commands that the shards had at the last merge
+	Filled         []decision.FilledSheet                `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
 }
 
 type storedCommand struct {
-	decision.Written
+	decision.OverrideWithFacts
 	Student          students.Student   `json:"student"`
 	AcceptedOverride decision.Override  `json:"covers"`
 	Removed          *decision.Override `json:"removed"` // a removed override whose warning the command has ended
@@ -111,7 +111,7 @@ func (c storedCommand) record(shard string) storedRecord {
 	}}
 }
 
-func addOverrides(store *decision.Store, all map[string]decision.Written) {
+func addOverrides(store *decision.Store, all map[string]decision.OverrideWithFacts) {
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		w := all[id]
 		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun})

@@ -81,9 +81,9 @@ func Open(path string) (*Journal, error) {
 	return j, nil
 }
 
-// Hold opens the journal at path and takes a shared lock, which keeps writers out until the returned file is closed. It does
+// LockShared opens the journal at path and takes a shared lock, which keeps writers out until the returned file is closed. It does
 // not read the file. It returns ErrBusy if another run is writing to the journal.
-func Hold(path string) (*os.File, error) {
+func LockShared(path string) (*os.File, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, fmt.Errorf("open the journal: %w", err)
@@ -97,7 +97,7 @@ func Hold(path string) (*os.File, error) {
 
 // OpenReadOnly opens the journal at path for reading. It fails if another run is writing to it.
 func OpenReadOnly(path string) (*Journal, error) {
-	file, err := Hold(path)
+	file, err := LockShared(path)
 	if err != nil {
 		return nil, err
 	}

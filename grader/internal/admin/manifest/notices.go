@@ -119,11 +119,11 @@ func (m Run) inSeveralSections() []result.PersonSubmissions {
 // Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
 func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 	all, inSheets := map[string]decision.Decision{}, facts.Rows.Students()
-	for id, joint := range facts.Joint(m.Overrides) {
+	for id, joint := range facts.Combined(m.Overrides) {
 		override, c := m.Overrides[id], facts.Commands[id]
 		inForce := facts.Overrides[id]
 		if c.Accepts(override) {
-			inForce = decision.Written{Override: c.Override, Facts: c.Facts}
+			inForce = decision.OverrideWithFacts{Override: c.Override, Facts: c.Facts}
 			// The log does not have this override yet, because an override is recorded only once its student has a result.
 		} else if !inForce.Override.Equal(override) {
 			continue
@@ -156,7 +156,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 // unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
 func (m Run) unusedOverrides(facts decision.Store) []result.Person {
 	var unused []result.Person
-	joint := facts.Joint(m.Overrides)
+	joint := facts.Combined(m.Overrides)
 	for _, id := range decision.IDs(joint) {
 		if joint[id].ChangesGrade() && students.Index(m.Entries, id) < 0 {
 			unused = append(unused, m.Person(id, facts, joint[id].Describe()+", but there is no submission"))

@@ -51,8 +51,8 @@ func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
 	return found && !r.Reverted && !slices.Contains(m.Decisions(facts)[id].Evaluate().Settled, r.entry(id).Key())
 }
 
-// A Step describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].
-type Step struct {
+// A FileChange describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].
+type FileChange struct {
 	ID       string
 	From, To string // the digests of the files that were last graded, and of the current files
 	// SameFiles is set if the current files are those that the last reports showed. From and To may differ even then, because
@@ -64,24 +64,24 @@ type Step struct {
 // RollbackAfter returns the rollback to record for a submission in the run that follows m, and whether there is one. A rollback
 // from m is carried over as long as the files stay the same. Otherwise there is a rollback if the journal shows that the
 // current files are older than those that they replace.
-func (m Run) RollbackAfter(step Step, facts decision.Store, results *journal.Journal) (Rollback, bool) {
-	last, found := m.Rollbacks[step.ID]
-	if found && (last.Files == step.To || last.Files == step.From && step.SameFiles) {
-		last.Files = step.To
+func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *journal.Journal) (Rollback, bool) {
+	last, found := m.Rollbacks[change.ID]
+	if found && (last.Files == change.To || last.Files == change.From && change.SameFiles) {
+		last.Files = change.To
 		return last, true
 	}
-	next := Rollback{Files: step.To, Newer: step.From, Time: step.Time}
+	next := Rollback{Files: change.To, Newer: change.From, Time: change.Time}
 	switch {
 	// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
 	// those again ends the rollback.
-	case m.HasOpenRollback(step.ID, facts):
+	case m.HasOpenRollback(change.ID, facts):
 		next.Newer = last.Newer
-	case step.SameFiles:
+	case change.SameFiles:
 		return Rollback{}, false
 	// The instructor accepted the last rollback, so the files that it displaced now count as the old ones. Going back to them
 	// is a new rollback.
-	case found && !last.Reverted && last.Newer == step.To:
+	case found && !last.Reverted && last.Newer == change.To:
 		return next, true
 	}
-	return next, results.Precedes(step.ID, step.To, next.Newer)
+	return next, results.Precedes(change.ID, change.To, next.Newer)
 }

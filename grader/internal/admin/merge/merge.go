@@ -27,9 +27,9 @@ type Target struct {
 type Merger struct {
 	Run      manifest.Run
 	Facts    decision.Store
-	Settings *Source                     // the folder from which Run takes its settings, cases and roster
-	InShards map[string]decision.Written // the other folders' overrides, with the facts that they were written for
-	Arrived  decision.Arrivals           // when the files that count were downloaded
+	Settings *Source                               // the folder from which Run takes its settings, cases and roster
+	InShards map[string]decision.OverrideWithFacts // the other folders' overrides, with the facts that they were written for
+	Arrived  decision.Arrivals                     // when the files that count were downloaded
 	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version was
 	// kept instead of another folder's. Taken describes the decisions that the merge has changed.
 	Kept, Taken []string
@@ -43,7 +43,7 @@ type Merger struct {
 func Into(own Target) *Merger {
 	return &Merger{
 		Run: own.Source.Run, Facts: own.Source.Facts, Settings: own.Source, own: own,
-		InShards: map[string]decision.Written{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
+		InShards: map[string]decision.OverrideWithFacts{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
 	}
 }
 
@@ -68,8 +68,8 @@ func (m *Merger) Add(class Class) error {
 	return nil
 }
 
-// present returns the submissions, and the students of the roster who have none.
-func (m *Merger) present() []students.Student {
+// allStudents returns the submissions, and the students of the roster who have none.
+func (m *Merger) allStudents() []students.Student {
 	var list *students.Roster
 	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
 		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
@@ -81,8 +81,8 @@ func (m *Merger) present() []students.Student {
 // addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
 // ours is m.Run as it was before class was added.
 func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides {
-	present, isNew := m.present(), len(m.Facts.Shown) == 0
-	m.Facts.Follow(present, m.own.Stamp)
+	present, isNew := m.allStudents(), len(m.Facts.Shown) == 0
+	m.Facts.UpdateIDs(present, m.own.Stamp)
 	before := m.Facts.Clone()
 	for _, source := range class {
 		m.Facts.MergeCommands(source.decisions(), present, m.own.Stamp)
@@ -100,7 +100,7 @@ func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides
 		overrides[id] = m.Facts.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), m.own.Stamp)
 	}
 	maps.DeleteFunc(overrides, func(_ string, o decision.Override) bool { return o == decision.Override{} })
-	for _, id := range decision.IDs(before.Joint(ours.Overrides), m.Facts.Joint(overrides)) {
+	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Facts.Combined(overrides)) {
 		was, now := before.Describe(id, ours.Overrides, "an override"), m.Facts.Describe(id, overrides, "an override")
 		if was != now && !isNew {
 			m.Taken = append(m.Taken, m.Run.Person(id, m.Facts, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())

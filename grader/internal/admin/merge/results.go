@@ -16,12 +16,12 @@ import (
 
 // A version describes one student's submission and result in one of the two folders that are being merged.
 type version struct {
-	files    string    // the digest of the submitted files; "" without a submission
-	since    time.Time // when the files were downloaded or found to be gone; zero if an earlier release did not store it
-	key      journal.Key
-	hasScore bool
-	record   manifest.Rollback // the folder's rollback for this student, or the zero value
-	wentBack bool              // whether the files are the result of a rollback that nobody has accepted
+	files           string    // the digest of the submitted files; "" without a submission
+	since           time.Time // when the files were downloaded or found to be gone; zero if an earlier release did not store it
+	key             journal.Key
+	hasScore        bool
+	rollback        manifest.Rollback // the folder's rollback for this student, or the zero value
+	hasOpenRollback bool              // whether the files are the result of a rollback that nobody has accepted
 }
 
 // notGraded is the placeholder in version.files for a submission that the folder lists but has never graded.
@@ -32,7 +32,7 @@ func (f *Source) versionOf(id string, entries map[string]students.Student) versi
 	if entry, found := entries[id]; found && !entry.IsAbsent() {
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
-		v.wentBack = f.Run.HasOpenRollback(id, f.Facts)
+		v.hasOpenRollback = f.Run.HasOpenRollback(id, f.Facts)
 		v.hasScore = isStored && !at.IsJudgeError && !slices.Contains(f.Run.Ungraded, id)
 	}
 	return v
@@ -70,7 +70,7 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		seen[id] = true
 		holder := class.holderOf(id)
 		own, other := m.HolderOf(id).versionOf(id, ourEntries), holder.versionOf(id, theirEntries)
-		own.record, other.record = ours.Rollbacks[id], theirs.Rollbacks[id]
+		own.rollback, other.rollback = ours.Rollbacks[id], theirs.Rollbacks[id]
 		takes := isOtherSection && own.files == "" && other.files != "" || m.prefersTheirs(id, own, other, holder, theyAreLater)
 		if r, found := mergeRollbacks(own, other, takes); found {
 			rollbacks[id] = r
@@ -113,8 +113,8 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 		return theyHadOurs
 	// Prefer the side without an open rollback. The time of a rollback is recent although its files are old, so comparing the
 	// times would mislead.
-	case own.wentBack != other.wentBack && own.files != "" && weHadTheirs:
-		return own.wentBack
+	case own.hasOpenRollback != other.hasOpenRollback && own.files != "" && weHadTheirs:
+		return own.hasOpenRollback
 	case !own.since.Equal(other.since):
 		return other.since.After(own.since)
 	}
@@ -130,12 +130,12 @@ func mergeRollbacks(own, other version, takes bool) (manifest.Rollback, bool) {
 	if takes {
 		winner, loser = other, own
 	}
-	r := winner.record
+	r := winner.rollback
 	switch {
-	case winner.files == loser.files && loser.record.Time.After(r.Time):
-		r = loser.record
-	case loser.wentBack && loser.record.Newer == winner.files:
-		r = manifest.Rollback{Files: winner.files, Newer: winner.files, Time: loser.record.Time, Reverted: true}
+	case winner.files == loser.files && loser.rollback.Time.After(r.Time):
+		r = loser.rollback
+	case loser.hasOpenRollback && loser.rollback.Newer == winner.files:
+		r = manifest.Rollback{Files: winner.files, Newer: winner.files, Time: loser.rollback.Time, Reverted: true}
 	}
 	return r, r.Files != ""
 }

@@ -46,7 +46,7 @@ func Resolve(name string, all []Student) (Student, error) {
 	var exact, near []Student
 	var known []string
 	for _, student := range all {
-		isSame := func(other Student) bool { return student.isAgain(other) }
+		isSame := func(other Student) bool { return student.isDuplicateOf(other) }
 		switch {
 		case student.hasName(query) && !slices.ContainsFunc(exact, isSame):
 			exact = append(exact, student)
@@ -63,9 +63,9 @@ func Resolve(name string, all []Student) (Student, error) {
 	return Student{}, &UnknownIDError{name, labels(append(exact, near...)), known}
 }
 
-// isAgain reports whether s describes the same student as an earlier element of a list. Two submissions with different
+// isDuplicateOf reports whether s describes the same student as an earlier element of a list. Two submissions with different
 // ids always count as different, even if they have the same author.
-func (s Student) isAgain(earlier Student) bool {
+func (s Student) isDuplicateOf(earlier Student) bool {
 	if s.ID == earlier.ID {
 		return true
 	}
