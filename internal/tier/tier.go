@@ -48,8 +48,9 @@ func skipUnlessTier(t *testing.T, tier, prefix string) {
 	}
 }
 
-// Rounds returns how many seeds or rounds a long property gets: a few in `make test`, all in the slower tiers, and a multiple of
-// that in `make audit`. `make integration` repeats the tests of the packages that call it or [Sample].
+// Rounds returns how many seeds or rounds a slow property test should run. That is the argument few in `make test`, and the
+// argument all in the slower tiers, multiplied by [Scale]. `make integration` finds the packages whose tests call Rounds or
+// [Sample], and runs their tests again.
 func Rounds(few, all int) int {
 	if os.Getenv(variable) == "" {
 		return few
@@ -57,11 +58,13 @@ func Rounds(few, all int) int {
 	return all * Scale()
 }
 
-// Sample reports whether to test item i of a long list. `make test` takes every fourth, and the slower tiers all.
+// Sample reports whether a test should check item i of a long list. `make test` checks every fourth item, and the slower tiers
+// check all of them.
 func Sample(i int) bool { return i%4 == 0 || os.Getenv(variable) != "" }
 
-// EveryNth thins out a list that takes too long even for `make eval`. The seed says which items stay, so successive seeds cover
-// the list. `make audit` keeps more of them, and the other tiers all.
+// EveryNth returns every nth item of a list that takes too long to test in full even in `make eval`. [Seed] chooses the first
+// item, so that successive seeds cover the whole list. `make audit` keeps more items, since n is divided by [Scale]. In the
+// tiers other than eval, EveryNth returns all items.
 func EveryNth[T any](n int, items []T) []T {
 	stride := min(n/Scale(), len(items))
 	if !Large() || stride < 2 {
@@ -74,7 +77,8 @@ func EveryNth[T any](n int, items []T) []T {
 	return kept
 }
 
-// Seed returns the number that chooses a test's samples. The Makefile sets it.
+// Seed returns the seed with which a test chooses its samples. It comes from RAPID_SEED, which the Makefile sets, and defaults
+// to 1.
 func Seed() int { return number("RAPID_SEED") }
 
 // Scale returns the factor by which `make audit` raises the size of a sample. It is 1 in the other tiers.

@@ -33,13 +33,14 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 	complete := *first.Trace
 	complete.Config.Absent = nil // write all header lines
 	rerun, err := p.Try(ctx, first.Hidden, &complete)
-	outputWasRight := slices.Equal(first.NormalizedLines, first.Expected) // so it failed for another reason, such as a crash
+	// If the first run's output was right, that run failed for a reason other than the header, such as a crash.
+	outputWasRight := slices.Equal(first.NormalizedLines, first.Expected)
 	if err != nil || rerun[0].Failed() || outputWasRight {
 		return nil, err
 	}
 	fault := &result.IOError{ID: "absent-header-line", Title: "the program fails only where a header line is absent"}
 	fault.Hint = "It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
-	if first.Hidden { // a program could leak the input through the value
+	if first.Hidden { // do not report the assumed value, through which a program could leak the hidden input
 		return fault, nil
 	}
 	for _, line := range p.absentLines(first.Trace) {
@@ -60,7 +61,7 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 // An absentLine is a header line that a trace may omit.
 type absentLine struct {
 	name     string
-	index    int   // in the trace's Config.Numbers
+	index    int   // the index of the line's value in the trace's Config.Numbers
 	standard int64 // the value that the line's absence stands for
 }
 
@@ -82,7 +83,8 @@ func (l absentLine) isAbsentFrom(trace *cases.Trace) bool {
 	return len(written.Header()) > len(trace.Header())
 }
 
-// withValue returns a copy of a trace in which the line has the given value. It is absent if that is the standard one.
+// withValue returns a copy of a trace in which the header line has the given value. If that is the line's default value, the
+// copy omits the line.
 func (l absentLine) withValue(trace *cases.Trace, value int64) *cases.Trace {
 	config := trace.Config
 	config.Numbers = slices.Clone(config.Numbers)
@@ -99,7 +101,8 @@ func (l absentLine) output(trace *cases.Trace, value int64) []string {
 	return slices.Concat(l.withValue(trace, value).Expected()...)
 }
 
-// The values that a program is tested for. The largest stands for all that are at least as large.
+// minAssumed and maxAssumed bound the values that a program is suspected of assuming for an absent header line. A match with
+// maxAssumed is not reported, because the program might assume any larger value.
 const minAssumed, maxAssumed = -1, 64
 
 // assumedValue returns the value that the program takes an absent line to have. It reports false unless exactly
@@ -122,7 +125,8 @@ func (p *pass) assumedValue(ctx context.Context, line absentLine, runs []trial.R
 		if trace == nil {
 			break
 		}
-		// The trace may depend on a value that the dialect leaves open. Hidden keeps it from serving as an example.
+		// The trace may depend on a value that the dialect leaves unspecified. Run it as a hidden trace, so that no later
+		// analysis shows it as an example.
 		experiment, err := p.Try(ctx, true, trace)
 		if err != nil {
 			return 0, false, err

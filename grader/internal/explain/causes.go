@@ -35,7 +35,8 @@ var causesOfRules = &analysis{
 					p.Rules[i].Faults = append(p.Rules[i].Faults, keys[j])
 				}
 			}
-			if p.Rules[i].Faults == nil && p.exact && p.modelBreaks(p.named, c, rule.ID) { // it takes several together
+			// If no single fault breaks the rule but all of them together do, list them all.
+			if p.Rules[i].Faults == nil && p.exact && p.modelBreaks(p.named, c, rule.ID) {
 				p.Rules[i].Faults = keys
 			}
 		}

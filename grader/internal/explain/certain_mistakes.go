@@ -16,7 +16,8 @@ var certainMistakes = &analysis{
 	run: func(ctx context.Context, p *pass) (err error) {
 		p.session = p.newSession(p.probeRuns)
 		if p.verdict, p.explained, err = p.session.Explain(ctx); err == nil && p.verdict.Certain {
-			p.name(p.verdict, p.session.Restate(p.verdict)) // an account may describe the fault better
+			// Restate may replace "this stage is not begun" with a description of one small edit, which helps the student more.
+			p.name(p.verdict, p.session.Restate(p.verdict))
 		}
 		return err
 	},

@@ -10,7 +10,8 @@ import (
 	"isrgrade/reference"
 )
 
-// name records what the search has found. An account, which may be nil, takes the place of the verdict.
+// name records the outcome of the search for mistakes in the pass. If account is not nil and has changes, it is used instead of
+// the verdict. An account is a hypothesis with small edits of the rules that reproduces every run.
 func (p *pass) name(verdict diagnosis.Verdict, account *diagnosis.Account) {
 	if account != nil && len(account.Changes) > 0 {
 		verdict, p.edits = diagnosis.Verdict{Named: account.Set}, account.Edits
@@ -21,7 +22,8 @@ func (p *pass) name(verdict diagnosis.Verdict, account *diagnosis.Account) {
 	p.named, p.certain, p.exact = verdict.Named, verdict.Certain, verdict.Certain || len(p.Behavior) > 0
 	p.addClaims(verdict, p.runs)
 	runs := p.probeRuns
-	if !slices.ContainsFunc(p.Cases, func(c trial.Case) bool { return c.Hidden }) { // otherwise an experiment might derive from a hidden case
+	// Use the experiments too, unless the suite has hidden cases, from which an experiment might have been derived.
+	if !slices.ContainsFunc(p.Cases, func(c trial.Case) bool { return c.Hidden }) {
 		runs = slices.Concat(runs, p.visibleRuns())
 	}
 	p.wrongRuns = trial.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
@@ -62,7 +64,8 @@ func (p *pass) notBegunIndex(claim *result.Claim, notBegun []string) int {
 	return p.exercise.StageIndex(claim.NotBegun)
 }
 
-// newClaim describes a mistake, and counts the failed cases that trigger it (Explains) out of all (Of).
+// newClaim describes a mistake for the report. Claim.Explains counts the failed cases that trigger the mistake, and Claim.Of
+// counts all failed cases.
 func (p *pass) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial.Run) result.Claim {
 	metadata, entry := p.exercise.Metadata(mutation.Entry), p.Engine().Entries[mutation.Entry]
 	variant, missingStage := mutation.Way, entry.Unwritten

@@ -27,9 +27,10 @@ var failureCondition = &analysis{
 	},
 }
 
-// hasLikelyMistake reports whether the report names a mistake that is not certain. A condition would then be about the
-// failures that this mistake does not predict. If the name is slightly wrong, such failures occur wherever the mistake
-// shows, too rarely for a few dozen experiments to find them, and so no condition can be trusted.
+// hasLikelyMistake reports whether the report names a mistake that is not certain. In that case no condition is searched for. A
+// condition describes the failures that the named mistakes do not predict. If the program's real fault differs slightly from
+// the named mistake, such failures can occur on any trace that triggers it. They are too rare for a few dozen experiments to
+// find, so the experiments could confirm a false condition.
 func (p *pass) hasLikelyMistake() bool {
 	return slices.ContainsFunc(p.Mistakes, func(claim result.Claim) bool { return claim.IsShown() && !claim.Certain })
 }

@@ -20,7 +20,8 @@ func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
 		Stderr: hints.StderrTail(run.Outcome.Stderr, maxStderrLines), Difference: run.Difference(),
 	}
 	c.Reasoning, c.Changes = reasoningBetween(run.Trace, 0, len(run.Trace.Steps)-1)
-	// Each command of a shrunk trace is needed, even one that changes only what the leader has noted about a broker.
+	// Also mark each command that names a broker as an important change. Every command of a shrunk trace is needed for the
+	// failure, even one that only updates what the leader has recorded about that broker.
 	for i, command := range run.Trace.Commands() {
 		if args := run.Trace.Model.Grammar.Verbs[command.Verb].Args; len(args) > 0 && args[0].Kind == reference.Broker {
 			c.Changes = lists.AppendNew(c.Changes, i+1)

@@ -26,12 +26,12 @@ type Diagnosis struct {
 	Counterexample    *result.Counterexample
 	Flaky             *result.Flaky
 	EndedByClock      bool
-	Error             string // the score is still valid
+	Error             string // an error that ended the diagnosis; the score is valid all the same
 
-	hints            *hints.Found // if not nil, it replaces the hints of the score
+	hints            *hints.Found // if not nil, these replace the hints in the scored result
 	absentHeader     *result.IOError
-	runRisks         []result.Risk    // if not nil, it replaces those of the score
-	residualEvidence *result.Evidence // for the case Remaining.Example
+	runRisks         []result.Risk    // if not nil, these replace the RunRisks of the scored result
+	residualEvidence *result.Evidence // the evidence to attach to the case that Remaining.Example names
 }
 
 // AddTo returns a scored result with the diagnosis.
@@ -62,7 +62,8 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	return r
 }
 
-// dropSymptoms removes the hints on the cases that are too large for the program.
+// dropSymptoms removes the hints about the cases in r.TooLarge. The program fails those cases because of their size, which has
+// its own finding, so a hint about them would describe only a symptom.
 func dropSymptoms(r *result.Result) {
 	isSymptom := func(hint string) bool {
 		name, _, _ := strings.Cut(hint, ": ")

@@ -14,7 +14,9 @@ import (
 	"isrgrade/reference"
 )
 
-// The analysis needs only a few runs for each trace, so it runs even if the earlier ones have used up the budget.
+// distinctNumbers replaces the small numbers of each example trace with ones that are easier to tell apart; see
+// [reduce.WithDistinctNumbers]. It needs only a few runs for each trace, so it runs even if the earlier analyses have used up
+// the budget.
 var distinctNumbers = &analysis{
 	name: "distinct numbers",
 	doc:  "gives each trace that is shown times and offsets that a reader can tell apart",
@@ -47,7 +49,7 @@ func (p *pass) shownTraces() []*result.Counterexample {
 		all = append(all, p.Remaining.Counterexample)
 	}
 	for _, finding := range p.Findings {
-		if finding.ID != result.FaultSize { // its numbers are the finding
+		if finding.ID != result.FaultSize { // a finding about size depends on the exact numbers of its trace
 			all = append(all, finding.Counterexample)
 		}
 	}
@@ -63,7 +65,8 @@ func (p *pass) shownTraces() []*result.Counterexample {
 	return slices.DeleteFunc(all, func(c *result.Counterexample) bool { return c == nil })
 }
 
-// renumber replaces examples that have the same trace, if the program goes wrong in the same way with other numbers.
+// renumber takes examples that all have the same trace. It looks for a version of that trace with more distinct numbers on
+// which the program fails in the same way, and updates the examples in place if it finds one.
 func (p *pass) renumber(ctx context.Context, examples []*result.Counterexample) error {
 	c, err := p.CounterexampleCase(examples[0])
 	if err != nil {
@@ -96,8 +99,9 @@ func (p *pass) renumber(ctx context.Context, examples []*result.Counterexample) 
 	return nil
 }
 
-// mutants returns the simulated programs by which the traces were chosen: the named faults, together and one by one,
-// and for an unfinished program each rule of a later stage.
+// mutants returns the simulated programs that were used to choose the example traces, and whose behavior new numbers must
+// therefore preserve. They are the reference with all named faults, with each fault alone, and, for an unfinished program,
+// without each rule of a later stage.
 func (p *pass) mutants() []reference.Simulator {
 	models := []diagnosis.Hypothesis{p.named}
 	for _, mutation := range p.named {
@@ -151,7 +155,8 @@ func (p *pass) brokenSteps(run *trial.Run) []gen.Step {
 	return trial.Filter(p.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Broken != "" })
 }
 
-// replaceExample overwrites an example with a run on which the program fails alike.
+// replaceExample overwrites an example with the trace and output of run, a renumbered version on which the program fails in the
+// same way.
 func (p *pass) replaceExample(ctx context.Context, example *result.Counterexample, run *trial.Run) error {
 	if at := slices.IndexFunc(p.Rules, func(rule result.Rule) bool { return rule.Counterexample == example }); at >= 0 {
 		for _, step := range p.brokenSteps(run) {
@@ -165,7 +170,9 @@ func (p *pass) replaceExample(ctx context.Context, example *result.Counterexampl
 	}
 	replacement := newCounterexample(run, example.Minimal)
 	if replacement.Line != example.Line || replacement.Verdict != example.Verdict || replacement.Trace == example.Trace {
-		return nil // the example was made with other settings, or two findings share it
+		// Keep the example if its wrong line or verdict differs, which means that it was made with other settings. Also keep it
+		// if it already has the new trace, which happens if two findings share it.
+		return nil
 	}
 	if example.Minimal == result.OneMinimal {
 		minimal, err := reduce.IsMinimal(ctx, p.Experimenter, *run)

@@ -25,7 +25,7 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 		e.Replayed = "--track " + x.exercise.ID + " " + e.Replayed
 	}
 	if r.FirstDiff == nil {
-		if r.Hidden && !r.Long { // a student cannot look up its input
+		if r.Hidden && !r.Long { // include the input of a hidden case, which the report's reader cannot look up elsewhere
 			e.Trace = inputUpTo(r.Trace, len(r.Trace.Steps)-1)
 		}
 		return e
@@ -35,7 +35,9 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 		command = difference.Step - 1
 	}
 	e.Reasoning, e.Changes = reasoningBetween(r.Trace, max(0, command-maxReasoned), command)
-	if r.Verdict != result.WrongAnswer { // a report finds these commands from that of the difference
+	// A report finds the commands in Changes by counting back from the command with the wrong reply, so keep them only for a
+	// wrong answer.
+	if r.Verdict != result.WrongAnswer {
 		e.Changes = nil
 	}
 	e.Reasoning = append(e.Reasoning, brokenInvariant(r)...)

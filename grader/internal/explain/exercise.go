@@ -43,10 +43,10 @@ func (x *Exercise) translate(text string) string {
 	return x.exercise.Dialect.Prose(text)
 }
 
-// UsableRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on
-// something that the dialect (the input and output format) leaves unspecified. For example, if a trace
-// omits a header line, each program assumes its own default. That default could change the output of a
-// program with a mistake in a way that the diagnosis cannot predict. It also drops the variations that add no evidence to their originals.
+// UsableRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on something that the
+// dialect (the input and output format) leaves unspecified. For example, if a trace omits a header line, each program assumes
+// its own default. That default could change the output of a program with a mistake in a way that the diagnosis cannot predict.
+// It also drops the run on a variation (a copy of a case with other numbers) if it had the same outcome as the original case.
 func (x *Exercise) UsableRuns(runs []trial.Run) []trial.Run {
 	unspecified, repeats := x.exercise.Open, trial.RepeatsOriginal(runs)
 	return slices.DeleteFunc(slices.Clone(runs), func(r trial.Run) bool {
@@ -93,7 +93,9 @@ func (x *Exercise) CounterexampleCase(example *result.Counterexample) (trial.Cas
 // cases, these are the extra traces that are worth no points: those that help to diagnose a failing program
 // (the probes), and the long ones that are run on a passing program. A correct program passes them all.
 func (x *Exercise) VisibleCases(scored []trial.Case) ([]trial.Case, error) {
-	unscored, err := unscoredCases(x.exercise, false /* reorder */) // reordered ids would fail a strict comparison
+	// Do not reorder the ids: a correct program may then print them in either of two orders, and a strict comparison accepts
+	// only one.
+	unscored, err := unscoredCases(x.exercise, false /* reorder */)
 	if err != nil {
 		return nil, err
 	}

@@ -19,7 +19,7 @@ type Settings struct {
 	Limits          runner.Limits
 	Lenient         bool // accept any format, even if the cases do not
 	SkipDebugPrints bool // remove the debug prints from each run
-	LikeCases       bool // ignore Limits, and stop as early as the cases would
+	LikeCases       bool // ignore Limits; stop a run as early as the run of a case would be stopped
 }
 
 // A RunFunc runs the program on traces. It returns an error only if ctx ends.
@@ -32,7 +32,7 @@ type Experimenter struct {
 	run RunFunc
 
 	runsLeft int
-	deadline time.Time // only a slow program reaches it before runsLeft is used up
+	deadline time.Time // when the experiments must end; only a slow program gets there with runs left
 	expired  bool      // the deadline has passed
 	timeouts int       // the number of runs that hit the time limit
 
@@ -68,7 +68,8 @@ func experimentLimits(runs []trial.Run, limits runner.Limits) runner.Limits {
 	return limits
 }
 
-// NewExperimenter returns an Experimenter with a budget. Zero stands for the default.
+// NewExperimenter returns an Experimenter that may run the program the given number of times, within the given duration. A zero
+// for either selects its default.
 func NewExperimenter(run RunFunc, limits runner.Limits, runs int, duration time.Duration) *Experimenter {
 	return &Experimenter{
 		Settings: Settings{Limits: limits}, run: run, runsByInput: map[string]*trial.Run{},
@@ -76,7 +77,7 @@ func NewExperimenter(run RunFunc, limits runner.Limits, runs int, duration time.
 	}
 }
 
-// Latest returns the latest experiment on an input that is not hidden, or nil.
+// Latest returns the most recent run on the given input, or nil if there is none. Runs of hidden traces are not recorded.
 func (e *Experimenter) Latest(input []byte) *trial.Run { return e.runsByInput[string(input)] }
 
 // visibleRuns returns the experiments so far that derive from no hidden case, sorted by input.
@@ -134,7 +135,7 @@ func (e *Experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.
 			e.timeouts++
 		}
 		if !runs[i].Hidden {
-			e.runsByInput[string(runs[i].Input)] = new(runs[i]) // the caller may change runs
+			e.runsByInput[string(runs[i].Input)] = new(runs[i]) // store a copy, because the caller may modify the slice
 		}
 	}
 	return runs, nil

@@ -13,22 +13,25 @@ import (
 // Input is what the analyses are given.
 type Input struct {
 	*Exercise
-	Cases       []trial.Case        // of the suite
-	IsSubset    bool                // the cases are a selection
-	Runs        []trial.Run         // the program's runs on them
-	Scored      result.Result       // the result of the runs
-	FailFast    bool                // the runs end at the first failure
-	LastFinding result.FirstFinding // of an earlier check; it may be the zero value
+	Cases       []trial.Case        // the cases of the suite
+	IsSubset    bool                // set if Cases is only a selection of the suite's cases
+	Runs        []trial.Run         // the program's runs on Cases
+	Scored      result.Result       // the program's score, before any diagnosis
+	FailFast    bool                // set if grading stopped at the first failed case
+	LastFinding result.FirstFinding // the first finding of the previous check, or the zero value
 	*Experimenter
 	Tell func(phase string) // reports progress
 }
 
-// An analysis adds one kind of finding to a pass, as a rule by [pass.report]. It may use the findings of earlier analyses, but must work without them.
+// An analysis looks for one kind of finding, and adds it to a [pass], usually by calling [pass.report]. Its function run is
+// called only if its function when reports true. It may use the findings of earlier analyses, but must work without them.
 type analysis struct {
 	name, doc string
 	when      func(*pass) bool
-	reserve   func(*pass) int // if not nil, the runs that earlier analyses must leave, up to a quarter of the budget
-	run       func(context.Context, *pass) error
+	// reserve, if not nil, returns how many runs of the program this analysis needs. Earlier analyses must leave that many
+	// unused, but at most a quarter of the budget.
+	reserve func(*pass) int
+	run     func(context.Context, *pass) error
 }
 
 // Explain runs the analyses. After an error it returns what has been found so far.

@@ -13,9 +13,10 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A fault is a mutation of the reference: a named mistake, or an edit. The analysis picks candidate traces by simulating
-// the mutations, confirms them by running the program, and reduces them. It uses nothing that derives from a hidden case,
-// so students may see its traces. They are also fair: they depend on nothing that the exercise leaves unspecified.
+// tracesOfFaults finds an example trace for each fault, which here means a mutation of the reference: a named mistake, or an
+// edit of a rule. It picks candidate traces by simulating the mutations, confirms them by running the program, and reduces
+// them. It uses nothing that derives from a hidden case, so students may see its traces. They are also fair: they depend on
+// nothing that the exercise leaves unspecified.
 var tracesOfFaults = &analysis{
 	name: "traces of faults",
 	doc:  "finds for each named mistake and each edit a small trace that shows it alone",
@@ -144,8 +145,9 @@ func (p *pass) addBehaviorTraces(ctx context.Context, behaviors []result.Behavio
 	return nil
 }
 
-// find returns a small trace that meets the isolation's condition and on which the program prints what the
-// isolation predicts, or nil. It tries the catalogue's example of the mistake first, if there is one.
+// find returns a small trace that shows one fault of the program, or nil. The trace must satisfy isolation, which tests by
+// simulation that it triggers that fault, and the program must print on it what isolation predicts. find tries the catalogue's
+// example of the mistake first, if there is one.
 func (p *pass) find(ctx context.Context, isolation diagnosis.Isolation, example diagnosis.Example) (*result.Counterexample, error) {
 	allowed := func(trace *cases.Trace) bool { return isolation.Holds(trace) && p.exercise.Open.Fair(trace) }
 	tried := 0
@@ -155,9 +157,11 @@ func (p *pass) find(ctx context.Context, isolation diagnosis.Isolation, example 
 		}
 		small := reduce.ShrinkWhile(p.exercise, candidate, allowed)
 		if candidate == example.Trace && len(small.Steps) == len(candidate.Steps) {
-			small = candidate // `isrgrade mistakes` shows the same trace
+			// Shrinking saved no command, so keep the catalogue's example, which the student also sees in `isrgrade mistakes`.
+			small = candidate
 		}
-		// If the program has a fault without a name, that fault may spoil only the smaller trace.
+		// Try the shrunk trace first, and then the original. A further, unknown fault of the program may change its output on
+		// the shrunk trace only.
 		for _, trace := range slices.Compact([]*cases.Trace{small, candidate}) {
 			run, err := p.runCached(ctx, trace)
 			switch {

@@ -42,7 +42,7 @@ func (p *pass) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flaky, 
 	}
 	for i := range repeated {
 		first, second := &runs[indices[i%len(indices)]], &repeated[i]
-		if trial.TimedOut(*second) { // a busy machine can cause that
+		if trial.TimedOut(*second) { // a timeout may be due to a busy machine, so it does not show that the output varies
 			continue
 		}
 		if second.Verdict != first.Verdict || !slices.Equal(second.Lines, first.Lines) {

@@ -16,7 +16,7 @@ func (x *Exercise) RuleCases() []trial.Case {
 	}
 	var all []trial.Case
 	for i, trace := range x.exercise.Judge.Traces(&x.exercise.Track) {
-		if x.exercise.Open != nil && i%4 == 2 { // some leave out the optional header lines
+		if x.exercise.Open != nil && i%4 == 2 { // every fourth trace leaves out the optional header lines
 			trace.Config.Absent = x.exercise.Open.Omit
 		}
 		if trace = x.exercise.Open.Adapt(trace); trace != nil && x.exercise.Open.Fair(trace) {
@@ -26,16 +26,17 @@ func (x *Exercise) RuleCases() []trial.Case {
 	return all
 }
 
-const minRuleTests = 2 // the steps that must test a rule for it to hold
+// minRuleTests is how many replies must test a rule, with none breaking it, before the rule is reported as held.
+const minRuleTests = 2
 
-// judgedStep is a step, with the run that it is in.
+// A judgedStep is the result of checking one reply against one rule ([gen.Step]), together with the run that printed the reply.
 type judgedStep struct {
 	gen.Step
 	run *trial.Run
 }
 
-// stepsOfRules returns the steps that count, by the id of their rule. A step does not count if it needs a rule that is broken
-// or untested.
+// stepsOfRules checks each reply of the runs against the rules, and returns the results (steps) by the id of their rule. It
+// omits a step if one of the rules in its Needs is broken or untested, because the reply could then be due to that other rule.
 func (x *Exercise) stepsOfRules(runs []trial.Run) map[string][]judgedStep {
 	var all []judgedStep
 	for i := range runs {
@@ -76,20 +77,21 @@ func (x *Exercise) JudgeRules(runs []trial.Run) []result.Rule {
 	return rules
 }
 
-// BreaksRule reports whether a step of one run breaks the rule. Unlike [Exercise.JudgeRules], it does not ask whether the
-// rules that the step needs have held, which one run seldom shows.
+// BreaksRule reports whether a reply of one run breaks the rule with the given id. Unlike [Exercise.JudgeRules], it does not
+// require that the other rules that could cause the same reply (Step.Needs) have held, because a single run seldom tests them.
 func (x *Exercise) BreaksRule(run trial.Run, id string) bool {
 	return slices.ContainsFunc(x.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Rule == id && step.Broken != "" })
 }
 
-// KeepsRule reports whether the last reply of a run tests the rule, and no step breaks it.
+// KeepsRule reports whether the last reply of a run tests the rule with the given id, and no reply of the run breaks it.
 func (x *Exercise) KeepsRule(run trial.Run, id string) bool {
 	tests := func(step gen.Step) bool { return step.Rule == id && step.Reply == len(run.Expected)-1 }
 	return slices.ContainsFunc(x.exercise.Judge.Steps(run.Trace, run.Lines), tests) && !x.BreaksRule(run, id)
 }
 
-// clearerStep orders the steps that break a rule: by stage, then those that a right program's reply contradicts, then
-// those that are the first wrong line, then the early ones.
+// clearerStep compares two replies that break the same rule, so that the one that makes the clearer example sorts first. It
+// prefers, in this order, an earlier stage, a reply that differs from a correct program's, a reply with no wrong line before
+// it, and an earlier reply.
 func clearerStep(a, b judgedStep) int {
 	rank := func(step judgedStep) int {
 		switch {

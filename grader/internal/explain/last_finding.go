@@ -7,8 +7,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A finding can be missing from a report because another fault hides it, or because it is described differently. Only
-// its own trace shows that it is gone.
+// lastFinding checks whether the student has fixed the first finding of the previous check. That the new report lacks the
+// finding is no proof: another fault may hide it, or it may now be described differently. So the program is run on that
+// finding's trace again.
 var lastFinding = &analysis{
 	name: "last finding",
 	doc:  "runs the trace of the first finding of the last check again",
@@ -16,7 +17,7 @@ var lastFinding = &analysis{
 	run: func(ctx context.Context, p *pass) error {
 		last := p.LastFinding
 		c, err := p.CounterexampleCase(&result.Counterexample{Trace: last.Input})
-		if err != nil { // the history is damaged, or of another dialect
+		if err != nil { // the stored trace is damaged or in another dialect, so it cannot be run
 			return nil
 		}
 		run, err := p.runCached(ctx, c.Trace)

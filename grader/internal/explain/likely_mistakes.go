@@ -32,8 +32,8 @@ var likelyMistakes = &analysis{
 	},
 }
 
-// minExplainedPercent is the share of the cases whose output "likely" mistakes must reproduce. Below it,
-// they may be a side effect of another fault.
+// minExplainedPercent is the percentage of cases whose output the "likely" mistakes must reproduce in order to be named. If
+// they reproduce fewer, the match may be a side effect of another fault.
 const minExplainedPercent = 60
 
 // withoutWeakMistakes demotes the "likely" mistakes of a verdict to a mere resemblance if they reproduce too

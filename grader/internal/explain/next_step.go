@@ -30,7 +30,8 @@ func (p *pass) addNextStep(ctx context.Context, runs []trial.Run) (err error) {
 		return nil
 	}
 	if len(p.NotBegun) == 1 && mostLackTrace(p.Mistakes) {
-		p.NotBegun = nil // like the mistakes, it probably matches the output by coincidence
+		// Most of the named mistakes match the output only by coincidence, so the stage that seems not begun probably does too.
+		p.NotBegun = nil
 	}
 	stage := p.exercise.Stages[firstFailed]
 	p.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: p.translate(stage.Rule)}
@@ -38,7 +39,8 @@ func (p *pass) addNextStep(ctx context.Context, runs []trial.Run) (err error) {
 	if run == nil || err != nil {
 		return err
 	}
-	// A fault that the step's trace shows must not have a second trace.
+	// If the trace of the next stage also shows a named fault, use it for that fault too, so that the report does not show two
+	// traces for the same problem.
 	trace := p.Step.Counterexample
 	for i := range p.Mistakes {
 		if isolation := p.isolate(p.mutationOf(p.Mistakes[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
@@ -96,7 +98,8 @@ func (p *pass) implementsLaterStage(current int, runs []trial.Run) bool {
 	engine := p.Engine()
 	for i, entry := range engine.Entries {
 		stage := p.exercise.StageIndex(entry.Unwritten)
-		// In a stage with Shortcuts, a single missing rule does not mean that the stage is unwritten.
+		// Consider only the mutations that leave out a later stage. If a stage has Shortcuts, a program may lack any subset of
+		// its rules, so only the mutation that leaves out the whole stage is considered.
 		if stage <= current || p.exercise.Stages[stage].Shortcuts && !entry.IsUnwrittenStage() || !engine.Allows(p.named, i) {
 			continue
 		}

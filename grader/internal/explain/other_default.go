@@ -9,7 +9,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The search for mistakes leaves out the cases that omit a header line, so an exact diagnosis may not cover them.
+// otherDefault looks for a program that also assumes a wrong default for an absent header line. The search for mistakes ignores
+// the cases that omit a header line, so even a diagnosis that reproduces all other runs may not explain those.
 var otherDefault = &analysis{
 	name: "other default",
 	doc:  "reports a case without a header line whose failure the named faults do not explain",

@@ -9,17 +9,17 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A pass is one program on its way through the analyses: the input, and the findings so far.
+// A pass holds the state that the analyses of one program share: their input, and their findings so far.
 type pass struct {
 	Input
 	Diagnosis
 
-	runs            []trial.Run             // Input.Runs, without debug prints once those are known
-	probeRuns       []trial.Run             // the usable ones of these, and then the runs on the probes
-	onlyDebugPrints bool                    // they are the program's only fault
-	onlySize        bool                    // it fails only beyond some size
-	isTooLarge      func(*cases.Trace) bool // reports whether a trace is beyond a size at which it fails
-	hasIOError      bool                    // the result will have one
+	runs            []trial.Run             // Input.Runs, from which the analysis debugPrints removes any debug prints
+	probeRuns       []trial.Run             // the runs that UsableRuns keeps, followed by the runs on the probes
+	onlyDebugPrints bool                    // set if debug prints are the program's only fault
+	onlySize        bool                    // set if the program fails only on inputs beyond some size
+	isTooLarge      func(*cases.Trace) bool // reports whether a trace exceeds a size at which the program fails
+	hasIOError      bool                    // set if the result will report an I/O or format error (Result.IOError)
 
 	// The state of the search for mistakes.
 	session   *diagnosis.Session
@@ -27,10 +27,10 @@ type pass struct {
 	explained bool // a hypothesis reproduces every run, though it may need a decoy
 
 	named     diagnosis.Hypothesis // the mutations that the search has found
-	edits     diagnosis.Hypothesis // the edit behind each Behavior
-	certain   bool                 // mistakes of the catalogue reproduce every run
-	exact     bool                 // named does, perhaps with edits
-	wrongRuns []trial.Run          // the wrong answers that the search has seen, and a student may see
+	edits     diagnosis.Hypothesis // for each element of Behavior, the edit of a rule that it describes
+	certain   bool                 // set if mistakes of the catalogue alone reproduce every run
+	exact     bool                 // set if the mutations in named, which may include edits, reproduce every run
+	wrongRuns []trial.Run          // the runs with a wrong answer so far that may be shown to a student
 }
 
 func newPass(in Input) *pass {
@@ -43,8 +43,8 @@ func newPass(in Input) *pass {
 	return p
 }
 
-// report adds a finding, which every format prints. The run, which may be nil, becomes its trace
-// unless it is hidden or has no wrong line.
+// report adds a finding, which every report format prints. The argument run, which may be nil, is a failed run that shows the
+// finding. It becomes the finding's example trace, unless it is hidden, has no wrong line or reached a limit.
 func (p *pass) report(finding result.Finding, run *trial.Run) {
 	if run != nil && !run.Hidden && isReducible(*run) {
 		finding.Counterexample = newCounterexample(run, result.Reduced)
@@ -54,13 +54,15 @@ func (p *pass) report(finding result.Finding, run *trial.Run) {
 
 func (p *pass) passed() bool { return p.Scored.Verdict == result.Accepted }
 
-// isWrong reports whether the program fails a case, for a reason that is still worth looking for.
+// isWrong reports whether the program fails a case and the cause is still to be found. It is false once the failures are put
+// down to debug prints, to the size of the input, or to output that varies between runs.
 func (p *pass) isWrong() bool {
 	return !p.passed() && !p.onlyDebugPrints && !p.onlySize && p.Flaky == nil
 }
 
-// hasUsableFailures reports whether the failures are evidence of wrong rules. With --fail-fast they are too few, and a
-// timeout or an absent header line must be fixed first.
+// hasUsableFailures reports whether the program's failures can serve as evidence of which rules it gets wrong. They cannot with
+// --fail-fast, which leaves too few of them. Nor can they if the program times out or mishandles an absent header line, which
+// the student must fix first.
 func (p *pass) hasUsableFailures() bool {
 	return p.isWrong() && !p.FailFast && !slices.ContainsFunc(p.probeRuns, trial.TimedOut) && p.absentHeader == nil
 }
@@ -69,13 +71,14 @@ func (p *pass) canName() bool { return p.hasUsableFailures() && hasWrongReply(p.
 
 func (p *pass) breaksRules() bool { return len(result.Result{Rules: p.Rules}.BrokenRules()) > 0 }
 
-// withinSize returns the runs that are not too large for the program. In the others, the size would mask its other faults.
+// withinSize drops the runs whose trace exceeds a size at which the program is known to fail (see sizeLimits). In those runs,
+// the failure due to size would mask the program's other faults.
 func (p *pass) withinSize(runs []trial.Run) []trial.Run {
 	return trial.Filter(runs, func(r trial.Run) bool { return !p.isTooLarge(r.Trace) })
 }
 
-// shownFaults returns the named mutations without the mistakes that have no trace. The report omits those, so they
-// explain nothing.
+// shownFaults returns p.named without the mistakes for which no example trace was found. The report omits those mistakes, so
+// later analyses must not treat a failure as explained by them.
 func (p *pass) shownFaults() diagnosis.Hypothesis {
 	named := p.named
 	for _, claim := range p.Mistakes {
@@ -86,16 +89,18 @@ func (p *pass) shownFaults() diagnosis.Hypothesis {
 	return named
 }
 
-// examples returns the traces of the faults, apart from those of broken rules and of [pass.report].
+// examples returns the example traces of the faults found so far. It leaves out the traces of broken rules, and those of the
+// findings that [pass.report] added.
 func (p *pass) examples() []result.Example {
 	r := p.AddTo(result.Result{})
 	r.Rules, r.Findings = nil, nil
 	return r.Examples()
 }
 
-// diagnosis completes the findings.
+// diagnosis fills in the fields of p.Diagnosis that depend on several analyses, and returns it.
 func (p *pass) diagnosis() Diagnosis {
-	// The result's own counterexample repeats that of the first fault, unless it is the only trace of a crash.
+	// Set the result's top-level counterexample to the trace of the first fault. If it shows a crash that no other trace shows,
+	// keep it instead.
 	if examples := p.examples(); len(examples) > 0 && examples[len(examples)-1].Fault != result.FaultCrash {
 		p.Counterexample = examples[0].Counterexample
 	}

@@ -7,8 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// reasoningBetween returns the commands from first to last inclusive, each followed by the reference's
-// reasoning, indented. It also returns the positions, from 1, of those that make an important change.
+// reasoningBetween returns the commands from first to last inclusive, each followed by the reference's reasoning, indented. It
+// also returns the positions in the trace, counted from 1, of the commands among them that make an important change to the
+// state; see [isImportant].
 func reasoningBetween(trace *cases.Trace, first, last int) (lines []string, changes []int) {
 	simulator := trace.Model.NewPlayer()
 	simulator.Begin(&trace.Config)

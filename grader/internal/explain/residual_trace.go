@@ -15,7 +15,7 @@ import (
 var traceOfResidual = &analysis{
 	name: "trace of the residual",
 	doc:  "finds a failing trace that triggers no named mistake",
-	// The residual of an unfinished program is due to its next stage or a later one.
+	// Skip an unfinished program (p.Step is set), whose unexplained failures are due to the stages that are not written yet.
 	when: func(p *pass) bool { return p.Remaining != nil && p.Step == nil },
 	run: func(ctx context.Context, p *pass) error {
 		return p.isolateResidual(ctx, p.shownFaults(), p.withinSize(p.runs))

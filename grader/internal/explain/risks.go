@@ -56,7 +56,7 @@ func failsCourseTest(r trial.Run) bool {
 
 func endsWithBlanks(line string) bool {
 	if !strings.HasSuffix(strings.TrimSuffix(line, "\r"), " ") && !strings.Contains(line, "\t") {
-		return false // the usual case, and cheap
+		return false // most lines end here, which avoids the slower regular expression
 	}
 	match := courseReply.FindStringSubmatch(line)
 	return match != nil && match[2] != ""
@@ -103,7 +103,7 @@ func printedISR(line string, replicas []int64) (ids []int64, positions []int) {
 	return ids, positions
 }
 
-// shorter returns the shorter line, or the new one if there is none yet.
+// shorter returns the shorter of two lines. If kept is "", it returns line.
 func shorter(kept, line string) string {
 	if kept == "" || len(line) < len(kept) {
 		return line

@@ -9,7 +9,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The judge needs a reply after each command. A student does not.
+// examplesOfRules shortens the trace of each broken rule for the report. The traces on which rules are judged ask for a reply
+// after every command, but a student needs to see only the replies that the wrong line depends on.
 var examplesOfRules = &analysis{
 	name: "examples of rules",
 	doc:  "drops the replies from the trace of each broken rule that its wrong line does not depend on",
@@ -24,14 +25,16 @@ var examplesOfRules = &analysis{
 	},
 }
 
-// withoutReplies returns a trace with fewer commands that reply, whose last reply is wrong in the same way, or nil.
+// withoutReplies shortens the example of a broken rule by dropping commands that print a reply, as long as the last reply stays
+// the same, both as expected and as printed. If keepPrevious is set, the reply before the last is kept too. It returns nil if
+// no command can be dropped.
 func (p *pass) withoutReplies(ctx context.Context, full *result.Counterexample, keepPrevious bool) (*result.Counterexample, error) {
 	c, err := p.CounterexampleCase(full)
 	if err != nil || full.Line != len(full.Expected) || full.Line > len(full.Actual) {
 		return nil, err
 	}
 	wanted, printed := full.Expected[full.Line-1], full.Actual[full.Line-1]
-	last := full.Line - 2 // the latest reply that may be dropped, from 0
+	last := full.Line - 2 // the index, from 0, of the last reply that may be dropped
 	if keepPrevious {
 		last--
 	}

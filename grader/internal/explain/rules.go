@@ -49,7 +49,7 @@ func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
 	for n, broken := range (result.Result{Rules: rules}).BrokenRules() {
 		at, maxRuns := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.ID == broken.ID }), ruleReductions
 		if n > 0 {
-			maxRuns = 1 // only the end of the trace is dropped
+			maxRuns = 1 // for the later rules, only cut the trace after the wrong reply
 		}
 		if rules[at], err = p.shortenRuleTrace(ctx, p.exercise.Judge.Rules[at], broken, maxRuns); err != nil {
 			break
@@ -63,7 +63,7 @@ func (p *pass) lastStage() int {
 	last := -1
 	for _, stage := range p.Scored.Stages {
 		index := p.exercise.StageIndex(stage.ID)
-		if index < 0 { // its cases may need any rule
+		if index < 0 { // not a stage of the exercise, so its cases may need any rule
 			return len(p.exercise.Stages)
 		}
 		last = max(last, index)
@@ -109,7 +109,8 @@ func (p *pass) shortenRuleTrace(ctx context.Context, judged gen.Rule, rule resul
 	return rule, nil
 }
 
-// startOfStep returns the index of the first command of the step that ends before the given one. A step ends with a reply.
+// startOfStep returns the index at which the group of commands that ends just before the index end begins. A group consists of
+// a command that prints a reply, and the commands without a reply that precede it.
 func startOfStep(trace *cases.Trace, end int) int {
 	replies, start := trace.Expected(), end-1
 	for start > 0 && len(replies[start-1]) == 0 {

@@ -24,7 +24,7 @@ var smallestTrace = &analysis{
 // reduceSmallest reduces the smallest failing case of the first failed stage. It returns nil if there is no
 // such case, for example because the program only times out.
 func (p *pass) reduceSmallest(ctx context.Context, runs []trial.Run) (*result.Counterexample, error) {
-	// A fault that shows with ordinary numbers is easier to understand, so it comes first.
+	// Prefer a failing case without very large values, because its trace is easier to understand.
 	ordinary := trial.Filter(runs, func(r trial.Run) bool { return r.Failed() && !size.HasLargeValue(p.exercise.ID, r.Trace) })
 	smallest := cmp.Or(smallestFailure(ordinary), smallestFailure(runs))
 	if smallest == nil {

@@ -104,7 +104,9 @@ func (p *pass) tryUnscored(ctx context.Context, scored []trial.Run) error {
 	if err != nil {
 		return err
 	}
-	if listsIDsAscending(p.exercise) { // a strict comparison would allow only one of the two orders
+	// Some of these traces list the replicas out of order. A program may then print ids in ascending order or in that of the
+	// header, but a strict comparison would accept only one of the two.
+	if listsIDsAscending(p.exercise) {
 		p.Lenient = true
 	}
 	runs, err := p.tryCases(ctx, all)
@@ -136,7 +138,8 @@ func (p *pass) inAnyOrder() *pass {
 	return &anyOrder
 }
 
-// reduceUnscored reduces a failed unscored trace. Its ids stay out of order only if the failure needs that.
+// reduceUnscored reduces an unscored trace that the program fails. If the trace lists its broker ids out of order, although the
+// dialect's cases never do, the result keeps that order only if the program does not fail with ascending ids.
 func (p *pass) reduceUnscored(ctx context.Context, failing trial.Run) (*result.Counterexample, error) {
 	if !listsIDsAscending(p.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
 		return p.reduce(ctx, &failing, nil, nil)

@@ -7,16 +7,18 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// addDebugPrints adds the hint about debug prints, if the program has some. It returns the runs without
-// them, so that the other hints describe the program's other lines. A debug print is a line on standard output
-// that is not meant as a reply. It is proven if the run has enough replies without it.
+// addDebugPrints adds the hint about debug prints, if the program has some. A debug print is a line on standard output that is
+// not meant as a reply. The hint quotes such a line only from a visible case in which it is proven to be one, because the run
+// has enough replies without it. addDebugPrints returns the runs without their debug prints, so that the other hints describe
+// the program's other lines.
 func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
 	runs, found := trial.WithoutDebugPrints(runs)
 	if !found {
 		return runs
 	}
 	at := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Debug.Proven && !r.Hidden })
-	text := "a hidden case: some lines on standard output are not replies" // their text or number could leak the input
+	// By default the hint gives no details, because the text or the number of the lines could leak a hidden case's input.
+	text := "a hidden case: some lines on standard output are not replies"
 	if at >= 0 {
 		debug := runs[at].Debug
 		line := "an empty line"

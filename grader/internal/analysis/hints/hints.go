@@ -35,10 +35,11 @@ func unless(specific, general check) check {
 type detector struct {
 	id, title string
 	detect    check
-	// disproved is optional. If it reports true for any run, the hint is not given.
+	// disproved is optional. It reports whether a run is evidence against this hint, as a run with output is against "the
+	// program prints nothing". If it reports true for any run, the hint is not given.
 	disproved func(r *trial.Run) bool
-	// deferrable is set for an error that may lie in the code of a single rule. Such an error becomes
-	// Found.FixFirst only if it occurs in the earliest failing stage.
+	// deferrable is set for an error, such as a crash, that may lie in the code of a single rule and so can wait until the
+	// student reaches that rule's stage. Such an error becomes Found.FixFirst only if it occurs in the earliest failing stage.
 	deferrable  bool
 	quotesError bool // the hint repeats the program's error message
 }
@@ -91,7 +92,7 @@ type Fault struct{ ID, Title, Hint string }
 // Found holds the hints for a program.
 type Found struct {
 	Hints []string
-	// FixFirst is the most important error that should be fixed before any rule, or nil.
+	// FixFirst is the most important of the errors that the student should fix before working on the exercise's rules, or nil.
 	FixFirst *Fault
 	// ErrorMessage is the program's own error message, if a hint quotes it, and ErrorHint is that hint.
 	ErrorMessage, ErrorHint string

@@ -26,7 +26,8 @@ const minPrompts = 3
 // It recognizes text that repeats at the start of the output, a single prompt before a crash, and text
 // in front of a correct reply.
 func promptOf(r *trial.Run) string {
-	if len(r.Lines) == 0 || len(r.Replies) > 0 && len(r.Replies) >= len(r.Expected) { // a prompt would have made a reply malformed
+	// If the program printed all replies in a valid format, it has no prompt, since that would have made a reply malformed.
+	if len(r.Lines) == 0 || len(r.Replies) > 0 && len(r.Replies) >= len(r.Expected) {
 		return ""
 	}
 	first := strings.TrimRight(r.Lines[0], "\r")
@@ -104,7 +105,7 @@ func doesNotExit(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	seen := "does not exit"
-	if r.Outcome.Lingered { // it was stopped before the time limit
+	if r.Outcome.Lingered { // the runner stopped the program before the time limit
 		seen = "was still running when the check stopped it"
 	}
 	text := "the program answers, but " + seen
@@ -112,10 +113,10 @@ func doesNotExit(r *trial.Run) (string, bool) {
 		text = "every line is right, but the program " + seen
 	}
 	switch {
-	case r.Hidden: // a program could leak the input through its CPU time
+	case r.Hidden: // say nothing about CPU time, through which a program could leak the hidden input
 		return text, true
 	case r.Outcome.Ending == runner.CPULimit || r.Outcome.CPU > (r.Outcome.Wall-r.Outcome.Waited)/2:
-		// It computed for more than half of the time that it did not spend waiting for a CPU.
+		// The program computed for more than half of its run, not counting the time that it spent waiting for a CPU.
 		return text + ". It keeps computing after the end of the input", true
 	}
 	return text + ". It waits, although the input has ended", true

@@ -31,7 +31,8 @@ func flawIn(r *trial.Run) (flaw, bool) {
 	}
 	line := trial.Shortened(r.NormalizedLines[at])
 	got := splitFields(line)
-	// Put each field into a right reply in turn. That tests the field alone, in any dialect.
+	// To find the malformed field, take an expected reply with the same field names, replace one of its fields at a time with
+	// the printed one, and check whether the result is still a well-formed reply. This works in any dialect.
 	for _, right := range slices.Concat(r.Expected[min(at, len(r.Expected)):], r.Expected) {
 		want := splitFields(right)
 		if len(got) < 2 || len(want) != len(got) || !slices.Equal(trial.FieldNames(right), trial.FieldNames(line)) {

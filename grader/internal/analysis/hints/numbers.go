@@ -19,7 +19,8 @@ func roundsNumbers(r trial.Run) bool {
 		return false
 	}
 	wanted, got := printedNumber.FindAllString(r.FirstDiff.Expected, -1), printedNumber.FindAllString(r.FirstDiff.Actual, -1)
-	// A number that the program has already printed in full is off by one for another reason.
+	// If the expected number occurs in an earlier line, the program has printed it there with all its digits. A wrong value for
+	// it now is therefore not due to rounding.
 	printedBefore := printedNumber.FindAllString(strings.Join(r.Expected[:min(r.FirstDiff.Line, len(r.Expected))], " "), -1)
 	rounded := false
 	for i := range min(len(wanted), len(got)) {

@@ -34,7 +34,7 @@ func requiredOutput(r *trial.Run) string {
 	return "the lines that the commands ask for"
 }
 
-// onlyPrintingVerb returns the kind of command that prints (Speaks), and whether it is the only such kind.
+// onlyPrintingVerb returns a kind of command that prints a reply, and reports whether the track has exactly one such kind.
 func onlyPrintingVerb(r *trial.Run) (only reference.Verb, unique bool) {
 	printing := 0
 	for _, verb := range r.Trace.Model.Grammar.Verbs {
@@ -51,8 +51,9 @@ func exceedsProcessOrFileLimit(r *trial.Run) (string, bool) {
 	return "the exercise needs no other process, file or network", exceeded
 }
 
-// waitsWithoutOutput detects a program that was stopped at the time limit without having used up its CPU time.
-// Most languages write to a pipe only when a buffer is full or the program exits, so it may have printed.
+// waitsWithoutOutput detects a program that was stopped at the time limit without having used up its CPU time, and from which
+// no output had arrived. Most languages write to a pipe only when a buffer is full or the program exits, so the program may
+// have printed its replies all the same.
 func waitsWithoutOutput(r *trial.Run) (string, bool) {
 	waited := r.Verdict == result.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit
 	return "the program does not exit at the end of the input. No output had arrived when it was stopped, but its output may still be in a buffer",
@@ -65,7 +66,8 @@ func nothingBeforeKilled(r *trial.Run) (string, bool) {
 		stopped && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }
 
-// isSilent reports whether a run ended normally without the output that it owed.
+// isSilent reports whether a run ended normally and printed nothing, although output was expected and the sandbox is not known
+// to have denied anything.
 func isSilent(r *trial.Run) bool {
 	return r.Verdict == result.WrongAnswer && r.Outcome.StdoutBytes == 0 && r.Denied == nil
 }
@@ -137,7 +139,8 @@ func rightValuesWrongFormat(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	text := "on this line the values are right, the format is not: "
-	if r.Trace.Model.Dialect != nil { // contentOf knows only the handout's words
+	// contentOf knows the keywords of the default format only, so in a dialect the hint speaks just of the numbers.
+	if r.Trace.Model.Dialect != nil {
 		text = "on this line the numbers are right, the format is not: "
 	}
 	if f, _ := flawIn(r); f.field != "" && !r.Hidden {
@@ -198,7 +201,9 @@ func noLineEnds(r *trial.Run) (string, bool) {
 func stopsAfterFirstReply(r *trial.Run) (string, bool) {
 	few := r.Verdict == result.WrongAnswer && len(r.NormalizedLines) == 1 && len(r.Expected) > 2
 	return "only one line was printed; the program must go on to the end of the input and print " + requiredOutput(r),
-		few && timeOf(r.NormalizedLines[0]) != timeOf(r.Expected[len(r.Expected)-1]) // a reply to the last command proves that all input was read
+		// If the only line is the reply to the last command, the program has read all of its input, and the hint does not
+		// apply.
+		few && timeOf(r.NormalizedLines[0]) != timeOf(r.Expected[len(r.Expected)-1])
 }
 
 // timeOf returns the first word of a reply, which holds its time.

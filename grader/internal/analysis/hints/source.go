@@ -105,10 +105,12 @@ func (s source) indexesJavaArguments(stderr string) bool {
 	return len(names) > 0 && s.contains(regexp.MustCompile(parameter), ".java")
 }
 
-// newReader matches a line of Java up to the end of an expression that puts a buffer on standard input.
+// newReader matches a line of Java from its start up to an expression that creates a Scanner or an InputStreamReader on
+// System.in. Such a reader buffers more input than it returns.
 const newReader = `^[^/*\n]*\bnew\s+[\w.]*(?:Scanner|InputStreamReader)\s*\(\s*System\.in\b`
 
-// severalReaders matches two such expressions, or a Scanner that is made to read a single line.
+// severalReaders matches Java source that creates two readers on System.in (see newReader), or that creates a Scanner just to
+// read one line, as in new Scanner(System.in).nextLine().
 var severalReaders = regexp.MustCompile(`(?m)` + newReader + `(?:(?s:.*)` + newReader + `|\s*\)\s*\.nextLine\()`)
 
 // opensSecondReader detects a Java program that finds its input used up by an earlier Scanner. Such a program works when the
@@ -122,8 +124,8 @@ func (s source) opensSecondReader(r *trial.Run) (string, bool) {
 	return text, s.contains(severalReaders, ".java")
 }
 
-// lineOfCrash returns the source line at which the program crashed, or "". Without the source it returns
-// a line with arguments that a Python traceback quotes, if any.
+// lineOfCrash returns the source line at which the program crashed, or "". If the source folder is not known, it falls back on
+// a line that uses sys.argv and is quoted in a Python traceback in stderr.
 func (s source) lineOfCrash(stderr string) string {
 	if s.folder == "" {
 		return regexp.MustCompile(`(?m)^    .*\bsys\.argv\[.*`).FindString(stderr)

@@ -9,29 +9,35 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A level says how much an edited program achieves. The report's sentence claims exactly that.
+// A level says how much an edited program achieves, from least to most. It determines what the report claims about the edited
+// line.
 type level int
 
 const (
-	useless        level = iota
-	fixesTrace           // too little to report, but a second edit may complete it
-	removesFinding       // see Target
+	// useless means that the edit fails a case that the program passed, or does not fix the trace that it aims at.
+	useless level = iota
+	// fixesTrace means that the edit fixes only the trace that it aims at. That alone does not count, but a second edit may
+	// complete the fix.
+	fixesTrace
+	// removesFinding means that the edit removes one finding, although other faults remain; see [Target].
+	removesFinding
+	// passesStages means that the cases of Goal.Stages pass.
 	passesStages
 	passesAll
 )
 
-// A candidate is one edit, or two, with what it achieves.
+// A candidate is a possible fix, which consists of one edit or two, together with what the edited program achieves.
 type candidate struct {
 	edits       []edit
 	level       level
-	held        int          // the number of rules that hold; it is not counted if every case passes
-	failing     int          // a case that still fails
-	target      int          // the index of the first target that the first edit fixes
+	held        int          // how many of the exercise's rules the edited program keeps; 0 if it passes every case
+	failing     int          // the index of a case that the edited program still fails
+	target      int          // the index in Goal.Targets of the first target that the first edit fixes
 	secondFault string       // the key of the fault that the second edit belongs to, or ""
-	passed      map[int]bool // of the cases that were run
+	passed      map[int]bool // whether the edited program passed, by the index of each case that was run
 }
 
-// compare is positive if a is better than b.
+// compare returns a positive number if a is the better fix, a negative one if b is, and otherwise 0.
 func compare(a, b candidate) int {
 	if a.level == removesFinding && b.level == removesFinding && a.target != b.target {
 		return b.target - a.target
@@ -39,7 +45,8 @@ func compare(a, b candidate) int {
 	return cmp.Or(int(a.level-b.level), a.held-b.held)
 }
 
-// An assessment runs one edited program, on no case twice. After an error every case counts as failed.
+// An assessment determines the level of one edited program. It remembers the outcome of each case, so that no case is run
+// twice. After an error it runs nothing more, and treats the remaining cases as failed.
 type assessment struct {
 	*search
 	edits  []edit
@@ -89,8 +96,8 @@ func (a *assessment) candidate(ctx context.Context, target Target) candidate {
 	return c
 }
 
-// firstFailure returns one of the cases that the program fails, or noTrace. It begins with those that other edits
-// failed, and then with the longest, which are the likeliest to fail.
+// firstFailure returns one of the given cases that the edited program fails, or noTrace. To stop early, it runs the cases that
+// are likeliest to fail first: those that earlier edited programs failed, and then the others from longest to shortest.
 func (a *assessment) firstFailure(ctx context.Context, cases []int) int {
 	var pending []int
 	longestFirst := slices.SortedStableFunc(slices.Values(cases), func(i, j int) int { return len(a.all[j].Input) - len(a.all[i].Input) })
@@ -118,7 +125,7 @@ func (a *assessment) firstFailure(ctx context.Context, cases []int) int {
 	return failing
 }
 
-// ruleVerdicts says how a program keeps the rules, by their ids.
+// ruleVerdicts records which of the exercise's rules a program keeps (held) and which it breaks. The maps are keyed by rule id.
 type ruleVerdicts struct {
 	held, broken map[string]bool
 	kept         map[string]int // the number of replies that keep the rule
@@ -152,7 +159,7 @@ func (a *assessment) judgeRules(ctx context.Context, edits []edit, exact bool) *
 	return verdicts
 }
 
-// keep reports whether each rule that held before still holds.
+// keep reports whether each rule that held for the unedited program (before) also holds for the edited one (v).
 func (v *ruleVerdicts) keep(before *ruleVerdicts) bool {
 	for id := range before.held {
 		if !v.held[id] {
@@ -162,8 +169,9 @@ func (v *ruleVerdicts) keep(before *ruleVerdicts) bool {
 	return true
 }
 
-// disable reports whether a broken rule is kept less than half as often as before. That is the sign of an edit that
-// fixes one rule by switching off code that served another in part: if no follower ever leaves, none leaves too early.
+// disable reports whether, for a rule that the edited program (v) breaks, fewer than half as many replies keep the rule as in
+// the unedited program (before). That suggests that the edit fixes one rule merely by switching off code that partly
+// implemented another. For example, if no follower ever leaves the ISR, then none leaves it too early.
 func (v *ruleVerdicts) disable(before *ruleVerdicts) bool {
 	for id := range v.broken {
 		if 2*v.kept[id] < before.kept[id] {

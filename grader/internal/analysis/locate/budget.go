@@ -13,22 +13,23 @@ import (
 const (
 	// Budget is the default CPU time, on each processor, for trying edits.
 	Budget = 20 * time.Second
-	// ShortBudget takes its place if the report already names a fault.
+	// ShortBudget replaces Budget if the report already names one of the program's faults.
 	ShortBudget = 5 * time.Second
 
 	wayForward = " If you wrote the program, use check --allow-edits."
-	// minProcessors is what a search with a single runner counts as, so that it gets as far in a class as on a laptop.
+	// minProcessors is the smallest number by which the CPU budget per processor is multiplied. A search that has a single
+	// runner, as when a class is graded, thus tries as many edits as it would on a student's laptop.
 	minProcessors = 2
 
 	tooLargeNote = "Small edits were not tried: the program is larger than 64 KiB."
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )
 
-// Backstop returns the wall time after which a search ends although it has CPU time left, for example because the
-// edited programs sleep.
+// Backstop returns the limit on wall time for a search with the given CPU budget. The limit ends a search that hardly uses its
+// CPU time, for example because the edited programs sleep.
 func Backstop(budget time.Duration) time.Duration { return 15 * max(budget, Budget) }
 
-// OutOfTime returns the note for the user when a search has ended after the given wall time. It fits one line.
+// OutOfTime returns a one-line note that tells the user that the search for an edit reached the given limit on wall time.
 func OutOfTime(limit time.Duration) string {
 	return withAdvice(fmt.Sprintf("%s after %g s", result.SearchOutOfTime, limit.Seconds()), limit)
 }
@@ -39,13 +40,14 @@ func OutOfCPU(budget time.Duration) string {
 }
 
 func withAdvice(note string, budget time.Duration) string {
-	if budget >= time.Hour { // no more is allowed
+	if budget >= time.Hour { // ISRGRADE_LOCATE_TIME cannot be raised any further
 		return note + "."
 	}
 	return fmt.Sprintf("%s; set ISRGRADE_LOCATE_TIME=%dm.", note, min(60, 2+int(2*budget.Minutes())))
 }
 
-// A meteredRunner adds up the CPU time of its runs. Unlike a deadline, a limit on that lets a busy machine find the same lines.
+// A meteredRunner adds up the CPU time of its runs. The search for an edit is limited by this sum rather than only by a
+// deadline, so that it finds the same lines on a busy machine as on an idle one.
 type meteredRunner struct {
 	runner.Runner
 	used *atomic.Int64 // nanoseconds

@@ -2,9 +2,10 @@
 // what its compiler warns of, the line whose change removes the report's first finding and, for
 // Python, the first variable that differs from the reference's state.
 //
-// One loop, in search.go, looks for that change, and assess.go says when it counts. There are two
-// sources of edits: the Python driver (python_source.go), and patterns in the text of the other
-// languages (text.go).
+// To find the line to change, the package tries small edits of the program and runs each edited copy. search.go has that
+// search, and assess.go rates what an edit achieves. An edit is said to "count" if it achieves enough to be reported; see
+// [Goal]. The edits come from one of two sources: a Python script, called the driver, for Python programs (python_source.go),
+// and regular expressions on the source text for all other languages (text.go).
 //
 // All that a program prints is untrusted. A location always names an existing line of a
 // regular file in the program's folder.

@@ -17,13 +17,13 @@ type edit struct {
 	From, To int
 	Text     string
 	Change   string // the kind of edit, such as result.ChangeRemove
-	Note     string // describes a change that is not on the reported line
+	Note     string // describes the change for the report, if it is not made on the reported line
 }
 
-// sources holds the text of a program's files by name. Each ends with a line end.
+// sources maps the name of each of a program's files to its text, which always ends with a newline.
 type sources map[string]string
 
-// read adds a file of the program's folder, and returns its text. That is "" if the program has no such file.
+// read returns the text of a file in the program's folder, and caches it in s. It returns "" if the program has no such file.
 func (s sources) read(folder, name string) string {
 	if _, known := s[name]; known {
 		return s[name]
@@ -35,7 +35,7 @@ func (s sources) read(folder, name string) string {
 	return s[name]
 }
 
-// with returns the files after edits that do not overlap.
+// with returns the text of all files with the edits applied, and leaves s unchanged. The edits must not overlap.
 func (s sources) with(edits []edit) map[string]string {
 	files := map[string]string{}
 	lastFirst := slices.SortedFunc(slices.Values(edits), func(a, b edit) int { return b.From - a.From })
@@ -50,7 +50,7 @@ func (s sources) with(edits []edit) map[string]string {
 	return files
 }
 
-// wholeLines returns the positions at which the lines that an edit changes begin and end.
+// wholeLines extends the range of bytes that an edit replaces to whole lines, and returns the start and end of that range.
 func (s sources) wholeLines(e edit) (start, end int) {
 	text := s[e.File]
 	start = strings.LastIndexByte(text[:e.From], '\n') + 1

@@ -12,32 +12,37 @@ import (
 
 // Goal describes what a small edit of a program must achieve for its line to be reported.
 type Goal struct {
-	Suite  *grader.Suite // it judges the rules
+	Suite  *grader.Suite // checks which of the exercise's rules an edited program keeps
 	Limits runner.Limits
 	Strict bool          // require the exact output format
-	CPU    time.Duration // for trying edits, on each processor that the search uses; 0 means no limit
-	// AllowEdits is the user's consent to edits of a program that a guard refuses. Any other program stays guarded.
+	CPU    time.Duration // the CPU time for trying edits, per processor; 0 means no limit
+	// AllowEdits is set by check --allow-edits. Edits are normally not tried on a program that fails a safety check (the
+	// guard), for example because it starts a process. With AllowEdits they are tried anyway. A program that passes the check
+	// is still guarded.
 	AllowEdits bool
-	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. Each of the
-	// first shows the fault with the key Faults[i]; see [result.Example].
+	// Cases lists the traces on which edits are tried. The program can read them, so none may be hidden. The list begins with
+	// the report's example traces: Cases[i] shows the fault whose key is Faults[i]; see [result.Example].
 	Cases  []trial.Case
 	Faults []string
-	// Targets are the findings that the search aims at, the most important first. Without any, it aims at a failing case.
+	// Targets lists the findings that an edit should remove, the most important first. If it is empty, the search tries to fix
+	// one case that the program fails.
 	Targets []Target
 	// Passed holds the indices of the cases that the program passes. An edit must break none of them.
 	Passed []int
-	// Failed holds those of the scored cases that it fails.
+	// Failed holds the indices of the scored cases that the program fails.
 	Failed []int
-	// An edit counts if it makes every case pass. If it breaks no rule that held, it also counts if the cases of
-	// these stages pass, or as a target says.
+	// Stages lists the ids of the stages that the student has worked on; nil means all stages. An edit counts, which means that
+	// its line is reported as a fix, if it makes every case pass. An edit that breaks no rule that held before also counts if
+	// it makes the cases of these stages pass, or if it satisfies the Rule or Unaffected of a [Target].
 	Stages []string
 }
 
-// A Target is a finding whose trace an edit must fix. With Rule or Unaffected, the edit counts although other faults remain.
+// A Target is a finding of the report whose example trace an edit must fix. If Rule or Unaffected is set, an edit that
+// satisfies it is reported even though the program has other faults that the edit does not fix.
 type Target struct {
-	Case       int // the index of its trace
+	Case       int // the index of the finding's trace in Goal.Cases
 	FaultIDs   FaultIDs
-	Rule       string // the id of the broken rule that must hold
+	Rule       string // the id of a rule that the program breaks, and must keep after the edit
 	Unaffected []int  // the cases that must pass: those that the program's other faults do not affect
 }
 
@@ -47,11 +52,12 @@ type Findings struct {
 	Locations  []result.Location
 	Divergence *result.Divergence // a wrong variable, or nil
 	Note       string             // why edits were not tried, for the report
-	// The search was ended by the deadline, or by its CPU time.
+	// OutOfTime is set if the search for an edit reached its deadline, and OutOfCPU if it used up its CPU time.
 	OutOfTime, OutOfCPU bool
 }
 
-// traces returns the cases and then the traces on which the rules are judged. The search refers to them by index.
+// traces returns all traces on which edited programs are run: first g.Cases, and then the traces that test the exercise's rules
+// one by one. Throughout this package, an int that stands for a trace is an index into this list.
 func (g Goal) traces() []trial.Case {
 	if g.Suite == nil {
 		return g.Cases
@@ -70,22 +76,24 @@ func (g Goal) casesOf(stages []string) []int {
 	return indices
 }
 
-// A run is what a program printed for the trace with an index.
+// A run is the outcome of running a program, edited or not, on one trace. The field trace is an index into [Goal.traces].
 type run struct {
 	trace     int
 	output    []byte
 	endedWell bool
 }
 
-// passes reports whether a run on one of the cases is right.
+// passes reports whether a run on one of g.Cases ended normally with the expected output.
 func (g Goal) passes(r run) bool {
 	c := g.Cases[r.trace]
-	output, _ := c.SplitDebugPrints(r.output) // debug prints have their own hint, and would hide every fix
+	// Ignore debug prints, because with them no edited program could pass. The report has a separate hint about them.
+	output, _ := c.SplitDebugPrints(r.output)
 	return r.endedWell && trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
 }
 
-// removesFinding reports whether a run no longer shows the finding of its trace. On a rule's trace, other faults may still
-// spoil the output.
+// removesFinding reports whether a run no longer shows the finding that its trace is an example of. Normally the run must pass.
+// If the finding is a broken rule, the run need only print enough lines and keep that rule, because the program's other faults
+// may still make the output wrong.
 func (g Goal) removesFinding(r run) bool {
 	at := slices.IndexFunc(g.Targets, func(t Target) bool { return t.Case == r.trace })
 	if at < 0 || g.Targets[at].Rule == "" {

@@ -9,10 +9,12 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A program that omits a step at one command can make up for it at the next, if two right statements there change places.
-// Every case then passes, but the line is not where the program is wrong.
+// This file filters out one kind of misleading fix. Suppose that a program omits a step at one command, such as updating the
+// high watermark on an append. Swapping two correct statements in the code of a later command may make up for that. Every case
+// then passes, but the moved line is not where the program is wrong.
 
-// fixingEdits is [editSource.fixingEdits] without such moves.
+// fixingEdits is like [editSource.fixingEdits], but skips an edit that moves a statement if the move only makes up for a step
+// that is missing in the code of another command.
 func (s *search) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for e, err := range s.source.fixingEdits(ctx, round, base, targets, accept) {
@@ -27,10 +29,13 @@ func (s *search) fixingEdits(ctx context.Context, round int, base []edit, target
 	}
 }
 
-// hidesMissingStep reports whether an edit removes the finding of a missing step from outside the code of that command.
+// hidesMissingStep reports whether an edit removes the finding that a step is missing at some command, although the edit lies
+// outside the code of that command. The id of such a finding ends in "-not-on-append" or "-not-on-fetch".
 func (s *search) hidesMissingStep(ctx context.Context, e edit) (bool, error) {
 	for _, target := range s.Targets {
-		for _, command := range []string{"append", "fetch"} { // no later command can make up for one that replies
+		// Only commands without a reply matter here. If a command replies, a missing step shows before a later command can make
+		// up for it.
+		for _, command := range []string{"append", "fetch"} {
 			if !target.FaultIDs.matches("-not-on-"+command+"$") || s.files.isInBlock(e, command) {
 				continue
 			}
@@ -43,8 +48,8 @@ func (s *search) hidesMissingStep(ctx context.Context, e edit) (bool, error) {
 	return false, nil
 }
 
-// isInBlock reports whether the head of a function or branch around an edit contains a word, in any case. It goes by the
-// indentation, which works in every language.
+// isInBlock reports whether the first line of a function or branch that encloses an edit contains the given lower-case word,
+// ignoring case. It finds the enclosing blocks by their indentation, so that it need not know the language.
 func (s sources) isInBlock(e edit, word string) bool {
 	lines := strings.Split(s[e.File], "\n")[:e.Line]
 	indentOf := func(line string) int { return len(line) - len(strings.TrimLeft(line, " \t")) }

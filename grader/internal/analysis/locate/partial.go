@@ -7,11 +7,13 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Beside a second fault, even the right edit leaves cases failing. If no edit counts, the one that fixes the most cases is
-// therefore reported as a suspicion. It must fix its example, break no case, and fix at least half of the failing ones,
-// because an edit of a right line often fixes a few by luck.
+// If a program has two faults, even the right edit for one of them leaves cases failing. So if the search finds no edit that
+// counts as a fix (see [Goal]), the edit that fixes the most cases is reported as a suspicion. That edit must fix the trace of
+// its target, break no case, and fix at least half of the failing cases, because an edit of a correct line often fixes a few
+// cases by luck.
 
-// partialFixes is the state of the search for that edit.
+// partialFixes is the state of the search for a partial fix, which is an edit that fixes many of the failing cases but not all.
+// It holds the best such edit so far, and the edits that delete a statement, which serve only for comparison.
 type partialFixes struct {
 	best      tally
 	deletions []tally
@@ -23,7 +25,8 @@ type tally struct {
 	fixed int
 }
 
-// tryAsPartial keeps an edit that does not count if it is the best suspicion so far.
+// tryAsPartial takes a single edit that does not count as a fix, and counts the failing cases that it fixes. It stores the edit
+// in s.partial.best if that number is at least half of them and the highest so far.
 func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	failing := s.Failed
 	if c.level == useless || len(failing) == 0 {
@@ -32,7 +35,8 @@ func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	needed := max((len(failing)+1)/2, s.partial.best.fixed+1)
 	left, err := s.countFailures(ctx, c, failing, len(failing)-needed)
 	t := tally{c, len(failing) - left}
-	// As in [search.withoutDeletion], an edit may only disable its statement.
+	// An edit that fixes no more cases than the deletion of the same statement probably just disables that statement, and is
+	// ignored; see [search.withoutDeletion].
 	disables := func(deletion tally) bool {
 		return s.files.overlap(deletion.edits[0], c.edits[0]) && t.fixed <= deletion.fixed
 	}
@@ -41,12 +45,14 @@ func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	case c.edits[0].Change == result.ChangeRemove:
 		s.partial.deletions = append(s.partial.deletions, t)
 	default:
-		s.partial.best = t // a suspicion is not worth the build for an exact run
+		// A partial fix is reported only as a suspicion, so it is not worth another build to confirm it in exact runs.
+		s.partial.best = t
 	}
 	return err
 }
 
-// countFailures counts the traces that a program fails, and may stop once they are more than most. It adds to c.passed.
+// countFailures counts the traces that the edited program of c fails. It may stop as soon as the count exceeds the argument
+// most. It records the outcome of each new run in c.passed.
 func (s *search) countFailures(ctx context.Context, c candidate, traces []int, most int) (int, error) {
 	var pending []int
 	failed := 0
@@ -66,7 +72,8 @@ func (s *search) countFailures(ctx context.Context, c candidate, traces []int, m
 		}
 		return failed <= most
 	})
-	if rejected != noTrace { // perhaps it does not compile
+	// A program that does not compile is rejected without any run, so the callback may not have counted its failures.
+	if rejected != noTrace {
 		failed = max(failed, min(most+1, len(traces)))
 	}
 	return failed, err

@@ -22,8 +22,8 @@ var pythonFiles embed.FS
 const (
 	maxPythonRequest = 16 << 20
 	maxPythonAnswer  = 64 << 10
-	// driverShare is the share of the time in which the driver may start runs. The rest is for its own start, its last
-	// run and its answer.
+	// driverShare is the fraction of the search's wall time during which the driver (see [Python]) may start runs of the
+	// program. The rest is left for the driver to start up, finish its last run and print its answer.
 	driverShare = 0.9
 )
 
@@ -58,7 +58,8 @@ func (p Python) Search(ctx context.Context, r runner.Runner) Findings {
 	return found
 }
 
-// runDriver returns the lines of the edits that were found, and the driver's answer. It logs the driver's standard error.
+// runDriver runs the driver. It returns the locations of the edits that fix the program, and the driver's standard output,
+// which is a [pythonAnswer] in JSON. It logs the driver's standard error.
 func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]result.Location, []byte, error) {
 	budget := timeLeft(ctx)
 	ctx, cancel := context.WithTimeout(ctx, budget)
@@ -74,7 +75,8 @@ func (p Python) runDriver(ctx context.Context, r runner.Runner) ([]result.Locati
 	argv, modules := driver.PythonFromStdin(p.Launch.Interpreter, pythonModules()...)
 	spec.Argv, request = argv, append(modules, request...)
 	if runtime.GOOS == "windows" {
-		spec.Dir = "" // it may be the user's folder, and the driver lets a program write where it starts
+		// The driver lets an edited program write in its working folder, and spec.Dir may be the user's own folder.
+		spec.Dir = ""
 	}
 	// Set the time limits beyond the deadline, so that the deadline ends the run first. If a limit ended
 	// it, the runner would run the whole search again.
@@ -98,7 +100,7 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 	}
 	var searching sync.WaitGroup
 	searching.Go(func() {
-		defer ours.Close() // so that the driver does not wait for a verdict
+		defer ours.Close() // otherwise the driver could wait forever for the next message
 		_, err := ours.Write(append(request, '\n'))
 		if err == nil {
 			source := &pythonSource{folder: p.Folder, files: sources{}, in: bufio.NewReader(ours), out: ours}
@@ -109,7 +111,7 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 	spec.Stdin = theirs
 	outcome, err = r.Run(ctx, spec, nil, limits)
 	_ = theirs.Close()
-	_ = ours.Close() // this ends the search if it still waits
+	_ = ours.Close() // unblocks the goroutine above if it still waits for the driver
 	searching.Wait()
 	return edits, outcome, err
 }
@@ -118,7 +120,7 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 func pythonModules() []driver.Module {
 	var modules []driver.Module
 	for _, name := range []string{"version", "guard", "timer", "run", "edits", "snapshot", "fixes", "match", "origin", "watch", "state", "main"} {
-		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // embedded
+		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // cannot fail, since the files are embedded
 		modules = append(modules, driver.Module{Name: "locate_" + name, Source: string(text)})
 	}
 	return modules

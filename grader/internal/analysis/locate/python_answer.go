@@ -22,10 +22,10 @@ const (
 // pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end: the first
 // variable that is wrong. See locate_main.py.
 type pythonAnswer struct {
-	Stopped string // a code for stopNote
+	Stopped string // why the driver stopped early, as a code that stopNote knows, or ""
 	Trace   int    // index of the case that State is about
 	State   *struct {
-		Command                    int // index in the trace
+		Command                    int // the index, in that case, of the command at which the variable is wrong
 		Variable, Actual, Expected string
 		Lines                      []pythonLine // the lines that assign the variable
 		NotRun                     bool         `json:"not_run"` // those lines were not executed for the command

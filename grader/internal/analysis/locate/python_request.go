@@ -21,13 +21,14 @@ const (
 type pythonRequest struct {
 	Folder string        `json:"folder"`
 	Argv   []string      `json:"argv"`
-	Runs   int           `json:"runs"` // see maxPythonRuns
+	Runs   int           `json:"runs"` // the most runs of the program in one round of edits
 	Traces []pythonTrace `json:"traces"`
-	// Cases counts the traces at the start that are cases. The others are for judging the rules.
+	// Cases is the number of elements at the start of Traces that are cases. The remaining traces test the exercise's rules.
 	Cases int `json:"cases"`
 	// Seconds is the wall time after which the driver starts no further run.
 	Seconds float64 `json:"seconds"`
-	CPU     float64 `json:"cpu"` // the same for its CPU time in seconds, while it tries edits; 0 means no limit
+	// CPU limits the CPU time, in seconds, that the driver may use for trying edits; 0 means no limit.
+	CPU float64 `json:"cpu"`
 	// Writable lists the folders that an edited program may change.
 	Writable   []string `json:"writable"`
 	AllowEdits bool     `json:"allow_edits"` // see [Goal]

@@ -20,19 +20,21 @@ import (
 // edited programs, may send. It is larger than any output that the driver keeps from a run.
 const maxPythonOutput = 5 << 20
 
-// replyIndex takes the place of a trace's index in a message that is the driver's reply to a question.
+// replyIndex marks a message from the driver as its reply to a question. The driver's other messages hold the output of a run,
+// and begin with the index of that run's trace; a reply begins with replyIndex instead.
 const replyIndex = -1
 
 // pythonSource is the [editSource] of a Python program. It asks the driver, over a socket, to list and run small
 // edits of the source code (see locate_fixes.py). The program runs inside the driver, so the replies are untrusted.
 type pythonSource struct {
 	folder string
-	files  sources // those that the driver has edited
+	files  sources // the files for which the driver has proposed an edit
 	in     *bufio.Reader
 	out    io.Writer
 }
 
-// pythonQuestion is a call of a method of [editSource], or the end of the search.
+// pythonQuestion is a message to the driver. It asks for the next edit that fixes a trace ("next"), asks for runs of an edited
+// program ("run"), or says that the search for an edit is over ("finish").
 type pythonQuestion struct {
 	Ask    string `json:"ask"` // next, run or finish
 	Round  int    `json:"round"`
@@ -47,7 +49,8 @@ type pythonReply struct {
 	OutOfTime bool `json:"out_of_time"`
 }
 
-// search returns the lines that it finds. It then tells the driver where to look for a wrong variable, and judges
+// search looks for edits that fix the program, and returns their locations. Before it returns, it tells the driver on which
+// failing cases to look for a variable with a wrong value. The driver runs the program for that, so search goes on judging
 // outputs until the socket is closed.
 func (p *pythonSource) search(ctx context.Context, goal Goal) ([]result.Location, error) {
 	s := &search{Goal: goal, source: p, files: p.files}
@@ -60,7 +63,9 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]result.Location
 	if len(failing) == 0 {
 		failing = s.targetCases()
 	}
-	if len(s.all) == len(goal.Cases) { // variables are recognized only in the simple state of a track with a judge
+	// The driver can match a program's variables with the reference's state only if that state is simple. This is so in the
+	// tracks that have a judge of rules, and only those tracks have traces other than the cases.
+	if len(s.all) == len(goal.Cases) {
 		failing = nil
 	}
 	_, err = p.ask(pythonQuestion{Ask: "finish", Traces: failing}, s.best.edits, cases, goal.passes)
@@ -86,7 +91,8 @@ func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, ta
 	}
 }
 
-// validate makes the file of an edit relative, and checks that the edit can be shown.
+// validate checks an edit that the driver sent: it must lie within a file of the program, and its text must be safe to show. It
+// also makes the edit's file name relative to the program's folder.
 func (p *pythonSource) validate(e *edit) error {
 	e.File = sourceline.RelativeName(p.folder, e.File)
 	text := p.files.read(p.folder, e.File)
@@ -112,7 +118,8 @@ func (p *pythonSource) firstRejected(_ context.Context, edits []edit, exact bool
 	return *reply.Rejected, nil
 }
 
-// ask returns the driver's reply to a question. Until then, the driver may send runs on the allowed traces.
+// ask sends a question about the program with the given edits to the driver, and returns the reply. Before it replies, the
+// driver may send the outputs of runs on the allowed traces, and ask answers each with the result of accept.
 func (p *pythonSource) ask(question pythonQuestion, edits []edit, allowed []int, accept func(run) bool) (reply pythonReply, _ error) {
 	question.Edits = []int{}
 	for _, e := range edits {

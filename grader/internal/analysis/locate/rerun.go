@@ -110,7 +110,8 @@ func (r Rerun) firstOwnFrame(evidence string, frames ...sourceline.Frame) (resul
 	return result.Location{File: line.File, Line: line.Number, Evidence: evidence, Source: line.Text}, found
 }
 
-// inScratch calls do with a temporary folder, and logs any error under the name step.
+// inScratch calls the function do with a temporary folder, which it removes afterwards. Errors are only logged, with the
+// argument step as their label.
 func (r Rerun) inScratch(ctx context.Context, step string, do func(scratch string) error) {
 	folder, err := toolchain.NewTempFolder(r.BuildRoot, "build")
 	if err == nil {

@@ -9,28 +9,35 @@ import (
 	"isrgrade/grader/result"
 )
 
-// This file is generate-and-validate program repair, limited to two edits. It tries each small edit of the source on the
-// traces of the first findings, and assesses the few that fix one. If none makes every case pass, it looks for a second
-// edit on top of those that help most.
+// This file implements generate-and-validate program repair, limited to two edits. It tries each small edit of the source on
+// the traces of the report's first findings (the targets). The few edits that fix one of those traces are then run on the other
+// cases. If no single edit makes every case pass, it looks for a second edit to combine with the most helpful ones.
 
 const (
-	rounds          = 4 // the edits come in rounds, the likeliest first
-	wideRounds      = 2 // the later rounds are so large that they aim only at the first target
-	maxPairSearches = 2 // for how many first edits a second one is sought
+	// rounds is the number of groups into which the edits are divided. The likeliest edits are in round 0, which is tried
+	// first.
+	rounds = 4
+	// wideRounds is the number of rounds whose edits are tried on all targets. The later rounds have so many edits that they
+	// are tried only on the first target.
+	wideRounds = 2
+	// maxPairSearches is how many of the most helpful single edits are kept, to be combined with a second edit.
+	maxPairSearches = 2
 )
 
-// The kinds of run. A quick one saves the optimizer or a new process; an exact one is as for a grade.
+// quickRun and exactRun are the values of the parameter exact. A quick run saves time by building without optimization or by
+// reusing a process. An exact run builds and starts the program as grading does, and serves to confirm a fix.
 const quickRun, exactRun = false, true
 
 // An editSource lists the edits of one program and runs edited copies of it. An error, such as that of a deadline, ends
 // the search.
 type editSource interface {
-	// fixingEdits yields the edits of a round with which, on top of base, a quick run on one of the targets is accepted.
+	// fixingEdits yields those edits of a round that fix one of the traces in targets. An edit fixes a trace if the program,
+	// with the edits in base and this one applied, has a quick run on it for which accept reports true.
 	fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error]
 	// firstRejected runs an edited program on traces until a run is not accepted, and returns that trace or noTrace.
 	// A program that does not compile is rejected at once. Calls of accept do not overlap.
 	firstRejected(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error)
-	// hasQuickRuns reports whether the two kinds of run differ.
+	// hasQuickRuns reports whether a quick run differs from an exact run, so that its result needs to be confirmed.
 	hasQuickRuns() bool
 }
 
@@ -42,13 +49,16 @@ type search struct {
 	source editSource
 	files  sources
 
-	all      []trial.Case // see Goal.traces
+	all      []trial.Case // all traces; see Goal.traces
 	refuting []int        // the cases that edited programs have failed, the latest first
 	unedited *ruleVerdicts
 
-	best      candidate   // of those that count; it remains after an error
-	helpful   []candidate // the single edits that help most, whether or not they count
-	deletions []candidate // those that would count if they were no deletions
+	// best is the best fix so far among those that count (see [Goal]). It is reported even if an error ends the search.
+	best candidate
+	// helpful holds the best single edits so far, whether or not they count. Each may become the first edit of a pair.
+	helpful []candidate
+	// deletions holds the edits that would count, except that they delete a statement; see [search.withoutDeletion].
+	deletions []candidate
 	searched  map[pairSearch]bool
 	partial   partialFixes
 }
@@ -72,7 +82,8 @@ func (s *search) find(ctx context.Context) ([]result.Location, error) {
 	if s.Targets == nil {
 		s.Targets = []Target{{Case: failing}}
 	}
-	// An edit must not be credited with a trace that the program passes anyway.
+	// Drop the targets whose finding the unedited program does not show in these runs, because any edit would seem to fix them.
+	// The traces before the failing one are already known not to show theirs.
 	s.Targets = slices.DeleteFunc(slices.Clone(s.Targets), func(t Target) bool {
 		if err != nil || t.Case <= failing {
 			return t.Case < failing
@@ -94,7 +105,9 @@ func (s *search) run(ctx context.Context) error {
 			return err
 		}
 		helpsFirst := s.best.level > removesFinding || s.best.level == removesFinding && s.best.target == 0
-		if helpsFirst && s.Targets[0].Rule == "" { // the rules are a weak test, so a better edit may follow
+		// Stop trying single edits once the first target is fixed, unless that target is a broken rule. A wrong edit can
+		// satisfy a single rule too, so in that case a later round may still find a better one.
+		if helpsFirst && s.Targets[0].Rule == "" {
 			break
 		}
 		if helpsFirst || round == 0 {
@@ -103,14 +116,18 @@ func (s *search) run(ctx context.Context) error {
 		if err := s.tryPairs(ctx, round); err != nil || s.best.level >= passesStages {
 			return err
 		}
-		if s.partial.best.edits != nil && len(s.Targets) > 1 && s.Targets[0].Rule == "" { // no one edit will fix several faults
+		// With several targets the program has several faults, which no single edit will fix. Settle for the partial fix.
+		if s.partial.best.edits != nil && len(s.Targets) > 1 && s.Targets[0].Rule == "" {
 			return nil
 		}
 	}
-	if s.best.level == passesStages && slices.Index(s.Faults, result.FaultStep) == 0 { // the later stages are not written
+	// If the first finding is the next stage to write, the cases that still fail need unwritten code, so no second edit will
+	// help.
+	if s.best.level == passesStages && slices.Index(s.Faults, result.FaultStep) == 0 {
 		return nil
 	}
-	return s.tryPairs(ctx, rounds-2) // the last round has more edits than all others together
+	// Skip the last round when looking for a second edit, because it has more edits than all other rounds together.
+	return s.tryPairs(ctx, rounds-2)
 }
 
 func (s *search) trySingles(ctx context.Context, round int) error {
@@ -131,7 +148,8 @@ func (s *search) trySingles(ctx context.Context, round int) error {
 
 func (s *search) trySingle(ctx context.Context, e edit) error {
 	edits, target := []edit{e}, 0
-	for ; target < len(s.Targets)-1; target++ { // the edit is known to fix one of them
+	// Find the first target that the edit fixes. It is known to fix at least one, so the last target need not be run.
+	for ; target < len(s.Targets)-1; target++ {
 		rejected, err := s.source.firstRejected(ctx, edits, quickRun, []int{s.Targets[target].Case}, s.removesFinding)
 		if err != nil {
 			return err
@@ -144,7 +162,8 @@ func (s *search) trySingle(ctx context.Context, e edit) error {
 	if err != nil {
 		return err
 	}
-	if target == 0 { // the search for a pair is too costly to spend on a later finding
+	// Looking for a second edit is costly, so it is done only for edits that fix the first target.
+	if target == 0 {
 		s.remember(c)
 	}
 	if s.best.edits != nil {
@@ -153,7 +172,8 @@ func (s *search) trySingle(ctx context.Context, e edit) error {
 	return s.tryAsPartial(ctx, c)
 }
 
-// remember keeps a single edit as the first of a pair if it is among the most helpful, and the best on its line.
+// remember adds a single edit to s.helpful, the edits that may become the first of a pair. It skips the edit if one on the same
+// line is at least as good, and keeps only the best maxPairSearches edits.
 func (s *search) remember(c candidate) {
 	outdoes := func(other candidate) bool {
 		return s.files.overlap(other.edits[0], c.edits[0]) && compare(other, c) >= 0
@@ -166,7 +186,8 @@ func (s *search) remember(c candidate) {
 	s.helpful = s.helpful[:min(len(s.helpful), maxPairSearches)]
 }
 
-// tryPairs seeks a second edit in the rounds up to the given one, and stops at the first that counts.
+// tryPairs combines each edit in s.helpful with a second edit from the rounds up to and including lastRound. It stops at the
+// first pair that counts as a fix.
 func (s *search) tryPairs(ctx context.Context, lastRound int) error {
 	for round := range lastRound + 1 {
 		for _, first := range s.helpful {
@@ -184,7 +205,9 @@ func (s *search) tryPairs(ctx context.Context, lastRound int) error {
 }
 
 func (s *search) trySeconds(ctx context.Context, first candidate, round int) (found bool, _ error) {
-	// The cases of a few stages are easily passed by an edit that only offsets a fault, so it must fix a rule too.
+	// A pair counts if every case passes. Passing only the stages in progress is weaker evidence, because a second edit that
+	// merely compensates for a fault can achieve that. Such a pair must therefore also keep more rules than its first edit
+	// alone.
 	counts := func(c candidate) bool {
 		return c.level == passesAll || c.level == passesStages && s.best.level < passesStages && c.held > first.held
 	}
@@ -205,7 +228,8 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 	return false, ctx.Err()
 }
 
-// try assesses edits. It keeps them if they count, in exact runs too, and are better than the best so far.
+// try assesses the program with the given edits. It stores them in s.best if the function counts accepts them and they are
+// better than the best fix so far. Before that, it confirms the result of quick runs with exact runs.
 func (s *search) try(ctx context.Context, edits []edit, target int, counts func(candidate) bool) (candidate, error) {
 	isBetter := func(c candidate) bool { return counts(c) && compare(c, s.best) > 0 }
 	c, err := s.assess(ctx, edits, target, quickRun)
@@ -218,8 +242,9 @@ func (s *search) try(ctx context.Context, edits []edit, target int, counts func(
 	return c, err
 }
 
-// withoutDeletion lets an edit that deletes a statement count only if every case then passes, since deleting a right
-// statement can hide a fault. The same holds for an edit of that statement that achieves no more: it only disables it.
+// withoutDeletion lowers the level of a candidate that deletes a statement to fixesTrace, so that it does not count, unless
+// every case passes. The reason is that deleting a correct statement can hide a fault. It does the same to another edit of that
+// statement that achieves no more than the deletion did, since that edit probably just disables the statement.
 func (s *search) withoutDeletion(c candidate) candidate {
 	if c.level <= fixesTrace || c.level == passesAll {
 		return c
@@ -237,7 +262,8 @@ func (s *search) withoutDeletion(c candidate) candidate {
 	return c
 }
 
-// findSecondFault finds the fault whose trace the second edit of a pair makes pass alone.
+// findSecondFault finds out which finding the second edit of a pair belongs to. It applies that edit alone, and sets
+// pair.secondFault to the first fault, other than the pair's target, whose trace no longer shows it.
 func (s *search) findSecondFault(ctx context.Context, pair *candidate) error {
 	for trace := range s.Faults {
 		if trace == s.Targets[pair.target].Case {

@@ -14,7 +14,7 @@ var (
 	// largestValue matches the ways to write the largest 64-bit number, some of which contain the name of a type.
 	largestValue = regexp.MustCompile(`MaxInt64|Infinity|92233\d+|Long\.MAX_VALUE|64::MAX|<long long>::max`)
 
-	// These match tokens that are joined by spaces.
+	// The following patterns classify the tokens that an edit removes or adds, which [changedTokens] joins with spaces.
 	comparisonOperator = regexp.MustCompile(`^(?:[<>]=?|[=!]?==?|!=|is|is not|in|not in)$`)
 	comparisonCall     = regexp.MustCompile(`\b(?:equals|includes|has) \(`)
 	typeWord           = regexp.MustCompile(`\b(?:u?int(?:64)?|long|Long|[iu]64|Number|[as]toll|str)\b|^64$`)
@@ -25,7 +25,8 @@ var (
 	otherKeyword       = regexp.MustCompile(`^(?:of|in|return|[Tt]rue|[Ff]alse)$`)
 )
 
-// subjectOf says what an edit replaces, given the lines before and after it. It returns "" if no word is true of it.
+// subjectOf says what kind of code an edit changes, such as a comparison or a type, as one of the Subject constants of package
+// result. The arguments are the edited lines before and after the change. It returns "" if none of the constants fits.
 func subjectOf(before, after string) string {
 	lead, old, added := changedTokens(before, after)
 	both := old + " " + added
@@ -35,7 +36,7 @@ func subjectOf(before, after string) string {
 		return result.SubjectComparison
 	case len(largestValue.FindAllString(after, -1)) > len(largestValue.FindAllString(before, -1)):
 		return result.SubjectValue
-	case old == "" && strings.Contains(added, "break"): // it ends a case of a switch, and not a loop
+	case old == "" && strings.Contains(added, "break"): // an inserted break ends a case of a switch, so SubjectLoop would be wrong
 		return ""
 	case typeWord.MatchString(added) && !slices.Equal(typeWord.FindAllString(old, -1), typeWord.FindAllString(added, -1)):
 		return result.SubjectType
@@ -55,7 +56,8 @@ func subjectOf(before, after string) string {
 	return result.SubjectExpression
 }
 
-// changedTokens returns the tokens before a change, and those that it removes and adds, joined by spaces.
+// changedTokens compares the text before and after an edit. It returns the unchanged tokens that precede the change (lead), the
+// tokens that the edit removes (old), and those that it adds. The last two are joined by spaces.
 func changedTokens(before, after string) (lead []string, old, added string) {
 	a, b := token.FindAllString(before, -1), token.FindAllString(after, -1)
 	for len(a) > 0 && len(b) > 0 && a[0] == b[0] {
@@ -67,7 +69,8 @@ func changedTokens(before, after string) (lead []string, old, added string) {
 	return lead, strings.Join(a, " "), strings.Join(b, " ")
 }
 
-// endsInHead reports whether tokens end between one of the keywords and the body of its statement.
+// endsInHead reports whether the tokens end in the header of a statement, such as the condition of an if: after one of the
+// keywords, but before the statement's body.
 func endsInHead(tokens []string, keywords ...string) bool {
 	at := slices.IndexFunc(tokens, func(t string) bool { return slices.Contains(keywords, t) })
 	if at < 0 {

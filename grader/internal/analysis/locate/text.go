@@ -24,15 +24,18 @@ const maxTextSource = 64 << 10 // bytes of all files
 type TextSearch struct {
 	Program toolchain.Prepared
 	Goal
-	Hosts warm.Hosts // for warm runs; the zero value allows none
+	// Hosts allows warm runs, which reuse a running interpreter or JVM; see package warm. The zero value allows none.
+	Hosts warm.Hosts
 	// Suspects lists the lines that other evidence points to. They are edited first.
 	Suspects []result.Location
 	Field    string // the field of the first wrong reply, or ""
-	// Words are keywords of the lines that are related to the condition under which the program fails.
+	// Words holds words that are likely to occur on the faulty line, given the condition on the input under which the program
+	// fails. Lines with such a word, and their neighbors, are edited earlier.
 	Words []string
 }
 
-// FaultIDs lists the ids of the rule and the mistakes of a finding.
+// FaultIDs lists the ids that belong to one finding: that of its broken rule, and those of its mistakes in the catalogue. The
+// search uses them to decide which edits to try first.
 type FaultIDs []string
 
 func (ids FaultIDs) matches(pattern string) bool {
@@ -55,7 +58,8 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	if !source.readFiles() {
 		return Findings{Note: tooLargeNote}
 	}
-	if runners[0].Confinement().Level < runner.LevelRestricted { // an edit can enable code that its author switched off
+	// Without a sandbox, an edited program could do harm, because an edit can enable code that its author switched off.
+	if runners[0].Confinement().Level < runner.LevelRestricted {
 		if note := source.useAllowlist(); note != "" && !t.AllowEdits {
 			return Findings{Note: note}
 		}
@@ -80,7 +84,7 @@ type textFile struct {
 	sourceedit.File
 }
 
-// readFiles reports false if the program is too large.
+// readFiles reads and parses the source files that may be edited. It reports false if together they exceed maxTextSource.
 func (t *textSource) readFiles() bool {
 	syntax, names := t.Program.EditableSources()
 	t.rules = syntax.AllRules()
@@ -95,7 +99,8 @@ func (t *textSource) readFiles() bool {
 	return true
 }
 
-// A pass selects the edits of some rules on some lines, which count from 1.
+// A pass is one step in the order in which edits are tried. It selects the edits that certain rewrite rules (sourceedit.Rule)
+// make on certain lines, and assigns them to a round of the search. Lines are numbered from 1.
 type pass struct {
 	round int
 	rule  func(sourceedit.Rule) bool
@@ -174,7 +179,8 @@ func (t *textSource) editsByRule(ctx context.Context, rule sourceedit.Rule) iter
 	}
 }
 
-// faultWords returns a pattern for the identifiers that are usually on the very line of a rule or a mistake, or nil.
+// faultWords returns a pattern for the identifiers that programs usually have on the faulty line, for a finding with the given
+// ids. For example, a mistake about shrinking the ISR is usually on a line with "lag". It returns nil for other ids.
 func faultWords(ids FaultIDs) *regexp.Regexp {
 	for _, row := range []struct{ id, words string }{
 		{"join", "hw|water"},

@@ -8,8 +8,9 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-// useAllowlist restricts the search to programs that plainly cannot reach a file, a process or the network. If the
-// unedited program is not one of them, it returns a note that says why.
+// useAllowlist is called if there is no sandbox. It sets t.isAllowed, so that an edited program is run only if its source shows
+// that it cannot reach a file, a process or the network. If even the unedited program fails that check, it leaves t.isAllowed
+// unset and returns a note that tells the user why edits were not tried.
 func (t *textSource) useAllowlist() (note string) {
 	syntax, _ := t.Program.EditableSources()
 	used, ok := t.Program.UsedSources()

@@ -21,7 +21,7 @@ import (
 const (
 	maxRoundEdits = 200         // how many edits of one round are built
 	maxRunTime    = time.Second // CPU time of one run
-	minWarmRuns   = 4           // fewer runs do not repay the start of a server
+	minWarmRuns   = 4           // the fewest runs for which it pays to start a server for warm runs
 )
 
 // errOutOfCPU ends the search before the next edit is built. An edit that is already built is still assessed, since the
@@ -31,7 +31,7 @@ var errOutOfCPU = errors.New("the CPU time for trying edits is used up")
 // textSource is the [editSource] of a [TextSearch].
 type textSource struct {
 	TextSearch
-	all    []trial.Case // see Goal.traces
+	all    []trial.Case // all traces; see Goal.traces
 	files  sources
 	parsed []textFile
 	rules  []sourceedit.Rule
@@ -42,7 +42,7 @@ type textSource struct {
 	copies  []*textCopy // one for each runner
 	builds  atomic.Int64
 	used    atomic.Int64  // CPU time in nanoseconds
-	slowest time.Duration // the longest run that reached no limit
+	slowest time.Duration // the most CPU time that a run took without reaching a limit
 }
 
 // A textCopy is a copy of the program, with its latest build.
@@ -76,7 +76,8 @@ func (t *textSource) isOutOfCPU() bool {
 	return t.CPU > 0 && time.Duration(t.used.Load()) > t.CPU*time.Duration(max(len(t.runners), minProcessors))
 }
 
-// build builds the edited program in a copy, unless that was its latest build, and reports whether it compiles.
+// build builds the edited program in the given worker's copy, and reports whether it compiles. It reuses the copy's latest
+// build if that had the same edits. A program that t.isAllowed refuses is treated as one that does not compile.
 func (t *textSource) build(ctx context.Context, worker int, edits []edit, exact bool) (bool, error) {
 	c := t.copies[worker]
 	if !slices.Equal(c.edits, edits) || c.exact != exact {
@@ -94,8 +95,8 @@ func (t *textSource) build(ctx context.Context, worker int, edits []edit, exact 
 	return c.buildErr == nil, c.buildErr
 }
 
-// limits returns the limits of a run. Many edits make a loop endless, so their first run gets little more time than
-// the program needs.
+// limits returns the limits for a run of an edited program. isFirstRun is true while [textSource.screen] tries a new edit. Many
+// edits make a loop endless, so such a run gets a time limit that is based on the slowest run so far.
 func (t *textSource) limits(isFirstRun bool) runner.Limits {
 	const margin, slowdown = 200 * time.Millisecond, 4
 	limits := t.Limits
@@ -127,7 +128,8 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 				}
 			}
 			accepted, err := t.screen(ctx, base, batch, targets, accept)
-			if err == nil && len(accepted) > 0 && round > 0 { // the first round is aimed well, and must be quick
+			// Round 0 skips the comparison with removals: its edits are the likeliest to be real fixes, and it must be quick.
+			if err == nil && len(accepted) > 0 && round > 0 {
 				accepted, err = t.withRemovals(ctx, base, accepted, targets, accept)
 			}
 			for _, e := range accepted {
@@ -145,8 +147,9 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 	}
 }
 
-// withRemovals puts the removal of their statements before accepted edits, if that is accepted too. An edit may only
-// disable its statement.
+// withRemovals takes edits that fix a target, and tests whether removing the edited statement altogether fixes a target too. It
+// returns such removals, followed by the given edits. The search thus sees each removal first, and can recognize an edit that
+// merely disables its statement; see [search.withoutDeletion].
 func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, targets []int, accept func(run) bool) ([]edit, error) {
 	var removals []edit
 	for _, rule := range t.rules {
@@ -164,7 +167,8 @@ func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, ta
 	return append(removals, accepted...), err
 }
 
-// screen builds and runs the edits, one on each runner at a time, and returns those with an accepted run, in order.
+// screen builds the program with base and each of the edits in turn, one on each runner at a time, and runs it on the traces in
+// targets. It returns, in their original order, the edits for which accept reports true on one of these runs.
 func (t *textSource) screen(ctx context.Context, base, edits []edit, targets []int, accept func(run) bool) ([]edit, error) {
 	var accepted []edit
 	for batch := range slices.Chunk(edits, len(t.runners)) {
@@ -184,7 +188,9 @@ func (t *textSource) screen(ctx context.Context, base, edits []edit, targets []i
 				lock.Lock()
 				fixes[i] = accept(runOf(targets[j], outcome))
 				lock.Unlock()
-				if outcome.Ending != runner.Exited && outcome.Ending != runner.Signaled { // it would reach the limit again
+				// Skip the other targets after a run that reached a limit, because the edited program would probably reach it
+				// again.
+				if outcome.Ending != runner.Exited && outcome.Ending != runner.Signaled {
 					return
 				}
 			}
@@ -219,8 +225,8 @@ func (t *textSource) firstRejected(ctx context.Context, edits []edit, exact bool
 	return t.runOnAll(ctx, runners, spec, traces, accept)
 }
 
-// runOnAll spreads the traces over the runners. Of several that are rejected it returns the earliest, so that the result
-// does not depend on timing.
+// runOnAll runs a program on the traces, using all runners at once, until accept rejects a run. It returns that run's trace, or
+// noTrace. If several runs are rejected, it returns the earliest in traces, so that the result does not depend on timing.
 func (t *textSource) runOnAll(ctx context.Context, runners []runner.Runner, spec runner.Spec, traces []int, accept func(run) bool) (int, error) {
 	var lock sync.Mutex
 	var firstErr error

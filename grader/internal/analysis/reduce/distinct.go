@@ -8,23 +8,25 @@ import (
 	"isrgrade/reference"
 )
 
-// Shrinking leaves a trace with numbers that a reader cannot tell apart: a 1 may be a time, an offset or a count. This
-// file gives such a trace numbers like those of the lesson.
+// Shrinking leaves a trace with small numbers that a reader cannot tell apart: a 1 may be a time, an offset or a count. This
+// file gives each kind of number its own range, with times in the hundreds, offsets in multiples of 4, and broker ids from 5
+// on.
 
 const (
 	maxRenumbered = 30  // the most commands of a trace that gets new numbers; nobody follows a longer one by hand
-	maxShrunkTime = 99  // a larger time or duration is not scaled
-	timeStep      = 10  // the pause between commands that had the same time
-	timeUnit      = 100 // what one millisecond of a shrunk trace becomes
-	maxShrunkLog  = 5   // with a larger offset or count, offsets are not scaled
-	offsetUnit    = 4   // what one record becomes; its multiples avoid the ids of up to three brokers
-	firstID       = 5   // of the brokers
+	maxShrunkTime = 99  // times are scaled up only if no time or duration in the trace exceeds this
+	timeStep      = 10  // the pause that is inserted between commands that had the same time
+	timeUnit      = 100 // the smallest factor by which times are scaled up
+	maxShrunkLog  = 5   // offsets are scaled up only if no offset or count in the trace exceeds this
+	offsetUnit    = 4   // the factor for offsets and counts; no multiple equals one of the ids 5, 6 and 7
+	firstID       = 5   // the lowest broker id after renumbering
 )
 
-// WithDistinctNumbers returns a trace with the same commands, in which times and offsets differ from each other as far
-// as the fault allows. The reference makes the same decisions on it, and each mutant has the same wrong fields.
-// The function confirm has the last word on a change, and may run the program: it is called eight times at most, and
-// usually twice. The result is the last trace that it accepted, or else the given one.
+// WithDistinctNumbers returns a trace with the same commands, in which ids, times and offsets differ from each other as far as
+// is possible while the trace still shows the program's fault. A changed trace is considered only if the reference makes the
+// same decisions on it, and each mutant gets the same fields wrong. It is then passed to confirm, which may run the program,
+// and which is called eight times at most and usually twice. The result is the last trace that confirm accepted, or else the
+// given one.
 func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []reference.Simulator, confirm func(*cases.Trace) bool) *cases.Trace {
 	if len(trace.Steps) == 0 || len(trace.Steps) > maxRenumbered {
 		return trace
@@ -56,7 +58,8 @@ func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []r
 	return trace
 }
 
-// withLessonIDs numbers the brokers from firstID on, and keeps their order. An id of 0 or 1 reads like an offset or a count.
+// withLessonIDs renumbers the brokers from firstID on, keeping their order, because an id such as 0 or 1 reads like an offset
+// or a count. It returns nil if no id is below firstID.
 func withLessonIDs(trace *cases.Trace) *cases.Trace {
 	config, sorted := trace.Config, slices.Sorted(slices.Values(trace.Config.Brokers))
 	if len(sorted) == 0 || sorted[0] >= firstID {
@@ -72,7 +75,9 @@ func withLessonIDs(trace *cases.Trace) *cases.Trace {
 // withDistinctTimes returns versions of a trace with larger times, the most readable first. Some may be nil.
 func withDistinctTimes(trace *cases.Trace) []*cases.Trace {
 	commands := trace.Commands()
-	// The delay of each command: timeStep for each repeat of its own time, timeStep for each repeat so far, or 1 for each.
+	// Commands that have the same time form a group. These slices hold three ways to pull them apart, as a delay for each
+	// command. inGroup grows by timeStep within a group, and restarts with the next group. inAll grows in the same way, but
+	// never restarts. inTurn is like inAll, but grows by 1.
 	inGroup, inAll, inTurn := make([]int64, len(commands)), make([]int64, len(commands)), make([]int64, len(commands))
 	for i := 1; i < len(commands); i++ {
 		inAll[i] = inAll[i-1]
@@ -83,14 +88,21 @@ func withDistinctTimes(trace *cases.Trace) []*cases.Trace {
 	}
 	unit := int64(1)
 	if largestDuration(trace) <= maxShrunkTime {
-		unit = timeUnit * (1 + 2*slices.Max(inGroup)/timeUnit) // the pauses of a group stay below half a unit
+		// Choose the factor so that the delays within a group stay below half of it.
+		unit = timeUnit * (1 + 2*slices.Max(inGroup)/timeUnit)
 	}
 	return []*cases.Trace{
-		withTimes(trace, unit, unit/2, inGroup),                 // with the limit between two units, no pause carries a time across it
-		withTimes(trace, unit, 0, inGroup),                      // an exact limit since the first command of a group stays exact
-		withTimes(trace, unit, 0, inAll),                        // and one since the last command
-		withTimes(trace, 1, 0, inTurn),                          // the fault may need a small limit
-		withTimes(trace, unit, 0, make([]int64, len(commands))), // or equal times
+		// The header's limit lies halfway between two multiples of unit, so no delay moves a time across it.
+		withTimes(trace, unit, unit/2, inGroup),
+		// For a fault that needs a pause of exactly the limit: such a pause between the first commands of two groups stays
+		// exact.
+		withTimes(trace, unit, 0, inGroup),
+		// Here a pause stays exact from the last command of a group to the first command of the next.
+		withTimes(trace, unit, 0, inAll),
+		// The times are not scaled, for a fault that needs a small limit.
+		withTimes(trace, 1, 0, inTurn),
+		// There are no delays, for a fault that needs commands with equal times.
+		withTimes(trace, unit, 0, make([]int64, len(commands))),
 	}
 }
 
@@ -140,7 +152,8 @@ func withOffsetsScaled(trace *cases.Trace) *cases.Trace {
 	return repairTrace(trace.Model, trace.Config, commands)
 }
 
-// withFewerRepeats changes each offset or count slightly, if the trace and its replies then have more different numbers.
+// withFewerRepeats makes fewer numbers of a trace coincide. It changes each offset or count by up to 3, and keeps the change if
+// isEquivalent accepts it and the trace and its replies then contain more distinct numbers.
 func withFewerRepeats(trace *cases.Trace, isEquivalent func(*cases.Trace) bool) *cases.Trace {
 	for i := range argsOfKind(trace.Model, trace.Commands(), reference.Count, reference.Offset) {
 		for _, change := range [...]int64{-1, +1, -2, +2, -3, +3} {
@@ -159,7 +172,8 @@ func withFewerRepeats(trace *cases.Trace, isEquivalent func(*cases.Trace) bool) 
 	return trace
 }
 
-// argsOfKind returns the arguments of the commands that are present, and of one of the kinds.
+// argsOfKind returns pointers to those arguments of the commands that are of one of the given kinds. It skips optional
+// arguments that a command omits.
 func argsOfKind(model *reference.Model, commands []reference.Command, kinds ...reference.Kind) []*int64 {
 	var found []*int64
 	for i := range commands {

@@ -51,7 +51,8 @@ func repairHeader(validator reference.Validator, model *reference.Model, config 
 
 // repairCommand reports whether the command may come next, lowering one of its offsets if necessary.
 func repairCommand(validator reference.Validator, args []reference.Arg, command *reference.Command) bool {
-	for i, arg := range args { // the parser checks this, and the validator does not
+	// Check each argument's lower bound here, because normally the parser does that, and the validator does not.
+	for i, arg := range args {
 		if canLower(arg.Kind) && command.Args[i] != reference.Missing && command.Args[i] < arg.Least {
 			return false
 		}

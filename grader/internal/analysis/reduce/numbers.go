@@ -15,7 +15,7 @@ type Number struct {
 	// With returns a copy of the trace in which the number has the given value, adjusting the rest of the
 	// trace to keep it valid. It returns nil if that is impossible.
 	With    func(*cases.Trace, int64) *cases.Trace
-	isCount bool // it counts commands, so lowering it drops some
+	isCount bool // set if the number is a count of commands, so that lowering it drops commands
 }
 
 // Numbers lists the numbers of a trace that may be lowered: those in the header, the arguments of each

@@ -38,7 +38,8 @@ func Outline(expected, actual []string) string {
 	return outline.String()
 }
 
-// behavior returns, without numbers, the commands of a trace, the reference's reasoning and the output of each mutant.
+// behavior returns a summary of what happens on a trace, with all numbers masked: its commands, the reference's reasoning, and
+// the [Outline] of each mutant's output. Two traces with the same summary differ only in their numbers.
 func behavior(trace *cases.Trace, mutants []reference.Simulator) string {
 	var parts []string
 	var reply reference.Reply

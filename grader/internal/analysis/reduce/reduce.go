@@ -20,8 +20,9 @@ type Reducer struct {
 	Experimenter trial.Experimenter
 	Allowed      func(*cases.Trace) bool // reports whether a smaller trace may be tried; may be nil
 	Wanted       func(*trial.Run) bool   // reports whether a failed run may be kept; may be nil
-	// Sizes adds reductions for a failure that may depend on a size; see sizes.go. They also change ids and names.
-	// Wanted alone then says which runs may be kept.
+	// Sizes enables the reductions in sizes.go, for a failure that may depend on the size of the input, such as an overflow.
+	// These reductions also change ids and names. If Sizes is set, the program need not fail in the same way on a smaller
+	// trace: only Wanted decides which runs are kept.
 	Sizes bool
 
 	best  trial.Run
@@ -80,8 +81,10 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 	return true, nil
 }
 
-// sameFailure reports whether a run fails as the best one does. A line is missing, extra or out of order whatever stands
-// at its position instead, and one of several wrong fields is enough. Otherwise commands would stay that the fault does not need.
+// sameFailure reports whether a run on a smaller trace fails in the same way as best, the smallest failing run so far. The
+// comparison is loose on purpose, because a strict one would keep commands that the fault does not need. If a line is missing,
+// extra or out of order, it does not matter which line that is. If several fields are wrong in best, it is enough that the run
+// is wrong in one of them.
 func sameFailure(run, best *trial.Run) bool {
 	x, y := run.Difference(), best.Difference()
 	switch {
@@ -242,8 +245,9 @@ func (r *Reducer) lowerNumbers(ctx context.Context) (bool, error) {
 	}
 }
 
-// lower finds the smallest value of n at which the program still fails. It tries n.Min and then
-// bisects or, for a large value, tries the landmarks. It stops early if commands were dropped, since n may then refer to another number.
+// lower finds the smallest value of n at which the program still fails. It tries n.Min first, and then bisects. While the value
+// is above maxExact, it tries the values of [nextLandmark] instead of bisecting. Unless n counts commands, it stops early if
+// commands were dropped, since n may then refer to another number.
 func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 	progress := false
 	floor, commands := n.Min, len(r.best.Trace.Steps)

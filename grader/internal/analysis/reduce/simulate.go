@@ -19,7 +19,8 @@ func ShrinkWhile(exercise *gen.Exercise, trace *cases.Trace, wanted func(*cases.
 	return r.best.Trace
 }
 
-// maxSteps limits the reductions of ShrinkWhile. Two large numbers that depend on each other shrink very slowly.
+// maxSteps limits how many smaller traces ShrinkWhile accepts. Without a limit, two large numbers that depend on each other
+// would be lowered in turn, in a great many small steps.
 const maxSteps = 200
 
 // alwaysFailing stands for a program that fails on every trace.

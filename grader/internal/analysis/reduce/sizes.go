@@ -9,14 +9,18 @@ import (
 	"isrgrade/reference"
 )
 
-// The ordinary reductions are too slow for a trace that must stay long, and cannot lower large numbers that depend on each other.
-// This file has the reductions that find such a size in a few runs.
+// This file has the reductions for a failure that depends on a size, such as a full array or an overflow. The reductions in
+// reduce.go need too many runs for a trace that must stay long, and cannot lower large numbers that depend on each other. The
+// ones here find the critical size in a few runs.
 
-// maxExact is the greatest single number that is lowered by bisection. It is a little below 2^31, so that adding a duration does not overflow.
+// maxExact is the greatest value that [Reducer.lower] lowers by bisection; for greater ones it uses [nextLandmark]. It is a
+// little below 2^31, so that a program can add a duration to it without overflowing 32 bits.
 const maxExact = 2_000_000_000
 
-// nextLandmark returns the next value to try for a large number, from floor on, or the number itself if none is left. Bisection would
-// end at an arbitrary value, because overflow and rounding spoil only some values. So there are several in each range of bits.
+// nextLandmark returns the next value to try when a large number is lowered: the first of a fixed list of values (landmarks)
+// that is at least floor. It returns value itself if no such landmark is below it. Bisection would end at an arbitrary value,
+// because overflow and rounding make a program fail only on some large values. For the same reason the list has several values
+// near the limits of 32-bit integers and of float64.
 func nextLandmark(floor, value int64) int64 {
 	for _, landmark := range []int64{1 << 15, maxExact, 1 << 31, 3 << 30, 1<<32 + value%(1<<32), 1<<52 + 1<<31 + 1, 1<<53 + 1, 1<<53 + 3} {
 		if landmark >= floor {
@@ -26,7 +30,8 @@ func nextLandmark(floor, value int64) int64 {
 	return value
 }
 
-// lowerCounts keeps as few commands of each kind as it can in a long trace.
+// lowerCounts reduces a long trace by finding, for each kind of command, the fewest commands of that kind with which the
+// program still fails. It does nothing unless r.Sizes is set.
 func (r *Reducer) lowerCounts(ctx context.Context) (bool, error) {
 	before := len(r.best.Trace.Steps)
 	for verb := range r.Exercise.Grammar.Verbs {
@@ -40,7 +45,8 @@ func (r *Reducer) lowerCounts(ctx context.Context) (bool, error) {
 	return len(r.best.Trace.Steps) < before, nil
 }
 
-// countOf is the number of commands of one kind before the last command, which shows the failure. Lowering it drops the latest.
+// countOf returns a [Number] for how many commands of one kind a trace has. Lowering it drops the latest of those commands. The
+// trace's last command shows the failure, so it is never counted or dropped.
 func countOf(verb int) Number {
 	split := func(t *cases.Trace, keep int64) (kept []reference.Command, count int64) {
 		for i, command := range t.Commands() {
@@ -63,7 +69,8 @@ func countOf(verb int) Number {
 	}}
 }
 
-// lowerGroups lowers the greatest values of each quantity together.
+// lowerGroups lowers the large values of each quantity, such as times or offsets, all at once, so that their differences stay
+// the same; see [Greatest]. It does nothing unless r.Sizes is set.
 func (r *Reducer) lowerGroups(ctx context.Context) (bool, error) {
 	before := r.best.Trace
 	for _, quantity := range []limits.Quantity{limits.BrokerID, limits.RequestID, limits.Epoch, limits.Name, limits.Time, limits.Offset} {
@@ -77,8 +84,8 @@ func (r *Reducer) lowerGroups(ctx context.Context) (bool, error) {
 	return r.best.Trace != before, nil
 }
 
-// typeLimits holds the least values that the usual types of numbers cannot store. Rounding spoils only some values, so a
-// floating-point type has two.
+// typeLimits holds values just beyond what the usual numeric types can store, in ascending order. Whether a floating-point type
+// rounds a value up or down depends on the value, so each such type has two entries.
 var typeLimits = [...]int64{1 << 7, 1 << 8, 1 << 15, 1 << 16, 1<<24 + 1, 1<<24 + 3, 1 << 31, 3 << 30, 1 << 32, 1<<53 + 1, 1<<53 + 3}
 
 // lowerExactly finds the smallest value of n at which the program still fails, however large that is. It tries the limits
@@ -103,7 +110,8 @@ func (r *Reducer) lowerExactly(ctx context.Context, n Number) (bool, error) {
 			return false, err
 		}
 	}
-	// A value that is already the smallest, as in each round after the first, then takes one run.
+	// Try one less than the failing value before bisecting. If that value is already the smallest, as it usually is after the
+	// first round of reductions, a single run shows it.
 	err := try(fails - 1)
 	for err == nil && fails-passes > 1 && !r.Experimenter.Spent() {
 		err = try(passes + (fails-passes)/2)
@@ -111,8 +119,9 @@ func (r *Reducer) lowerExactly(ctx context.Context, n Number) (bool, error) {
 	return fails < start, err
 }
 
-// Greatest is the greatest value of a quantity in a trace. Lowering it narrows the widest gap between two values: all those above
-// the gap move together, so they keep their order and their differences. For names, it is their length.
+// Greatest returns a [Number] for the greatest value of a quantity, such as the offsets, in a trace. Lowering it narrows the
+// widest gap between two of the quantity's values: all values above the gap move down together, so they keep their order and
+// their differences. The value of a name is its length.
 func Greatest(track *cases.Track, trace *cases.Trace, quantity limits.Quantity) Number {
 	valuesOf := func(t *cases.Trace) []int64 {
 		values := []int64{0}
@@ -137,12 +146,14 @@ func Greatest(track *cases.Track, trace *cases.Trace, quantity limits.Quantity) 
 			}
 			return n.Value
 		})
-		if quantity == limits.Name { // similar names differ at their end
+		// Shorten names from the front, because similar names differ at their end and should stay distinct.
+		if quantity == limits.Name {
 			lowered = limits.Rename(trace, func(name string) string { return name[max(0, len(name)-int(value)):] })
 		}
 		return Repaired(lowered)
 	}}
 }
 
-// Repaired returns a valid trace for one whose numbers were changed, or nil.
+// Repaired makes a trace valid again after its numbers were changed, by lowering numbers or dropping commands. It returns nil
+// if that is impossible.
 func Repaired(t *cases.Trace) *cases.Trace { return repairTrace(t.Model, t.Config, t.Commands()) }

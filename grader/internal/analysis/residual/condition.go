@@ -17,7 +17,8 @@ import (
 
 // The limits of the search for a condition.
 const (
-	// Trials and controls are taken from a pool of random traces.
+	// poolSeed and poolSize define the pool of random traces on which a condition is tested. Those that meet the condition
+	// serve as trials, and the others as controls.
 	poolSeed, poolSize = 46, 800
 	// A condition that holds for more than maxPercent of the pool is useless. One that holds for more than
 	// broadPercent is reported only if at least minBroadFailPercent of its trials fail.
@@ -25,13 +26,14 @@ const (
 	// The program is run at most maxRuns times, batchSize traces at a time.
 	maxRuns, batchSize = 150, 4
 
-	// A condition gets minTrials to maxTrials trials, of which minFailures must fail.
+	// To confirm a condition, the program is run on minTrials to maxTrials traces that meet it, and must fail at least
+	// minFailures.
 	minTrials, maxTrials, minFailures = 8, 32, 4
-	// At least minControls controls must pass. There must also be enough of them that minExpected would fail
-	// if the condition made no difference.
+	// The program must also pass at least minControls controls, which are traces that do not meet the condition. There must be
+	// so many controls that minExpected of them would fail if they failed as often as the trials.
 	minControls, minExpected = 24, 6
-	// The first controls, at most maxNearby, are failing traces with up to maxChanges small changes. Each
-	// failing trace yields at most nearbyPerFailure of them.
+	// The first controls, at most maxNearby, are made from failing traces by up to maxChanges small changes, after which they
+	// no longer meet the condition. Each failing trace yields at most nearbyPerFailure controls.
 	maxNearby, nearbyPerFailure, maxChanges = 32, 3, 6
 )
 
@@ -48,19 +50,20 @@ type Search struct {
 	Allowed       func(*cases.Trace) bool // reports whether a trace may be run
 
 	pool       []*cases.Trace
-	candidates []*gen.Condition // those that every failure so far meets, the narrowest first
-	failing    []*cases.Trace   // the failures that do not derive from a hidden case
-	failed     map[string]bool  // the outcome of each input that the search has run
+	candidates []*gen.Condition // the conditions that every failing trace so far meets, the narrowest first
+	failing    []*cases.Trace   // the short failing traces that do not derive from a hidden case
+	failed     map[string]bool  // for each input that the search has run, whether the program failed
 }
 
 // Confirmed is a condition with its evidence.
 type Confirmed struct {
 	*gen.Condition
 	Failed, Trials int // the number of trials that failed, and of all trials
-	Controls       int // the number of controls, all of which it passed
+	Controls       int // the number of traces without the condition that were run; all passed
 }
 
-// Find returns a confirmed condition, or nil. Earlier runs only rule conditions out.
+// Find returns a condition that experiments confirm, or nil. The program's earlier runs serve to rule out conditions, but do
+// not count as evidence for one.
 func (s Search) Find(ctx context.Context, earlier []trial.Run) (*Confirmed, error) {
 	s.RunsLeft, s.failed = min(s.RunsLeft, maxRuns), map[string]bool{}
 	for i := range s.Exercise.Conditions {
@@ -98,7 +101,8 @@ func (s *Search) record(run *trial.Run) bool {
 	return true
 }
 
-// rank sorts the candidates by how many traces of the pool meet them, and drops those that nearly all meet.
+// rank sorts the candidate conditions by how many traces of the random pool meet them, the narrowest first. It drops a
+// condition that nearly all of those traces meet.
 func (s *Search) rank() {
 	met := map[*gen.Condition]int{}
 	for _, c := range s.candidates {
@@ -133,8 +137,9 @@ func (s *Search) confirm(ctx context.Context, c *gen.Condition) (*Confirmed, err
 	return &Confirmed{Condition: c, Failed: failed, Trials: trials, Controls: controls}, nil
 }
 
-// try runs the program on traces until there are enough, the condition is refuted, or the budget ends. A
-// trace that the search has already run counts without another run.
+// try runs the program on traces until the function enough reports true, a failure rules out the condition c, or the budget
+// ends. It returns how many traces were tried and how many of them failed. A trace that the search has already run is counted
+// without another run.
 func (s *Search) try(ctx context.Context, c *gen.Condition, traces []*cases.Trace, enough func(tried, failed int) bool) (tried, failed int, err error) {
 	seen := map[string]bool{}
 	for len(traces) > 0 && !enough(tried, failed) && slices.Contains(s.candidates, c) && s.RunsLeft > 0 && !s.Experimenter.Spent() {
@@ -178,8 +183,9 @@ func (s *Search) poolBySimilarity(c *gen.Condition, holds bool) []*cases.Trace {
 	return traces
 }
 
-// nearbyControls returns traces that differ little from a failing one and do not meet the condition. They
-// refute a condition that the failures only happen to meet far more often than random traces do.
+// nearbyControls returns traces that differ little from a failing one but do not meet the condition. If the failing traces meet
+// the condition only by coincidence, the program is far likelier to fail on such a trace than on a random one, and that failure
+// refutes the condition.
 func (s *Search) nearbyControls(c *gen.Condition) []*cases.Trace {
 	var all []*cases.Trace
 	random := gen.NewRand(poolSeed, 0)

@@ -17,16 +17,16 @@ type Description struct {
 	Cases     int    // the number of runs with a divergence
 	Field     string // the output field that is wrong most often
 	Times     int    // the number of runs in which Field is wrong
-	Direction string // "too high", "too low", "too many" or "too few", if all wrong lines agree
+	Direction string // "too high", "too low", "too many" or "too few", if that is true of all wrong lines
 	Always    string // another field that has the same value as Field in every first wrong line, if any
-	After     string // the command before the first wrong line, if all runs agree
+	After     string // the command before the one with the first wrong reply, if all runs agree
 }
 
 // Divergence is the first line of a run's output that differs from what the diagnosed mistakes predict.
 type Divergence struct {
 	Line   int      // the index of the line in the output
 	Fields []string // the names of the fields that differ
-	// lines holds that line and the later ones, for as long as printed and predicted lines correspond.
+	// lines holds the line at Line and those after it, for as long as each printed line corresponds to the predicted one.
 	lines   []wrongLine
 	grammar *reference.Grammar
 	printed map[string]string // the fields of the line at Line
@@ -87,7 +87,8 @@ func commandBefore(trace *cases.Trace, at int) string {
 	return trace.Model.Grammar.Verbs[trace.Steps[at-1].Command.Verb].Name
 }
 
-// isWrongIn reports whether the field differs. A reply to another command has a wrong time too.
+// isWrongIn reports whether the given field is wrong in the divergence's line. If the line answers another command than
+// expected, its time field counts as wrong.
 func (d Divergence) isWrongIn(field string) bool {
 	return slices.Contains(d.Fields, field) || field == timeOfReply && slices.Contains(d.Fields, answeredCommand)
 }
@@ -103,7 +104,9 @@ func FirstDivergence(run *trial.Run, predicted []string) (Divergence, bool) {
 		return Divergence{}, false
 	}
 	differing := differingFields(predicted[at], printed[at])
-	if diff := run.FirstDiff; differing[0] == kindOfReply && diff != nil && diff.Line == at && diff.IsInField() { // a value without a name
+	// differingFields sees only NAME=VALUE fields. If the wrong value is printed without a name, take the name of its field
+	// from the run's own comparison.
+	if diff := run.FirstDiff; differing[0] == kindOfReply && diff != nil && diff.Line == at && diff.IsInField() {
 		differing = []string{diff.Field}
 	}
 	if slices.Equal(slices.Sorted(slices.Values(predicted)), slices.Sorted(slices.Values(printed))) {

@@ -83,7 +83,7 @@ func newPartitioner(track *diagnosis.Track) *partitioner {
 // refine takes the class number of each hypothesis, and splits each class whose members print different
 // output on the trace. It returns the new class numbers and the number of classes.
 func (p *partitioner) refine(classes []int, trace *cases.Trace) ([]int, int) {
-	for _, h := range p.hypotheses[len(p.hashes[trace]):] { // none if the hashes are cached
+	for _, h := range p.hypotheses[len(p.hashes[trace]):] { // the loop is empty if this trace's hashes are already cached
 		hash := fnv.New64a()
 		fmt.Fprintln(hash, p.track.Lines(h, trace))
 		p.hashes[trace] = append(p.hashes[trace], hash.Sum64())
