@@ -19,7 +19,8 @@ var sizeLimits = &analysis{
 	doc:  "finds the sizes beyond which the program fails; its runs are outside the budget",
 	when: func(p *pass) bool { return p.isWrong() && !p.verdict.Certain || p.passed() && p.Counterexample != nil },
 	run: func(ctx context.Context, p *pass) error {
-		// The experiments so far may derive from hidden cases, except for the unscored traces.
+		// Start from the visible cases only, because the experiments so far may derive from hidden ones. For a program that
+		// passed, the experiments come from the unscored traces, and can be used too.
 		search := &size.Search{Exercise: p.exercise, Runs: trial.Filter(p.runs, trial.IsVisible)}
 		if p.passed() {
 			search.Runs = append(search.Runs, p.visibleRuns()...)
@@ -33,11 +34,14 @@ var sizeLimits = &analysis{
 }
 
 const (
-	maxLimits = 3   // a program may be too narrow for times, for offsets and for ids
-	sizeRuns  = 300 // to shrink the example of a limit, and again to test the limit
+	// maxLimits is how many limits are searched for. A program may use too small a type for times, for offsets and for ids.
+	maxLimits = 3
+	// sizeRuns is the budget of runs for shrinking the example of one limit. Testing the limit gets the same number again.
+	sizeRuns = 300
 )
 
-// renewBudget gives the search new runs, but no more time.
+// renewBudget gives the search for size limits a new experimenter with sizeRuns runs, and returns it. The deadline stays the
+// same.
 func (p *pass) renewBudget(search *size.Search) *Experimenter {
 	e := NewExperimenter(p.run, p.Limits, sizeRuns, 0)
 	e.Settings, e.deadline, search.Experimenter = p.Settings, p.deadline, e
@@ -66,7 +70,7 @@ func (p *pass) findLimits(ctx context.Context, search *size.Search) ([]size.Limi
 	return found, nil
 }
 
-// nextLimits returns the limits that may explain a failure which is within those found so far.
+// nextLimits picks a failed run that the limits found so far do not explain, and returns the limits that might explain it.
 func (p *pass) nextLimits(ctx context.Context, search *size.Search, found []size.Limit) ([]size.Limit, error) {
 	p.renewBudget(search)
 	failing, hasOtherFaults, err := largeFailure(ctx, search, found)
@@ -83,7 +87,8 @@ func (p *pass) nextLimits(ctx context.Context, search *size.Search, found []size
 	if err != nil || len(candidates) == 0 {
 		return nil, err
 	}
-	// The long traces tell apart sizes that grow together in a case, such as the commands and the waiting requests.
+	// Also run the long unscored traces. They tell apart sizes that grow together in the cases, such as the number of commands
+	// and the number of waiting requests.
 	if len(found) == 0 && !p.passed() && p.coversAllRules() && !e.Spent() {
 		long, err := p.Unscored()
 		if err != nil {
@@ -103,8 +108,12 @@ func (p *pass) nextLimits(ctx context.Context, search *size.Search, found []size
 	return candidates, nil
 }
 
-// largeFailure returns the next run to shrink, or nil. If the program fails ordinary traces too, that must be a crash or a run with a
-// wide number, of a kind of failure that no ordinary trace has, or else a case that the program passes with ordinary numbers.
+// largeFailure returns a failed run that may be due to size and that exceeds none of the limits found so far, or nil. It also
+// reports whether the program fails traces of ordinary size, and so has another fault.
+//
+// If it has none, any wrong answer or crash will do. Otherwise the run must be a crash, where no ordinary trace crashes; or
+// have a number of more than 31 bits, and either show rounding or fail in a way that no ordinary trace does. The last resort is
+// a failed case that the program passes once its numbers are lowered to ordinary sizes.
 func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) (failing *trial.Run, failsOrdinary bool, err error) {
 	failures := trial.Filter(search.Runs, func(r trial.Run) bool { return r.Failed() && !search.Exceeds(r.Trace, found...) })
 	ordinary := map[string]bool{}
@@ -127,7 +136,9 @@ func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) 
 	return failing, len(ordinary) > 0, err
 }
 
-// reportLimits adds one finding for all limits. Beside another fault, it trusts a count only as the cause of a crash.
+// reportLimits adds one finding that describes all the limits. If the program also has another fault, it drops a limit on a
+// count, such as the number of brokers, unless the program crashes there. A wrong answer on a large count could be due to the
+// other fault.
 func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	failed, passed := search.Count(found...)
 	title, isOnlyFault := "the program fails only when ", failed == trial.CountFailures(search.Runs)

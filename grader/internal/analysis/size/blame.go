@@ -13,8 +13,9 @@ import (
 
 // This file decides which sizes of a shrunk run are to blame for its failure.
 
-// Limits returns the limits that may each explain the run that [Search.Shrink] returned. The program was seen to pass at each and to fail
-// just beyond it. The argument shrunk holds the runs that shrinking took. If the budget ends first, there are no limits.
+// Limits returns the limits that could each explain the failure of example, the run that [Search.Shrink] returned. For each
+// limit, the program was seen to pass a trace within it and to fail one just beyond it. The argument shrunk holds the runs that
+// Shrink made. Limits returns nil if the budget of runs ends before it is done.
 func (s *Search) Limits(ctx context.Context, example trial.Run, shrunk []trial.Run) ([]Limit, error) {
 	example, err := s.lowerEpochs(ctx, example)
 	if err != nil {
@@ -23,7 +24,8 @@ func (s *Search) Limits(ctx context.Context, example trial.Run, shrunk []trial.R
 	if example, err = s.lowerValues(ctx, example); err != nil {
 		return nil, err
 	}
-	// Each element holds the alternative limits for one thing that the failure needs.
+	// needs has one element for each thing that must be large for the program to fail, such as the times or the number of
+	// brokers. An element lists the limits that could each account for that.
 	var needs [][]Limit
 	for _, quantity := range values {
 		found, isClear, err := s.valueLimits(ctx, example, quantity)
@@ -52,8 +54,8 @@ func (s *Search) Limits(ctx context.Context, example trial.Run, shrunk []trial.R
 	return []Limit{together}, nil
 }
 
-// lowerValues makes each quantity ordinary that the failure does not need, and bisects the others for their smallest failing value.
-// Shrinking has usually done so, but its budget may have ended first.
+// lowerValues lowers each quantity of the example to an ordinary size if the program then still fails, and otherwise finds its
+// smallest failing value by bisection. [Search.Shrink] has usually done that already, but may have used up its budget first.
 func (s *Search) lowerValues(ctx context.Context, example trial.Run) (trial.Run, error) {
 	for _, quantity := range values {
 		ordinary := kinds[quantity].ordinary
@@ -77,7 +79,8 @@ func (s *Search) lowerValues(ctx context.Context, example trial.Run) (trial.Run,
 	return example, nil
 }
 
-// lowerEpochs makes each field with epochs or versions ordinary that the failure does not need. Shrinking lowers them only all together.
+// lowerEpochs lowers each field that holds epochs or versions to a small value, one field at a time, if the program then still
+// fails. [Search.Shrink] lowers all such fields together, so one that must be large keeps the others large too.
 func (s *Search) lowerEpochs(ctx context.Context, example trial.Run) (trial.Run, error) {
 	const small = 9
 	for _, field := range s.sizes(example.Trace).fields(limits.Epoch) {
@@ -103,7 +106,8 @@ func (s *Search) valueLimits(ctx context.Context, example trial.Run, quantity li
 	if size <= ordinary {
 		return nil, true, nil
 	}
-	// Values that cannot be lower, such as the ids of 100 requests, are large only because there are many.
+	// If the values cannot be lowered without dropping commands, as with the ids of 100 requests, they are large only because
+	// there are many of them. Their size is then not to blame.
 	if lower := s.lowered(example.Trace, quantity, size-1); lower == nil || len(lower.Steps) < len(example.Trace.Steps) {
 		return nil, true, nil
 	}
@@ -124,22 +128,25 @@ func (s *Search) valueLimits(ctx context.Context, example trial.Run, quantity li
 			found = append(found, l)
 		}
 	}
-	// A sum is to blame only at a round limit. Its terms then are not, because another pair of terms would give other limits.
+	// Blame a sum only if its limit is round, that is, at a power of 2 or 10. If any limit is round, drop those that are not:
+	// the limits on the two terms of a sum, for example, would be different for another pair of terms.
 	isRoundLimit := func(l Limit) bool { return isRound(l.Max) || isRound(l.Max+1) }
 	found = slices.DeleteFunc(found, func(l Limit) bool { return isSum(l.Field) && !isRoundLimit(l) })
 	if slices.ContainsFunc(found, isRoundLimit) {
 		return trial.Filter(found, isRoundLimit), true, nil
 	}
-	// With its numbers in another order, the lowered trace might merely avoid a wrong rule.
+	// A limit that is not round is trusted only if lowering kept the order of the numbers. Otherwise the program might pass the
+	// lowered trace merely because it no longer triggers a wrong rule.
 	return found, slices.Equal(s.ranks(example.Trace, quantity), s.ranks(run.Trace, quantity)), nil
 }
 
 // widths lists the numbers of bits that the usual types have for a positive integer.
 var widths = [...]int{15, 16, 24, 31, 32, 53, 63}
 
-// steadyLimit returns the greatest value of a quantity up to which the program is expected to pass the example. That is usually one less than
-// the example has. But rounding and overflow spoil only some values, and bisection ends at any of those. So if the program also fails
-// with a slightly lower value, the limit is the next lower width of a type, or 0 if there is none.
+// steadyLimit returns the greatest value of a quantity up to which the program is expected to pass the example's trace. That is
+// usually one less than the example's value. But rounding and overflow make a program fail only on some values, and bisection
+// may have ended at any of those. So steadyLimit tries some lower values too. If the program fails on one, the result is the
+// largest value of the next narrower type (see [widthBelow]), or 0 if there is none.
 func (s *Search) steadyLimit(ctx context.Context, example trial.Run, quantity limits.Quantity) (uint64, error) {
 	size := s.sizes(example.Trace)[whole(quantity)]
 	for _, step := range []uint64{2, 4, 8, 16, 32, 64, 128, 256, 1 << 16, 1 << 32} {
@@ -157,7 +164,8 @@ func (s *Search) steadyLimit(ctx context.Context, example trial.Run, quantity li
 	return size - 1, nil
 }
 
-// widthBelow returns the greatest value of the widest type that cannot store a value, or 0.
+// widthBelow returns the largest number that fits the widest type that is too narrow for the given value, such as 2^31-1 for
+// 3,000,000,000. It returns 0 if the value fits all the types in widths.
 func widthBelow(value uint64) uint64 {
 	for _, width := range slices.Backward(widths[:]) {
 		if value >= 1<<width {
@@ -172,8 +180,9 @@ func (s *Search) newLimit(field limits.Field, example trial.Run, passed *cases.T
 	return Limit{Field: field, Max: failing - 1, Example: example, passed: passed, failing: failing, below: s.sizes(passed)[field]}
 }
 
-// limitBelow returns the limit that makes a value the least that fails. That is the value before it, unless the width of a type or a round
-// number of ids is slightly lower: the failure may need several values beyond the limit, or one that is rounded in a certain way.
+// limitBelow returns the limit to report if value is the smallest value at which the program was seen to fail. That is normally
+// value-1. If the largest value of a type, or for ids a round number, is slightly lower, the limit is set there instead,
+// because the failure may need several values beyond the true limit, or a value that is rounded in a certain way.
 func limitBelow(quantity limits.Quantity, value uint64) uint64 {
 	const spread = 10
 	if limit := widthBelow(value); limit > 0 && value <= limit+spread {
@@ -188,17 +197,20 @@ func limitBelow(quantity limits.Quantity, value uint64) uint64 {
 	return value - 1
 }
 
-// countLimits returns a limit for each large count of the example, if the program has passed a shrunk run with one less.
+// countLimits returns a limit for each count, such as the number of brokers, that is larger than ordinary in the example. It
+// requires that among the runs of shrinking (shrunk), the program passed one in which that count is smaller by one.
 func (s *Search) countLimits(example trial.Run, shrunk []trial.Run, quantities ...limits.Quantity) []Limit {
 	var found []Limit
 	sizes := s.sizes(example.Trace)
 	for _, field := range sizes.fields(quantities...) {
 		size := sizes[field]
-		isArray := field.Name == "" || isRound(size) || isRound(size-1) // otherwise the commands of this kind only stand for something else
+		// Blame the number of commands of one kind only if it is round, as the size of an array would be. Otherwise those
+		// commands probably just build up some other state that the failure needs.
+		isArray := field.Name == "" || isRound(size) || isRound(size-1)
 		if size <= kinds[field.Quantity].ordinary || !isArray {
 			continue
 		}
-		for _, run := range slices.Backward(shrunk) { // the latest is the most similar
+		for _, run := range slices.Backward(shrunk) { // later runs are more similar to the example
 			if !run.Failed() && s.sizes(run.Trace)[field] == size-1 {
 				found = append(found, s.newLimit(field, example, run.Trace))
 				break
@@ -208,14 +220,15 @@ func (s *Search) countLimits(example trial.Run, shrunk []trial.Run, quantities .
 	return found
 }
 
-// failsMostCases reports whether the program fails at least half of the cases beyond a limit. A wrong rule also needs some size
-// to show, but unlike a full array it leaves most of the larger cases alone.
+// failsMostCases reports whether the program fails at least half of the cases that exceed a limit. This tells a real limit,
+// such as a full array, from a wrong rule that shows only in large traces: with a wrong rule, most large cases still pass.
 func (s *Search) failsMostCases(l Limit) bool {
 	larger := trial.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && s.Exceeds(r.Trace, l) })
 	return 2*trial.CountFailures(larger) >= len(larger)
 }
 
-// ranks returns the order of the values of a quantity and of their sums.
+// ranks returns the rank, in ascending order, of each value of a quantity in a trace, and of each sum that a correct program
+// forms from them. If two traces have the same ranks, all comparisons of those numbers have the same results in both.
 func (s *Search) ranks(trace *cases.Trace, quantity limits.Quantity) []int {
 	var points []int64
 	for _, sum := range limits.Sums(limits.Numbers(s.Exercise.ID, trace, quantity)) {

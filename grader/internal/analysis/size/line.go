@@ -13,12 +13,13 @@ import (
 	"isrgrade/internal/limits"
 )
 
-// A buffer that is too short for a line can look like a limit on any quantity that makes the line long. This file tells the two apart.
+// If a program's buffer is too short for a line of input, the program seems to have a limit on whichever quantity makes the
+// line long, such as the times or the ids. This file tells a limit on the length of a line from a limit on such a quantity.
 
 // lineLimit returns the limit on the length of a line, or nil if that does not explain the example. The argument needs holds the
 // alternative limits for each quantity that the failure needs.
 func (s *Search) lineLimit(ctx context.Context, example trial.Run, needs [][]Limit) (*Limit, error) {
-	const shortLine = 24 // no buffer is smaller
+	const shortLine = 24 // a line buffer is assumed to hold at least this many characters
 	field := whole(lineLength)
 	length := s.sizes(example.Trace)[field]
 	if length <= shortLine || len(needs) == 0 && length <= kinds[lineLength].ordinary {
@@ -36,8 +37,9 @@ func (s *Search) lineLimit(ctx context.Context, example trial.Run, needs [][]Lim
 	return l, nil
 }
 
-// failsLengthened reports whether the program fails the trace that it has passed at a limit, once one more digit in the small numbers
-// makes a line as long as the given length.
+// failsLengthened tests whether the length of a line, rather than the limit l, causes the failure. It takes the trace that the
+// program passes at l, and adds a digit to its small numbers, so that a line reaches the given length while l is still not
+// exceeded. It reports whether the program then fails.
 func (s *Search) failsLengthened(ctx context.Context, l Limit, length uint64) (bool, error) {
 	for _, quantity := range values {
 		greatest := max(kinds[quantity].ordinary, math.MaxInt8)
@@ -97,8 +99,9 @@ func (s *Search) shortened(trace *cases.Trace) []*cases.Trace {
 	return trial.Filter(all, func(t *cases.Trace) bool { return t != nil && len(t.Input()) < len(trace.Input()) })
 }
 
-// withDigitLess returns a function that replaces one value with a shorter one. An id stays different from those that are used.
-// Other values keep their order, so those between the new value and the old one are lowered too.
+// withDigitLess returns a function for [Search.changed] that replaces the value old with the largest one that has a digit less.
+// For an id, it skips the values in used, so that ids stay distinct. For other quantities, it also lowers the values between
+// the new and the old one, so that no two values change their order.
 func withDigitLess(old int64, quantity limits.Quantity, used []int64) func(int64) int64 {
 	shorter := int64(0)
 	for range len(strconv.FormatInt(old, 10)) - 1 {

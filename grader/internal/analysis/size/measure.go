@@ -12,7 +12,7 @@ import (
 	"isrgrade/internal/limits"
 )
 
-// The quantities that no handout limits.
+// These two quantities are measured in addition to those of package limits, which has only the ones that a handout limits.
 const (
 	commands   limits.Quantity = "commands"
 	lineLength limits.Quantity = "the length of a line"
@@ -21,10 +21,12 @@ const (
 // A kind describes the sizes of one quantity.
 type kind struct {
 	id string
-	// ordinary is the greatest size that a short example of a wrong rule may need. Only a greater one is a finding.
+	// ordinary is the greatest size that a short example of a wrong rule may need. A failure is blamed on the size only if it
+	// needs a greater one.
 	ordinary uint64
-	// subject names a number, whatever field it is in. It is "" for a size that is counted, which has a format instead.
-	// The argument of the format is a count, as in "9" or "more than 8".
+	// A report describes the quantity with either subject or format. subject is set for a value, as in "a time", and is used if
+	// no particular field is to blame. format is set for a size that is counted, such as the number of brokers. Its argument is
+	// a count, as in "9" or "more than 8".
 	subject, format string
 }
 
@@ -50,12 +52,14 @@ type sizes map[limits.Field]uint64
 
 func whole(quantity limits.Quantity) limits.Field { return limits.Field{Quantity: quantity} }
 
-// hasLargeValue reports whether a number or a name is above the ordinary.
+// hasLargeValue reports whether a number or the length of a name exceeds the ordinary size of its quantity.
 func (s sizes) hasLargeValue() bool {
 	return slices.ContainsFunc(values[:], func(q limits.Quantity) bool { return s[whole(q)] > kinds[q].ordinary })
 }
 
-// fieldOf joins a field with the sum that it leads to, because the runs do not show which of the two is too large.
+// fieldOf returns the field under which a number's size is recorded. If a correct program adds the number to another one, as it
+// adds a timeout to the time to get a deadline, the field's name mentions that sum too, because the runs cannot show which of
+// the two is too large.
 func fieldOf(n limits.Number) limits.Field {
 	if n.Sum != "" {
 		n.Name += ", or " + n.Sum + ","
@@ -67,7 +71,7 @@ const sumPrefix = "the sum of "
 
 // sumOf returns the field for a sum that a program may form, although the rules do not require it.
 func sumOf(first, second limits.Number) limits.Field {
-	name, _, _ := strings.Cut(first.Name, " in ") // the second name says which command it is
+	name, _, _ := strings.Cut(first.Name, " in ") // drop "in COMMAND" from the first name, because the second has it too
 	return limits.Field{Name: sumPrefix + name + " and " + second.Name, Quantity: second.Quantity}
 }
 

@@ -1,9 +1,11 @@
 // Package size finds out whether a program fails only on large input, such as a number of more than 31 bits or more than 8 brokers.
 //
-// It shrinks a failing trace until every size is ordinary that the failure does not need. Each size that is still large is a hypothesis:
-// the program fails only beyond the limit just below it. A hypothesis counts only if the program passes a similar trace at that limit.
-// If the failure needs several quantities, the hypothesis is the length of a line, or else all of them together. Of the
-// hypotheses that count, the best is the one that covers the most failures of all runs, and then the fewest passes.
+// A size is "ordinary" if a short example of a wrong rule might need it; measure.go has that bound for each quantity. The
+// package shrinks a failing trace until only the sizes that the failure needs are larger than ordinary. Each of those suggests
+// a limit: the program may fail only beyond the value just below it. Such a limit is a candidate only if the program passes a
+// similar trace that stays within it. If the failure needs several quantities to be large, the candidate is a limit on the
+// length of a line, or else one on all of those quantities together. The best candidate is the one that the most failed runs
+// exceed, and then the fewest passed runs.
 package size
 
 import (
@@ -23,31 +25,32 @@ import (
 
 // A Limit is a size beyond which a program fails.
 type Limit struct {
-	limits.Field // without a name, it is any field of the quantity
+	limits.Field // what is limited; a Field without a Name stands for all fields of its quantity
 	Max          uint64
 	With         []Limit   // the limits of other quantities that a trace must also exceed
-	Example      trial.Run // a small run beyond the limit
+	Example      trial.Run // a failed run on a short trace that exceeds the limit
 
-	passed         *cases.Trace // a trace like the example's, which the program passes
-	failing, below uint64       // the sizes of the example and of that trace
+	passed         *cases.Trace // a trace that is similar to Example's, and that the program passes
+	failing, below uint64       // the size of the limited field in Example (failing) and in passed (below)
 }
 
-// IsWidth reports whether the limit is as large as that of a 32-bit integer.
+// IsWidth reports whether the limit is at least the largest signed 32-bit integer, which suggests that it comes from the width
+// of a numeric type.
 func (l Limit) IsWidth() bool { return l.Max >= math.MaxInt32 }
 
-// IsCount reports whether the limit is on the number of brokers, of commands or of waiting requests. A wrong rule also
-// needs some of those to show.
+// IsCount reports whether the limit is on the number of brokers, of commands or of waiting requests. Such a limit is weaker
+// evidence than one on a value, because a wrong rule may also show only in traces with enough brokers, commands or requests.
 func (l Limit) IsCount() bool {
 	return l.Quantity != lineLength && !slices.Contains(values[:], l.Quantity)
 }
 
-// A Search looks for the limits of one program. As an experimenter, it adds each run to Runs.
+// A Search looks for the limits of one program. It wraps a [trial.Experimenter], and records every run made through it in Runs.
 type Search struct {
 	Exercise *gen.Exercise
 	trial.Experimenter
-	Runs  []trial.Run // the evidence; no run derives from a hidden case
+	Runs  []trial.Run // all runs so far, by which limits are judged; none may derive from a hidden case
 	cache map[*cases.Trace]sizes
-	shows func(*trial.Run) bool // reports whether a run has the failure that is being examined
+	shows func(*trial.Run) bool // reports whether a run shows the failure under study; set by Shrink
 }
 
 // Try implements [trial.Experimenter].
@@ -57,7 +60,8 @@ func (s *Search) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) (
 	return runs, err
 }
 
-// run runs the program on one trace. It returns nil if the trace is nil or unfair, or if the budget is spent.
+// run runs the program on one trace. It returns nil if the trace is nil or depends on something that the exercise leaves
+// unspecified, or if the budget is spent.
 func (s *Search) run(ctx context.Context, trace *cases.Trace) (*trial.Run, error) {
 	if trace == nil || s.Spent() || !s.Exercise.Open.Fair(trace) {
 		return nil, nil
@@ -79,7 +83,8 @@ func (s *Search) sizes(trace *cases.Trace) sizes {
 	return s.cache[trace]
 }
 
-// IsLarge reports whether some size of a run is above the ordinary. The length of a line alone is not, in a track whose lines are long.
+// IsLarge reports whether some size in a run's trace is larger than ordinary (see kind.ordinary). It ignores sums. For the
+// length of a line it uses a slightly higher bound, because some tracks have long lines even with small numbers.
 func (s *Search) IsLarge(run trial.Run) bool {
 	const longLine = 47
 	for field, size := range s.sizes(run.Trace) {
@@ -95,7 +100,7 @@ func (s *Search) IsWide(run trial.Run) bool {
 	return slices.Max(slices.Collect(maps.Values(s.sizes(run.Trace)))) > math.MaxInt32
 }
 
-// HasLargeValue reports whether a number or a name in a trace is above the ordinary.
+// HasLargeValue reports whether a trace has a larger number or a longer name than a short example of a wrong rule would need.
 func HasLargeValue(track string, trace *cases.Trace) bool {
 	return sizesOf(track, trace).hasLargeValue()
 }
@@ -107,15 +112,16 @@ func (s *Search) Exceeds(trace *cases.Trace, all ...Limit) bool {
 	})
 }
 
-// Count returns the numbers of failed and of passed runs beyond the limits.
+// Count returns how many of the runs that exceed one of the limits failed, and how many passed.
 func (s *Search) Count(all ...Limit) (failed, passed int) {
 	beyond := trial.Filter(s.Runs, func(r trial.Run) bool { return s.Exceeds(r.Trace, all...) })
 	failed = trial.CountFailures(beyond)
 	return failed, len(beyond) - failed
 }
 
-// Best returns the limit that fits the evidence best. A sum must cover more failures than the others. In a tie, Best
-// prefers a field to a whole quantity.
+// Best returns the limit that fits s.Runs best, which is the one that the most failed runs exceed. In a tie it prefers, in this
+// order, a limit on a single number to one on a sum, the limit that fewer passed runs exceed, and a limit on one field to one
+// on all fields of a quantity.
 func (s *Search) Best(all []Limit) Limit {
 	return slices.MinFunc(all, func(a, b Limit) int {
 		failedA, passedA := s.Count(a)
@@ -124,7 +130,7 @@ func (s *Search) Best(all []Limit) Limit {
 	})
 }
 
-// terms returns how many numbers the limit is about.
+// terms returns 2 for a limit on the sum of two numbers, and 1 for any other limit.
 func terms(l Limit) int {
 	if isSum(l.Field) {
 		return 2
@@ -132,7 +138,8 @@ func terms(l Limit) int {
 	return 1
 }
 
-// numberField returns the name of the field if the limit is that of a number, and otherwise "".
+// numberField returns the name of the field whose value is limited. It returns "" for a limit on a whole quantity or on a count
+// of commands.
 func numberField(l Limit) string {
 	if l.Quantity == commands {
 		return ""
@@ -140,8 +147,9 @@ func numberField(l Limit) string {
 	return l.Name
 }
 
-// TryWithin looks for failures within a limit, which show that it is not the only one. It lowers the numbers of each failed case
-// to the limit, and raises those of some passed cases to it.
+// TryWithin runs the program on traces that stay just within a limit, and adds the runs to s.Runs. A failure on such a trace
+// shows that the limit does not explain everything. The traces are the failed cases with their numbers lowered to the limit,
+// and some passed cases with their numbers raised to it.
 func (s *Search) TryWithin(ctx context.Context, l Limit) error {
 	for _, run := range s.Runs {
 		if s.Spent() {
@@ -157,7 +165,8 @@ func (s *Search) TryWithin(ctx context.Context, l Limit) error {
 	return s.tryScaled(ctx, l)
 }
 
-// within returns a version of a trace that does not exceed the limit on a number, or nil.
+// within returns a copy of a trace whose numbers are lowered so that it does not exceed l, or nil if there is no valid one. The
+// limit must be on a value, and not on a count.
 func (s *Search) within(trace *cases.Trace, l Limit) *cases.Trace {
 	switch {
 	case l.Name == "":
@@ -170,7 +179,7 @@ func (s *Search) within(trace *cases.Trace, l Limit) *cases.Trace {
 		case fieldOf(n) != l.Field:
 			return n.Value
 		case n.Sum != "":
-			return min(n.Value, int64(l.Max/4)) // the sum must stay within the limit too
+			return min(n.Value, int64(l.Max/4)) // leave room, because the sum of this number and its Base must stay within the limit too
 		}
 		return min(n.Value, int64(l.Max))
 	}))
@@ -193,7 +202,8 @@ func (s *Search) tryScaled(ctx context.Context, l Limit) error {
 	return nil
 }
 
-// FirstDueToValues returns the first of some failed runs that the program passes when its numbers and names are ordinary, or nil.
+// FirstDueToValues returns the first of the failed runs that fails because of its large numbers or long names, or nil. It tests
+// a run by lowering all of those to ordinary sizes, and checking that the program then passes.
 func (s *Search) FirstDueToValues(ctx context.Context, failures []trial.Run) (*trial.Run, error) {
 	const maxTries = 12
 	failures = trial.Filter(failures, func(r trial.Run) bool { return s.sizes(r.Trace).hasLargeValue() })
@@ -213,8 +223,9 @@ func (s *Search) FirstDueToValues(ctx context.Context, failures []trial.Run) (*t
 	return nil, nil
 }
 
-// Shrink returns the smallest run that it finds with the failure of the given one. An overflow can show in many ways, so
-// any failure counts, unless the program may have other faults.
+// Shrink reduces the trace of a failed run, and returns the run on the smallest trace that still fails. An overflow can show in
+// many ways, so normally any wrong answer or crash counts as the same failure. If hasOtherFaults is set, a run must have the
+// same verdict, and a wrong answer the same wrong fields, so that shrinking does not drift to another fault.
 func (s *Search) Shrink(ctx context.Context, failing trial.Run, hasOtherFaults bool) (trial.Run, error) {
 	s.shows = func(r *trial.Run) bool {
 		if hasOtherFaults {
@@ -233,7 +244,8 @@ func wrongFields(r *trial.Run) []string {
 	return trial.DifferingFields(r.FirstDiff.Expected, r.FirstDiff.Actual)
 }
 
-// lowered returns the trace with no value of the quantity above the limit, or nil.
+// lowered returns a version of the trace in which no value of the quantity exceeds limit, or nil if the values cannot be
+// lowered that far. The values keep their order; see [reduce.Greatest].
 func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit uint64) *cases.Trace {
 	for trace != nil {
 		size := sizesOf(s.Exercise.ID, trace)[whole(quantity)]

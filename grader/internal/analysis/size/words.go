@@ -13,7 +13,7 @@ import (
 	"isrgrade/reference"
 )
 
-// width returns the number of bits whose greatest value the limit is, or 0 if it is best given as a number.
+// width returns n if the limit is 2^n-1 and n is at least 15, so that a report can state it in bits. Otherwise it returns 0.
 func (l Limit) width() int {
 	if l.Max < math.MaxInt16 || l.Max&(l.Max+1) != 0 {
 		return 0
@@ -39,8 +39,8 @@ func (l Limit) ID() string {
 	return fmt.Sprintf("%s-above-%d", id, l.Max)
 }
 
-// clause says how large the field is. It uses the first argument for a number, as in "is above 8", and the second for a
-// size that is counted, as in "more than 8".
+// clause returns a clause that states the size of the limited field, such as "a time is above 8" or "there are more than 8
+// brokers". It uses the argument predicate ("is above 8") for a value, and count ("more than 8") for a size that is counted.
 func (l Limit) clause(predicate, count string) string {
 	kind := kinds[l.Quantity]
 	hasDuration := func(verb reference.Verb) bool {
@@ -58,8 +58,8 @@ func (l Limit) clause(predicate, count string) string {
 	return fmt.Sprintf(kind.format, count)
 }
 
-// String completes "fails only when". For quantities that are needed together it gives no numbers, because more of one may make
-// up for less of another.
+// String describes the limit in words that can follow "the program fails only when". If several quantities must be large
+// together, it gives no numbers, because more of one may make up for less of another.
 func (l Limit) String() string {
 	count := fmt.Sprintf("more than %d", l.Max)
 	switch {
@@ -95,10 +95,11 @@ var wideTypes = map[string]string{
 	"JavaScript": "`BigInt`", "TypeScript": "`BigInt`", "Python": "`int`",
 }
 
-// objectComparisons holds the operators that compare objects. They work for the small numbers of which a language keeps one object.
+// objectComparisons holds, by language, the operators that compare the identity of two number objects instead of their values.
+// Such a comparison happens to work for small numbers, because the language caches one object for each of them.
 var objectComparisons = map[string]string{"Java": "`==` or `!=` on two `Integer` or `Long` objects", "Python": "`is`"}
 
-// Hint names the usual causes in a language.
+// Hint returns a hint about the usual causes of such a limit in a program in the given language.
 func (l Limit) Hint(language string) string {
 	isCounted := kinds[l.Quantity].subject == ""
 	switch {
@@ -145,7 +146,8 @@ func (l Limit) numberHint(language string) string {
 	return "Do you read it into too small a type, or start a minimum at too small a constant? " + use
 }
 
-// Keywords returns words of the source lines that may cause the limit.
+// Keywords returns words that are likely to occur on the source line that causes the limit. The search for the faulty line
+// tries lines with these words early.
 func (l Limit) Keywords() []string {
 	switch {
 	case l.Max > math.MaxInt32:

@@ -16,17 +16,17 @@ import (
 // The kinds of claim that a report can make.
 const (
 	claimTrace     = "trace"     // the program fails on the counterexample
-	claimMinimal   = "minimal"   // it passes the counterexample without any one of its commands
+	claimMinimal   = "minimal"   // the program passes the counterexample if any one command is removed
 	claimShown     = "shown"     // the program makes a mistake on the trace that is given for that mistake
-	claimFault     = "fault"     // a patch alone fixes the trace of its fault, or makes its rule hold
+	claimFault     = "fault"     // a patch, applied alone, fixes the trace of its fault, or makes the broken rule hold
 	claimCondition = "condition" // the program fails only under the reported condition
-	claimSize      = "size"      // the size that is named is enough to make the program fail, and nothing smaller does
+	claimSize      = "size"      // the reported size is enough to make the program fail, and nothing smaller does
 	claimAccount   = "account"   // the faults that are described without a name predict the program's output
 	claimName      = "name"      // the mistakes that are called certain predict the program's output
 	claimLine      = "line"      // a reported line is one of the known faulty lines; other lines are not judged
-	claimFix       = "fix"       // the fix makes the cases pass, and if not all, breaks no rule that held
+	claimFix       = "fix"       // a patch makes the cases in its scope pass; if it has a scope, it breaks no rule that held
 	claimRule      = "rule"      // the program breaks a rule as described
-	claimHeld      = "held"      // it breaks no rule that is said to hold
+	claimHeld      = "held"      // the program breaks no rule that the report says it keeps
 	claimCommand   = "command"   // a "try it yourself" command prints the line that is shown
 )
 
@@ -65,7 +65,7 @@ func auditClaims(binary string, programs []program) error {
 	return nil
 }
 
-// confirmsAny returns a test for the audits that confirmed a claim of one of these kinds.
+// confirmsAny returns a predicate that reports whether an audit found a true claim of one of the given kinds.
 func confirmsAny(kinds ...string) func(*claimAudit) bool {
 	return func(a *claimAudit) bool {
 		return slices.ContainsFunc(a.confirmed, func(kind string) bool { return slices.Contains(kinds, kind) })
@@ -79,7 +79,7 @@ type claimAudit struct {
 	tempDir  string
 	process  process // the faulty program, built
 
-	confirmed, refuted []string // the kinds of the claims that proved true, and false
+	confirmed, refuted []string // the kind of each claim that proved true (confirmed) or false (refuted)
 	refutations        string   // each false claim with its counterexample, for printing
 }
 
@@ -179,8 +179,9 @@ func (a *claimAudit) checkCounterexample(example *result.Counterexample) error {
 	return nil
 }
 
-// checkFaults applies each patch that is said to belong to a fault, alone, and runs that fault's trace. Other
-// faults can spoil the trace of a rule, so a rule is judged instead.
+// checkFaults tests each patch that the report attributes to a fault. It applies that patch alone, and checks that the program
+// then passes the fault's trace. If the fault is a broken rule, other faults may still make the output on that trace wrong, so
+// it is enough that the rule holds.
 func (a *claimAudit) checkFaults() error {
 	for _, example := range a.result.Examples() {
 		for _, at := range a.result.Locations {
@@ -211,7 +212,7 @@ func (a *claimAudit) checkFixes(locations []result.Location) error {
 		return err
 	}
 	for _, at := range locations {
-		if at.Patch == nil || at.Evidence == result.EvidencePartial { // it claims no particular case
+		if at.Patch == nil || at.Evidence == result.EvidencePartial { // a partial fix does not say which cases it fixes
 			continue
 		}
 		var patches []*result.Patch

@@ -12,14 +12,16 @@ import (
 // A shownCommand is a "try it yourself" command of the text report, with what the report says that it prints.
 type shownCommand struct {
 	text string
-	// The words of the two lines that the report compares. Both are nil if it compares none.
+	// expected and actual hold the words of the expected and the actual line that the report shows with the command. Both are
+	// nil if it shows no such lines.
 	expected, actual []string
 	crashes          bool
 }
 
 const noSuchLine = "(no such line)"
 
-// shownCommands returns the commands of a text report. What precedes one in its paragraph describes it.
+// shownCommands returns the "try it yourself" commands of a text report. What a command should print is taken from the lines
+// that precede it in the same paragraph.
 func shownCommands(report string) []shownCommand {
 	var all []shownCommand
 	next, isCommand := shownCommand{}, false
@@ -46,7 +48,7 @@ func shownCommands(report string) []shownCommand {
 
 // holds runs the command in dir, and reports whether it does what the report shows.
 func (c shownCommand) holds(dir string) bool {
-	ctx, cancel := context.WithTimeout(context.Background(), 6*runTimeout) // it may compile too
+	ctx, cancel := context.WithTimeout(context.Background(), 6*runTimeout) // the command may also compile the program
 	defer cancel()
 	cmd := exec.CommandContext(ctx, "sh", "-c", c.text)
 	cmd.Dir, cmd.WaitDelay = dir, runTimeout
@@ -55,7 +57,7 @@ func (c shownCommand) holds(dir string) bool {
 		shown := strings.Join(words, " ")
 		return slices.ContainsFunc(slices.Collect(strings.Lines(string(out))), func(line string) bool {
 			line = strings.Join(strings.Fields(line), " ")
-			part := strings.Trim(shown, "…") // the report cuts a long line
+			part := strings.Trim(shown, "…") // the report shortens a long line and marks the cut with an ellipsis
 			return line == shown || part != shown && strings.Contains(line, part)
 		})
 	}
@@ -75,7 +77,7 @@ func (a *claimAudit) checkCommands(binary string) error {
 		return err
 	}
 	cmd := exec.Command(binary, "check", "--track", a.track, "--dialect", a.dialect, a.files.submission(dir))
-	cmd.Env = append(os.Environ(), "ISRGRADE_LOCATE_TIME=1ms") // no command depends on the search for the line
+	cmd.Env = append(os.Environ(), "ISRGRADE_LOCATE_TIME=1ms") // cut the search for the faulty line short; the commands do not depend on it
 	out, err := cmd.Output()
 	if err != nil && cmd.ProcessState.ExitCode() != exitCaseFailed {
 		return fmt.Errorf("%s check: %w", binary, err)

@@ -30,8 +30,8 @@ func auditLocations(binary string, programs []program) error {
 	return err
 }
 
-// A locationJudgement is a report and what is known about the variable that it calls wrong, which
-// is its result's Divergence.
+// A locationJudgement holds a report, and the audit's verdict on the variable that the report says is wrong
+// (Result.Divergence).
 type locationJudgement struct {
 	report
 	// variableIsWrong is set if the variable really holds a wrong value.
@@ -61,7 +61,7 @@ func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
 
 func (j locationJudgement) hasVariable() bool { return j.result.Divergence != nil }
 
-// canJudgeVariable reports whether there is a variable, in a program that replay can run.
+// canJudgeVariable reports whether the report names a wrong variable, and the program has a main.py that [replay] can run.
 func (j locationJudgement) canJudgeVariable() bool {
 	return j.hasVariable() && j.files["main.py"] != ""
 }

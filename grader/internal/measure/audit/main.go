@@ -49,10 +49,10 @@ func main() {
 	}
 }
 
-// A command prints one table.
+// A command is a subcommand of this tool, "claims" or "locations". It audits some programs and prints one table.
 type command struct {
 	audit             func(binary string, programs []program) error
-	applies           func(program) bool // nil for all
+	applies           func(program) bool // selects the programs that the command can audit; nil selects all
 	sets, defaultSets []string
 }
 

@@ -33,7 +33,7 @@ func (a *claimAudit) makesMistake(claim result.Claim) bool {
 	if err != nil {
 		return false
 	}
-	got, _ := a.process.output(trace) // it may crash after that reply
+	got, _ := a.process.output(trace) // ignore the exit code, since the program may crash after the wrong reply
 	expected, predicted := trace.Expected(), trace.RepliesOf(a.exercise.NewPlayer(a.mutations(claim)...))
 	for i := range expected {
 		if !slices.Equal(predicted[i], expected[i]) {
@@ -53,7 +53,7 @@ func (a *claimAudit) refutePrediction(r result.Result) string {
 	traces := append(faults.Random(a.exercise, shortSeed, count, shortCommands), faults.Random(a.exercise, longSeed, count, longCommands)...)
 	outputs := map[*cases.Trace][]string{}
 	for _, trace := range traces {
-		outputs[trace], _ = a.process.output(trace) // a crash shows as missing output
+		outputs[trace], _ = a.process.output(trace) // ignore the exit code, since a crash shows as missing output
 	}
 	refute := func(hypothesis []reference.Mutation) string {
 		simulator := a.exercise.NewPlayer(hypothesis...)
@@ -101,7 +101,8 @@ func (a *claimAudit) refuteCondition() string {
 	// The grader tests conditions only on the traces that gen.PlainTraces makes. Random ones are an independent
 	// check, but lack the largest numbers.
 	traces := faults.Random(a.exercise, conditionSeed, count, shortCommands)
-	if len(a.exercise.Conditions) > 0 { // the other tracks have no plain traces, and only conditions about size
+	// A track without a list of conditions has no generator of plain traces. Its reports can state only conditions about size.
+	if len(a.exercise.Conditions) > 0 {
 		traces = append(traces, gen.PlainTraces(a.exercise, plainSeed, count)...)
 	}
 	if a.result.FailsWhen.Besides {
@@ -114,8 +115,9 @@ func (a *claimAudit) refuteCondition() string {
 		side := where(traces, func(trace *cases.Trace) bool { return holds(trace) == meets })
 		return firstWhere(side[:min(len(side), maxPerSide)], fails)
 	}
-	// A condition about size is not in the list, and few of these traces are large enough to meet it. The report's own trace
-	// shows that the program fails then, and is audited separately.
+	// Check that the program fails some trace that meets the condition. Skip this for a condition about size, which is not in
+	// exercise.Conditions (at < 0): few of these traces are large enough to meet it, and checkSize tests the report's own trace
+	// instead.
 	if at >= 0 && firstFailure(true) == "" {
 		return "(it passes every new trace that meets the condition)"
 	}

@@ -58,7 +58,7 @@ func (p process) lines(trace *cases.Trace) ([]string, bool) {
 	return strings.Split(strings.TrimSuffix(string(out), "\n"), "\n"), err == nil
 }
 
-// output is like lines, but returns words.
+// output is like lines, but splits the output into words, and puts the ids of each ISR into the reference's order.
 func (p process) output(trace *cases.Trace) ([]string, bool) {
 	lines, ok := p.lines(trace)
 	order := trace.Config.Brokers

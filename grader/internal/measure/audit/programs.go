@@ -53,7 +53,7 @@ type program struct {
 	dialect  string
 	files    sources
 	original sources // the files before the fault was planted
-	fault    string  // the text of its file in faults/
+	fault    string  // the planted fault: the text of its file in faults/
 
 	faultyFile  string
 	faultyLines []int    // counted from 1; empty for a correct program
@@ -154,13 +154,14 @@ func (p program) withFault(fault string) (program, error) {
 	return p, nil
 }
 
-// withSeveralFaults returns programs that each have count of the planted faults of one archive. It leaves out those
-// whose faults change the same line, or different files.
+// withSeveralFaults returns programs that each combine the given number of faults from one archive. It leaves out a combination
+// whose faults change the same line, or lie in different files.
 func withSeveralFaults(programs []program, count int) []program {
 	var all []program
 	for _, base := range where(programs, program.isCorrect) {
 		planted := where(programs, func(p program) bool { return path.Dir(p.name) == base.name })
-		stride := len(planted) / count // neighbors in an archive are often about the same rule
+		// Combine faults that are far apart in the archive, because adjacent ones are often about the same rule.
+		stride := len(planted) / count
 		for first := range stride {
 			var names, faults, variables []string
 			files := map[string]bool{}
@@ -212,7 +213,7 @@ func (s sources) replace(from, to string) error {
 	return nil
 }
 
-// submission returns what to check once the files are in dir: the only file, or else the folder.
+// submission returns the path to pass to `isrgrade check` once the files are in dir: that of the only file, or else dir.
 func (s sources) submission(dir string) string {
 	if names := slices.Collect(maps.Keys(s)); len(names) == 1 {
 		return filepath.Join(dir, names[0])

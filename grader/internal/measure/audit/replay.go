@@ -16,10 +16,11 @@ import (
 //go:embed print_variable.py
 var printVariable string
 
-// replay runs a faulty Python program and its original, and reports whether d.Variable has different values
-// in them after d.Command, and if it is a number, the value d.Expected in the original. isrgrade's report does not say on which trace d was found, so replay tries every
-// occurrence of the command in the traces. The second result is false if no comparison was possible,
-// because the command does not occur or the variable cannot be read from both programs.
+// replay checks a report's claim d that a variable has a wrong value after a command. It runs the faulty Python program and its
+// correct original, and reports whether d.Variable differs between them after d.Command. If the variable is a number, its value
+// in the original must also be d.Expected. The report does not say on which trace d was found, so replay tries every occurrence
+// of the command in the traces. The second result is false if no comparison was possible, because the command does not occur or
+// the variable cannot be read from both programs.
 func replay(p program, tempDir string, d result.Divergence, traces ...string) (differs, decided bool, err error) {
 	faulty, errFaulty := p.files.write(tempDir)
 	original, errOriginal := p.original.write(tempDir)
@@ -50,7 +51,8 @@ func replay(p program, tempDir string, d result.Divergence, traces ...string) (d
 // singleNumber matches what print_variable.py prints for one variable that holds a number.
 var singleNumber = regexp.MustCompile(`^\['(-?\d+)'\]\s*$`)
 
-// prefixes returns the inputs that end with command, without the expected output, whose lines start with ">".
+// prefixes returns each prefix of the traces that ends with the given command. It removes the expected replies, which are the
+// lines that start with ">", so that a prefix can be used as input.
 func prefixes(command string, traces []string) []string {
 	var inputs []string
 	for _, trace := range traces {

@@ -8,8 +8,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// checkRules tests that the program prints what the trace of each broken rule shows, and so breaks it, and that it
-// breaks none of the rules that are said to hold.
+// checkRules tests the report's claims about rules. On the trace of each broken rule, the program must print the line that the
+// report shows, and break the rule as described. It must also break none of the rules that the report says it keeps.
 func (a *claimAudit) checkRules() error {
 	for _, rule := range a.result.BrokenRules() {
 		example := rule.Counterexample
@@ -17,7 +17,7 @@ func (a *claimAudit) checkRules() error {
 		if err != nil {
 			return err
 		}
-		lines, _ := a.process.lines(trace) // it may crash after the wrong reply
+		lines, _ := a.process.lines(trace) // ignore the exit code, since the program may crash after the wrong reply
 		breaks := func(step gen.Step) bool {
 			return step.Rule == rule.ID && step.Broken == rule.Observed && lines[step.Line] == example.Actual[example.Line-1]
 		}
@@ -36,7 +36,7 @@ func (a *claimAudit) refuteRules(p process, key string) string {
 	traces := a.exercise.Judge.Traces(&a.exercise.Track)
 	brokenSteps, isBroken := map[*cases.Trace][]gen.Step{}, map[string]bool{}
 	for _, trace := range traces {
-		lines, _ := p.lines(trace) // the replies before a crash count
+		lines, _ := p.lines(trace) // ignore the exit code, and judge the replies that were printed
 		brokenSteps[trace] = where(a.exercise.Judge.Steps(trace, lines), func(step gen.Step) bool { return step.Broken != "" })
 		for _, step := range brokenSteps[trace] {
 			isBroken[step.Rule] = true

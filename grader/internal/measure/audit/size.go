@@ -15,7 +15,8 @@ import (
 // This file tests the claim that a program fails only beyond some size. It changes one quantity of a trace at a time, because a
 // false claim blames one quantity for a failure that needs another.
 
-// sizeID matches an id such as "time-over-31-bits" or "brokers-above-8". An id that joins several quantities has no limit to test.
+// sizeID matches the id of a condition about size, such as "time-over-31-bits" or "brokers-above-8". It does not match the id
+// for several quantities that must be large together, which states no limit that could be tested.
 var sizeID = regexp.MustCompile(`^(.+?)(-sum)?-(?:above-(\d+)|over-(\d+)-bits)$`)
 
 var quantityOfID = map[string]limits.Quantity{
@@ -23,7 +24,8 @@ var quantityOfID = map[string]limits.Quantity{
 	"brokers": limits.Brokers, "waiting": limits.Waiting, "name": limits.Name,
 }
 
-// beyondSize returns a test for the size that an id names. It does not tell the fields of a quantity apart.
+// beyondSize returns a predicate that reports whether a trace exceeds the limit in a condition's id. The id names only a
+// quantity, so the predicate looks at all fields of that quantity. If the id states no limit, the predicate is always true.
 func beyondSize(track, id string) func(*cases.Trace) bool {
 	match := sizeID.FindStringSubmatch(id)
 	if match == nil {
@@ -83,12 +85,13 @@ func (a *claimAudit) checkSize() error {
 	return nil
 }
 
-// labeled puts a comment before a trace, unless that is "".
+// labeled returns the trace with a comment line in front of it, or "" if the trace is "".
 func labeled(comment, trace string) string {
 	return unless(trace == "", "# "+comment+" this trace\n"+trace)
 }
 
-// withSmallIDs returns the trace once with the brokers, and once with the requests numbered from 1 in the order of their ids.
+// withSmallIDs returns up to two copies of a trace: one with the broker ids renumbered from 1, and one with the request ids
+// renumbered from 1. The ids keep their order.
 func (a *claimAudit) withSmallIDs(trace *cases.Trace) []*cases.Trace {
 	var all []*cases.Trace
 	for _, quantity := range []limits.Quantity{limits.BrokerID, limits.RequestID} {
@@ -97,7 +100,8 @@ func (a *claimAudit) withSmallIDs(trace *cases.Trace) []*cases.Trace {
 	return a.valid(all)
 }
 
-// inflated returns versions of a trace in which one quantity is near the limit of the handout.
+// inflated returns copies of a trace in which one quantity is very large, but still allowed by the handout: the times, the
+// broker ids or the request ids.
 func (a *claimAudit) inflated(trace *cases.Trace) []*cases.Trace {
 	const tenDigits = 2_000_000_000
 	later := limits.Replace(a.track, trace, func(n limits.Number) int64 {
