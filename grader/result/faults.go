@@ -91,6 +91,8 @@ const RepeatsBroker = " names the same broker twice"
 type Condition struct {
 	ID   string `json:"id"`
 	Text string `json:"text"` // completes "Your program goes wrong only when"
+	// Or has the ids of further conditions about size, if Text joins several with "or". ID is that of the first.
+	Or []string `json:"or,omitempty"`
 	// These fields are the evidence for the condition. Of counts the traces that meet the condition and were run to test it,
 	// and Failed counts those among them that the program failed. Others counts the traces that were run and do not meet the
 	// condition; the program passed all of these.

@@ -153,6 +153,9 @@ func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	}
 	p.isTooLarge = func(trace *cases.Trace) bool { return search.Exceeds(trace, found...) }
 	condition := result.Condition{ID: found[0].ID(), Failed: failed, Of: failed + passed, Others: len(search.Runs) - failed - passed}
+	for _, limit := range found[1:] {
+		condition.Or = append(condition.Or, limit.ID())
+	}
 	var texts []string
 	for _, limit := range found {
 		texts = append(texts, p.translate(limit.String()))

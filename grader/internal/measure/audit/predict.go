@@ -88,7 +88,7 @@ func (a *claimAudit) refutePrediction(r result.Result) string {
 func (a *claimAudit) refuteCondition() string {
 	const count, maxPerSide = 300, 60
 	at := slices.IndexFunc(a.exercise.Conditions, func(c gen.Condition) bool { return c.ID == a.result.FailsWhen.ID })
-	holds := beyondSize(a.track, a.result.FailsWhen.ID)
+	holds := beyondAnySize(a.track, a.result.FailsWhen)
 	if at >= 0 {
 		holds = a.exercise.Conditions[at].Holds
 	}

@@ -53,6 +53,13 @@ func beyondSize(track, id string) func(*cases.Trace) bool {
 	}
 }
 
+// beyondAnySize is like beyondSize, for a condition that may join several sizes with "or".
+func beyondAnySize(track string, condition *result.Condition) func(*cases.Trace) bool {
+	return func(trace *cases.Trace) bool {
+		return slices.ContainsFunc(append([]string{condition.ID}, condition.Or...), func(id string) bool { return beyondSize(track, id)(trace) })
+	}
+}
+
 // checkSize tests the finding about size, if the report has one. The program must fail the finding's trace. If the finding
 // blames one size for every failure, the program must also fail that trace with small ids, and pass all traces within the limit.
 func (a *claimAudit) checkSize() error {
@@ -67,7 +74,7 @@ func (a *claimAudit) checkSize() error {
 	}
 	a.record(claimTrace, "the program fails this large trace", unless(a.process.fails(example), finding.Counterexample.Trace))
 	condition := a.result.FailsWhen
-	if condition == nil || condition.Besides || !sizeID.MatchString(condition.ID) || strings.Contains(condition.Text, ", or when ") {
+	if condition == nil || condition.Besides || !sizeID.MatchString(condition.ID) || len(condition.Or) > 0 {
 		return nil
 	}
 	builtIn, err := a.exercise.BuiltIn()

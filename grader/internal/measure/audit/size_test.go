@@ -36,3 +36,14 @@ func TestIntegrationAShortBufferRefutesALimitOnBrokers(t *testing.T) {
 		}
 	}
 }
+
+func TestAConditionWithSeveralSizesHoldsBeyondEach(t *testing.T) {
+	exercise, _ := tracks.Find(tracks.Default)
+	holds := beyondAnySize(exercise.ID, &result.Condition{ID: "offset-over-31-bits", Or: []string{"time-over-31-bits"}})
+	for command, want := range map[string]bool{"t=1 APPEND 3000000000": true, "t=3000000000 APPEND 1": true, "t=1 APPEND 1": false} {
+		trace, err := exercise.Parse("trace", []byte("LAG_MAX 2\nMIN_ISR 1\nREPLICAS 1\n"+command+"\n"))
+		if err != nil || holds(trace) != want {
+			t.Errorf("%s: want %t, got the opposite or the error %v", command, want, err)
+		}
+	}
+}
