@@ -43,7 +43,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		g.BeforeLocating(r)
 	}
 	defer debuglog.Phase(ctx, "locate")()
-	wait := cmp.Or(g.LocateWait, locate.Backstop(g.LocateTime))
+	wait := cmp.Or(g.LocateWait, locate.WallLimit(g.LocateTime))
 	budget, cancel := context.WithTimeout(ctx, wait)
 	defer cancel()
 	go func() {

@@ -51,7 +51,7 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 		if found {
 			name := p.exercise.Word(line.name)
 			fault.Title = "the program fails only where the " + name + " line is absent"
-			fault.Hint = fmt.Sprintf("Without a %s line, your program acts as if it were %d. Use %d in that case", name, value, line.standard)
+			fault.Hint = fmt.Sprintf("Without a %s line, your program acts as if it were %d. Use %d in that case", name, value, line.defaultValue)
 			break
 		}
 	}
@@ -60,9 +60,9 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 
 // An absentLine is a header line that a trace may omit.
 type absentLine struct {
-	name     string
-	index    int   // the index of the line's value in the trace's Config.Numbers
-	standard int64 // the value that the line's absence stands for
+	name         string
+	index        int   // the index of the line's value in the trace's Config.Numbers
+	defaultValue int64 // the value that the line's absence stands for
 }
 
 // absentLines returns the header lines that a trace's input omits.
@@ -90,7 +90,7 @@ func (l absentLine) withValue(trace *cases.Trace, value int64) *cases.Trace {
 	config.Numbers = slices.Clone(config.Numbers)
 	config.Numbers[l.index] = value
 	config.Absent = nil
-	if value == l.standard {
+	if value == l.defaultValue {
 		config.Absent = []string{l.name}
 	}
 	return cases.NewTrace(trace.Model, config, trace.Commands())
@@ -152,7 +152,7 @@ func (p *pass) separatingTrace(line absentLine, low, high int64) *cases.Trace {
 			continue
 		}
 		if p.exercise.Open.Fair(line.withValue(trace, low)) && p.exercise.Open.Fair(line.withValue(trace, high)) {
-			return line.withValue(trace, line.standard)
+			return line.withValue(trace, line.defaultValue)
 		}
 	}
 	return nil

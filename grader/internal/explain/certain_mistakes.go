@@ -17,7 +17,7 @@ var certainMistakes = &analysis{
 		p.session = p.newSession(p.probeRuns)
 		if p.verdict, p.explained, err = p.session.Explain(ctx); err == nil && p.verdict.Certain {
 			// Restate may replace "this stage is not begun" with a description of one small edit, which helps the student more.
-			p.name(p.verdict, p.session.Restate(p.verdict))
+			p.recordVerdict(p.verdict, p.session.Restate(p.verdict))
 		}
 		return err
 	},

@@ -10,9 +10,9 @@ import (
 	"isrgrade/reference"
 )
 
-// name records the outcome of the search for mistakes in the pass. If account is not nil and has changes, it is used instead of
+// recordVerdict records the outcome of the search for mistakes in the pass. If account is not nil and has changes, it is used instead of
 // the verdict. An account is a hypothesis with small edits of the rules that reproduces every run.
-func (p *pass) name(verdict diagnosis.Verdict, account *diagnosis.Account) {
+func (p *pass) recordVerdict(verdict diagnosis.Verdict, account *diagnosis.Account) {
 	if account != nil && len(account.Changes) > 0 {
 		verdict, p.edits = diagnosis.Verdict{Named: account.Set}, account.Edits
 		for _, edits := range account.Changes {

@@ -21,12 +21,12 @@ var likelyMistakes = &analysis{
 			}
 		}
 		if p.verdict.Certain {
-			p.name(p.verdict, p.session.Restate(p.verdict))
+			p.recordVerdict(p.verdict, p.session.Restate(p.verdict))
 			return nil
 		}
 		account, err := p.session.Account(ctx)
 		if err == nil {
-			p.name(p.withoutWeakMistakes(p.verdict, p.runs), account)
+			p.recordVerdict(p.withoutWeakMistakes(p.verdict, p.runs), account)
 		}
 		return err
 	},

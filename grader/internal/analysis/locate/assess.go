@@ -85,10 +85,10 @@ func (a *assessment) candidate(ctx context.Context, target Target) candidate {
 	rules := a.judgeRules(ctx, a.edits, a.exact)
 	c.held = len(rules.held)
 	switch {
-	case !rules.keep(a.unedited):
+	case !rules.keepsRulesOf(a.unedited):
 	case stagesPass:
 		c.level = passesStages
-	case target.Rule != "" && rules.held[target.Rule] && !rules.disable(a.unedited):
+	case target.Rule != "" && rules.held[target.Rule] && !rules.weakensRuleOf(a.unedited):
 		c.level = removesFinding
 	case target.Unaffected != nil && passesEach(target.Unaffected):
 		c.level = removesFinding
@@ -159,8 +159,8 @@ func (a *assessment) judgeRules(ctx context.Context, edits []edit, exact bool) *
 	return verdicts
 }
 
-// keep reports whether each rule that held for the unedited program (before) also holds for the edited one (v).
-func (v *ruleVerdicts) keep(before *ruleVerdicts) bool {
+// keepsRulesOf reports whether each rule that held for the unedited program (before) also holds for the edited one (v).
+func (v *ruleVerdicts) keepsRulesOf(before *ruleVerdicts) bool {
 	for id := range before.held {
 		if !v.held[id] {
 			return false
@@ -169,10 +169,10 @@ func (v *ruleVerdicts) keep(before *ruleVerdicts) bool {
 	return true
 }
 
-// disable reports whether, for a rule that the edited program (v) breaks, fewer than half as many replies keep the rule as in
+// weakensRuleOf reports whether, for a rule that the edited program (v) breaks, fewer than half as many replies keep the rule as in
 // the unedited program (before). That suggests that the edit fixes one rule merely by switching off code that partly
 // implemented another. For example, if no follower ever leaves the ISR, then none leaves it too early.
-func (v *ruleVerdicts) disable(before *ruleVerdicts) bool {
+func (v *ruleVerdicts) weakensRuleOf(before *ruleVerdicts) bool {
 	for id := range v.broken {
 		if 2*v.kept[id] < before.kept[id] {
 			return true

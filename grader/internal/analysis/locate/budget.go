@@ -16,7 +16,7 @@ const (
 	// ShortBudget replaces Budget if the report already names one of the program's faults.
 	ShortBudget = 5 * time.Second
 
-	wayForward = " If you wrote the program, use check --allow-edits."
+	allowEditsAdvice = " If you wrote the program, use check --allow-edits."
 	// minProcessors is the smallest number by which the CPU budget per processor is multiplied. A search that has a single
 	// runner, as when a class is graded, thus tries as many edits as it would on a student's laptop.
 	minProcessors = 2
@@ -25,9 +25,9 @@ const (
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )
 
-// Backstop returns the limit on wall time for a search with the given CPU budget. The limit ends a search that hardly uses its
+// WallLimit returns the limit on wall time for a search with the given CPU budget. The limit ends a search that hardly uses its
 // CPU time, for example because the edited programs sleep.
-func Backstop(budget time.Duration) time.Duration { return 15 * max(budget, Budget) }
+func WallLimit(budget time.Duration) time.Duration { return 15 * max(budget, Budget) }
 
 // OutOfTime returns a one-line note that tells the user that the search for an edit reached the given limit on wall time.
 func OutOfTime(limit time.Duration) string {
@@ -59,10 +59,10 @@ func (r meteredRunner) Run(ctx context.Context, spec runner.Spec, input []byte, 
 	return outcome, err
 }
 
-// timeLeft returns the time until the deadline of ctx, or the default backstop if there is none.
+// timeLeft returns the time until the deadline of ctx, or the default limit on wall time if there is none.
 func timeLeft(ctx context.Context) time.Duration {
 	if deadline, ok := ctx.Deadline(); ok {
 		return time.Until(deadline)
 	}
-	return Backstop(Budget)
+	return WallLimit(Budget)
 }

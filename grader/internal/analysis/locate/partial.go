@@ -36,7 +36,7 @@ func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	left, err := s.countFailures(ctx, c, failing, len(failing)-needed)
 	t := tally{c, len(failing) - left}
 	// An edit that fixes no more cases than the deletion of the same statement probably just disables that statement, and is
-	// ignored; see [search.withoutDeletion].
+	// ignored; see [search.demoteDeletion].
 	disables := func(deletion tally) bool {
 		return s.files.overlap(deletion.edits[0], c.edits[0]) && t.fixed <= deletion.fixed
 	}

@@ -50,7 +50,7 @@ func stopNote(code string) string {
 	case "process":
 		return "Small edits were not tried: on Windows they cannot be made in a program that uses threads, signals, atexit, os._exit or sys.__stdout__."
 	case "refused":
-		return "Small edits were not tried: the program writes outside its working folder, starts a process, opens a socket or uses native code." + wayForward
+		return "Small edits were not tried: the program writes outside its working folder, starts a process, opens a socket or uses native code." + allowEditsAdvice
 	default:
 		return failedNote
 	}

@@ -57,7 +57,7 @@ type search struct {
 	best candidate
 	// helpful holds the best single edits so far, whether or not they count. Each may become the first edit of a pair.
 	helpful []candidate
-	// deletions holds the edits that would count, except that they delete a statement; see [search.withoutDeletion].
+	// deletions holds the edits that would count, except that they delete a statement; see [search.demoteDeletion].
 	deletions []candidate
 	searched  map[pairSearch]bool
 	partial   partialFixes
@@ -236,16 +236,16 @@ func (s *search) try(ctx context.Context, edits []edit, target int, counts func(
 	if err == nil && isBetter(c) && s.source.hasQuickRuns() {
 		c, err = s.assess(ctx, edits, target, exactRun)
 	}
-	if c = s.withoutDeletion(c); err == nil && isBetter(c) {
+	if c = s.demoteDeletion(c); err == nil && isBetter(c) {
 		s.best = c
 	}
 	return c, err
 }
 
-// withoutDeletion lowers the level of a candidate that deletes a statement to fixesTrace, so that it does not count, unless
+// demoteDeletion lowers the level of a candidate that deletes a statement to fixesTrace, so that it does not count, unless
 // every case passes. The reason is that deleting a correct statement can hide a fault. It does the same to another edit of that
 // statement that achieves no more than the deletion did, since that edit probably just disables the statement.
-func (s *search) withoutDeletion(c candidate) candidate {
+func (s *search) demoteDeletion(c candidate) candidate {
 	if c.level <= fixesTrace || c.level == passesAll {
 		return c
 	}

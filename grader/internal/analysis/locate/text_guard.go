@@ -20,7 +20,7 @@ func (t *textSource) useAllowlist() (note string) {
 	guard := syntax.Guard()
 	if use, found := guard.FirstUse(used); found {
 		word := trial.Shortened(strings.ReplaceAll(use.Word, `"`, "'"))
-		return fmt.Sprintf("Small edits were not tried: without a sandbox, %q on line %d of %s may be unsafe.", word, use.Line, use.File) + wayForward
+		return fmt.Sprintf("Small edits were not tried: without a sandbox, %q on line %d of %s may be unsafe.", word, use.Line, use.File) + allowEditsAdvice
 	}
 	t.isAllowed = func(files map[string]string) bool {
 		edited := maps.Clone(used)

@@ -149,7 +149,7 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 
 // withRemovals takes edits that fix a target, and tests whether removing the edited statement altogether fixes a target too. It
 // returns such removals, followed by the given edits. The search thus sees each removal first, and can recognize an edit that
-// merely disables its statement; see [search.withoutDeletion].
+// merely disables its statement; see [search.demoteDeletion].
 func (t *textSource) withRemovals(ctx context.Context, base, accepted []edit, targets []int, accept func(run) bool) ([]edit, error) {
 	var removals []edit
 	for _, rule := range t.rules {

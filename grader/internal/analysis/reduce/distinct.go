@@ -48,7 +48,7 @@ func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []r
 			tried = append(tried, string(candidate.Input()))
 		}
 	}
-	keepFirst(withLessonIDs(trace))
+	keepFirst(withDistinctIDs(trace))
 	keepFirst(withDistinctTimes(trace)...)
 	scaled := withOffsetsScaled(trace)
 	if !isEquivalent(scaled) {
@@ -58,9 +58,9 @@ func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []r
 	return trace
 }
 
-// withLessonIDs renumbers the brokers from firstID on, keeping their order, because an id such as 0 or 1 reads like an offset
+// withDistinctIDs renumbers the brokers from firstID on, keeping their order, because an id such as 0 or 1 reads like an offset
 // or a count. It returns nil if no id is below firstID.
-func withLessonIDs(trace *cases.Trace) *cases.Trace {
+func withDistinctIDs(trace *cases.Trace) *cases.Trace {
 	config, sorted := trace.Config, slices.Sorted(slices.Values(trace.Config.Brokers))
 	if len(sorted) == 0 || sorted[0] >= firstID {
 		return nil

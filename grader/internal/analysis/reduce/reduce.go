@@ -246,7 +246,7 @@ func (r *Reducer) lowerNumbers(ctx context.Context) (bool, error) {
 }
 
 // lower finds the smallest value of n at which the program still fails. It tries n.Min first, and then bisects. While the value
-// is above maxExact, it tries the values of [nextLandmark] instead of bisecting. Unless n counts commands, it stops early if
+// is above maxBisected, it tries the values of [nextLandmark] instead of bisecting. Unless n counts commands, it stops early if
 // commands were dropped, since n may then refer to another number.
 func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 	progress := false
@@ -256,7 +256,7 @@ func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 		candidate := floor + (value-1-floor)/2
 		if !progress && floor == n.Min {
 			candidate = floor
-		} else if value > maxExact {
+		} else if value > maxBisected {
 			if candidate = nextLandmark(floor, value); candidate == value {
 				break
 			}

@@ -13,16 +13,16 @@ import (
 // reduce.go need too many runs for a trace that must stay long, and cannot lower large numbers that depend on each other. The
 // ones here find the critical size in a few runs.
 
-// maxExact is the greatest value that [Reducer.lower] lowers by bisection; for greater ones it uses [nextLandmark]. It is a
+// maxBisected is the greatest value that [Reducer.lower] lowers by bisection; for greater ones it uses [nextLandmark]. It is a
 // little below 2^31, so that a program can add a duration to it without overflowing 32 bits.
-const maxExact = 2_000_000_000
+const maxBisected = 2_000_000_000
 
 // nextLandmark returns the next value to try when a large number is lowered: the first of a fixed list of values (landmarks)
 // that is at least floor. It returns value itself if no such landmark is below it. Bisection would end at an arbitrary value,
 // because overflow and rounding make a program fail only on some large values. For the same reason the list has several values
 // near the limits of 32-bit integers and of float64.
 func nextLandmark(floor, value int64) int64 {
-	for _, landmark := range []int64{1 << 15, maxExact, 1 << 31, 3 << 30, 1<<32 + value%(1<<32), 1<<52 + 1<<31 + 1, 1<<53 + 1, 1<<53 + 3} {
+	for _, landmark := range []int64{1 << 15, maxBisected, 1 << 31, 3 << 30, 1<<32 + value%(1<<32), 1<<52 + 1<<31 + 1, 1<<53 + 1, 1<<53 + 3} {
 		if landmark >= floor {
 			return min(landmark, value)
 		}
@@ -131,15 +131,15 @@ func Greatest(track *cases.Track, trace *cases.Trace, quantity limits.Quantity) 
 		return slices.Sorted(slices.Values(values))
 	}
 	const minGap = 2
-	values, above, room := valuesOf(trace), int64(0), int64(0)
+	values, above, slack := valuesOf(trace), int64(0), int64(0)
 	for i, value := range values[1:] {
-		if gap := value - values[i]; gap-minGap > room {
-			above, room = value, gap-minGap
+		if gap := value - values[i]; gap-minGap > slack {
+			above, slack = value, gap-minGap
 		}
 	}
 	greatest := slices.Max(values)
 	get := func(t *cases.Trace) int64 { return slices.Max(valuesOf(t)) }
-	return Number{Min: greatest - room, Get: get, With: func(_ *cases.Trace, value int64) *cases.Trace {
+	return Number{Min: greatest - slack, Get: get, With: func(_ *cases.Trace, value int64) *cases.Trace {
 		lowered := limits.Replace(track.ID, trace, func(n limits.Number) int64 {
 			if n.Quantity == quantity && n.Value >= above {
 				return n.Value - (greatest - value)

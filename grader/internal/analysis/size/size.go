@@ -253,11 +253,11 @@ func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit uin
 			break
 		}
 		n := reduce.Greatest(&s.Exercise.Track, trace, quantity)
-		room := uint64(n.Get(trace) - n.Min)
-		if room == 0 {
+		slack := uint64(n.Get(trace) - n.Min)
+		if slack == 0 {
 			return nil
 		}
-		trace = n.With(trace, n.Get(trace)-int64(min(room, size-limit)))
+		trace = n.With(trace, n.Get(trace)-int64(min(slack, size-limit)))
 	}
 	return trace
 }
