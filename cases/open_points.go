@@ -136,7 +136,7 @@ func withSortedBrokers(trace *Trace) *Trace {
 }
 
 // startedAtZero returns a copy of the trace with an additional first command at t=0. It uses a command that prints a reply
-// and takes no arguments, such as STATUS.
+// and takes no arguments.
 func startedAtZero(trace *Trace) *Trace {
 	verb := slices.IndexFunc(trace.Model.Grammar.Verbs, func(v reference.Verb) bool { return v.Speaks && len(v.Args) == 0 })
 	started := *trace

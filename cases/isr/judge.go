@@ -91,8 +91,8 @@ func judgeSteps(trace *cases.Trace, lines []string) []gen.Step {
 	return j.steps
 }
 
-// add records the result of checking the current reply against step.Rule. broken says whether the reply breaks the rule, and
-// format and args then describe how. isTest says whether the situation tests the rule, which means that a wrong program
+// add records the result of checking the current reply against step.Rule. broken reports whether the reply breaks the rule, and
+// format and args then describe how. isTest reports whether the situation tests the rule, which means that a wrong program
 // could have broken it here. If neither is true, nothing is recorded.
 func (j *stepJudge) add(step gen.Step, isTest, broken bool, format string, args ...any) {
 	if broken {
@@ -171,7 +171,7 @@ func (j *stepJudge) ages(follower int) (age, byFirstBranch int64) {
 	return j.time - j.right.Replicas[follower].LastCaughtUpTime, j.time - j.reachedAt[follower]
 }
 
-// judgeMember checks the rules for a follower that was in the ISR in the program's previous reply. stays says whether it is
+// judgeMember checks the rules for a follower that was in the ISR in the program's previous reply. stays reports whether it is
 // still there in the current reply.
 func (j *stepJudge) judgeMember(follower int, stays bool) {
 	id, limit, state := j.config.Replicas[follower], j.config.LagMax, j.right.Replicas[follower]
@@ -196,7 +196,7 @@ func (j *stepJudge) judgeMember(follower int, stays bool) {
 	}
 }
 
-// judgeOutsider checks the rules for a follower that was outside the ISR in the program's previous reply. joins says whether
+// judgeOutsider checks the rules for a follower that was outside the ISR in the program's previous reply. joins reports whether
 // it is in the ISR in the current reply.
 func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 	id, limit, offset := j.config.Replicas[follower], j.config.LagMax, j.command.Offset

@@ -151,7 +151,7 @@ func chooseExperiments(possible []experiment, alternatives, count int) []*cases.
 }
 
 // score rates how useful the experiment would be; higher is better. The slice separated counts, for each alternative
-// hypothesis, the traces already chosen that distinguish it. The argument mustShow says whether it is the turn of a trace on
+// hypothesis, the traces already chosen that distinguish it. The argument mustShow reports whether it is the turn of a trace on
 // which the mutation under test changes the output, or of one on which it does not.
 func (x *experiment) score(separated []int, mustShow bool) int {
 	score := -interferenceCost*x.interfering - len(x.trace.Steps)/commandsPerPoint

@@ -13,7 +13,7 @@ import (
 // both the score ("ours") and the platform's cell ("theirs") with their base: the grade that isrgrade last wrote into the
 // cell, or last saw there while it agreed with the score. See [uploaded.Base].
 
-// A state says whether the final score, the platform's cell or both have changed since they last agreed.
+// A state reports whether the final score, the platform's cell or both have changed since they last agreed.
 type state int
 
 const (
@@ -50,7 +50,7 @@ var rules = [...]struct {
 }
 
 // stateOf compares a student's cell in the downloaded sheet and the final score with their base, and returns which of them has
-// changed. The argument agrees says whether the cell equals the score.
+// changed. The argument agrees reports whether the cell equals the score.
 func (f *filler) stateOf(r *row, agrees bool) state {
 	base, cell, scored := r.person.Base, f.grade(r.cell), r.scored()
 	if agrees {

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// Rule says whether a program keeps one rule of the exercise, judged from the state that the program itself printed.
+// Rule reports whether a program keeps one rule of the exercise, judged from the state that the program itself printed.
 type Rule struct {
 	ID    string `json:"id"`
 	State string `json:"state"` // RuleHeld, RuleBroken or RuleUntested

@@ -13,7 +13,7 @@ import (
 	"isrgrade/runner"
 )
 
-// explainSilence is for a program that prints nothing. It returns a copy of the result's IOError whose hint also says whether
+// explainSilence is for a program that prints nothing. It returns a copy of the result's IOError whose hint also reports whether
 // the program reads its input, if that can be found out. It returns nil for any other program.
 func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, graded result.Result) *result.IOError {
 	if !hasIOError(graded, hints.NoOutput) {

@@ -7,7 +7,7 @@ import (
 	"github.com/goccy/go-yaml/token"
 )
 
-// Kind says whether a YAML value is empty, a scalar, a table (a mapping) or a list.
+// Kind reports whether a YAML value is empty, a scalar, a table (a mapping) or a list.
 type Kind int
 
 // The kinds of values.

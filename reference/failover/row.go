@@ -26,7 +26,7 @@ const (
 	requestValues = 1 + offsetValues*maxRecords // a slot of State.Waiting is either empty, or holds an offset and a record
 )
 
-// shown and hidden are the values of the argument isShown of fieldList.add, which says whether STATUS prints a field.
+// shown and hidden are the values of the argument isShown of fieldList.add, which reports whether STATUS prints a field.
 const shown, hidden = true, false
 
 type fieldList []reference.Field

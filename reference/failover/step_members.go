@@ -63,7 +63,7 @@ func (e *execution) leaveISR(unclean bool) {
 }
 
 // setMembership adds the broker to the ISR if member is true, and removes it otherwise. It then updates the
-// ELR. The argument unclean says whether the broker is restarting after an unclean shutdown.
+// ELR. The argument unclean reports whether the broker is restarting after an unclean shutdown.
 func (e *execution) setMembership(member, unclean bool) {
 	broker := e.command.Broker
 	sizeBefore := e.state.ISRSize()

@@ -147,7 +147,7 @@ func replies() []reference.Shape {
 	}
 }
 
-// The values of the WRITES field of STATUS, which says whether writes with acks=all are accepted.
+// The values of the WRITES field of STATUS, which reports whether writes with acks=all are accepted.
 const (
 	writesOK        = "OK"
 	writesNotEnough = "NOT_ENOUGH_REPLICAS"

@@ -25,7 +25,7 @@ const (
 )
 
 // A row has a fixed number of slots for the elements of State.Epochs and of State.Waiting. Each slot begins with one of
-// these flags, which says whether it holds an element. The rest of an unused slot is filled with placeholders, so that
+// these flags, which reports whether it holds an element. The rest of an unused slot is filled with placeholders, so that
 // equal states have equal rows.
 const slotUnused, slotUsed = 0, 1
 

@@ -36,7 +36,7 @@ type Rules struct {
 	// does not have to wait because the HW passes its records as soon as they are appended.
 	ErrorAtOnce func(c *Config, s *State) Error
 
-	// Looks reports whether to check now if any waiting requests can be answered. rose says whether the HW has risen
+	// Looks reports whether to check now if any waiting requests can be answered. rose reports whether the HW has risen
 	// during the current command.
 	Looks func(rose bool) bool
 	// Reached reports whether a producer can stop waiting. It is first called when the producer

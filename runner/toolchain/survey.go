@@ -11,7 +11,7 @@ import (
 	"isrgrade/runner/toolchain/internal/recipe"
 )
 
-// Finding says whether the tools of one language are installed. [Tools.Survey] returns one for each
+// Finding reports whether the tools of one language are installed. [Tools.Survey] returns one for each
 // language.
 type Finding struct {
 	Language string

@@ -119,7 +119,7 @@ func (r *Run) when(command int, line outputLine) string {
 }
 
 // commandName returns the name of a command for use in a sentence. That is its verb, if no other command of the trace has the
-// same verb. Otherwise it adds the time and, if that is still ambiguous, an ordinal, as in "the 2nd FETCH at t=5".
+// same verb. Otherwise it adds the time and, if that is still ambiguous, an ordinal, such as "the 2nd".
 func (r *Run) commandName(command int) string {
 	this := r.Trace.Steps[command].Command
 	sameVerb, sameTime, position := 0, 0, 0

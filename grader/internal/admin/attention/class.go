@@ -38,7 +38,7 @@ type Summary struct {
 	GradedScore           *result.Points // the score before the instructor's override; nil without one
 	Override              string         // the instructor's note on the override
 	PointsSet             bool           // whether the override sets the score directly
-	// Reviewed says whether the instructor has checked the submission. Starter says whether the program prints the same output
+	// Reviewed reports whether the instructor has checked the submission. Starter says whether the program prints the same output
 	// as the starter code.
 	Reviewed, Starter bool
 }

@@ -65,7 +65,7 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 
 // CommandFacts returns the facts to store with a new command, which determine the entries that the command settles. They
 // consist of shown, which is what the reports show of the student, and of what the grade sheets have shown. The argument
-// accepts says whether the command has --accept.
+// accepts reports whether the command has --accept.
 //
 // Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
 // student has handed in again, and that the student is not in the last grade sheet. "Not in the sheet" is settled only if it is

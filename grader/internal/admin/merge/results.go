@@ -122,7 +122,7 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 }
 
 // mergeRollbacks returns the rollback to record for a student after the merge, and whether there is one. The argument takes
-// says whether the other folder's version won. Normally the result is the winning version's rollback. If the merge undoes the
+// reports whether the other folder's version won. Normally the result is the winning version's rollback. If the merge undoes the
 // losing version's rollback by keeping the newer files, the result has Reverted set. The instructor is then still told, because
 // the student may really have handed in the old files again.
 func mergeRollbacks(own, other version, takes bool) (manifest.Rollback, bool) {

@@ -106,7 +106,7 @@ func widestPointLabel(s *step, before *reference.View) int {
 // the time, because a linear axis could not show both short and long steps.
 func gapWidth(ms int64) int { return gapPerBit * bits.Len64(uint64(ms)) }
 
-// replyStatus says whether a reply is right, is wrong, or comes after the wrong reply, as one of the
+// replyStatus reports whether a reply is right, is wrong, or comes after the wrong reply, as one of the
 // status constants. The arguments first and last are the numbers of the reply's first and last output
 // line. The argument firstWrongLine is the number of the first output line that is wrong, or 0 if none is.
 func replyStatus(first, last, firstWrongLine int) string {
