@@ -12,7 +12,8 @@ import (
 // own pid how many processes the previous run had started.
 type pidCounter struct{ file *os.File }
 
-// openPIDCounter opens ns_last_pid. It returns the zero value if the kernel lacks the file.
+// openPIDCounter opens ns_last_pid, the kernel's file with the most recently assigned pid. If the file cannot be opened, it
+// returns the zero pidCounter, whose reset method does nothing.
 func openPIDCounter() pidCounter {
 	file, err := os.OpenFile("/proc/sys/kernel/ns_last_pid", os.O_RDWR, 0)
 	if err != nil {

@@ -98,7 +98,7 @@ var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 // run because the supervisor, not the kernel, enforces them.
 type timeLimits struct {
 	CPU, Wall time.Duration
-	Lines     int // the expected lines of output, after which a program must exit soon
+	Lines     int // the expected number of output lines; a program that has printed them must exit soon
 	Linger    time.Duration
 }
 

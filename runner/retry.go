@@ -87,7 +87,9 @@ func (r *retryRunner) Run(ctx context.Context, spec Spec, input []byte, limits L
 		return first, err
 	}
 	return r.classify(spec)(r.gate.runExclusive(func() (Outcome, error) {
-		if conclusive() { // another runner may have found meanwhile that the program blocks
+		// While this call waited for its turn, another runner may have found that the program blocks by itself. The timeout
+		// then needs no second attempt.
+		if conclusive() {
 			return first, nil
 		}
 		return runWith(limits)()

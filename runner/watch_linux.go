@@ -149,7 +149,8 @@ func (s *supervisor) checkLimits(p *program) (Ending, error) {
 	return s.checkBuild(held.UnlinkedBytes)
 }
 
-// measureProcesses measures the program's running processes, and updates its CPU time and scheduling delays.
+// measureProcesses returns the resource use of the program's running processes, with its files on tmpfs counted as memory.
+// It also updates, in p, the CPU time used and the time spent waiting for a CPU.
 func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 	reapedCPU, err := cpuTime(syscall.RUSAGE_CHILDREN)
 	if err != nil {

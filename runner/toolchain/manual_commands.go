@@ -48,7 +48,8 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 	}
 	commands := ShellCommands{Build: build.Expand(l.ManualBuild, values, sources), Run: build.Expand(l.ManualRun, values, sources)}
 	commands.Build = append(commands.Build, r.IncludeFlags(folder)...)
-	if l.ManualRun == "{./main}" { // an executable, or a script in an unknown language
+	// The file is started directly: it is an executable, or a script in an unknown language.
+	if l.ManualRun == "{./main}" {
 		commands.Run = withInterpreter(commands.Run[0])
 	}
 	commands.Run = slices.Concat(commands.Run, args)

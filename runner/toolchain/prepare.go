@@ -178,7 +178,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 		}
 		c.common.InCourse, c.common.Risks, c.common.SHA256 = check.InCourse, check.Risks(c.common.Risks), digest
 	}
-	// A failure to clean up does not change the result.
+	// Errors from removing the build folder or its cache are ignored below, because they do not change the result.
 	if err != nil {
 		_ = w.Temp.Remove()
 		return Compiled{common: c.common, inputs: c.inputs, err: failure.WithSubject(submission.Path, err)}

@@ -80,7 +80,8 @@ type Options struct {
 // Prepared is a program that can be run any number of times until Close.
 type Prepared struct {
 	Spec runner.Spec
-	// Launch holds the parts of Spec.Argv, for callers that start the program in another way.
+	// Launch is Spec.Argv split into the interpreter, its flags, the main file and the arguments, for callers that start the
+	// program in another way. It is zero for an executable.
 	Launch   driver.Launch
 	Language string // "Python", "Go", ...; "command" for an explicit command
 	// SHA256 is the submission's digest in hex. For a single file, it covers the file's bytes. For a

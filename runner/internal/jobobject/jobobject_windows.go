@@ -91,7 +91,8 @@ func (j Job) query(class int32, buffer unsafe.Pointer, size uintptr) error {
 	return nil
 }
 
-// Accounting is JOBOBJECT_BASIC_ACCOUNTING_INFORMATION. Times are in units of 100 ns.
+// Accounting holds the CPU time and the process counts of a job. It mirrors the Windows structure
+// JOBOBJECT_BASIC_ACCOUNTING_INFORMATION. Times are in units of 100 ns.
 type Accounting struct {
 	TotalUserTime, TotalKernelTime int64
 	_                              [2]int64
@@ -134,7 +135,7 @@ func (j Job) Resident(maxProcesses int) (int64, error) {
 	return sum, nil
 }
 
-// memoryCounters is PROCESS_MEMORY_COUNTERS.
+// memoryCounters mirrors the Windows structure PROCESS_MEMORY_COUNTERS, which describes the memory use of one process.
 type memoryCounters struct {
 	_              [2]uint32
 	_              uintptr

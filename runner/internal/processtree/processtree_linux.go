@@ -158,7 +158,7 @@ func readProcess(pid int) (p process, alive bool, err error) {
 const (
 	fieldState   = 0
 	fieldParent  = 1
-	fieldUser    = 11 // user time; then system time, and both times of reaped children
+	fieldUser    = 11 // user time; the next three fields are system time, and the user and system time of reaped children
 	fieldThreads = 17
 	fieldSize    = 20
 	fieldRSS     = 21

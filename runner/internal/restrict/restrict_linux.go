@@ -64,7 +64,8 @@ func NewSetpgidKey() (uint64, error) {
 	if _, err := rand.Read(random[:]); err != nil {
 		return 0, fmt.Errorf("make a key for process groups: %w", err)
 	}
-	// Only the upper 32 bits are set. The key is never 0, and is positive as an int.
+	// The lower 32 bits must be 0, because setpgid reads them as the group ID. The mask keeps the key positive as an int,
+	// and the "|1" keeps it from being 0, which would mean that there is no key.
 	return uint64(binary.NativeEndian.Uint32(random[:])&math.MaxInt32|1) << 32, nil
 }
 

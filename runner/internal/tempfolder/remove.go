@@ -54,7 +54,7 @@ func Empty(folder string) error {
 type emptier struct {
 	folder string
 	device uint64 // the device of folder; an entry on another device is a mount point
-	moved  int    // the last number used in the name of a moved folder
+	moved  int    // the number in the name of the nested folder that was last moved up into folder
 }
 
 // round removes the current entries of e.folder, and returns their number.

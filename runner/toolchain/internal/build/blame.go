@@ -68,7 +68,8 @@ func IsInMainOrItsModule(e *CompileError, blamed []string, main string) bool {
 // generatedLine matches what CMake's own Makefiles print about their progress and their failure.
 var generatedLine = regexp.MustCompile(`(?m)^(?:\[ *\d+%\] |\S*make\S*: \*\*\* |-- ).*\n`)
 
-// withoutGeneratedPaths reduces the output of CMake to the errors, and names the files as the student does.
+// withoutGeneratedPaths removes the status lines of CMake and make from a build's output, unless nothing else would remain.
+// It also makes the paths in the output relative to the program's folder.
 func withoutGeneratedPaths(output []byte, w workspace.Dir) []byte {
 	kept := generatedLine.ReplaceAll(output, nil)
 	if len(bytes.TrimSpace(kept)) == 0 {

@@ -22,7 +22,7 @@ type CompileError struct {
 	Outcome  runner.Outcome
 	Limits   runner.Limits // the limits under which the step ran
 	Version  string        // the compiler's version; may be empty
-	Unused   []string      // if the link failed, the sources in C and C++ that were left out
+	Unused   []string      // if linking failed, the C and C++ sources that were not part of the build
 	Remark   string        // a further hint, if any
 }
 

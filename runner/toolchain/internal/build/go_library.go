@@ -32,7 +32,7 @@ import (
 
 // goLibrary provides Go's compiled standard library to one build.
 type goLibrary struct {
-	Lock      *sync.Mutex // held while a layer is compiled, so that it is compiled once
+	Lock      *sync.Mutex // held while a part of the library (a goLayer) is compiled, so that it is compiled once
 	CacheRoot string      // "" means the user's cache folder
 	Compiler  installed.Tool
 	Progress  func(doing string) // may be nil
@@ -94,7 +94,8 @@ func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) (
 	}
 	var caches []string
 	layers := goLayersOf(w.Src)
-	if l.Build == l.Diagnostics.WarningBuild { // this build runs go vet
+	// The build that collects warnings runs go vet, so cache the results of go vet for the common packages too.
+	if l.Build == l.Diagnostics.WarningBuild {
 		layers = append(layers, goLayer{packages: layers[0].packages, command: l.Build})
 	}
 	for _, layer := range layers {

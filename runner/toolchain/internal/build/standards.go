@@ -48,7 +48,9 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 // [risk.Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
 // the online grader decides the grade.
 func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, built *Result) (recipe.Recipe, error) {
-	s := r.Language.Standards // ScriptFlags is the older standard; HostedFlags lists choices for the newer
+	// s.ScriptFlags selects the older standard, that of run_tests.sh. s.HostedFlags lists the candidates for the online
+	// grader's newer standard.
+	s := r.Language.Standards
 	var err error
 	built.Stats, err = b.Compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
 	// Stop if the compiler hit a limit, or if the program built and the newer standard cannot break it.

@@ -60,7 +60,8 @@ func (b Builder) withDownloadedPackages(ctx context.Context, w workspace.Dir, r 
 // the user's own (Builder.Local), Python may also read the packages installed with pip install --user.
 func (b Builder) WithTool(spec runner.Spec, t installed.Tool) runner.Spec {
 	spec.Read, spec.Env = append(spec.Read, t.Read...), slices.Concat(t.Env, spec.Env)
-	// Python reports user-site and user-base when it is asked where it is installed.
+	// The properties user-site and user-base are the folders of "pip install --user". Python prints them when it is asked
+	// where it is installed.
 	properties := t.Properties()
 	if site := properties["user-site"]; b.Local && filepath.IsAbs(site) && fileinfo.IsFolder(site) {
 		spec.Read = append(spec.Read, site)

@@ -23,7 +23,7 @@ import (
 // reject a program. The zero value stands for a program that is not in a course folder.
 type Check struct {
 	InCourse       bool
-	entryPointRisk string   // why the program is not the entry point, or ""
+	entryPointRisk string   // the warning that the course grades another file than the one checked, or ""
 	main           string   // the path of the main file; "" if it is not known
 	otherFiles     []string // the other files that the program uses, relative to the main file's folder
 	libraries      []string
@@ -49,7 +49,8 @@ func Examine(w workspace.Dir, r recipe.Recipe, path string, local bool) Check {
 	}
 	if len(r.Sources) > 0 {
 		check.findDependencies(filepath.Join(w.ProgramDir, r.Sources[0]), w.Src)
-	} else if main, err := filepath.Abs(path); err == nil { // a build tool such as Cargo chooses the sources
+	} else if main, err := filepath.Abs(path); err == nil {
+		// The recipe lists no sources, because a build tool such as Cargo chooses them. Start from the submission's path.
 		check.findDependencies(main, refs.Anywhere)
 	}
 	return check

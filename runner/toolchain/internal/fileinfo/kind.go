@@ -83,7 +83,8 @@ func IsDynamic(file string) bool {
 	return slices.ContainsFunc(f.Progs, func(p *elf.Prog) bool { return p.Type == elf.PT_INTERP })
 }
 
-// IsProgram reports whether head begins a script or an executable for this machine.
+// IsProgram reports whether head, the first bytes of a file, is the start of a script or of an executable that this machine
+// can run.
 func IsProgram(head []byte) bool {
 	kind := KindOf(head)
 	return kind == NativeFile || kind == ScriptFile

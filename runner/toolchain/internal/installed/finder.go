@@ -264,7 +264,8 @@ func RunUnconfined(ctx context.Context, dir, path string, args []string, env ...
 	return out.Bytes(), errs.Bytes(), nil
 }
 
-// FindFileOnly returns the first program of that name on the search path, with only its own file readable.
+// FindFileOnly returns the first program of that name on the search path, or the zero Tool. The result's Read field, which
+// lists what a confined program may read, has only the executable and not its installation.
 func (f *Finder) FindFileOnly(name string) Tool {
 	if paths := f.OnPath(name); len(paths) > 0 {
 		return Tool{Path: paths[0], Read: paths[:1]}

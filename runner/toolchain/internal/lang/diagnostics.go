@@ -17,7 +17,7 @@ const compileSupport = " -x c -O1 -fPIC -c -o {out}/support.o {out}/support.c"
 func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostics {
 	return Diagnostics{
 		EditSyntax:             edits,
-		QuickBuildReplacements: []string{" -O2 ", " -O0 -w "}, // old flags, new flags
+		QuickBuildReplacements: []string{" -O2 ", " -O0 -w "}, // a quick build replaces the first string with the second
 		ParseStack:             sourceline.NativeStack,
 		FindLoop:               sourceline.NativeLoop,
 		// With -fsanitize-undefined-trap-on-error, a failed check executes a trap instruction. The sanitizers then need

@@ -150,7 +150,7 @@ type Standards struct {
 type Diagnostics struct {
 	// ParseStack reads the runtime's stack traces. If it is nil, every known format is tried.
 	ParseStack sourceline.StackFormat
-	// FindLoop finds an endless loop.
+	// FindLoop finds the source line of an endless loop in a program of this language. It may be nil.
 	FindLoop sourceline.LoopFinder
 	// EditsInInterpreter enables the search for a small edit that fixes the program, run inside the
 	// interpreter. Only Python has it.

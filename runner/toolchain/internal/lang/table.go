@@ -16,7 +16,7 @@ import (
 // main file and {cc} for the path of that tool.
 func All() []Language { return slices.Clone(table()) }
 
-// table builds the rows only once, because every file of a submission is looked up in them.
+// table returns all languages. The list is built only once, because it is searched for every file of a submission.
 var table = sync.OnceValue(func() []Language {
 	rows := slices.Concat(Primary(), Secondary())
 	// Builds append to BuildEnv and RunEnv. Clip the slices, so that append copies them instead of writing to the shared

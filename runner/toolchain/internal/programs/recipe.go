@@ -50,7 +50,7 @@ func (p Program) CopyTo(w *workspace.Dir, folder string, choose SourceChoice) (r
 // sets, with which a failed build is retried. A module is a source without a main function.
 type SourceChoice struct {
 	IgnoreCMake bool     // ignore the sources that CMakeLists.txt names
-	Mixed       bool     // look for modules in both C and C++
+	Mixed       bool     // use the sources that the main file needs from both C and C++
 	AllModules  bool     // also compile the modules that the main file does not seem to use
 	Rejected    []string // sources to leave out, relative to the submission
 	Alone       bool     // compile the main file without any other source

@@ -146,7 +146,9 @@ func (r Recipe) CorrectIncludes(w workspace.Dir) ([]string, error) {
 	for _, file := range all {
 		text, changes := refs.WithPortableIncludes(w.Src, file, all)
 		if len(changes) == 0 || copied.WriteFile(fileinfo.Relative(w.Src, file), []byte(text), 0o644) != nil {
-			continue // a file that cannot be changed fails to compile as before
+			// Either the file needs no change, or it cannot be written. In that case the compiler reports the wrong
+			// #include.
+			continue
 		}
 		for _, change := range changes {
 			note := fmt.Sprintf("#include %s was read as %s. Correct it: Linux needs forward slashes and the exact letter case.", change[0], change[1])

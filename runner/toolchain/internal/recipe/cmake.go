@@ -92,7 +92,8 @@ func existingSources(folder string, files []string) []string {
 		if strings.Contains(file, unknownValue) {
 			return nil
 		}
-		if !l.HasHeaders() || slices.Contains(sources, path.Clean(file)) { // a header, a flag or a document
+		// Skip duplicates, and arguments that are not C or C++ sources, such as headers, flags and documents.
+		if !l.HasHeaders() || slices.Contains(sources, path.Clean(file)) {
 			continue
 		}
 		if info, err := root.Stat(file); err != nil || !info.Mode().IsRegular() {

@@ -21,7 +21,7 @@ import (
 // This file builds a project by running CMake. It learns the project's targets and executables from CMake's file API, the
 // JSON files that CMake writes into the build folder on request.
 
-// CMakeName is the Prepared.Language of a program that CMake builds.
+// CMakeName takes the place of the language name, as in toolchain.Prepared.Language, for a program that CMake builds.
 const CMakeName = "CMake"
 
 // ErrNotInProject reports that CMake has built no executable from a main file.

@@ -44,7 +44,8 @@ func CMakeProject(main, root string) (project string, found bool) {
 
 func addsSubdirectory(text, folder string) bool {
 	return slices.ContainsFunc(cmakeCommand.FindAllStringSubmatch(text, -1), func(command []string) bool {
-		added := path.Clean("/" + strings.Trim(cmakeArgument.FindString(command[2]), `"`)) // it may begin with a variable
+		// The command's first argument may begin with a CMake variable, so only the end of the path is compared.
+		added := path.Clean("/" + strings.Trim(cmakeArgument.FindString(command[2]), `"`))
 		return strings.EqualFold(command[1], "add_subdirectory") && strings.HasSuffix(added, "/"+filepath.ToSlash(folder))
 	})
 }

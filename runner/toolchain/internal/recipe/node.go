@@ -112,7 +112,8 @@ func (r Recipe) OtherScript(w workspace.Dir) (other string, isNamed bool) {
 	}
 	main := r.SourcePaths(w)[0]
 	if project, found := fileinfo.FindUpward(filepath.Dir(main), "package.json"); found && osfile.Within(project, w.Src) {
-		named, _ := namedByPackage(project) // a faulty package.json names nothing
+		// An invalid package.json is treated as if it named no main file.
+		named, _ := namedByPackage(project)
 		named = slices.DeleteFunc(named, func(name string) bool {
 			return !filepath.IsLocal(name) || !fileinfo.IsFile(filepath.Join(project, name))
 		})

@@ -146,7 +146,7 @@ func withCompilers(tool lang.Language, languages []lang.Language) Recipe {
 	return r
 }
 
-// MakefileName is the Prepared.Language of a program that make builds.
+// MakefileName takes the place of the language name, as in toolchain.Prepared.Language, for a program that make builds.
 const MakefileName = "Makefile"
 
 func makefileNames() []string { return []string{"GNUmakefile", "makefile", "Makefile"} }

@@ -70,7 +70,7 @@ func Modules(root string, used []string, l lang.Language) []string {
 // test is dropped if a regular file has the same name, so that an old version cannot hide an error in the current one.
 func byLikelihood(root, main string, files []string) []string {
 	included := Referenced(main, root).WithoutMain()
-	hasHeader := map[string]bool{} // by stem
+	hasHeader := map[string]bool{} // keyed by the file name without its extension
 	for _, header := range fileinfo.FilesBelow(root, fileinfo.Recursive, lang.IsHeader) {
 		hasHeader[fileinfo.Stem(filepath.Base(header))] = true
 	}

@@ -53,7 +53,7 @@ func CompetingHeaders(root string, sources []string) (pairs [][2]string) {
 	return pairs
 }
 
-// An include is a name in an #include line, and the header that is taken for it.
+// An include is a name in an #include line, together with the header file that the name was resolved to.
 type include struct {
 	name, header string
 	folder       IncludeFolder // zero if the header is found relative to the including file, and so needs no flag

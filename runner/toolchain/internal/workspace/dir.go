@@ -126,7 +126,8 @@ func (w Dir) CheckPathsStayInside(argv []string) error {
 	return nil
 }
 
-// MoveInto moves the whole copy into a new subfolder.
+// MoveInto moves the copy of the submission from w.Src into a new subfolder of w.Src with the given name, and updates
+// w.ProgramDir.
 func (w *Dir) MoveInto(name string) error {
 	temporary, inner := filepath.Join(w.Root, "package"), filepath.Join(w.Src, name)
 	if err := errors.Join(os.Rename(w.Src, temporary), os.Mkdir(w.Src, 0o755), os.Rename(temporary, inner)); err != nil {
