@@ -36,8 +36,9 @@ func NewTrack(track *cases.Track) *Track {
 	return d
 }
 
-// unwrittenStage returns the stage that a program with this mistake has not begun, or "". A stage's LeftOut lists
-// the mistakes of such a program, and a nameless entry with the stage's id omits all of the stage's rules.
+// unwrittenStage returns the id of the stage whose rule is missing in a program with this mistake, or "" if the mistake is not
+// a missing rule. A stage lists such mistakes in its field LeftOut. In addition, a nameless entry with the stage's id stands
+// for omitting all of the stage's rules.
 func unwrittenStage(track *cases.Track, metadata *reference.Metadata) string {
 	for _, stage := range track.Stages {
 		if slices.Contains(stage.LeftOut, metadata.ID) || metadata.Nameless && stage.ID == metadata.ID {

@@ -7,10 +7,11 @@ import "slices"
 // hypothesis itself.
 type move func(stuck *ScoredHypothesis) []ScoredHypothesis
 
-// Values for the first argument of exchangeMove.
+// dropNone and dropOne tell exchangeMove how many mutations to drop from a hypothesis before it adds one.
 const dropNone, dropOne = 0, 1
 
-// moves returns the moves that the search's effort (Reach) allows, cheapest first.
+// moves returns the ways to change a hypothesis on which hill climbing is stuck, cheapest first. The search's effort (s.Reach)
+// decides which of them are included.
 func (s *Search) moves() []move {
 	cheap := []move{s.exchangeMove(dropNone, nonDecoys), s.exchangeMove(dropOne, nonDecoys)}
 	switch s.Reach {

@@ -25,7 +25,7 @@ type Run struct {
 // ScoredHypothesis is a hypothesis together with its loss, which measures how far the output that it predicts
 // is from the program's output in the runs.
 type ScoredHypothesis struct {
-	// Set is the hypothesis, under the earlier name of its type.
+	// Set is the hypothesis that was scored. The embedded field keeps the earlier name of the type [Hypothesis].
 	Set
 	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int

@@ -33,8 +33,8 @@ func (s *Search) successors(base *ScoredHypothesis, from pool) []Hypothesis {
 	return s.successorCache[key]
 }
 
-// successiveHalving returns the candidates that reproduce every run, if there are any. Otherwise it returns
-// the candidates that survive all rounds.
+// successiveHalving selects the best candidates without scoring each on every run. If some candidates reproduce every run, it
+// returns those. Otherwise it narrows them down in rounds, each of which keeps the best on a sample of the short runs.
 func (s *Search) successiveHalving(base *ScoredHypothesis, all []candidate) []Hypothesis {
 	var best []Hypothesis
 	sieve := s.sieveAround(base)

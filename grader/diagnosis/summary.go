@@ -48,7 +48,7 @@ func (e *Engine) worthNaming(named Hypothesis, mutation Mutation, certain bool, 
 	switch {
 	case entry.Nameless || !e.isBegunUpTo(named, e.exercise.Stages[0].ID):
 		return false
-	case entry.isMissingRule(): // Unwritten is the id of the rule's stage
+	case entry.isMissingRule(): // entry.Unwritten is the id of the stage that introduces the missing rule
 		return !certain || e.isBegunUpTo(named, entry.Unwritten)
 	default:
 		return certain || len(notBegun) <= 1 || !slices.Contains(notBegun, entry.Stage)

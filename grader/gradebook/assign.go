@@ -31,7 +31,8 @@ func (f *filler) assign(results []result.Result) {
 			}
 		}
 	}
-	for i, result := range slices.Concat(f.NoProgram, f.Gone) { // students who handed in something, such as text
+	// These students have no program in the class's folder, but did hand in something, so they must not get a zero.
+	for i, result := range slices.Concat(f.NoProgram, f.Gone) {
 		for _, at := range f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: result.ID, Name: result.Name}) {
 			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), f.withoutProgram[at] || i < len(f.NoProgram)
 		}

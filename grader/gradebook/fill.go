@@ -35,7 +35,7 @@ type filler struct {
 
 // fill copies the sheet's text, replacing the cells whose points change.
 func (f *filler) fill() (Filling, error) {
-	text, copied := []byte{}, 0 // copied is an offset in the old text
+	text, copied := []byte{}, 0 // copied is the offset up to which the old text has been handled
 	var rows []*row
 	for at := range f.sheet.list.Students {
 		r := f.newRow(at)

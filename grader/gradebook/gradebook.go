@@ -198,7 +198,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	decimals, isUniform := s.decimals(at, sheetMax)
 	f.filling.HasExportedNumbers = isUniform
 	if f.filling.IsMoodle {
-		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // in hundredths
+		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // the precision of the sheet's grades, in hundredths of a point
 	}
 	f.assign(results)
 	if f.accepted, err = f.rowsNamed("--accept", options.Accept); err != nil {

@@ -90,7 +90,7 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 // score an earlier fill or verification left in that column. It returns the headers of the columns with a higher count than
 // the column being filled.
 func (f *filler) otherColumns(rows []*row) (titles []string) {
-	scores := map[string]int{} // by the id of the column
+	scores := map[string]int{} // for each column id, the number of students whose final score is there
 	for _, r := range rows {
 		if r.scoreIs(r.person.Base) {
 			scores[f.columnID]++

@@ -100,7 +100,8 @@ const (
 
 const copyHint = "If you did write that code, check that it runs at all, and whether it changes a copy, such as a loop variable or a struct that was assigned by value."
 
-// newBehavior describes a list of edits that all produce the same output, the likeliest first.
+// newBehavior returns the report's description of a fault that has no name. The edits are wrong rules that all produce the
+// same output, the likeliest first. The first one gives the description, and others may be listed as possible causes.
 func (p *pass) newBehavior(edits []reference.Edit, notBegun string) result.Behavior {
 	best := edits[0]
 	behavior := result.Behavior{Rule: best.Rule, Does: p.translate(best.Does), Should: p.translate(best.Should), NotBegun: notBegun}

@@ -44,7 +44,8 @@ func (p *pass) reduce(ctx context.Context, failing *trial.Run, allowed func(*cas
 	return newCounterexample(&smallest, minimal), nil
 }
 
-// reduceRun is like reduce, but returns the run and the value for Counterexample.Minimal.
+// reduceRun is like reduce, but returns the run on the reduced trace, and how small that trace is known to be:
+// [result.OneMinimal] or [result.Reduced].
 func (p *pass) reduceRun(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
 	reducer := reduce.Reducer{Exercise: p.exercise, Experimenter: p.Experimenter, Allowed: allowed, Wanted: wanted}
 	smallest, minimal, err := reducer.Reduce(ctx, *failing)

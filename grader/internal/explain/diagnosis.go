@@ -34,7 +34,7 @@ type Diagnosis struct {
 	residualEvidence *result.Evidence // the evidence to attach to the case that Remaining.Example names
 }
 
-// AddTo returns a scored result with the diagnosis.
+// AddTo returns a copy of r, a result that is already scored, with the findings of the diagnosis filled in.
 func (d Diagnosis) AddTo(r result.Result) result.Result {
 	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]result.Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
 	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen

@@ -14,7 +14,8 @@ import (
 // maxStderrLines is how many of the last lines of standard error are kept.
 const maxStderrLines = 10
 
-// maxReasoned is how many commands before the wrong one have their reasoning in the evidence of a case.
+// maxReasoned limits the notes that explain the steps of a failed case. The evidence has them for the command with the wrong
+// reply, and for at most this many commands before it.
 const maxReasoned = 25
 
 // EvidenceOf collects what a person needs to understand a failed run.

@@ -33,8 +33,9 @@ var tracesOfFaults = &analysis{
 // maxCandidateTraces limits the traces on which the program is run to show one fault.
 const maxCandidateTraces = 3
 
-// isolate returns the condition for a trace to trigger one of the diagnosed mutations and none of the others.
-// Without it, two mistakes that cancel each other could pass for one that the program does not make.
+// isolate returns the condition that an example trace for the given mutation must meet: it triggers that mutation, and none of
+// the other diagnosed ones. Without this condition, two mistakes that cancel each other could be taken for a mistake that the
+// program does not make.
 func (p *pass) isolate(mutation diagnosis.Mutation) diagnosis.Isolation {
 	others := slices.DeleteFunc(p.Engine().SplitCompounds(p.Engine().Faults(p.named)), func(m diagnosis.Mutation) bool { return m == mutation })
 	return p.Engine().Isolate(diagnosis.Hypothesis{mutation}, p.named, others)
@@ -44,7 +45,8 @@ func (p *pass) mutationOf(claim result.Claim) diagnosis.Mutation {
 	return diagnosis.Mutation{Entry: p.Engine().Find(claim.ID), Way: claim.Way}
 }
 
-// addClaimTraces looks for a trace for each claim, and moves the claims that get one to the front.
+// addClaimTraces looks for a trace that shows each named mistake (claim) in the program. It moves the claims for which it
+// finds one to the front of the slice.
 func (p *pass) addClaimTraces(ctx context.Context, claims []result.Claim) error {
 	var shown, others []result.Claim
 	for _, claim := range claims {
@@ -129,8 +131,9 @@ func setTrace(c *result.Claim, trace *result.Counterexample) {
 	}
 }
 
-// addBehaviorTraces sets the Counterexample of each behavior, which the edit of the same index causes. If the
-// edit never acts alone, the trace is one on which it at least changes the output.
+// addBehaviorTraces sets the Counterexample of each behavior; behaviors[i] is the report's description of edits[i]. It prefers
+// a trace that triggers the edit and no other diagnosed mutation. If it finds none, it takes one on which the edit at least
+// changes the output.
 func (p *pass) addBehaviorTraces(ctx context.Context, behaviors []result.Behavior, edits diagnosis.Hypothesis) error {
 	for i, edit := range edits {
 		trace, err := p.find(ctx, p.isolate(edit), diagnosis.Example{})

@@ -116,7 +116,7 @@ func (x *Exercise) brokenRule(judged gen.Rule, step judgedStep) result.Rule {
 	}
 }
 
-// KeptSteps counts, by the id of a rule, the replies that keep it in runs on [Exercise.RuleCases].
+// KeptSteps takes a program's runs on [Exercise.RuleCases], and returns for each rule id how many replies obey that rule.
 func (x *Exercise) KeptSteps(runs []trial.Run) map[string]int {
 	kept := map[string]int{}
 	for id, steps := range x.stepsOfRules(runs) {

@@ -173,7 +173,8 @@ func (p *pass) needsNoLaterStage(stage string, trace *cases.Trace) bool {
 	return !p.needsAny(p.laterRules(stage), trace)
 }
 
-// withinStage returns a predicate for the traces that need no rule of a later stage, unless original needs it.
+// withinStage returns a function that reports whether a trace needs no rule of a stage after the given one. It restricts the
+// reduction of the trace original, so the later rules that original already needs are allowed.
 func (p *pass) withinStage(stage string, original *cases.Trace) func(*cases.Trace) bool {
 	rules := slices.DeleteFunc(p.laterRules(stage), func(rule int) bool { return p.needsAny([]int{rule}, original) })
 	return func(trace *cases.Trace) bool { return !p.needsAny(rules, trace) }

@@ -19,7 +19,8 @@ type Sheets struct {
 	Outputs      []string          `json:"written_sheets,omitempty"`   // the digests of the files that "grades fill" wrote
 }
 
-// A Sheet is what one grade sheet shows.
+// A Sheet holds what was learned from reading one grade sheet: the status of each submission, the entries for the list "Needs
+// your attention", and the rows.
 type Sheet struct {
 	Statuses map[string]Status
 	Entries  []Entry

@@ -81,7 +81,7 @@ func (f Folder) HasState() bool {
 // of earlier releases, which wrote no marks, count as finished.
 type Mark string
 
-// The marks.
+// These are the marker files, one for each kind of work that can be left unfinished.
 const (
 	Unfinished Mark = "unfinished" // a batch or merge has begun to store results, and has not written its reports
 	Deciding   Mark = "deciding"   // a quick command, such as decide or merge, has begun to change the decisions

@@ -38,8 +38,8 @@ type Journal struct {
 type Position struct {
 	Offset         int64
 	length         int
-	KeyDigest      [sha256.Size]byte // Key.Digest
-	SettingsDigest [sha256.Size]byte // Key.WithoutContent().Digest
+	KeyDigest      [sha256.Size]byte // the hash of the record's whole key
+	SettingsDigest [sha256.Size]byte // the hash of the key without the digest of the submission's files
 	Key            Key
 	GraderDigest   string // Key.Grader, the digest of the isrgrade executable
 	IsJudgeError   bool   // whether the grader itself failed on the submission

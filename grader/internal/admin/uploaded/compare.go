@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A Score is the final score of a submission, or of a student who has points without one.
+// A Score is the final score of a submission, or of a student who has no submission but was given points.
 type Score struct {
 	ID, Name    string
 	Members     []students.Member // the members of a group, if they are known

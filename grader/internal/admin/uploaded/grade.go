@@ -73,8 +73,8 @@ func (b Base) IsChanged(cell Grade) bool {
 // Has reports whether the cell holds one of the grades in the base.
 func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.shows) }
 
-// HasSurvived reports whether the cell has the grade that the last write was to replace. Either the upload was skipped, or
-// the platform has undone it, as a late policy does.
+// HasSurvived reports whether the cell still has the old grade that "grades fill" last replaced. Then either the filled sheet
+// was not uploaded, or the platform has undone the change, as a late policy does.
 func (b Base) HasSurvived(cell Grade) bool {
 	return len(b) > 1 && cell.Points != nil && cell.shows(b[1])
 }

@@ -130,7 +130,7 @@ func (rows Rows) Updater() func(Row) Row {
 				old = known
 			}
 		}
-		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored no base
+		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored only the grade, and no [Base]
 			old.Base = Base{*old.Grade}
 		}
 		old = old.inColumn(row.Column)

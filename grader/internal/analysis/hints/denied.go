@@ -60,7 +60,8 @@ func hiddenPath(line string, spec runner.Spec) string {
 
 func isDenied(r *trial.Run) bool { return r.Denied != nil }
 
-// deniedBySandbox returns the hint about a denial, and whether it applies.
+// deniedBySandbox reports whether the sandbox denied the program something in a run, such as reading a file. If so, it returns
+// a hint that says what is forbidden and how to allow reading.
 func deniedBySandbox(r *trial.Run) (string, bool) {
 	const rules = "the sandbox denied something: a program may not open sockets (Python's multiprocessing does), write outside its working folder, or read other files"
 	switch {

@@ -21,7 +21,8 @@ const (
 // A check returns a hint, and reports whether a run shows the error that it describes.
 type check func(r *trial.Run) (string, bool)
 
-// unless returns a check that applies general only to the runs in which specific finds nothing.
+// unless combines two checks so that a run does not get both hints. The returned check finds nothing in a run to which the
+// specific check applies, and otherwise returns the result of the general check.
 func unless(specific, general check) check {
 	return func(r *trial.Run) (string, bool) {
 		if _, found := specific(r); found {

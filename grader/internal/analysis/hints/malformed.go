@@ -104,7 +104,8 @@ func emptyEntry(r *trial.Run) (string, bool) {
 	return what + " has an empty entry", true
 }
 
-// showsCauseOfFlaw reports whether the run gets a more specific hint than that of [malformedLine].
+// showsCauseOfFlaw reports whether a run has a malformed reply whose cause another check recognizes, such as a missing field.
+// That check's hint is more specific than the hint of [malformedLine].
 func showsCauseOfFlaw(r *trial.Run) bool {
 	if _, found := flawIn(r); !found {
 		return false

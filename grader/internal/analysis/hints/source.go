@@ -60,7 +60,8 @@ var (
 	closeListener = regexp.MustCompile(`(?m)^[^/\n]*\bstdin(?:\s*\.\w+` + callArguments + `)*\s*\.(?:on|once|addListener)\(\s*["'\x60]close\b`)
 )
 
-// waitsForClose detects a silent Node.js program that works through a pipe, but not with a file as its input.
+// waitsForClose detects a Node.js program that prints nothing because it waits for the event "close" of standard input.
+// Node.js emits that event for a pipe, but not for a file, which is what the program gets.
 func (s source) waitsForClose(r *trial.Run) (string, bool) {
 	if !isSilent(r) {
 		return "", false

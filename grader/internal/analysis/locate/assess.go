@@ -128,7 +128,7 @@ func (a *assessment) firstFailure(ctx context.Context, cases []int) int {
 // ruleVerdicts records which of the exercise's rules a program keeps (held) and which it breaks. The maps are keyed by rule id.
 type ruleVerdicts struct {
 	held, broken map[string]bool
-	kept         map[string]int // the number of replies that keep the rule
+	kept         map[string]int // for each rule, the number of the program's replies that obey it
 }
 
 func (a *assessment) judgeRules(ctx context.Context, edits []edit, exact bool) *ruleVerdicts {

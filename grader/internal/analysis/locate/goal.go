@@ -50,7 +50,7 @@ type Target struct {
 // was found. Files are relative to the program's folder.
 type Findings struct {
 	Locations  []result.Location
-	Divergence *result.Divergence // a wrong variable, or nil
+	Divergence *result.Divergence // a variable of the program that was seen to have a wrong value, or nil
 	Note       string             // why edits were not tried, for the report
 	// OutOfTime is set if the search for an edit reached its deadline, and OutOfCPU if it used up its CPU time.
 	OutOfTime, OutOfCPU bool
@@ -113,7 +113,8 @@ func (g Goal) targetCases() []int {
 	return indices
 }
 
-// faultOf returns the key of the fault that a trace shows, or "".
+// faultOf takes an index in g.Cases. If that case is the report's example of a fault, it returns the fault's key from
+// g.Faults, and otherwise "".
 func (g Goal) faultOf(trace int) string {
 	if trace < 0 || trace >= len(g.Faults) {
 		return ""

@@ -31,7 +31,7 @@ type pythonRequest struct {
 	CPU float64 `json:"cpu"`
 	// Writable lists the folders that an edited program may change.
 	Writable   []string `json:"writable"`
-	AllowEdits bool     `json:"allow_edits"` // see [Goal]
+	AllowEdits bool     `json:"allow_edits"` // set by check --allow-edits; see [Goal.AllowEdits]
 }
 
 type pythonTrace struct {
@@ -93,7 +93,8 @@ func referenceState(fields []reference.Field, simulator reference.Simulator) map
 		case field.Broker == reference.OfPartition, field.Broker == 0 && field.Name == reference.LabelLEO: // 0 is the leader
 			state[field.Name] = []int64{row[i]}
 		case field.Broker > 0 && field.Base > 1:
-			// Base is the number of values that a field takes. A field with just one is used only by mistakes.
+			// field.Base is the number of different values that the field can take. A field with only one value is left out,
+			// because only mutants use it.
 			state["follower "+field.Name] = append(state["follower "+field.Name], row[i])
 		}
 	}

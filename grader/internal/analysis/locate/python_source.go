@@ -44,7 +44,7 @@ type pythonQuestion struct {
 }
 
 type pythonReply struct {
-	Edit      *edit // nil at the end of a round
+	Edit      *edit // the next edit that fixes a trace; nil if the round has no more
 	Rejected  *int
 	OutOfTime bool `json:"out_of_time"`
 }

@@ -42,7 +42,7 @@ func subjectOf(before, after string) string {
 		return result.SubjectType
 	case loopWord.MatchString(both):
 		return result.SubjectLoop
-	case conditionWord.MatchString(both) && added != "? ?": // ?? chooses a default value
+	case conditionWord.MatchString(both) && added != "? ?": // an added ?? operator supplies a default, and is no condition
 		return result.SubjectCondition
 	case isName(old) && isName(added), old == "" && (added == "self ." || added == "this ."):
 		return result.SubjectName

@@ -107,7 +107,8 @@ type pass struct {
 	line  func(f textFile, line int) bool
 }
 
-// order returns the passes, the likeliest first. An edit belongs to the first pass that selects it.
+// order returns the order in which edits are tried, as a list of passes that begins with the edits most likely to be a fix. An
+// edit that several passes select is tried only in the first of them.
 func (t *textSource) order() []pass {
 	upTo := func(rank int) func(sourceedit.Rule) bool {
 		return func(r sourceedit.Rule) bool { return r.Rank <= rank }
@@ -127,7 +128,8 @@ func (t *textSource) order() []pass {
 	near := func(f textFile, line int) bool {
 		return slices.ContainsFunc(f.lines[max(0, line-2):min(line+1, len(f.lines))], related.MatchString)
 	}
-	suspected := func(f textFile, line int) bool { // a warning can be on the line after the fault
+	// The line before a suspect line counts too, because a compiler's warning can point to the line after the fault.
+	suspected := func(f textFile, line int) bool {
 		return slices.ContainsFunc(t.Suspects, func(l result.Location) bool { return l.File == f.name && (l.Line == line || l.Line == line+1) })
 	}
 	return []pass{

@@ -13,7 +13,7 @@ import (
 // on.
 
 const (
-	maxRenumbered = 30  // the most commands of a trace that gets new numbers; nobody follows a longer one by hand
+	maxRenumbered = 30  // a trace with more commands keeps its numbers, since nobody works through it by hand
 	maxShrunkTime = 99  // times are scaled up only if no time or duration in the trace exceeds this
 	timeStep      = 10  // the pause that is inserted between commands that had the same time
 	timeUnit      = 100 // the smallest factor by which times are scaled up

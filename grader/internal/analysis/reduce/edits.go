@@ -26,7 +26,7 @@ func repairTrace(model *reference.Model, config reference.Config, commands []ref
 	kept := make([]reference.Command, 0, len(commands))
 	for _, command := range commands {
 		if repairCommand(validator, model.Grammar.Verbs[command.Verb].Args, &command) {
-			validator.Take(&command) // later commands are checked as following this one
+			validator.Take(&command) // record the command, since the validity of later ones depends on it
 			kept = append(kept, command)
 		}
 	}

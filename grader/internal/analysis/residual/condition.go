@@ -20,8 +20,8 @@ const (
 	// poolSeed and poolSize define the pool of random traces on which a condition is tested. Those that meet the condition
 	// serve as trials, and the others as controls.
 	poolSeed, poolSize = 46, 800
-	// A condition that holds for more than maxPercent of the pool is useless. One that holds for more than
-	// broadPercent is reported only if at least minBroadFailPercent of its trials fail.
+	// A condition that holds for more than maxPercent of the pool's traces is too general to be useful. One that holds for
+	// more than broadPercent is reported only if the program fails at least minBroadFailPercent of the trials.
 	maxPercent, broadPercent, minBroadFailPercent = 85, 70, 75
 	// The program is run at most maxRuns times, batchSize traces at a time.
 	maxRuns, batchSize = 150, 4
@@ -58,7 +58,7 @@ type Search struct {
 // Confirmed is a condition with its evidence.
 type Confirmed struct {
 	*gen.Condition
-	Failed, Trials int // the number of trials that failed, and of all trials
+	Failed, Trials int // the program was run on Trials traces that meet the condition, and failed Failed of them
 	Controls       int // the number of traces without the condition that were run; all passed
 }
 

@@ -18,7 +18,8 @@ const (
 	lineLength limits.Quantity = "the length of a line"
 )
 
-// A kind describes the sizes of one quantity.
+// A kind describes one quantity of the input, such as a time or the number of brokers: up to which size it is ordinary, and
+// how a report refers to it.
 type kind struct {
 	id string
 	// ordinary is the greatest size that a short example of a wrong rule may need. A failure is blamed on the size only if it

@@ -53,7 +53,7 @@ type Search struct {
 	shows func(*trial.Run) bool // reports whether a run shows the failure under study; set by Shrink
 }
 
-// Try implements [trial.Experimenter].
+// Try runs the program on the traces, and appends the runs to s.Runs. It implements [trial.Experimenter].
 func (s *Search) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) ([]trial.Run, error) {
 	runs, err := s.Experimenter.Try(ctx, hidden, traces...)
 	s.Runs = append(s.Runs, runs...)
