@@ -90,7 +90,7 @@ func fitWord(values []FittedValue, fields []Arg, word string) ([]FittedValue, bo
 	return values, true
 }
 
-// name returns the value's name in messages.
+// name returns what messages call this value: its label, or the name of its Kind if it has no label.
 func (a *Arg) name() string {
 	if a.Label != "" {
 		return a.Label

@@ -1,6 +1,6 @@
 package reference
 
-// maxColumns is the preferred maximum width of a line of an explanation.
+// maxColumns is the width above which [Fold] splits one step of the explanation of a command into two lines.
 const maxColumns = 78
 
 // Fold formats one step of the explanation of a command as "reason: effect". If that is wider than maxColumns, it

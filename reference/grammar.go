@@ -35,7 +35,7 @@ type HeaderLine struct {
 	Example string // a valid line, shown in error messages
 }
 
-// Verb is a kind of command: "t=100 READ 6 offset 4".
+// Verb describes the syntax of one kind of command, such as READ in the trace line "t=100 READ 6 offset 4".
 type Verb struct {
 	Name string
 	Args []Arg // Command.Args[i] is the value of Args[i]
@@ -47,7 +47,8 @@ type Verb struct {
 	Example   string // a valid command with its time, shown in error messages
 }
 
-// Shape is a kind of reply line. Every line begins with t=TIME; Fields follow.
+// Shape describes the syntax of one kind of reply line. Every such line consists of t=TIME, followed by the values that
+// Shape.Fields describes.
 type Shape struct {
 	Name   string // the name of this kind of line in messages
 	Fields []Arg  // Line.Values holds the values of these fields, in order

@@ -51,7 +51,8 @@ func (m *Model) parseMutation(name string) (Mutation, error) {
 	return Mutation{Entry: entry, Variant: variant}, nil
 }
 
-// NameOf returns the name that ParseMutations accepts for a variant of a mistake.
+// NameOf returns the name that ParseMutations accepts for a variant of a mistake: the id alone for variant 0, the main
+// form, and otherwise the id and the number, as in "id/2".
 func NameOf(id string, variant int) string {
 	if variant == 0 {
 		return id

@@ -133,7 +133,8 @@ func appendElement(text []byte, c *Config, kind Kind, value int64) []byte {
 	return strconv.AppendInt(text, c.Brokers[value], 10)
 }
 
-// appendScalar appends a value stored in one number, which may be a packed list.
+// appendScalar appends the text of a value that is stored in a single int64. That includes a list of brokers that
+// [PackBrokers] has packed into one number.
 func appendScalar(text []byte, c *Config, arg *Arg, value int64) []byte {
 	switch {
 	case arg.Kind == Keyword:

@@ -47,8 +47,8 @@ func (r *autoRunner) chooseLevel(ctx context.Context) (err error) {
 	return err
 }
 
-// Confinement describes the chosen level, and first chooses one if necessary. If that fails, it
-// reports LevelNone, which is always available.
+// Confinement describes the level of confinement at which programs run. If no run has chosen a level yet, it chooses the
+// strongest available one. If that fails, it reports LevelNone, which is always available.
 func (r *autoRunner) Confinement() Confinement {
 	if err := r.chooseLevel(r.openCtx); err != nil {
 		return confinementAt(LevelNone, err.Error())

@@ -75,7 +75,8 @@ func (s *supervisor) checkBuildAtEnd(r *runReport) error {
 	if r.Stopped != withinLimits {
 		return nil
 	}
-	ending, err := s.checkBuild(0) // no process is left to hold a deleted file open
+	// The size of the deleted files that are still open is 0, because all processes of the run have ended.
+	ending, err := s.checkBuild(0)
 	r.Stopped = ending
 	return err
 }

@@ -57,7 +57,7 @@ func (r *confinedRunner) Run(ctx context.Context, spec Spec, input []byte, limit
 	return newOutcome(measured, files.outputs, limits)
 }
 
-// Close stops the supervisor. The runner can be used again afterwards.
+// Close stops the supervisor, the process that watches confined programs. The runner can be used again afterwards.
 func (r *confinedRunner) Close() error {
 	if r.sandbox == nil {
 		return nil

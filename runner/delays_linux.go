@@ -33,7 +33,8 @@ func (w *delayTracker) add(now map[int]time.Duration) {
 	w.lastDelays, w.sum = now, w.sum+longest
 }
 
-// pollDelays measures the scheduling delays of the given processes, if it is time to.
+// pollDelays adds the time that the given processes have waited for a CPU to p.delays. It does nothing until the program
+// has run for firstDelaysAfter, and then measures at most once per nextDelaysAfter.
 func (s *supervisor) pollDelays(p *program, pids []int) error {
 	now := time.Now()
 	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.delays.nextMeasurement) {

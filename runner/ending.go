@@ -20,7 +20,7 @@ const (
 	MemoryLimit                // Limits.Memory was exceeded
 	OutputLimit                // more than Limits.Stdout bytes were written to stdout or stderr
 	ProcessLimit               // Limits.Processes was exceeded
-	ScratchLimit               // Limits.Scratch was used up
+	ScratchLimit               // the program used up the space for files that Limits.Scratch allows
 )
 
 // withinLimits is the result of a check that finds no limit exceeded. The program may still be running.

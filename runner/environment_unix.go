@@ -26,8 +26,8 @@ func environment(spec Spec, scratch string) []string {
 	return env
 }
 
-// searchPath appends the command's folder to the system path, so that an interpreter finds its
-// companion tools.
+// searchPath returns the value of PATH for a program: systemPath, followed by dir, the folder of the command, unless it
+// is already listed. An interpreter then finds the tools that are installed next to it.
 func searchPath(dir string) string {
 	if slices.Contains(strings.Split(systemPath, ":"), dir) {
 		return systemPath

@@ -17,7 +17,8 @@ func anonymousFile(name string) (*os.File, error) {
 	return os.NewFile(uintptr(fd), name), nil
 }
 
-// inputFile returns a sealed file, so that a program cannot change its input.
+// inputFile returns a file in memory that holds input, for use as stdin. The file is sealed (see memfd_create(2)), so
+// that the program cannot change it.
 func inputFile(input []byte) (*os.File, error) {
 	f, err := anonymousFile("stdin")
 	if err != nil {

@@ -19,7 +19,8 @@ import (
 // paused. A multithreaded runtime exceeds it at startup, and is paused for the duration of one poll.
 const maxNewTasks = 1
 
-// taskCounter reads the machine's number of processes and threads in constant time.
+// taskCounter reads the total number of tasks (processes and threads) on the machine from /proc/loadavg. That takes
+// constant time, however many tasks there are.
 type taskCounter struct{ file *os.File }
 
 func newTaskCounter() (taskCounter, error) {
@@ -36,8 +37,8 @@ func (c taskCounter) count() (int, error) {
 	return parseTasks(text[:n])
 }
 
-// parseTasks parses the number after the slash in /proc/loadavg, as in "0.20 0.18 0.12 1/80
-// 11206".
+// parseTasks returns the number of tasks on the machine, given the line in /proc/loadavg. It is the number after the
+// slash: 80 in "0.20 0.18 0.12 1/80 11206".
 func parseTasks(line []byte) (int, error) {
 	fields := bytes.Fields(line)
 	if len(fields) < 4 {

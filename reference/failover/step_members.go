@@ -31,7 +31,7 @@ func (e *execution) actOnMembers(action Action) {
 		if b := e.broker(); e.rules.Unclean(b.Clean) {
 			b.Eligible = false
 		}
-	case ForceJoinISR: // used only by mistakes
+	case ForceJoinISR: // only wrong rules from the catalogue use this action
 		if !e.broker().InISR {
 			e.joinISR()
 		}

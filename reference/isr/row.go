@@ -78,7 +78,7 @@ func appendRow(_ *Config, s *State, row []int64) ([]int64, bool) {
 	return row, true
 }
 
-// setRow is the inverse of appendRow.
+// setRow overwrites s with the state that appendRow flattened into the numbers in row.
 func setRow(_ *Config, s *State, row []int64) {
 	const replicaLen, batchLen = 7, 2
 	s.HW, row = row[0], row[1:]

@@ -27,7 +27,7 @@ func (r *Rules) restart(c *Config, s *State) {
 func (r *Rules) Step(c *Config, s *State, command Command, reply *Reply) bool {
 	rest := r.perform(r.stepsOf(command.Kind), c, s, &command)
 	prints := len(rest) > 0
-	for len(rest) > 0 { // rest[0] is Print
+	for len(rest) > 0 { // perform stops at each Print step, so rest begins with one
 		r.print(c, s, command.Time, reply)
 		rest = r.perform(rest[1:], c, s, &command)
 	}
@@ -214,7 +214,8 @@ func (r *Rules) print(c *Config, s *State, t int64, reply *Reply) {
 			reply.ISR = append(reply.ISR, c.Replicas[i])
 		}
 	}
-	reply.WritesAccepted = r.AcceptsWrites(c, r.JudgedISR(s)) // JudgedISR is normally the ISR's size
+	// JudgedISR returns the size of the ISR. It is a rule so that a wrong rule can substitute an outdated size.
+	reply.WritesAccepted = r.AcceptsWrites(c, r.JudgedISR(s))
 }
 
 // Run executes the commands from the start and returns one reply per STATUS.

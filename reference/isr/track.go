@@ -100,7 +100,7 @@ func step(c *Config, s *State, rules *Rules, command *reference.Command, reply *
 	var typed Command
 	typed.read(command)
 	rest := rules.perform(rules.stepsOf(typed.Kind), c, s, &typed)
-	for len(rest) > 0 { // rest[0] is Print
+	for len(rest) > 0 { // perform stops at each Print step, so rest begins with one
 		rules.printGeneric(c, s, typed.Time, reply)
 		rest = rules.perform(rest[1:], c, s, &typed)
 	}

@@ -6,7 +6,8 @@ import (
 	"isrgrade/reference"
 )
 
-// view returns the HW, each replica's LEO and the values that the rules compare.
+// view returns the state for display: the HW, each replica's LEO, and each follower's lastCaughtUpTime, lastFetchTime
+// and lastFetchLeaderLEO.
 func view(_ *Config, s *State) reference.View {
 	v := reference.View{Facts: []reference.Fact{numberFact("HW", s.HW)}}
 	for i := range s.Replicas {
@@ -37,6 +38,6 @@ func numberFact(name string, value int64) reference.Fact {
 
 func timeFact(name string, ms int64) reference.Fact {
 	fact := numberFact(name, ms)
-	fact.Past = true // a display also shows how long ago it was
+	fact.Past = true // marks the value as a past time, so that a display also shows how long ago it was
 	return fact
 }

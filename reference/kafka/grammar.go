@@ -176,7 +176,8 @@ const (
 	pendingSigns = " +-" // the sign that STATUS prints before the brokers of a pending change, indexed by ChangeKind
 )
 
-// isPendingText reports whether text has the form that appendPending writes.
+// isPendingText reports whether text is well-formed as the pending change of the ISR that STATUS prints, such as "none",
+// "+7" or "-6,7".
 func isPendingText(text string) bool {
 	if text == pendingNone {
 		return true

@@ -103,7 +103,7 @@ type State struct {
 	Version  int64 // the version of the partition's state (Kafka's partition epoch), or Unknown before the first LEADER
 	Replicas Set
 	ISR      Set          // the ISR as the controller last committed it, without the pending change
-	Pending  Change       // the change of the ISR that waits for the controller
+	Pending  Change       // the change of the ISR that the leader has proposed and the controller has not yet decided
 	Request  Request      // the latest request to the controller
 	Epochs   []EpochStart // the first offset of each leader epoch, sorted; both the epochs and the offsets increase
 	Waiting  []Produced   // the appends that are not yet answered, oldest first

@@ -29,8 +29,8 @@ const (
 // equal states have equal rows.
 const slotUnused, slotUsed = 0, 1
 
-// fields describes each number in a row. The partition's own values come first, then the slots for
-// State.Epochs and State.Waiting, then the values of each broker.
+// fields describes each number in a row, which is a State flattened into a []int64. The partition's own values come
+// first, then the slots for State.Epochs and State.Waiting, then the values of each broker.
 func fields(c *Config) []reference.Field {
 	leo := offsetField("LEO")
 	// All other offsets are measured from the leader's log end offset, so this field needs only one value.
@@ -57,7 +57,8 @@ func fields(c *Config) []reference.Field {
 	return all
 }
 
-// appendFields appends fields that belong to the given broker, or to reference.OfPartition.
+// appendFields appends fields to all, and sets the Broker of each to the given one. For fields of the whole partition,
+// broker is reference.OfPartition.
 func appendFields(all []reference.Field, broker int, fields ...reference.Field) []reference.Field {
 	for _, field := range fields {
 		field.Broker = broker
@@ -136,7 +137,7 @@ func appendBrokerRow(s *State, broker int, row []int64) []int64 {
 		f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO, reference.Bit(f.BrokerEpoch != Unknown), epoch)
 }
 
-// rowReader consumes the numbers of a row from left to right.
+// rowReader reads the numbers of a row (a State flattened into a []int64) one at a time, from left to right.
 type rowReader []int64
 
 func (r *rowReader) next() int64 {

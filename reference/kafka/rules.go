@@ -14,7 +14,8 @@ type Rules struct {
 	Applies func(s *State, version int64) bool
 	// ReplicasAfter returns the partition's replicas after a LEADER command. listed is the command's list of replicas.
 	ReplicasAfter func(s *State, listed Set) Set
-	// Cancels reports whether a LEADER command with this leader epoch cancels the pending change.
+	// Cancels reports whether a LEADER command with this leader epoch cancels the pending change, which is the change of
+	// the ISR that the leader has proposed and the controller has not yet decided.
 	Cancels func(s *State, epoch int64) bool
 	// Resets reports whether a LEADER command with this leader epoch resets the state of the followers.
 	Resets func(s *State, epoch int64) bool

@@ -8,7 +8,7 @@ import (
 // Set is a bit set of brokers. Bit i stands for the broker at index i in Config.Brokers.
 type Set uint64
 
-// SetOf returns the set of the given indices.
+// SetOf returns the set of the brokers with the given indices in Config.Brokers.
 func SetOf(brokers ...int) Set {
 	var set Set
 	for _, broker := range brokers {

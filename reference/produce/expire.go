@@ -86,7 +86,7 @@ func (r *Rules) expireProducer(e *execution, i int) {
 // removes it from the waiting list.
 func (r *Rules) expireConsumer(e *execution, i int) {
 	consumer := e.state.Consumers[i]
-	available := r.Served(r.Readable(e.state), &consumer) // the number of records below the HW
+	available := r.Served(r.Readable(e.state), &consumer) // the number of records from the consumer's offset up to the HW
 	records, answered := r.AtEndOfWait(available)
 	if answered {
 		e.answerConsumer(r.ExpiryTime(consumer.Deadline, e.command.Time), &consumer, None, records) // None means no error

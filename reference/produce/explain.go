@@ -138,8 +138,8 @@ func (x *explainer) explainConsume() {
 	x.explainMin(Consumer{ID: command.ID, Offset: command.Offset, Min: command.Min}, otherwise)
 }
 
-// explainMin compares the records that a consumer can read with its min. otherwise says what happens
-// if there are too few.
+// explainMin adds a line that compares the number of records that a consumer can read with the minimum that it asked
+// for. The argument otherwise is the text that says what happens if there are too few.
 func (x *explainer) explainMin(consumer Consumer, otherwise string) {
 	available := x.state.HW - consumer.Offset
 	relation, effect := ">=", "it is answered"

@@ -85,7 +85,8 @@ type Consumer struct {
 	Readable int64
 }
 
-// Unset is the value of Consumer.Readable until a rule sets it.
+// Unset is the initial value of Consumer.Readable. It stays under the correct rules, because only a mistake stores an
+// offset in that field.
 const Unset = -1
 
 // State is all that the leader knows between two commands.

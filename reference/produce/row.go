@@ -127,7 +127,7 @@ func (s *State) arrivalRank(arrival int64) int64 {
 	return rank
 }
 
-// setRow is the inverse of appendRow.
+// setRow overwrites s with the state that appendRow flattened into the numbers in row.
 func setRow(_ *Config, s *State, row []int64) {
 	const partitionLen, followerLen, producerLen, consumerLen = 3, 5, 8, 6
 	s.HW, s.Resigned, s.Replicas[Leader].LEO = row[0], row[1] == 1, row[2]

@@ -61,7 +61,8 @@ type Rules struct {
 	Due func(deadline, t int64) bool
 	// Earlier reports whether timer a expires before timer b.
 	Earlier func(a, b Timer) bool
-	// ExpiryTime returns the time printed for a deadline that is noticed at time t.
+	// ExpiryTime returns the time to print in the answer to a request that timed out. t is the time of the command at
+	// which the leader notices that the deadline has passed.
 	ExpiryTime func(deadline, t int64) int64
 	// TimeoutError returns the error for a producer that timed out.
 	TimeoutError func(c *Config, s *State, p *Producer) Error

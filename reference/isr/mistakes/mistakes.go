@@ -77,7 +77,7 @@ func (m Mistake) AllVariants() []Mistake {
 // Notes is unused.
 type Seen struct{ Implementations, Notes int }
 
-// String formats both counts for debugging. It returns "" if both are zero.
+// String formats s.Implementations and s.Notes for debugging. It returns "" if both are zero.
 func (s Seen) String() string {
 	if s == (Seen{}) {
 		return ""

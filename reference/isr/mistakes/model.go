@@ -45,7 +45,7 @@ func prior(m Mistake, all []Mistake) int {
 	return slices.Min(priors)
 }
 
-// unwrittenStages returns entries that model programs whose first stages are not written yet. Each
+// unwrittenStages returns entries that model a program in which the stage 1-log or 2-fetch is not implemented yet. Each
 // has the id of its stage, and is marked Nameless so that it is never reported as a mistake.
 func unwrittenStages() []catalogueEntry {
 	unwritten := func(stage, field string, apply mutator) catalogueEntry {

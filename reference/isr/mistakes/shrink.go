@@ -286,7 +286,8 @@ func leaderCheckedToo(r *isr.Rules) {
 		}
 		leader, copyIndex := s.Replicas[isr.Leader], len(s.Replicas)
 		s.Replicas = append(s.Replicas, leader)
-		s.Replicas[isr.Leader].InISR = false // the appended copy already counts toward the ISR size
+		// The copy of the leader in s.Replicas counts toward the ISR size, so the original must not count as well.
+		s.Replicas[isr.Leader].InISR = false
 		late := leaves(c, s, copyIndex, t)
 		s.Replicas[isr.Leader], s.Replicas = leader, s.Replicas[:copyIndex]
 		return late

@@ -166,12 +166,13 @@ func afterAppendUndone() Mistake {
 	}
 }
 
-// removeRecords shortens the log by as many records as the request had.
+// removeRecords shortens the leader's log by the number of records that the request p appended.
 func removeRecords(s *produce.State, p *produce.Producer) {
 	s.Replicas[produce.Leader].LEO -= p.Records
 }
 
-// truncateToBase cuts the log back to the request's first record.
+// truncateToBase removes the records of the request p, and all later records, from the leader's log. p.Base is the
+// offset of the request's first record.
 func truncateToBase(s *produce.State, p *produce.Producer) {
 	s.Replicas[produce.Leader].LEO = min(s.LeaderLEO(), p.Base)
 }

@@ -93,7 +93,7 @@ func wrongBaseOffsets() []mutator {
 	return variants
 }
 
-// wrongRequiredOffsets returns decoys for the HW that a producer waits for.
+// wrongRequiredOffsets returns decoys that vary the offset that the HW must reach before a waiting producer is answered.
 func wrongRequiredOffsets() []mutator {
 	var variants []mutator
 	for _, need := range []func(leo, n int64) int64{
@@ -147,7 +147,8 @@ func wrongRefusals() []mutator {
 
 var errorsAfterAppend = []produce.Error{produce.NotEnoughReplicasAfterAppend, produce.NotEnoughReplicas}
 
-// wrongImmediateErrors returns decoys that fail a request that did not have to wait.
+// wrongImmediateErrors returns decoys for an acks=all request that does not have to wait for the HW. They answer it with
+// an error if the ISR is smaller than some bound.
 func wrongImmediateErrors() []mutator {
 	var variants []mutator
 	for _, bound := range sizeBounds[1:] {

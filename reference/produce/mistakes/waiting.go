@@ -14,7 +14,8 @@ func waiting() []Mistake {
 	return slices.Concat(whichReplicas(), requiredOffset(), answerOrder())
 }
 
-// whichReplicas returns the mistakes about which replicas must have the records.
+// whichReplicas returns the mistakes about which replicas must have a producer's records before its acks=all request is
+// answered.
 func whichReplicas() []Mistake {
 	return []Mistake{
 		acksAllAtOnce(),
@@ -140,7 +141,7 @@ func acksAllWholeLog() Mistake {
 	}
 }
 
-// requiredOffset returns the mistakes about the HW that a request waits for.
+// requiredOffset returns the mistakes about the offset that the HW must reach before a waiting producer is answered.
 func requiredOffset() []Mistake {
 	return []Mistake{requiredIsLast(), requiredIsFirst(), requiredStrict()}
 }

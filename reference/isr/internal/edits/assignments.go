@@ -47,8 +47,8 @@ type assignment struct {
 	when   placement // at which point of a FETCH the assignment runs; only moveEdit changes this
 }
 
-// perform evaluates the value in env. It stores the result in the leader's state or in follower,
-// depending on the target.
+// perform executes the assignment. It evaluates a.value in env, combines the result with the old value of a.target as
+// a.op says, and stores it in a.target. The target is a variable of either the leader's state or the given follower.
 func (a assignment) perform(env *scope, follower *isr.Replica) {
 	target := a.target.address(env.state, follower)
 	*target = a.op.combine(*target, env.eval(a.value))
@@ -137,7 +137,8 @@ func (e assignmentEdit) describe() reference.Edit {
 	d.Should = fmt.Sprintf("It should %s.", correct.infinitive())
 	if e.wrong.op == opSkip {
 		d.Does = fmt.Sprintf("%s it did not change %s", site.where, correct.target)
-		d.MayBeCopy = e.site == storeFollowerLEO // the program may have updated a copy of the follower
+		// A program that updates only a copy of the follower's state also seems to leave the follower's LEO unchanged.
+		d.MayBeCopy = e.site == storeFollowerLEO
 		return d
 	}
 	d.Does = fmt.Sprintf("%s it %s", site.where, e.wrong.pastTense())
@@ -178,7 +179,8 @@ func assignmentEdits() []edit {
 	return edits
 }
 
-// mutateAssignment returns the assignments that differ in one part from the correct one at a site.
+// mutateAssignment returns wrong versions of the correct assignment at the given site. Each is a small change, such as
+// another value or another target.
 func mutateAssignment(site assignmentSite) []assignment {
 	correct := correctAssignments[site]
 	var mutants []assignment
@@ -195,7 +197,7 @@ func mutateAssignment(site assignmentSite) []assignment {
 			mutate(func(a *assignment) { a.op, a.value = opSet, termOf(v) })
 		}
 		return mutants
-	case storeLeaderLEO: // an APPEND involves no follower
+	case storeLeaderLEO: // this assignment is made at an APPEND, so no follower's variable can appear in it
 		targets, values = nil, []variable{now, leaderLEO}
 	}
 	// Replacing opRaise with opSet alone would change nothing, because the correct times never decrease. That

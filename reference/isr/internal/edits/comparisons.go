@@ -127,8 +127,8 @@ func (e comparisonEdit) apply(r *isr.Rules) {
 	p.install(r, e.field())
 }
 
-// describe returns the text for a report. Prior says how likely the edit is, and Effect marks a text
-// that describes the program's behaviour rather than its code.
+// describe returns what a report says about the edit: what the program does, and what it should do. In the result, Prior
+// says how likely the edit is, and Effect marks a text that describes the program's behaviour rather than its code.
 func (e comparisonEdit) describe() reference.Edit {
 	site, correct := comparisonSites[e.site], correctComparisons[e.site]
 	d := reference.Edit{

@@ -30,7 +30,8 @@ type interpreter struct {
 	branch      branch
 }
 
-// branch is the outcome of the caught-up rule.
+// branch says which branch a FETCH took in the caught-up rule, the if statement that updates the follower's
+// lastCaughtUpTime (see [interpreter]).
 type branch uint8
 
 const (

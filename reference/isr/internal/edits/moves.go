@@ -14,7 +14,8 @@ import (
 // lastFetchLeaderLEO and lastFetchTime. These edits move one or more of the three assignments before
 // or into the if statement, put them under another condition, or remove them.
 
-// placement says when, during a FETCH, an assignment is performed.
+// placement says at which point of a FETCH, or under which condition, a program performs an assignment. The branches in
+// the names of the constants are those of the caught-up rule (see [interpreter]).
 type placement uint8
 
 const (
@@ -76,7 +77,7 @@ func (p placement) String() string {
 	}[p]
 }
 
-// prior estimates how likely a student is to choose the placement.
+// prior estimates how likely a student is to put an assignment at this point of a FETCH, or under this condition.
 func (p placement) prior() int {
 	switch p {
 	case beforeCaughtUpRule:

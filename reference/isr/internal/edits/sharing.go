@@ -30,8 +30,8 @@ func describeSharing(rule, name string) reference.Edit {
 	}
 }
 
-// shareVariables returns a function that makes each FETCH copy these variables from the fetching
-// follower to all followers.
+// shareVariables models a program that keeps one value of each given variable for all followers. It returns a change to
+// the rules that makes each FETCH copy these variables from the fetching follower to all followers.
 func shareVariables(variables ...variable) func(*isr.Rules) {
 	return func(r *isr.Rules) {
 		remember := r.Remember
