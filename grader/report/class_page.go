@@ -49,7 +49,8 @@ type indexView struct {
 // person identifies a submission and links to its page.
 type person struct {
 	Name, ID, Href string
-	ShowID         bool // whether the name alone is ambiguous in the class
+	// ShowID is set if the page must show the id too, because the name alone is ambiguous in the class.
+	ShowID bool
 }
 
 // concernView is one thing that the instructor should check, with the students that it affects.

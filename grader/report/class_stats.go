@@ -93,7 +93,7 @@ func byFrequency(groups groupsByKey) []group {
 	return all
 }
 
-// stageDistribution counts the submissions at each score level of a stage.
+// stageDistribution counts how many submissions earned none, under half, at least half, or all of a stage's points.
 type stageDistribution struct {
 	ID, Title string
 	Counts    [numLevels]int

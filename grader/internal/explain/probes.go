@@ -42,7 +42,9 @@ func loadProbes(track *cases.Track) ([]trial.Case, error) {
 		if err != nil {
 			return nil, err
 		}
-		if trace = track.Open.Adapt(trace); trace != nil { // avoid what the exercise leaves unspecified
+		// Adapt the trace so that it does not depend on behavior that the dialect leaves unspecified. Skip it if that is
+		// impossible.
+		if trace = track.Open.Adapt(trace); trace != nil {
 			probes = append(probes, trial.NewCase(cases.Case{Name: name, Trace: trace}))
 		}
 	}

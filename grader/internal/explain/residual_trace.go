@@ -22,7 +22,8 @@ var traceOfResidual = &analysis{
 	},
 }
 
-// maxResidualTraces limits the random traces that are run to isolate the residual.
+// maxResidualTraces limits the random traces that are run in search of a failure that none of the named mistakes explains.
+// Such failures are called the residual.
 const maxResidualTraces = 24
 
 // isolateResidual looks for the smallest trace on which the program fails although none of the named
@@ -46,7 +47,8 @@ func (p *pass) isolateResidual(ctx context.Context, named diagnosis.Hypothesis, 
 	return p.alignResidual(ctx, named, parsed, runs)
 }
 
-// alignResidual rewrites p.Remaining if it describes a field that is not wrong on trace.
+// alignResidual makes p.Remaining, the description of the unexplained failures, agree with their example, trace. If the
+// output field that it describes is not wrong on the first unexplained line of that trace, it writes a new description.
 func (p *pass) alignResidual(ctx context.Context, named diagnosis.Hypothesis, trace *cases.Trace, runs []trial.Run) error {
 	run, err := p.runCached(ctx, trace)
 	if err != nil {
@@ -83,7 +85,8 @@ func (p *pass) residualTrace(ctx context.Context, named diagnosis.Hypothesis, ru
 	return p.reduce(ctx, failing, triggersNone, nil)
 }
 
-// runRandom runs the program on up to maxResidualTraces random traces that are allowed.
+// runRandom runs the program on up to maxResidualTraces random traces for which the function allowed returns true. It runs
+// nothing if the budget of runs is spent.
 func (p *pass) runRandom(ctx context.Context, allowed func(*cases.Trace) bool) ([]trial.Run, error) {
 	var traces []*cases.Trace
 	for _, trace := range p.Engine().Random(0) { // the first batch of random traces

@@ -15,7 +15,8 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// courseReply matches a reply in the course's dialect. Its groups are the ISR and the trailing blanks.
+// courseReply matches a reply in the format of the online course "Build Kafka". Its two submatches are the ids in the ISR
+// and the trailing blanks.
 var courseReply = regexp.MustCompile(`^t=\d+ isr=([\d,]+) hw=\S+ leo=\S+ writable=\w+([ \t]*)\r?$`)
 
 // RunRisks returns the risks in a program's output: the reasons for which the online course "Build Kafka" may
@@ -49,7 +50,8 @@ func (x *Exercise) RunRisks(runs []trial.Run) []result.Risk {
 	return risks
 }
 
-// failsCourseTest reports whether the course's script would reject a run. The script ignores exit codes.
+// failsCourseTest reports whether a run fails one of the online course's own tests. A wrong exit code alone does not count,
+// because the course's test script ignores it.
 func failsCourseTest(r trial.Run) bool {
 	return r.Public && r.Failed() && r.JudgeErr == nil && !hints.OnlyExitCodeIsWrong(&r)
 }
@@ -62,8 +64,8 @@ func endsWithBlanks(line string) bool {
 	return match != nil && match[2] != ""
 }
 
-// unorderedLine returns a line whose ISR is not ascending, or "" if the program keeps to one of the two
-// allowed orders: ascending, or that of the header. It prefers a short line that is in neither.
+// unorderedLine returns an output line whose ISR is not sorted by id. It returns "" if the program always sorts the ISR by
+// id, or always lists it in the order of the trace's header. It prefers a short line that is in neither order.
 func unorderedLine(runs []trial.Run) string {
 	var neither, unsorted string
 	keepsHeaderOrder := true

@@ -26,11 +26,12 @@ var brokenRules = &analysis{
 	},
 }
 
-// ruleReductions limits the runs that shorten the trace of the first broken rule.
+// ruleReductions is how many times the program may be run to shorten the example trace of the first rule that it breaks.
 const ruleReductions = 10
 
-// judgeProgram runs the program on the rule cases and judges the rules. It returns nil if no rule could be judged. If
-// the suite is a selection, the rules of later stages stay untested.
+// judgeProgram runs the program on the cases from RuleCases, and returns for each rule of the exercise whether the program
+// keeps it. It returns nil if no rule could be judged. A broken rule is reported as untested if its stage comes after the
+// last one that the suite tests.
 func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
 	runs, err := p.tryCases(ctx, p.RuleCases())
 	if err != nil {

@@ -38,7 +38,9 @@ func (p *pass) reduceSmallest(ctx context.Context, runs []trial.Run) (*result.Co
 func smallestFailure(runs []trial.Run) *trial.Run {
 	stage := trial.FirstFailedStage(runs)
 	return shortestRun(runs, func(r trial.Run) bool {
-		failsOnlyStrictly := r.Public && slices.Equal(r.NormalizedLines, r.Expected) // a course's tests compare exactly
+		// Public cases, a course's own tests, are compared exactly. They can therefore fail on details of the format alone,
+		// although the normalized output is right.
+		failsOnlyStrictly := r.Public && slices.Equal(r.NormalizedLines, r.Expected)
 		return r.Stage == stage && isReducible(r) && !failsOnlyStrictly
 	})
 }

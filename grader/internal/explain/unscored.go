@@ -39,7 +39,7 @@ var unusualIDs = [...][12]int64{
 	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
 }
 
-// smallIDs replaces unusual ids that have no part in a failure.
+// smallIDs are simple broker ids. They replace the unusualIDs in a failing trace if the failure does not depend on the ids.
 var smallIDs = [...]int64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12}
 
 // unscoredCases returns the stored long traces, followed by enough random ones to reach unscoredTraces. It
@@ -128,7 +128,8 @@ func (p *pass) tryUnscored(ctx context.Context, scored []trial.Run) error {
 	return nil
 }
 
-// inAnyOrder returns a pass whose traces may list the replicas in any order, as the unscored traces do.
+// inAnyOrder returns a copy of p that does not require a trace's header to list the replicas in ascending order, because the
+// unscored traces do not. It returns p itself if the dialect has no such requirement.
 func (p *pass) inAnyOrder() *pass {
 	if !listsIDsAscending(p.exercise) {
 		return p

@@ -26,7 +26,7 @@ type List struct {
 	participants      keyColumn
 }
 
-// Student is a row that has an id.
+// Student is one student of a roster or grade sheet. It is read from a row that has an id, a login or an email address.
 type Student struct {
 	Row              table.Row
 	DisplayID        string   // the first of the student's ids, exactly as the table writes it

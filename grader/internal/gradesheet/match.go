@@ -253,7 +253,8 @@ func (m Matcher) moodle(s Submission, item downloadname.Item) Match {
 	if members := m.list.groupMembers(item.Name); len(members) > 0 {
 		return Match{Students: members, ByGroupName: true}
 	}
-	// A worksheet with groups but without names cannot confirm that the number is a participant's.
+	// If the worksheet has a group column but no names, the number in the download's name may be a group's number that
+	// equals a participant's by coincidence. There is no name to check it against, so reject the match.
 	if len(person.Students) == 1 && idColumns != nil && m.list.columns.groups != nil && m.list.Students[person.Students[0]].Name == "" {
 		return Match{Note: "no row has the group " + item.Name}
 	}

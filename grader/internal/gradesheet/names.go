@@ -40,7 +40,8 @@ func parseName(text string) personName {
 	lower := strings.ToLower(text)
 	add(words(strings.NewReplacer("ä", "ae", "ö", "oe", "ü", "ue", "ß", "ss", "å", "aa", "æ", "ae", "ø", "oe").Replace(lower)), 1)
 	add(words(strings.NewReplacer("ß", "ss", "ø", "o", "ł", "l", "đ", "d", "ı", "i").Replace(lower)), 1)
-	// Require two words here. Otherwise "Anna Иванова" and "Anna Петрова" would both become "anna".
+	// The last variant drops all non-ASCII characters, and is kept only if two words remain. Otherwise "Anna Иванова" and
+	// "Anna Петрова" would both become "anna".
 	add(words(strings.Join(strings.FieldsFunc(text, isNotASCII), "")), 2)
 	return n
 }

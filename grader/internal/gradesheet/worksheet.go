@@ -101,8 +101,8 @@ func (l *List) participantRows() []table.Row {
 	return rows
 }
 
-// findByPosition fills in the columns of w that were not found by title. It looks for the maximum or the
-// scale, which can be recognized by its cells, and locates the other columns relative to that one.
+// findByPosition fills in the columns of w that were not found by title. It looks for the column with the maximum grade or
+// the grading scale, which can be recognized by its cells, and locates the other columns relative to that one.
 func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	// The column of the maximum has the same number in every row. Search from the right, because the
 	// group and grade columns, which come before it, may look like that too. It is the third column at the earliest.
@@ -188,8 +188,8 @@ func anyCell(rows []table.Row, at int, fits func(string) bool) bool {
 	return slices.ContainsFunc(rows, func(row table.Row) bool { return fits(row.Text(at)) })
 }
 
-// isMaximum reports whether a column has the same number in every row, and the column before it could
-// hold grades.
+// isMaximum reports whether a column looks like that of the maximum grade: it has the same number in every row, and the
+// column before it could hold grades.
 func isMaximum(rows []table.Row, at int) bool {
 	_, isNumber := ParseNumber(rows[0].Text(at))
 	return isNumber && isConstant(rows, at) && !anyCell(rows, at-1, func(grade string) bool {

@@ -63,8 +63,8 @@ func (p Part) candidates(renamed bool) []Candidate {
 	return candidates
 }
 
-// shownParts returns the parts whose sources a report shows. A part without a program is replaced by its
-// copy without .txt extensions, if it has one.
+// shownParts returns the parts (folders, files and unpacked archives) whose source code a report shows. If a part has no
+// program, but has a copy in which files such as leader.py.txt were renamed to leader.py, that copy is shown instead.
 func (a attempt) shownParts() []Part {
 	parts := slices.Clone(a.parts)
 	for i, part := range parts {

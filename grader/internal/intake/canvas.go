@@ -75,7 +75,8 @@ func newCanvasNames(items []dirItem) canvasNames {
 // parse picks the interpretation of an item's name that agrees with the other names.
 func (n canvasNames) parse(item dirItem) (downloadname.Item, nameMatch) {
 	parses := downloadname.Canvas(item.name)
-	if len(parses) > 0 && item.isDir { // an archive that was unpacked in place
+	// A folder with the name of a Canvas file is taken to be an uploaded archive that was unpacked in place.
+	if len(parses) > 0 && item.isDir {
 		parses = parses[:1]
 	}
 	count := len(parses)

@@ -75,7 +75,9 @@ type Choice struct {
 	// program. It omits the products that print no replies, or only the starter's.
 	ProductScores []result.Points
 
-	failsBesideStarter *Candidate // if the starter was chosen, the likeliest program that crashes or does not build
+	// failsBesideStarter is set only if the chosen program is the unchanged starter code. It is the most likely solution
+	// among the other programs that crash or do not build, so that its errors can be shown instead.
+	failsBesideStarter *Candidate
 }
 
 // FirstMaySuffice reports whether the caller can save time by running the first candidate on all cases before calling
@@ -112,8 +114,8 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 	if own := s.ownProgram(trials); own >= 0 && !trials[best].beats(trials[own]) {
 		best = own
 	}
-	// If no program built from source shows work, prefer one that this machine cannot run. It may be the real solution, so
-	// grading anything else would be unfair.
+	// If the best program is a prebuilt binary, or prints no replies other than the starter's, prefer one that this machine
+	// cannot run. It may be the real solution, so grading anything else would be unfair.
 	unsupported := slices.IndexFunc(trials, func(t Trial) bool { return t.Unsupported != "" })
 	noWork := !trials[best].showsWork() || s.Candidates[best].IsPrebuilt()
 	if unsupported >= 0 && noWork && !s.Candidates[unsupported].isMinor() {
@@ -166,8 +168,8 @@ func (t Trial) beats(other Trial) bool {
 	return t.Answers && !other.Answers
 }
 
-// tryProducts scores each product of a candidate's build, and returns the trial of the best one. It returns
-// the zero Trial if there are not several products, or if none answers.
+// tryProducts scores each product (executable or main class) of a candidate's build, and returns the trial of the best one.
+// It returns the zero Trial if there are not several products, or if none prints replies.
 func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error) {
 	products := tester.Products(ctx, c)
 	var trials []Trial
@@ -217,7 +219,8 @@ func (s Staged) tryAll(ctx context.Context, tester Tester, score bool) ([]Trial,
 // too.
 func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score bool) ([]Trial, error) {
 	trials := make([]Trial, len(candidates))
-	var working []int // the indexes of the candidates that show work
+	// working holds the indexes of the candidates that print replies other than those of the starter code.
+	var working []int
 	for i, candidate := range firstN(candidates, maxTried) {
 		if candidate.isMinor() && slices.ContainsFunc(trials, func(t Trial) bool { return t.Right }) {
 			continue

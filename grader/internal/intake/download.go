@@ -33,7 +33,9 @@ func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
 		return "", nil, fmt.Errorf("make a folder for the submissions: %w", err)
 	}
 	var leftOut []string
-	generated := fileFilter{tree: treeOf(nil)} // recognizes the links that tools make, which need no note
+	// All links in the archive are left out. This filter recognizes those that tools generate, which the note about omitted
+	// files need not list.
+	generated := fileFilter{tree: treeOf(nil)}
 	unpacker := archive.NewUnpacker(archive.Limits{Packed: maxDownloadPacked, Unpacked: maxDownloadUnpacked, Items: maxDownloadItems})
 	unpacker.OnBadItem = func(name string, _ *archive.RefusedError) { leftOut = append(leftOut, name) }
 	err = unpacker.UnpackExcept(file, folder, func(item archive.Item) bool {

@@ -56,8 +56,10 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 // groups). In the second case, up to half of the items may be ordinary submissions that lie beside the downloads.
 func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
 	class, err := readLayout(folder, items)
-	maxStrays := len(items) / 2       // with more items that are not downloads, the folder is probably a plain class
-	if class.Layout == canvasLayout { // sections named like CS_101_2026_tue are easily mistaken for Canvas files
+	maxStrays := len(items) / 2 // with more items that are not downloads, the folder is probably a plain class
+	// Downloads of course sections with names like CS_101_2026_tue are easily mistaken for Canvas files. Read such a folder
+	// as sections instead, but only if every item in it is a download.
+	if class.Layout == canvasLayout {
 		maxStrays = 0
 	} else if class.Layout != PlainLayout {
 		return class, err

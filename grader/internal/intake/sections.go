@@ -133,11 +133,12 @@ func isPackedDownload(file string) bool {
 	return false
 }
 
-// unpack unpacks a section into a temporary folder, and finds the download in it.
+// unpack unpacks the zipped download of one course section into a temporary folder, and finds the submissions in it.
 func (c *Class) unpack(packed section, skip SkipFunc) section {
 	folder, notes, err := c.Unpack(packed.zip)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
-		return section{dirItem: packed.dirItem} // it is graded as one submission, whose report gives the reason
+		// A refused archive is graded as a single submission, whose report then says why it was refused.
+		return section{dirItem: packed.dirItem}
 	} else if err != nil {
 		return section{err: err}
 	}

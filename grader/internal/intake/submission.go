@@ -17,11 +17,12 @@ type Submission struct {
 	ID string // unique in its class
 	// SharedID is set if the student has different submissions in several sections of the class. ID then starts with the
 	// section's name, as in "tue/501", and SharedID is the plain id, "501".
-	SharedID     string
-	Name         string   // "" if the platform's download does not give it
-	Email        string   // "" if the platform's download does not give it
-	Members      []Member // the group's members, if the platform names them
-	DownloadName string   // the name in the class's folder of the first upload of the latest attempt
+	SharedID string
+	Name     string   // "" if the platform's download does not give it
+	Email    string   // "" if the platform's download does not give it
+	Members  []Member // the group's members, if the platform names them
+	// DownloadName is the name that one of the uploads has in the class's folder: the first upload of the latest attempt.
+	DownloadName string
 	Uploads      []Upload // the earliest first
 	// Replaced lists the names of uploads that were replaced by a later upload of the same file.
 	Replaced []string

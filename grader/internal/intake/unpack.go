@@ -85,7 +85,8 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 	slices.SortStableFunc(others, func(a, b int) int { return strings.Compare(uploads[a].As, uploads[b].As) })
 	for _, i := range others {
 		part := Part{upload: i}
-		// Reports need a label if the attempt has several uploads, or to tell an archive from other attempts.
+		// Reports prefix a part's file names with the name of its upload if the attempt has several uploads. They also do so
+		// for an archive if there are other attempts, to show which one was graded.
 		if len(files)+len(others) > 1 || len(uploads) > 1 && archive.Extension(uploads[i].As) != "" {
 			part.Label = uploads[i].As
 		}

@@ -24,7 +24,8 @@ func withoutVersion(name string) string { return versionNumber.ReplaceAllString(
 // dropped uploads. A number in the name is not enough to make a file a version: task-1.c and task-2.c
 // may be two different files. An archive without sources, such as a packed report, replaces nothing.
 func withoutReplaced(uploads []Upload) (kept []Upload, replaced []string) {
-	superseded := map[string]bool{} // by the name without a number
+	// superseded holds the names, without version numbers, of the files whose earlier uploads are to be dropped.
+	superseded := map[string]bool{}
 	for i, upload := range slices.Backward(uploads) {
 		original := withoutVersion(upload.As)
 		if upload.Numbered && superseded[original] {

@@ -30,7 +30,8 @@ func (f replyFormat) outputLines(normalized, printed []string) []outputLine {
 			continue
 		}
 		line.reply, line.name = &reply, f.model.Grammar.Replies[reply.Shape].Name
-		if len(reply.Values) < 2 { // the first value is the time
+		// The first value of a reply is its time. Without a second value, the reply names no request or broker.
+		if len(reply.Values) < 2 {
 			continue
 		}
 		first := reply.Values[1]

@@ -31,8 +31,9 @@ func otherOrder(field, order string) Leniency {
 type Difference struct {
 	Line     int    // index in the output, from 0
 	Expected string // "" when the line is extra
-	Actual   string // "" when the line is missing; as printed
-	Field    string // the name of a reply's field, "t" for its time, or one of the constants below
+	// Actual is the line as the program printed it, without normalization. It is "" if the line is missing.
+	Actual string
+	Field  string // the name of a reply's field, "t" for its time, or one of the constants below
 }
 
 // IsInField reports whether the expected and the actual line are the same kind of reply, and differ in the value of a field.
@@ -83,7 +84,8 @@ func (f replyFormat) compare(expected []string, output []byte, strict bool) Comp
 	result.Lines = splitLines(output, maxLines(len(expected)), maxLineBytes(expected))
 	result.NormalizedLines = make([]string, len(result.Lines))
 	for i, line := range result.Lines {
-		if i < len(expected) && line == expected[i] { // the usual case, and cheap
+		// Most lines are exactly right, and need no normalization.
+		if i < len(expected) && line == expected[i] {
 			result.NormalizedLines[i] = line
 			reply, _ := f.model.ReadReply(line)
 			result.Replies = append(result.Replies, reply)

@@ -177,7 +177,7 @@ func (f replyFormat) nameOf(line outputLine) string {
 	return "the line " + strings.Replace(name, " ", "=", 1)
 }
 
-// describeValues says how a printed line differs from the expected one that it stands for.
+// describeValues says how the printed line got differs from want, the expected line with which it was aligned.
 func (f replyFormat) describeValues(want, got outputLine) string {
 	if want.reply == nil || got.reply == nil {
 		return f.nameOf(want) + " has the wrong form"

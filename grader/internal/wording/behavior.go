@@ -11,7 +11,8 @@ import (
 // catalogue of mistakes.
 const OtherCausesIntro = "Its output cannot tell this from other faults. It would be the same if"
 
-// BehaviorRules returns, for each behavior, the name of the rule that the program gets wrong.
+// BehaviorRules returns, for each behavior (a fault that the diagnosis can describe but not name), the name of the rule that
+// the program gets wrong.
 func BehaviorRules(all []result.Behavior) []string {
 	var rules []string
 	for _, b := range all {

@@ -68,7 +68,7 @@ func studentsPath(result result.Result) string {
 	return file
 }
 
-// TrackFlag returns "--track ID " if the command that produced the result had that flag first, and
+// TrackFlag returns "--track ID " if the command that produced the result begins with "isrgrade check --track ID", and
 // otherwise "".
 func TrackFlag(result result.Result) string {
 	words := "--track " + result.Track + " "

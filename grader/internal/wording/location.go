@@ -18,7 +18,8 @@ const (
 	SuspectedTitle = "Where to look"
 )
 
-// IsConfirmed reports whether a change of the line was seen to remove a fault.
+// IsConfirmed reports whether a suspected source line is known to be faulty, because the grader edited it and saw a fault
+// disappear.
 func IsConfirmed(location result.Location) bool { return location.Evidence == result.EvidenceEdit }
 
 // ShownLocations returns the suspected source lines that a report shows. It leaves out a line whose only evidence is that it

@@ -123,7 +123,8 @@ type headerScanner struct {
 	coders   []coder
 	position uint64 // the offset of the packed data after the signature
 	unpacked uint64 // the total size of the blocks after unpacking
-	memory   uint64 // the total of coder.memory
+	// memory is the sum of the dictionary sizes of the coders (a block's decoding steps, such as LZMA), in bytes.
+	memory uint64
 }
 
 func (s *headerScanner) fail(err error) {
@@ -197,7 +198,8 @@ func (s *headerScanner) skipChecksums(n int) {
 	s.take(crc32.Size * defined)
 }
 
-// streams reads the grammar's StreamsInfo: the packed data, the blocks, and the files in them.
+// streams reads the part of the header that the 7z format calls StreamsInfo. It describes the packed data, the compressed
+// blocks, and the files in them.
 func (s *headerScanner) streams() {
 	if s.accept(idPackInfo) {
 		s.position = s.number()
@@ -218,7 +220,7 @@ func (s *headerScanner) streams() {
 	s.expect(idEnd)
 }
 
-// folders reads the descriptions of the blocks, and returns their number.
+// folders reads the descriptions of the compressed blocks, which the 7z format calls folders, and returns their number.
 func (s *headerScanner) folders() int {
 	s.expect(idFolder)
 	outputs := make([]int, s.count())
@@ -242,7 +244,8 @@ func (s *headerScanner) folders() int {
 	return len(outputs)
 }
 
-// folder reads the coders of one block, and returns the number of their output streams.
+// folder reads the description of one compressed block, which lists its coders (decoding steps, such as LZMA). It returns
+// the total number of their output streams.
 func (s *headerScanner) folder() (outputs int) {
 	invalid, inputs := s.u.damaged(errHeader), 0
 	for range s.boundedNumber(maxCoders, invalid) {

@@ -76,7 +76,8 @@ func Canvas(name string) []Item {
 	if late == "_LATE" { // Canvas writes names in lower case, so _LATE cannot be part of one
 		return all
 	}
-	// Each further interpretation moves the id into the name, and takes the next numbers as id and upload.
+	// A group's name may itself end in a number. Each further interpretation therefore appends the previous user id to
+	// the name, and takes the next two numbers as the user id and the upload id.
 	for {
 		last := all[len(all)-1]
 		rest := canvasRest().FindStringSubmatch(last.FileName)
@@ -99,7 +100,8 @@ func CanvasAnonymous(name string) (Item, bool) {
 }
 
 func canvasItem(name, id, upload, file string, late bool) Item {
-	number, _ := strconv.ParseInt(upload, 10, 64) // 0 for none
+	// The error is ignored, so that the number is 0 if the name has no upload id.
+	number, _ := strconv.ParseInt(upload, 10, 64)
 	return Item{ID: id, Name: strings.TrimSpace(name), FileName: file, UploadID: number, Late: late, NoFile: file == ""}
 }
 

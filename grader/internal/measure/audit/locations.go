@@ -36,7 +36,7 @@ type locationJudgement struct {
 	report
 	// variableIsWrong is set if the variable really holds a wrong value.
 	variableIsWrong bool
-	// replayed is set if that was checked by running the faulty and the correct program. Where that is
+	// replayed is set if variableIsWrong was determined by running the faulty and the correct program. Where that is
 	// impossible, the variable counts as wrong if the fault's label "variables" lists it.
 	replayed bool
 }
@@ -117,7 +117,8 @@ func printLocationTable(all []locationJudgement) {
 	printMedianCPU("median CPU time of a faulty program", faulty)
 }
 
-// areFaulty reports for each line with the given evidence whether it is labelled as faulty.
+// areFaulty returns one value for each source line that a report suspects with the given kind of evidence: whether it is one
+// of the known faulty lines of the program.
 func areFaulty(all []locationJudgement, evidence string) []bool {
 	var faulty []bool
 	for _, j := range all {

@@ -48,7 +48,9 @@ type sources map[string]string
 
 // A program is a submission whose faulty lines are known.
 type program struct {
-	name     string // SET/ARCHIVE for an archive's own program, and SET/ARCHIVE/FAULT for one with a planted fault
+	// name is SET/ARCHIVE for the program as it is stored in a txtar file (ARCHIVE), and SET/ARCHIVE/FAULT for that program
+	// with one of the file's faults planted in it.
+	name     string
 	track    string
 	dialect  string
 	files    sources
@@ -86,7 +88,8 @@ func loadPrograms(sets ...string) ([]program, error) {
 	return all, nil
 }
 
-// parseArchive returns the archive's own program, followed by one program for each fault.
+// parseArchive parses a txtar file that holds a program and the faults to plant in it. It returns the unchanged program,
+// followed by one faulty program for each fault.
 func parseArchive(name, text string) ([]program, error) {
 	base := program{name: name, track: "isr", dialect: "handout", original: sources{}}
 	var faults []txtar.File
@@ -183,7 +186,8 @@ func withSeveralFaults(programs []program, count int) []program {
 	return all
 }
 
-// withFiles returns p with the given files. It removes their fault marks and records where they were.
+// withFiles returns p with the given source files. It removes the faultMark from each line that has one, and records those
+// lines as the faulty ones.
 func (p program) withFiles(marked sources) program {
 	p.files = sources{}
 	for name, text := range marked {

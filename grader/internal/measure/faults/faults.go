@@ -22,7 +22,7 @@ type Fault struct {
 	// Includes lists the ids of the catalogue's mistakes that are part of the fault. A diagnosis that names
 	// one of them is not wrong.
 	Includes []string
-	// HeldOut is set for a held-out fault, and unset for a tuning fault.
+	// HeldOut is set if the fault serves only to measure the accuracy of the diagnosis, and must not be used to tune it.
 	HeldOut bool
 
 	rule  string           // the name of the rule that the fault replaces

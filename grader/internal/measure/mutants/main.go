@@ -34,7 +34,7 @@ const (
 	tuningPrograms  = "submissions/TRACK/accepted/*.py submissions/TRACK/accepted/bases/*.py"
 )
 
-// A program is a right program to mutate.
+// A program is a correct solution of an exercise, from which the mutants are made.
 type program struct {
 	exercise gen.Exercise
 	path     string

@@ -73,7 +73,8 @@ func (f Finding) withName(title string) string {
 
 func (f Finding) is(key string) bool { return slices.Contains(f.keys, key) }
 
-// indexOf returns the position of the first finding that has one of the keys, or -1.
+// indexOf returns the position of the first finding that covers a fault with one of the given keys (see [result.Fault.Key]),
+// or -1.
 func indexOf(all []Finding, keys ...string) int {
 	return slices.IndexFunc(all, func(f Finding) bool { return slices.ContainsFunc(keys, f.is) })
 }

@@ -12,9 +12,10 @@ import (
 // catalogue, a behavior (a wrong rule that has a description but no name), a broken rule of the exercise, or a
 // [result.Finding].
 type diagnosis struct {
-	kind    string // "mistake", "behavior", "rule" or "finding"
-	rule    string // the rule id under which SARIF reports the fault
-	summary string // one line
+	kind string // "mistake", "behavior", "rule" or "finding"
+	rule string // the rule id under which SARIF reports the fault
+	// summary describes the fault in one line.
+	summary string
 	details string // further explanation, which may have several lines
 	message string // a one-line text for formats that do not show the details
 	// title and description are the short and the full description of the SARIF rule.

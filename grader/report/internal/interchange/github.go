@@ -57,7 +57,8 @@ type classroomTotal struct {
 	MaxPoints   result.Points `json:"maxPoints"`
 }
 
-// annotation is one workflow command that shows a message.
+// annotation is a message that GitHub displays with a workflow run. It is created by printing a workflow command, a line of
+// the form "::LEVEL title=TITLE::MESSAGE".
 type annotation struct{ level, title, message string }
 
 func (a annotation) command() string { return a.commandWith("") }

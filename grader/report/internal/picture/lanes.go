@@ -68,7 +68,8 @@ func (p *Picture) spans(views []reference.View, holds func(*reference.View) bool
 	return all
 }
 
-// plot plots an offset over time, skipping states in which it is missing.
+// plot returns the line that shows how an offset changes over time in this lane. The function offset reads the value from a
+// state; states in which it is reference.Missing are skipped.
 func (l *lane) plot(p *Picture, views []reference.View, scale offsetScale, offset func(*reference.View) int64) stepLine {
 	var line stepLine
 	for i := range views {

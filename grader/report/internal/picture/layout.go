@@ -9,7 +9,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Dimensions in pixels, and the limit on columns.
+// The dimensions of a picture in pixels, and the maximum number of columns (one per command) that it shows.
 const (
 	leftMargin        = 104
 	topMargin         = 44
