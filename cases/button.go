@@ -11,7 +11,7 @@ type Button struct {
 	// If Line contains {broker}, each broker gets its own button. Otherwise there is one button for
 	// the whole partition.
 	Line string
-	// ByItself means that a broker sends this command automatically as time passes.
+	// ByItself means that the playground lets the button's broker send this command automatically as time passes.
 	ByItself bool
 	// Looks means that the command prints the partition's state.
 	Looks bool

@@ -12,7 +12,7 @@ import (
 // is in use, a Reader accepts lines both in the dialect and in the standard format of the handout,
 // so that the traces stored in this repository can be used with every dialect.
 
-// headerLine is a header line in the handout's form, with its line number.
+// headerLine is a line of a trace's header, translated from the dialect to the handout's format, with its line number.
 type headerLine struct {
 	text   string
 	number int

@@ -51,7 +51,8 @@ func (o *OpenPoints) Adapt(trace *Trace) *Trace {
 	return trace
 }
 
-// Fair reports whether the trace depends on no open point.
+// Fair reports whether the trace is fair to grade with: its replies depend on no behaviour that the dialect leaves
+// unspecified.
 func (o *OpenPoints) Fair(trace *Trace) bool {
 	if o == nil {
 		return true

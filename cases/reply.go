@@ -11,7 +11,8 @@ import (
 // preceding command.
 func (r *Reader) readReply(line []byte) {
 	if len(r.problems) > 0 {
-		return // the preceding line may not have been a command
+		// After a problem, the preceding line may not have been read as a command, so the reply cannot be attached.
+		return
 	}
 	// r.next holds the preceding command if r.pending is set. A verb Speaks if it can print a reply.
 	if !r.pending || len(r.comments) > 0 || !r.model.Grammar.Verbs[r.next.Command.Verb].Speaks {

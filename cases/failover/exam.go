@@ -22,8 +22,8 @@ import (
 // The exam cannot find bugs that need more records, epochs or brokers than these models have, or
 // two bugs that hide each other.
 
-// roundsPerTrace limits the rounds in one trace. Each round adds to the list of lost records, and
-// every STATUS prints the whole list.
+// roundsPerTrace limits the rounds in one exam trace. A round takes some transitions from the start state and then returns
+// to it. Each round adds to the list of lost records, and every STATUS prints the whole list.
 const roundsPerTrace = 100
 
 // exam returns the exam models in the form that package gen takes.

@@ -37,7 +37,7 @@ func (t *tour) exposeEpochStart() {
 	t.send(failover.Command{Kind: failover.Status})
 	epochStart := t.current.Start
 	for _, offset := range []int{t.leader().LEO(), max(epochStart, t.leader().HW), t.leader().HW} {
-		// Let the follower catch up, and then cut its log at offset by a crash.
+		// Let the follower catch up, and then crash it so that it loses its records from offset on.
 		t.send(failover.Command{Kind: failover.Fetch, Broker: follower})
 		t.send(failover.Command{Kind: failover.Fetch, Broker: follower})
 		lost := max(0, t.current.Brokers[follower].LEO()-offset)

@@ -32,9 +32,9 @@ func newStateCodec(maxAge int64, fields ...[]reference.Field) stateCodec {
 }
 
 const (
-	// farFuture is the time, in ms, until a deadline that is treated as never reached.
+	// farFuture is the time left, in ms, that a decoded state gives to a deadline that is treated as never reached.
 	farFuture = 1 << 40
-	// missingCode encodes reference.Missing.
+	// missingCode is the canonical form of a deadline or a request id that is not set (reference.Missing).
 	missingCode = -1 << 40
 )
 
@@ -96,7 +96,8 @@ func (c *stateCodec) decodeField(kind reference.FieldKind, code int64) int64 {
 	case code == missingCode:
 		return reference.Missing
 	case kind == reference.FieldID:
-		return code // the rank serves as the id
+		// The code is the original id's rank in sorted order. Ids are only compared, so the rank can replace the id.
+		return code
 	case code > c.maxAge:
 		return now + farFuture
 	default:

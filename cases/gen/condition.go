@@ -10,8 +10,9 @@ import (
 // on traces that have the property, the grader reports that. Among several such conditions it
 // reports the narrowest, the one that holds for the fewest traces.
 type Condition struct {
-	ID    string
-	Text  string // completes "Your program goes wrong only when"
+	ID string
+	// Text states the condition as the end of the sentence "Your program goes wrong only when ...".
+	Text  string
 	Holds func(*cases.Trace) bool
 	Slips []Slip   // the usual causes of such failures
 	Words []string // lower-case words to search for in a student's source, to find the lines with such a cause

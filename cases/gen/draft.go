@@ -89,9 +89,11 @@ func (d *Draft) Add(command reference.Command) bool {
 	return true
 }
 
-// failsToleratedProgram reports whether a program in d.tolerated would reply wrongly to the command.
+// failsToleratedProgram reports whether one of the simulated programs that must pass at this stage (d.tolerated) would reply
+// wrongly to the command.
 func (d *Draft) failsToleratedProgram(command *reference.Command) bool {
-	if len(d.tolerated) == 0 || !d.model.Grammar.Verbs[command.Verb].Speaks { // Speaks: the command can print
+	// A command that never prints anything cannot get a wrong reply.
+	if len(d.tolerated) == 0 || !d.model.Grammar.Verbs[command.Verb].Speaks {
 		return false
 	}
 	want := peekReply(d.correct, command)

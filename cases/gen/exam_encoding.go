@@ -13,8 +13,8 @@ import (
 //     as the end of the leader's log;
 //   - a request id is stored as its rank among the ids in the state.
 
-// A state is always loaded with the anchor at baseOffset and the clock at baseTime. Both are large
-// enough that no offset or time becomes negative.
+// When a stored state is decoded, its anchor (the field from which offsets are measured) is set to baseOffset and the clock
+// to baseTime. Both are large enough that no offset or time becomes negative.
 const (
 	baseOffset = 100
 	baseTime   = 1000
@@ -90,7 +90,8 @@ func (m *boundedModel) numCodes(f *reference.Field) int64 {
 	case f.Base > 0: // the field declares its number of values
 		return int64(f.Base)
 	case f.Kind == reference.FieldAge || f.Kind == reference.FieldDeadline:
-		return m.Waits[len(m.Waits)-1] + 1 // from 0 to the longest delay before a command
+		// There is one code for each number of ms from 0 to the longest wait before a command.
+		return m.Waits[len(m.Waits)-1] + 1
 	default:
 		return defaultNumCodes
 	}
@@ -115,7 +116,8 @@ func (m *boundedModel) encodeField(f *reference.Field, value, now int64) (code u
 	case m.isRelativeOffset(f):
 		value = m.anchor() - value
 	}
-	if f.Capped { // all larger values are equivalent
+	// In a capped field, all values from maxCode on behave alike, so they share that code.
+	if f.Capped {
 		value = min(value, maxCode)
 	}
 	return uint8(value), 0 <= value && value <= maxCode
@@ -139,7 +141,8 @@ func (m *boundedModel) decodeField(f *reference.Field, code uint8, startValue in
 	case f.Kind == reference.FieldID:
 		return int64(code) - firstCode
 	case int64(code) == maxCode:
-		return baseTime + farFuture // all later deadlines are equivalent
+		// The highest code stands for every deadline that is too far away for a code of its own.
+		return baseTime + farFuture
 	default:
 		return baseTime + int64(code) - firstCode
 	}

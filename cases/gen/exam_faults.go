@@ -8,7 +8,8 @@ import (
 // fault is a possible bug in a program, known in state machine testing as a transfer fault: one
 // transition prints the correct reply, but leaves one field of the program's state wrong.
 type fault struct {
-	transition int32 // see examGraph.transition
+	// transition identifies the command that triggers the fault and the state in which it arrives; see examGraph.transition.
+	transition int32
 	corruption int32 // which field is wrong and by how much: an index into pairAutomaton.corruptions
 }
 
@@ -63,8 +64,9 @@ func (c *faultCoverage) countObservable(g *examGraph) int {
 	return count
 }
 
-// untriggered yields the observable faults of a transition that are neither exposed nor pending.
-// to is the node that the transition leads to. It yields nothing once enough faults are exposed.
+// untriggered yields the faults of a transition that are still to be tested: those that some reply can reveal, and that are
+// neither exposed nor pending. to is the node that the transition leads to. It yields nothing once enough faults are
+// exposed.
 func (c *faultCoverage) untriggered(transition, to int32) iter.Seq[fault] {
 	return func(yield func(fault) bool) {
 		if c.needed <= 0 {

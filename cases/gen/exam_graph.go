@@ -19,8 +19,9 @@ import (
 type examGraph struct {
 	*boundedModel
 	*stategraph.Graph[stateID, stateID]
-	arrivals    []arrival // indexed by node*len(Waits)+wait
-	numArrivals int       // the number of distinct arrivals
+	// arrivals[node*len(Waits)+wait] is the state that a node is in after Waits[wait] ms.
+	arrivals    []arrival
+	numArrivals int // the number of distinct arrivals
 	// reachesStart reports for each node whether some path leads from it back to startNode.
 	reachesStart []bool
 }

@@ -26,14 +26,16 @@ type boundedModel struct {
 	rows      [numParts][]int64 // the state that was saved or loaded last
 	ids       []int64           // the distinct request ids in rows, sorted
 
-	stateSize   int     // the number of bytes in an encoded state, one for each field
-	encoded     []uint8 // all encoded states, concatenated
-	stateIDs    map[string]stateID
-	moveResults []moveResult // indexed by state*len(Moves)+move
-	afterTick   []stateID    // for each state, the state one millisecond later
+	stateSize int     // the number of bytes in an encoded state, one for each field
+	encoded   []uint8 // all encoded states, concatenated
+	stateIDs  map[string]stateID
+	// moveResults caches the effect of each move in each state, at index state*len(Moves)+move.
+	moveResults []moveResult
+	afterTick   []stateID // for each state, the state one millisecond later
 }
 
-// The parts of a state.
+// A state consists of that of the input validator and that of the simulator. These constants index the arrays of
+// boundedModel that have one element for each of the two.
 const (
 	validatorPart = iota
 	simulatorPart

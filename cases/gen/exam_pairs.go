@@ -20,9 +20,11 @@ type pairAutomaton struct {
 	// corruption c. It is none if the corrupted code would be out of range.
 	singleFieldPairs []pairID
 	multiFieldPairs  map[statePair]pairID
-	// next[pair*graph.numSteps()+step] is the pair after the step, or masked or separated.
+	// next[pair*graph.numSteps()+step] is the pair of states that a step leads to. If it leads to none, the entry is one of
+	// the constants masked and separated.
 	next []pairID
-	// distance holds the length of each pair's shortest separating sequence, or inseparable.
+	// distance holds, for each pair, the smallest number of steps that make its two states reply differently. It is
+	// inseparable if no steps do.
 	distance []uint8
 }
 
@@ -207,6 +209,6 @@ func (a *pairAutomaton) computeDistances() {
 	}
 }
 
-// isSeparable reports whether id is a pair that has a separating sequence. It is false for none,
-// masked and separated.
+// isSeparable reports whether id is a pair whose two states reply differently to some sequence of steps. It is false for the
+// special ids none, masked and separated.
 func (a *pairAutomaton) isSeparable(id pairID) bool { return id >= 0 && a.distance[id] != inseparable }

@@ -78,8 +78,8 @@ type Result struct {
 	Survivors []reference.Metadata
 	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
-	// Inseparable are those of Unseparated that no trace of the stage distinguishes, within
-	// Exercise.Bounds.
+	// Inseparable are the pairs in Unseparated that no trace of the stage can distinguish, as far as a search within the
+	// limits in Exercise.Bounds shows.
 	Inseparable []Pair
 	// Candidates is the number of traces that were tried.
 	Candidates int

@@ -7,10 +7,12 @@ import "isrgrade/reference"
 // Element i is the number of the block of program i, where programs are numbered as in [programs].
 type partition []int
 
-// newPartition puts the correct program and the programs of all mistakes into one block.
+// newPartition returns the partition before any trace has run. No programs have been told apart yet, so the correct program
+// and the programs of all mistakes are in one block.
 func newPartition(numMistakes int) partition { return make(partition, 1+numMistakes) }
 
-// refine returns the partition after one more trace, on which the programs print outputs.
+// refine returns the partition after one more trace: it splits each block whose programs print different output on that
+// trace. outputs holds the fingerprint of each program's output.
 func (p partition) refine(outputs fingerprints) partition {
 	refined := make(partition, len(p))
 	p.refineInto(refined, outputs)

@@ -46,7 +46,8 @@ const (
 	programCorrect
 )
 
-// rowOfValidator is the first row of a node. The rows of the programs follow it.
+// A node's state is a list of rows of numbers. rowOfValidator is the index of the input validator's row, which is followed
+// by one row for each program.
 const rowOfValidator = 0
 
 // searchNode is a state of the search, with the command by which the search first reached it.

@@ -32,8 +32,8 @@ func (s *selection) add(c *candidate) {
 	}
 }
 
-// selectGreedily starts afresh and adds the best candidate until none separates another pair, or
-// until it has limit traces.
+// selectGreedily empties the selection, and then repeatedly adds the candidate that tells apart the most further pairs of
+// programs. It stops when no candidate tells apart another pair, or when it has limit traces.
 func (s *selection) selectGreedily(candidates []*candidate, limit int) {
 	s.reset()
 	for len(s.traces) < limit {
@@ -45,7 +45,8 @@ func (s *selection) selectGreedily(candidates []*candidate, limit int) {
 	}
 }
 
-// best returns the first candidate that separates the most new pairs, or nil if none separates any.
+// best returns the candidate that tells apart the most pairs of programs that the selected traces do not, or nil if there is
+// none. Of equally good candidates it returns the first.
 func (s *selection) best(candidates []*candidate) *candidate {
 	var best *candidate
 	minPairs := s.partition.unseparatedPairs()

@@ -45,8 +45,8 @@ func (m *ExamModel) matchesHeader(config *reference.Config) bool {
 	return len(m.Config.Numbers) == 0 || config.Numbers[0] == m.Config.Numbers[0]
 }
 
-// replacePrefix returns a shortest equivalent of prefix, followed by the shifted suffix. It returns
-// nil if the state after prefix is not in the graph.
+// replacePrefix returns a shortest sequence of commands that reaches the same state as prefix, followed by suffix with its
+// times and offsets shifted to match. It returns nil if the state after prefix is not in the graph.
 func (g *examGraph) replacePrefix(config *reference.Config, prefix, suffix []reference.Command) []reference.Command {
 	oldEnd := g.replay(config, prefix)
 	node := g.Find(oldEnd.state)

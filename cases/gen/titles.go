@@ -14,7 +14,8 @@ import (
 //go:embed titles.txt
 var originalTitles string
 
-// citedTitle returns the title of a mistake as the comment of a generated trace cites it.
+// citedTitle returns the title of a mistake for the comment of a generated trace: the one in originalTitles if the title has
+// changed, and otherwise the current one.
 func citedTitle(track string, mistake *reference.Metadata) string {
 	for line := range strings.Lines(originalTitles) {
 		if title, found := strings.CutPrefix(line, track+"/"+mistake.ID+" "); found {

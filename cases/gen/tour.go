@@ -35,8 +35,9 @@ type tour struct {
 
 	stronglyConnected bool    // whether every node has a path back to the start
 	distanceToWork    []int32 // for each node, a lower bound on the steps to an untaken step or an untested fault
-	outcomeScores     []int32 // the score of each entry of pairs.next
-	stepScores        []int32 // the score of each step from the current node
+	// outcomeScores holds the score that one pending fault earns for each pair of states and step, indexed like pairs.next.
+	outcomeScores []int32
+	stepScores    []int32 // the score of each step from the current node
 
 	spareGroups []faultGroup // the previous value of pending, reused as a buffer
 	groupIndex  []int32      // for each pair, the index of its group in pending, or none; see addPending
@@ -51,9 +52,10 @@ type faultGroup struct {
 func newTour(g *examGraph) *tour {
 	pairs := newPairAutomaton(g)
 	return &tour{
-		graph:             g,
-		pairs:             pairs,
-		faults:            newFaultCoverage(pairs, g.PerMille), // the required share, in thousandths
+		graph: g,
+		pairs: pairs,
+		// PerMille is the share of the faults, in thousandths, that the exam must expose.
+		faults:            newFaultCoverage(pairs, g.PerMille),
 		edges:             g.NewCoverage(stategraph.Once),
 		stronglyConnected: !slices.Contains(g.reachesStart, false),
 		distanceToWork:    make([]int32, len(g.Nodes)),

@@ -41,7 +41,8 @@ func (t *tour) chooseStep() int {
 	case t.stronglyConnected: // every node is reachable from every other
 		return t.stepTowardsWork()
 	default:
-		return t.stepTowardsUntaken() // stepTowardsWork would wander forever if no work is reachable
+		// The untaken steps and untested faults may be unreachable from here, and stepTowardsWork would then wander forever.
+		return t.stepTowardsUntaken()
 	}
 }
 
@@ -64,7 +65,8 @@ func (t *tour) closestPendingPair() pairID {
 	return closest.pair
 }
 
-// approachesTarget reports whether a step exposes the target, or shortens the path to doing so.
+// approachesTarget reports whether a step exposes the faults that the tour is pursuing (t.target), or reduces the number of
+// steps that are needed to expose them.
 func (t *tour) approachesTarget(step int) bool {
 	next, distance := t.pairs.successors(t.target)[step], t.pairs.distance
 	return next == separated || t.pairs.isSeparable(next) && distance[next] < distance[t.target]

@@ -7,14 +7,15 @@ package gen
 // distance is the length of the shortest sequence of steps that exposes it. A transition triggers a fault
 // by making one field of the state wrong; that change is the fault's corruption.
 
-// The scores were tuned to make the tours short.
+// The tour rates each possible step with these scores, and prefers the highest total. The values were tuned to make the
+// exam's traces short.
 const (
 	newStepScore = 60  // for a step that was never taken from this node
 	exposedScore = 100 // for each fault that the step exposes
 )
 
-// scoreByDistance is the score of a pending fault, by its distance. Greater distances score like
-// the last one. The distance 0, named inseparable, means that no steps expose the fault.
+// scoreByDistance is the score of a pending fault, indexed by the number of steps that are needed to expose it. Larger
+// numbers get the last score. The index 0, named inseparable, means that no steps expose the fault.
 var scoreByDistance = [...]int32{inseparable: 0, 80, 50, 30, 15, 10, 5, 3, 2}
 
 // scorePair returns the score of one pending fault that has led to this pair of states.

@@ -21,7 +21,8 @@ func (t *tour) take(step int) {
 		t.faults.trigger(f)
 		t.addPending(t.pairs.corrupted(to, int(f.corruption)), []fault{f})
 	}
-	for _, group := range t.pending { // clear the index for the next call
+	// Reset groupIndex, which addPending fills, so that the next step begins with no groups.
+	for _, group := range t.pending {
 		t.groupIndex[group.pair] = none
 	}
 	t.node = to

@@ -16,7 +16,8 @@ func conditions() []gen.Condition {
 	return slices.Concat(numberConditions(), idConditions(), followerConditions(), eventConditions())
 }
 
-// condition returns a condition. sourceWords are the words to look for in the student's source.
+// condition returns a [gen.Condition], a property of a trace that may explain when a program fails. sourceWords are the
+// words to look for in the student's source, to find the lines with one of the causes.
 func condition(id, text string, holds func(*cases.Trace) bool, sourceWords []string, causes ...gen.Slip) gen.Condition {
 	return gen.Condition{ID: id, Text: text, Holds: holds, Words: sourceWords, Slips: causes}
 }

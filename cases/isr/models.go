@@ -17,8 +17,9 @@ func Exercise() gen.Exercise {
 		Conditions: conditions(), WritePlain: generatePlainTrace, Judge: newJudge(),
 		Search: bounds.models(), Bounds: bounds.String(),
 		Exam: []gen.ExamModel{
-			newExamModel(1, 1000), // one follower; all faults must be exposed
-			newExamModel(2, 980),  // two followers; 98% of the faults must be exposed
+			// With one follower, the exam must expose all faults (wrong values in a program's state).
+			newExamModel(1, 1000),
+			newExamModel(2, 980), // two followers; 98% of the faults must be exposed
 		},
 	}
 }

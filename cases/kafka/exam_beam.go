@@ -15,20 +15,24 @@ import (
 
 const maxWalkLength = 12
 
-// The points by which walks are ranked.
+// The beam search ranks a walk (a short sequence of commands) by these points.
 const (
 	pointsPerExposed = 100 // for each fault that the walk has exposed
 	pointsPerLatent  = 60  // for each fault that a longer walk could still expose
 	penaltyPerMove   = 10
 )
 
-// A candidate is a walk together with its effect on the correct state and the faulty ones.
+// A candidate is a walk (a short sequence of commands) that the beam search considers, together with its effect on the
+// correct state and on the corrupted copies of that state.
 type candidate struct {
 	walk    walk
-	correct timedState    // the correct state after the walk
-	latent  []faultyState // the faulty states after the walk, except those exposed or masked
-	exposed int           // the number of faults that caused a wrong reply
-	masked  int           // the number of faults that were overwritten before they caused one
+	correct timedState // the correct state after the walk
+	// latent holds the corrupted states, after the walk's commands, whose faults have neither caused a wrong reply nor been
+	// overwritten.
+	latent  []faultyState
+	exposed int // the number of faults that caused a wrong reply
+	// masked is the number of faults whose wrong value was overwritten before it caused a wrong reply.
+	masked int
 }
 
 // potential estimates how many faults the candidate's walk could expose if it were extended. The beam search keeps the

@@ -37,9 +37,10 @@ type planner struct {
 
 // faultyState is a corrupted copy of the correct state.
 type faultyState struct {
-	state   kafka.State
-	faults  int  // how many of the injected faults lead to this state
-	witness walk // a walk, not necessarily short, that exposes this state
+	state  kafka.State
+	faults int // how many of the injected faults lead to this state
+	// witness is a sequence of commands, not necessarily short, to which this state and the correct one reply differently.
+	witness walk
 }
 
 // planWalks returns from one to maxWalksPerState walks that together expose as many faults in the

@@ -26,10 +26,12 @@ const startNode = 0
 type tour struct {
 	gen.OwnTour[kafka.Command] // the result: the traces and their statistics
 
-	model    *examModel
-	config   *kafka.Config
-	graph    *graph
-	walks    [][]walk // the walks of each state of the graph
+	model  *examModel
+	config *kafka.Config
+	graph  *graph
+	// walks holds, for each state of the graph, the short sequences of commands that check whether a program is in that
+	// state.
+	walks    [][]walk
 	coverage *stategraph.Coverage
 	rand     gen.Rand
 
@@ -96,8 +98,8 @@ func (t *tour) makeMove(move int) {
 	t.node = t.graph.Edges[t.node][move]
 }
 
-// testMove makes a move, and then sends the first walk of the resulting state that has not yet been
-// sent after this move.
+// testMove makes a move, and then sends a walk, a sequence of commands that checks the resulting state. Each test of the
+// same move uses that state's next walk.
 func (t *tour) testMove(move int) {
 	timesTested := t.coverage.Take(t.node, move)
 	t.makeMove(move)

@@ -25,7 +25,8 @@ var walksFile string
 // The syntax of walksFile.
 const (
 	sectionPrefix = "world " // followed by the model's name
-	firstMoveChar = '0'      // a move is written as one character: this one plus the move
+	// The move with index i is written as the single character firstMoveChar+i.
+	firstMoveChar = '0'
 	emptyWalk     = "-"
 )
 

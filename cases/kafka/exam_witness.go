@@ -23,7 +23,8 @@ type exchange struct {
 	reply   kafka.Reply
 }
 
-// keepDetectable sets the witness of each faulty state, and removes the states that have none.
+// keepDetectable tries random walks on each faulty state, and stores as its witness the first that causes a wrong reply. It
+// returns only the states for which it found one.
 func (p *planner) keepDetectable(faulty []faultyState) []faultyState {
 	random := rand.New(rand.NewPCG(1, 1)) // a fixed seed
 	for range randomWalks {

@@ -40,15 +40,15 @@ func searchModels() []gen.SearchModel {
 	fine, coarse := []int64{0, modelLagMax, pastLagMax}, []int64{0, pastLagMax} // two choices for the delays between commands
 	var models []gen.SearchModel
 	for _, m := range []searchModel{
-		// One LEADER and the answer OK, with each MIN_ISR.
+		// Models with a single LEADER command and a controller that always answers OK, for MIN_ISR 1 to 3.
 		{followers: 1, minISR: 1, maxLEO: 3, maxChanges: 1, answers: okOnly, delays: fine},
 		{followers: 1, minISR: 2, maxLEO: 2, maxChanges: 2, answers: okOnly, delays: coarse},
 		{followers: 1, minISR: 3, maxLEO: 1, maxChanges: 1, answers: okOnly, delays: coarse},
-		// All answers and broker epochs.
+		// A model in which the controller also answers with errors, and broker epochs change.
 		{followers: 1, minISR: 1, maxLEO: 2, maxChanges: 1, answers: eachOutcome, delays: coarse, restarts: true},
 		// Two followers.
 		{followers: 2, minISR: 1, maxLEO: 1, maxChanges: 1, answers: okOnly, delays: coarse},
-		// Several LEADERs and leader epochs.
+		// A model with several LEADER commands, which may change the leader epoch.
 		{followers: 1, minISR: 1, maxLEO: 0, maxChanges: 2, answers: okOrRetry, delays: coarse, elections: true},
 		// A log with records at the start.
 		{followers: 1, minISR: 1, initialLEO: 2, initialHW: 1, maxLEO: 2, maxChanges: 1, answers: okOnly, delays: coarse, elections: true},
@@ -69,7 +69,8 @@ func (m *searchModel) appendNext(validator reference.Validator, list []reference
 	s := kafka.StateOf(validator)
 	var commands []kafka.Command
 	delays := m.delays
-	if s.Version == kafka.Unknown { // a trace must begin with LEADER, later than LAG_MAX
+	// A trace must begin with a LEADER command, at a time greater than LAG_MAX.
+	if s.Version == kafka.Unknown {
 		commands, delays = m.leaderCommands(firstEpoch, firstVersion), []int64{pastLagMax}
 	} else {
 		commands = m.commands(s)

@@ -49,7 +49,8 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	length := s.Between((options.Commands+1)/2, options.Commands)
 	s.Begin(*s.config.ToGeneric(), length)
 	s.state = s.rules.Begin(&s.config)
-	s.now = s.config.LagMax + 1 + int64(s.Below(1000)) // a trace must begin later than LAG_MAX
+	// The time of a trace's first command must be greater than LAG_MAX.
+	s.now = s.config.LagMax + 1 + int64(s.Below(1000))
 	s.sendFirstLeader()
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
@@ -164,8 +165,8 @@ func (s *script) fetch(follower int, offset int64) {
 	s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, noLastEpoch)
 }
 
-// fetchAs fetches with explicit arguments. Followers outside the ISR do not fetch until
-// the stage that teaches joining.
+// fetchAs is like fetch, but the caller chooses the epochs. In a trace for a stage before stageExpand, it does nothing for a
+// follower outside the ISR, because that stage introduces joining the ISR.
 func (s *script) fetchAs(follower int, brokerEpoch, offset, epoch, lastEpoch int64) {
 	if s.stage < stageExpand && !s.state.ISR.Has(follower) {
 		return

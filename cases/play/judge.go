@@ -133,7 +133,8 @@ func (q *Quiz) topicsOf(candidates []int) map[string]bool {
 	return topics
 }
 
-// classifyTopics puts each topic of the catalogue into one of the summary's three lists.
+// classifyTopics adds each topic of the catalogue to summary.Open if the user should review it, to summary.Sit if the user
+// has mastered it, and otherwise to summary.Unasked.
 func (q *Quiz) classifyTopics(summary *Summary, mastered, toReview map[string]bool) {
 	var seen []string
 	for _, mistake := range q.track.Catalogue {

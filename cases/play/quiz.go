@@ -109,8 +109,8 @@ func normalizeAnswer(lines []string) string {
 // correctProgram identifies the one candidate that has no mistake.
 const correctProgram = -1
 
-// bestCandidates returns the candidates that agree with the largest number of the user's answers. The
-// second result is that number of answers.
+// bestCandidates returns the simulated programs (see correctProgram) that agree with the largest number of the user's
+// answers. The second result is that number of answers.
 func (q *Quiz) bestCandidates(answers []Answered) (best []int, matches int) {
 	for candidate := correctProgram; candidate < len(q.track.Catalogue); candidate++ {
 		n := 0
