@@ -48,7 +48,8 @@ func (s *Suite) recomputeCosts(claims []result.Claim, failed []*trial.Case) ([]r
 		if entry < 0 {
 			return nil, fmt.Errorf("rescore a result: unknown mistake %s", claims[i].ID)
 		}
-		mistake := diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}} // Way is the variant
+		// A mistake can have several variants. The field Way says which of them the program has.
+		mistake := diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}}
 		claims[i].Costs = 0
 		for _, c := range failed {
 			if engine.Shows(mistake, c.Trace) { // the mistake changes the output

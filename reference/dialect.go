@@ -86,7 +86,8 @@ func (m *Model) Allowing(ids []string) *Model {
 			kept = append(kept, entry)
 		}
 	}
-	original := append(kept, allowed...) // for each entry of the copy, its index in m
+	// original[i] is the index in m of the rule change that gets index i in the returned copy.
+	original := append(kept, allowed...)
 	for _, entry := range original {
 		metadata := *m.Metadata(entry)
 		if slices.Contains(allowed, entry) {

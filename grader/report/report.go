@@ -38,7 +38,8 @@ func WriteStages(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Stages)
 }
 
-// WriteFindings writes the rest of WriteText's report: each fault with its trace and its lines, and the summary.
+// WriteFindings writes the part of [WriteText]'s report that follows [WriteStages]: each fault with its trace and its source
+// lines, and then the summary.
 func WriteFindings(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.Write(w, result, terminal.TextOptions(options), terminal.Findings, terminal.Summary)
 }

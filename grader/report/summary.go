@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Summarize returns the summary of a result.
+// Summarize reduces a result to its scores, its named mistakes and other key facts, without the results of the single cases.
 func Summarize(r result.Result) Summary {
 	used := wording.UsageOf(r.Cases)
 	summary := Summary{

@@ -12,9 +12,9 @@ import (
 // [Behavior]), an unwritten stage, a crash. Each has a string key, by which an [Example], a [Location] or a
 // [Divergence] refers to it. The key of a named mistake is its id.
 
-// The keys of the faults that have no name.
+// The keys (see [Fault.Key]) of the faults that are neither a mistake of the catalogue, a broken rule nor a [Behavior].
 const (
-	FaultStep        = "next-step"   // the stage of [Result.Step]
+	FaultStep        = "next-step"   // the program is unfinished; [Result.Step] is the stage to write next
 	FaultUnexplained = "unexplained" // a wrong answer that no named mistake or Behavior explains
 	FaultCrash       = "crash"       // a crash or an endless loop
 	FaultSize        = "size"        // the [Finding] that the program fails beyond some size
@@ -45,7 +45,7 @@ func BehaviorKey(i int) string { return Fault{Behavior: i + 1}.Key() }
 type Step struct {
 	Stage string `json:"stage"` // the earliest stage that fails
 	Title string `json:"title"`
-	Rule  string `json:"rule"` // the stage's rule, with the names of the trace format in use
+	Rule  string `json:"rule"` // the stage's rule, worded with the keywords of the dialect in use
 	// Counterexample is a trace of that stage on which the program fails, or nil.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
@@ -53,7 +53,7 @@ type Step struct {
 // Finding is a fault that one of the analyses in package explain has found, and describes in its own words. Reports print all
 // findings alike, so a new analysis needs no code in the reports.
 type Finding struct {
-	ID    string `json:"id"`    // the key of the fault
+	ID    string `json:"id"`    // the string that identifies the fault; see [Fault.Key]
 	Title string `json:"title"` // what the program does, in lower case
 	Text  string `json:"text,omitempty"`
 	// Counterexample is a trace that shows the fault, or nil. The search for the faulty line looks for an edit of the source
@@ -87,10 +87,10 @@ const DebugPrint = "debug-print"
 // that hint by this text.
 const RepeatsBroker = " names the same broker twice"
 
-// Condition is a property of traces without which the program was never seen to fail.
+// Condition is a property that is shared by all traces on which the program was seen to fail.
 type Condition struct {
 	ID   string `json:"id"`
-	Text string `json:"text"` // completes "Your program goes wrong only when"
+	Text string `json:"text"` // the end of the sentence that begins "Your program goes wrong only when"
 	// Or has the ids of further conditions about size, if Text joins several with "or". ID is that of the first.
 	Or []string `json:"or,omitempty"`
 	// These fields are the evidence for the condition. Of counts the traces that meet the condition and were run to test it,
@@ -123,8 +123,8 @@ func (r Result) IsExact() bool {
 	return len(r.Behavior) > 0 || slices.ContainsFunc(r.Mistakes, Claim.Exact)
 }
 
-// MistakesByStage returns the mistakes in the order of their stages. Those that only mean that a stage is not begun
-// come last.
+// MistakesByStage returns the named mistakes in the order of their stages. A mistake that only shows that the student has
+// not yet begun a stage (see [Claim.StandsFor]) comes after the others.
 func (r Result) MistakesByStage() []Claim {
 	written := slices.IndexFunc(r.Mistakes, func(c Claim) bool { return c.StandsFor(r.NotBegun) })
 	if written < 0 {
@@ -198,14 +198,14 @@ func (r Result) counterexampleFault() Fault {
 // name. It describes an edit: a small change to one of the reference's rules. With all of a result's Behaviors
 // and named mistakes applied, the reference prints exactly what the program printed in every run.
 type Behavior struct {
-	// Rule is one of start, append, fetch, caught-up, follower-leo, last-fetch, join, shrink,
-	// high-watermark and writes.
+	// Rule names the rule of the reference that the program departs from. It is one of start, append, fetch, caught-up,
+	// follower-leo, last-fetch, join, shrink, high-watermark and writes.
 	Rule   string `json:"rule"`
-	Does   string `json:"does"`   // completes "The program behaves exactly as if"
+	Does   string `json:"does"`   // the end of the sentence that begins "The program behaves exactly as if"
 	Should string `json:"should"` // a sentence that states the correct rule
 	// Causes lists other faults that would produce the same output, the likeliest first.
 	Causes []Cause `json:"causes,omitempty"`
-	// Hint suggests a reason that lies in the language rather than in the rules.
+	// Hint suggests a cause that lies in the use of the programming language, rather than in the rules of the exercise.
 	Hint string `json:"hint,omitempty"`
 	// NotBegun is the id of a stage whose absence gives the same output, or "". Result.NotBegun lists it too.
 	NotBegun string `json:"not_begun,omitempty"`

@@ -39,7 +39,7 @@ type Location struct {
 	Failed int `json:"failed,omitempty"`
 }
 
-// IsEdit reports whether a change of the line was tried, and helped.
+// IsEdit reports whether the line was found by editing it: the edited program was run, and did better than the original.
 func (l Location) IsEdit() bool { return l.Evidence == EvidenceEdit || l.Evidence == EvidencePartial }
 
 // FixesAll reports whether the edit makes every visible case pass, either alone or, if Joint is set, together with its
@@ -86,7 +86,7 @@ const (
 	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
 	EvidencePartial = "partial" // a small change of the line fixes at least half of the failing cases, and breaks none
-	EvidenceState   = "state"   // the line writes the first wrong variable
+	EvidenceState   = "state"   // the line assigns the first variable that goes wrong; see [Divergence]
 	EvidenceWarning = "warning" // the compiler warns of the line
 )
 

@@ -225,7 +225,7 @@ type Claim struct {
 	NotBegun string `json:"not_begun,omitempty"`
 
 	Does       string `json:"does,omitempty"`        // what a program with the mistake does
-	LessonSays string `json:"lesson_says,omitempty"` // what the lesson says instead
+	LessonSays string `json:"lesson_says,omitempty"` // the correct rule, as the lesson states it
 	Hint       string `json:"hint,omitempty"`
 }
 
@@ -270,7 +270,8 @@ type CaseResult struct {
 	Difference *Difference `json:"difference,omitempty"`
 	// Reason describes an abnormal end of the run, with the measured value and the limit.
 	Reason string `json:"reason,omitempty"`
-	// Evidence is normally set only for the first case that fails with a given verdict and wrong field, and for one hidden case.
+	// Evidence holds the details of a failed run. Of the cases that fail with the same verdict and the same wrong output
+	// field, normally only the first has it. One hidden case has it too.
 	Evidence *Evidence `json:"evidence,omitempty"`
 }
 

@@ -29,7 +29,7 @@ const (
 	RuleUntested = "untested" // too few of the program's replies put the rule to the test
 )
 
-// Key returns the key of the rule as a fault; see [Example].
+// Key returns the string by which other parts of a result refer to this rule when it is broken; see [Fault.Key].
 func (r Rule) Key() string { return Fault{Rule: r.ID}.Key() }
 
 // BrokenRules returns the broken rules in the order of their stages.

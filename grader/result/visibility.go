@@ -35,7 +35,8 @@ func ParseShow(name string) (Show, error) {
 	return "", fmt.Errorf("%q is not a level of detail; use one of %s", name, strings.Join(names, ", "))
 }
 
-// hiddenCaseError replaces the reason of a hidden case with a judge error. Result.Error keeps the cause.
+// hiddenCaseError is shown in place of CaseResult.Reason for a hidden case whose verdict is judge_error. The real cause is
+// still in Result.Error.
 const hiddenCaseError = "the grader failed in a hidden case"
 
 // Conceal returns a copy of the result without the details of hidden cases that the level show withholds.

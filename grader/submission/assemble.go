@@ -62,7 +62,8 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	if !p.Local { // the submission was handed in, so an instructor will read the result
 		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
 	}
-	if choice.Own && r.Verdict == result.Accepted { // no other file can be better
+	// If the file that looks like the student's solution passes every case, no other file can do better.
+	if choice.Own && r.Verdict == result.Accepted {
 		r.Doubts = nil
 	}
 	r.Notes, r.Duplicates = slices.Concat(r.Notes, p.staged.Notes), prepared.Duplicates

@@ -9,7 +9,7 @@ import (
 	"isrgrade/runner"
 )
 
-// An attempt is one pass through [pipeline.steps].
+// An attempt holds the settings for one try at grading a submission, which is one call of [pipeline.steps].
 type attempt struct {
 	fresh       bool // start a fresh process for each run, instead of reusing an interpreter or JVM
 	unconfirmed bool // accept the score without repeating any run or build

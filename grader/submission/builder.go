@@ -43,7 +43,7 @@ type builder struct {
 	hanging []string // the candidates that reached the time limit without a reply
 }
 
-// choose chooses the candidate to grade.
+// choose decides which of the programs in a submission (the candidates) is graded.
 func (b *builder) choose(ctx context.Context, staged intake.Staged) (intake.Choice, error) {
 	b.first = staged.Candidates[0].Name
 	if b.Local {

@@ -60,7 +60,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	}
 	switch {
 	case ctx.Err() != nil:
-		found.note = "" // an interrupted search did not fail
+		found.note = "" // the search was interrupted, so do not report that it failed
 	case errors.Is(budget.Err(), context.Canceled):
 		found.note = "The search for the line was ended early, because the program has changed."
 	case slices.ContainsFunc(found.locations, result.Location.IsEdit):

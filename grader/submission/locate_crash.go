@@ -96,7 +96,8 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, r result.
 	crashed := slices.DeleteFunc(slices.Clone(r.Cases), func(caseResult result.CaseResult) bool {
 		return caseResult.Hidden || caseResult.Verdict != result.RunTimeError || caseResult.Evidence == nil
 	})
-	if r.Verdict == result.Accepted { // it crashed on an unscored trace, which is in rerun.Input
+	// If the program passed every case, it crashed on an extra trace that is worth no points. That trace is in rerun.Input.
+	if r.Verdict == result.Accepted {
 		trace := strings.Split(strings.TrimSuffix(string(rerun.Input), "\n"), "\n")
 		crashed = []result.CaseResult{{Evidence: &result.Evidence{Trace: trace}}}
 	}

@@ -83,7 +83,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 	visible, err := suite.VisibleCases()
 	if err != nil {
 		debuglog.Fallback(ctx, "search for an edit", err)
-		return locate.Goal{}, false // the grade is valid without a location
+		return locate.Goal{}, false // not an error: the report only lacks the faulty line
 	}
 	// Long cases, such as those of the exam, take too much time to run for each edit. If the program failed the exam, a
 	// shortened form of the failing trace is among the examples below.
@@ -99,7 +99,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 		case at < 0:
 		case r.Cases[at].Verdict != result.Accepted:
 			goal.Failed = append(goal.Failed, i)
-		case goal.Stages == nil || slices.Contains(goal.Stages, c.Stage): // a case of a stage that is not written passes only by luck
+		case goal.Stages == nil || slices.Contains(goal.Stages, c.Stage): // ignore lucky passes in stages that are not yet written
 			goal.Passed = append(goal.Passed, i)
 		}
 	}

@@ -38,7 +38,7 @@ type OtherDialect struct {
 type mismatch struct {
 	notes    []string
 	cause    *result.IOError // the fault to fix first
-	onlyHint bool            // the cause makes the other hints pointless
+	onlyHint bool            // show only the hint of cause, which makes all other hints pointless
 	other    otherExercise   // "" unless the program was written for another exercise, which no edit fixes
 
 	alsoTrack string // the track whose commands a passing program answers too, or ""
@@ -80,7 +80,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	if found.cause != nil {
 		return found, ctx.Err()
 	}
-	if r.OtherDialect != "" { // a note already gives the evidence
+	if r.OtherDialect != "" { // the result already has a note that names the dialect
 		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", r.Dialect, r.OtherDialect)
 		return otherExerciseMismatch(forOtherDialect, "the program uses the format of the dialect "+r.OtherDialect, hint, found.notes...), ctx.Err()
 	}
@@ -114,10 +114,11 @@ func (g Grader) retryOptions(timedOut bool) grader.Options {
 	return options
 }
 
-// usedDialect is a dialect that a program uses. The zero value stands for none.
+// usedDialect is the alternative dialect (Grader.OtherDialect) that a program was found to use. The zero value means that
+// the program does not use it.
 type usedDialect struct {
 	OtherDialect
-	likeStarter bool // the program may be the starter
+	likeStarter bool // a quick test suggests that the program is the unchanged starter code
 }
 
 // otherDialectOf returns the alternative dialect (Grader.OtherDialect) if the program prints replies in it, or if its source

@@ -111,7 +111,8 @@ func (p *pipeline) run(ctx context.Context, choice intake.Choice, built builtPro
 	if ran.runs, err = ran.Run(ctx, p.progress); err != nil || !ran.runs.NonePassed() {
 		return ran, err
 	}
-	if fault := built.CheckMachine(ctx, p.runners[0], p.Toolchain, p.Options.Limits); fault != nil { // runs a sample program
+	// No case passed. Run a sample program in the same language, to find out whether this machine is to blame.
+	if fault := built.CheckMachine(ctx, p.runners[0], p.Toolchain, p.Options.Limits); fault != nil {
 		return ran, fault
 	}
 	if ran.runs.HaveReplies() {
@@ -132,7 +133,8 @@ func (p *pipeline) run(ctx context.Context, choice intake.Choice, built builtPro
 	return ran, err
 }
 
-// stopped returns the outcome of a program whose runs ended with an error.
+// stopped returns the result of a program whose runs were cut short by err. If err is a fault of the machine, the verdict is
+// judge_error. Otherwise stopped scores the runs made so far, and returns err too.
 func (p *pipeline) stopped(ran execution, found findings, built builtProgram, err error) (result.Result, error) {
 	if isMachineFault(err) {
 		return p.machineFaultResult(built.program, err)

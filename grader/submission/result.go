@@ -64,7 +64,8 @@ func (g Grader) Refused(name, reason, remedy string) result.Result {
 	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, RefusedBuild(reason, remedy)))
 }
 
-// RefusedBuild returns the failed build in the result of [Grader.Refused].
+// RefusedBuild describes a submission that is unsafe to open as a failed build, with the reason and what the student should
+// do. [Grader.Refused] puts it into its result.
 func RefusedBuild(reason, remedy string) result.Build {
 	return result.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
 }

@@ -32,7 +32,7 @@ type Grader struct {
 	// output). The next three fields supply those alternatives. They are functions because loading is slow
 	// and seldom needed. Each may be nil.
 
-	// Elsewhere returns the other tracks.
+	// Elsewhere returns the other tracks, on which a program is tried in case it was written for one of them.
 	Elsewhere func() ([]OtherTrack, error)
 	// OtherCommands returns the commands that only other tracks have. A program whose source
 	// contains one is tried on those tracks even if it passes some or all cases.
@@ -78,7 +78,7 @@ type Grader struct {
 func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (result.Result, error) {
 	g.Toolchain = g.toolchainOptions(ctx, submission)
 	resolved, err := filepath.EvalSymlinks(submission.Path)
-	if g.Local || submission.Path == "" || err != nil { // Prepare reports a bad path
+	if g.Local || submission.Path == "" || err != nil { // a bad path is reported later, when the program is built
 		return g.GradeStaged(ctx, runners, intake.InPlace(submission), name, progress)
 	}
 	scratch, err := toolchain.NewTempFolder(g.Toolchain.BuildRoot, "submission")

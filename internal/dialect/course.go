@@ -69,7 +69,8 @@ func CourseTests(track *cases.Track, folder string) (found []cases.Case, notes [
 	return found, notes
 }
 
-// describeMismatch says why a test is omitted, given the error from loading it, which may be nil.
+// describeMismatch says why [CourseTests] omits one of the course's tests. The argument err is the error from loading the
+// test. It is nil if the test loads, but depends on a default that the lesson does not give.
 func describeMismatch(err error) string {
 	var syntax *cases.SyntaxError
 	switch {

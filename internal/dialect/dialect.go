@@ -84,7 +84,8 @@ func toDialect(kinds []Line, line string) (string, bool) {
 	return "", false
 }
 
-// toHandout is the inverse of toDialect. It skips the kinds that are named in except.
+// toHandout translates a line from the dialect into the handout's format. It uses the first element of kinds that matches
+// the line and is not named in except, and reports false if there is none.
 func toHandout(kinds []Line, line string, except []string) (string, bool) {
 	for i := range kinds {
 		if text, ok := kinds[i].translate(line, &kinds[i].handout); ok && !slices.Contains(except, kinds[i].Name) {

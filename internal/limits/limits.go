@@ -16,7 +16,7 @@ import (
 // The string is the text with which the quantity's row begins in the handout's table "Limits".
 type Quantity string
 
-// The quantities.
+// The quantities for which a handout can give a maximum.
 const (
 	Brokers   Quantity = "the number of brokers"
 	BrokerID  Quantity = "a broker id"
@@ -33,7 +33,7 @@ const (
 // too: Time covers durations, Offset covers numbers of records, and Epoch covers version numbers and broker epochs.
 type Limits map[Quantity]int64
 
-// Of returns the limits of a track.
+// Of returns the greatest values that the input of the track with this id may contain.
 func Of(track string) Limits {
 	limits := Limits{Brokers: 10, BrokerID: math.MaxInt32, MinISR: 10, Time: 1e18, Offset: math.MaxInt64}
 	switch track {
@@ -58,7 +58,7 @@ func Exceeded(track string, trace *cases.Trace) []string {
 	return m.exceeded(Of(track))
 }
 
-// fieldMaxima holds the greatest value of each field in some traces.
+// fieldMaxima maps each [Field] to the greatest value that it has in the traces that were passed to add.
 type fieldMaxima map[Field]int64
 
 func (m fieldMaxima) exceeded(limits Limits) []string {

@@ -1,6 +1,7 @@
 package osfile
 
-// SharedGroup reports false, because on Windows a new file inherits the permissions of its folder.
+// SharedGroup reports whether new files in a folder are meant to be shared with the folder's Unix group. On Windows it
+// always reports false, because a new file inherits the permissions of its folder.
 func SharedGroup(string) (int, bool) { return 0, false }
 
 // Share does nothing on Windows, which has no Unix groups.

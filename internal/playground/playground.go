@@ -41,8 +41,8 @@ func Build(ctx context.Context) ([]byte, error) {
 	if err := os.CopyFS(dir, isrgrade.PlaygroundSources); err != nil {
 		return nil, fmt.Errorf("unpack the playground's sources: %w", err)
 	}
-	// Run go list first, to tell problems of this machine from errors in the build. It fails if Go is
-	// too old or cannot get the library.
+	// Run go list first, to tell problems of this machine from errors in the build. It fails if Go is too old or cannot get
+	// the third-party library that the sources import.
 	if err := runGo(ctx, dir, "list", "-deps", "./cmd/playground"); err != nil {
 		if ctx.Err() != nil {
 			return nil, ctx.Err()

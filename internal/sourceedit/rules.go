@@ -61,7 +61,7 @@ func sharedRules() []Rule {
 		// Replace a small constant.
 		{Rank: RankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)\b([^.])`, With: []string{"${1}0$2"}},
 		{Rank: RankUnlikely, Find: `([=:(,\[] *)[02]\b([^.])`, With: []string{"${1}1$2"}},
-		// Replace a word in capitals, such as the name of an error, by another.
+		// Replace a string literal that is a word in capitals, such as "NOT_LEADER", by another such literal of the source.
 		{Rank: RankUnlikely, Find: `([^#])#{4,}([^#])`, With: []string{"$1<word>$2"}},
 		// Add or subtract one after a comparison or a +=.
 		{Rank: RankUnlikely, Find: `((?:[<>]=?|[=+]=) *OPERAND)( *[;){&|?\n])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},

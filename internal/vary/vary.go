@@ -106,7 +106,7 @@ func randomFor(seed uint64, name string) gen.Rand {
 	return gen.NewRand(binary.BigEndian.Uint64(hash[:]), binary.BigEndian.Uint64(hash[8:]))
 }
 
-// A varier varies one trace.
+// A varier makes variations of one trace, the original. A variation is the same case with other numbers.
 type varier struct {
 	gen.Rand
 	track      *cases.Track

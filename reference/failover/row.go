@@ -43,7 +43,8 @@ func (l *fieldList) addList(name string, broker, values int, isShown bool) {
 	}
 }
 
-// fields describes each number in a row.
+// fields returns the name and the number of possible values of each number in a row, the flat list of integers that encodes
+// a State.
 func fields(c *Config) []reference.Field {
 	var l fieldList
 	brokers := len(c.Replicas)
@@ -66,7 +67,8 @@ func fields(c *Config) []reference.Field {
 	return l
 }
 
-// rowWriter builds a row. Its fits field becomes false if the state is too large to be encoded.
+// rowWriter encodes a State as a row, a flat list of integers. Its field fits becomes false if the state is too large to be
+// encoded.
 type rowWriter struct {
 	row  []int64
 	fits bool
@@ -128,7 +130,7 @@ func row(c *Config, s *State, numbers []int64) ([]int64, bool) {
 	return w.row, w.fits
 }
 
-// rowReader reads the numbers of a row.
+// rowReader reads, one after another, the numbers of a row, the flat list of integers that encodes a State.
 type rowReader struct{ row []int64 }
 
 func (r *rowReader) number() int {

@@ -28,7 +28,7 @@ type TextOptions struct {
 	Since string
 	// LastFindingIsGone makes the summary say that the fault that the previous check reported first is gone.
 	LastFindingIsGone bool
-	// Praise is a sentence about a program that passed everything; "" for none.
+	// Praise is a sentence that praises a program that passed everything, or "" for none.
 	Praise string
 	// SpareLine makes the summary one line shorter, so that the caller can add a line.
 	SpareLine bool
