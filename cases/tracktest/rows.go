@@ -49,7 +49,8 @@ func Rows(t *testing.T, model *reference.Model, rows []Row, format func(lines []
 		}
 	}
 	for entry := range model.Catalogue {
-		for variant := 1; variant < model.Ways[entry]; variant++ { // Ways holds the numbers of variants
+		// model.Ways[entry] is the number of variants of that mistake. Variant 0 needs no row.
+		for variant := 1; variant < model.Ways[entry]; variant++ {
 			if !tried[reference.Mutation{Entry: entry, Variant: variant}] {
 				t.Errorf("variant %d of %s has no row", variant, model.Catalogue[entry].ID)
 			}

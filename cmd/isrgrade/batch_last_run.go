@@ -258,7 +258,8 @@ func matchStudents(ctx *cli.Context, cfg config.Config, memory *class.Memory, fo
 			s.unmatched = memory.RestoreNames(found.Entries)
 		}
 	}
-	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched) // adds those who typed text instead of uploading files
+	// Add the students who typed text into the learning platform instead of uploading files.
+	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)
 	if ctx.String("config") == "" {
 		s.overrides, err = memory.KeepOverrides(found.Entries)
 		return s, err

@@ -44,7 +44,7 @@ func (l *liveReport) searchBegins(r result.Result, clearProgress func()) {
 	}
 	l.complete(&r)
 	var text bytes.Buffer
-	_ = report.WriteBeforeSearch(&text, r, l.options) // a buffer cannot fail
+	_ = report.WriteBeforeSearch(&text, r, l.options) // writing to a buffer cannot fail
 	text.WriteString("\nLooking for the line in your program (Ctrl-C to stop)…\n")
 	l.written = make(chan struct{})
 	l.timer = time.AfterFunc(searchPatience, func() {

@@ -18,8 +18,10 @@ import (
 type checkSettings struct {
 	program toolchain.Submission
 	config  config.Config
-	course  string // the program's folder of the course "Build Kafka"; "" if it has none, or with --config
-	asBatch bool   // whether --config is given, so that the score must equal that of the batch command
+	// course is the project folder of the course "Build Kafka" that contains the program. It is "" if there is none, or if
+	// --config is given.
+	course  string
+	asBatch bool // whether --config is given, so that the score must equal that of the batch command
 	cases   caseSelection
 	grader  submission.Grader
 
@@ -70,8 +72,9 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 	}
 	s.text = report.TextOptions{
 		Verbose: ctx.Bool("verbose"), Columns: c.columns(), Praise: s.cases.praise,
-		SpareLine:   ctx.Bool("watch"), // --watch prints the summary's last line itself
-		FirstHidden: s.asBatch,         // show the first hidden case that fails
+		// Leave room for the line "waiting until ... is saved", which --watch prints after the report.
+		SpareLine:   ctx.Bool("watch"),
+		FirstHidden: s.asBatch, // show the first hidden case that fails
 	}
 	s.site, err = siteOf(ctx.String("site"))
 	return s, err

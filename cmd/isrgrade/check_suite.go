@@ -25,7 +25,7 @@ type caseSelection struct {
 	trackID string
 	suite   *grader.Suite
 	whole   *grader.Suite      // the suite before --case and --stage were applied
-	names   map[string]bool    // the names of the cases in whole, for the history
+	names   map[string]bool    // the names of all cases of the suite whole, for comparing with the last check
 	seed    uint64             // the seed of the random cases; 0 if there are none
 	exam    *result.ExamResult // the size of the exam; nil without --exam
 	notes   []string           // remarks for the top of the report

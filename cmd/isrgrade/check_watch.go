@@ -33,7 +33,8 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 		if checkErr != nil && !errors.Is(checkErr, errNotPassed) {
 			fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx.Context, checkErr))
 		}
-		// This line is printed as the last line of the report's summary, so that the summary stays in view.
+		// With --watch, the report leaves room for this line at the end of its summary, so that the line does not push the
+		// summary off the screen.
 		fmt.Fprintf(c.stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(settings.program))
 		if <-changed; ctx.Err() != nil {
 			return checkErr

@@ -75,7 +75,8 @@ func (c *console) matrix(ctx *cli.Context) error {
 	return nil
 }
 
-// matrixTable returns the matrix of the stage that --stage names, or of the whole track.
+// matrixTable returns the table of which case exposes which mistake, for the stage that --stage names or else for the whole
+// track.
 func matrixTable(ctx *cli.Context, track *gen.Exercise, found []cases.Case) (gen.StageTable, error) {
 	if ctx.String("stage") == "" {
 		return gen.StageTable{Table: gen.Matrix(track.Model, found)}, nil

@@ -50,8 +50,9 @@ func (c *console) readsTerminal() bool {
 	return ok && term.IsTerminal(int(file.Fd()))
 }
 
-// traceFile returns the file that name stands for, or name if there is none. Reports name the tests
-// of the course "Build Kafka" without ".in", and relative to the course folder.
+// traceFile returns the path of the trace file that the user means by name, or name itself if it finds none. It also tries
+// name with ".in" appended, and relative to the folder of the course "Build Kafka", because reports print the names of that
+// course's tests in this short form.
 func traceFile(name string) string {
 	// A name without a folder is not looked up among the course's tests, because it may be the name of a stage or a case.
 	if filepath.Dir(name) == "." {

@@ -97,7 +97,8 @@ func (s *traceStream) read(consume func(*traceStream) error) (err error) {
 	return s.Err()
 }
 
-// Next reads the next command, and notes whether its reply depends on an assumed default.
+// Next reads the next command, and reports whether there was one. It sets dependsOnDefault if the reply depends on which
+// value is assumed for a header line that the trace omits.
 func (s *traceStream) Next() bool {
 	if !s.Reader.Next() {
 		return false

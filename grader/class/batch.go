@@ -190,7 +190,8 @@ func (b *batch) wrapInterrupt(ctx context.Context, err error) error {
 	if err == nil || ctx.Err() == nil {
 		return err
 	}
-	if err := s.writer.Set(folder.Unfinished); err != nil { // the run may have stopped before b.store marked it
+	// Mark the output folder as unfinished. The run may have been interrupted before b.store did so.
+	if err := s.writer.Set(folder.Unfinished); err != nil {
 		return err
 	}
 	done := 0

@@ -36,12 +36,15 @@ type Decided struct {
 	Student       result.Person
 	Before, After *result.Points // the final score before and after the request; nil for no score
 	Was, Does     string         // the earlier and the new decision in words; "" for none
-	Replaced      string         // "points" or "deduction", if the request has replaced one by the other
+	// Replaced is "points" if the request has replaced earlier points with a deduction, and "deduction" in the opposite
+	// case.
+	Replaced      string
 	IsGroup       bool
-	Pending       bool   // the decision chooses a program that only the next run will grade
-	KeepsOldFiles bool   // the student has handed in again, and the request has accepted the score of the old files
-	KeptNote      string // the earlier note that the student still sees, if the score has changed
-	Scaled        string // a text that converts After to the grade sheet's maximum; "" if that is the same
+	Pending       bool // the decision chooses a program that only the next run will grade
+	KeepsOldFiles bool // the student has handed in again, and the request has accepted the score of the old files
+	// KeptNote is the note of an earlier decision, which the student still sees. It is set only if the score has changed.
+	KeptNote string
+	Scaled   string // a text that converts After to the grade sheet's maximum; "" if that is the same
 	// StaleSheets is the warning that some grades still need to be uploaded to the learning platform, or "". It concerns the
 	// whole class, so it is set only for the last student of a request.
 	StaleSheets string

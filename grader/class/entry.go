@@ -47,7 +47,8 @@ func (e Entry) memberIDs() []string {
 	return ids
 }
 
-// withIdentity copies the submission's identity into a result.
+// withIdentity returns r with the fields that describe the submission rather than its grade, such as the student's id and
+// name, the lateness, and which upload was graded.
 func (e Entry) withIdentity(r result.Result) result.Result {
 	r.ID, r.Name, r.Members, r.Program = e.ID, e.Name, e.memberIDs(), e.Program
 	r.Email, r.Keys = e.Email, e.Keys
@@ -73,7 +74,7 @@ func ids(entries []Entry) []string {
 	return ids
 }
 
-// entryOf returns a stored student as an entry, without the paths of its files.
+// entryOf converts an output folder's record of a student to an Entry. The entry lacks the paths of the submitted files.
 func entryOf(s students.Student) Entry {
 	entry := Entry{
 		ID: s.ID, sharedID: s.SharedID, Name: s.Name, Members: s.Members, Program: s.Program, Email: s.Email, Keys: s.Keys,

@@ -66,7 +66,8 @@ func (b Gradebook) HasFilled(download []byte) bool {
 	return slices.Contains(b.facts.Downloads, sheetDigest(download))
 }
 
-// HasWritten reports whether a file has the content of a filled sheet that the output folder remembers.
+// HasWritten reports whether a file has the same content as a grade sheet that was filled in from this output folder. The
+// folder stores the digests of those sheets.
 func (b Gradebook) HasWritten(file string) bool {
 	text, err := folder.ReadRegularFile(file)
 	return err == nil && slices.Contains(b.facts.Outputs, sheetDigest(text))
@@ -78,8 +79,8 @@ func (b Gradebook) IsFilledFile(file string, verified gradebook.Filling) bool {
 	return isFilledOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
 }
 
-// AbsentIDs returns a function that gives the id under which the output folder knows a student of a grade sheet who has
-// no submission.
+// AbsentIDs returns a function that looks up a student who is in a grade sheet but has no submission. The function returns
+// the id that the output folder uses for that student.
 func (b Gradebook) AbsentIDs() func(result.Result) string {
 	return absentIDFunc(b.run.Entries, toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster)))
 }

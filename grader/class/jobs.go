@@ -30,7 +30,8 @@ type job struct {
 // with other case weights.
 func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error) {
 	s := b.session
-	jobIndex := map[[sha256.Size]byte]int{} // indices in toGrade, by the digest of the key without the case weights
+	// jobIndex maps a job's Key.RunDigest to the job's index in toGrade, so that identical submissions share one job.
+	jobIndex := map[[sha256.Size]byte]int{}
 	for _, entry := range s.entries {
 		if ctx.Err() != nil {
 			return nil, nil, ctx.Err()

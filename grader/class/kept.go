@@ -73,8 +73,8 @@ func (b *batch) checkKeptStages() error {
 	return nil
 }
 
-// diffKeys returns the fields in which two keys differ. Unlike Key.Diff, it also handles keys that the first
-// release wrote.
+// diffKeys returns the parts in which two journal keys differ, that is, which inputs of grading differ between two results.
+// Unlike Key.Diff, it also handles keys that the first release of isrgrade wrote.
 func (u *update) diffKeys(a, b journal.Key) []journal.Part {
 	return u.session.upgradeKey(a).Diff(u.session.upgradeKey(b))
 }

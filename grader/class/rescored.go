@@ -18,7 +18,7 @@ import (
 type storedResult struct {
 	key         journal.Key
 	result      result.Result
-	sameContent bool // the submission has not changed since
+	sameContent bool // whether the submitted files are still those that were graded
 }
 
 // lastResult returns the latest stored result of a submission, or nil if there is none. The argument content is the digest of
@@ -66,7 +66,8 @@ func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 	return nil
 }
 
-// isSetting reports whether the user controls a part of a key with flags or grading.yaml.
+// isSetting reports whether a part of a journal key, which identifies the inputs of a result, is one that the user controls
+// with flags or grading.yaml: the cases, the options or the weights.
 func isSetting(part journal.Part) bool {
 	return part == journal.Suite || part == journal.Options || part == journal.Weights
 }

@@ -36,8 +36,9 @@ type Plan struct {
 	Students *Roster
 	// Overrides are the instructor's manual corrections of grades; see [ResolveOverrides].
 	Overrides Overrides
-	// Settings is the caller's encoding of Grading. It is stored, and [Memory.Settings] returns it.
-	// SettingsKept is set if this run reuses the stored settings, because the user gave none.
+	// Settings holds the options of Plan.Grading in an encoding that the caller chooses. It is stored in the output folder,
+	// and [Memory.Settings] returns it to a later run. SettingsKept is set if this run reuses the stored settings, because
+	// the user gave none.
 	Settings     []byte
 	SettingsKept bool
 	Stated       Stated // the value of each setting, and which ones the user gave explicitly

@@ -31,7 +31,7 @@ type session struct {
 	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
 
 	entries           []Entry                // the submissions of the plan's shard
-	key               journal.Key            // identifies the settings; Content is empty
+	key               journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
 	keys              map[string]journal.Key // the key that each submission's result must have to be current, by id
 	firstReleaseSuite string                 // the digest of the cases as the first release of isrgrade computed it
 	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this

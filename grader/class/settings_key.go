@@ -35,7 +35,7 @@ func settingsKey(ctx context.Context, grading submission.Grader, level, versionC
 	if err != nil {
 		return journal.Key{}, err
 	}
-	// The seed identifies the random cases.
+	// Include the seed in the digest of the suite, because it determines the random cases.
 	suite := journal.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
 	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self, Tools: tools}, nil
 }

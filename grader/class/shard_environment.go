@@ -47,7 +47,9 @@ func ShardOfTask(lookUp func(string) (string, bool), out string) (Shard, string,
 		return stored.Shard, out, nil
 	}
 	text, _ := lookUp(variable)
-	if index, _ := strconv.Atoi(text); index > 1 { // a whole array begins at 0 or 1
+	// The indices of a complete job array begin at 0 or 1. A single task with a higher index is therefore meant to repeat
+	// one shard, and must not grade the whole class.
+	if index, _ := strconv.Atoi(text); index > 1 {
 		return Shard{}, variable, fmt.Errorf("%s=%d is the only task of its array, and %s holds no shard to continue; "+
 			"give --shard I/N as in the first submission of the array, or --shard 1/1 for the whole class", variable, index, out)
 	}

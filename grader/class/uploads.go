@@ -183,7 +183,7 @@ func (e Entry) warnOfReplacedUploads(r *result.Result) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
 	if len(replaced) > 0 && (r.Score == 0 || r.Starter) && r.Verdict != result.JudgeError {
 		lack := "gets no points"
-		if r.Starter { // it prints what the unchanged starter prints
+		if r.Starter { // the program has the same output as the unchanged starter code
 			lack = "shows no work"
 		}
 		text := "the latest upload " + lack + ", and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"

@@ -20,17 +20,20 @@ type Account struct {
 	Changes [][]reference.Edit
 	// Edits holds those edits in Set that change the output even on their own.
 	Edits Hypothesis
-	// NotBegun is set by [Session.Restate] to the stage whose absence has the same output.
+	// NotBegun is set by [Session.Restate] to the id of a stage, if a program that leaves that stage unimplemented has the
+	// same output as the account.
 	NotBegun string
 }
 
 // Bounds of the search for an account.
 const (
-	maxEdits       = 2
-	rankedRuns     = 24 // the number of runs used to rank the choices for the first mutation
-	firstMutations = 24 // how many of the best choices are tried with every second mutation
-	accountRounds  = 4  // how often search and experiments alternate
-	freshTraces    = 8  // the number of new random traces on which an account is tested
+	maxEdits = 2
+	// When the search adds two mutations, it ranks the choices for the first one on at most rankedRuns runs.
+	rankedRuns = 24
+	// Only this many of the best choices for the first mutation are combined with each possible second one.
+	firstMutations = 24
+	accountRounds  = 4 // how often search and experiments alternate
+	freshTraces    = 8 // the number of new random traces on which an account is tested
 	maxAccounts    = 200
 )
 
@@ -152,8 +155,9 @@ func (s *Search) bestExtensions(base Hypothesis) []Hypothesis {
 			fit := computeFit(s.sharedProgram(h), &s.Runs[i])
 			loss, signature = loss+int(fit.loss), signature.mix(int64(fit.divergence), int64(fit.loss))
 		}
-		// Include the entry in the key. An edit of another rule may fit equally well now, and yet be the only
-		// one that reproduces every run once a second mutation is added.
+		// Include the entry in the signature, so that only variants of the same entry count as duplicates. An edit of
+		// another rule may fit equally well now, and yet be the only one that reproduces every run once a second mutation is
+		// added.
 		if signature = signature.mix(int64(mutation.Entry)); !seen[signature] {
 			seen[signature], all = true, append(all, ranked{h, loss})
 		}

@@ -6,8 +6,8 @@ import "slices"
 // similar to a given exact hypothesis, so that experiments can choose among them. The field Set of a scored
 // hypothesis is the hypothesis itself, and a [sieve] is a fast test of whether a hypothesis is exact.
 
-// allExact returns an exact hypothesis together with the similar ones that are exact too. The most likely
-// comes first.
+// allExact takes an exact hypothesis, one that reproduces every run, and returns it together with the similar hypotheses
+// that are exact too. The most likely comes first.
 func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 	all := []ScoredHypothesis{exact}
 	subsets := slices.Concat(exact.subsetsWithout(1), exact.subsetsWithout(2))
@@ -76,7 +76,7 @@ func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
 	return all
 }
 
-// maxMissing limits the missing rules that withMissingRules tries.
+// maxMissing is the largest number of unimplemented rules that withMissingRules puts into one hypothesis.
 const maxMissing = 3
 
 // withMissingRules returns the exact hypotheses that consist of one mistake and some unimplemented rules. Each
@@ -103,7 +103,7 @@ func (s *Search) exactExtensions(h Hypothesis, pools ...pool) []ScoredHypothesis
 	return all
 }
 
-// keepExact returns the exact ones among the hypotheses.
+// keepExact returns those of the hypotheses that reproduce every run, with their scores.
 func (s sieve) keepExact(hypotheses candidates) []ScoredHypothesis {
 	var exact []ScoredHypothesis
 	for h := range hypotheses {

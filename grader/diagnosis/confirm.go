@@ -12,8 +12,9 @@ import (
 // mistake's name. If still no hypothesis reproduces every run, it tests each mistake of the best hypothesis
 // with experiments, and reports the confirmed mistakes as "likely".
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
-	// Most programs that get here need a decoy, so try that first. The thorough search then finds mistakes
-	// that mask each other, and these may need a decoy too. Reach is the effort of the search.
+	// Search three times, each with a different effort (Reach). Most programs that get here can be reproduced only with a
+	// decoy, so allow one first. The thorough search then finds mistakes that mask each other, and the last search tries a
+	// decoy with these.
 	for _, s.search.Reach = range []Effort{WithDecoy, Thorough, WithDecoy} {
 		if verdict, found, err := s.Explain(ctx); found || err != nil {
 			return verdict, err

@@ -15,8 +15,8 @@ type effectsKey struct {
 	hypothesis *fitCache  // the hypothesis; set only in a thorough search
 }
 
-// effects records the fit of one run, that is, how well it is reproduced, after each possible mutation is added
-// to a hypothesis.
+// effects caches, for one run and one hypothesis, how well the run would be reproduced if a mutation were added to the
+// hypothesis. It has an element for each possible mutation.
 type effects struct {
 	run  int
 	fits []fit // one for each mutation, indexed by mutationIndex

@@ -53,7 +53,8 @@ func (t *Track) weigh(h Hypothesis, i int, runs []Run, alternatives []Hypothesis
 	return evidence
 }
 
-// A prediction is a run, the lines that the hypothesis predicts, and how many leading lines match.
+// A prediction holds a run of the program and the output that a hypothesis predicts for it. The field matched counts the
+// lines at the start on which the two agree.
 type prediction struct {
 	run     *Run
 	lines   []reference.Line
@@ -96,8 +97,9 @@ func (e *Evidence) addLine(byHypothesis, byAlternative, printed, unreliable stri
 	}
 }
 
-// votes reports whether any of the values in which the two predictions differ is printed as the hypothesis
-// predicts it, and whether any is not. It skips the ignored field.
+// votes compares a printed line with the lines that a hypothesis and its alternative predict, considering only the values in
+// which the predictions differ. It reports whether any of these agrees with the hypothesis, and whether any does not. Values
+// of the field named ignored do not count.
 func votes(byHypothesis, byAlternative, printed, ignored string) (supports, contradicts bool) {
 	got := values(printed)
 	for value, predicted := range differingValues(byHypothesis, byAlternative) {

@@ -94,7 +94,8 @@ func (e *Engine) fairExample(mutation Mutation, shortest *cases.Trace) (*cases.T
 	var best *cases.Trace
 	for _, c := range slices.DeleteFunc(all, func(c cases.Case) bool { return !shows(c.Trace) }) {
 		trace := cases.NewTrace(c.Trace.Model, c.Trace.Config, c.Trace.Commands())
-		trace.Config.Absent = nil // write all header lines
+		// Make the example state every header line, even those that the case omits.
+		trace.Config.Absent = nil
 		if trace = reduce.DropCommands(trace, shows); best == nil || len(trace.Steps) < len(best.Steps) {
 			best = trace.WithReplies()
 		}

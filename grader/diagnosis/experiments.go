@@ -13,18 +13,19 @@ const (
 	// Once maxSeparations chosen traces distinguish an alternative hypothesis, further traces earn no points for
 	// distinguishing it.
 	maxSeparations = 2
-	// interferenceCost points are deducted for each other mutation that shows on a trace no later than the line
-	// that tests the candidate.
+	// A trace loses interferenceCost points for each other mutation of the hypothesis that changes the output at or before
+	// the line that tests the candidate.
 	interferenceCost = 3
 	// One point is deducted for every commandsPerPoint commands in a trace.
 	commandsPerPoint = 6
-	// After the first fullyScored traces, a trace is considered only if the candidate shows on it.
+	// After the first fullyScored traces, a trace is considered only if the candidate changes the output on it. That saves
+	// simulating the alternatives on the other traces.
 	fullyScored = 100
-	// A trace earns these points for each alternative that it distinguishes: the first if no chosen trace
-	// does so yet, the second otherwise.
+	// A trace earns points for each alternative that it distinguishes from the hypothesis: firstSeparationPoints if no
+	// chosen trace does so yet, and furtherSeparationPoints otherwise.
 	firstSeparationPoints, furtherSeparationPoints = 4, 2
-	// Traces on which the candidate shows alternate with traces on which it does not. A trace of the kind
-	// whose turn it is earns more points than any other can.
+	// The chosen traces should alternate between those on which the candidate changes the output and those on which it does
+	// not. A trace of the kind that is due next earns turnPoints, which outweighs all other points.
 	turnPoints = 1000
 )
 

@@ -128,7 +128,7 @@ func (h Hypothesis) Key() string {
 type identity [MaxMistakes + 2]struct{ entry, variant uint16 }
 
 func (h Hypothesis) identity() identity {
-	var id identity // entries count from 1, so that 0 marks an unused element
+	var id identity // stores each entry's index plus 1, so that 0 marks an unused element
 	for i, mutation := range h {
 		id[i].entry, id[i].variant = uint16(mutation.Entry+1), uint16(mutation.Way)
 	}

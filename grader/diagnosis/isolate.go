@@ -13,9 +13,11 @@ import (
 // fault and none of the others, so that each fault can get an example of its own. An Isolation only simulates hypotheses and
 // never runs the student's program. It is not safe for concurrent use.
 type Isolation struct {
-	engine     *Engine
-	fault      Hypothesis
-	simulators [4]reference.Simulator // a correct program, the fault, the whole program, and its other faults
+	engine *Engine
+	fault  Hypothesis
+	// simulators simulate, in this order: a correct program, one with only the isolated fault, one with all faults, and one
+	// with all faults but the isolated one.
+	simulators [4]reference.Simulator
 	// overlap relaxes the test. A reply then counts as showing the fault even if the other faults change it too, as long as
 	// they alone would not produce the same reply. Earlier replies of the trace may be wrong as well.
 	overlap bool
@@ -85,7 +87,8 @@ func (t Isolation) PrefixShowingFault(trace *cases.Trace) *cases.Trace {
 		return nil
 	}
 	prefix := cases.NewTrace(trace.Model, trace.Config, trace.Commands()[:at+1])
-	prefix.Config.Absent = nil // omit no header line
+	// Make the prefix state every header line, even those that the trace omits.
+	prefix.Config.Absent = nil
 	return prefix
 }
 
@@ -102,7 +105,8 @@ func (t Isolation) Search(example *cases.Trace, known []*cases.Trace, thorough b
 	}
 	return func(yield func(*cases.Trace) bool) {
 		shrunk := 0
-		// Batch -1 stands for the variations and the known traces.
+		// The first pass, with batch == -1, tries the variations of the example and the known traces. Each later pass tries
+		// one batch of random traces.
 		for batch := -1; batch <= 0 || thorough && batch*randomBatch < randomTraces; batch++ {
 			traces := slices.Concat(reduce.Variations(example), known)
 			if batch >= 0 {
@@ -110,7 +114,8 @@ func (t Isolation) Search(example *cases.Trace, known []*cases.Trace, thorough b
 			}
 			for _, trace := range traces {
 				prefix := t.PrefixShowingFault(trace)
-				if prefix != nil && !t.Holds(prefix) && shrunk < maxShrunk { // another fault comes first
+				// If another fault shows earlier in the prefix, shrink the prefix to remove the commands that trigger it.
+				if prefix != nil && !t.Holds(prefix) && shrunk < maxShrunk {
 					prefix, shrunk = reduce.ShrinkWhile(t.engine.exercise, prefix, showsLast), shrunk+1
 				}
 				if prefix != nil && t.Holds(prefix) && !yield(prefix) {

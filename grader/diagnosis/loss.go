@@ -31,7 +31,8 @@ func computeFit(program Program, run *Run) fit {
 			wrong = run.wrongWords(at, line)
 		}
 		if wrong > 0 {
-			rest := tuning.restLoss * (len(run.Printed) + 1 - at) / (len(run.Printed) + 1) // higher for an earlier line
+			// The penalty rest grows with the share of the output that remains from the wrong line on.
+			rest := tuning.restLoss * (len(run.Printed) + 1 - at) / (len(run.Printed) + 1)
 			return fit{int32(at), int32(tuning.runLoss + wrong*tuning.wordLoss + rest)}
 		}
 	}

@@ -81,8 +81,8 @@ func (j Job) Grade(ctx context.Context) (result.Result, error) {
 	return result, err
 }
 
-// availableLevel returns the level that a runner gets when it asks for wanted, which may be
-// runner.LevelAuto. It fails if the machine does not offer wanted.
+// availableLevel returns the sandbox's level of confinement that a runner gets when it asks for the level wanted, which may
+// be runner.LevelAuto. It fails if the machine does not offer that level.
 func availableLevel(ctx context.Context, wanted runner.Level) (runner.Level, error) {
 	sandbox, err := runner.Open(ctx, runner.Options{Level: wanted})
 	if err != nil {

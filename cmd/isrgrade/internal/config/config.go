@@ -74,7 +74,7 @@ type Random struct {
 	Seed  uint64 `yaml:"seed"`
 }
 
-// Hidden configures the hidden cases: those of a folder, those of a seed, or both.
+// Hidden configures the hidden cases. They are read from a folder, generated from a seed, or both.
 type Hidden struct {
 	Dir   string  `yaml:"dir,omitempty"`
 	Seed  *uint64 `yaml:"seed,omitempty"`

@@ -31,7 +31,7 @@ const (
 	classExperimentTime = 10 * time.Minute
 )
 
-// maxWeight is the largest weight of a part, in hundredths.
+// maxWeight is the largest weight that a part of the suite, such as a stage, may have in the score. It is in hundredths.
 const maxWeight = 100 * 1_000_000
 
 // Settings are the parsed and validated values of a Config.

@@ -263,7 +263,7 @@ func misspeltStages(track *cases.Track, part grader.Part) []string {
 func similarStage(track *cases.Track, folder string) string {
 	const (
 		lettersPerTypo  = 4 // one typo is allowed for this many letters of the stage's word
-		sameNumberTypos = 2 // further typos that are allowed if the numbers are equal
+		sameNumberTypos = 2 // further typos that are allowed if the folder's name has the stage's number
 	)
 	number, word := numberAndWord(folder)
 	best, bestSlack := "", -1

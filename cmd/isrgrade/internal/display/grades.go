@@ -17,8 +17,8 @@ import (
 // running command, followed by the given flags. The name is "fill" or "verify".
 type SheetCommand func(name string, flags ...string) string
 
-// GradeChanges lists the cells of a grade sheet that change, and what needs attention. The filling says
-// how the results in book were put into the sheet.
+// GradeChanges lists the cells of a grade sheet that change, and what needs attention. The argument filling describes how
+// the results in book were put into the sheet.
 func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook, command SheetCommand) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", report.Visible(filling.Column),
 		report.Plural(len(filling.Changes), "cell changes", "cells change"), report.Plural(filling.Same, "has its points", "have their points"))
@@ -68,7 +68,8 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeAttention(out, list, cmp.Or(book.Folder(), unknownFolder))
 }
 
-// unknownFolder is the placeholder in a printed command when a results file was copied away from its output folder.
+// unknownFolder stands for the output folder in a command that is suggested to the user. It is used when the folder's path
+// is unknown, because the results file was copied out of it.
 const unknownFolder = "OUTPUT_FOLDER"
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have

@@ -71,7 +71,7 @@ func (w *watchedFiles) add(path string) error {
 		case err != nil || !entry.IsDir():
 			return nil // skip files, and folders that cannot be read
 		case folder != path && strings.HasPrefix(entry.Name(), "."):
-			return fs.SkipDir // such as .git
+			return fs.SkipDir // skip hidden folders such as .git
 		}
 		return w.watchFolder(folder)
 	})

@@ -51,8 +51,8 @@ func (lang language) printArguments(literals []string, values []dialect.Value, e
 		return ""
 	}
 	format = lang.formatQuote + format + lang.formatQuote
-	// In C and C++ a value's placeholder closes and reopens the string literal. That can leave an empty
-	// literal at either end, so remove it.
+	// In the generated C and C++, the code that prints a value can close and reopen the string literal, as in "a" << x <<
+	// "b". That can leave an empty literal at either end, so remove it.
 	format = strings.TrimPrefix(format, `"" << `)
 	format = strings.TrimSuffix(format, ` << ""`)
 	return strings.TrimSuffix(format, ` ""`) + arguments
