@@ -26,7 +26,7 @@ const (
 // correct state and on the corrupted copies of that state.
 type candidate struct {
 	walk    walk
-	correct timedState // the correct state after the walk
+	correct timedState // the state of a right program after the commands that have been chosen so far
 	// latent holds the corrupted states, after the walk's commands, whose faults have neither caused a wrong reply nor been
 	// overwritten.
 	latent  []faultyState

@@ -139,7 +139,8 @@ func (v *validator) Fields() []reference.Field {
 // if the state is too large to be encoded.
 func (v *validator) Row(numbers []int64) ([]int64, bool) {
 	numbers, fits := row(&v.config, &v.state, numbers)
-	produced := int64(v.produced[0]) // the first 64-bit word of the bit set; a state that needs more words does not fit
+	// The field produced is a bit set of the record names that the trace has used. Only its first 64-bit word is stored here.
+	produced := int64(v.produced[0])
 	return append(numbers, produced), fits && produced>>maxRecords == 0 && len(v.produced) <= 1
 }
 

@@ -75,7 +75,8 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	return checkSpace(options.BuildRoot)
 }
 
-// checkShell checks the machine for a script or an executable, for which there is no sample program. It runs an empty
+// checkShell tests whether the machine can start programs at all. It is used for a submission that is a script or an
+// executable, and so has no language whose sample program could be tried instead. It runs an empty
 // shell command, and returns a *MachineError if even that cannot start, is killed or reaches a limit. It ignores other
 // errors of the runner, because the runs of the student's program report them.
 func checkShell(ctx context.Context, r runner.Runner, limits runner.Limits) error {

@@ -157,7 +157,8 @@ func (p program) withFault(fault string) (program, error) {
 	return p, nil
 }
 
-// withSeveralFaults returns programs that each combine the given number of faults from one archive. It leaves out a combination
+// withSeveralFaults returns programs that each combine the given number of faults of one right program. It
+// leaves out a combination
 // whose faults change the same line, or lie in different files.
 func withSeveralFaults(programs []program, count int) []program {
 	var all []program
