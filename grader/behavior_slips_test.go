@@ -62,7 +62,7 @@ func printsALocalHW(r *reference.Rules) {
 // The faults are written by hand, independently of the edits that the diagnosis tries.
 func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 	losesHW := func(r *reference.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
-	for i, test := range []struct {
+	for _, test := range []struct {
 		want   string
 		names  []string
 		change func(*reference.Rules)
@@ -77,7 +77,7 @@ func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 		{"late followers looked only at the last follower in REPLICAS", nil, checksOnlyTheLast},
 		{"printed the raised HW but did not keep it", nil, printsALocalHW},
 	} {
-		if !tier.Sample(i) {
+		if !tier.Sample(test.want) {
 			continue
 		}
 		t.Run(test.want, func(t *testing.T) {

@@ -14,8 +14,8 @@ import (
 )
 
 func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
-	for i, mistake := range mistakes.All() {
-		if !tier.Sample(i) {
+	for _, mistake := range mistakes.All() {
+		if !mistake.Lesson && !tier.Sample(mistake.ID) { // to name the lesson's own mistakes is the product's main job
 			continue
 		}
 		t.Run(mistake.ID, func(t *testing.T) {

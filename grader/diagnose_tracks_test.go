@@ -14,7 +14,7 @@ import (
 func TestEveryMistakeOfEveryTrackIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		for entry, metadata := range suite.exercise.Catalogue {
-			if tier.Sample(entry) {
+			if metadata.Lesson || tier.Sample(metadata.ID) {
 				t.Run(metadata.ID, func(t *testing.T) { checkNamedWithCertainty(t, suite, entry) })
 			}
 		}

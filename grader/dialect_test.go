@@ -86,8 +86,8 @@ func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string
 func TestEachMistakeIsNamedInTheCoursesDialect(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
-	for i, metadata := range suite.exercise.Catalogue {
-		if tier.Sample(i) {
+	for _, metadata := range suite.exercise.Catalogue {
+		if metadata.Lesson || tier.Sample(metadata.ID) {
 			gradeInCourse(t, suite, "", metadata.ID)
 		}
 	}
@@ -112,7 +112,7 @@ func TestUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 			gradeInCourse(t, suite, choice, id)
 		}
 		for k, second := range warned[:i] {
-			if suite.exercise.Compatible(first, second) && tier.Sample(i+k) {
+			if suite.exercise.Compatible(first, second) && tier.Sample(id+" "+suite.exercise.Catalogue[second].ID) {
 				gradeInCourse(t, suite, choices[(i+k)%len(choices)], id, suite.exercise.Catalogue[second].ID)
 			}
 		}

@@ -104,7 +104,7 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 				t.Errorf("got %s points and %q, want %q", got.Score, sizeFinding(got), want)
 			}
 		}
-		for i, array := range []struct {
+		for _, array := range []struct {
 			quantity limits.Quantity
 			size     int64
 			want     string
@@ -117,11 +117,11 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 			{limits.Epoch, 32767, "an epoch or a version needs more than 15 bits"},
 			{limits.Name, 15, "a name has more than 15 characters"},
 		} {
-			if limits.Of(track)[array.quantity] > 0 && tier.Sample(i) {
+			if limits.Of(track)[array.quantity] > 0 && tier.Sample(track+" "+array.want) {
 				check(array.want, crashesAbove(track, array.quantity, array.size))
 			}
 		}
-		if tier.Sample(1) {
+		if tier.Sample(track+" commands") {
 			check("there are more than 200 commands", func(trace *cases.Trace) *cases.Trace {
 				if len(trace.Steps) > 200 {
 					return nil
@@ -229,7 +229,7 @@ func TestEvalAWrongRuleIsNotBlamedOnSize(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
-		for _, f := range tier.EveryNth(4, faults.Of(suite.exercise)) {
+		for _, f := range tier.EveryNthByName(4, faults.Of(suite.exercise), func(f faults.Fault) string { return f.Name }) {
 			if s := sizeFinding(gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: f.Simulator()})); s != "" {
 				t.Errorf("%s: %s", f.Name, s)
 			}

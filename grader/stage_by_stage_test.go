@@ -105,8 +105,8 @@ func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
 
 // A certain diagnosis depends on every case, so none may be skipped.
 func TestStageByStageNamesTheSameMistake(t *testing.T) {
-	for i, mistake := range mistakes.All() {
-		if !tier.Sample(i) {
+	for _, mistake := range mistakes.All() {
+		if !mistake.Lesson && !tier.Sample(mistake.ID) {
 			continue
 		}
 		graded := gradedWith(t, mistake)

@@ -11,7 +11,7 @@ import (
 func TestCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
 	tried := mistakes.All()[:1]
 	if tier.Large() {
-		tried = tier.EveryNth(20, mistakes.All())
+		tried = tier.EveryNthByName(20, mistakes.All(), func(m mistakes.Mistake) string { return m.ID })
 	}
 	for _, mistake := range tried {
 		t.Run(mistake.ID, func(t *testing.T) {

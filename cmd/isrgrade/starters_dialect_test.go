@@ -121,7 +121,7 @@ func passesBuiltInCases(t *testing.T, track cases.Track, run func(string) string
 	if !tier.Large() {
 		all = all[len(all)-1:] // the longest of the last stage, which needs every rule
 	}
-	for _, one := range tier.EveryNth(10, all) {
+	for _, one := range tier.EveryNthByName(10, all, func(c cases.Case) string { return c.Name }) {
 		input := "\n" + strings.ReplaceAll(string(one.Trace.Input()), "\n", "\r\n \n")
 		if got, want := run(input), string(one.Trace.Output()); got != want {
 			t.Errorf("%s: got\n%swant\n%s", one.Name, got, want)

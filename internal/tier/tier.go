@@ -4,7 +4,11 @@
 package tier
 
 import (
+	"crypto/sha256"
+	"encoding/binary"
+	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -58,23 +62,44 @@ func Rounds(few, all int) int {
 	return all * Scale()
 }
 
-// Sample reports whether a test should check item i of a long list. `make test` checks every fourth item, and the slower tiers
-// check all of them.
-func Sample(i int) bool { return i%4 == 0 || os.Getenv(variable) != "" }
+// Sample reports whether a test should check the item of a long list that has this name. `make test` checks about a quarter
+// of the items, which [Seed] chooses. The slower tiers check all of them.
+func Sample(name string) bool { return rank(name)%4 == 0 || os.Getenv(variable) != "" }
 
-// EveryNth returns every nth item of a list that takes too long to test in full even in `make eval`. [Seed] chooses the first
-// item, so that successive seeds cover the whole list. `make audit` keeps more items, since n is divided by [Scale]. In the
+// EveryNth returns one in n of the items of a list that takes too long to test in full even in `make eval`, in their order.
+// [Seed] chooses them, and there is always at least one. `make audit` keeps more items, since n is divided by [Scale]. In the
 // tiers other than eval, EveryNth returns all items.
+//
+// The name of an item is the text that fmt.Sprint gives. For an item with pointers or functions, use [EveryNthByName].
 func EveryNth[T any](n int, items []T) []T {
-	stride := min(n/Scale(), len(items))
-	if !Large() || stride < 2 {
+	return EveryNthByName(n, items, func(item T) string { return fmt.Sprint(item) })
+}
+
+// EveryNthByName is like [EveryNth], with a function that returns the name of an item.
+func EveryNthByName[T any](n int, items []T, name func(T) string) []T {
+	n /= Scale()
+	if !Large() || n < 2 || len(items) == 0 {
 		return items
 	}
+	var ranks []uint64
+	for _, item := range items {
+		ranks = append(ranks, rank(name(item)))
+	}
+	highest := slices.Sorted(slices.Values(ranks))[(len(items)-1)/n]
 	var kept []T
-	for i := Seed() % stride; i < len(items); i += stride {
-		kept = append(kept, items[i])
+	for i, item := range items {
+		if ranks[i] <= highest {
+			kept = append(kept, item)
+		}
 	}
 	return kept
+}
+
+// rank returns a number that the seed and an item's name determine. Samples go by this hash, and not by position, because
+// a sample of every 4th track and every 20th file of it would never reach three quarters of a track's files.
+func rank(name string) uint64 {
+	hash := sha256.Sum256(fmt.Appendf(nil, "%d %s", Seed(), name))
+	return binary.BigEndian.Uint64(hash[:])
 }
 
 // Seed returns the seed with which a test chooses its samples. It comes from RAPID_SEED, which the Makefile sets, and defaults

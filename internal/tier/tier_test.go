@@ -6,18 +6,36 @@ import (
 	"testing"
 )
 
-func TestSuccessiveSeedsCoverAList(t *testing.T) {
+func numbered(prefix string, count int) (names []string) {
+	for i := range count {
+		names = append(names, prefix+strconv.Itoa(100+i))
+	}
+	return names
+}
+
+func TestNestedSamplesReachEveryItem(t *testing.T) {
 	t.Setenv(variable, "eval")
-	items := []int{0, 1, 2, 3, 4, 5, 6}
-	for _, test := range []struct{ n, scale, seeds int }{{3, 1, 3}, {6, 2, 3}, {3, 20, 1}, {50, 1, 7}} {
-		t.Setenv("ISRGRADE_SCALE", strconv.Itoa(test.scale))
-		var got []int
-		for seed := range test.seeds {
-			t.Setenv("RAPID_SEED", strconv.Itoa(100+seed))
-			got = append(got, EveryNth(test.n, items)...)
+	t.Setenv("ISRGRADE_SCALE", "1")
+	reached := map[string]bool{}
+	for seed := range 1500 { // a run takes each item with a probability of 1 in 80
+		t.Setenv("RAPID_SEED", strconv.Itoa(1+seed))
+		for _, track := range EveryNth(4, numbered("track", 4)) {
+			for _, file := range EveryNth(20, numbered(track+"/", 20)) {
+				reached[file] = true
+			}
 		}
-		if slices.Sort(got); !slices.Equal(got, items) {
-			t.Errorf("%+v: got %v, want each item once", test, got)
+	}
+	if len(reached) != 4*20 {
+		t.Errorf("the samples reach %d of 80 files", len(reached))
+	}
+}
+
+func TestASampleHasItsShareOfTheItemsInTheirOrder(t *testing.T) {
+	t.Setenv(variable, "eval")
+	for _, test := range []struct{ items, n, scale, want int }{{7, 3, 1, 3}, {7, 6, 2, 3}, {7, 3, 20, 7}, {7, 50, 1, 1}, {0, 3, 1, 0}} {
+		t.Setenv("ISRGRADE_SCALE", strconv.Itoa(test.scale))
+		if got := EveryNth(test.n, numbered("item", test.items)); len(got) != test.want || !slices.IsSorted(got) {
+			t.Errorf("%+v: got %v", test, got)
 		}
 	}
 }

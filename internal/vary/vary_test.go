@@ -99,8 +99,8 @@ func checkOrder(t *testing.T, name string, before, after []limits.Number) {
 func TestEveryBuiltInCaseGetsOtherRepliesAndTestsTheSame(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		var originals []cases.Case
-		for i, c := range tracktest.BuiltIn(t, &exercise.Track) {
-			if tier.Sample(i) {
+		for _, c := range tracktest.BuiltIn(t, &exercise.Track) {
+			if tier.Sample(c.Name) {
 				originals = append(originals, c)
 			}
 		}
