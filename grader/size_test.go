@@ -121,7 +121,7 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 				check(array.want, crashesAbove(track, array.quantity, array.size))
 			}
 		}
-		if tier.Sample(track+" commands") {
+		if tier.Sample(track + " commands") {
 			check("there are more than 200 commands", func(trace *cases.Trace) *cases.Trace {
 				if len(trace.Steps) > 200 {
 					return nil
