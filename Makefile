@@ -59,15 +59,21 @@ test: ## run the quick tests; they need only Go
 	GOGC=400 CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
 	@echo 'Not run: the slower tests of `make integration` and `make eval`.'
 
-# The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
 integration: ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
 	$(MAKE) -j2 race all-seeds
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 45m \
-		-run '^TestIntegration' ./runner/... ./cmd/... ./grader/submission ./...
+	$(MAKE) integration-tests
+	$(MAKE) integration-oracle
+
+.PHONY: all-seeds integration-tests integration-oracle integration-kotlin
+# The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
+PACKAGES := ./runner/... ./cmd/... ./grader/submission ./...
+integration-tests: ## only the tests named TestIntegration..., of all packages or of PACKAGES
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 45m -run '^TestIntegration' $(PACKAGES)
+
+integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
-.PHONY: all-seeds integration-kotlin
 all-seeds: ## repeat the quick tests that take a sample, with all their seeds and mistakes
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- $(QUICK) $(SAMPLED)
 

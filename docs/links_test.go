@@ -91,3 +91,13 @@ func TestThePathsInTheMapExist(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWorkflowsUseTheGoVersionOfTheModule(t *testing.T) {
+	version := regexp.MustCompile(`\ngo ([0-9]+\.[0-9]+)\.`).FindStringSubmatch(read(t, "../go.mod"))[1]
+	for _, name := range []string{"ci", "eval", "release"} {
+		workflow := read(t, "../.github/workflows/"+name+".yml")
+		if strings.Count(workflow, "go-version: "+version+".x") != strings.Count(workflow, "actions/setup-go@") {
+			t.Errorf("%s.yml must ask for the newest patch of Go %s in each job", name, version)
+		}
+	}
+}

@@ -11,6 +11,10 @@ permissions:
 
 jobs:
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [checks, windows, quick, commands, packages, release] # see .ci/run
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -19,15 +23,36 @@ jobs:
           fetch-depth: 0 # the API check needs the earlier releases
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          check-latest: true
       - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin and Windows' tools with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Run every check, as root because it installs packages
+      - name: Run the part, as root because it installs packages
         run: |
           sudo git config --system --add safe.directory '*'
           # rustc is a proxy, which looks for its toolchain in the home folder.
-          sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" .ci/run
+          sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" \
+            "TEST_LOGS=$RUNNER_TEMP/logs" .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v6
+        with:
+          name: logs-${{ matrix.part }}
+          path: ${{ runner.temp }}/logs
+          if-no-files-found: ignore # the part "checks" runs no test
+          retention-days: 1
+
+  skipped:
+    needs: linux
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/download-artifact@v7
+        with:
+          pattern: logs-*
+          path: logs
+      - name: Check that every skipped test ran in another part, or has a reason
+        run: .ci/skipped logs/*/*.json
 
   student:
     strategy:
@@ -40,7 +65,8 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          check-latest: true
       - uses: actions/setup-python@v6
         with:
           python-version: "3.13"

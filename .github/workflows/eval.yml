@@ -18,7 +18,8 @@ jobs:
           fetch-depth: 0 # eval-release builds the earlier releases
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          check-latest: true
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run make eval with a new seed, as root because .ci/run installs packages

@@ -23,7 +23,8 @@ jobs:
           persist-credentials: false # only the last step gets the token
       - uses: actions/setup-go@v6
         with:
-          go-version-file: go.mod
+          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          check-latest: true
           cache: false # a release must not depend on what other runs stored
       # Compiling GoReleaser could need a later Go than go.mod names, and setup-go forbids fetching one.
       - uses: goreleaser/goreleaser-action@v7
