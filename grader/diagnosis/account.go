@@ -155,9 +155,10 @@ func (s *Search) bestExtensions(base Hypothesis) []Hypothesis {
 			fit := computeFit(s.sharedProgram(h), &s.Runs[i])
 			loss, signature = loss+int(fit.loss), signature.mix(int64(fit.divergence), int64(fit.loss))
 		}
-		// Include the entry in the signature, so that only variants of the same entry count as duplicates. An edit of
-		// another rule may fit equally well now, and yet be the only one that reproduces every run once a second mutation is
-		// added.
+		// The signature is a hash of how the hypothesis fits each run, and of several hypotheses with the same signature only
+		// the first is kept. Mix in which wrong rule the mutation is, so that only variants of one wrong rule can share a
+		// signature. Another wrong rule may fit equally well now, and yet be the only one that reproduces every run once a
+		// second mutation is added.
 		if signature = signature.mix(int64(mutation.Entry)); !seen[signature] {
 			seen[signature], all = true, append(all, ranked{h, loss})
 		}

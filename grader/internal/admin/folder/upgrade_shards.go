@@ -91,8 +91,9 @@ func splitParts(set, local decision.Override) (applied, overruled decision.Overr
 			overruled.Program = set.Program
 		}
 	}
-	// Drop the shard's note if none of the changes to the grade that it explained took effect, or if the shard's command
-	// changes no grade and the merged folder has its own note.
+	// The argument set is a decision that was made in a shard's folder, and its note explains its changes to the grade. Drop
+	// that note if all those changes were overruled. Also drop it if the decision is only a note, and the merged folder
+	// already has a note for the student.
 	if !applied.ChangesGrade() && (set.ChangesGrade() || local.Note != "") {
 		applied.Note = ""
 	}

@@ -30,7 +30,7 @@ const (
 	// minFailures.
 	minTrials, maxTrials, minFailures = 8, 32, 4
 	// The program must also pass at least minControls controls, which are traces that do not meet the condition. There must be
-	// so many controls that minExpected of them would fail if they failed as often as the trials.
+	// so many controls that minExpected of them would fail if they failed as often as the traces that do meet it.
 	minControls, minExpected = 24, 6
 	// The first controls, at most maxNearby, are made from failing traces by up to maxChanges small changes, after which they
 	// no longer meet the condition. Each failing trace yields at most nearbyPerFailure controls.

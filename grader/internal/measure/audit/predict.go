@@ -101,7 +101,8 @@ func (a *claimAudit) refuteCondition() string {
 	// The grader tests conditions only on the traces that gen.PlainTraces makes. Random ones are an independent
 	// check, but lack the largest numbers.
 	traces := faults.Random(a.exercise, conditionSeed, count, shortCommands)
-	// A track without a list of conditions has no generator of plain traces. Its reports can state only conditions about size.
+	// Only a track that lists conditions for failing can generate those traces. The reports of the other tracks state only
+	// conditions about size.
 	if len(a.exercise.Conditions) > 0 {
 		traces = append(traces, gen.PlainTraces(a.exercise, plainSeed, count)...)
 	}

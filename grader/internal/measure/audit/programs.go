@@ -48,8 +48,8 @@ type sources map[string]string
 
 // A program is a submission whose faulty lines are known.
 type program struct {
-	// name is SET/ARCHIVE for the program as it is stored in a txtar file (ARCHIVE), and SET/ARCHIVE/FAULT for that program
-	// with one of the file's faults planted in it.
+	// name is the path of the program's txtar file in programs/, without the extension, as in "early/go". If one of that file's
+	// faults is planted in the program, the fault's name follows, as in "early/go/parses-32-bits".
 	name     string
 	track    string
 	dialect  string
