@@ -24,7 +24,8 @@ import (
 // and the same with --shard 1/2 -o shard-1 and --shard 2/2 -o shard-2. Both programs print
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
-// log.txtar, sheets.txtar and accepted.txtar say how the folders with decisions and with filled sheets were made.
+// log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
+// and with hidden variations were made.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for
