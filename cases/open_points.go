@@ -32,9 +32,9 @@ type OpenPoints struct {
 	Skip []string
 }
 
-// Adapt returns a version of the trace that depends on no open point, except that it does not check
-// the alternative rules in o.Choices. It returns the trace itself if no change is needed, and nil
-// if the trace cannot be adapted.
+// Adapt returns a version of the trace that avoids what the dialect leaves unspecified about numbers, defaults, the order of
+// brokers and the first time. It returns the trace itself if no change is needed, and nil if the trace cannot be adapted. The
+// replies to the result may still depend on a rule in o.Choices; [OpenPoints.Fair] checks that too.
 func (o *OpenPoints) Adapt(trace *Trace) *Trace {
 	if o == nil {
 		return trace

@@ -183,7 +183,8 @@ func (a *pairAutomaton) singleCorruption(pair statePair) (index int, ok bool) {
 	return index, ok
 }
 
-// successors returns the outcome of each step from a pair.
+// successors returns, for each step of the model, the pair of states into which it turns the given pair of states. For a step
+// on which the two states reply differently, the element is the constant separated.
 func (a *pairAutomaton) successors(pair pairID) []pairID {
 	numSteps := a.graph.numSteps()
 	return a.next[int(pair)*numSteps:][:numSteps]

@@ -72,7 +72,8 @@ func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, cours
 	if s.whole, err = config.NewSuite(track, parts); err != nil {
 		return s, err
 	}
-	// Remarks on the cases are for their author, who names them with --cases. Students get them through isrgrade.yaml.
+	// Only the author of the cases, who gives --cases, sees remarks on them. A student whose isrgrade.yaml names the same cases
+	// could do nothing about the remarks.
 	if !builtIn && ctx.IsSet("cases") {
 		s.notes = config.Remarks(&track.Track, parts)
 	}

@@ -42,8 +42,8 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 			archives = append(archives, name)
 		case withoutTxt(name) != name:
 			txtSources = append(txtSources, name)
-			// Clear the permission to execute, so that the file counts as a program only in the copy where it has lost its
-			// .txt.
+			// The student has added .txt to a source file, as in leader.py.txt. The caller also tries it under its name without
+			// .txt. Clear the permission to execute, so that the .txt file itself does not count as a second program.
 			return os.Chmod(file, 0o644)
 		default:
 			return restorePermission(file)

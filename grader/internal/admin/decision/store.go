@@ -63,9 +63,10 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 	return strings.Join(parts, "; ")
 }
 
-// CommandFacts returns the facts to store with a new command, which determine the entries that the command settles. They
-// consist of shown, which is what the reports show of the student, and of what the grade sheets have shown. The argument
-// accepts reports whether the command has --accept.
+// CommandFacts returns the facts to store with a new "decide" command. Facts are a snapshot of a student's situation, which
+// includes the student's entries under "Needs your attention". The command settles the entries in its snapshot, which removes
+// them from that list. The snapshot combines the parameter shown, the facts in the current reports, with what the grade sheets
+// have said. The parameter accepts is true if the command has --accept.
 //
 // Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
 // student has handed in again, and that the student is not in the last grade sheet. "Not in the sheet" is settled only if it is
