@@ -108,7 +108,7 @@ func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, exampl
 func TestRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
 	suite, random, programs := builtInSuite(t), rand.New(rand.NewPCG(7, 7)), 12
 	if tier.Large() {
-		programs = 80 * tier.Scale()
+		random, programs = rand.New(rand.NewPCG(tier.SeedFrom(7), 7)), 80*tier.Scale()
 	}
 	wrong, explained := 0, 0
 	for range programs {
@@ -124,7 +124,11 @@ func TestRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
 			checkMinimal(t, suite, mutations, r.Counterexample)
 		}
 	}
-	if t.Logf("%d of %d explained", explained, wrong); 4*explained < 3*wrong {
-		t.Errorf("%d of %d programs are explained; want three in four", explained, wrong)
+	allowed := wrong / 4 // the small sample is fixed, so it needs no margin for chance
+	if tier.Large() {
+		allowed = tier.MaxFailures(wrong, 0.25)
+	}
+	if t.Logf("%d of %d explained", explained, wrong); wrong-explained > allowed {
+		t.Errorf("%d of %d programs are explained; want at least %d", explained, wrong, wrong-allowed)
 	}
 }

@@ -132,7 +132,8 @@ func TestWhatGradescopeShowsAtOnceDoesNotDependOnHiddenCases(t *testing.T) {
 	suite := pairedSuite(t)
 	options := Options{PairVariations: true, DiagnoseVisibleOnly: true, EvidenceForAll: true, HopelessAfter: 5, ExperimentRuns: 5}
 	programs := rapid.Custom(func(t *rapid.T) []string { return slices.Concat(drawWays(t, pairs), drawWays(t, pairs+1)) })
-	for seed := range tier.Rounds(15, 100) {
+	for round := range tier.Rounds(15, 100) {
+		seed := int(tier.SeedFrom(round))
 		ways := programs.Example(seed)
 		passing := gradeWays(t, suite, slices.Concat(ways[:pairs], slices.Repeat([]string{"right"}, pairs+1)), options)
 		other := gradeWays(t, suite, ways, options)

@@ -144,8 +144,8 @@ func randomWalk(random *rand.Rand, c *failover.Config, from failover.State) iter
 // place where it was injected exposes it.
 func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	tier.Eval(t)
-	const faults, walks, perMille = 1_000, 600, 990
-	random := rand.New(rand.NewPCG(4, 1))
+	const faults, walks, missRate = 1_000, 600, 0.01
+	random := rand.New(rand.NewPCG(tier.SeedFrom(4), 1))
 	chosen := examModels()
 	exposed, missed := 0, 0
 	for _, m := range chosen {
@@ -177,8 +177,8 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 		}
 	}
 	t.Logf("of %d planted faults the exam exposes %d", exposed+missed, exposed)
-	if 1000*exposed < perMille*(exposed+missed) {
-		t.Errorf("of %d planted faults the exam exposes %d, want %d of 1000", exposed+missed, exposed, perMille)
+	if allowed := tier.MaxFailures(exposed+missed, missRate); missed > allowed {
+		t.Errorf("of %d planted faults the exam misses %d, want at most %d", exposed+missed, missed, allowed)
 	}
 }
 

@@ -190,10 +190,12 @@ func distinguishable(c *isr.Config, right, wrong isr.State, now int64) bool {
 // exam is generated.
 func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 	tier.Eval(t)
+	// The exam missed 3 of 2,000 faults in docs/performance.md. This rate holds even if all three were in one model.
+	const missRate = 0.003
 	faults := 100 * tier.Scale() // in each model
 	exam := newExam(t)
 	for followers := 1; followers <= 2; followers++ {
-		traces, random := typedExam(exam, followers), rand.New(rand.NewPCG(1, uint64(followers)))
+		traces, random := typedExam(exam, followers), rand.New(rand.NewPCG(tier.SeedFrom(1), uint64(followers)))
 		exposed, missed := 0, 0
 		for exposed+missed < faults {
 			tc := traces[random.IntN(len(traces))]
@@ -205,8 +207,8 @@ func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 			}
 		}
 		t.Logf("%d followers: %d of %d exposed", followers, exposed, faults)
-		if missed*100 > faults*2 {
-			t.Errorf("with %d followers the exam misses %d of %d planted faults; want at most 2 in 100", followers, missed, faults)
+		if allowed := tier.MaxFailures(faults, missRate); missed > allowed {
+			t.Errorf("with %d followers the exam misses %d of %d planted faults; want at most %d", followers, missed, faults, allowed)
 		}
 	}
 }

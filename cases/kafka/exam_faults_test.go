@@ -17,9 +17,9 @@ import (
 // exposes it. A fault that the exam misses counts only if it is detectable at all.
 func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	tier.Eval(t)
-	const perMille = 950 // the large run shows 954, the small one 96 of 100
+	const missRate = 0.05 // docs/performance.md has the measured rate
 	faults := min(1_000, 100*tier.Scale())
-	random := rand.New(rand.NewPCG(4, 1))
+	random := rand.New(rand.NewPCG(tier.SeedFrom(4), 1))
 	tours := examTours(t)
 	exposed, missed := 0, 0
 	for i, tour := range tours {
@@ -27,8 +27,8 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 		exposed, missed = exposed+e, missed+m
 	}
 	t.Logf("of %d planted faults the exam exposes %d", exposed+missed, exposed)
-	if 1000*exposed < perMille*(exposed+missed) {
-		t.Errorf("of %d planted faults the exam exposes %d, want %d in 1000", exposed+missed, exposed, perMille)
+	if allowed := tier.MaxFailures(exposed+missed, missRate); missed > allowed {
+		t.Errorf("of %d planted faults the exam misses %d, want at most %d", exposed+missed, missed, allowed)
 	}
 }
 

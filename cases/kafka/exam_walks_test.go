@@ -11,13 +11,14 @@ import (
 func TestEvalTheWalksAreThoseThatTheSearchFinds(t *testing.T) {
 	tier.Eval(t)
 	stride := max(1, 100/tier.Scale())
+	first := (tier.Seed() - 1) % stride
 	for _, m := range examModels() {
 		g, err := m.explore(context.Background())
 		if err != nil {
 			t.Fatal(err)
 		}
 		var sample []timedState
-		for i := 0; i < len(g.Nodes); i += stride {
+		for i := first; i < len(g.Nodes); i += stride {
 			sample = append(sample, g.Nodes[i])
 		}
 		stored, err := m.loadWalks(g)
@@ -25,8 +26,8 @@ func TestEvalTheWalksAreThoseThatTheSearchFinds(t *testing.T) {
 			t.Fatal(err)
 		}
 		for i, got := range m.searchWalks(sample) {
-			if want := formatWalks(stored[i*stride]); got != want {
-				t.Errorf("%s, state %d: the search finds %q, stored is %q; run `make generate-walks`", m.name, i*stride, got, want)
+			if want := formatWalks(stored[first+i*stride]); got != want {
+				t.Errorf("%s, state %d: the search finds %q, stored is %q; run `make generate-walks`", m.name, first+i*stride, got, want)
 			}
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -89,7 +90,7 @@ func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 			files = append(files, programsIn(t, track, folder)...)
 		}
 		files = slices.DeleteFunc(files, func(file string) bool { return !slices.Contains([]string{".py", ".js", ".java"}, filepath.Ext(file)) })
-		checkWarmEqualsFresh(t, tier.EveryNth(20, files), "--track", track, "--hidden-seed", "5", "--timeout", "2s")
+		checkWarmEqualsFresh(t, tier.EveryNth(20, files), "--track", track, "--hidden-seed", strconv.FormatUint(tier.SeedFrom(5), 10), "--timeout", "2s")
 	}
 }
 

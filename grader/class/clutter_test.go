@@ -67,7 +67,8 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 			s := newClassroom(t, others)
 			s.run()
 			before, out := s.results(), s.plan.Out
-			for seed := range tier.Rounds(2, 12) {
+			for round := range tier.Rounds(2, 12) {
+				seed := int(tier.SeedFrom(round))
 				files := rapid.Custom(func(r *rapid.T) map[string]string {
 					files := maps.Clone(others)
 					names, contents := clutteredUploads(t, r)

@@ -100,7 +100,8 @@ func checkMachineProperty(t *testing.T, seeds, students int, kinds []map[string]
 		noOutages = append(noOutages, &outage{kind: kind})
 	}
 	healthy := classOf(noOutages).runWith(noOutages)
-	for seed := range seeds {
+	for round := range seeds {
+		seed := int(tier.SeedFrom(round))
 		outages := rapid.SliceOfN(outageOf(kinds, noOutages), students, students).Example(seed)
 		s := classOf(outages)
 		during := s.runWith(outages)

@@ -181,9 +181,10 @@ func toyClass(t testing.TB) *classroom {
 	return s
 }
 
-// forSeeds checks a property on the examples of the seeds below count.
+// forSeeds checks a property on count examples, which [tier.Seed] chooses.
 func forSeeds[V any](t *testing.T, count int, draw func(*rapid.T) V, check func(*testing.T, V)) {
-	for seed := range count {
+	for round := range count {
+		seed := int(tier.SeedFrom(round))
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			check(t, rapid.Custom(draw).Example(seed))

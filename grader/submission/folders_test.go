@@ -145,10 +145,10 @@ func folderGrader(t *testing.T) func(t *testing.T, folder string, local bool) re
 // is better: batch takes that one and lists the student, and check has named both.
 func TestIntegrationCheckAndBatchGradeTheSameProgram(t *testing.T) {
 	tier.IntegrationAndEval(t)
-	checkTrees(t, uint64(16*tier.Scale()))
+	checkTrees(t, 16*tier.Scale())
 }
 
-func checkTrees(t *testing.T, seeds uint64) {
+func checkTrees(t *testing.T, seeds int) {
 	grade := folderGrader(t)
 	built := writeTree(t, map[string]string{"a.c": cMain(cModule(rightLEO))})
 	if output, err := exec.Command("gcc", "-o", filepath.Join(built, "a"), filepath.Join(built, "a.c")).CombinedOutput(); err != nil {
@@ -159,7 +159,8 @@ func checkTrees(t *testing.T, seeds uint64) {
 		t.Fatal(err)
 	}
 	verdicts := map[string]result.Verdict{rightLEO: result.Accepted, wrongLEO: result.WrongAnswer, brokenLEO: result.CompileFailed}
-	for seed := range seeds {
+	for round := range seeds {
+		seed := tier.SeedFrom(round)
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			tree := drawTree(rand.New(rand.NewPCG(seed, 68)), string(binary))
 			folder := writeTree(t, tree.files)

@@ -98,15 +98,16 @@ func TestTheProbesKeepTheLimits(t *testing.T) {
 // A trace of more than 100 commands may leave more requests waiting. Its bytes must not change, so gen warns of it.
 func TestSeedsKeepTheLimits(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
-		for seed := range tier.Rounds(40, 400) {
-			random := gen.NewRand(uint64(seed), 0)
+		for round := range tier.Rounds(40, 400) {
+			seed := tier.SeedFrom(round)
+			random := gen.NewRand(seed, 0)
 			options := gen.Options{
-				Seed:      uint64(seed),
+				Seed:      seed,
 				Stage:     gen.Pick(random, exercise.Stages).ID,
 				Followers: random.Between(0, exercise.MostFollowers),
 				Commands:  gen.Pick(random, []int{0, 0, 0, 100}),
 			}
-			trace, err := gen.Candidate(exercise, options, seed)
+			trace, err := gen.Candidate(exercise, options, round)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -106,6 +106,10 @@ func rank(name string) uint64 {
 // to 1.
 func Seed() int { return number("RAPID_SEED") }
 
+// SeedFrom returns the seed for a test's own generator: base if [Seed] is 1, and a million more for each later seed. The gap
+// keeps the samples of two runs apart in a test that counts its seeds up from base.
+func SeedFrom(base int) uint64 { return uint64(base) + 1_000_000*uint64(Seed()-1) }
+
 // Scale returns the factor by which `make audit` raises the size of a sample. It is 1 in the other tiers.
 func Scale() int { return number("ISRGRADE_SCALE") }
 

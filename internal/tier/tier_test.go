@@ -39,3 +39,12 @@ func TestASampleHasItsShareOfTheItemsInTheirOrder(t *testing.T) {
 		}
 	}
 }
+
+func TestSeedFromKeepsItsBaseOnlyForTheDefaultSeed(t *testing.T) {
+	for seed, want := range map[string]uint64{"": 4, "1": 4, "3": 2_000_004} {
+		t.Setenv("RAPID_SEED", seed)
+		if got := SeedFrom(4); got != want {
+			t.Errorf("with the seed %q, got %d, want %d", seed, got, want)
+		}
+	}
+}

@@ -37,7 +37,8 @@ func TestAnEditedCaseIsValidFairAndNew(t *testing.T) {
 		for _, c := range originals {
 			byName[c.Name], known[verbsOf(c.Trace.Commands())] = c.Trace, true
 		}
-		for seed := range uint64(tier.Rounds(1, 3)) {
+		for round := range tier.Rounds(1, 3) {
+			seed := tier.SeedFrom(round)
 			edited := Edited(&exercise.Track, originals, seed)
 			if len(edited) < len(originals)/2 {
 				t.Errorf("seed %d edits only %d of %d cases", seed, len(edited), len(originals))

@@ -120,7 +120,7 @@ func TestVariationsOfRandomTraces(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		var originals []cases.Case
 		for i := range tier.Rounds(3, 60) {
-			trace, err := gen.Candidate(exercise, gen.Options{Seed: 1, Commands: 30}, i)
+			trace, err := gen.Candidate(exercise, gen.Options{Seed: tier.SeedFrom(1), Commands: 30}, i)
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -108,7 +108,7 @@ func TestRandomCommandsAgreeWithTheOracle(t *testing.T) {
 	if tier.Large() {
 		totalCommands = 1_000_000
 	}
-	random := rand.New(rand.NewPCG(20_241, 1))
+	random := rand.New(rand.NewPCG(tier.SeedFrom(20_241), 1))
 	for trace := range totalCommands / length {
 		if difference := disagreement(t, random.IntN, length); difference != "" {
 			t.Fatalf("trace %d: %s", trace, difference)

@@ -222,7 +222,7 @@ func TestRandomCommandsAgreeWithTheOracle(t *testing.T) {
 	if tier.Large() {
 		totalCommands = 1_000_000
 	}
-	random := rand.New(rand.NewPCG(20240, 1))
+	random := rand.New(rand.NewPCG(tier.SeedFrom(20240), 1))
 	for trace := range totalCommands / length {
 		config, commands := randomTrace(random.IntN, length)
 		if difference := disagreement(&config, commands); difference != "" {

@@ -372,7 +372,7 @@ func TestRandomCommandsAgreeWithTheOracle(t *testing.T) {
 	if tier.Large() {
 		totalCommands = 1_000_000
 	}
-	random := rand.New(rand.NewPCG(20241, 1))
+	random := rand.New(rand.NewPCG(tier.SeedFrom(20241), 1))
 	for trace := range totalCommands / length {
 		if difference := disagreement(random.IntN, length); difference != "" {
 			t.Fatalf("trace %d: %s", trace, difference)

@@ -80,7 +80,7 @@ func TestKeysOfOverridesKeepTheirText(t *testing.T) {
 }
 
 func TestPrintedOverridesReadBackTheSame(t *testing.T) {
-	random := rand.New(rand.NewPCG(1, 2))
+	random := rand.New(rand.NewPCG(tier.SeedFrom(1), 2))
 	word := func() string {
 		letters := []rune(`07aé:#,{}"'\-&*`)
 		text := make([]rune, 1+random.IntN(6))

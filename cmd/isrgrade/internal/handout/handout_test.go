@@ -139,7 +139,8 @@ func drawDialect(t *rapid.T) (d randomDialect) {
 }
 
 func TestTheExamplesAreRightInAnyDialect(t *testing.T) {
-	for seed := range tier.Rounds(8, 40) {
+	for round := range tier.Rounds(8, 40) {
+		seed := int(tier.SeedFrom(round))
 		d := rapid.Custom(drawDialect).Example(seed)
 		track := fromFile(t, d.file)
 		checkExamples(t, track)

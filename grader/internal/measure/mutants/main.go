@@ -1,9 +1,9 @@
 // Mutants measures how well the built-in cases, and their variations with other numbers, catch wrong programs that are not in
 // our catalogue. It makes small edits to correct Python programs; each edited program is a mutant. It prints the survivors,
 // which are wrong mutants that pass all cases or all variations, and then the table for docs/performance.md. The exit status
-// is 1 if more than one wrong mutant in 1,000 survives, or if using the variations as hidden cases changes significantly more
-// than one grade in 100 by over 1 point. It is also 1 if at least one graded mutant in 100 would be suspected of memorizing
-// its answers (see result.EditedCases).
+// is 1 if one of three rates is exceeded by more than chance explains (see [tier.MaxFailures]): one wrong mutant in 1,000
+// survives; using the variations as hidden cases changes one grade in 100 by over 1 point; one graded mutant in 100 would be
+// suspected of memorizing its answers (see result.EditedCases).
 //
 //	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -14,7 +14,6 @@ import (
 	"fmt"
 	"io"
 	"log"
-	"math"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -24,6 +23,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/internal/tier"
 )
 
 // These glob patterns match the correct programs to mutate. TRACK stands for the id of a track. The tuning programs may be
@@ -62,17 +62,17 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	if 1000*max(total.survivors, total.variedSurvivors) > total.wrong {
-		log.Fatal("more than one wrong mutant in 1,000 survives")
+	if total.scored == 0 {
+		log.Fatal("no wrong mutant was graded; raise -sample")
 	}
-	// One grade in 100 may change by over 1 point. Only a sample of the mutants is graded, so the count of changed grades
-	// varies by chance. Allow it to exceed the limit by two standard deviations of a Poisson distribution.
-	allowed := float64(total.scored) / 100
-	if float64(total.scored-total.withinOnePoint) > allowed+2*math.Sqrt(allowed) {
-		log.Fatal("the variations move more than one grade in 100 by over 1 point")
+	if max(total.survivors, total.variedSurvivors) > tier.MaxFailures(total.wrong, 0.001) {
+		log.Fatal("significantly more than one wrong mutant in 1,000 survives")
 	}
-	if 100*total.failsEdited >= total.scored {
-		log.Fatal("one graded mutant in 100 or more is listed for its edited cases")
+	if total.scored-total.withinOnePoint > tier.MaxFailures(total.scored, 0.01) {
+		log.Fatal("the variations move significantly more than one grade in 100 by over 1 point")
+	}
+	if total.failsEdited > tier.MaxFailures(total.scored, 0.01) {
+		log.Fatal("significantly more than one graded mutant in 100 is listed for its edited cases")
 	}
 }
 
