@@ -1,9 +1,9 @@
 // Mutants measures how well the built-in cases, and their variations with other numbers, catch wrong programs that are not in
 // our catalogue. It makes small edits to correct Python programs; each edited program is a mutant. It prints the survivors,
 // which are wrong mutants that pass all cases or all variations, and then the table for docs/performance.md. The exit status
-// is 1 if one of three rates is exceeded by more than chance explains (see [tier.MaxFailures]): one wrong mutant in 1,000
-// survives; using the variations as hidden cases changes one grade in 100 by over 1 point; one graded mutant in 100 would be
-// suspected of memorizing its answers (see result.EditedCases).
+// is 1 if one of two rates is exceeded by more than chance explains (see [tier.MaxFailures]): one wrong mutant in 1,000
+// survives; using the variations as hidden cases changes one grade in 100 by over 1 point. It is also 1 if one graded mutant in
+// 100 would be suspected of memorizing its answers (see result.EditedCases).
 //
 //	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -71,8 +71,9 @@ func main() {
 	if total.scored-total.withinOnePoint > tier.MaxFailures(total.scored, 0.01) {
 		log.Fatal("the variations move significantly more than one grade in 100 by over 1 point")
 	}
-	if total.failsEdited > tier.MaxFailures(total.scored, 0.01) {
-		log.Fatal("significantly more than one graded mutant in 100 is listed for its edited cases")
+	// Hardly any mutant is listed, so this target needs no margin for chance.
+	if 100*total.failsEdited >= total.scored {
+		log.Fatal("one graded mutant in 100 or more is listed for its edited cases")
 	}
 }
 
