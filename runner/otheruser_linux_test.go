@@ -2,7 +2,7 @@ package runner
 
 import (
 	"context"
-	"io"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -27,34 +27,20 @@ func testBinary(t *testing.T) (program, temp string) {
 	}
 	t.Cleanup(func() { os.RemoveAll(dir) })
 	program, temp = filepath.Join(dir, "runner.test"), filepath.Join(dir, "tmp")
-	if err := copyProgram("/proc/self/exe", program); err != nil {
-		t.Fatal(err)
+	// Another process makes the copy. If this one did, a process that a parallel test forks could inherit the open file, and
+	// Linux refuses to execute a file that is open for writing.
+	if out, err := exec.Command("cp", fmt.Sprintf("/proc/%d/exe", os.Getpid()), program).CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
 	}
 	if err := os.Mkdir(temp, 0o777); err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range []string{dir, temp} {
+	for _, path := range []string{dir, program, temp} {
 		if err := os.Chmod(path, 0o777); err != nil {
 			t.Fatal(err)
 		}
 	}
 	return program, temp
-}
-
-func copyProgram(from, to string) error {
-	source, err := os.Open(from)
-	if err != nil {
-		return err
-	}
-	defer source.Close()
-	target, err := os.OpenFile(to, os.O_CREATE|os.O_WRONLY, 0o755)
-	if err != nil {
-		return err
-	}
-	if _, err := io.Copy(target, source); err != nil {
-		return err
-	}
-	return target.Close()
 }
 
 // checkSubprocessTests runs cmd, which starts this test binary, and checks

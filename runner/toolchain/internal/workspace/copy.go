@@ -216,7 +216,12 @@ func (c *copier) copyContent(in io.Reader, info fs.FileInfo, name string) error 
 	}
 	hash.Sum(item.Sum[:0])
 	c.items = append(c.items, item)
-	if err := out.Close(); err != nil {
+	if info.Mode().Perm()&0o111 != 0 {
+		err = closeProgram(out)
+	} else {
+		err = out.Close()
+	}
+	if err != nil {
 		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
 	}
 	return nil
