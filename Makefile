@@ -147,13 +147,10 @@ bench: ## measure: ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...
 
 ROUNDS ?= 3
-bench-peers: build ## measure: CPU time against release 1.4.0, check50 and problemtools on the same cases
-	rm -rf out/.release && mkdir -p out/.release
-	git archive 1115b083 | tar -x -C out/.release
-	CGO_ENABLED=0 go build -C out/.release -buildvcs=false -o isrgrade ./cmd/isrgrade
+bench-peers: build ## measure: CPU time against check50 and problemtools on the same cases
 	python3 -m venv out/.peers
 	out/.peers/bin/pip install --quiet -r bench/peers/requirements.txt
-	PATH="$(CURDIR)/out/.peers/bin:$$PATH" out/.peers/bin/python bench/peers/peers.py $(BIN) out/.release/isrgrade . $(ROUNDS)
+	PATH="$(CURDIR)/out/.peers/bin:$$PATH" out/.peers/bin/python bench/peers/peers.py $(BIN) . $(ROUNDS)
 
 consumers: ## fetch the JUnit schema and the TAP parser that the reports are tested against
 	mkdir -p out/consumers

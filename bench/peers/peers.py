@@ -1,20 +1,21 @@
-"""Compares what isrgrade costs with an earlier release and two other graders, on the same cases.
+"""Compares what isrgrade costs with two other graders, on the same cases.
 
-usage: peers.py ISRGRADE RELEASE REPOSITORY ROUNDS
+usage: peers.py ISRGRADE REPOSITORY ROUNDS
 
 Runs, one after the other and ROUNDS times, each on a right C, Python, JavaScript and Java
 program: a bare loop that compiles once and runs every hand-written case (the floor),
-`check` of both binaries, check50 and problemtools' verifyproblem, which must stand on PATH.
+`isrgrade check`, check50 and problemtools' verifyproblem, which must stand on PATH.
 Every one of them must accept the program. What is measured is the CPU time of each
 command with all that it starts; printed are the medians of its ratios to the floor,
-so that neither the machine nor what else runs on it matters much. Then both binaries
-check wrong Python programs. Last, they and check50 grade a class in each language, with
-hidden cases, in which half of the programs are wrong.
+so that neither the machine nor what else runs on it matters much. Then isrgrade and
+check50 grade a class in each language, in which half of the programs are wrong, with the
+hidden cases that `isrgrade init` sets up.
 """
 
 import json
 import os
 import pathlib
+import re
 import shutil
 import statistics
 import subprocess
@@ -92,7 +93,7 @@ def problem_package(language, folder, program, cases):
     return package
 
 
-def measure(isrgrade, release, repository, rounds):
+def measure(isrgrade, repository, rounds):
     cases = read_cases(repository)
     print(f"{len(cases)} cases; CPU time against compiling once and running each case, median of {rounds} rounds")
     for language, source in PROGRAMS.items():
@@ -106,7 +107,6 @@ def measure(isrgrade, release, repository, rounds):
             checks, package = check50_package(language, folder, cases), problem_package(language, folder, program, cases)
             commands = {
                 "isrgrade": [isrgrade, "check", "--jobs", "1", "--format", "json", source],
-                "release": [release, "check", "--jobs", "1", "--format", "json", source],
                 "check50": ["check50", "--dev", "-o", "json", "--", str(checks)],
             }
             if language == "C":  # it runs Python by PyPy alone
@@ -120,25 +120,6 @@ def measure(isrgrade, release, repository, rounds):
                     ratios[name].append(used / least)
         for name, found in ratios.items():
             print(f"  {language:8} {name:14} {statistics.median(found):5.1f} times   ({min(found):.1f} to {max(found):.1f})")
-        print_share(f"right {language}", ratios["isrgrade"], ratios["release"])
-
-
-def print_share(title: str, ours: list[float], theirs: list[float]) -> None:
-    shares = [a / b for a, b in zip(ours, theirs)]
-    print(f"  {title}: {statistics.median(shares):.2f} of the release's CPU time   ({min(shares):.2f} to {max(shares):.2f})", flush=True)
-
-
-def measure_wrong(isrgrade: str, release: str, repository: pathlib.Path, rounds: int) -> None:
-    """Times the check of each wrong Python program, which includes the search for its line."""
-    for program in sorted(repository.glob("submissions/isr/wrong_answer/*.py")):
-        ours, theirs = [], []
-        for _ in range(rounds):
-            used, said = cpu_of([isrgrade, "check", "--jobs", "1", "--format", "json", program], repository, exit_code=1)
-            if not json.loads(said).get("locations"):
-                sys.exit(f"{program.name} was not located:\n{said}")
-            ours.append(used)
-            theirs.append(cpu_of([release, "check", "--jobs", "1", "--format", "json", program], repository, exit_code=1)[0])
-        print_share(program.name, ours, theirs)
 
 
 HIDDEN_SEED = "20260131"
@@ -168,9 +149,16 @@ def write_class(language: str, folder: pathlib.Path, repository: pathlib.Path) -
         (student / source).write_text(f"{text}\n{'#' if language == 'Python' else '//'} {number}\n")
 
 
+def write_settings(isrgrade: str, folder: pathlib.Path) -> None:
+    """Writes the grading.yaml of `isrgrade init`, with a fixed seed in place of its random one."""
+    cpu_of([isrgrade, "init"], folder)
+    settings = folder / "grading.yaml"
+    settings.write_text(re.sub(r"seed: \d+", f"seed: {HIDDEN_SEED}", settings.read_text()))
+
+
 def batch_cpu(binary: str, folder: pathlib.Path) -> float:
     out = pathlib.Path(tempfile.mkdtemp(dir=folder))
-    used, _ = cpu_of([binary, "batch", "--hidden-seed", HIDDEN_SEED, "class", "-o", out], folder, exit_code=1)
+    used, _ = cpu_of([binary, "batch", "--config", "grading.yaml", "class", "-o", out], folder, exit_code=1)
     verdicts = [result["verdict"] for result in json.loads((out / "results.json").read_text())["results"]]
     if verdicts != ["accepted", "wrong_answer"] * (CLASS_SIZE // 2):
         sys.exit(f"{binary} gave the verdicts {verdicts}")
@@ -187,23 +175,22 @@ def check50_cpu(checks: pathlib.Path, folder: pathlib.Path) -> float:
     return total
 
 
-def measure_class(isrgrade: str, release: str, repository: pathlib.Path, rounds: int) -> None:
+def measure_class(isrgrade: str, repository: pathlib.Path, rounds: int) -> None:
     print(f"a class of {CLASS_SIZE} with hidden cases; CPU seconds for each submission, median of {rounds} rounds")
     for language in PROGRAMS:
         with tempfile.TemporaryDirectory() as name:
             folder = pathlib.Path(name)
             write_class(language, folder / "class", repository)
-            cpu_of([isrgrade, "gen", "--seed", HIDDEN_SEED, "--pairs", "-o", "hidden"], folder)
+            write_settings(isrgrade, folder)
+            cpu_of([isrgrade, "gen", "--vary", "--seed", HIDDEN_SEED, "--pairs", "-o", "hidden"], folder)
             hidden = [(file.stem, file.read_text(), file.with_suffix(".out").read_text()) for file in sorted(folder.glob("hidden/*.in"))]
             checks = check50_package(language, folder, read_cases(repository) + hidden)
-            used: dict[str, list[float]] = {"isrgrade": [], "release": [], "check50": []}
+            used: dict[str, list[float]] = {"isrgrade": [], "check50": []}
             for _ in range(rounds):
                 used["isrgrade"].append(batch_cpu(isrgrade, folder))
-                used["release"].append(batch_cpu(release, folder))
                 used["check50"].append(check50_cpu(checks, folder))
         for grader, seconds in used.items():
             print(f"  {language:8} {grader:14} {statistics.median(seconds) / CLASS_SIZE:6.2f} s")
-        print_share(f"class in {language}", used["isrgrade"], used["release"])
 
 
 def must_accept(name, said, count):
@@ -221,7 +208,6 @@ def must_accept(name, said, count):
 if __name__ == "__main__":
     # Node would read these certificates at every start, but only for the other graders: isrgrade does not pass the variable on.
     os.environ.pop("NODE_EXTRA_CA_CERTS", None)
-    arguments = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2]), pathlib.Path(sys.argv[3]).resolve(), int(sys.argv[4])
+    arguments = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2]).resolve(), int(sys.argv[3])
     measure(*arguments)
-    measure_wrong(*arguments)
     measure_class(*arguments)
