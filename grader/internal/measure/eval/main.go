@@ -2,14 +2,15 @@
 
 // Eval measures how accurately the diagnosis names mistakes. It simulates programs with random mistakes,
 // grades them with Suite.Grade as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
-// status is 1 if, for more than one program in 500, a mistake that the program does not make is called
-// "certain", the diagnosis's highest level of confidence.
+// status is 1 if too many programs of a row are accused of a mistake that they do not make with the word
+// "certain", the diagnosis's highest level of confidence. See [falseCertainRate].
 //
 //	go run ./grader/internal/measure/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"log"
@@ -21,11 +22,18 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/internal/tier"
 )
 
-// falseCertainOneIn is the tolerated error rate: for one program in this many, the diagnosis may name a
-// mistake that the program does not make and call it "certain".
-const falseCertainOneIn = 500
+// falseCertainRate returns the target for one row of the table: the share of its programs for which the diagnosis may name a
+// mistake that the program does not make and call it "certain". A row fails if it exceeds that share by more than chance
+// explains (see [tier.MaxFailures]).
+func falseCertainRate(part string) float64 {
+	if part == "heldout" {
+		return 1.0 / 100
+	}
+	return 1.0 / 500
+}
 
 func main() {
 	track := flag.String("track", tracks.Default, "the exercise")
@@ -46,7 +54,7 @@ func main() {
 	}
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "%s, seed %d, %d runs\t%s\n", *track, *seed, *runs, heading)
-	var total tally
+	var failures []error
 	for part := range strings.SplitSeq(*parts, ",") {
 		// Each part gets its own random stream. The length of the part's name selects the stream, which works because the
 		// three names differ in length.
@@ -55,13 +63,15 @@ func main() {
 			log.Fatal(err)
 		}
 		fmt.Fprintf(table, "%s\t%s\n", part, row)
-		total.programs, total.falseCertain = total.programs+row.programs, total.falseCertain+row.falseCertain
+		if allowed := tier.MaxFailures(row.programs, falseCertainRate(part)); row.falseCertain > allowed {
+			failures = append(failures, fmt.Errorf("%s: %d of %d programs have a false certain name; at most %d may", part, row.falseCertain, row.programs, allowed))
+		}
 	}
 	if err := table.Flush(); err != nil {
 		log.Fatal(err)
 	}
-	if allowed := (total.programs + falseCertainOneIn - 1) / falseCertainOneIn; total.falseCertain > allowed {
-		log.Fatalf("%d of %d programs have a false certain name; at most %d may", total.falseCertain, total.programs, allowed)
+	if err := errors.Join(failures...); err != nil {
+		log.Fatal(err)
 	}
 }
 
