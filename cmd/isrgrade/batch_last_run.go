@@ -20,6 +20,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
 )
 
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
@@ -125,7 +126,7 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 // not read, or "". It also takes into account that batch may reuse the settings and overrides that are stored in the output
 // folder.
 func unreadByBatch(ctx *cli.Context, cfg config.Config, memory *class.Memory) string {
-	if keepsLastSettings(ctx, memory) && sameFile(memory.ConfigFile().Path, configName) {
+	if keepsLastSettings(ctx, memory) && osfile.SameFile(memory.ConfigFile().Path, configName) {
 		// The stored settings came from this very file. If it has been edited since, the reports say so separately.
 		return ""
 	}

@@ -1,12 +1,8 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -21,7 +17,6 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/osfile"
 )
 
 func (c *console) gradesCommand() *cli.Command {
@@ -40,18 +35,20 @@ func (c *console) gradesFillCommand() *cli.Command {
 		ArgsUsage: "[NEWFILE]",
 		Description: "The sheet is Canvas's gradebook export or Moodle's grading worksheet. Students are " +
 			"matched by id, login, email address or Moodle group.\n\n" +
-			"By default the command only shows what would change. With --write it saves the filled " +
-			"sheet as NEWFILE, whose default is the sheet's name with -filled added. It replaces only " +
-			"a file that it wrote itself, and that nobody has edited.\n\n" +
+			"By default the command only shows what would change. With --write-changes it saves the changed " +
+			"rows as NEWFILE, whose default is the sheet's name with -changes added; upload that file. --write saves the whole " +
+			"sheet instead, with -filled added. Both replace only a file that this command wrote, and that nobody has edited.\n\n" +
 			"A grade that was changed on the platform since the last fill or verify is left alone, and listed.\n\n" +
 			"Example: isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --column Replication\n" +
-			"         isrgrade grades fill --results graded --sheet grades.csv --write",
+			"         isrgrade grades fill --results graded --sheet grades.csv \\\n" +
+			"             --write-changes",
 		Flags: append(sheetFlags(),
 			toggle("keep", "leave the cells that already have a grade"),
 			&cli.StringSliceFlag{Name: "replace", Usage: "write the final score of the students `ID,...`, although their grade was changed on the platform"},
 			toggle("zero-missing", "give 0 to the students who handed in nothing"),
-			toggle("write", "write the filled sheet to a new file"),
+			toggle("write-changes", "write the rows that change to a new file, to upload to Canvas or Moodle"),
+			toggle("write", "write the whole filled sheet to a new file"),
 		),
 		Action: c.gradesFill,
 	}
@@ -82,49 +79,6 @@ func sheetFlags() []cli.Flag {
 	}
 }
 
-func (c *console) gradesFill(ctx *cli.Context) error {
-	book, download, filling, err := processSheet(ctx, 1, (*gradebook.Sheet).FillWith)
-	if err != nil {
-		return err
-	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	isOld, name := book.HasFilled(download), filledName(ctx)
-	filling.File = name
-	var writeErr error
-	if ctx.Bool("write") {
-		writeErr = writeFilled(name, book, filling.Text)
-	}
-	if ctx.Bool("write") && writeErr == nil {
-		c.noteIfNotStored(book.RememberFilled(download, filling, config.FindTrack))
-	} else {
-		c.noteIfNotStored(book.RememberPreview(filling, config.FindTrack))
-	}
-	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx)) }); err != nil {
-		return err
-	}
-	if filling.OtherColumns != nil {
-		fmt.Fprintf(c.stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
-			report.Visible(strings.Join(filling.OtherColumns, ", ")), report.Visible(filling.Column))
-	}
-	if isOld {
-		fmt.Fprintf(c.stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
-			"with an old download, Moodle skips corrections, and Canvas undoes later grades.\n", report.Visible(ctx.String("sheet")))
-	}
-	switch {
-	case !ctx.Bool("write"):
-		fmt.Fprintln(c.stderr, "Nothing is written yet; --write writes the filled sheet to a new file.")
-	case writeErr == nil && len(filling.Changes) == 0 && slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }):
-		fmt.Fprintf(c.stderr, "Written to %s. No cell changes, so there is nothing to upload yet; choose among the commands above.\n", report.Visible(name))
-	case writeErr == nil && len(filling.Changes) == 0:
-		fmt.Fprintf(c.stderr, "Written to %s. No cell changes, so there is nothing to upload; check a fresh download with:\n  %s\n",
-			report.Visible(name), report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD")))
-	case writeErr == nil:
-		fmt.Fprintf(c.stderr, "Written to %s.\nNext, upload it, download the sheet again, and check that download with:\n  %s\n",
-			report.Visible(name), report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD")))
-	}
-	return writeErr
-}
-
 func (c *console) gradesVerify(ctx *cli.Context) error {
 	book, download, verified, err := processSheet(ctx, 0, (*gradebook.Sheet).Verify)
 	if err != nil {
@@ -139,7 +93,7 @@ func (c *console) gradesVerify(ctx *cli.Context) error {
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	c.noteIfNotStored(book.RememberVerified(verified, config.FindTrack))
-	err = c.print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx)) })
+	err = c.print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx, verified)) })
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
 		fmt.Fprintf(c.stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
@@ -182,6 +136,7 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	filling, err = process(sheet, book.Results, book.SheetOptions(gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
 		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"), WasFilled: book.HasFilled(download),
+		OnlyChanges: ctx.Bool("write-changes"),
 	}))
 	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a row,
 	// the sheet is probably that of another assignment.
@@ -202,32 +157,11 @@ func (c *console) noteIfNotStored(err error) {
 	}
 }
 
-// filledName returns the name of the file that "grades fill --write" writes: the command's argument, or else the sheet's
-// name with "-filled" before the extension.
-func filledName(ctx *cli.Context) string {
-	if name := ctx.Args().First(); name != "" {
-		return name
-	}
-	sheet := ctx.String("sheet")
-	extension := filepath.Ext(sheet)
-	return strings.TrimSuffix(sheet, extension) + "-filled" + extension
-}
-
-// writeFilled atomically writes the filled sheet. It replaces an existing file only if "grades fill" wrote that file from
-// the same output folder, and nobody has edited it since.
-func writeFilled(name string, book class.Gradebook, text []byte) error {
-	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
-		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
-	}
-	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
-	if err := osfile.WriteFile(name, text, 0o644); err != nil {
-		return usage.CannotWrite(name, err)
-	}
-	return nil
-}
-
-func sameSheet(ctx *cli.Context) display.SheetCommand {
+func sameSheet(ctx *cli.Context, filling gradebook.Filling) display.SheetCommand {
 	return func(name string, flags ...string) string {
+		if name == "fill" {
+			flags = append(flags, writeFlag(filling))
+		}
 		return sheetCommand(ctx, name, ctx.String("sheet"), flags...)
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/internal/osfile"
 )
 
 // unreadConfig returns a warning if the current folder has a grading.yaml that --config does not name, and whose settings
@@ -15,7 +16,7 @@ import (
 // --config names it. Earlier releases did the same, so reading it automatically would change the results of existing command
 // lines.
 func unreadConfig(ctx *cli.Context, cfg config.Config) string {
-	if info, err := os.Stat(configName); err != nil || !info.Mode().IsRegular() || sameFile(ctx.String("config"), configName) {
+	if info, err := os.Stat(configName); err != nil || !info.Mode().IsRegular() || osfile.SameFile(ctx.String("config"), configName) {
 		return ""
 	}
 	const advice = "to use it, give --config " + configName
@@ -28,11 +29,4 @@ func unreadConfig(ctx *cli.Context, cfg config.Config) string {
 		return ""
 	}
 	return fmt.Sprintf("%s in the current folder is not used, and has other settings (%s); %s", configName, strings.Join(keys, ", "), advice)
-}
-
-// sameFile reports whether two paths name the same existing file.
-func sameFile(a, b string) bool {
-	infoA, errA := os.Stat(a)
-	infoB, errB := os.Stat(b)
-	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }

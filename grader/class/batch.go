@@ -51,6 +51,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	if err := b.storeSources(ctx); err != nil {
 		return Report{}, b.wrapInterrupt(ctx, err)
 	}
+	opened.session.facts.Rows = opened.session.facts.Rows.WithDownload()
 	done, err := opened.finish(b.manifest())
 	done.Graded, done.Kept, done.Uncleaned = b.graded, Kept{b.keptCount, journal.PartNames(b.keptSettingsDiff)}, errors.Join(b.cleanupErrors...)
 	return done, err

@@ -53,6 +53,12 @@ func verifiedSheet(filling gradebook.Filling) decision.Sheet {
 		isDraft := slices.ContainsFunc(filling.Drafts, func(p result.Person) bool { return p.ID == id })
 		sheet.Statuses[id] = decision.Status{Late: filling.Late[id], Draft: isDraft}
 	}
+	// The status of a reopened attempt says nothing about the graded one, so what earlier sheets have said stays.
+	for _, row := range filling.Rows {
+		if row.Submission.IsReopened {
+			delete(sheet.Statuses, row.ID)
+		}
+	}
 	return sheet
 }
 
@@ -66,10 +72,19 @@ func previewedSheet(filling gradebook.Filling) decision.Sheet {
 // filledSheet is like [verifiedSheet] for a download that was filled and written to a file.
 func filledSheet(download []byte, filling gradebook.Filling) decision.Sheet {
 	sheet := verifiedSheet(filling)
+	if filling.Text == nil { // no cell changes, and no file was written
+		return sheet
+	}
 	sheet.Download, sheet.Output = sheetDigest(download), sheetDigest(filling.Text)
 	sheet.NamedOutput = namedSheetDigest(filling.File, filling.Text)
+	if filling.IsPartial {
+		sheet.NamedOutput = namedSheetDigest(anyFileName, filling.Text)
+	}
 	return sheet
 }
+
+// anyFileName replaces the name of a file that lacks rows or columns, since no platform exports such a file under any name.
+const anyFileName = "*"
 
 func namedSheetDigest(file string, text []byte) string {
 	return journal.HexDigest(filepath.Base(file) + "\n" + string(text))
@@ -79,7 +94,7 @@ func namedSheetDigest(file string, text []byte) string {
 // download from the platform. After an upload, the platform's export can have exactly the same bytes as the filled sheet. So
 // if mayBeExport is set, because the text is formatted like an export, the file's name must match as well.
 func isFilledOutput(known decision.Sheets, file string, text []byte, mayBeExport bool) bool {
-	if slices.Contains(known.Outputs, namedSheetDigest(file, text)) {
+	if slices.Contains(known.Outputs, namedSheetDigest(file, text)) || slices.Contains(known.Outputs, namedSheetDigest(anyFileName, text)) {
 		return true
 	}
 	return !mayBeExport && slices.Contains(known.Outputs, sheetDigest(text)) && !slices.Contains(known.Downloads, sheetDigest(text))

@@ -14,8 +14,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// platformModel is a learning platform during a term, with one sheet for each of two sections. Like the real ones, Moodle
-// skips a row whose grade has changed since the download, and Canvas takes an empty cell as a change. It checks that:
+// platformModel is a learning platform during a term, with one sheet for each of two sections. The instructor uploads
+// only the changes, and ticks Moodle's box for corrections; [simulatedMoodle] has the rules for other uploads. It checks that:
 //   - after "grades fill", each cell equals the final score, or the output names the student with both values and the reason;
 //   - the list names exactly the people whose final score is not the value that was last written or seen;
 //   - "grades verify" on a fresh download agrees exactly when every cell is the final score or was accepted;
@@ -69,8 +69,8 @@ func (m *platformModel) hasLatePolicy(id string) bool { return m.isLate && !m.is
 
 // A download is the sheet of a section at one time.
 type download struct {
-	section, time int
-	text          []byte
+	section int
+	text    []byte
 }
 
 var (
@@ -95,7 +95,7 @@ func (m *platformModel) download(section int) download {
 			status = m.words.reopened
 		}
 		if m.handedAt[id] > 0 {
-			status, date = m.words.submitted, fmt.Sprint("day ", m.handedAt[id])
+			status, date = m.words.submitted, `"`+teacherInUTC.date(recordingTime.AddDate(0, 0, m.handedAt[id]))+`"`
 		}
 		if m.cells[id] != "" && m.handedAt[id] > m.gradedAt[id] {
 			status += " - " + m.words.followUp
@@ -107,7 +107,7 @@ func (m *platformModel) download(section int) download {
 			text += fmt.Sprintf("%s,%s,S%[2]s,login%[2]s,A,%s\n", platformStudents[id], id, m.cells[id])
 		}
 	}
-	m.downloads = append(m.downloads, download{section, m.now(), []byte(text)})
+	m.downloads = append(m.downloads, download{section, []byte(text)})
 	return m.downloads[len(m.downloads)-1]
 }
 
@@ -132,7 +132,7 @@ func (m *platformModel) setGrade(id, cell string) {
 func (m *platformModel) upload(file download) {
 	for id, cell := range file.cells() {
 		_, err := strconv.ParseFloat(cell, 64)
-		if !m.isMoodle || err == nil && !m.locked[id] && m.gradedAt[id] < file.time {
+		if !m.isMoodle || err == nil && !m.locked[id] {
 			m.importGrade(id, cell)
 		}
 	}

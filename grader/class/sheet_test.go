@@ -136,12 +136,14 @@ func (m *platformModel) see(id, cell, score string) {
 	}
 }
 
-// fill does what "grades fill --write" does.
+// fill does what "grades fill --write" does, and returns the file of --write-changes.
 func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
 	book, sheet := m.read(r, file)
 	filling, err := sheet.FillWith(book.Results, book.SheetOptions(options))
+	options.OnlyChanges = true
+	changes, changesErr := sheet.FillWith(book.Results, book.SheetOptions(options))
 	name := filepath.Join(m.t.TempDir(), "filled.csv")
-	if err := errors.Join(err, os.WriteFile(name, filling.Text, 0o644), book.RememberFilled(file.text, filling, findTrack)); err != nil {
+	if err := errors.Join(err, changesErr, os.WriteFile(name, filling.Text, 0o644), book.RememberFilled(file.text, filling, findTrack)); err != nil {
 		r.Fatal(err)
 	}
 	if !book.HasWritten(name) || !book.HasFilled(file.text) {
@@ -173,6 +175,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 	m.checkAcceptedBefore(r, filling.Differences, file.cells())
 	maps.Copy(m.remembered, file.cells())
 	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
+	file.text = changes.Text
 	m.filled = append(m.filled, file)
 	return file
 }

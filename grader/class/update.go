@@ -128,7 +128,6 @@ func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
 // finish completes m, the description of the run, with what is known only after grading: which scores changed
 // with the settings, and which submissions have no result. It stores m and writes the reports.
 func (u *update) finish(m manifest.Run) (_ Report, err error) {
-	u.session.facts.Rows = u.session.facts.Rows.WithDownload()
 	s := u.session
 	if m.Rescored, err = u.rescoredStudents(); err != nil {
 		return Report{}, err

@@ -64,9 +64,13 @@ func (f *filler) compare(r *row) error {
 	r.state = f.stateOf(r, agrees && r.written == "")
 	d.LateDeduction = f.lateDeduction(r, grade)
 	resubmission := f.remember(r, grade)
+	defer f.noteForMoodle(r, &d) // it needs the advice that is put into d below
 	switch {
 	case r.isAccepted:
 		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
+		return nil
+	case r.hasScoreInEarlierAttempt() && !isWaiting && (resubmission == "" || !f.verifies):
+		f.filling.Reopened = append(f.filling.Reopened, d)
 		return nil
 	case grade.IsExcused() && f.verifies:
 		f.filling.Excused = append(f.filling.Excused, d)
@@ -87,6 +91,23 @@ func (f *filler) compare(r *row) error {
 	}
 	f.filling.Differences = append(f.filling.Differences, d)
 	return nil
+}
+
+// noteForMoodle records what Moodle may do with a row's score, without showing it in the worksheet.
+func (f *filler) noteForMoodle(r *row, d *Difference) {
+	if !f.filling.IsMoodle {
+		return
+	}
+	isToUpload := r.written != "" || f.verifies && (d.CanFill || d.CanReplace)
+	if isToUpload && (r.HasGradeDate || !isBlank(r.cell)) {
+		f.filling.HasCorrections = true
+	}
+	if r.written != "" && r.Reopened {
+		f.filling.FilledAttempts = append(f.filling.FilledAttempts, *d)
+	}
+	if deduction := f.deductionIfLate(r); deduction > 0 && d.LateDeduction == 0 {
+		f.filling.LateDeductions = append(f.filling.LateDeductions, Difference{Student: d.Student, ID: d.ID, LateDeduction: deduction})
+	}
 }
 
 // addAccepted adds to Filling.Accepted a row about which the user has said that the platform is right. It skips the row if

@@ -18,6 +18,7 @@ type filler struct {
 	Options
 	verifies           bool // set for Sheet.Verify, which changes no cell
 	sheet              *Sheet
+	people             uploaded.Rows                   // what the sheet says about each student, apart from the grade
 	ids                map[int][]string                // the ids that each student has in the results
 	column             int                             // the index of the column to fill
 	columnID           string                          // the platform's id of that column, or ""
@@ -54,6 +55,13 @@ func (f *filler) fill() (Filling, error) {
 	}
 	f.filling.OtherColumns = f.otherColumns(rows)
 	f.filling.Text = append(text, f.sheet.text[copied:]...)
+	if !f.OnlyChanges {
+		f.filling.Risks = f.uploadRisks(rows)
+		return f.filling, nil
+	}
+	partial := f.partialText(rows)
+	f.filling.IsPartial = len(partial) < len(f.filling.Text)
+	f.filling.Text = partial
 	return f.filling, nil
 }
 
@@ -70,7 +78,7 @@ func (f *filler) decide(r *row) error {
 	case change.New == "":
 	case f.hasPoints(r.Row, change.New):
 		f.filling.Same++
-	case r.isAccepted:
+	case r.isAccepted, r.hasScoreInEarlierAttempt():
 	case !r.isReplaced && rules[f.stateOf(r, false /* agrees */)].isProtected:
 	case f.verifies:
 	case f.column >= len(r.Row.Cells):
@@ -193,7 +201,7 @@ func (f *filler) listMissing(r *row, person result.Person) {
 	at, student, id := r.at, r.Student, f.absentID(r.Student)
 	f.identify(at, id)
 	f.filling.Missing = append(f.filling.Missing, person.Label())
-	if r.isAccepted || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
+	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
@@ -274,6 +282,8 @@ func (f *filler) whyNoZero(at int, student gradesheet.Student) string {
 		return fmt.Sprintf("isrgrade does not know the status %q; %s", student.Status, useEnglish)
 	case f.sheet.list.IsWorksheet() && !student.NoSubmission:
 		return "the row has no status that isrgrade can read; " + useEnglish
+	case f.sheet.list.IsWorksheet() && student.OwnDueDate != "":
+		return fmt.Sprintf("the student has another due date (%s), and the status does not say that it has passed", student.OwnDueDate)
 	}
 	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0))
 }

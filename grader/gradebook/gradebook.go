@@ -1,5 +1,5 @@
 // Package gradebook fills in the CSV grade sheets that learning platforms export and import, and verifies
-// them. It writes points into one column and leaves every other byte unchanged.
+// them. It writes points into one column and leaves every other byte unchanged, or else writes only the changed rows.
 //
 // Invariants:
 //   - Only cells of the chosen column change, and only for students who have points or get
@@ -10,7 +10,7 @@
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
 //   - A grade that was changed on the platform is replaced only on request.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
-//     Differences or the Accepted rows.
+//     Differences, the Accepted rows or the Reopened rows.
 package gradebook
 
 import (
@@ -81,7 +81,7 @@ type Unsure struct{ Student, Why string }
 
 // Filling is the result of filling a sheet.
 type Filling struct {
-	Text    []byte // the sheet, filled
+	Text    []byte // the sheet, filled; see also Options.OnlyChanges
 	Column  string // the header of the filled column
 	Changes []Change
 	Same    int      // the number of rows that already had the right points
@@ -127,6 +127,20 @@ type Filling struct {
 	HasExportedNumbers bool
 	// File is set by the caller to the name of the file to which it has written Text, if any.
 	File string
+	// AllowsOnlyChanges is set if the sheet can be filled with Options.OnlyChanges. IsPartial is set if that option has left
+	// something out of Text.
+	AllowsOnlyChanges, IsPartial bool
+	// Risks says what an upload of Text could do besides the Changes. Each phrase begins with a verb.
+	Risks []string
+	// HasCorrections is set if a score is to go into a row that Moodle already has a grade or feedback for. Moodle skips such a
+	// row if it misreads the row's date, unless the teacher ticks a box.
+	HasCorrections bool
+	// Reopened lists the students whose cell stays empty, because the final score was written for an earlier attempt.
+	// FilledAttempts lists those whose score was written into a reopened attempt.
+	Reopened, FilledAttempts []Difference
+	// LateDeductions lists the late submissions in Moodle's worksheet from which the instructor has deducted points. The
+	// worksheet does not show whether Moodle takes a penalty too.
+	LateDeductions []Difference
 }
 
 // Options control how a sheet is filled.
@@ -135,6 +149,9 @@ type Options struct {
 	Scale       bool   // scale the points to the sheet's maximum; otherwise the maximums must be equal
 	Keep        bool   // do not overwrite cells that already have a grade
 	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
+	// OnlyChanges limits Filling.Text to the rows whose grade changes, without feedback and other assignments. Text is nil if
+	// there are no such rows.
+	OnlyChanges bool
 	// Ungraded lists the submissions that have no result. NoProgram lists the students who handed in
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []result.Result
@@ -174,6 +191,7 @@ func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, err
 // to do about it. Errors are *Error.
 func (s *Sheet) Verify(results []result.Result, options Options) (Filling, error) {
 	options.Keep, options.ZeroMissing, options.Replace = false, false, nil
+	options.OnlyChanges = false
 	return s.process(results, options, true)
 }
 
@@ -182,6 +200,9 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 		return Filling{}, err
 	}
 	at, err := s.findColumn(options.Column)
+	if s.list.IsMoodleGradebook() && (err != nil || options.OnlyChanges) {
+		return Filling{}, s.needWorksheet()
+	}
 	if err != nil {
 		return Filling{}, err
 	}
@@ -200,7 +221,15 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if f.filling.IsMoodle {
 		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // the precision of the sheet's grades, in hundredths of a point
 	}
+	f.filling.AllowsOnlyChanges = f.allowsPartial()
+	if options.OnlyChanges && !f.filling.AllowsOnlyChanges {
+		return Filling{}, &Error{s.file, 0, "--write-changes is for the grades in Moodle's worksheet or Canvas's export", "for this sheet, give --write"}
+	}
 	f.assign(results)
+	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
+		return Filling{}, s.needWorksheet()
+	}
+	f.people = uploaded.Rows(options.Known).MarkRewrittenDates(f.readPeople())
 	if f.accepted, err = f.rowsNamed("--accept", options.Accept); err != nil {
 		return Filling{}, err
 	}
@@ -208,4 +237,10 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 		return Filling{}, err
 	}
 	return f.fill()
+}
+
+// needWorksheet returns the error for an export of Moodle's gradebook that cannot be filled.
+func (s *Sheet) needWorksheet() error {
+	return &Error{s.file, 0, "this is an export of Moodle's gradebook, and not the assignment's grading worksheet",
+		`open the assignment, and choose "Submissions", "Actions", "Download grading worksheet"`}
 }

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -30,7 +31,7 @@ func (f *filler) newRow(at int) *row {
 	student := f.sheet.list.Students[at]
 	r := &row{Student: student, at: at, cell: student.Row.Text(f.column), isReplaced: f.replaced[at]}
 	r.results = f.preferDecided(f.results[at], result.Person{ID: student.DisplayID, Name: student.Name})
-	r.person = f.personOf(student)
+	r.person = f.people[at]
 	if len(r.results) > 0 {
 		r.person.ID = r.results[0].ID
 	}
@@ -39,15 +40,21 @@ func (f *filler) newRow(at int) *row {
 	return r
 }
 
-// personOf returns what the sheet says about a student, apart from the grade.
-func (f *filler) personOf(student gradesheet.Student) uploaded.Row {
-	person := uploaded.Row{Student: students.Student{Name: student.Name, Email: student.Email, Keys: student.Keys}}
-	person.Column = f.columnID
-	person.Submission.FollowUp = student.FollowUp
-	if student.Modified != "" {
-		person.Submission.Dates, person.Submission.Language = []string{student.Modified}, f.sheet.list.Header.Text(f.sheet.list.Worksheet.DateColumn)
+// readPeople returns what the sheet says about each student, apart from the grade.
+func (f *filler) readPeople() (people uploaded.Rows) {
+	for at, student := range f.sheet.list.Students {
+		person := uploaded.Row{Student: students.Student{ID: cmp.Or(f.ids[at]...), Name: student.Name, Email: student.Email, Keys: student.Keys}}
+		person.Column = f.columnID
+		person.Submission.IsReopened = student.Reopened
+		person.Submission.FollowUp = student.FollowUp && !student.Reopened
+		// The date of a reopened attempt only says when it was reopened.
+		if student.Modified != "" && !student.Reopened {
+			person.Submission.Dates = []string{student.Modified}
+			person.Submission.Language = f.sheet.list.Header.Text(f.sheet.list.Worksheet.DateColumn)
+		}
+		people = append(people, person)
 	}
-	return person
+	return people
 }
 
 // acceptance returns what is stored when the user accepts a row: its cell, final scores and status. The acceptance lasts only
@@ -69,7 +76,10 @@ func (r *row) scored() []result.Result {
 // remember adds a student's row, with the given grade, to Filling.Rows, once for each id that the student has in the results.
 // It returns a warning if the submission has changed on the platform since it was graded, and otherwise "".
 func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
-	person := f.personOf(r.Student)
+	person := f.people[r.at]
+	if r.hasScoreInEarlierAttempt() && !r.isAccepted {
+		grade = *r.gradeOfEarlierAttempt()
+	}
 	person.Grade, person.Base = &grade, f.nextBase(r)
 	person.IsRepeated = f.isRepeated(r)
 	if r.isAccepted {

@@ -76,6 +76,15 @@ func (f *filler) stateOf(r *row, agrees bool) state {
 // general, the base changes only when the score is written into the cell, or when the cell is seen to agree with the score.
 func (f *filler) nextBase(r *row) uploaded.Base {
 	base, cell := r.person.Base, f.grade(r.cell)
+	earlier := r.gradeOfEarlierAttempt()
+	if r.written != "" && r.person.Submission.IsReopened {
+		written := f.grade(r.written)
+		written.Attempt = r.Modified
+		return uploaded.Base{written, *cmp.Or(earlier, &cell)}
+	}
+	if earlier != nil {
+		return base
+	}
 	if r.written != "" && f.WasFilled && !r.isReplaced && !base.Has(cell) {
 		// This download was filled before, and a newer one has been seen since. The user may well discard the filled file, so
 		// add the written grade to the base instead of replacing the base.
@@ -114,6 +123,10 @@ func (f *filler) isRepeated(r *row) bool {
 func (f *filler) advise(d *Difference, r *row) {
 	rule, scored := rules[r.state], r.scored()
 	canWrite := len(scored) == 1 && f.whySkipped(r.Student, uploaded.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
+	// Moodle's penalty is not in the worksheet, so it cannot be the reason why an old grade is still there.
+	if f.filling.IsMoodle && !rule.isProtected && r.scoreIs(r.person.Base) && r.person.Base.HasSurvived(f.grade(r.cell)) {
+		rule.why = "the correction was written, but did not arrive"
+	}
 	d.Why = cmp.Or(r.why, rule.why)
 	switch {
 	case len(r.results) > 1:
@@ -160,9 +173,20 @@ func (f *filler) lateDeduction(r *row, cell uploaded.Grade) result.Points {
 		return 0
 	}
 	one := scored[0]
-	isLate := one.Late != "" || f.filling.Late[one.ID] != ""
-	isLower := *cell.Points < uploaded.Scale(one.Score, one.MaxScore, f.sheetMax.points) && !cell.Agrees(one.Score, one.MaxScore)
-	if !isLate || !isLower || one.PointsSet || one.GradedScore == nil {
+	if *cell.Points >= uploaded.Scale(one.Score, one.MaxScore, f.sheetMax.points) || cell.Agrees(one.Score, one.MaxScore) {
+		return 0
+	}
+	return f.deductionIfLate(r)
+}
+
+// deductionIfLate returns the instructor's deduction if the work is late, and otherwise 0.
+func (f *filler) deductionIfLate(r *row) result.Points {
+	scored := r.scored()
+	if len(scored) != 1 {
+		return 0
+	}
+	one := scored[0]
+	if one.Late == "" && f.filling.Late[one.ID] == "" || one.PointsSet || one.GradedScore == nil {
 		return 0
 	}
 	return *one.GradedScore - one.Score

@@ -48,3 +48,10 @@ func ModeIn(dir string, perm os.FileMode) os.FileMode {
 	}
 	return perm
 }
+
+// SameFile reports whether two paths name the same existing file.
+func SameFile(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
+}

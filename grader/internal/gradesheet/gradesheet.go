@@ -44,6 +44,8 @@ type Student struct {
 	Modified     string // the date of the submission's last change; "-" without a submission
 	FollowUp     bool   // the submission is newer than the grade
 	Locked       bool   // the grade cannot be changed
+	HasGradeDate bool   // somebody has saved a grade or feedback
+	OwnDueDate   string // the student's due date or "none", if it is not that of the class and may not have passed
 
 	parsedName personName // Name, parsed
 }
@@ -103,6 +105,7 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 		}
 	}
 	l.findParticipants()
+	l.markOwnDueDates()
 	return l, nil
 }
 

@@ -16,11 +16,11 @@ import (
 //
 // The columns have the same order in every language (see mod/assign/gradingtable.php in Moodle):
 // participant, name, further ids, status, three dates, group, marker, grade, maximum or scale, workflow
-// state, "grade can be changed", and the date of the submission. Only participant, status, grade, maximum or scale, and "grade can be
-// changed" are always present.
+// state, "grade can be changed", the date of the submission, online text, the date of the grade, and feedback.
+// Only participant, status, grade, maximum or scale, "grade can be changed" and the date of the grade are always present.
 type Worksheet struct {
-	GradeColumn, MaximumColumn, ScaleColumn, DateColumn int
-	statusColumn, editableColumn                        int
+	GradeColumn, MaximumColumn, ScaleColumn, DateColumn      int
+	statusColumn, editableColumn, dueColumn, gradeDateColumn int
 	// foreignStatusColumn is the status column of a worksheet in an unknown language. Only lateness can be read
 	// from it.
 	foreignStatusColumn int
@@ -69,7 +69,7 @@ func (l *List) findWorksheet() {
 		GradeColumn:   find("grade"),
 		MaximumColumn: find("maximum grade", "bestwertung", "note maximale", "calificación máxima", "voto massimo", "nota máxima", "maximumcijfer"),
 		ScaleColumn:   -1, statusColumn: -1, foreignStatusColumn: -1, editableColumn: find("grade can be changed"),
-		DateColumn: find("last modified (submission)"),
+		DateColumn: find("last modified (submission)"), gradeDateColumn: find("last modified (grade)"), dueColumn: find("due date"),
 	}
 	// Look for translations of "Grade" only if the maximum's title is translated too. "Note" means a grade in French, but not
 	// in an English sheet.
@@ -138,10 +138,28 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 		l.columns.findByPosition(*w, rows)
 		w.findForeignStatus(rows)
 	}
-	for at := limitColumn + 2; at <= limitColumn+3 && translated && w.DateColumn < 0; at++ {
-		if at < len(l.Header.Cells) && !anyCell(rows, at, func(text string) bool { return text != "-" && !deadlinePattern().MatchString(text) }) {
-			w.DateColumn = at
+	l.findDates(w, rows, limitColumn)
+}
+
+// findDates finds the columns of dates that were not found by title. limitColumn is that of the maximum or the scale.
+func (l *List) findDates(w *Worksheet, rows []table.Row, limitColumn int) {
+	// The argument none is what Moodle writes into that column in place of a date.
+	first := func(from, to int, none string) int {
+		for at := from; at <= min(to, len(l.Header.Cells)-1); at++ {
+			if at != w.gradeDateColumn && !anyCell(rows, at, func(text string) bool { return text != none && !datePattern().MatchString(text) }) {
+				return at
+			}
 		}
+		return -1
+	}
+	if w.DateColumn < 0 {
+		w.DateColumn = first(limitColumn+2, limitColumn+3, "-")
+	}
+	if w.gradeDateColumn < 0 && w.DateColumn >= 0 {
+		w.gradeDateColumn = first(w.DateColumn+1, len(l.Header.Cells), "-")
+	}
+	if w.dueColumn < 0 && w.statusColumn >= 0 && w.statusColumn+3 < w.GradeColumn {
+		w.dueColumn = first(w.statusColumn+2, w.statusColumn+2, "")
 	}
 }
 
@@ -228,10 +246,14 @@ func (w Worksheet) fillStudent(student *Student) {
 	student.HandedIn = state == draft || state == submitted || state == reopened
 	student.Modified, student.FollowUp = student.Row.Text(w.DateColumn), isFollowUp(student.Status)
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
-	if student.HandedIn {
+	student.HasGradeDate = datePattern().MatchString(student.Row.Text(w.gradeDateColumn))
+	// Moodle calls a reopened attempt late if it was reopened after the due date.
+	if student.HandedIn && !student.Reopened {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))
 	}
-	student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatusColumn)))
+	if !student.Reopened {
+		student.Late = cmp.Or(student.Late, lateness(student.Row.Text(w.foreignStatusColumn)))
+	}
 	if status := cmp.Or(student.Status, student.Row.Text(w.foreignStatusColumn)); extensionPattern().MatchString(status) {
 		student.Extension = status
 	}
@@ -242,6 +264,10 @@ var (
 	// of day.
 	durationPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d(\pZ\pL|[^\x00-\x7f])`) })
 	deadlinePattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|[:：]`) })
+	// datePattern matches a short text that has a time of day, or a day and a year.
+	datePattern = sync.OnceValue(func() *regexp.Regexp {
+		return regexp.MustCompile(`^.{0,50}(\pN[:：]\pN\pN|\pN\PN+\pN{4}|\pN{4}\PN+\pN).{0,30}$`)
+	})
 	// extensionPattern matches a status that mentions an extension of the deadline. It recognizes one in any language by the
 	// year, because no other status contains a date.
 	extensionPattern = sync.OnceValue(func() *regexp.Regexp { return regexp.MustCompile(`\d{4}|(?i:extension)`) })

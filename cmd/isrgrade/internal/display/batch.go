@@ -149,9 +149,9 @@ func NextStep(w io.Writer, plan class.Plan, layout string) {
 	switch {
 	case plan.Shard.Count > 1 || len(plan.Only) > 0:
 	case layout == "Canvas":
-		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s --sheet grades.csv --write\n", fill)
+		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s --sheet grades.csv --write-changes\n", fill)
 	case layout == "Moodle":
-		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s --sheet worksheet.csv --write\n", fill)
+		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s --sheet worksheet.csv --write-changes\n", fill)
 	}
 }
 

@@ -14,7 +14,7 @@ import (
 )
 
 // A SheetCommand returns a command line to suggest to the user: "isrgrade grades NAME" for the results and the sheet of the
-// running command, followed by the given flags. The name is "fill" or "verify".
+// running command, followed by the given flags. The name is "fill" or "verify"; "fill" also gets the flag that writes a file.
 type SheetCommand func(name string, flags ...string) string
 
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention. The argument filling describes how
@@ -52,6 +52,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeAccepted(out, filling.Accepted, book)
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
+	writeMoodleNotes(out, filling, book)
 	var unstored report.SheetGaps
 	// Pass on all submissions that have no result. If the output folder is that of a shard, its stored list lacks the
 	// submissions of the other shards.
@@ -115,7 +116,7 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 	if conflicts != nil {
 		fmt.Fprintln(out, "Changed on both sides, so the platform's grade does not come from the final score:")
 		ids, _ := writeGroup(out, conflicts, book)
-		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", ids, "--write")))
+		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", ids)))
 		fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
 	}
 	if acceptedBefore != nil {
@@ -123,7 +124,7 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 		ids, replaceable := writeGroup(out, acceptedBefore, book)
 		fmt.Fprintf(out, "To keep these grades, accept them again:\n  %s\n", report.Visible(command("verify", "--accept", ids)))
 		if replaceable != "" {
-			fmt.Fprintf(out, "If the new scores count, write them, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", replaceable, "--write")))
+			fmt.Fprintf(out, "If the new scores count, write them, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", replaceable)))
 		}
 	}
 }
@@ -193,7 +194,7 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, command Shee
 		fmt.Fprintf(out, "If the platform is right, accept its grades; the results do not change:\n  %s\n", report.Visible(command("verify", "--accept", strings.Join(toAccept, ","))))
 	}
 	if toReplace != nil {
-		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", strings.Join(toReplace, ","), "--write")))
+		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", strings.Join(toReplace, ","))))
 	}
 }
 
@@ -204,6 +205,8 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	switch {
 	case len(differences) > 0:
 		fmt.Fprintf(out, "The sheet differs from the final scores for %d of its %s:\n", len(differences), students)
+	case len(verified.Reopened) > 0:
+		fmt.Fprintf(out, "The sheet has nothing to correct, but does not show the grade of %d of its %s.\n", len(verified.Reopened), students)
 	case len(verified.Accepted) > 0:
 		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s, or was accepted.\n", students)
 	default:
@@ -217,13 +220,36 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
-		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", report.Visible(command("fill", "--write")))
-		fmt.Fprintln(out, "Then upload the filled sheet, download the sheet again, and verify that.")
+		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", report.Visible(command("fill")))
+		fmt.Fprintln(out, "Then upload the file that it writes, download the sheet again, and verify that.")
 	}
+	writeMoodleNotes(out, verified, book)
 	if len(differences) == 0 {
 		writeCaveats(out, verified)
 	}
 	return len(differences) == 0
+}
+
+// writeMoodleNotes says what Moodle does with an upload, where the worksheet does not show it.
+func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
+	if len(filling.Reopened) > 0 {
+		fmt.Fprintln(out, "Moodle has reopened these submissions since their scores were written, and shows the grades only in its gradebook; check them there:")
+		for _, d := range filling.Reopened {
+			fmt.Fprintf(out, "  %s: %s\n", report.Visible(d.Student), cmp.Or(d.Score, "0"))
+		}
+		fmt.Fprintln(out, "Their cells stay empty, because each uploaded grade can cost a student an attempt.")
+	}
+	for _, d := range filling.FilledAttempts {
+		fmt.Fprintf(out, "%s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it up; to avoid that, grade the earlier attempt in Moodle.\n", report.Visible(d.Student))
+	}
+	for _, d := range filling.LateDeductions {
+		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", report.Visible(d.Student), d.LateDeduction)
+		fmt.Fprintf(out, "  to remove your deduction: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--deduct 0"))
+	}
+	if filling.HasCorrections {
+		fmt.Fprintln(out, "Moodle may skip a row that already has a grade or feedback. Fill a fresh worksheet, and tick this box when you upload:")
+		fmt.Fprintln(out, "  Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
+	}
 }
 
 // writeCaveats is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot

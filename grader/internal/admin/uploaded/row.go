@@ -114,9 +114,8 @@ func (rows Rows) DescribeScaled(score, outOf result.Points) string {
 	return fmt.Sprintf("%s of %s, which is %s of %s in the sheet", score, outOf, Scale(score, outOf, last.Max), last.Max)
 }
 
-// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the new row
-// has no grade, the remembered grade, base and acceptances are kept.
-func (rows Rows) Updater() func(Row) Row {
+// finder returns a function that looks up what rows remembers about the person in a row of a new sheet.
+func (rows Rows) finder() func(Row) Row {
 	byName := map[string]Row{}
 	for _, row := range rows {
 		for _, name := range row.names() {
@@ -124,12 +123,21 @@ func (rows Rows) Updater() func(Row) Row {
 		}
 	}
 	return func(row Row) Row {
-		var old Row
-		for _, name := range slices.Backward(row.names()) {
+		for _, name := range row.names() {
 			if known, found := byName[name]; found {
-				old = known
+				return known
 			}
 		}
+		return Row{}
+	}
+}
+
+// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the new row
+// has no grade, the remembered grade, base and acceptances are kept.
+func (rows Rows) Updater() func(Row) Row {
+	find := rows.finder()
+	return func(row Row) Row {
+		old := find(row)
 		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored only the grade, and no [Base]
 			old.Base = Base{*old.Grade}
 		}
@@ -179,7 +187,7 @@ func (rows Rows) With(sheet Rows) Rows {
 // looks as if someone had changed it on the platform, so "grades fill" does not overwrite it.
 func (rows Rows) Joined(other Rows) Rows {
 	known := rows.Updater()
-	return rows.With(slices.DeleteFunc(slices.Clone(other), func(row Row) bool {
+	return rows.With(slices.DeleteFunc(rows.MarkRewrittenDates(other), func(row Row) bool {
 		return row.Grade == nil || known(Row{Student: row.Student}).Grade != nil
 	}))
 }

@@ -9,10 +9,9 @@ import (
 // NoDate is what Moodle writes in place of a date if there is no submission.
 const NoDate = "-"
 
-// A Submission is what Moodle's worksheets have said about a person's submission. Dates are compared as text, and only
-// within one language, because their format depends on it.
+// A Submission is what Moodle's worksheets have said about a person's submission.
 type Submission struct {
-	Dates    []string `json:"dates,omitempty"`     // the distinct "last modified" dates in the sheets, newest last
+	Dates    []string `json:"dates,omitempty"`     // the "last modified" dates as the sheets wrote them, newest last
 	Language string   `json:"language,omitempty"`  // the title of the date column, which identifies the language
 	FollowUp bool     `json:"follow_up,omitempty"` // whether Moodle says that the person handed in after being graded
 	Changes  int      `json:"changes,omitempty"`   // how many times a sheet has shown that the submission changed
@@ -22,6 +21,10 @@ type Submission struct {
 	IsExpected bool `json:"expected,omitempty"`
 	// HadSameFiles is set if a run has found no new files since IsNewer was set, as after a draft was submitted unchanged.
 	HadSameFiles bool `json:"same_files,omitempty"`
+	// IsReopened is set if a sheet has shown a new, empty attempt since the person's files were graded.
+	IsReopened bool `json:"reopened,omitempty"`
+
+	isRewritten bool // see [Rows.MarkRewrittenDates]
 }
 
 // Date returns the newest date, or "" if no sheet had one.
@@ -40,14 +43,19 @@ func (s Submission) Version() string {
 // next returns s updated with seen, which is the submission as a new sheet shows it.
 func (s Submission) next(seen Submission) Submission {
 	changed := seen.FollowUp && !s.FollowUp
-	if seen.Language != s.Language && seen.Date() != "" {
-		s.Language, s.Dates = seen.Language, nil
-	}
-	// Ignore a date that was seen before. It is either unchanged, or comes from a sheet that was downloaded earlier.
-	if date := seen.Date(); date != "" && !slices.Contains(s.Dates, date) {
+	switch date := seen.Date(); {
+	case seen.IsReopened && date == "" && len(s.Dates) == 0:
+		s.Dates = []string{NoDate} // any date in a later sheet is then a change
+	case date == "" || slices.Contains(s.Dates, date):
+		// A date that was seen before is either unchanged, or comes from a sheet that was downloaded earlier.
+	case seen.isRewritten || seen.Language != s.Language && !canCompare(date, s.Date()):
+		s.Dates = slices.Concat([]string{date}, s.Dates) // the last date stays, because decisions refer to it
+	default:
 		changed = changed || len(s.Dates) > 0
 		s.Dates = append(slices.Clip(s.Dates), date)
 	}
+	s.Language = cmp.Or(seen.Language, s.Language)
+	s.IsReopened = s.IsReopened || seen.IsReopened
 	if changed {
 		s.Changes++
 		s.IsNewer, s.HadSameFiles = !s.IsExpected, false
@@ -62,6 +70,7 @@ func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
 	for i, row := range rows {
 		if hasNewFiles(row.ID) {
 			rows[i].Submission.IsExpected, rows[i].Submission.IsNewer = !row.Submission.IsNewer, false
+			rows[i].Submission.IsReopened = false
 		}
 	}
 	return rows

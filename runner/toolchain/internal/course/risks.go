@@ -2,11 +2,11 @@ package course
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/risk"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -44,7 +44,7 @@ func Examine(w workspace.Dir, r recipe.Recipe, path string, local bool) Check {
 		return Check{}
 	}
 	check := Check{InCourse: true}
-	if !r.IsCourseEntryPoint && !sameFile(path, entry) {
+	if !r.IsCourseEntryPoint && !osfile.SameFile(path, entry) {
 		check.entryPointRisk = course.entryPointWarning(filepath.Base(path))
 	}
 	if len(r.Sources) > 0 {
@@ -64,7 +64,7 @@ func ExamineCommand(command []string, local bool) Check {
 		return Check{}
 	}
 	check := Check{InCourse: true}
-	if slices.ContainsFunc(command, func(word string) bool { return sameFile(word, entry) }) {
+	if slices.ContainsFunc(command, func(word string) bool { return osfile.SameFile(word, entry) }) {
 		check.findDependencies(entry, refs.Anywhere)
 	} else if _, err := course.buildRecipe(); err == nil {
 		// The command does not name the entry point. Warn of that only if isrgrade could build the entry point itself. In
@@ -96,12 +96,6 @@ func (c Course) entryPointWarning(checked string) string {
 		checked = "this file of the same name"
 	}
 	return fmt.Sprintf("The course grades %.60s, not %.60s.", c.Entrypoint, checked)
-}
-
-func sameFile(a, b string) bool {
-	first, errFirst := os.Stat(a)
-	second, errSecond := os.Stat(b)
-	return errFirst == nil && errSecond == nil && os.SameFile(first, second)
 }
 
 // findDependencies records the libraries and the other files that the main file loads. It looks for files only

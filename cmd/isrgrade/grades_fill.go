@@ -1,0 +1,142 @@
+package main
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
+	"isrgrade/grader/gradebook"
+	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
+)
+
+func (c *console) gradesFill(ctx *cli.Context) error {
+	if ctx.Bool("write") && ctx.Bool("write-changes") {
+		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
+	}
+	book, download, filling, err := processSheet(ctx, 1, (*gradebook.Sheet).FillWith)
+	if err != nil {
+		return err
+	}
+	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	isOld := book.HasFilled(download)
+	writes := ctx.Bool("write") || ctx.Bool("write-changes")
+	filling.File = cmp.Or(ctx.Args().First(), defaultFilledName(ctx))
+	var writeErr error
+	if writes {
+		writeErr = c.writeFilled(ctx, book, filling)
+	}
+	if writes && writeErr == nil {
+		c.noteIfNotStored(book.RememberFilled(download, filling, config.FindTrack))
+	} else {
+		c.noteIfNotStored(book.RememberPreview(filling, config.FindTrack))
+	}
+	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, filling)) }); err != nil {
+		return err
+	}
+	if filling.OtherColumns != nil {
+		fmt.Fprintf(c.stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
+			report.Visible(strings.Join(filling.OtherColumns, ", ")), report.Visible(filling.Column))
+	}
+	if isOld {
+		fmt.Fprintf(c.stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
+			"an old download does not show the grades that were given since.\n", report.Visible(ctx.String("sheet")))
+	}
+	if !writes {
+		fmt.Fprintf(c.stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
+	} else if writeErr == nil {
+		c.adviseUpload(ctx, filling)
+	}
+	return writeErr
+}
+
+// writeFlag returns the flag of "grades fill" that writes the safest file that the sheet's platform imports.
+func writeFlag(filling gradebook.Filling) string {
+	if filling.AllowsOnlyChanges {
+		return "--write-changes"
+	}
+	return "--write"
+}
+
+// adviseUpload says what "grades fill" has written, and what to do next.
+func (c *console) adviseUpload(ctx *cli.Context, filling gradebook.Filling) {
+	if filling.Risks != nil {
+		remedy := "Fill a fresh download, and upload it at once"
+		if filling.AllowsOnlyChanges {
+			remedy = "For a file without that risk, give --write-changes instead of --write"
+		}
+		fmt.Fprintf(c.stderr, "warning: an upload of the whole sheet can %s. %s.\n", strings.Join(filling.Risks, ", and "), remedy)
+	}
+	done := "Written to " + report.Visible(filling.File) + "."
+	if filling.Text == nil {
+		done = "No file is written."
+	}
+	verify := report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD"))
+	switch {
+	case len(filling.Changes) > 0:
+		fmt.Fprintf(c.stderr, "%s\nNext, upload it, download the sheet again, and check that download with:\n  %s\n", done, verify)
+	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }):
+		fmt.Fprintf(c.stderr, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n", done)
+	default:
+		fmt.Fprintf(c.stderr, "%s No cell changes, so there is nothing to upload; check a fresh download with:\n  %s\n", done, verify)
+	}
+}
+
+// defaultFilledName returns the sheet's name with "-changes" or "-filled" before the extension.
+func defaultFilledName(ctx *cli.Context) string {
+	sheet, suffix := ctx.String("sheet"), "-filled"
+	if ctx.Bool("write-changes") {
+		suffix = "-changes"
+	}
+	extension := filepath.Ext(sheet)
+	return strings.TrimSuffix(sheet, extension) + suffix + extension
+}
+
+// writeFilled atomically writes the filled sheet or, if there is nothing to write, removes the outdated one. It touches an
+// existing file only if "grades fill" wrote that file from the same output folder, and nobody has edited it since.
+func (c *console) writeFilled(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) error {
+	name := filling.File
+	if ctx.Bool("write-changes") && osfile.SameFile(name, ctx.String("sheet")) {
+		return usage.Errorf("%s is the downloaded sheet; give another name for the changes", name)
+	}
+	if filling.Text == nil {
+		return c.removeOutdated(book, slices.Compact([]string{name, defaultFilledName(ctx)}))
+	}
+	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
+		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
+	}
+	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
+	if err := osfile.WriteFile(name, filling.Text, 0o644); err != nil {
+		return usage.CannotWrite(name, err)
+	}
+	return nil
+}
+
+func (c *console) removeOutdated(book class.Gradebook, names []string) error {
+	for _, name := range names {
+		if _, err := os.Lstat(name); err != nil {
+			continue
+		}
+		if !book.HasWritten(name) {
+			fmt.Fprintf(c.stderr, "warning: %s stays, because it is not as grades fill wrote it from this output folder; do not upload it.\n", report.Visible(name))
+			continue
+		}
+		if err := os.Remove(name); err != nil {
+			return usage.CannotWrite(name, err)
+		}
+		fmt.Fprintf(c.stderr, "Removed %s, which is out of date.\n", report.Visible(name))
+	}
+	return nil
+}

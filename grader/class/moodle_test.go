@@ -1,0 +1,199 @@
+package class
+
+import (
+	"bytes"
+	"errors"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/grader/gradebook"
+	"isrgrade/grader/result"
+)
+
+// A moodleTerm is a class whose results are in no output folder, so that it remembers sheets only in memory.
+type moodleTerm struct {
+	t    rapid.TB
+	book Gradebook
+}
+
+func newMoodleTerm(t rapid.TB, scores map[string]result.Points) *moodleTerm {
+	term := &moodleTerm{t: t}
+	for _, id := range slices.Sorted(maps.Keys(scores)) {
+		graded := result.Result{ID: id, Program: "Participant_" + id + "_assignsubmission_file", Verdict: result.WrongAnswer, Score: scores[id], MaxScore: 10000}
+		term.book.Results = append(term.book.Results, graded)
+	}
+	return term
+}
+
+func (term *moodleTerm) read(text []byte) *gradebook.Sheet {
+	sheet, err := gradebook.Read("sheet.csv", text)
+	if err != nil {
+		term.t.Fatal(err)
+	}
+	return sheet
+}
+
+func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.Filling {
+	options.OnlyChanges, options.WasFilled = true, term.book.HasFilled(text)
+	filling, err := term.read(text).FillWith(term.book.Results, term.book.SheetOptions(options))
+	if err := errors.Join(err, term.book.RememberFilled(text, filling, findTrack)); err != nil {
+		term.t.Fatal(err)
+	}
+	return filling
+}
+
+func (term *moodleTerm) verify(text []byte) gradebook.Filling {
+	verified, err := term.read(text).Verify(term.book.Results, term.book.SheetOptions(gradebook.Options{}))
+	if err := errors.Join(err, term.book.RememberVerified(verified, findTrack)); err != nil {
+		term.t.Fatal(err)
+	}
+	return verified
+}
+
+func (term *moodleTerm) resubmitted() (ids []string) {
+	for _, row := range term.book.facts.Rows {
+		if row.Submission.IsNewer {
+			ids = append(ids, row.ID)
+		}
+	}
+	return slices.Sorted(slices.Values(ids))
+}
+
+func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
+	teachers := []teacher{teacherInUTC, teacherInLosAngeles, germanTeacher, {offset: 345 * time.Minute}}
+	rapid.Check(t, func(r *rapid.T) {
+		m := &simulatedMoodle{records: map[string]moodleRecord{}, decimals: rapid.IntRange(0, 2).Draw(r, "decimals"), attempts: rapid.IntRange(1, 4).Draw(r, "attempts"), now: recordingTime}
+		term := newMoodleTerm(r, map[string]result.Points{"1": 10000, "2": 7909, "3": 1582, "4": 0})
+		for i, graded := range term.book.Results {
+			m.records[graded.ID] = moodleRecord{submitted: recordingTime.Add(-time.Duration(i) * 431 * time.Minute)}
+		}
+		for range 8 {
+			m.now = m.now.Add(time.Duration(rapid.IntRange(2, 2000).Draw(r, "minutes")) * time.Minute)
+			graded := &term.book.Results[rapid.IntRange(0, 3).Draw(r, "student")]
+			if rapid.Bool().Draw(r, "comment") {
+				record := m.records[graded.ID]
+				record.comment, record.modified = "<p>One.</p><p>Two.</p>", m.now
+				m.records[graded.ID] = record
+			} else {
+				graded.Score = rapid.SampledFrom([]result.Points{0, 1582, 7909, 10000}).Draw(r, "score")
+			}
+			download := m.download(rapid.SampledFrom(teachers).Draw(r, "teacher"))
+			filling := term.fill(download, gradebook.Options{})
+			if rapid.Bool().Draw(r, "fill twice") && !bytes.Equal(term.fill(download, gradebook.Options{}).Text, filling.Text) {
+				r.Fatal("the same command writes another file")
+			}
+			checkUpload(r, m, filling)
+			verified := term.verify(m.download(rapid.SampledFrom(teachers).Draw(r, "teacher")))
+			if len(verified.Differences) > 0 || len(verified.Late) > 0 || term.resubmitted() != nil {
+				r.Fatalf("differences %+v, late %v, handed in again %v", verified.Differences, verified.Late, term.resubmitted())
+			}
+			for _, graded := range term.book.Results {
+				if grade := m.records[graded.ID].gradebook; grade != graded.Score.String() {
+					r.Fatalf("%s has %s in Moodle, want %s", graded.ID, grade, graded.Score)
+				}
+			}
+		}
+	})
+}
+
+// checkUpload uploads the file, and ticks the box only if fill says so.
+func checkUpload(r *rapid.T, m *simulatedMoodle, filling gradebook.Filling) {
+	before, listed := maps.Clone(m.records), map[string]string{}
+	for _, change := range filling.Changes {
+		listed[strings.TrimPrefix(change.Student, "Participant ")] = change.New
+	}
+	if filling.Text != nil {
+		m.upload(parseWorksheet(r, filling.Text), filling.HasCorrections)
+	}
+	for id, now := range m.records {
+		grade, isListed := listed[id]
+		isRight := now == before[id]
+		if isListed {
+			isRight = now.gradebook == grade && before[id].gradebook != grade && (now.comment == before[id].comment || now.attempt > before[id].attempt)
+		}
+		if !isRight {
+			r.Fatalf("fill listed %v, and %s went from %+v to %+v", listed, id, before[id], now)
+		}
+	}
+}
+
+func TestOnlyARealResubmissionShowsInRecordedWorksheets(t *testing.T) {
+	for _, test := range []struct{ folder, sheets, want string }{
+		{"plain", "1-empty 2-uploaded-los-angeles 2-uploaded", ""},
+		{"plain", "2-uploaded 3-changed-los-angeles", "2 3"},
+		{"plain", "2-uploaded-los-angeles 3-changed 4-skipped-los-angeles", "2 3"},
+		{"workflow", "3-released 3-released-german-dates 3-released", ""},
+		{"attempts", "1-empty 2-uploaded 3-uploaded-twice 4-uploaded-three-times", ""},
+	} {
+		term := newMoodleTerm(t, nil)
+		for name := range strings.FieldsSeq(test.sheets) {
+			term.verify(recorded(t, test.folder+"/"+name))
+		}
+		if got := strings.Join(term.resubmitted(), " "); got != test.want {
+			t.Errorf("%s: handed in again: %q, want %q", test.sheets, got, test.want)
+		}
+		for _, row := range term.book.facts.Rows {
+			if row.Submission.Changes > 1 {
+				t.Errorf("%s: %s has handed in %d times", test.sheets, row.ID, row.Submission.Changes)
+			}
+		}
+	}
+}
+
+// withUnknownTitles gives a worksheet the header of a language that isrgrade does not know.
+func withUnknownTitles(text []byte) []byte {
+	header, rest, _ := bytes.Cut(text, []byte("\n"))
+	return slices.Concat(regexp.MustCompile(`[aeiou]`).ReplaceAll(header, []byte("y")), []byte("\n"), rest)
+}
+
+func TestALaterDueDateGetsNoZeroAndFeedbackIsLeftOut(t *testing.T) {
+	english := recorded(t, "twenty/1-empty")
+	withWorkflow := bytes.ReplaceAll(english, []byte("Assignment is overdue by: 1 day"), []byte("Not marked"))
+	withWorkflow = bytes.ReplaceAll(withWorkflow, []byte("Assignment is overdue by: 1 hour 6 mins"), []byte("Not marked"))
+	for _, text := range [][]byte{english, withUnknownTitles(english), withWorkflow} {
+		filling := newMoodleTerm(t, nil).fill(text, gradebook.Options{ZeroMissing: true})
+		zeros := regexp.MustCompile(`(?m)^"Participant (\d+)".*,0,20.00,Yes,-,-$`).ReplaceAllString(string(filling.Text), "$1")
+		if _, got, _ := strings.Cut(zeros, "\n"); got != "17\n13\n11\n16\n" {
+			t.Errorf("want zeros for 17, 13, 11 and 16, and the date of the grade last:\n%s", filling.Text)
+		}
+	}
+}
+
+func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
+	term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909})
+	term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
+	for _, name := range []string{"2-uploaded", "1-empty"} {
+		if filling := term.fill(recorded(t, "attempts/"+name), gradebook.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
+			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)
+		}
+	}
+	if filling := term.fill(recorded(t, "attempts/2-uploaded"), gradebook.Options{Replace: []string{"57"}}); len(filling.FilledAttempts) != 1 {
+		t.Errorf("with --replace: %v", filling.Changes)
+	}
+}
+
+func TestADeductionForLateWorkIsNamedAlthoughTheCellAgrees(t *testing.T) {
+	term := newMoodleTerm(t, map[string]result.Points{"46": 9000, "48": 7909, "49": 10000})
+	term.book.Results[0].GradedScore = new(result.Points(10000))
+	for _, got := range []gradebook.Filling{term.fill(recorded(t, "penalty/1-empty"), gradebook.Options{}), term.verify(recorded(t, "penalty/2-uploaded"))} {
+		if len(got.LateDeductions) != 1 || got.LateDeductions[0].ID != "46" || got.LateDeductions[0].LateDeduction != 1000 {
+			t.Errorf("got %+v, want the 10 points of participant 46", got.LateDeductions)
+		}
+	}
+}
+
+func TestMoodlesGradebookExportIsToldFromTheWorksheet(t *testing.T) {
+	term := newMoodleTerm(t, map[string]result.Points{"9": 10000})
+	for _, column := range []string{"", "Assignment: Leader (Real)"} {
+		_, err := term.read(recorded(t, "gradebook-export")).FillWith(term.book.Results, gradebook.Options{Column: column})
+		if err == nil || !strings.Contains(err.Error(), "Download grading worksheet") {
+			t.Errorf("column %q: %v", column, err)
+		}
+	}
+}

@@ -1,0 +1,33 @@
+package gradesheet
+
+import "strings"
+
+// markOwnDueDates sets [Student.OwnDueDate]. A worksheet has due dates only if some student or group has an override. The
+// teacher's time zone is unknown, so only a status that says "overdue" shows that a date has passed. With a marking workflow
+// no status says so, and the date of the majority counts as that of the class.
+func (l *List) markOwnDueDates() {
+	counts, hasPassed := map[string]int{}, map[string]bool{}
+	for _, student := range l.Students {
+		due := student.Row.Text(l.Worksheet.dueColumn)
+		counts[due]++
+		if student.NoSubmission && isOverdue(student.Status) {
+			hasPassed[due] = true
+		}
+	}
+	for i, student := range l.Students {
+		due := student.Row.Text(l.Worksheet.dueColumn)
+		if hasPassed[due] || len(hasPassed) == 0 && 2*counts[due] > len(l.Students) {
+			continue
+		}
+		if due == "" {
+			due = "none"
+		}
+		l.Students[i].OwnDueDate = due
+	}
+}
+
+// isOverdue recognizes "No submission - Assignment is overdue by: 1 day" in any language, by the duration in its second part.
+func isOverdue(status string) bool {
+	parts := strings.Split(status, statusSeparator)
+	return len(parts) > 1 && durationPattern().MatchString(parts[1]) && !extensionPattern().MatchString(parts[1])
+}
