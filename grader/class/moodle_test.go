@@ -90,6 +90,10 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 			}
 			checkUpload(r, m, filling)
 			verified := term.verify(m.download(rapid.SampledFrom(teachers).Draw(r, "teacher")))
+			// The date of a new attempt can look like that of the last one in another time zone.
+			verified.Differences = slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool {
+				return m.records[d.ID].attempt > 1 && strings.Contains(d.Why, "only Moodle's gradebook")
+			})
 			if len(verified.Differences) > 0 || len(verified.Late) > 0 || term.resubmitted() != nil {
 				r.Fatalf("differences %+v, late %v, handed in again %v", verified.Differences, verified.Late, term.resubmitted())
 			}
@@ -175,6 +179,20 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 	}
 	if filling := term.fill(recorded(t, "attempts/2-uploaded"), gradebook.Options{Replace: []string{"57"}}); len(filling.FilledAttempts) != 1 {
 		t.Errorf("with --replace: %v", filling.Changes)
+	}
+}
+
+func TestASkippedCorrectionOfAReopenedAttemptNeverVerifies(t *testing.T) {
+	reopened := recorded(t, "attempts/2-uploaded")
+	for _, clock := range []string{"10:57 PM", "2:57 PM"} {
+		term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909, "62": 0})
+		term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
+		term.book.Results[0].Score = 9500
+		term.fill(reopened, gradebook.Options{})
+		verified := term.verify(bytes.ReplaceAll(reopened, []byte("10:57 PM"), []byte(clock)))
+		if verified.Differences[0].ID != "57" {
+			t.Errorf("at %s: %+v", clock, verified.Differences)
+		}
 	}
 }
 

@@ -26,3 +26,10 @@ func (r *row) hasScoreInEarlierAttempt() bool {
 	}
 	return r.scoreIs(uploaded.Base{*earlier}) || len(r.results) == 0 && r.Reopened && earlier.IsZero()
 }
+
+// isArrivalUnknown reports whether a grade was written into a reopened attempt, and the row may still show that attempt: in
+// another time zone, or with work that was handed in since.
+func (r *row) isArrivalUnknown() bool {
+	earlier := r.gradeOfEarlierAttempt()
+	return earlier != nil && earlier.Attempt != "" && (!r.Reopened || uploaded.MayBeSameDate(earlier.Attempt, r.Modified))
+}

@@ -69,6 +69,9 @@ func (f *filler) compare(r *row) error {
 	case r.isAccepted:
 		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
 		return nil
+	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
+		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
+		d.PlatformMayBeRight, d.CanReplace = true, true
 	case r.hasScoreInEarlierAttempt() && !isWaiting && (resubmission == "" || !f.verifies):
 		f.filling.Reopened = append(f.filling.Reopened, d)
 		return nil

@@ -82,6 +82,11 @@ func (f *filler) nextBase(r *row) uploaded.Base {
 		written.Attempt = r.Modified
 		return uploaded.Base{written, *cmp.Or(earlier, &cell)}
 	}
+	if earlier != nil && base[0].Attempt != r.Modified && (r.isAccepted || !r.isArrivalUnknown()) {
+		arrived := *earlier
+		arrived.Attempt = ""
+		return uploaded.Base{arrived}
+	}
 	if earlier != nil {
 		return base
 	}

@@ -143,3 +143,11 @@ func canCompare(a, b string) bool {
 	_, okB := parseDate(b)
 	return okA && okB || a == NoDate || b == NoDate
 }
+
+// MayBeSameDate reports whether two dates of worksheets can be the same moment in different time zones or languages.
+func MayBeSameDate(a, b string) bool {
+	first, okA := parseDate(a)
+	second, okB := parseDate(b)
+	_, isPossible := second.offsetFrom(first)
+	return !okA || !okB || isPossible
+}

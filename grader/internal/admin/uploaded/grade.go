@@ -14,7 +14,8 @@ type Grade struct {
 	Max    result.Points  `json:"max,omitempty"`  // the sheet's maximum; 0 if it has none
 	// Step is what Moodle rounds the grades of the sheet to, such as 0.1 points. It is 0 in any other sheet.
 	Step result.Points `json:"step,omitempty"`
-	// Attempt is set for a grade that was written after Moodle had reopened the submission. It is the date in that row.
+	// Attempt is set for a grade that was written after Moodle had reopened the submission, until a sheet shows a later
+	// attempt. It is the date in that row.
 	Attempt string `json:"attempt,omitempty"`
 }
 
