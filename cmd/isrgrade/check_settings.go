@@ -60,6 +60,7 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
 	s.grader.Locate, s.grader.ShowFix = true, ctx.Bool("show-fix") // Locate enables the search for the faulty line
 	s.grader.LocateTime, s.grader.LocateWait = flags.locateTime, flags.locateWait
+	s.grader.Starter = starterTexts(*s.cases.suite.Track())
 	s.grader.AllowEdits = ctx.Bool("allow-edits")
 	// The grader normally tries a failing program on the other tracks, in case --track is wrong. Turn that off if --case or
 	// --stage is given, because failing a few selected cases is no sign of a wrong track.

@@ -29,6 +29,7 @@ func classGrader(ctx context.Context, cfg config.Config, entries []class.Entry) 
 	tools, err := sharedToolchain(cfg.AllowRead)
 	return settings, submission.Grader{
 		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
+		Starter: starterTexts(*settings.Suite.Track()),
 		// The next three functions let the grader recognize a program that was written for another track or dialect.
 		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
 		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),

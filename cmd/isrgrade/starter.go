@@ -101,3 +101,16 @@ func checkStarterCommand(ctx *cli.Context, cfg config.Config, track cases.Track,
 	}
 	return strings.Join(append(words, report.ShellWord(file)), " ")
 }
+
+// starterTexts returns the value of [submission.Grader.Starter] for a track.
+func starterTexts(track cases.Track) func(file string) string {
+	return func(file string) string {
+		for _, source := range starter.Sources() {
+			name, text, err := source.InDialect(starters, track)
+			if err == nil && filepath.Ext(name) == filepath.Ext(file) {
+				return string(text)
+			}
+		}
+		return ""
+	}
+}

@@ -16,8 +16,7 @@ import (
 )
 
 // editLocations searches for a source line at which a small edit fixes one of the first faults in the report. In Python it
-// also searches for the first variable that holds a wrong value. In other languages, the lines that are already suspected
-// (r.Locations) are edited first.
+// also searches for the first variable that holds a wrong value.
 func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result) locate.Findings {
 	if syntax, _ := prepared.EditableSources(); syntax == nil && !prepared.HasEditSearch() {
 		return locate.Findings{}
@@ -29,21 +28,13 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 	if prepared.HasEditSearch() {
 		return locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, runners[0])
 	}
-	search := locate.TextSearch{Program: prepared, Goal: goal, Suspects: r.Locations}
+	search := locate.TextSearch{Program: prepared, Goal: goal}
 	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
-	examples, _ := g.faultExamples(r)
-	for _, target := range goal.Targets {
-		search.Field = cmp.Or(search.Field, examples[target.Case].Field)
-	}
-	if r.FailsWhen != nil && !r.FailedHiddenCase() {
-		// The program fails only under a known condition. Pass on the keywords of the lines that usually cause such failures.
-		search.Words = r.FailsWhen.Words
-	}
 	return search.Search(ctx, runners)
 }
 
 // faultIDsOf returns the key of an example's fault, followed by the ids of the related mistakes and rules. The search for an edit
-// uses them to guess which source lines matter. If a hidden case failed, it returns only the key, since the rest of the
+// uses them to try the typical fixes first. If a hidden case failed, it returns only the key, since the rest of the
 // diagnosis may derive from that case.
 func faultIDsOf(example result.Example, r result.Result) locate.FaultIDs {
 	ids := locate.FaultIDs{example.Fault}
@@ -91,7 +82,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 	examples, traces := g.faultExamples(r)
 	goal := locate.Goal{
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(r),
-		Cases: append(traces, visible...), Stages: stagesInProgress(r, g.Suite.Len() < suite.Len()),
+		Cases: append(traces, visible...), Stages: stagesInProgress(r, g.Suite.Len() < suite.Len()), Starter: g.Starter,
 	}
 	for i, c := range goal.Cases {
 		at := slices.IndexFunc(r.Cases, func(other result.CaseResult) bool { return !other.Hidden && other.Name == c.Name })

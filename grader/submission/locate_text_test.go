@@ -6,6 +6,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -94,11 +95,14 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
-			// The warning puts the line first, which keeps the test short.
-			graded := result.Result{Track: "isr", Locations: []result.Location{{File: test.name, Line: line, Evidence: result.EvidenceWarning}}}
+			graded := result.Result{Track: "isr"}
+			var log strings.Builder
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
-			g.addEdits(debuglog.NewContext(ctx, t.Output()), r, prepared, &graded)
+			g.addEdits(debuglog.NewContext(ctx, &log), r, prepared, &graded)
+			if text := log.String(); !strings.Contains(text, "shared build") || regexp.MustCompile(`(?i)fallback.*shared build|screener error="the`).MatchString(text) {
+				t.Errorf("the edits did not share a build and a runtime:\n%s", text)
+			}
 			want := strings.Split(right, "\n")[line-1]
 			if got := graded.Locations; len(got) != 1 || got[0].Evidence != result.EvidenceEdit || got[0].Line != line || got[0].Fix != want {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, graded.SearchNote, line, want)

@@ -43,6 +43,9 @@ type Grader struct {
 	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
 	// result.
 	Locate, ShowFix bool
+	// Starter, if not nil, returns the text of the track's starter in the language of a source file, or "". The search for the
+	// faulty lines prefers those that the student has written.
+	Starter func(file string) string
 	// AllowEdits lets the search for the faulty lines run edited copies of a program that may reach files, processes or the
 	// network, even without a sandbox. Set it only for the user's own program.
 	AllowEdits bool

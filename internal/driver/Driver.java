@@ -10,15 +10,20 @@ import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.tools.ToolProvider;
 
 /**
  * Runs one Java program on many inputs, each with a class loader of its own, so that static
@@ -47,6 +52,12 @@ public final class Driver {
         "toUnmodifiableSet", "(Ljava/util/Map;)Ljava/util/Map;", "(Ljava/util/Collection;)Ljava/util/Set;",
     };
 
+    /** Whether the driver screens edits, as screen.go describes. Each input then begins with a line that selects one. */
+    private static final boolean SCREENS = System.getenv("ISRGRADE_SCREEN") != null;
+
+    /** The classes that were read and accepted, by name. */
+    private static final Map<String, byte[]> CLASSES = new ConcurrentHashMap<>();
+
     private Driver() {}
 
     public static void main(String[] args) throws IOException, InterruptedException {
@@ -63,12 +74,21 @@ public final class Driver {
         }
     }
 
-    private static byte[] receive(DataInputStream from) throws IOException {
-        int size = 0;
-        for (int digit; (digit = from.read()) != '\n'; size = 10 * size + digit - '0') {
+    /** Reads a line with a number, or returns -1 at the end of the stream. */
+    private static int readNumber(InputStream from) throws IOException {
+        int number = 0;
+        for (int digit; (digit = from.read()) != '\n'; number = 10 * number + digit - '0') {
             if (digit < 0) {
-                return null;
+                return -1;
             }
+        }
+        return number;
+    }
+
+    private static byte[] receive(DataInputStream from) throws IOException {
+        int size = readNumber(from);
+        if (size < 0) {
+            return null;
         }
         byte[] input = new byte[size];
         from.readFully(input);
@@ -90,10 +110,28 @@ public final class Driver {
         Runtime.getRuntime().halt(1);
     }
 
+    /** A server with the driver's protocol that runs javac, with its own arguments, for each request. */
+    public static final class Compiler {
+        private Compiler() {}
+
+        public static void main(String[] args) throws IOException {
+            InputStream requests = new FileInputStream(FileDescriptor.in);
+            OutputStream answers = new FileOutputStream(FileDescriptor.in);
+            answers.write("ready\n".getBytes(StandardCharsets.US_ASCII));
+            while (readNumber(requests) >= 0) {
+                ByteArrayOutputStream messages = new ByteArrayOutputStream();
+                int status = ToolProvider.getSystemJavaCompiler().run(null, messages, messages, args);
+                answers.write((status + " 0 0 0 0 " + messages.size() + "\n").getBytes(StandardCharsets.US_ASCII));
+                messages.writeTo(answers);
+            }
+        }
+    }
+
     /** Loads the program's classes, and runs its main method once. */
     private static final class Run extends ClassLoader implements Runnable {
         private final String[] args;
         private int exitCode;
+        private long cpuMicros;
 
         Run(String[] args) {
             super(Driver.class.getClassLoader());
@@ -106,12 +144,16 @@ public final class Driver {
             System.setIn(new BufferedInputStream(new ByteArrayInputStream(input)));
             System.setOut(new PrintStream(new BufferedOutputStream(stdout), true));
             System.setErr(new PrintStream(new BufferedOutputStream(stderr), true));
+            if (SCREENS) {
+                System.setProperty("ISRGRADE_EDIT", Integer.toString(readNumber(System.in)));
+            }
             long started = System.nanoTime();
             runThreads();
             long micros = (System.nanoTime() - started) / 1000;
-            // The wall time stands in for the CPU time. The JVM as a whole has the memory limit.
+            // In grading, the wall time stands in for the CPU time. The JVM as a whole has the memory limit.
+            long cpu = SCREENS ? cpuMicros : micros;
             ByteArrayOutputStream answer = new ByteArrayOutputStream();
-            String header = exitCode + " " + micros + " " + micros + " 0 " + stdout.size() + " " + stderr.size() + "\n";
+            String header = exitCode + " " + micros + " " + cpu + " 0 " + stdout.size() + " " + stderr.size() + "\n";
             answer.write(header.getBytes(StandardCharsets.US_ASCII));
             stdout.writeTo(answer);
             stderr.writeTo(answer);
@@ -143,10 +185,17 @@ public final class Driver {
             } catch (ReflectiveOperationException | RuntimeException | Error other) {
                 giveUp("cannot call main: " + other);
             }
+            if (SCREENS) {
+                cpuMicros = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1000;
+            }
         }
 
         /** Reports an uncaught exception as the JVM does, without the frames below main. */
         private void crash(Throwable thrown) {
+            exitCode = 1;
+            if (SCREENS) {
+                return;
+            }
             StackTraceElement[] frames = thrown.getStackTrace();
             int kept = frames.length;
             while (kept > 0 && !frames[kept - 1].getMethodName().equals("main")) {
@@ -157,11 +206,16 @@ public final class Driver {
             }
             thrown.setStackTrace(Arrays.copyOf(frames, kept));
             Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), thrown);
-            exitCode = 1;
         }
 
         @Override
         protected Class<?> findClass(String name) throws ClassNotFoundException {
+            byte[] code = CLASSES.containsKey(name) ? CLASSES.get(name) : read(name);
+            CLASSES.put(name, code);
+            return defineClass(name, code, 0, code.length);
+        }
+
+        private byte[] read(String name) throws ClassNotFoundException {
             byte[] code;
             try {
                 code = Files.readAllBytes(new File(args[1], name.replace('.', '/').concat(".class")).toPath());
@@ -173,7 +227,7 @@ public final class Driver {
             if (Boolean.getBoolean("isrgrade.grade")) {
                 refuse(name, text, DRAWS_ORDER);
             }
-            return defineClass(name, code, 0, code.length);
+            return code;
         }
 
         private static void refuse(String name, String code, String[] words) {

@@ -13,6 +13,8 @@ const { Writable } = require("stream");
 
 const { Console } = console;
 const MAX_OUTPUT_BYTES = 1 << 20;
+// When the driver screens edits, as screen.go describes, a crash only ends its run.
+const SCREENS = "ISRGRADE_SCREEN" in process.env;
 const [mainFile, ...args] = process.argv.slice(1);
 
 function refuse(reason) {
@@ -146,6 +148,7 @@ class Run {
     const inner = vm.createContext(vm.constants.DONT_CONTEXTIFY);
     const console = new Console({ stdout: this.process.stdout, stderr: this.process.stderr, colorMode: false });
     Object.assign(inner, { global: inner, process: this.process, console, Buffer, queueMicrotask: (f) => queueMicrotask(f) });
+    if (SCREENS) inner.structuredClone = structuredClone; // one kind of edit calls it
     for (const kind of ["Timeout", "Interval", "Immediate"]) {
       inner["clear" + kind] = (timer) => globalThis["clear" + kind](timer);
       inner["set" + kind] = (...a) => {
@@ -179,7 +182,7 @@ class Run {
       const body = vm.compileFunction(sourceOf(file), parameters, { filename: file, parsingContext: this.context });
       body.call(record.exports, record.exports, require, record, file, path.dirname(file));
     } catch (error) {
-      if (!this.exited) refuse(`fails while it loads: ${error}`);
+      if (!this.exited && !SCREENS) refuse(`fails while it loads: ${error}`);
       throw error;
     }
     return record.exports;
@@ -217,7 +220,8 @@ function readExactly(size) {
 function receive() {
   let header = "";
   while (!header.endsWith("\n")) header += readExactly(1);
-  return readExactly(Number(header));
+  const input = readExactly(Number(header));
+  return SCREENS ? input.subarray(input.indexOf("\n") + 1) : input; // only Java needs the number of the edit
 }
 
 function send(data) {
@@ -229,14 +233,14 @@ function main() {
   if (!vm.constants || !vm.constants.DONT_CONTEXTIFY) refuse("needs a newer Node.js for warm runs");
   let run;
   // Node.js calls this to format a stack trace in any context. The trace would have the driver's frames.
-  Error.prepareStackTrace = (error) => (run && !run.exited ? refuse(`uses the stack trace of ${error}`) : "");
+  Error.prepareStackTrace = (error) => (run && !run.exited && !SCREENS ? refuse(`uses the stack trace of ${error}`) : "");
   const [file, clean] = [fs.realpathSync(mainFile), sharedState()];
   const next = () => {
     run = new Run(receive());
     setImmediate(() => run.load(file));
   };
   for (const event of ["uncaughtException", "unhandledRejection"]) {
-    process.on(event, (error) => run.exited || refuse(`does not catch ${error}`));
+    process.on(event, (error) => (run.exited || SCREENS ? run.exit(1) : refuse(`does not catch ${error}`)));
   }
   process.on("beforeExit", () => {
     const now = sharedState();

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"isrgrade/runner"
@@ -93,6 +94,27 @@ func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 	}
 }
 
+// JavacServer turns a build that runs javac into a server that repeats this build for each request. The error is
+// [errors.ErrUnsupported] for any other build.
+func JavacServer(ctx context.Context, host runner.Runner, java string, build runner.Spec) (runner.Spec, error) {
+	at := slices.IndexFunc(build.Argv, func(word string) bool { return strings.TrimSuffix(filepath.Base(word), ".exe") == "javac" })
+	if at < 0 {
+		return build, errors.ErrUnsupported
+	}
+	classes, err := javaClasses(ctx, host, java, build)
+	jvm, compiler := []string{java, "-cp", classes}, []string{"isrgrade.Driver$Compiler", "-cp", "."}
+	for _, word := range build.Argv[at+1:] {
+		if flag, isForJVM := strings.CutPrefix(word, "-J"); isForJVM {
+			jvm = append(jvm, flag)
+		} else {
+			compiler = append(compiler, word)
+		}
+	}
+	build.Argv = slices.Concat(build.Argv[:at], jvm, compiler)
+	build.Read = append(slices.Clip(build.Read), classes)
+	return build, err
+}
+
 // javaClasses returns the folder that holds the compiled classes of Driver.java. The folder is kept in
 // the user's cache, because compiling the driver takes as long as all the runs of a program together.
 func javaClasses(ctx context.Context, host runner.Runner, java string, program runner.Spec) (string, error) {
@@ -125,7 +147,7 @@ func compileDriver(ctx context.Context, host runner.Runner, java string, program
 	if err := os.WriteFile(source, []byte(javaDriver), 0o600); err != nil {
 		return err
 	}
-	javac := filepath.Join(filepath.Dir(java), "javac")
+	javac := filepath.Join(filepath.Dir(java), "javac"+filepath.Ext(java))
 	spec := runner.Spec{
 		Argv: []string{javac, "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-J-XX:-UsePerfData", "-proc:none", "-d", folder, source},
 		Env:  program.Env, Read: program.Read, Write: []string{folder},

@@ -46,16 +46,17 @@ func widerLimit(names, with string) Rule {
 // JavaScript returns the edits and the allowlist of JavaScript.
 func JavaScript() *Syntax {
 	return &Syntax{
-		Allowlist: javaScriptAllowlist(),
-		Literals:  `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
+		Allowlist:     javaScriptAllowlist(),
+		EndsAtNewline: true,
+		Literals:      `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
 		Rules: []Rule{
 			shadowing(`(?:let|const|var)`), missingBreak(),
 			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},                    // for-in to for-of
 			{Find: `\b(OPERAND) +in +(OPERAND)`, With: []string{"$2.includes($1)", "$2.has($1)"}}, // "in" to a test for membership
 			{Find: `(\b(?:min|max|push)\()([A-Za-z_\[])`, With: []string{"$1...$2"}},              // spread the first argument
 			{Find: `(\b(?:min|max)\(ARGUMENT, *)([A-Za-z_\[])`, With: []string{"$1...$2"}},        // spread the second argument
-			{Find: `\.sort\(\)`, With: []string{".sort((a, b) => a - b)"}},
-			{Find: `\.map\(parseInt\)`, With: []string{".map(Number)"}},
+			{Find: `\.sort\(\)`, With: []string{".sort((a, b) => (a > b) - (a < b))"}},            // a comparator must not return a BigInt
+			{Find: `\.map\(parseInt\)`, With: []string{".map(Number)", ".map(BigInt)"}},
 			{Find: `(\.(?:length|size))\b`, With: []string{".size", ".length"}, Rank: 2},
 			{Find: `(\.splice\(ARGUMENT)\)`, With: []string{"$1, 1)"}},                             // splice one element
 			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},               // compare an index that is used as a condition
@@ -71,9 +72,11 @@ func JavaScript() *Syntax {
 			{Find: `([=!]=)=( *\d)`, With: []string{"$1$2"}, Rank: 1},
 			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // change any === to ==
 			// Convert strings to numbers.
-			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 1},
-			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)"}, Rank: 1},
-			{Find: `([^=!<>]= *|[(,] *)([A-Za-z_][\w.]*)( *[;,)\n])`, With: []string{"${1}Number($2)$3"}, Rank: 3},
+			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}, Rank: 1},
+			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)", "$1.map(BigInt)"}, Rank: 1},
+			{Find: `([^=!<>]= *|[(,] *)([A-Za-z_][\w.]*)( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}, Rank: 3},
+			{Find: `\b(?:Number|parseInt)\(`, With: []string{"BigInt("}, Rank: 1},
+			{Find: comparedValue, With: []string{"$1 + 1n$2", "$1 - 1n$2"}, Rank: 3}, // a BigInt cannot be added to a Number
 			// Copy an object instead of sharing it.
 			{Find: `([^=!<>]= *|\.set\(\w+, *)([A-Za-z_][\w.]*)( *[;)\n])`, With: []string{"${1}structuredClone($2)$3"}, Rank: 2},
 		},
@@ -82,7 +85,7 @@ func JavaScript() *Syntax {
 
 // Java returns the edits and the allowlist of Java.
 func Java() *Syntax {
-	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Rules: []Rule{
+	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Switch: javaSwitch(), Rules: []Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// Remove static from a field. The fields of the main class are usually static on purpose, so the first rule,
 		// which is tried earlier, matches only the more deeply indented fields of nested classes.
@@ -91,14 +94,15 @@ func Java() *Syntax {
 		// Compare objects with equals.
 		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *== *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"java.util.Objects.equals($1, $2)"}},
 		{Find: `\b([A-Za-z]OPERAND|[a-z](?:\.OPERAND|\[\w+\])?) *!= *([A-Za-z]\w*(?:\.OPERAND)?|#+)`, With: []string{"!java.util.Objects.equals($1, $2)"}},
-		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))"}}, // remove by value, not by index
-		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},  // x = x to this.x = x
+		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))", ".remove(Long.valueOf($1))"}}, // remove by value, not by index
+		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},                               // x = x to this.x = x
 		// Copy a list before iterating over it or assigning it, instead of sharing it.
-		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)(\) *\{|;)`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
-		{Find: `\bHash(Set|Map)@@`, With: []string{"Tree$1<>"}, Rank: 2}, // iterate in sorted order
+		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)([);])`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
+		{Find: `\bHash(Set|Map)@@`, With: []string{"java.util.LinkedHash$1<>", "java.util.Tree$1<>"}, Rank: 1}, // iterate in a fixed order
 		// Use wider types.
 		{Find: `\b(?:short|byte|float)\b`, With: []string{"long"}},
 		{Find: `\(int\) *`, With: []string{""}, Widens: true},
+		{Find: `\bint( +\w+ *= *)\(int\) *`, With: []string{"long$1"}, Widens: true},
 		widerLimit(`Integer\.MAX_VALUE`, "Long.MAX_VALUE"),
 		{Find: `\bInteger\.parseInt`, With: []string{"Long.parseLong"}, Widens: true},
 		{Find: `\bint( +\w+ *= *)Integer\.parseInt`, With: []string{"long${1}Long.parseLong"}, Widens: true},
@@ -108,10 +112,11 @@ func Java() *Syntax {
 
 // Go returns the edits and the allowlist of Go.
 func Go() *Syntax {
-	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Rules: []Rule{
-		{Find: `(\n[ \t]+)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true}, // := to =
-		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},                        // use a pointer receiver
+	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Switch: goSwitch(), EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
+		{Find: `(\n[ \t]+|\{ +)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true}, // := to =
+		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},                             // use a pointer receiver
 		// Refer to an element instead of copying it.
+		{Find: `(:= *)\*(\w)`, With: []string{"$1$2"}},
 		{Find: `(\n[ \t]+\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
 		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for index := range $2 { $1 := &$2[index];"}},
 		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
@@ -130,8 +135,8 @@ func C() *Syntax { return cEdits() }
 
 // cEdits returns the edits and the allowlist that C and C++ share, with the given extra rules added.
 func cEdits(extra ...Rule) *Syntax {
-	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Rules: append(extra, []Rule{
-		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|\w+_t) *)+`), missingBreak(),
+	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Switch: cSwitch(), Rules: append(extra, []Rule{
+		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
 		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}}, // drop static from a local variable
 		// Use wider, signed types.
 		{Find: `\b(?:unsigned +)?(?:short|float|u?int(?:8|16)_t)\b`, With: []string{"long long"}},
@@ -156,8 +161,8 @@ func CXX() *Syntax {
 
 // Rust returns the edits and the allowlist of Rust.
 func Rust() *Syntax {
-	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Rules: []Rule{
-		{Find: `(\n[ \t]+)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true}, // assign instead of declaring again
+	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Switch: rustSwitch(), HasBareHeads: true, Rules: []Rule{
+		{Find: `(\n[ \t]+|\{ +)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true}, // assign instead of declaring again
 		// Change an element, not a copy of it.
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},
 		{Find: `\blet +mut +(\w+ *= *)\*?([\w.]+)(?:\.get(?:_mut)?\((BALANCED)\)(?:\.\w+\(\))+|\[(&\w+)\](?:\.clone\(\))?);`, With: []string{"let $1$2.get_mut($3$4).unwrap();"}},

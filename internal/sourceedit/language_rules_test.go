@@ -34,9 +34,20 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 		{"C", "if (a > b); f();", "if (a > b) f();"},
 		{"C", "for (i = 0; i < n - 1; i++) {", "for (i = 0; i < n; i++) {"},
 		{"C", "for (i = 0; i < n; i++) {", "for (i = 1; i < n; i++) {"},
-		{"C", "a = b;\nc = d;\ne = f;", "a = b; e = f;"},
-		{"C", "a = b;\r\nc = d;\r\n", "c = d; a = b;"},
-		{"C", "f();\nif (a) {\n  g();\n}\nh();", "f(); h();"},
+		{"C", "m() { a = b;\nc = d;\ne = f; }", "m() { a = b; e = f; }"},
+		{"C", "m() { a = b;\r\nc = a;\r\n}", "m() { c = a; a = b; }"},
+		{"C", "m() { f();\nif (a) {\n  g();\n}\nh(); }", "m() { f(); h(); }"},
+		{"C", "m() { a = 1; b = 2; if (a) f(); else { g(); } }", "m() { if (a) f(); else { g(); } a = 1; b = 2; }"},
+		{"C", "m() { if (a) f(); g(); }", "m() { if (a) { f(); g(); } }"},
+		{"C++", "void m() { std::cout << \"x\"\n << a; f(); }", "void m() { f(); }"},
+		{"C++", "void m(F& f) { if (f.leo < 1) f.time = f.end; }", "void m(F& f) { if (f.leo < 1) f.time = f.leo; }"},
+		{"Java", "class A { int m() { if (a)\n return 1; return f(); } }", "class A { int m() { return f(); } }"},
+		{"Java", "class A { void m() { if (a) { f(); g(); } } }", "class A { void m() { if (a) { f(); } g(); } }"},
+		{"Java", "class A { void m() { f(hw + 1); } void n() { leo++; } long hw, leo; }", "class A { void m() { f(leo + 1); } void n() { leo++; } long hw, leo; }"},
+		{"Go", "func m() {\nif x := f(); x {\nreturn\n}\ng()\n}", "func m() { g() }"},
+		{"JavaScript", "if (a)\n  f()\ng()\n  .h()", "g() .h() if (a) f()"},
+		{"Rust", "fn m() { println!(\"{}\", a); f() }", "fn m() { f() }"},
+		{"Rust", "fn m() { match a { 1 => { if b { f(); } } } }", "fn m() { match a { 1 => { f(); } } }"},
 		{"C", "if (a) {\n}\nif (b) {\n}", "if (a) { } else if (b) { }"},
 		{"C", "  fetch(t, id, offset);", "fetch(t, offset, id);"},
 		{"C", "  if (!in[i])\n    break;", "if (!in[i]) continue;"},
@@ -71,7 +82,7 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 		{"JavaScript", "if (f.leo && ok) {", "if (f.leo != null && ok) {"},
 		{"JavaScript", "if (!leader) {", "if (leader == null) {"},
 		{"Java", `f("NONE"); g("TIMED_OUT", "a b");`, `f("TIMED_OUT"); g("TIMED_OUT", "a b");`},
-		{"JavaScript", "ids.sort()", "ids.sort((a, b) => a - b)"},
+		{"JavaScript", "ids.sort()", "ids.sort((a, b) => (a > b) - (a < b))"},
 		{"JavaScript", "leo += words[2];", "leo += Number(words[2]);"},
 		{"JavaScript", "`a > b ${n > m ? 'x' : 'y'}`", "`a > b ${n >= m ? 'x' : 'y'}`"},
 		{"Rust", "fn f<'a>(hw: &'a i64) { let mut hw = 0; if a {\n  let hw = g();\n}}", "fn f<'a>(hw: &'a i64) { let mut hw = 0; if a { hw = g(); }}"},
@@ -99,7 +110,7 @@ func TestEditsAreMadeOneByOneUntilTheContextEnds(t *testing.T) {
 		got = append(got, edit)
 		cancel()
 	}
-	if want := []Edit{{From: 15, To: 16, Text: "0"}}; !slices.Equal(got, want) {
+	if want := []Edit{{From: 15, To: 16, Text: "0", Line: 1}}; !slices.Equal(got, want) {
 		t.Errorf("got %d edits, want only %v", len(got), want)
 	}
 }

@@ -15,13 +15,11 @@ const (
 	RankUnlikely
 )
 
+// comparedValue matches the right side of a comparison or of +=, and what follows it.
+const comparedValue = `([^-<>=](?:[<>]=?|===?|\+=) *OPERAND)( *[;){&|?\n])`
+
 // sharedRules returns the edits that are tried in all languages.
 func sharedRules() []Rule {
-	const (
-		// A statement on one line that is neither a declaration nor a part of a longer statement.
-		statement = `(?:(?:\*|\+\+|--)?OPERAND(?: *(?:[-+|&]?=[^=\n][^\n{};]*[\w)\]#]|\+\+|--))?|break|continue|return)`
-		condition = `if\b[^\n{};]*`
-	)
 	return slices.Concat(conditionRules(), operatorRules(), []Rule{
 		// Exchange break, continue and return. Only a break under an if or else becomes continue, since
 		// most others end a case of a switch.
@@ -33,39 +31,48 @@ func sharedRules() []Rule {
 		// Exchange min and max.
 		{Rank: RankLikely, Find: `(\b|_)min(\(|_element|@)`, With: []string{"${1}max$2"}},
 		{Rank: RankLikely, Find: `(\b|_)max(\(|_element|@)`, With: []string{"${1}min$2"}},
-		// Remove or add the else before an if.
-		{Rank: RankPossible, Find: `\belse +if\b`, With: []string{"if"}},
-		{Rank: RankPossible, Find: `(\}[ \t]*)if\b`, With: []string{"${1}else if"}},
-		{Rank: RankPossible, Find: `(\}\s*\n[ \t]*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
+		{Rank: RankLikely, Find: `::(?:min|max)\)`, With: []string{"::min)", "::max)"}},
 		// Change = to == in a condition, and == to = in a statement.
 		{Rank: RankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
 		{Rank: RankTypical, Find: `(\n[ \t]*OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
 		// Remove the semicolon in "if (x);".
 		{Rank: RankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
-		// Remove a statement, or an if with its block.
-		{Rank: RankPossible, Change: "remove", Find: `\n[ \t]*(?:` + condition + `\) *)?` + statement + `;?[ \t\r]*\n`, With: []string{"\n"}},
-		{Rank: RankPossible, Change: "remove", Find: `\n[ \t]*` + condition + `\{[^{}]*\}[ \t\r]*\n`, With: []string{"\n"}},
-		// Swap two statements.
-		{Rank: RankUnlikely, Change: "move", Find: `(\n[ \t]*` + statement + `;?[ \t\r]*)(\n[ \t]*` + statement + `;?[ \t\r]*)\n`, With: []string{"$2$1\n"}},
 		// Swap the first two arguments of a call, or the second and the third.
 		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
-		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND), *(OPERAND)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND\??), *(OPERAND\??)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankPossible, Find: `(= *[(\[{])(OPERAND), *(OPERAND)([)\]}])`, With: []string{"$1$3, $2$4"}}, // the same for a pair
+		// Let a comparison only set a flag, or only clear it.
+		{Rank: RankPossible, Find: `([\n;{)][ \t]*)(OPERAND) = ([^\n;{}?=]*[^-=\n][<>][^\n\r;{}?]*)([;\r\n])`, With: []string{"$1$2 = $2 || ($3)$4", "$1$2 = $2 && ($3)$4"}},
 		// Exchange true and false.
 		{Rank: RankPossible, Find: `\btrue\b`, With: []string{"false"}},
 		{Rank: RankPossible, Find: `\bfalse\b`, With: []string{"true"}},
 		// Remove a "+ 1" or "- 1".
-		{Rank: RankLikely, Find: `([\w)\]]) *[-+] *1\b([^.])`, With: []string{"$1$2"}},
+		{Rank: RankLikely, Find: `([\w)\]]) *[-+] *1[nL]*\b([^.])`, With: []string{"$1$2"}},
 		// Shift the start of a loop or a slice by one.
 		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
 		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},
 		// Replace a small constant.
-		{Rank: RankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)\b([^.])`, With: []string{"${1}0$2"}},
-		{Rank: RankUnlikely, Find: `([=:(,\[] *)[02]\b([^.])`, With: []string{"${1}1$2"}},
+		{Rank: RankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)([nL]*\b[^.])`, With: []string{"${1}0$2"}},
+		{Rank: RankUnlikely, Find: `([=:(,\[] *)[02]([nL]*\b[^.])`, With: []string{"${1}1$2"}},
 		// Replace a string literal that is a word in capitals, such as "NOT_LEADER", by another such literal of the source.
 		{Rank: RankUnlikely, Find: `([^#])#{4,}([^#])`, With: []string{"$1<word>$2"}},
 		// Add or subtract one after a comparison or a +=.
-		{Rank: RankUnlikely, Find: `((?:[<>]=?|[=+]=) *OPERAND)( *[;){&|?\n])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
+		{Rank: RankUnlikely, Find: comparedValue, With: []string{"$1 + 1$2", "$1 - 1$2"}},
 	})
+}
+
+// elseRules returns the edits that remove or add the else before an if.
+func (s Syntax) elseRules() []Rule {
+	if s.EndsAtNewline && s.HasBareHeads { // Go needs a semicolon before an if, and allows none before an else
+		return []Rule{
+			{Rank: RankPossible, Find: `\} *else +if\b`, With: []string{"}; if"}},
+			{Rank: RankPossible, Find: `\}\s*\n[ \t]*if\b`, With: []string{"} else if"}},
+		}
+	}
+	return []Rule{
+		{Rank: RankPossible, Find: `\belse +if\b`, With: []string{"if"}},
+		{Rank: RankPossible, Find: `(\}\s*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
+	}
 }
 
 // conditionRules returns the edits that add or correct a comparison with the high watermark, or remove a needless one.

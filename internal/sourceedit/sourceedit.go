@@ -1,8 +1,8 @@
 // Package sourceedit lists small edits of source text in languages whose syntax resembles C's. The grader
 // tries them on a wrong program: an edit that removes a fault reveals the faulty line.
 //
-// There is no parser. An edit is a pattern and its replacement, outside comments and strings, and the
-// compiler rejects the edits that make no sense.
+// There is no grammar. An edit is a pattern and its replacement, outside comments and strings, or a change of the statements
+// that blocks.go finds. The compiler rejects the edits that make no sense. schema.go puts many edits into one source.
 //
 // The edits of each language are in language_rules.go, and its [Allowlist] is in language_allowlists.go. A row of
 // the toolchain's table of languages selects them by calling a function such as [Java]. Both are optional.
@@ -39,6 +39,11 @@ type Rule struct {
 	// Widens is set if the edit only fixes an overflow of 32-bit integers. Such an edit is tried only if the failing
 	// traces have large numbers.
 	Widens bool
+	// IsBroad is set if the rule makes so many edits that some of them remove one symptom of a fault by chance.
+	IsBroad bool
+
+	// edit, if not nil, replaces Find and With. It returns the edits of one statement.
+	edit func(File, *statement) []Edit
 }
 
 // Syntax holds what this package needs to know about one programming language.
@@ -51,11 +56,17 @@ type Syntax struct {
 	Rules []Rule
 	// Allowlist says which programs can be edited and run without a sandbox.
 	Allowlist Allowlist
+	// Switch selects an edit of a [Schema]. It is unset if the language needs no schema, because it has no compiler. Such a
+	// language also has statements outside of functions.
+	Switch Switch
+	// EndsAtNewline is set if a statement needs no semicolon. HasBareHeads is set if the head of an if or a loop needs no
+	// parentheses, and its body needs braces.
+	EndsAtNewline, HasBareHeads bool
 }
 
 // AllRules returns the language's own rules and the shared ones, the likeliest first.
 func (s Syntax) AllRules() []Rule {
-	rules := slices.Concat(s.Rules, sharedRules())
+	rules := slices.Concat(s.Rules, sharedRules(), s.elseRules(), statementRules())
 	slices.SortStableFunc(rules, func(a, b Rule) int { return a.Rank - b.Rank })
 	return rules
 }
@@ -64,6 +75,8 @@ func (s Syntax) AllRules() []Rule {
 type Edit struct {
 	From, To int
 	Text     string
+	Line     int    // the line to report, from 1
+	Note     string // describes a move
 }
 
 // A File is the text of a source file, prepared for finding edits in it.
@@ -71,10 +84,23 @@ type File struct {
 	// source is the file's text, and code is its masked copy, against which [Rule.Find] is matched. Both begin with an
 	// added \n, so that a pattern can match the first line like any other.
 	source, code string
+	syntax       Syntax
+	statements   []*statement
+	references   []reference
+	usages       map[string]usage  // by [reference.usageKey]
+	quantities   map[string]string // what each name seems to hold: "time", "offset", "brokers" or ""
 }
 
 // Parse prepares the text of a source file for [File.Edits]. The text must end with \n.
-func (s Syntax) Parse(source string) File { return File{"\n" + source, s.mask("\n" + source)} }
+func (s Syntax) Parse(source string) File {
+	f := File{source: "\n" + source, code: s.mask("\n" + source), syntax: s}
+	whole := &block{isCode: s.Switch == Switch{}}
+	(&blockParser{Syntax: s, code: f.code}).parseBlock(whole)
+	f.statements = whole.appendStatements(nil)
+	f.findReferences()
+	f.findQuantities()
+	return f
+}
 
 // expand replaces the abbreviations in a pattern: BALANCED is text with balanced parentheses, OPERAND is a
 // name or number with any fields, calls and indexes, and ARGUMENT is one argument of a call.
@@ -83,12 +109,30 @@ func expand(pattern string) string {
 	return strings.NewReplacer(
 		"BALANCED", balanced,
 		"OPERAND", `\w+(?:(?:\.|->|::)\w+|\(`+balanced+`\)|\[[^\]\n]*\])*`,
-		"ARGUMENT", `(?:[^(),\n]|\(`+balanced+`\))+`,
+		"ARGUMENT", `(?:[^(){},\n]|\{[^{}\n]*\}|\(`+balanced+`\))+`,
 	).Replace(pattern)
 }
 
 // Edits yields each edit that the rule can make in the file, one at a time. It stops when ctx is done.
 func (f File) Edits(ctx context.Context, rule Rule) iter.Seq[Edit] {
+	if rule.edit == nil {
+		return f.patternEdits(ctx, rule)
+	}
+	return func(yield func(Edit) bool) {
+		for _, s := range f.statements {
+			if !s.isCode() || ctx.Err() != nil {
+				continue
+			}
+			for _, edit := range rule.edit(f, s) {
+				if !yield(edit) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (f File) patternEdits(ctx context.Context, rule Rule) iter.Seq[Edit] {
 	return func(yield func(Edit) bool) {
 		pattern := regexp.MustCompile(expand(rule.Find))
 		for match := range overlappingMatches(ctx, pattern, f.code) {
@@ -104,12 +148,26 @@ func (f File) Edits(ctx context.Context, rule Rule) iter.Seq[Edit] {
 			for _, template := range templates {
 				edit := f.difference(match[0], match[1], string(pattern.ExpandString(nil, template, f.source, match)))
 				changes := edit.From < edit.To || edit.Text != ""
-				if changes && !yield(edit) {
+				if changes && f.keepsSyntax(edit) && !yield(edit) {
 					return
 				}
 			}
 		}
 	}
+}
+
+// keepsSyntax rejects an edit that adds an else that no if precedes. After such an error, a compiler cannot check the other edits
+// of a schema.
+func (f File) keepsSyntax(e Edit) bool {
+	if strings.TrimSpace(e.Text) != "else" {
+		return true
+	}
+	s := f.statementAt(e.To + 1)
+	if s == nil || s.neighbor(-1) == nil {
+		return false
+	}
+	before := f.ownCode(s.neighbor(-1))
+	return ifPattern().MatchString(before) && !strings.HasSuffix(before, "else {}")
 }
 
 // overlappingMatches is like [regexp.Regexp.FindAllStringSubmatchIndex], but resumes after the first token
@@ -156,7 +214,7 @@ func (f File) difference(from, to int, text string) Edit {
 	for from < to && text != "" && f.source[to-1] == text[len(text)-1] {
 		to, text = to-1, text[:len(text)-1]
 	}
-	return Edit{max(0, from-1), max(0, to-1), text} // subtract 1 for the \n that Parse added at the start of f.source
+	return Edit{From: max(0, from-1), To: max(0, to-1), Text: text, Line: max(1, f.lineOf(from))} // subtract 1 for the \n that Parse added at the start of f.source
 }
 
 // mask returns the copy of source that [Rule.Find] is matched against. It blanks out comments, imports and similar

@@ -3,10 +3,12 @@ package toolchain
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"path"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 
@@ -135,7 +137,22 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 	return publicError(err)
 }
 
-// Optimizes reports whether the program's usual build optimizes, so that [Copy.Build] is faster when quick is set.
+// WithVariable returns c.Spec with one more environment variable, which keeps its value until the next call. A command that
+// differs from the last one needs a new sandbox, which takes far longer than a run. So on Linux a shell reads the value from a file.
+func (c *Copy) WithVariable(name, value string) (runner.Spec, error) {
+	spec := c.Spec
+	if runtime.GOOS != "linux" {
+		spec.Env = append(slices.Clip(spec.Env), name+"="+value)
+		return spec, nil
+	}
+	file := filepath.Join(c.dir.Root, "variable") // neither the build nor the program can write there
+	script := fmt.Sprintf(`read %s <"$0" && export %[1]s && exec "$@"`, name)
+	spec.Argv = append([]string{"/bin/sh", "-c", script, file}, spec.Argv...)
+	spec.Read = append(slices.Clip(spec.Read), file)
+	return spec, os.WriteFile(file, []byte(value+"\n"), 0o644)
+}
+
+// Optimizes reports whether the program's usual build differs from that of [Copy.Build] when quick is set.
 func (c *Copy) Optimizes() bool { return c.recipe.Language.Diagnostics.QuickBuildReplacements != nil }
 
 // Close removes the copy.

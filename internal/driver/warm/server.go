@@ -32,7 +32,8 @@ type server struct {
 	answers    *bufio.Reader
 	cancel     context.CancelFunc
 	exited     chan struct{}
-	exitStatus string // how the driver ended, with its standard error; set when exited is closed
+	timeout    time.Duration // the limit for one run
+	exitStatus string        // how the driver ended, with its standard error; set when exited is closed
 }
 
 func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits) (*server, error) {
@@ -41,7 +42,7 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, exited: make(chan struct{})}
+	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, timeout: runTimeout, exited: make(chan struct{})}
 	spec.Stdin = theirs
 	// The time limits apply to the server's whole life, not to one input. Patience would shorten them, so it is
 	// cleared.
@@ -51,11 +52,18 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 		defer theirs.Close()
 		s.exitStatus = describeExit(host.Run(ctx, spec, nil, limits))
 	}()
-	err = ours.SetDeadline(time.Now().Add(startTimeout))
-	if line, _ := s.answers.ReadSlice('\n'); err != nil || string(line) != "ready\n" {
+	defer s.limitTime(startTimeout)()
+	if line, _ := s.answers.ReadSlice('\n'); string(line) != "ready\n" {
 		return nil, fmt.Errorf("the driver did not start: %s", s.stop())
 	}
 	return s, nil
+}
+
+// limitTime makes reads and writes of the socket fail after a time, unless the returned function is called first. Windows' pipe
+// has no deadline, so the driver is killed too.
+func (s *server) limitTime(limit time.Duration) func() bool {
+	_ = s.socket.SetDeadline(time.Now().Add(limit))
+	return time.AfterFunc(limit, s.cancel).Stop
 }
 
 func describeExit(o runner.Outcome, err error) string {
@@ -67,9 +75,7 @@ func describeExit(o runner.Outcome, err error) string {
 
 func (s *server) run(input []byte) (runner.Outcome, error) {
 	began := time.Now()
-	if err := s.socket.SetDeadline(began.Add(runTimeout)); err != nil {
-		return runner.Outcome{}, err
-	}
+	defer s.limitTime(s.timeout)()
 	if _, err := fmt.Fprintf(s.socket, "%d\n%s", len(input), input); err != nil {
 		return runner.Outcome{}, err
 	}

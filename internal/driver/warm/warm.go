@@ -179,10 +179,11 @@ func (s *Session) serversFor(input []byte, secret bool) *pool {
 	return s.servers
 }
 
-// WellWithinLimits reports whether a run used at most about half of each limit of the session.
+// WellWithinLimits reports whether a run used at most half of the session's limits on CPU time, memory and standard output,
+// and kept the limit on standard error.
 func (s *Session) WellWithinLimits(o runner.Outcome) bool { return wellWithin(o, s.limits) }
 
-// wellWithin reports whether a run used at most about half of each limit, which leaves a margin for
+// wellWithin is [Session.WellWithinLimits] for the given limits. The unused half leaves a margin for
 // the overhead of a fresh process.
 func wellWithin(o runner.Outcome, limits runner.Limits) bool {
 	defaults := runner.DefaultLimits()

@@ -30,6 +30,7 @@ const (
 type candidate struct {
 	edits       []edit
 	level       level
+	isStarters  bool         // an edit is on a line of the starter; see Goal.Starter
 	held        int          // how many of the exercise's rules the edited program keeps; 0 if it passes every case
 	failing     int          // the index of a case that the edited program still fails
 	target      int          // the index in Goal.Targets of the first target that the first edit fixes
@@ -41,6 +42,12 @@ type candidate struct {
 func compare(a, b candidate) int {
 	if a.level == removesFinding && b.level == removesFinding && a.target != b.target {
 		return b.target - a.target
+	}
+	if a.level == b.level && a.isStarters != b.isStarters {
+		if a.isStarters {
+			return -1
+		}
+		return 1
 	}
 	return cmp.Or(int(a.level-b.level), a.held-b.held)
 }
@@ -59,6 +66,10 @@ func (s *search) assess(ctx context.Context, edits []edit, target int, exact boo
 	a := &assessment{search: s, edits: edits, exact: exact, passed: map[int]bool{}}
 	c := a.candidate(ctx, s.Targets[target])
 	c.edits, c.target, c.passed = edits, target, a.passed
+	c.isStarters = slices.ContainsFunc(edits, s.isStarterLine)
+	if c.isStarters && c.level != passesAll || edits[0].isBroad && c.level == removesFinding {
+		c.level = min(c.level, fixesTrace)
+	}
 	if a.err != nil {
 		return candidate{}, a.err
 	}

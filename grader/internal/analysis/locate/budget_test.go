@@ -64,7 +64,7 @@ func TestTheShortBudgetCountsCPUTimeAndEndsOnlyTheScreening(t *testing.T) {
 	for source.runners = []runner.Runner{r}; !source.isOutOfCPU() && runs < 100; runs++ {
 		_, _ = r.Run(t.Context(), runner.Spec{}, nil, runner.Limits{})
 	}
-	if _, err := source.screen(t.Context(), nil, []edit{{}}, nil, nil); !errors.Is(err, errOutOfCPU) {
+	if _, err := (&screening{textSource: source}).fixing(t.Context(), []edit{{}}); !errors.Is(err, errOutOfCPU) {
 		t.Errorf("a further edit was screened: %v", err)
 	}
 	source.all = make([]trial.Case, 1)

@@ -5,7 +5,7 @@
 // To find the line to change, the package tries small edits of the program and runs each edited copy. search.go has that
 // search, and assess.go rates what an edit achieves. An edit is said to "count" if it achieves enough to be reported; see
 // [Goal]. The edits come from one of two sources: a Python script, called the driver, for Python programs (python_source.go),
-// and regular expressions on the source text for all other languages (text.go).
+// and package sourceedit for all other languages (text.go).
 //
 // All that a program prints is untrusted. A location always names an existing line of a
 // regular file in the program's folder.

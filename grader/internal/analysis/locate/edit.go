@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -18,6 +19,9 @@ type edit struct {
 	Text     string
 	Change   string // the kind of edit, such as result.ChangeRemove
 	Note     string // describes the change for the report, if it is not made on the reported line
+	// isBroad is set for one of very many edits of its kind. Such an edit counts only if whole stages pass, because some of
+	// them remove a single finding by chance.
+	isBroad bool
 }
 
 // sources maps the name of each of a program's files to its text, which always ends with a newline.
@@ -82,6 +86,8 @@ func (s sources) location(e edit) result.Location {
 		location.Subject = subjectOf(text[start:end], strings.Join(patch.Insert, "\n"))
 	}
 	switch {
+	case e.Note != "" && path.Ext(e.File) != ".py":
+		location.Fix = source + "  // " + e.Note
 	case e.Note != "":
 		location.Fix = source + "  # " + e.Note
 	case len(patch.Insert) == 0:

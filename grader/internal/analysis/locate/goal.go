@@ -35,6 +35,12 @@ type Goal struct {
 	// its line is reported as a fix, if it makes every case pass. An edit that breaks no rule that held before also counts if
 	// it makes the cases of these stages pass, or if it satisfies the Rule or Unaffected of a [Target].
 	Stages []string
+	// Starter, if not nil, returns the text of the starter in the language of a file. A line that the student has kept from it is
+	// probably right, so it is reported only if its edit makes every case pass, and no edit of another line does.
+	Starter func(file string) string
+
+	// onlyDebugPrints is set if debug prints are the program's only fault. The search then looks for the statement to remove.
+	onlyDebugPrints bool
 }
 
 // A Target is a finding of the report whose example trace an edit must fix. If Rule or Unaffected is set, an edit that
@@ -86,8 +92,11 @@ type run struct {
 // passes reports whether a run on one of g.Cases ended normally with the expected output.
 func (g Goal) passes(r run) bool {
 	c := g.Cases[r.trace]
-	// Ignore debug prints, because with them no edited program could pass. The report has a separate hint about them.
-	output, _ := c.SplitDebugPrints(r.output)
+	output := r.output
+	if !g.onlyDebugPrints {
+		// Ignore debug prints, because with them no edit of another fault could pass. The report has a separate hint about them.
+		output, _ = c.SplitDebugPrints(output)
+	}
 	return r.endedWell && trial.Compare(c.Trace, c.Expected, output, g.Strict || c.Public).FirstDiff == nil
 }
 

@@ -18,8 +18,8 @@ import (
 func (s *search) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for e, err := range s.source.fixingEdits(ctx, round, base, targets, accept) {
-			hides := false
-			if err == nil && e.Change == result.ChangeMove {
+			hides := err == nil && s.onlyDebugPrints && e.Change != result.ChangeRemove // another edit would only keep the print from running
+			if err == nil && !hides && e.Change == result.ChangeMove {
 				hides, err = s.hidesMissingStep(ctx, e)
 			}
 			if !hides && !yield(e, err) {

@@ -29,11 +29,11 @@ type tally struct {
 // in s.partial.best if that number is at least half of them and the highest so far.
 func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	failing := s.Failed
-	if c.level == useless || len(failing) == 0 {
+	if c.level == useless || c.isStarters || c.edits[0].isBroad || len(failing) == 0 {
 		return nil
 	}
 	needed := max((len(failing)+1)/2, s.partial.best.fixed+1)
-	left, err := s.countFailures(ctx, c, failing, len(failing)-needed)
+	left, err := s.countFailures(ctx, c, quickRun, failing, len(failing)-needed)
 	t := tally{c, len(failing) - left}
 	// An edit that fixes no more cases than the deletion of the same statement probably just disables that statement, and is
 	// ignored; see [search.demoteDeletion].
@@ -45,15 +45,27 @@ func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	case c.edits[0].Change == result.ChangeRemove:
 		s.partial.deletions = append(s.partial.deletions, t)
 	default:
-		// A partial fix is reported only as a suspicion, so it is not worth another build to confirm it in exact runs.
-		s.partial.best = t
+		return s.confirmPartial(ctx, c, needed)
+	}
+	return err
+}
+
+// confirmPartial stores c in s.partial.best if it also fixes the needed number of cases in exact runs.
+func (s *search) confirmPartial(ctx context.Context, c candidate, needed int) error {
+	c, err := s.assess(ctx, c.edits, c.target, exactRun)
+	if err != nil || c.level == useless {
+		return err
+	}
+	left, err := s.countFailures(ctx, c, exactRun, s.Failed, len(s.Failed)-needed)
+	if fixed := len(s.Failed) - left; err == nil && fixed >= needed {
+		s.partial.best = tally{c, fixed}
 	}
 	return err
 }
 
 // countFailures counts the traces that the edited program of c fails. It may stop as soon as the count exceeds the argument
 // most. It records the outcome of each new run in c.passed.
-func (s *search) countFailures(ctx context.Context, c candidate, traces []int, most int) (int, error) {
+func (s *search) countFailures(ctx context.Context, c candidate, exact bool, traces []int, most int) (int, error) {
 	var pending []int
 	failed := 0
 	for _, trace := range traces {
@@ -66,7 +78,7 @@ func (s *search) countFailures(ctx context.Context, c candidate, traces []int, m
 	if len(pending) == 0 || failed > most {
 		return failed, nil
 	}
-	rejected, err := s.source.firstRejected(ctx, c.edits, quickRun, pending, func(r run) bool {
+	rejected, err := s.source.firstRejected(ctx, c.edits, exact, pending, func(r run) bool {
 		if c.passed[r.trace] = s.passes(r); !c.passed[r.trace] {
 			failed++
 		}

@@ -72,8 +72,6 @@ func (p *pythonSource) search(ctx context.Context, goal Goal) ([]result.Location
 	return locations, err
 }
 
-func (p *pythonSource) hasQuickRuns() bool { return true }
-
 func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for {

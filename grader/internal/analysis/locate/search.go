@@ -24,7 +24,7 @@ const (
 	maxPairSearches = 2
 )
 
-// quickRun and exactRun are the values of the parameter exact. A quick run saves time by building without optimization or by
+// quickRun and exactRun are the values of the parameter exact. A quick run saves time by sharing an unoptimized build or by
 // reusing a process. An exact run builds and starts the program as grading does, and serves to confirm a fix.
 const quickRun, exactRun = false, true
 
@@ -37,8 +37,6 @@ type editSource interface {
 	// firstRejected runs an edited program on traces until a run is not accepted, and returns that trace or noTrace.
 	// A program that does not compile is rejected at once. Calls of accept do not overlap.
 	firstRejected(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error)
-	// hasQuickRuns reports whether a quick run differs from an exact run, so that its result needs to be confirmed.
-	hasQuickRuns() bool
 }
 
 const noTrace = -1
@@ -49,9 +47,10 @@ type search struct {
 	source editSource
 	files  sources
 
-	all      []trial.Case // all traces; see Goal.traces
-	refuting []int        // the cases that edited programs have failed, the latest first
-	unedited *ruleVerdicts
+	all          []trial.Case // all traces; see Goal.traces
+	refuting     []int        // the cases that edited programs have failed, the latest first
+	unedited     *ruleVerdicts
+	starterLines map[string]map[int]bool // by file; see [search.isStarterLine]
 
 	// best is the best fix so far among those that count (see [Goal]). It is reported even if an error ends the search.
 	best candidate
@@ -71,11 +70,16 @@ type pairSearch struct {
 // find runs the search, and returns the lines that it has found before any error.
 func (s *search) find(ctx context.Context) ([]result.Location, error) {
 	s.all, s.searched = s.traces(), map[pairSearch]bool{}
+	s.starterLines = map[string]map[int]bool{}
 	traces := s.targetCases()
 	if traces == nil {
 		traces = s.casesOf(s.Stages)
 	}
 	failing, err := s.source.firstRejected(ctx, nil, exactRun, traces, s.removesFinding)
+	if err == nil && failing == noTrace {
+		s.onlyDebugPrints = true
+		failing, err = s.source.firstRejected(ctx, nil, exactRun, traces, s.removesFinding)
+	}
 	if err != nil || failing == noTrace {
 		return nil, err
 	}
@@ -101,8 +105,11 @@ func (s *search) find(ctx context.Context) ([]result.Location, error) {
 
 func (s *search) run(ctx context.Context) error {
 	for round := range rounds {
-		if err := s.trySingles(ctx, round); err != nil || s.best.level == passesAll {
+		if err := s.trySingles(ctx, round); err != nil || s.isDone() || s.best.level == passesAll && round >= rounds-2 {
 			return err
+		}
+		if s.best.level == passesAll {
+			continue
 		}
 		helpsFirst := s.best.level > removesFinding || s.best.level == removesFinding && s.best.target == 0
 		// Stop trying single edits once the first target is fixed, unless that target is a broken rule. A wrong edit can
@@ -130,6 +137,9 @@ func (s *search) run(ctx context.Context) error {
 	return s.tryPairs(ctx, rounds-2)
 }
 
+// isDone reports whether no edit can be better than the best one so far.
+func (s *search) isDone() bool { return s.best.level == passesAll && !s.best.isStarters }
+
 func (s *search) trySingles(ctx context.Context, round int) error {
 	traces := s.targetCases()
 	if round >= wideRounds {
@@ -139,7 +149,7 @@ func (s *search) trySingles(ctx context.Context, round int) error {
 		if err != nil {
 			return err
 		}
-		if err := s.trySingle(ctx, e); err != nil || s.best.level == passesAll {
+		if err := s.trySingle(ctx, e); err != nil || s.isDone() {
 			return err
 		}
 	}
@@ -233,7 +243,7 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 func (s *search) try(ctx context.Context, edits []edit, target int, counts func(candidate) bool) (candidate, error) {
 	isBetter := func(c candidate) bool { return counts(c) && compare(c, s.best) > 0 }
 	c, err := s.assess(ctx, edits, target, quickRun)
-	if err == nil && isBetter(c) && s.source.hasQuickRuns() {
+	if err == nil && isBetter(c) {
 		c, err = s.assess(ctx, edits, target, exactRun)
 	}
 	if c = s.demoteDeletion(c); err == nil && isBetter(c) {

@@ -33,8 +33,6 @@ func nameOf(edits []edit) string {
 	return fmt.Sprint(ids)
 }
 
-func (f fakeSource) hasQuickRuns() bool { return true }
-
 func (f fakeSource) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
 		for _, e := range f.edits {
@@ -169,5 +167,35 @@ func TestTheDriverCannotNameAnUnknownTrace(t *testing.T) {
 	source := &pythonSource{in: bufio.NewReader(strings.NewReader(fmt.Sprintf("-1 1 %d\n%s", len(reply), reply))), out: io.Discard}
 	if _, err := source.firstRejected(t.Context(), nil, exactRun, []int{0}, nil); err == nil || err == io.EOF {
 		t.Errorf("got %v, want an invalid reply", err)
+	}
+}
+
+func TestALineOfTheStarterIsTheLastChoice(t *testing.T) {
+	exercise := isr.Exercise()
+	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	edits := []edit{{ID: 1, File: "a", Line: 1, To: 1}, {ID: 2, File: "a", Line: 2, From: 8, To: 9}}
+	for _, test := range []struct {
+		failing map[string][]int
+		want    string
+	}{
+		{map[string][]int{"[1]": nil, "[2]": nil}, "[2]"},
+		{map[string][]int{"[1]": nil}, "[1]"},
+		{map[string][]int{"[1]": {1}}, "[]"},
+		{map[string][]int{"[2]": {1}}, "[2]"},
+	} {
+		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 3), Failed: []int{0, 1, 2}, Targets: []Target{{Unaffected: []int{0}}}}
+		goal.Starter = func(string) string { return "  starter\n" }
+		s := &search{Goal: goal, source: fakeSource{edits, test.failing, "", trace.Output()}, files: sources{"a": "starter\nown\n"}}
+		locations, err := s.find(t.Context())
+		var lines []int
+		for _, location := range locations {
+			lines = append(lines, location.Line)
+		}
+		if err != nil || fmt.Sprint(lines) != test.want {
+			t.Errorf("%v: got %v, %v; want %s", test.failing, lines, err, test.want)
+		}
 	}
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"maps"
 	"runtime"
 	"slices"
 	"strings"
@@ -14,7 +15,8 @@ import (
 // auditLocations prints how often isrgrade reports the faulty line, and how often the lines and the variable that
 // it reports are right.
 func auditLocations(binary string, programs []program) error {
-	all, err := checkAll(binary, programs, runtime.NumCPU(), judgeLocations)
+	// The search is limited in wall time too, so each check gets two processors.
+	all, err := checkAll(binary, programs, max(1, runtime.NumCPU()/2), judgeLocations)
 	if err != nil {
 		return err
 	}
@@ -104,6 +106,13 @@ func printLocationTable(all []locationJudgement) {
 	printShare("  all faulty programs", faulty, locationJudgement.hasFaultyLine)
 	for _, track := range tracks.IDs() {
 		printShare("  in the track "+track, where(faulty, func(j locationJudgement) bool { return j.track == track }), locationJudgement.hasFaultyLine)
+	}
+	byLanguage := map[string][]locationJudgement{}
+	for _, j := range faulty {
+		byLanguage[j.result.Language] = append(byLanguage[j.result.Language], j)
+	}
+	for _, language := range slices.Sorted(maps.Keys(byLanguage)) {
+		printShare("  in "+language, byLanguage[language], locationJudgement.hasFaultyLine)
 	}
 	for _, evidence := range []string{result.EvidenceEdit, result.EvidencePartial, result.EvidenceState, result.EvidenceWarning} {
 		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })

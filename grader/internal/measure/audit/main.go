@@ -37,7 +37,7 @@ type options struct {
 func main() {
 	var o options
 	flag.StringVar(&o.binary, "isrgrade", "bin/isrgrade", "the program to audit")
-	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, for claims also narrow, and for locations also tracks or tuning")
+	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, for claims also narrow, and for locations also languages, tracks or tuning")
 	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
 	flag.StringVar(&o.pattern, "run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.IntVar(&o.sample, "sample", 0, "use only this many programs, and not all")
@@ -59,7 +59,7 @@ type command struct {
 func run(o options, args []string) error {
 	commands := map[string]command{
 		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "narrow", "heldout"}, defaultSets: []string{"early", "fresh", "far", "narrow", "heldout"}},
-		"locations": {audit: auditLocations, sets: []string{"heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout", "tracks"}},
+		"locations": {audit: auditLocations, sets: []string{"languages", "heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout", "tracks"}},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
 		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations")

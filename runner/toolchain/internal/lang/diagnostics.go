@@ -48,7 +48,7 @@ func rustDiagnostics(linker string) Diagnostics {
 	rustc := "{rustc} {standard} -C debug-assertions=off --crate-name program" + linker + " -o {program} {main}"
 	return Diagnostics{
 		EditSyntax:             sourceedit.Rust(),
-		QuickBuildReplacements: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings "},
+		QuickBuildReplacements: []string{" -O ", " -C debug-assertions=off -C strip=debuginfo -A warnings --cap-lints allow --error-format=short "},
 		ParseStack:             sourceline.RustStack,
 		FindLoop:               sourceline.NativeLoop,
 		DebugBuild: []string{"{cc}" + compileSupport,
@@ -71,7 +71,7 @@ func rustDiagnostics(linker string) Diagnostics {
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
 		EditSyntax:             sourceedit.Go(),
-		QuickBuildReplacements: []string{" build ", " build -gcflags=-N -ldflags=-s "},
+		QuickBuildReplacements: []string{" build ", " build -gcflags=-e -ldflags=-s "}, // -e reports all errors of a mutant schema
 		ParseStack:             sourceline.GoStack,
 		FindLoop:               sourceline.GoLoop,
 		WarningBuild:           "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
@@ -81,10 +81,12 @@ func goDiagnostics() Diagnostics {
 
 func javaDiagnostics() Diagnostics {
 	return Diagnostics{
-		EditSyntax:   sourceedit.Java(),
-		ParseStack:   sourceline.JavaStack,
-		FindLoop:     sourceline.JavaLoop,
-		WarningBuild: javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
-		Warnings:     sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
+		EditSyntax: sourceedit.Java(),
+		// A class with inlined concatenation loads faster, and the search loads it once for each edit.
+		QuickBuildReplacements: []string{" -d ", " -nowarn -Xmaxerrs 9999 -XDstringConcat=inline -d "},
+		ParseStack:             sourceline.JavaStack,
+		FindLoop:               sourceline.JavaLoop,
+		WarningBuild:           javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
+		Warnings:               sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
 	}
 }

@@ -1,0 +1,273 @@
+package locate
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"time"
+
+	"isrgrade/internal/debuglog"
+	"isrgrade/internal/driver/warm"
+	"isrgrade/internal/sourceedit"
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
+)
+
+// This file lets one start of a compiler or runtime screen many edits. A compiled program is built as a mutant schema (see
+// [sourceedit.Schema]). Java and JavaScript also keep their runtime running. All of this only selects edits: the search
+// confirms a fix with an ordinary build.
+
+const (
+	// maxSchemaCost limits the code that edits add to one build, which keeps a method below the JVM's limit of 64 KiB.
+	maxSchemaCost = 70_000
+	// maxSchemaBuilds limits how often a schema is built without the edits that the compiler has rejected. It takes several
+	// builds because a compiler stops after the first phase that finds errors.
+	maxSchemaBuilds = 12
+	// maxInterpretedEdits is the number of edits that are checked against the allowlist at a time, if there is no schema.
+	maxInterpretedEdits = 500
+)
+
+// A sharedBuild is a copy of the program that can run any of several edits.
+type sharedBuild struct {
+	*toolchain.Copy
+	base    []edit       // the edits that are always applied: none, or the first of a pair
+	numbers map[edit]int // the value of the switch for each edit
+}
+
+// sharing is the state of the shared builds of a [textSource].
+type sharing struct {
+	isOff  bool // the program does not build or behaves differently as a schema, so each edit gets a build of its own
+	builds []*sharedBuild
+	alone  map[edit]bool // the edits that no schema can hold
+
+	screener    *warm.Screener // runs screened, in the first runner; nil if it is not running
+	screened    *sharedBuild
+	screenerCPU time.Duration // what was added to the CPU time of the search for the runs of screener
+	noScreener  bool
+}
+
+// buildWith returns the shared build that has base and e, or nil.
+func (s *sharing) buildWith(base []edit, e edit) *sharedBuild {
+	for _, b := range s.builds {
+		if _, found := b.numbers[e]; found && slices.Equal(b.base, base) {
+			return b
+		}
+	}
+	return nil
+}
+
+// share makes a shared build with base and the first of the edits, and with as many of the others as fit.
+func (t *textSource) share(ctx context.Context, base, edits []edit) error {
+	defer debuglog.Phase(ctx, "shared build")()
+	t.stopScreener(ctx)
+	copied, err := t.Program.Copy(ctx)
+	if err != nil {
+		return err
+	}
+	b := &sharedBuild{Copy: copied, base: base, numbers: map[edit]int{}}
+	t.shared.builds = append(t.shared.builds, b)
+	if t.hasSchema() {
+		err = t.buildSchema(ctx, b, edits)
+	} else {
+		for _, e := range t.allowed(base, edits[:min(len(edits), maxInterpretedEdits)]) {
+			b.numbers[e] = 1
+		}
+	}
+	if err != nil || t.shared.isOff || base != nil {
+		return err
+	}
+	isSame, err := t.behavesTheSame(ctx, b)
+	if err == nil && !isSame && !t.shared.noScreener {
+		t.stopScreener(ctx)
+		t.shared.noScreener = true
+		isSame, err = t.behavesTheSame(ctx, b)
+	}
+	if !isSame {
+		t.stopSharing(ctx, b, "the unedited program behaves differently")
+	}
+	return err
+}
+
+func (t *textSource) hasSchema() bool { return t.syntax.Switch != sourceedit.Switch{} }
+
+func (t *textSource) stopSharing(ctx context.Context, b *sharedBuild, reason any) {
+	debuglog.Fallback(ctx, "shared build", reason)
+	t.shared.isOff = true
+	clear(b.numbers)
+}
+
+// behavesTheSame reports whether a shared build without an edit repeats what the graded build has done on the targets.
+func (t *textSource) behavesTheSame(ctx context.Context, b *sharedBuild) (bool, error) {
+	for _, want := range t.unedited {
+		outcome, err := t.runShared(ctx, b, edit{}, want.trace, t.limits(false))
+		if got := runOf(want.trace, outcome); err != nil || got.endedWell != want.endedWell || !bytes.Equal(got.output, want.output) {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// inSource converts e to an edit of the source to which base is already applied.
+func inSource(base []edit, e edit) sourceedit.Edit {
+	shift := 0
+	for _, applied := range base {
+		if applied.File == e.File && applied.To <= e.From {
+			shift += len(applied.Text) - (applied.To - applied.From)
+		}
+	}
+	return sourceedit.Edit{From: e.From + shift, To: e.To + shift, Text: e.Text}
+}
+
+// buildSchema builds b with those edits that fit and compile.
+func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []edit) error {
+	parsed := map[string]sourceedit.File{}
+	for name, text := range t.files.with(b.base) {
+		parsed[name] = t.syntax.Parse(text)
+	}
+	var chosen []edit
+	for total := 0; len(edits) > 0 && total < maxSchemaCost; edits = edits[1:] {
+		e := edits[0]
+		cost, fits := parsed[e.File].SchemaCost(inSource(b.base, e))
+		t.shared.alone[e] = !fits
+		if fits {
+			chosen = append(chosen, e)
+			total += cost
+		}
+	}
+	chosen = t.allowed(b.base, chosen)
+	compiler := &warm.Recompiler{Runner: t.runners[0], Java: b.Launch.Interpreter}
+	defer compiler.Stop()
+	for build := 1; ; build++ {
+		files := b.schemaFiles(parsed, chosen)
+		texts := map[string]string{}
+		for _, f := range files {
+			texts[f.name] = f.Text
+		}
+		t.builds.Add(1)
+		err := b.Build(ctx, compiler, texts, true)
+		rejection, isRejected := errors.AsType[*toolchain.CompileError](err)
+		debuglog.Log(ctx, "schema", "edits", len(chosen), "compiles", err == nil)
+		if !isRejected || ctx.Err() != nil {
+			return cmp.Or(ctx.Err(), err)
+		}
+		t.blame(files, string(rejection.Output))
+		count := len(chosen)
+		chosen = slices.DeleteFunc(chosen, func(e edit) bool { return t.unusable[e] || t.shared.alone[e] })
+		if len(chosen) == count || build == maxSchemaBuilds {
+			t.stopSharing(ctx, b, string(rejection.Output))
+			return nil
+		}
+	}
+}
+
+// A schemaFile is one source of a shared build.
+type schemaFile struct {
+	sourceedit.Schema
+	name  string
+	edits []edit
+}
+
+// schemaFiles returns the program's sources with the given edits, and sets b.numbers.
+func (b *sharedBuild) schemaFiles(parsed map[string]sourceedit.File, edits []edit) (files []schemaFile) {
+	clear(b.numbers)
+	for _, name := range slices.Sorted(maps.Keys(parsed)) {
+		f := schemaFile{name: name}
+		var own []sourceedit.Edit
+		for _, e := range edits {
+			if e.File == name {
+				f.edits = append(f.edits, e)
+				own = append(own, inSource(b.base, e))
+			}
+		}
+		f.Schema = parsed[name].Schema(own, 1+len(files)+len(b.numbers))
+		for i, e := range f.edits {
+			b.numbers[e] = f.Numbers[i]
+		}
+		files = append(files, f)
+	}
+	return files
+}
+
+// blame reads a compiler's errors, and takes the edits that have caused them out of the shared builds.
+func (t *textSource) blame(files []schemaFile, output string) {
+	var suspects []edit
+	isCertain := false
+	for _, f := range files {
+		position := regexp.MustCompile(`(?m)(?:^|[\s/\\])` + regexp.QuoteMeta(path.Base(f.name)) + `:(\d+)(.*)`)
+		matches := position.FindAllStringSubmatch(output, -1)
+		for _, match := range matches {
+			line, _ := strconv.Atoi(match[1])
+			if at, found := f.EditOn(line); found {
+				t.unusable[f.edits[at]], isCertain = true, true
+			}
+		}
+		for i := 0; i < len(matches) && !isCertain; i++ {
+			line, _ := strconv.Atoi(matches[i][1])
+			for _, at := range f.Suspects(line, matches[i][2]) {
+				suspects = append(suspects, f.edits[at])
+			}
+		}
+	}
+	// An error outside the edits may only follow from one inside, so it counts only if there are no others.
+	for _, e := range suspects {
+		t.shared.alone[e] = !isCertain
+	}
+}
+
+// runShared runs one edit of a shared build on a trace. The zero edit selects none.
+func (t *textSource) runShared(ctx context.Context, b *sharedBuild, e edit, trace int, limits runner.Limits) (runner.Outcome, error) {
+	if !t.hasSchema() {
+		if err := b.Build(ctx, t.runners[0], t.files.with(append(slices.Clip(b.base), e)), true); err != nil {
+			return runner.Outcome{}, err
+		}
+	}
+	if t.startScreener(ctx, b) {
+		outcome, err := t.shared.screener.Run(b.numbers[e], t.all[trace].Input)
+		if err == nil {
+			t.shared.screenerCPU += outcome.CPU
+			t.used.Add(int64(outcome.CPU))
+			return outcome, nil
+		}
+		t.stopScreener(ctx)
+		t.shared.noScreener = e == edit{}
+	}
+	spec, err := b.WithVariable(sourceedit.SwitchVariable, strconv.Itoa(b.numbers[e]))
+	if err != nil {
+		return runner.Outcome{}, err
+	}
+	return t.runners[0].Run(ctx, spec, t.all[trace].Input, limits)
+}
+
+// startScreener makes sure that a screener runs b, and reports whether that is possible.
+func (t *textSource) startScreener(ctx context.Context, b *sharedBuild) bool {
+	if t.shared.screened == b || t.shared.noScreener {
+		return !t.shared.noScreener
+	}
+	t.stopScreener(ctx)
+	screener, err := warm.StartScreener(ctx, t.runners[0], b.Launch, b.Spec, t.limits(false))
+	if err != nil {
+		debuglog.Log(ctx, "screener", "error", err)
+		t.shared.noScreener = true
+		return false
+	}
+	t.shared.screener, t.shared.screened = screener, b
+	return true
+}
+
+// stopScreener frees the first runner for other work.
+func (t *textSource) stopScreener(ctx context.Context) {
+	if t.shared.screener == nil {
+		return
+	}
+	before := t.used.Load()
+	debuglog.Log(ctx, "screener", "ended", t.shared.screener.Close())
+	// The runner has now counted the whole process, unless it was killed, and that includes the runs.
+	t.used.Add(-min(int64(t.shared.screenerCPU), t.used.Load()-before))
+	t.shared.screener, t.shared.screened, t.shared.screenerCPU = nil, nil, 0
+}

@@ -1,0 +1,54 @@
+package warm
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"isrgrade/internal/driver"
+	"isrgrade/runner"
+)
+
+// screenTimeout ends a run that probably loops. It is short, because the caller repeats such a run in a fresh process.
+const screenTimeout = 300 * time.Millisecond
+
+// A Screener is a server that runs edited forms of one program, for the search for the faulty line. Its results only select
+// edits, so it goes on after a crash whose stack trace it cannot reproduce, and it also works on Windows. Node.js reads the
+// sources again for each run. Java's driver takes the number of an edit in a mutant schema.
+type Screener struct {
+	server *server
+}
+
+// StartScreener starts a server, which occupies host until it is closed.
+func StartScreener(ctx context.Context, host runner.Runner, launch driver.Launch, spec runner.Spec, limits runner.Limits) (*Screener, error) {
+	var command driver.ServerCommand
+	if launch.Warm != nil {
+		command = launch.Warm(launch, spec)
+	}
+	if command == nil {
+		return nil, errors.ErrUnsupported
+	}
+	serverSpec, err := command(ctx, host, writableFolders(host.Confinement().Level))
+	if err != nil {
+		return nil, err
+	}
+	serverSpec.Env = append(slices.Clip(serverSpec.Env), "ISRGRADE_SCREEN=1")
+	s, err := startServer(ctx, host, serverSpec, limits)
+	if err != nil {
+		return nil, err
+	}
+	s.timeout = startTimeout // the first run loads most of the runtime
+	return &Screener{s}, nil
+}
+
+// Run runs the program on an input. After an error, the Screener must be closed.
+func (s *Screener) Run(edit int, input []byte) (runner.Outcome, error) {
+	outcome, err := s.server.run(fmt.Appendf(nil, "%d\n%s", edit, input))
+	s.server.timeout = screenTimeout
+	return outcome, err
+}
+
+// Close stops the server, and describes how it ended.
+func (s *Screener) Close() string { return s.server.stop() }

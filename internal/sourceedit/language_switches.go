@@ -1,0 +1,43 @@
+package sourceedit
+
+// This file holds the [Switch] of each language that is compiled.
+
+// javaSwitch prefers a system property, which the JVM that screens many edits can change between runs.
+func javaSwitch() Switch {
+	return Switch{Number: "IsrgradeFILE.n", Tail: `final class IsrgradeFILE {
+  static final int n = Integer.parseInt(System.getProperty("` + SwitchVariable + `", System.getenv("` + SwitchVariable + `")));
+}
+`}
+}
+
+func goSwitch() Switch {
+	return Switch{
+		Number: "isrgradeFILE",
+		After:  `(?m)^package \w+`,
+		Head:   `; import (isrgradeOS "os"; isrgradeStrconv "strconv")`,
+		Tail:   `var isrgradeFILE, _ = isrgradeStrconv.Atoi(isrgradeOS.Getenv("` + SwitchVariable + `"))` + "\n",
+	}
+}
+
+// cSwitch includes no header in C, where a program's _GNU_SOURCE must precede the first one.
+func cSwitch() Switch {
+	return Switch{Number: "isrgradeFILE()", Head: `#ifndef ISRGRADE_FILE
+#define ISRGRADE_FILE
+#ifdef __cplusplus
+#include <stdlib.h>
+#else
+char *getenv(const char *);
+int atoi(const char *);
+#endif
+static int isrgradeFILE(void) { static int n = -1; return n < 0 ? (n = atoi(getenv("` + SwitchVariable + `"))) : n; }
+#endif
+`}
+}
+
+func rustSwitch() Switch {
+	return Switch{Number: "isrgradeFILE()", Tail: `fn isrgradeFILE() -> u32 {
+    thread_local!(static N: u32 = std::env::var("` + SwitchVariable + `").unwrap().parse().unwrap());
+    N.with(|n| *n)
+}
+`}
+}
