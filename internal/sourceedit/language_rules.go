@@ -70,8 +70,10 @@ func JavaScript() *Syntax {
 			{Find: `([ (])!(OPERAND)( *[)&|])`, With: []string{"$1$2 == null$3"}, Rank: 1},
 			// Change === to == before a number, because a BigInt is never strictly equal to a Number.
 			{Find: `([=!]=)=( *\d)`, With: []string{"$1$2"}, Rank: 1},
-			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2}, // change any === to ==
-			// Convert strings to numbers.
+			{Find: `([=!]=)=`, With: []string{"$1"}, Rank: 2},                   // change any === to ==
+			{Find: `(\bof +[\w.]+)\)`, With: []string{"$1.slice(1))"}, Rank: 2}, // skip the leader
+			// Convert strings to numbers, first where a line is read.
+			{Find: `([=(,:] *)(\w+\[\d\])( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}},
 			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}, Rank: 1},
 			{Find: `(\.(?:slice|split|keys)\(BALANCED\))`, With: []string{"$1.map(Number)", "$1.map(BigInt)"}, Rank: 1},
 			{Find: `([^=!<>]= *|[(,] *)([A-Za-z_][\w.]*)( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}, Rank: 3},

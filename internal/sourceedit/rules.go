@@ -48,6 +48,8 @@ func sharedRules() []Rule {
 		{Rank: RankPossible, Find: `\bfalse\b`, With: []string{"true"}},
 		// Remove a "+ 1" or "- 1".
 		{Rank: RankLikely, Find: `([\w)\]]) *[-+] *1[nL]*\b([^.])`, With: []string{"$1$2"}},
+		// Count the leader, or do not count it.
+		{Rank: RankPossible, Find: `(\.(?:size|length|len|count)(?:\(\))?|\blen\(OPERAND\))( *[<>])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
 		// Shift the start of a loop or a slice by one.
 		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
 		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},

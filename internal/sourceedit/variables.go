@@ -201,6 +201,7 @@ func (f *File) findQuantities() {
 // rankOf returns how likely it is that old was written in place of other.
 func (f File) rankOf(old, other reference) int {
 	switch {
+	case old.usage == usedAsCollection && f.quantities[other.name] == "brokers":
 	case f.quantities[old.name] == "" || f.quantities[old.name] != f.quantities[other.name]:
 		return RankUnlikely
 	case strings.Count(f.code, old.name) == 1: // a misspelled field in JavaScript

@@ -67,7 +67,7 @@ func (s *search) assess(ctx context.Context, edits []edit, target int, exact boo
 	c := a.candidate(ctx, s.Targets[target])
 	c.edits, c.target, c.passed = edits, target, a.passed
 	c.isStarters = slices.ContainsFunc(edits, s.isStarterLine)
-	if c.isStarters && c.level != passesAll || edits[0].isBroad && c.level == removesFinding {
+	if c.isStarters && c.level != passesAll || edits[0].isBroad && c.level == removesFinding && s.Targets[target].Rule != "" {
 		c.level = min(c.level, fixesTrace)
 	}
 	if a.err != nil {

@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // requestReader is a runner that only records what the driver would get.
@@ -73,5 +74,20 @@ func TestTheShortBudgetCountsCPUTimeAndEndsOnlyTheScreening(t *testing.T) {
 	}
 	if runs != 11 {
 		t.Errorf("five seconds on two processors ended after %d runs", runs)
+	}
+}
+
+type loopingRunner struct{ runner.Runner }
+
+func (loopingRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
+	return runner.Outcome{Ending: runner.CPULimit}, nil
+}
+
+func TestAnEditThatLoopsIsNotSelectedWhateverItPrints(t *testing.T) {
+	e := edit{Line: 1}
+	source := &textSource{runners: []runner.Runner{loopingRunner{}}, all: make([]trial.Case, 1), copies: []*textCopy{{Copy: &toolchain.Copy{}, edits: []edit{e}}}}
+	s := &screening{textSource: source, targets: []int{0}, accept: func(run) bool { return true }}
+	if selected, err := s.fixing(t.Context(), []edit{e}); selected != nil || err != nil {
+		t.Errorf("got %v and %v", selected, err)
 	}
 }

@@ -19,8 +19,8 @@ type edit struct {
 	Text     string
 	Change   string // the kind of edit, such as result.ChangeRemove
 	Note     string // describes the change for the report, if it is not made on the reported line
-	// isBroad is set for one of very many edits of its kind. Such an edit counts only if whole stages pass, because some of
-	// them remove a single finding by chance.
+	// isBroad is set for one of very many edits of its kind. It is not enough that such an edit restores one rule or fixes
+	// some cases, because a few of them do so by chance.
 	isBroad bool
 }
 

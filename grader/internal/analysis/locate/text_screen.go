@@ -154,12 +154,15 @@ func (s *screening) fixes(ctx context.Context, worker int, e edit) (bool, error)
 		} else {
 			outcome, err = s.runners[worker].Run(ctx, s.copies[worker].Spec, s.all[target].Input, s.limits(true))
 		}
-		s.lock.Lock()
-		isAccepted := err == nil && s.accept(runOf(target, outcome))
-		s.lock.Unlock()
 		// Skip the other targets after a run that reached a limit, because the edited program would probably reach it again.
-		if err != nil || isAccepted || outcome.Ending != runner.Exited && outcome.Ending != runner.Signaled {
-			return isAccepted, err
+		if err != nil || reachedLimit(outcome) {
+			return false, err
+		}
+		s.lock.Lock()
+		isAccepted := s.accept(runOf(target, outcome))
+		s.lock.Unlock()
+		if isAccepted {
+			return true, nil
 		}
 	}
 	return false, nil

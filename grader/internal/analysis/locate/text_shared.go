@@ -88,7 +88,7 @@ func (t *textSource) share(ctx context.Context, base, edits []edit) error {
 		t.shared.noScreener = true
 		isSame, err = t.behavesTheSame(ctx, b)
 	}
-	if !isSame {
+	if err == nil && !isSame {
 		t.stopSharing(ctx, b, "the unedited program behaves differently")
 	}
 	return err

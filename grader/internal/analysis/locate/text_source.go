@@ -111,6 +111,10 @@ func (t *textSource) limits(isFirstRun bool) runner.Limits {
 	return limits
 }
 
+func reachedLimit(outcome runner.Outcome) bool {
+	return outcome.Ending != runner.Exited && outcome.Ending != runner.Signaled
+}
+
 func runOf(trace int, outcome runner.Outcome) run {
 	return run{trace, outcome.Stdout, outcome.Ending == runner.Exited && outcome.ExitCode == 0}
 }
@@ -132,7 +136,7 @@ func (t *textSource) firstRejected(ctx context.Context, edits []edit, exact bool
 	b := t.shared.buildWith(edits[:last], edits[last])
 	for _, trace := range traces {
 		outcome, err := t.runShared(ctx, b, edits[last], trace, t.limits(false))
-		if err != nil || !accept(runOf(trace, outcome)) {
+		if err != nil || !accept(runOf(trace, outcome)) || reachedLimit(outcome) {
 			return trace, err
 		}
 	}
@@ -178,7 +182,7 @@ func (t *textSource) runOnAll(ctx context.Context, runners []runner.Runner, spec
 			if err == nil && !accept(runOf(traces[i], outcome)) {
 				rejected = min(rejected, i)
 			}
-			if outcome.Ending == runner.Exited || outcome.Ending == runner.Signaled {
+			if !reachedLimit(outcome) {
 				t.slowest = max(t.slowest, outcome.CPU)
 			}
 		}
