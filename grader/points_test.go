@@ -43,3 +43,9 @@ func TestAVariationHasItsOriginalsShare(t *testing.T) {
 		t.Errorf("if no original has points, got %v, want %v", got, want)
 	}
 }
+
+func TestTiesGoToTheEarliestPart(t *testing.T) {
+	if got, want := apportion(10_000, []int64{1, 1, 1}), []result.Points{3334, 3333, 3333}; !slices.Equal(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

@@ -12,10 +12,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/autograde"
-	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
-	"isrgrade/grader/submission"
 )
 
 func (c *console) autogradeCommand() *cli.Command {
@@ -98,23 +96,13 @@ func (c *console) gradeOnPlatform(ctx *cli.Context, platform autograde.Platform,
 	if err != nil {
 		return result.Result{}, "", err
 	}
-	settings, err := cfg.Settings(deadlineCtx)
-	if err != nil {
-		return result.Result{}, "", err
-	}
-	tools, err := sharedToolchain(cfg.AllowRead)
+	// No entries are given, so that one submission cannot choose its dialect.
+	settings, grader, err := classGrader(deadlineCtx, cfg, nil)
 	if err != nil {
 		return result.Result{}, "", err
 	}
 	job := autograde.Job{
-		Grader: submission.Grader{
-			Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version,
-			Toolchain: tools,
-			// OtherDialect lets the grader recognize a program that was written for the other built-in format of input and
-			// output.
-			OtherDialect: config.OtherDialect(settings.Track, settings.Suite),
-		},
-		Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
+		Grader: grader, Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
 		ShowsHidden: platform.ShowsHidden,
 	}
 	if !ctx.Bool("fresh") {

@@ -57,7 +57,10 @@ func (c *console) batch(ctx *cli.Context) error {
 		return err
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	instructorFiles := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.Suites.Cases, cfg.Suites.Hidden.Dir, cfg.DialectFile()}
+	instructorFiles := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.DialectFile()}
+	for _, path := range cfg.CaseFolders() {
+		instructorFiles = append(instructorFiles, *path)
+	}
 	submissions, remove, err := findSubmissions(ctx, folder, instructorFiles)
 	defer remove()
 	if err != nil {
@@ -129,7 +132,7 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	}
 	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.stderr, folder, found)
-	fmt.Fprintf(c.stderr, "exercise: %s (%s)\n", cfg.Track, grading.Suite.Track().Title)
+	fmt.Fprintf(c.stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
 	c.printNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
 	if !ctx.IsSet("title") {
 		cfg.Title = cmp.Or(cfg.Title, memory.Title())

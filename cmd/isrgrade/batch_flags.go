@@ -43,11 +43,11 @@ func batchFlags() []cli.Flag {
 }
 
 // suiteFlags returns the flags that autograde and the exports of autograders share with batch: --show, and the flags that
-// say how to grade (see settingFlag.replacesAll). They are returned without the categories that batch's help sorts them
+// say how to grade. They are returned without the categories that batch's help sorts them
 // into.
 func suiteFlags() []cli.Flag {
 	return slices.DeleteFunc(flagsFor("", batchFlags()...), func(flag cli.Flag) bool {
 		name := flag.Names()[0]
-		return name != "show" && !slices.ContainsFunc(settingFlags(), func(setting settingFlag) bool { return setting.name == name && setting.replacesAll })
+		return name != "show" && !isGradingFlag(name)
 	})
 }

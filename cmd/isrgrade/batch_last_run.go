@@ -35,40 +35,15 @@ type storedSettings struct {
 	AllowRead []string `json:"allow_read,omitempty"`
 }
 
-// A settingFlag is a flag of the batch command that corresponds to settings of grading.yaml. The field paths holds the
-// dotted keys of those settings, such as "limits.cpu".
-type settingFlag struct {
-	name  string
-	paths []string
-	// replacesAll is set for a flag that says how to grade, such as --track. A run with such a flag starts from the
-	// defaults, and not from the settings that the last run stored. Any other flag changes only its own setting, and keeps
-	// the other stored ones.
-	replacesAll bool
-}
-
-func settingFlags() []settingFlag {
-	return []settingFlag{
-		{"track", []string{"track"}, true},
-		{"dialect", []string{"dialect"}, true},
-		{"cases", []string{"suites.cases"}, true},
-		{"random", []string{"suites.random.count"}, true},
-		{"seed", []string{"suites.random.seed"}, true},
-		{"hidden", []string{"suites.hidden.dir"}, true},
-		{"hidden-seed", []string{"suites.hidden.seed"}, true},
-		{"strict", []string{"strict"}, true},
-		{"timeout", []string{"limits.cpu", "limits.wall"}, true},
-		{"show", []string{"show"}, false},
-		{"locate", []string{"locate"}, false},
-		{"site", []string{"site"}, false},
-		{"allow-read", []string{"allow-read"}, false},
-	}
+// isGradingFlag reports whether a flag says how to grade, as --track does.
+func isGradingFlag(name string) bool {
+	return slices.ContainsFunc(config.Keys(), func(key config.Key) bool { return key.Flag == name && key.Has(config.AffectsGrades) })
 }
 
 // hasGradingFlags reports whether the command line has --config or a flag that says how to grade. Such a run of batch does
 // not reuse the settings that the last run stored in the output folder.
 func hasGradingFlags(ctx *cli.Context) bool {
-	return ctx.String("config") != "" ||
-		slices.ContainsFunc(settingFlags(), func(flag settingFlag) bool { return flag.replacesAll && ctx.IsSet(flag.name) })
+	return ctx.String("config") != "" || slices.ContainsFunc(ctx.LocalFlagNames(), isGradingFlag)
 }
 
 // lastConfig returns the configuration of the last run in the output folder out.
@@ -164,9 +139,9 @@ func keptSettings(ctx *cli.Context, cfg config.Config) ([]string, error) {
 
 func namedByFlags(ctx *cli.Context) []string {
 	var paths []string
-	for _, flag := range settingFlags() {
-		if ctx.IsSet(flag.name) {
-			paths = append(paths, flag.paths...)
+	for _, key := range config.Keys() {
+		if key.Has(config.Stored) && key.Flag != "" && ctx.IsSet(key.Flag) {
+			paths = append(paths, key.FlagPaths()...)
 		}
 	}
 	return paths

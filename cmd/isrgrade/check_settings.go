@@ -108,7 +108,7 @@ func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (er
 // or another track.
 func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) submission.Grader {
 	g := submission.Grader{
-		Version: version, Local: true, Options: options,
+		Version: version, Local: true, Options: options, ReadSettings: config.ReadHandedIn,
 		Toolchain:     toolchain.Options{AllowRead: ctx.StringSlice("allow-read")},
 		OtherDialect:  func() (submission.OtherDialect, error) { return otherDialect(ctx, s) },
 		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },

@@ -14,8 +14,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// classGrader returns the settings and the Grader for other people's submissions. The commands "batch"
-// and "check --config" both call it, so that they give the same score.
+// classGrader returns the settings and the Grader for other people's submissions. The commands "batch", "autograde"
+// and "check --config" all call it, so that they give the same score. The entries only choose the default dialect.
 func classGrader(ctx context.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
 	// If most submissions are folders of the course "Build Kafka", default to its dialect (its format).
 	cfg.DefaultDialect = reference.Handout
@@ -29,7 +29,7 @@ func classGrader(ctx context.Context, cfg config.Config, entries []class.Entry) 
 	tools, err := sharedToolchain(cfg.AllowRead)
 	return settings, submission.Grader{
 		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
-		Starter: starterTexts(*settings.Suite.Track()),
+		Starter: starterTexts(*settings.Suite.Track()), ReadSettings: config.ReadHandedIn, PublicDigests: cfg.PublicDigests(settings),
 		// The next three functions let the grader recognize a program that was written for another track or dialect.
 		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
 		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),

@@ -1,10 +1,7 @@
 package main
 
 import (
-	"fmt"
 	"path/filepath"
-	"slices"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -36,50 +33,6 @@ func publicAssignment(ctx *cli.Context) (graded, public export.Assignment, err e
 	}
 	public, err = graded.WithoutHidden(ctx.Context)
 	return graded, public, err
-}
-
-// writeExport writes files into a new folder or a zip. It then says which exercise they are for, and what to do next.
-func (c *console) writeExport(ctx *cli.Context, defaultDestination string, assignment export.Assignment, files []export.File, next string) error {
-	destination, err := exportDestination(ctx, defaultDestination)
-	if err != nil {
-		return err
-	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	if err := export.Write(destination, files); err != nil {
-		return err
-	}
-	notes := assignment.Notes
-	if slices.ContainsFunc(files, export.File.IsSecret) {
-		notes = append(notes, destination+" reveals the hidden cases, so keep it from students.")
-		notes = append(notes, repositoryWarning(destination)...)
-	}
-	c.printNotes(notes)
-	fmt.Fprintf(c.stderr, "Written to %s, for %s; %s.\n", destination, assignment, next)
-	return nil
-}
-
-// isRepositoryExport reports whether the destination of an export is the root of a Git repository.
-func isRepositoryExport(ctx *cli.Context) bool {
-	return ctx.NArg() == 1 && export.IsRepository(ctx.Args().First())
-}
-
-// addToRepository adds files to the Git repository that the command line names, and says what to commit.
-func (c *console) addToRepository(ctx *cli.Context, assignment export.Assignment, files []export.File) error {
-	dir := ctx.Args().First()
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	written, err := export.WriteIntoRepository(dir, files)
-	if err != nil {
-		return err
-	}
-	notes := assignment.Notes
-	for _, secret := range assignment.Secrets(ctx.String("config"), filepath.Join(dir, configName)) {
-		if osfile.Within(secret, osfile.RealPath(dir)) {
-			notes = append(notes, repositoryWarning(secret)...)
-		}
-	}
-	c.printNotes(notes)
-	fmt.Fprintf(c.stderr, "Written to the repository %s, for %s; commit %s.\n", dir, assignment, strings.Join(written, " and "))
-	return nil
 }
 
 // repositoryWarning returns a warning if a file that students must not read is inside a Git repository, where it could be

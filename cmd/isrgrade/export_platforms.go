@@ -19,12 +19,16 @@ func (c *console) exportGradescopeCommand() *cli.Command {
 	return &cli.Command{
 		Name: "gradescope", Usage: "write an autograder for Gradescope", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "Example: isrgrade export gradescope --config grading.yaml autograder.zip",
-		Flags:       append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag(), visibilityFlag()),
+		Flags:       append(suiteFlags(), configFlag(), updateFlag(), binaryFlag(), deadlineFlag(), visibilityFlag()),
 		Action:      c.exportGradescope,
 	}
 }
 
 func (c *console) exportGradescope(ctx *cli.Context) error {
+	d, err := openDestination(ctx)
+	if err != nil {
+		return err
+	}
 	visibility := ctx.String("hidden-visibility")
 	if err := autograde.CheckVisibility(visibility); err != nil {
 		return err
@@ -50,21 +54,25 @@ func (c *console) exportGradescope(ctx *cli.Context) error {
 		return err
 	}
 	assignment.Notes = append(assignment.Notes, assignment.ConfinementNotes()...)
-	return c.writeExport(ctx, "isrgrade-gradescope", assignment, append(files, binary), seeREADME)
+	return c.writeExport(ctx, d, assignment, append(files, binary), seeREADME)
 }
 
 func (c *console) exportGitHubCommand() *cli.Command {
 	return &cli.Command{
 		Name: "github", Usage: "write a GitHub Actions workflow", ArgsUsage: "[DIR|FILE.zip]",
-		Description: "If DIR is a Git repository, the files are added to it. Existing files are never " +
-			"overwritten. Students can read the repository, so the hidden cases of --config are left out.\n\n" +
+		Description: "If DIR is a Git repository, the files are added to it. Only --update " +
+			"replaces files. Students can read the repository, so the hidden cases of --config are left out.\n\n" +
 			"Example: isrgrade export github --config grading.yaml template-repository",
-		Flags:  []cli.Flag{configFlag(), trackFlag(), dialectFlag(), binaryFlag()},
+		Flags:  []cli.Flag{configFlag(), updateFlag(), trackFlag(), dialectFlag(), binaryFlag()},
 		Action: c.exportGitHub,
 	}
 }
 
 func (c *console) exportGitHub(ctx *cli.Context) error {
+	d, err := openDestination(ctx)
+	if err != nil {
+		return err
+	}
 	_, public, err := publicAssignment(ctx)
 	if err != nil {
 		return err
@@ -78,15 +86,16 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 		return err
 	}
 	files = append(files, binary)
-	if !isRepositoryExport(ctx) {
-		return c.writeExport(ctx, "isrgrade-github", public, files, seeREADME)
+	if !d.IsTemplate() {
+		return c.writeExport(ctx, d, public, files, seeREADME)
 	}
-	if err := checkSameExercise(ctx.Args().First(), public); err != nil {
+	updatesSettings := ctx.Bool("update") && ctx.String("config") != ""
+	if err := checkSameExercise(d.Path, public); err != nil && !updatesSettings {
 		return err
 	}
 	// Leave out the export's README.md. It only explains how to copy the other files into a repository, and the repository
 	// has a README of its own.
-	return c.addToRepository(ctx, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }))
+	return c.writeExport(ctx, d, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }), "")
 }
 
 // checkSameExercise returns an error if the repository has an isrgrade.yaml that names another track or dialect than the
@@ -112,12 +121,16 @@ func (c *console) exportClassroom50Command() *cli.Command {
 		Name: "classroom50", Usage: "write an autograder for Classroom 50", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "Classroom 50 publishes an autograder's files, so the hidden cases of --config are left out.\n\n" +
 			"Example: isrgrade export classroom50 --config grading.yaml autograder",
-		Flags:  append(suiteFlags(), configFlag(), binaryFlag(), deadlineFlag()),
+		Flags:  append(suiteFlags(), configFlag(), updateFlag(), binaryFlag(), deadlineFlag()),
 		Action: c.exportClassroom50,
 	}
 }
 
 func (c *console) exportClassroom50(ctx *cli.Context) error {
+	d, err := openDestination(ctx)
+	if err != nil {
+		return err
+	}
 	deadline, err := deadlineOf(ctx, autograde.Classroom50Deadline)
 	if err != nil {
 		return err
@@ -142,7 +155,7 @@ func (c *console) exportClassroom50(ctx *cli.Context) error {
 		return err
 	}
 	public.Notes = append(public.Notes, public.ConfinementNotes()...)
-	return c.writeExport(ctx, "isrgrade-classroom50", public, files, seeREADME)
+	return c.writeExport(ctx, d, public, files, seeREADME)
 }
 
 func binaryFlag() cli.Flag {

@@ -13,11 +13,11 @@ func (c *console) exportStudentCommand() *cli.Command {
 		Name: "student", Usage: "write the folder that you hand out to students", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "The folder has the exercise's text and the public settings, so that a student's isrgrade check " +
 			"uses your cases, weights and limits. It has no hidden case or seed, and nothing about your class. " +
-			"If DIR is a Git repository, the files are added to it. Existing files are never overwritten.\n\n" +
+			"If DIR is a Git repository, the files are added to it. Only --update replaces files.\n\n" +
 			"Example: isrgrade export student --config grading.yaml assignment.zip\n" +
 			"         isrgrade export student --track produce --language java assignment",
 		Flags: []cli.Flag{
-			configFlag(), trackFlag(), dialectFlag(),
+			configFlag(), updateFlag(), trackFlag(), dialectFlag(),
 			&cli.StringFlag{Name: "language", Usage: "add the starter in this `LANGUAGE`: " + starterNames()},
 		},
 		BashComplete: c.completer(nil, map[string]func() []string{"language": starter.Languages, "track": tracks.IDs}),
@@ -26,6 +26,10 @@ func (c *console) exportStudentCommand() *cli.Command {
 }
 
 func (c *console) exportStudent(ctx *cli.Context) error {
+	d, err := openDestination(ctx)
+	if err != nil {
+		return err
+	}
 	graded, public, err := publicAssignment(ctx)
 	if err != nil {
 		return err
@@ -40,8 +44,6 @@ func (c *console) exportStudent(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	if isRepositoryExport(ctx) {
-		return c.addToRepository(ctx, public, files)
-	}
-	return c.writeExport(ctx, "isrgrade-student", public, files, "hand it out to your students")
+	graded.Notes = public.Notes // the points of the grade are shown, as in the README
+	return c.writeExport(ctx, d, graded, files, "hand it out to your students")
 }

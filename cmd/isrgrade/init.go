@@ -41,8 +41,11 @@ const configTemplate = `# The settings of one assignment. Keep this file from st
 # The exercise: %s.
 track: %s
 %ssuites:
+  # To add visible cases, put their files into a folder, and name it here:
+  # extra: extra
   # Each visible case is graded once more, hidden and with other numbers.
-  # The hidden cases give a third of the points. Whoever has the seed can make them.
+  # With the default weights, the hidden cases give a third of the points.
+  # Whoever has the seed can make them.
   hidden:
     seed: %d
     vary: true

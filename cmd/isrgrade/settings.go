@@ -80,43 +80,32 @@ func restoreCommand(out, file string) string {
 
 // applyFlags overrides the configuration with the flags that were given.
 func applyFlags(ctx *cli.Context, cfg *config.Config) {
-	for flag, target := range map[string]*string{
-		"title": &cfg.Title, "roster": &cfg.Roster, "show": &cfg.Show, "site": &cfg.Site, "confine": &cfg.Confine,
-		"dialect": &cfg.Dialect, "cases": &cfg.Suites.Cases, "hidden": &cfg.Suites.Hidden.Dir,
-	} {
-		if ctx.IsSet(flag) {
-			*target = ctx.String(flag)
+	for _, key := range config.Keys() {
+		// The track is chosen before the file is read, because the defaults depend on it.
+		if key.Flag == "" || key.Flag == "track" || !ctx.IsSet(key.Flag) {
+			continue
 		}
-	}
-	if ctx.IsSet("hidden-seed") {
-		seed := ctx.Uint64("hidden-seed")
-		cfg.Suites.Hidden.Seed = &seed
-	}
-	if ctx.IsSet("random") {
-		cfg.Suites.Random.Count = ctx.Int("random")
-	}
-	if ctx.IsSet("seed") {
-		cfg.Suites.Random.Seed = ctx.Uint64("seed")
-	}
-	if ctx.IsSet("strict") {
-		cfg.Strict = ctx.Bool("strict")
-	}
-	if ctx.IsSet("locate") {
-		cfg.Locate = ctx.Bool("locate")
-	}
-	if ctx.IsSet("allow-read") {
-		cfg.AllowRead = nil
-		for _, path := range ctx.StringSlice("allow-read") {
-			if path != "" { // --allow-read "" only clears the paths of the last run
-				cfg.AllowRead = append(cfg.AllowRead, config.Absolute(path))
+		switch field := cfg.Field(key).(type) {
+		case *config.Limits:
+			field.SetCPU(ctx.Duration(key.Flag))
+		case *string:
+			*field = ctx.String(key.Flag)
+		case *bool:
+			*field = ctx.Bool(key.Flag)
+		case *int:
+			*field = ctx.Int(key.Flag)
+		case *uint64:
+			*field = ctx.Uint64(key.Flag)
+		case **uint64:
+			*field = new(ctx.Uint64(key.Flag))
+		case *[]string:
+			*field = nil
+			for _, path := range ctx.StringSlice(key.Flag) {
+				if path != "" { // --allow-read "" only clears the paths of the last run
+					*field = append(*field, config.Absolute(path))
+				}
 			}
 		}
-	}
-	if ctx.IsSet("jobs") {
-		cfg.Jobs = ctx.Int("jobs")
-	}
-	if ctx.IsSet("timeout") {
-		cfg.Limits.SetCPU(ctx.Duration("timeout"))
 	}
 }
 

@@ -96,6 +96,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	}
 	class.Result = func(id string) (result.Result, error) {
 		result, err := s.measuredResult(entries[id])
+		result = result.WithSettingsCompared(m.PublicDigests)
 		return s.overrideOf(entries[id]).Decided(result, decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
@@ -104,7 +105,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	}
 	class.Inputs = func(id string) string {
 		at := s.journal.ByID[id]
-		return digestOf(s.key.Grader, at.KeyDigest, at.Offset, toStored([]Entry{entries[id]}), s.overrideOf(entries[id]), decisions[id].Outdated())
+		return digestOf(s.key.Grader, m.PublicDigests, at.KeyDigest, at.Offset, toStored([]Entry{entries[id]}), s.overrideOf(entries[id]), decisions[id].Outdated())
 	}
 	return class
 }

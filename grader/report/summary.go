@@ -19,6 +19,7 @@ func Summarize(r result.Result) Summary {
 		HiddenCases: r.HiddenCases, HiddenGap: attention.HiddenGap(r), EditedCases: wording.EditedCasesText(r),
 		Confinement: r.Confinement, Note: wording.Note(r),
 		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
+		OtherTrack: r.ForOtherTrack(), HasOtherSettings: r.FolderSettings != nil && r.FolderSettings.Differs != nil,
 		Behavior: r.Behavior, Cause: causeOfZero(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
 		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
 	}

@@ -55,6 +55,8 @@ type Result struct {
 	GradedFile string `json:"graded_file,omitempty"`
 	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
 	GradedUpload int `json:"graded_upload,omitempty"`
+	// FolderSettings is nil unless an isrgrade.yaml was handed in with the program.
+	FolderSettings *FolderSettings `json:"folder_settings,omitempty"`
 	// Starter reports that the graded program prints what the starter prints, and so shows no work.
 	Starter bool `json:"starter,omitempty"`
 	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file was used

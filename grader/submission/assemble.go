@@ -59,6 +59,7 @@ func (p *pipeline) assemble(found findings) result.Result {
 
 // withChoice records which of the programs in a submission was graded, and which others there are.
 func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared toolchain.Prepared) result.Result {
+	r = p.withFolderSettings(r, choice.Candidate)
 	if !p.Local { // the submission was handed in, so an instructor will read the result
 		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
 	}

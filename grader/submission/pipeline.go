@@ -11,8 +11,9 @@ import (
 // A pipeline takes one submission from its files to its result.
 type pipeline struct {
 	builder
-	staged   intake.Staged
-	progress func()
+	staged         intake.Staged
+	progress       func()
+	folderSettings map[string]*result.FolderSettings // by folder; see [pipeline.settingsOf]
 }
 
 // steps makes one attempt to grade the submission: choose, build, run, confirm, score, diagnose, locate. Besides the errors of

@@ -40,6 +40,11 @@ type Grader struct {
 	// OtherDialect returns the dialect to try if a program passes nothing.
 	OtherDialect func() (OtherDialect, error)
 
+	// ReadSettings, if not nil, reads the isrgrade.yaml in a folder of a submission, and returns nil if there is none.
+	// PublicDigests has the digests that an up-to-date one has.
+	ReadSettings  func(folder string) *result.FolderSettings
+	PublicDigests map[string]string
+
 	// Locate enables the search for the faulty source lines. ShowFix keeps the corrected lines in the
 	// result.
 	Locate, ShowFix bool
@@ -104,7 +109,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 	if usage := (*toolchain.UsageError)(nil); errors.As(err, &usage) && strings.HasPrefix(usage.Subject, scratch.Path) {
 		usage.Subject = filepath.Join(submission.Path, usage.Inside)
 	}
-	return result, err
+	return result.WithSettingsCompared(g.PublicDigests), err
 }
 
 // GradeStaged is like [Grader.Grade], for a submission that package intake has already unpacked and
@@ -112,6 +117,8 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
 	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
 	p := pipeline{builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress}
+	p.folderSettings = map[string]*result.FolderSettings{}
+	p.passOverOtherExercises()
 	return p.grade(ctx)
 }
 

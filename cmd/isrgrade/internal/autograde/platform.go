@@ -43,6 +43,7 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 			if r.Verdict == result.JudgeError {
 				return report.WriteGradescopeFault(w, r.Error)
 			}
+			listFailedHiddenCases(log, r)
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: show, Hidden: visibility})
 		}
 		return Platform{Deadline: GradescopeDeadline, ShowsHidden: visibility == "visible", Write: write}, nil
@@ -92,4 +93,14 @@ func classroom50Submission(getenv func(string) string, now time.Time) (report.Cl
 		Tag: getenv("SUBMISSION_TAG"), CommitURL: getenv("COMMIT_URL"), ReleaseURL: getenv("RELEASE_URL"),
 		ReviewURL: cmp.Or(getenv("REVIEW_URL"), getenv("COMMIT_URL")), Time: now.UTC().Format(time.RFC3339),
 	}, nil
+}
+
+// listFailedHiddenCases writes to the autograder's output, which Gradescope shows only to instructors. A hidden test with the same
+// text would keep students from ever seeing their total.
+func listFailedHiddenCases(log io.Writer, r result.Result) {
+	for _, c := range r.Cases {
+		if c.Hidden && c.Verdict != result.Accepted {
+			fmt.Fprintf(log, "failed hidden case: %s (%s)\n", report.Visible(c.Name), c.Verdict)
+		}
+	}
 }

@@ -55,11 +55,7 @@ func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part s
 // vary returns a hidden variation of each of the originals. It reuses the variations that an earlier run saved, provided
 // that they were made from the same seed and from originals with the same names and inputs.
 func (s *CaseStore) vary(ctx context.Context, track *cases.Track, originals []cases.Case, seed uint64) ([]cases.Case, error) {
-	hash := sha256.New()
-	for _, c := range originals {
-		fmt.Fprintf(hash, "%q %q\n", c.Name, c.Trace.Input())
-	}
-	variations, err := s.loadOrCreate(track, fmt.Sprintf("variations seed %d of %x", seed, hash.Sum(nil)), func() ([]cases.Case, error) {
+	variations, err := s.loadOrCreate(track, fmt.Sprintf("variations seed %d of %s", seed, digestOfCases(originals)), func() ([]cases.Case, error) {
 		return vary.Cases(ctx, track, originals, seed)
 	})
 	hidden := withPrefix(HiddenPart, variations)
@@ -97,4 +93,13 @@ func storageKey(track *cases.Track, origin string) string {
 		file = string(track.Dialect.File()) // the text of the file that describes the format
 	}
 	return fmt.Sprintf("%s, track %s, dialect %q %q", origin, track.ID, track.DialectName(), file)
+}
+
+// digestOfCases hashes the names and inputs of cases.
+func digestOfCases(all []cases.Case) string {
+	hash := sha256.New()
+	for _, c := range all {
+		fmt.Fprintf(hash, "%q %q\n", c.Name, c.Trace.Input())
+	}
+	return fmt.Sprintf("%x", hash.Sum(nil))
 }

@@ -62,6 +62,7 @@ func (w weight) MarshalYAML() ([]byte, error) { return []byte(w), nil }
 // Suites lists the sources of cases.
 type Suites struct {
 	Cases  string `yaml:"cases,omitempty"` // a folder of cases to use instead of the built-in ones
+	Extra  string `yaml:"extra,omitempty"` // a folder of further visible cases
 	Random Random `yaml:"random,omitempty"`
 	Hidden Hidden `yaml:"hidden,omitempty"`
 
@@ -109,6 +110,7 @@ const (
 	randomWeight = 25
 	examWeight   = 25
 	hiddenWeight = 50
+	ownWeight    = 100 // of the cases outside the stages, unless there are extra cases; see [averageWeight]
 )
 
 // Default returns the default configuration of a track.
@@ -117,7 +119,7 @@ func Default(track *cases.Track) Config {
 	cfg := Config{
 		Track: track.ID,
 		// OwnStage is the part for the user's own cases that are not in the folder of any stage.
-		Weights: map[string]weight{cases.OwnStage: "100", RandomPart: weightOf(randomWeight), HiddenPart: weightOf(hiddenWeight)},
+		Weights: map[string]weight{cases.OwnStage: weightOf(ownWeight), RandomPart: weightOf(randomWeight), HiddenPart: weightOf(hiddenWeight)},
 		Show:    string(DefaultShow),
 		Limits: Limits{
 			Wall: limits.Wall.String(), CPU: limits.CPU.String(), Memory: formatSize(limits.Memory), Stdout: formatSize(limits.Stdout),

@@ -6,6 +6,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
@@ -60,7 +61,7 @@ func readYAML(name string) (yamlfile.File, error) {
 // parse overrides the current values with those in the file.
 func (c *Config) parse(file yamlfile.File) error {
 	defaults := c.Weights
-	c.file = file
+	c.file, c.Weights = file, nil
 	if err := file.Decode(c); err != nil {
 		return usage.Wrap(err)
 	}
@@ -68,12 +69,14 @@ func (c *Config) parse(file yamlfile.File) error {
 		c.Weights = map[string]weight{}
 	}
 	for id, weight := range defaults {
-		if _, given := c.Weights[id]; !given {
+		// With extra cases, a missing weight for the cases outside the stages selects [averageWeight].
+		if _, given := c.Weights[id]; !given && (id != cases.OwnStage || c.Suites.Extra == "") {
 			c.Weights[id] = weight
 		}
 	}
-	c.Suites.Cases = c.resolve(c.Suites.Cases)
-	c.Suites.Hidden.Dir = c.resolve(c.Suites.Hidden.Dir)
+	for _, path := range c.CaseFolders() {
+		*path = c.resolve(*path)
+	}
 	for i, path := range c.AllowRead {
 		c.AllowRead[i] = c.resolve(path)
 	}
@@ -105,7 +108,9 @@ func (c *Config) Where(path string) string { return c.file.Where(path) }
 // MakePathsAbsolute makes the paths of the cases and the dialect file absolute, so that the configuration works from any
 // folder once it is printed or stored.
 func (c *Config) MakePathsAbsolute() {
-	c.Suites.Cases, c.Suites.Hidden.Dir = Absolute(c.Suites.Cases), Absolute(c.Suites.Hidden.Dir)
+	for _, path := range c.CaseFolders() {
+		*path = Absolute(*path)
+	}
 	if c.DialectFile() != "" {
 		c.Dialect = Absolute(c.Dialect)
 	}

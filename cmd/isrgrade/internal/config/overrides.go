@@ -130,10 +130,3 @@ func parseText(field yamlfile.Value) (string, error) {
 }
 
 func oneLine(text string) string { return strings.Join(strings.Fields(text), " ") }
-
-// WithoutClass returns the configuration without title, roster and overrides, which students must
-// not see.
-func (c Config) WithoutClass() Config {
-	c.Title, c.Roster, c.Overrides = "", "", nil
-	return c
-}

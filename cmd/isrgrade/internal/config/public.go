@@ -2,16 +2,19 @@ package config
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
+	"slices"
 	"strings"
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
@@ -29,20 +32,16 @@ const PublicName = "isrgrade.yaml"
 // title of that part calls them the user's own cases, which is wrong if the instructor wrote them.
 const InstructorsCases = "cases of this assignment"
 
-// publicConfig is the content of isrgrade.yaml. Its fields are those of [Config] that students may know and set.
-type publicConfig struct {
-	Track   string            `yaml:"track"`
-	Dialect string            `yaml:"dialect"`
-	Weights map[string]weight `yaml:"weights"`
-	Suites  struct {
-		Cases  string `yaml:"cases,omitempty"`
-		Random Random `yaml:"random,omitempty"`
-	} `yaml:"suites,omitempty"`
-	Strict bool   `yaml:"strict"`
-	Limits Limits `yaml:"limits"`
+// publicKeys returns the advice for an isrgrade.yaml that has another key.
+func publicKeys() string {
+	var names []string
+	for _, key := range Keys() {
+		if key.Has(Public) {
+			names = lists.AppendNew(names, key.group())
+		}
+	}
+	return "this file can have only " + strings.Join(names, ", ")
 }
-
-const publicKeys = "this file can have only track, dialect, weights, strict, limits, suites.cases and suites.random"
 
 // PublicFileAround returns the isrgrade.yaml in the nearest folder that is or contains path, or "". The result is
 // relative if path is.
@@ -83,14 +82,18 @@ func LoadPublic(name, track string) (Config, error) {
 		return cfg, err
 	}
 	cfg.isPublic = true
-	if err := errors.Join(cfg.checkInside("dialect", cfg.DialectFile()), cfg.checkInside("suites.cases", cfg.Suites.Cases)); err != nil {
+	err = cfg.checkInside("dialect", cfg.DialectFile())
+	for key, path := range cfg.CaseFolders() {
+		err = cmp.Or(err, cfg.checkInside(key.Name, *path))
+	}
+	if err != nil || track == "" || track == cfg.Track {
 		return cfg, err
 	}
-	if track == "" || track == cfg.Track {
-		return cfg, nil
+	for _, path := range cfg.CaseFolders() {
+		*path = ""
 	}
 	other, err := Load("", track)
-	cfg.Track, cfg.Weights, cfg.Dialect, cfg.Suites.Cases = other.Track, other.Weights, "", ""
+	cfg.Track, cfg.Weights, cfg.Dialect = other.Track, other.Weights, ""
 	return cfg, err
 }
 
@@ -104,11 +107,11 @@ func readPublic(name string) (yamlfile.File, error) {
 	if err != nil {
 		return yamlfile.File{}, fmt.Errorf("read the settings: %w", err)
 	}
-	file, err := yamlfile.New(name, text, publicKeys)
+	file, err := yamlfile.New(name, text, publicKeys())
 	if err != nil {
 		return file, err
 	}
-	return file, file.Decode(new(publicConfig))
+	return file, file.Decode(publicPart(reflect.ValueOf(Config{}), "").Addr().Interface())
 }
 
 // checkInside makes sure that an untrusted isrgrade.yaml refers to nothing outside its own folder. The argument path is the
@@ -171,8 +174,10 @@ func (c Config) WithoutHidden() (Config, error) {
 	if hidden.Seed != nil && random.Count > 0 && random.Seed == *hidden.Seed {
 		return c, c.errorAt("suites.random.seed", "give the random cases another seed", "students get this seed, and it is also the hidden one")
 	}
-	if hidden.Dir != "" && c.Suites.Cases != "" && osfile.Within(osfile.RealPath(hidden.Dir), osfile.RealPath(c.Suites.Cases)) {
-		return c, c.errorAt("suites.hidden.dir", "move them to a folder of their own", "the hidden cases are inside the folder of the visible ones, which students get")
+	for key, path := range c.CaseFolders() {
+		if hidden.Dir != "" && key.Has(Public) && osfile.Within(osfile.RealPath(hidden.Dir), osfile.RealPath(*path)) {
+			return c, c.errorAt("suites.hidden.dir", "move them to a folder of their own", "the hidden cases are inside the folder of the visible ones, which students get")
+		}
 	}
 	c.Suites.Hidden, c.Show = Hidden{}, string(DefaultShow)
 	return c, nil
@@ -180,18 +185,16 @@ func (c Config) WithoutHidden() (Config, error) {
 
 // PublicText returns the text of an isrgrade.yaml with the public part of the configuration. The paths in the
 // configuration must already be relative to that file. Of the weights, only those of the parts in ids are written.
-func (c *Config) PublicText(ids []string) ([]byte, error) {
+func (c Config) PublicText(ids []string) ([]byte, error) {
 	// Name the dialect even if it is the default. Otherwise a student's check could switch to the other built-in dialect,
 	// and accept a program that the instructor's grading rejects.
-	public := publicConfig{Track: c.Track, Dialect: cmp.Or(c.Dialect, reference.Handout), Weights: map[string]weight{}, Strict: c.Strict, Limits: c.Limits}
-	for _, id := range ids {
-		public.Weights[id] = c.Weights[id]
+	c.Dialect = cmp.Or(c.Dialect, reference.Handout)
+	c.Weights = maps.Clone(c.Weights)
+	maps.DeleteFunc(c.Weights, func(id string, _ weight) bool { return !slices.Contains(ids, id) })
+	if c.Suites.Random.Count == 0 {
+		c.Suites.Random = Random{}
 	}
-	public.Suites.Cases = c.Suites.Cases
-	if c.Suites.Random.Count > 0 {
-		public.Suites.Random = c.Suites.Random
-	}
-	text, err := yamlfile.Marshal(public)
+	text, err := yamlfile.Marshal(publicPart(reflect.ValueOf(c), "").Interface())
 	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"
 	return append([]byte(heading), text...), err
 }

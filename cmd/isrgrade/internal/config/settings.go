@@ -61,6 +61,11 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	if settings.Parts, err = c.Parts(ctx, exercise); err != nil {
 		return settings, err
 	}
+	for i, part := range settings.Parts {
+		if part.ID == cases.OwnStage {
+			settings.Parts[i].Title = InstructorsCases
+		}
+	}
 	if settings.Suite, err = NewSuite(exercise, settings.Parts); err != nil {
 		return settings, err
 	}
@@ -68,7 +73,7 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 		settings.Suite = settings.Suite.WithEditedCases(*seed)
 	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
-	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), Remarks(&exercise.Track, settings.Parts))
+	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), c.weightNotes(settings.Suite), Remarks(&exercise.Track, settings.Parts))
 	// With a hidden seed, programs are also tried on edited copies of the visible cases, to detect memorized answers. Warn
 	// if too few of the user's cases can be edited. The built-in cases always suffice.
 	if c.Suites.Hidden.Seed != nil && c.Suites.Cases != "" && !settings.Suite.HasEnoughEditedCases() {

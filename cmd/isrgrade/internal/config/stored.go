@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"maps"
 	"os"
 	"reflect"
 	"strconv"
@@ -13,26 +12,18 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
-	"isrgrade/runner"
 )
 
 // Stored returns the configuration as "batch" stores it in its output folder. It omits title, roster and
 // overrides, which the folder stores separately, and the settings that a run must not inherit.
 func (c Config) Stored() (string, error) {
 	var text bytes.Buffer
-	c = c.WithoutClass().withoutMachine()
+	c = c.Only(Stored)
 	err := c.Print(&text)
 	return text.String(), err
-}
-
-// withoutMachine resets the two settings that a run of batch must not inherit from an earlier one. The number of jobs
-// depends on the machine. The confinement is reset so that turning the sandbox off for one run does not turn it off for
-// later runs too.
-func (c Config) withoutMachine() Config {
-	c.Jobs, c.Confine = 0, runner.LevelAuto.String()
-	return c
 }
 
 // LoadStored reads the text that [Config.Stored] returned for a track. Errors mention the given name.
@@ -46,7 +37,7 @@ func LoadStored(name, track, text string) (Config, error) {
 		return cfg, usage.Wrap(err)
 	}
 	err = cfg.parse(file)
-	return cfg.withoutMachine(), err // release 1.3.0 also stored the confinement, which must not be inherited
+	return cfg.Only(Stored), err // release 1.3.0 also stored the confinement, which must not be inherited
 }
 
 // Values returns the settings that [Config.Stored] would store, as a map from a dotted key, such as "limits.cpu", to its
@@ -120,23 +111,18 @@ func digest(file yamlfile.File) string { return fmt.Sprintf("%x", sha256.Sum256(
 // a file. It names no values, because one may be a secret seed.
 func DifferentKeys(run, file Config) []string {
 	run.MakePathsAbsolute()
+	run.Dialect = cmp.Or(run.Dialect, reference.Handout)
+	file.Dialect = cmp.Or(file.Dialect, reference.Handout)
+	if run.Track != file.Track { // another track has other stages anyway
+		run.Weights = file.Weights
+	}
+	if len(run.Overrides) >= len(file.Overrides) { // those of a run may have been resolved, so only their number is compared
+		run.Overrides = file.Overrides
+	}
 	var keys []string
-	for _, setting := range []struct {
-		key    string
-		differ bool
-	}{
-		{"track", run.Track != file.Track},
-		{"dialect", cmp.Or(run.Dialect, reference.Handout) != cmp.Or(file.Dialect, reference.Handout)},
-		{"weights", run.Track == file.Track && !maps.Equal(run.Weights, file.Weights)},
-		{"suites.cases", run.Suites.Cases != file.Suites.Cases},
-		{"suites.random", run.Suites.Random != file.Suites.Random},
-		{"suites.hidden", !reflect.DeepEqual(run.Suites.Hidden, file.Suites.Hidden)},
-		{"strict", run.Strict != file.Strict},
-		{"limits", run.Limits != file.Limits},
-		{"overrides", len(run.Overrides) < len(file.Overrides)},
-	} {
-		if setting.differ {
-			keys = append(keys, setting.key)
+	for _, key := range Keys() {
+		if key.Has(AffectsGrades) && !reflect.DeepEqual(run.Field(key), file.Field(key)) {
+			keys = lists.AppendNew(keys, key.group())
 		}
 	}
 	return keys

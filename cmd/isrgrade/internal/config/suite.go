@@ -29,6 +29,9 @@ func (c *Config) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 	total := int64(0)
 	for i := range parts {
 		parts[i].Weight = weights[parts[i].ID]
+		if _, given := weights[parts[i].ID]; !given && parts[i].ID == cases.OwnStage {
+			parts[i].Weight = averageWeight(&exercise.Track, parts) // the stages come first, so they have their weights
+		}
 		if parts[i].ID == cases.OwnStage && c.isPublic {
 			parts[i].Title = InstructorsCases
 		}
@@ -45,7 +48,7 @@ func (c *Config) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 // parts returns the parts of a suite, whose weights the caller sets: the stages of the built-in
 // cases or of a folder, then the random cases, then the hidden ones.
 func (s *Suites) parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Part, error) {
-	found, err := s.Store.load(&exercise.Track, s.Cases)
+	found, err := s.written(&exercise.Track)
 	if err != nil {
 		return nil, err
 	}
@@ -60,9 +63,26 @@ func (s *Suites) parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 	return append(grader.StageParts(&exercise.Track, found), random, hidden), nil
 }
 
-// Visible returns the cases that students may see: the built-in ones or those of the folder, and the random ones.
+// written returns the built-in cases or those of the folder, with the extra ones, in the order of their stages.
+func (s *Suites) written(track *cases.Track) ([]cases.Case, error) {
+	found, err := s.Store.load(track, s.Cases)
+	if err != nil || s.Extra == "" {
+		return found, err
+	}
+	extra, err := s.Store.load(track, s.Extra)
+	if err != nil {
+		return nil, fmt.Errorf("suites.extra: %w", err)
+	}
+	taken := CaseNames([]grader.Part{{Cases: found}})
+	if at := slices.IndexFunc(extra, func(c cases.Case) bool { return taken[c.Name] }); at >= 0 {
+		return nil, usage.Errorf("suites.extra: there is already a case %q; rename its file in %s", extra[at].Name, s.Extra)
+	}
+	return casesIn(grader.StageParts(track, slices.Concat(found, extra))), nil
+}
+
+// Visible returns the cases that students may see: the written ones, and the random ones.
 func (s *Suites) Visible(ctx context.Context, exercise *gen.Exercise) ([]cases.Case, error) {
-	found, err := LoadCases(&exercise.Track, s.Cases)
+	found, err := s.written(&exercise.Track)
 	if err != nil {
 		return nil, err
 	}

@@ -84,6 +84,10 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if summary.Dialect != "" {
 		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
 	}
+	if summary.OtherSettings > 0 {
+		fmt.Fprintf(w, "%s an isrgrade.yaml that is out of date or was edited, so isrgrade check may have shown other points\n",
+			report.Plural(summary.OtherSettings, "submission has", "submissions have"))
+	}
 	writeMistakes(w, summary.Mistakes)
 	writeAttention(w, summary.Attention, outDir)
 	if len(summary.Attention) > 0 {

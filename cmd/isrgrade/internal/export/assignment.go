@@ -14,7 +14,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
-	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
@@ -26,8 +25,6 @@ import (
 const (
 	exportedConfig  = "grading.yaml"
 	exportedDialect = "isrgrade-dialect.yaml"
-	exportedCases   = "cases"
-	exportedHidden  = "hidden"
 )
 
 // An Assignment is a configuration that is ready to be exported. Its cases have already been loaded, so that the instructor
@@ -42,15 +39,13 @@ type Assignment struct {
 	hiddenDir string
 }
 
-// NewAssignment returns the assignment of a configuration. It leaves out the settings that belong to one class (title,
-// roster and overrides), to this machine (allow-read), or only to the batch command (locate and site).
+// NewAssignment returns the assignment of a configuration. It has only the settings that are exported.
 func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 	settings, err := cfg.Settings(ctx)
-	a := Assignment{Notes: settings.Notes, config: cfg.WithoutClass(), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
+	a := Assignment{Notes: settings.Notes, config: cfg.Only(config.Exported), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
 	if len(cfg.Overrides) > 0 {
 		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
 	}
-	a.config.AllowRead, a.config.Locate, a.config.Site = nil, false, ""
 	return a, err
 }
 
@@ -64,8 +59,11 @@ func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
 		return a, err
 	}
 	a.Notes = append(slices.Clip(a.Notes), "the hidden cases are left out, because students can read this export; isrgrade batch grades with them.")
-	if !slices.ContainsFunc(a.settings.Suite.Visible().Stages(), func(stage result.StageResult) bool { return stage.MaxScore > 0 }) {
+	if !a.settings.HasVisiblePoints() {
 		a.config.Weights = config.Default(a.Track()).Weights
+		if a.config.Suites.Extra != "" {
+			delete(a.config.Weights, cases.OwnStage)
+		}
 		a.Notes = append(a.Notes, "only the hidden cases are worth points, so the export gives the visible ones their default weights.")
 	}
 	a.settings, err = a.config.Settings(ctx)
@@ -74,6 +72,9 @@ func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
 
 // Track returns the assignment's track, in its dialect.
 func (a Assignment) Track() *cases.Track { return a.settings.Suite.Track() }
+
+// PointsLine says how the assignment's points are divided.
+func (a Assignment) PointsLine() string { return a.settings.PointsLine() }
 
 // IsFor reports whether the assignment has this track and dialect. A copy of a dialect file counts as the same dialect.
 func (a Assignment) IsFor(track *cases.Track) bool {
@@ -141,7 +142,7 @@ func (a Assignment) PublicFiles() ([]File, error) {
 	text, err := cfg.PublicText(ids)
 	files = append(files, plainFile(config.PublicName, text))
 	for i := range files {
-		files[i].isShared = true
+		files[i].owner = settingsOwner
 	}
 	return files, err
 }
@@ -149,36 +150,30 @@ func (a Assignment) PublicFiles() ([]File, error) {
 // copyFiles returns copies of the cases and the dialect file, and a configuration that refers to these copies.
 func (a Assignment) copyFiles() (config.Config, []File, error) {
 	cfg := a.config
-	caseFiles, err := traceFiles(cfg.Suites.Cases, exportedCases)
-	if err != nil {
-		return cfg, nil, err
-	}
-	hiddenFiles, err := traceFiles(cfg.Suites.Hidden.Dir, exportedHidden)
-	if err != nil {
-		return cfg, nil, err
-	}
-	for i := range hiddenFiles {
-		hiddenFiles[i].Mode = SecretMode
+	var files []File
+	for key, path := range cfg.CaseFolders() {
+		copies, err := traceFiles(*path, key.Folder)
+		if err != nil {
+			return cfg, nil, err
+		}
+		for _, file := range copies {
+			if !key.Has(config.Public) {
+				file.Mode = SecretMode
+			}
+			files = append(files, file)
+		}
+		*path = key.Folder
 	}
 	dialectName, dialectFiles := dialectExport(a.Track().Model)
-	if len(caseFiles) > 0 {
-		cfg.Suites.Cases = exportedCases
-	}
-	if len(hiddenFiles) > 0 {
-		cfg.Suites.Hidden.Dir = exportedHidden
-	}
 	if len(dialectFiles) > 0 {
 		cfg.Dialect = dialectName
 	}
-	return cfg, slices.Concat(caseFiles, hiddenFiles, dialectFiles), nil
+	return cfg, append(files, dialectFiles...), nil
 }
 
-// traceFiles reads the cases in dir, a folder or a single file, and names them as files of exportDir. It returns nil if
-// dir is "". Other files of the folder, such as the author's notes, are left out.
+// traceFiles reads the cases in dir, a folder or a single file, and names them as files of exportDir.
+// Other files of the folder, such as the author's notes, are left out.
 func traceFiles(dir, exportDir string) ([]File, error) {
-	if dir == "" {
-		return nil, nil
-	}
 	folder, root := os.DirFS(dir), "."
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
 		folder, root = os.DirFS(filepath.Dir(dir)), filepath.Base(dir)

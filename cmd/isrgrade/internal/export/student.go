@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"text/template"
 
-	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/handout"
 	"isrgrade/grader/result"
@@ -43,7 +42,7 @@ func (s StudentFolder) Files() ([]File, error) {
 	}
 	files = append(files, plainFile("README.md", readme))
 	if s.Starter.Name != "" {
-		files = append(files, plainFile(s.Starter.Name, s.Starter.Data))
+		files = append(files, File{Name: s.Starter.Name, Data: s.Starter.Data, Mode: 0o644, owner: starterOwner})
 	}
 	return files, nil
 }
@@ -54,11 +53,6 @@ func (s StudentFolder) readme() ([]byte, error) {
 	data := readmeData{
 		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
-	}
-	for i := range data.Stages {
-		if data.Stages[i].ID == cases.OwnStage {
-			data.Stages[i].Title = config.InstructorsCases
-		}
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

@@ -23,6 +23,8 @@ type Summary struct {
 	// grader tried and that does not count toward the score.
 	FailsUnscored         bool
 	Flaky                 bool   // two runs on the same input differed
+	OtherTrack            string // why the submission seems to be for another exercise, or ""
+	HasOtherSettings      bool   // its isrgrade.yaml differs from the assignment's
 	Dialect, OtherDialect string // the input and output format that was graded, and another that the program seems to use
 	Late                  string // how late the submission was, as the platform reports it
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds

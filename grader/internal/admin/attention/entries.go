@@ -81,6 +81,7 @@ func studentSections(class Index) []section {
 	return []section{
 		{"not graded until you run batch again or set points, because the grader failed", judgeErrorEntries(handedIn)},
 		{"zeros", zeroEntries(handedIn)},
+		{"submissions that seem to be for another exercise", where("another exercise", func(s Summary) (string, bool) { return s.OtherTrack, s.OtherTrack != "" })},
 		{"programs that show no work", where("no work", func(s Summary) (string, bool) {
 			return "it prints what the starter prints, and has " + s.Score.String() + " points", s.Starter
 		})},

@@ -58,10 +58,11 @@ type Run struct {
 	Rollbacks   map[string]Rollback `json:"returns,omitempty"`
 	HiddenCases int                 `json:"hidden_cases,omitempty"`
 
-	Settings      []byte                  `json:"settings,omitempty"` // the grading options, in an encoding that the caller chooses
-	Values        map[string]string       `json:"values,omitempty"`   // the value of each setting; see [Stated]
-	Named         []string                `json:"named,omitempty"`    // the settings that were set explicitly; see [Stated]
-	Dropped       map[string]string       `json:"dropped,omitempty"`  // earlier values of settings; see [DroppedSettings]
+	Settings      []byte                  `json:"settings,omitempty"`       // the grading options, in an encoding that the caller chooses
+	Values        map[string]string       `json:"values,omitempty"`         // the value of each setting; see [Stated]
+	Named         []string                `json:"named,omitempty"`          // the settings that were set explicitly; see [Stated]
+	PublicDigests map[string]string       `json:"public_digests,omitempty"` // see [result.FolderSettings]
+	Dropped       map[string]string       `json:"dropped,omitempty"`        // earlier values of settings; see [DroppedSettings]
 	Config        ConfigFile              `json:"config,omitzero"`
 	UnreadConfig  string                  `json:"unread_config,omitempty"`  // a warning about an unread grading.yaml; see [Stated]
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases

@@ -20,11 +20,12 @@ type Summary struct {
 	Hidden   int // the number of hidden cases
 	// Dialect is the input and output format in which the class was graded. OtherDialect lists the ids
 	// of the submissions that seem to use a different format.
-	Dialect      string
-	OtherDialect []string
-	OtherCases   []string         // the ids of the submissions graded on other cases than the rest of the class
-	Attention    report.Attention // what the instructor should check before releasing grades
-	StaleSheets  []string         // the line of Attention about grades that still need uploading, if any
+	Dialect       string
+	OtherDialect  []string
+	OtherSettings int              // the number of submissions whose isrgrade.yaml differs from the assignment's
+	OtherCases    []string         // the ids of the submissions graded on other cases than the rest of the class
+	Attention     report.Attention // what the instructor should check before releasing grades
+	StaleSheets   []string         // the line of Attention about grades that still need uploading, if any
 	// Absent is the number of students who have points from the instructor but no submission. They are included in Count, and
 	// counted as compile errors in Verdicts.
 	Absent     int
@@ -55,6 +56,9 @@ func summarize(class report.Index) Summary {
 		summary.Hidden = max(summary.Hidden, student.HiddenCases)
 		scores = append(scores, student.Score)
 		summary.Dialect = student.Dialect
+		if student.HasOtherSettings {
+			summary.OtherSettings++
+		}
 		if student.OtherDialect != "" {
 			summary.OtherDialect = append(summary.OtherDialect, student.ID)
 		}

@@ -27,7 +27,7 @@ func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) er
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
 		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
-		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: append(gradescopeTests(r, options.Hidden), editedCasesTest(r)...),
+		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: slices.Concat(gradescopeTests(r, options.Hidden), editedCasesTest(r), otherExerciseTest(r)),
 	})
 }
 
@@ -149,6 +149,17 @@ func editedCasesTest(r result.Result) []gradescopeTest {
 	test := textTest("edited cases", strconv.Itoa(len(r.Stages)+1), "edited-cases")
 	test.Status, test.Visibility = "failed", "hidden"
 	test.Output = "The program " + text + ". This costs no points, and students never see this test. Read the program."
+	return []gradescopeTest{test}
+}
+
+// otherExerciseTest returns a test without points that tells the instructor that the submission is for another exercise, or nil.
+func otherExerciseTest(r result.Result) []gradescopeTest {
+	if r.ForOtherTrack() == "" {
+		return nil
+	}
+	test := textTest("another exercise", strconv.Itoa(len(r.Stages)+2), "another-exercise")
+	test.Status, test.Visibility = "failed", "hidden"
+	test.Output = "The submission's " + r.ForOtherTrack() + "."
 	return []gradescopeTest{test}
 }
 

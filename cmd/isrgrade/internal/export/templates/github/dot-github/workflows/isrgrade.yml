@@ -11,4 +11,5 @@ jobs:
       - name: Check the program
         id: isrgrade
         # Change the path if your program is not the repository itself.
-        run: ./isrgrade check --format github .
+        # Git on Windows does not record that a file is executable.
+        run: chmod +x isrgrade && ./isrgrade check --format github .

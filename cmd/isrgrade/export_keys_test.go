@@ -1,0 +1,107 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"reflect"
+	"runtime"
+	"slices"
+	"strings"
+	"testing"
+
+	gocmp "github.com/google/go-cmp/cmp"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/export"
+)
+
+// everyKey gives each key another value than its default. A seed has either count or vary, so there are two files.
+const everyKey = `track: TRACK
+weights: {random: 7}
+suites:
+  cases: cases
+  extra: extra
+  random: {count: 1, seed: 5}
+  hidden: {dir: hidden, seed: 987654321, HIDDEN}
+strict: true
+limits: {wall: 9s, cpu: 3s, memory: 300MiB, stdout: 2MiB, stderr: 3MiB, scratch: 5MiB, processes: 33}
+show: none
+confine: limits
+jobs: 3
+allow-read: [cases]
+locate: true
+site: https://example.org/
+title: Spring
+roster: roster.csv
+overrides: {ada: {points: 1}}
+`
+
+// loadRelative loads a settings file, with the paths of its cases relative to it.
+func loadRelative(t *testing.T, name string) config.Config {
+	t.Helper()
+	cfg, err := config.Load(name, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range cfg.CaseFolders() {
+		if entries, _ := os.ReadDir(*path); len(entries) != 1 {
+			t.Errorf("%s has %d cases, want 1", *path, len(entries))
+		}
+		*path, _ = filepath.Rel(filepath.Dir(name), *path)
+	}
+	return cfg
+}
+
+func TestEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
+	if runtime.GOOS+"/"+runtime.GOARCH != "linux/amd64" {
+		t.Skip("an autograder needs the executable for linux/amd64")
+	}
+	t.Parallel()
+	const public = "track dialect weights suites.cases suites.extra suites.random.count suites.random.seed strict limits"
+	exports := []struct{ kind, file, keys string }{
+		{"student", "isrgrade.yaml", public},
+		{"github", "isrgrade.yaml", public},
+		{"classroom50", "autograder/grading.yaml", public + " confine jobs"},
+		{"gradescope", "grading.yaml", public + " confine jobs show suites.hidden.dir suites.hidden.seed suites.hidden.count suites.hidden.vary"},
+	}
+	defaults, _ := config.Load("", "")
+	isSet := map[string]bool{}
+	for track, values := range map[string][2]string{"isr": {"course", "vary: true"}, "produce": {"handout", "count: 1"}} {
+		dir := t.TempDir()
+		exercise, _ := config.FindTrack(track)
+		builtIn, _ := exercise.BuiltIn()
+		trace := call(t, "cases", "--track", track, "--dialect", values[0], builtIn[0].Name).out
+		for _, folder := range []string{"cases", "extra", "hidden"} {
+			if err := os.Mkdir(filepath.Join(dir, folder), 0o755); err != nil {
+				t.Fatal(err)
+			}
+			writeFile(t, filepath.Join(dir, folder), folder+".trace", trace)
+		}
+		source := writeFile(t, dir, "grading.yaml", strings.NewReplacer("TRACK", track+"\ndialect: "+values[0], "HIDDEN", values[1]).Replace(everyKey))
+		given := loadRelative(t, source)
+		for _, e := range exports {
+			checkContains(t, call(t, "export", e.kind, "--config", source, filepath.Join(dir, e.kind)).errOut, "Written to", "the 100 points: ")
+			got := loadRelative(t, filepath.Join(dir, e.kind, e.file))
+			for _, key := range config.Keys() {
+				want := defaults.Field(key)
+				isSet[key.Name] = isSet[key.Name] || !reflect.DeepEqual(want, given.Field(key))
+				if slices.Contains(strings.Fields(e.keys), key.Name) {
+					want = given.Field(key)
+				}
+				if diff := gocmp.Diff(want, got.Field(key)); diff != "" {
+					t.Errorf("%s, %s: %s", e.kind, key.Name, diff)
+				}
+			}
+		}
+		for _, name := range []string{"grading.yaml", "hidden/hidden.trace", export.RecordName} {
+			if info, err := os.Stat(filepath.Join(dir, "gradescope", name)); err != nil || info.Mode()&0o007 != 0 {
+				t.Errorf("%s is missing or open to other users: %v", name, err)
+			}
+		}
+	}
+	for name, is := range isSet {
+		if !is {
+			t.Errorf("%s has its default in both files", name)
+		}
+	}
+}

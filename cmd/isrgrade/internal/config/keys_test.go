@@ -1,0 +1,49 @@
+package config
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/internal/yamlfile"
+)
+
+func TestEachFieldHasOneKey(t *testing.T) {
+	var check func(all reflect.Type, prefix string)
+	check = func(all reflect.Type, prefix string) {
+		for field := range all.Fields() {
+			name := prefix + yamlName(field)
+			switch {
+			case !field.IsExported() || yamlName(field) == "-" || slices.ContainsFunc(Keys(), func(key Key) bool { return key.Name == name }):
+			case field.Type.Kind() == reflect.Struct:
+				check(field.Type, name+".")
+			default:
+				t.Errorf("Keys lacks %s", name)
+			}
+		}
+	}
+	check(reflect.TypeFor[Config](), "")
+}
+
+func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
+	defaults, _ := Load("", "")
+	for want, texts := range map[string][]string{
+		"track": {"track: kafka"}, "dialect": {"dialect: course"}, "weights": {"weights: {hidden: 1}"}, "strict": {"strict: true"},
+		"suites.cases": {"suites: {cases: a}"}, "suites.extra": {"suites: {extra: a}\nweights: {own: 100}"}, "overrides": {"overrides: {ada: {points: 1}}"},
+		"suites.random": {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
+		"suites.hidden": {"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}", "suites: {hidden: {vary: true}}"},
+		"limits": {
+			"limits: {wall: 1s}", "limits: {cpu: 1s}", "limits: {memory: 9MiB}", "limits: {stdout: 9MiB}", "limits: {stderr: 9MiB}", "limits: {scratch: 9MiB}", "limits: {processes: 9}",
+		},
+		"": {"dialect: handout", "show: none", "jobs: 1", "title: Spring"},
+	} {
+		for _, text := range texts {
+			file, _ := yamlfile.New("grading.yaml", []byte(text), "")
+			cfg, err := load(file, "")
+			if got := strings.Join(DifferentKeys(defaults, cfg), " "); err != nil || got != want {
+				t.Errorf("%s: got %q and %v, want %q", text, got, err, want)
+			}
+		}
+	}
+}

@@ -1,0 +1,117 @@
+package export
+
+import (
+	"archive/zip"
+	"bytes"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/inputfile"
+)
+
+// RecordName is the file in which an export of an assignment lists what it has written, so that an update can tell those files
+// from others.
+const RecordName = ".isrgrade-export.json"
+
+// A Kind is one of the exports of an assignment, under the name of its command.
+type Kind string
+
+// Besides a [Kind], a file can have one of these owners.
+const (
+	// settingsOwner has isrgrade.yaml and the files that it refers to. Both "export student" and "export github" write them,
+	// possibly into the same repository.
+	settingsOwner Kind = "settings"
+	starterOwner  Kind = "starter"
+)
+
+// sharesFolder reports whether the export can be added to a template repository.
+func (k Kind) sharesFolder() bool { return k == "student" || k == "github" }
+
+// signature returns a file that every export of this kind has, even one of a release that wrote no record.
+func (k Kind) signature() string {
+	return map[Kind]string{
+		"student": config.PublicName, "github": ".github/workflows/isrgrade.yml", "gradescope": "run_autograder", "classroom50": "autograder/autograder.py",
+	}[k]
+}
+
+type record struct {
+	Schema string                     `json:"schema"`
+	Flags  map[Kind]map[string]string `json:"flags"`
+	Files  map[string]recordedFile    `json:"files"`
+}
+
+const recordSchema = "isrgrade-export/1"
+
+type recordedFile struct {
+	Owner  Kind   `json:"owner"`
+	SHA256 string `json:"sha256"`
+}
+
+// digest ignores the kind of line ends, which Git may have converted.
+func digest(data []byte) string {
+	return fmt.Sprintf("%x", sha256.Sum256(bytes.ReplaceAll(data, []byte("\r\n"), []byte("\n"))))
+}
+
+// A Destination is the folder or zip file of an export, which need not exist.
+type Destination struct {
+	Path string
+	Kind Kind
+
+	files  fs.FS // the present content; nil if there is none
+	record record
+}
+
+// OpenDestination reads what an earlier export has left at a path.
+func OpenDestination(path string, kind Kind) (Destination, error) {
+	d := Destination{Path: path, Kind: kind, record: record{recordSchema, map[Kind]map[string]string{}, map[string]recordedFile{}}}
+	if entries, _ := os.ReadDir(path); len(entries) > 0 && !isZip(path) {
+		d.files = os.DirFS(path)
+	}
+	if info, err := os.Lstat(path); err == nil && info.Mode().IsRegular() && isZip(path) {
+		data, _ := inputfile.Read(path, maxBinarySize) // a file that cannot be read is not taken for an export
+		if archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data))); err == nil {
+			d.files = archive
+		}
+	}
+	data, exists := d.read(RecordName)
+	if !exists {
+		return d, nil
+	}
+	if err := json.Unmarshal(bytes.TrimPrefix(data, []byte("\ufeff")), &d.record); err != nil || d.record.Schema != recordSchema || d.record.Flags == nil || d.record.Files == nil {
+		return d, usage.Errorf("%s in %s is damaged, or from a newer isrgrade; restore or delete it, or give a new destination", RecordName, path)
+	}
+	return d, nil
+}
+
+// read returns the content of a file, and reports whether anything has that name. The content is nil unless that is a regular file.
+func (d Destination) read(name string) ([]byte, bool) {
+	if d.files == nil {
+		return nil, false
+	}
+	info, err := fs.Lstat(d.files, name)
+	if err != nil || !info.Mode().IsRegular() || info.Size() > maxBinarySize {
+		return nil, err == nil
+	}
+	data, _ := fs.ReadFile(d.files, name) // a file that cannot be read counts as somebody else's
+	return data, true
+}
+
+func (d Destination) has(kind Kind) bool {
+	_, exists := d.read(kind.signature())
+	_, isRecorded := d.record.Flags[kind]
+	return exists || isRecorded
+}
+
+// IsTemplate reports whether the export is added to a folder with other files: a Git repository or, for a workflow, a students' folder.
+func (d Destination) IsTemplate() bool {
+	_, isStudents := d.record.Flags["student"]
+	return d.Kind.sharesFolder() && IsRepository(d.Path) || d.Kind == "github" && isStudents
+}
+
+// LastFlags returns the flags that [Destination.Write] was given for the earlier export.
+func (d Destination) LastFlags() map[string]string { return d.record.Flags[d.Kind] }
