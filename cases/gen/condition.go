@@ -14,8 +14,9 @@ type Condition struct {
 	// Text states the condition as the end of the sentence "Your program goes wrong only when ...".
 	Text  string
 	Holds func(*cases.Trace) bool
-	Slips []Slip   // the usual causes of such failures
-	Words []string // lower-case words to search for in a student's source, to find the lines with such a cause
+	Slips []Slip // the usual causes of such failures
+	// Deprecated: The search for the faulty line does not use keywords.
+	Words []string
 }
 
 // Slip is a programming error that often causes failures under a condition.

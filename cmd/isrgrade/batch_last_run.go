@@ -15,6 +15,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
@@ -186,6 +187,9 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	stated := class.Stated{Named: namedByFlags(ctx), File: config.Recheck(memory.ConfigFile())}
 	if ctx.String("config") != "" {
 		stated.Named, stated.File = append(stated.Named, cfg.Named()...), cfg.File()
+	}
+	if slices.Contains(stated.Named, "suites.extra") { // this key changes the default of that weight
+		stated.Named = append(stated.Named, "weights."+cases.OwnStage)
 	}
 	// stated.Unread stores the warning about an unread grading.yaml in the output folder. Leave it empty if the instructor
 	// chose a settings file deliberately, either now with --config or in the run whose settings are reused. The note that

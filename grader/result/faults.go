@@ -103,8 +103,7 @@ type Condition struct {
 	Besides bool `json:"besides,omitempty"`
 	// Slips describes programming errors that usually cause such failures in the program's language, one sentence each.
 	Slips []string `json:"slips,omitempty"`
-	// Words are lower-case keywords of the source lines that are likely to hold one of the errors in Slips. They guide the
-	// search for the faulty line.
+	// Deprecated: The search for the faulty line does not use keywords.
 	Words []string `json:"-"`
 }
 

@@ -56,10 +56,9 @@ func (p *pass) findCondition(ctx context.Context, named diagnosis.Hypothesis, ru
 		return nil, err
 	}
 	hasOtherFaults := len(named) > 0 || len(p.Findings) > 0 || p.SkipDebugPrints
-	usualCauses, sourceKeywords := found.SlipsIn(p.Scored.Language), found.Words
 	return &result.Condition{
 		ID: found.ID, Text: p.translate(found.Text), Failed: found.Failed, Of: found.Trials, Others: found.Controls,
-		Besides: hasOtherFaults, Slips: usualCauses, Words: sourceKeywords,
+		Besides: hasOtherFaults, Slips: found.SlipsIn(p.Scored.Language),
 	}, nil
 }
 

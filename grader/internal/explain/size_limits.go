@@ -160,7 +160,6 @@ func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	for _, limit := range found {
 		texts = append(texts, p.translate(limit.String()))
 		condition.Slips = lists.AppendNew(condition.Slips, limit.Hint(p.Scored.Language))
-		condition.Words = lists.AppendNew(condition.Words, limit.Keywords()...)
 	}
 	condition.Text = strings.Join(texts, ", or when ")
 	finding := result.Finding{

@@ -145,15 +145,3 @@ func (l Limit) numberHint(language string) string {
 	}
 	return "Do you read it into too small a type, or start a minimum at too small a constant? " + use
 }
-
-// Keywords returns words that are likely to occur on the source line that causes the limit. The search for the faulty line
-// tries lines with these words early.
-func (l Limit) Keywords() []string {
-	switch {
-	case l.Max > math.MaxInt32:
-		return strings.Fields("double float f64 number")
-	case l.IsWidth():
-		return strings.Fields("int i32 u32 atoi stoi")
-	}
-	return []string{"short", "16", kinds[l.Quantity].id}
-}

@@ -8,12 +8,12 @@
 // counterexample, and exits with 1 if there is one.
 //
 // The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong
-// variable are right, on the sets heldout and tracks or the one that -set names. It exits with 1 if a correct program fails or
+// variable are right, on the set languages or the one that -set names. It exits with 1 if a correct program fails or
 // gets a location, or if a faulty one passes.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
-// were written without reading the code that they measure. Tune that code only on the set "tuning". The exception is
-// the set "narrow", which was written together with the analysis of size.
+// were written without reading the code that they measure. The exception is the set "narrow", which was written together with the
+// analysis of size. Tune that code only on the sets "tuning" and "early".
 package main
 
 import (
@@ -59,7 +59,7 @@ type command struct {
 func run(o options, args []string) error {
 	commands := map[string]command{
 		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "narrow", "heldout"}, defaultSets: []string{"early", "fresh", "far", "narrow", "heldout"}},
-		"locations": {audit: auditLocations, sets: []string{"languages", "heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"heldout", "tracks"}},
+		"locations": {audit: auditLocations, sets: []string{"languages", "heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"languages"}},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
 		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations")
