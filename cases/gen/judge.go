@@ -7,6 +7,8 @@ import "isrgrade/cases"
 // the correct previous reply. An earlier error therefore does not affect the verdict on later replies.
 type Judge struct {
 	Rules []Rule
+	// EditedRules describes the values of [reference.Edit.Rule], which reports print. Programs are not judged by them.
+	EditedRules []Rule
 	// Traces returns the short traces on which a program is judged. They are written to test the rules, and make the program
 	// print its state after every command.
 	Traces func(track *cases.Track) []*cases.Trace

@@ -11,7 +11,18 @@ import (
 )
 
 func newJudge() *gen.Judge {
-	return &gen.Judge{Rules: judgedRules(), Traces: ruleTraces, Steps: judgeSteps}
+	return &gen.Judge{Rules: judgedRules(), EditedRules: editedRules(), Traces: ruleTraces, Steps: judgeSteps}
+}
+
+// editedRules leaves out the rules that have the name of a stage or of a judged rule, which explains them.
+func editedRules() []gen.Rule {
+	return []gen.Rule{
+		{ID: "append", Stage: "1-log", Text: "APPEND always adds its number of records to the leader's LEO"},
+		{ID: "follower-leo", Stage: "2-fetch", Text: "a follower's LEO is the offset of its latest FETCH"},
+		{ID: "last-fetch", Stage: "4-caught-up", Text: "every FETCH stores its time and the leader's LEO for that follower, after the caught-up rule"},
+		{ID: "join", Stage: "5-rejoin", Text: "a follower rejoins the ISR at its own FETCH, if its LEO is at or above the HW"},
+		{ID: "writes", Stage: "7-min-isr", Text: "writes are accepted if the ISR has at least MIN_ISR members"},
+	}
 }
 
 func judgedRules() []gen.Rule {

@@ -34,6 +34,9 @@ var (
 func readReplies(model *reference.Model, lines []string) []reply {
 	var replies []reply
 	for i, line := range lines {
+		if strings.Count(line, model.Word(labelHW)+"=") > 1 && strings.Count(line, model.Word(labelISR)+"=") > 1 {
+			break // the line has several replies, so neither it nor a later one can be matched with its command
+		}
 		values := fieldsOf(line, model.Word)
 		// A dialect may print values without labels, so a line that is valid in the dialect is read from its translation to
 		// the handout's format.

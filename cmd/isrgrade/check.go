@@ -46,7 +46,8 @@ func (c *console) check(ctx *cli.Context) error {
 	if ctx.Bool("watch") {
 		return c.watch(ctx, settings)
 	}
-	return c.checkOnce(ctx, settings, nil)
+	_, err = c.checkOnce(ctx, settings, nil)
+	return err
 }
 
 // grade builds and grades the program. If live is not nil, grade writes the parts of the report to it as they become known.

@@ -26,7 +26,7 @@ func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error)
 		return toolchain.Submission{}, err
 	}
 	path, err := program.ResolveLesson(path)
-	return toolchain.Submission{Path: path, Args: programArgs}, err
+	return toolchain.Submission{Path: program.WithMainMethod(path), Args: programArgs}, err
 }
 
 // isCommandLine reports whether "--" precedes the first argument, which means that the arguments are a

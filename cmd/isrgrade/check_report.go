@@ -20,28 +20,27 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/reference"
-	"isrgrade/runner/toolchain"
 )
 
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
 // standard output begins as soon as the cases have run. Under --watch, changed is closed when the program
 // is saved again.
-func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) error {
+func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) (result.Result, error) {
 	text := settings.text
 	var live *liveReport
 	if settings.format.forTerminal && settings.output == "" {
 		live = &liveReport{out: c.stdout, options: text, complete: func(r *result.Result) { c.completeResult(ctx, settings, r) }}
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
-	// Load the history for the dialect of the selected cases. Grading may switch to the other dialect, but the last finding
-	// is needed before grading begins.
-	past := historyOf(settings, settings.cases.trackID, settings.cases.suite.Model().DialectName())
+	// Grading may switch to the other dialect or choose another program of a folder, but the last finding is needed before
+	// grading begins.
+	past := historyOf(settings, result.Result{Track: settings.cases.trackID, Dialect: settings.cases.suite.Model().DialectName()})
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
 	graded, gradeErr := c.grade(ctx.Context, settings, changed, live)
 	if gradeErr != nil && len(graded.Cases) == 0 {
-		return gradeErr
+		return graded, gradeErr
 	}
 	c.completeResult(ctx, settings, &graded)
 	if hasHistory {
@@ -54,9 +53,9 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 		past.SaveFirstFinding(report.FirstFindingOf(graded))
 	}
 	if live == nil {
-		return cmp.Or(c.writeReport(settings, graded, text), gradeErr, verdictError(graded))
+		return graded, cmp.Or(c.writeReport(settings, graded, text), gradeErr, verdictError(graded))
 	}
-	return cmp.Or(live.finish(graded, text), gradeErr, verdictError(graded))
+	return graded, cmp.Or(live.finish(graded, text), gradeErr, verdictError(graded))
 }
 
 // writeReport writes the report atomically to --output, or to standard output.
@@ -86,10 +85,9 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *re
 	if settings.format.forTerminal {
 		r.SaveInput = saveInput
 	}
-	// If no program was named on the command line, the program is a folder such as ".". List its source files, so that the
-	// report can name the main file instead.
-	if settings.format.forTerminal && ctx.NArg() == 0 && settings.course == "" {
-		r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources)
+	// The report names the main file of a folder, since a name such as "." says nothing.
+	if settings.format.forTerminal {
+		r.Sources = program.Sources(settings.program, *r)
 	}
 	r.Exam = examResult(settings.cases.exam, r.Stages)
 	if r.Chosen != "" { // Chosen says which of several programs was graded
@@ -146,7 +144,7 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 // sinceLastCheck records a result in the program's history, and returns the text that tells the user what has changed since
 // the last check, or "". The argument complete is false if the check was interrupted.
 func sinceLastCheck(settings checkSettings, r result.Result, complete bool) string {
-	past := historyOf(settings, r.Track, r.Dialect)
+	past := historyOf(settings, r)
 	before := past.Load()
 	var notRun []string
 	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
@@ -166,10 +164,13 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 	return since
 }
 
-func historyOf(settings checkSettings, track, dialect string) program.History {
+// historyOf returns the history of the program's main file, which is the same whether the user names that file or its folder.
+func historyOf(settings checkSettings, r result.Result) program.History {
 	// The key of the default dialect is just the track's id. For any other dialect, its name is appended.
-	key := track + strings.TrimPrefix(dialect, reference.Handout)
-	return program.HistoryOf(settings.program, key, settings.config.Suites.Cases)
+	key := r.Track + strings.TrimPrefix(r.Dialect, reference.Handout)
+	history := program.HistoryOf(program.MainFile(settings.program, r), key, settings.config.Suites.Cases)
+	history.TakeOver(program.HistoryOf(settings.program, key, settings.config.Suites.Cases))
+	return history
 }
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed

@@ -117,7 +117,7 @@ func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) subm
 	// With OtherCommands, a program whose source has commands of another track is tried on that track even if it passes
 	// cases here. That is not wanted if the track was chosen explicitly.
 	if namesTrack(ctx, s.config) {
-		g.OtherCommands = nil
+		g.OtherCommands, g.TrackIsChosen = nil, true
 	}
 	return g
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/grader/report"
 )
 
 // watch checks a program each time it is saved. An interrupt is the normal way to stop, so
@@ -26,7 +27,7 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 			defer close(changed)
 			watchErr, watching = <-saved // an interrupt closes the channel, which makes watching false
 		}()
-		checkErr := c.checkOnce(ctx, settings, changed)
+		graded, checkErr := c.checkOnce(ctx, settings, changed)
 		if ctx.Err() != nil {
 			return checkErr
 		}
@@ -35,7 +36,7 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 		}
 		// With --watch, the report leaves room for this line at the end of its summary, so that the line does not push the
 		// summary off the screen.
-		fmt.Fprintf(c.stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", program.Name(settings.program))
+		fmt.Fprintf(c.stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", report.Visible(program.Name(program.MainFile(settings.program, graded))))
 		if <-changed; ctx.Err() != nil {
 			return checkErr
 		}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"fmt"
 	"io"
 	"slices"
 	"strings"
@@ -25,7 +26,7 @@ func (c *console) explainCommand() *cli.Command {
 		Name:      "explain",
 		Usage:     "explain a stage, a mistake, or each reply to a trace",
 		ArgsUsage: "[NAME]",
-		Description: "NAME is a stage, a mistake, a case, a test of the course or a trace file; without it, a " +
+		Description: "NAME is a stage, a rule, a mistake, a case, a test of the course or a trace file; without it, a " +
 			"trace is read from standard input. For a stage, prints its rule and explains one of its " +
 			"cases. For each command of a trace, shows which rules apply, with the numbers filled in, " +
 			"and the correct reply.\n\n" +
@@ -51,7 +52,7 @@ func (c *console) explain(ctx *cli.Context) error {
 	}
 	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
 	if ctx.NArg() == 1 && name != "" && name != "-" && !isFile(traceFile(name)) {
-		err = explainName(ctx, out, cfg, track, name)
+		err = explainName(ctx, out, cfg, track, strings.TrimSuffix(name, "?")) // the class page marks a likely mistake with "?"
 	} else {
 		err = c.readTrace(ctx, cfg, func(trace *traceStream) error {
 			explainer := display.NewExplainer(out, trace.track.Model, trace.header)
@@ -124,7 +125,24 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io
 	if _, err := fullTrack.ParseMutations(name); err == nil {
 		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
 	}
+	for _, rule := range rulesOf(track) {
+		if rule.ID != name {
+			continue
+		}
+		return func(out io.Writer) error {
+			fmt.Fprintln(out, report.Wrapped(rule.ID+": "+rule.Text+". This rule belongs to the following stage.", ""))
+			return findExplanation(ctx, track, rule.Stage)(out)
+		}
+	}
 	return nil
+}
+
+// rulesOf returns the rules whose ids appear in reports.
+func rulesOf(track *gen.Exercise) []gen.Rule {
+	if track.Judge == nil {
+		return nil
+	}
+	return slices.Concat(track.Judge.Rules, track.Judge.EditedRules)
 }
 
 func explainableNames(track *cases.Track) []string {

@@ -62,6 +62,7 @@ func flagsToRecord(ctx *cli.Context) map[string]string {
 // writeExport writes the files of an assignment. It then says what has changed, how the points are divided, and what to do next.
 func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string) error {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	lastFlags := d.LastFlags()
 	changes, err := d.Write(files, flagsToRecord(ctx), ctx.Bool("update"))
 	if err != nil {
 		return err
@@ -70,6 +71,9 @@ func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment
 	fmt.Fprintln(c.stderr, assignment.PointsLine())
 	isUpdate := ctx.Bool("update") && !changes.WasNew
 	display.ExportChanges(c.stderr, changes, isUpdate)
+	if isUpdate {
+		c.printNotes(updateNotes(ctx, d, lastFlags))
+	}
 	place, changed := d.Path, slices.Concat(changes.Added, changes.Replaced, changes.Removed)
 	if export.IsRepository(d.Path) && d.IsTemplate() {
 		place = "the repository " + d.Path
@@ -88,6 +92,22 @@ func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment
 		fmt.Fprintf(c.stderr, "Updated %s, for %s; %s.\n", place, assignment, next)
 	}
 	return nil
+}
+
+// updateNotes names what an update has not carried over from the earlier export, whose flags are nil if they are unknown.
+func updateNotes(ctx *cli.Context, d export.Destination, lastFlags map[string]string) (notes []string) {
+	for _, name := range slices.Sorted(maps.Keys(lastFlags)) {
+		if !ctx.IsSet(name) {
+			notes = append(notes, fmt.Sprintf("the earlier export had --%s, and this one has not; to keep it, update again with that flag.", report.Visible(name)))
+		}
+	}
+	if lastFlags == nil {
+		notes = append(notes, "the earlier export did not record its flags; give them again, or they get their default values.")
+	}
+	if d.IsInStudentsFolder() {
+		notes = append(notes, "this command does not look at README.md; isrgrade export student --update does.")
+	}
+	return notes
 }
 
 // secrecyNotes warns of the ways in which students could get the hidden cases.

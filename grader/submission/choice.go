@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/intake"
@@ -22,6 +23,10 @@ func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, c
 	}
 	if r.HiddenCases == 0 || r.Score == r.MaxScore {
 		choice.Alternatives = nil
+	}
+	if r.Score == 0 || r.Starter { // the student may have gone on working in the folder of the last exercise
+		const maxTried = 4
+		choice.Alternatives = slices.Concat(choice.Alternatives, p.passedOver[:min(len(p.passedOver), maxTried)])
 	}
 	for _, alternative := range choice.Alternatives {
 		measured, err := p.measure(ctx, alternative)

@@ -50,6 +50,7 @@ func (p *pipeline) passOverOtherExercises() {
 		}
 		note := fmt.Sprintf("%s is for the exercise %s, so the programs that belong to it were passed over.", found.File, found.Track)
 		p.staged.Notes = lists.AppendNew(slices.Clip(p.staged.Notes), note)
+		p.passedOver = append(p.passedOver, c)
 		return true
 	})
 }

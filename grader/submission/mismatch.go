@@ -95,7 +95,9 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		return found, err
 	case len(r.Notes) == 0: // a note would mean that the program is already known to use this track's other dialect
 		other, err := g.otherTrackOf(ctx, runners, program, nil)
-		if other != nil {
+		if other != nil && g.TrackIsChosen && r.Step != nil && len(extraCommands(other.Suite.Model(), g.Suite.Model())) == 0 {
+			found.notes = append(found.notes, "So far, the program answers the commands of the track "+other.ID+", which this one extends.")
+		} else if other != nil {
 			found = other.mismatch(other.Hint, found.notes)
 		}
 		return found, err

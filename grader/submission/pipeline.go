@@ -12,6 +12,7 @@ import (
 type pipeline struct {
 	builder
 	staged         intake.Staged
+	passedOver     []intake.Candidate // the programs in folders for other exercises
 	progress       func()
 	folderSettings map[string]*result.FolderSettings // by folder; see [pipeline.settingsOf]
 }

@@ -29,7 +29,7 @@ type Grader struct {
 	Whole *grader.Suite
 
 	// A failing program may have been written for another track or another dialect (a format of input and
-	// output). The next three fields supply those alternatives. They are functions because loading is slow
+	// output). The next functions supply those alternatives. They are functions because loading is slow
 	// and seldom needed. Each may be nil.
 
 	// Elsewhere returns the other tracks, on which a program is tried in case it was written for one of them.
@@ -37,6 +37,9 @@ type Grader struct {
 	// OtherCommands returns the commands that only other tracks have. A program whose source
 	// contains one is tried on those tracks even if it passes some or all cases.
 	OtherCommands func() []string
+	// TrackIsChosen is set if the user has named the track. A program for a track that this one extends is then unfinished,
+	// rather than written for another exercise.
+	TrackIsChosen bool
 	// OtherDialect returns the dialect to try if a program passes nothing.
 	OtherDialect func() (OtherDialect, error)
 

@@ -17,6 +17,7 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/programs"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -73,6 +74,9 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		prepared, err := p.prepareCommand(ctx, submission.Command)
 		check := course.ExamineCommand(submission.Command, p.Local)
 		prepared.InCourse, prepared.Risks = check.InCourse, check.Risks(nil)
+		if p.Local && !check.InCourse {
+			prepared.Notes = append(prepared.Notes, libraryNote(refs.Anywhere, submission.Command...)...)
+		}
 		return Compiled{common: prepared, err: err}
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
@@ -177,6 +181,9 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 			check.ConfirmOtherFiles(r, func(main string) bool { return p.buildsAlone(ctx, main, r) })
 		}
 		c.common.InCourse, c.common.Risks, c.common.SHA256 = check.InCourse, check.Risks(c.common.Risks), digest
+		if p.Local && !check.InCourse && len(r.Sources) > 0 {
+			c.common.Notes = append(c.common.Notes, libraryNote(w.Src, filepath.Join(w.ProgramDir, r.Sources[0]))...)
+		}
 	}
 	// Errors from removing the build folder or its cache are ignored below, because they do not change the result.
 	if err != nil {

@@ -109,7 +109,7 @@ func (x *Exercise) brokenRule(judged gen.Rule, step judgedStep) result.Rule {
 	example := newCounterexample(step.run, result.Reduced)
 	example.Actual = linesUpTo(step.run.Lines[step.Line-step.Reply:], len(step.run.Expected)) // other lines may precede the replies
 	example.Line, example.Command, example.Field = step.Reply+1, CommandText(step.run, step.Reply), x.exercise.Word(judged.Field)
-	example.Difference = step.run.DifferenceAt(step.Reply, step.Line)
+	example.Difference = step.run.DifferenceAt(step.Reply, step.Line, example.Field)
 	return result.Rule{
 		ID: judged.ID, State: result.RuleBroken, Text: x.translate(judged.Text),
 		Stage: step.Stage, Observed: x.translate(step.Broken), Counterexample: example,

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -61,9 +62,12 @@ func (p *pass) isWrong() bool {
 }
 
 // hasUsableFailures reports whether the program's failures can serve as evidence of which rules it gets wrong. They cannot with
-// --fail-fast, which leaves too few of them. Nor can they if the program times out or mishandles an absent header line, which
-// the student must fix first.
+// --fail-fast, which leaves too few of them. Nor can they if the program times out, mishandles an absent header line or
+// prints all replies on one line, which the student must fix first.
 func (p *pass) hasUsableFailures() bool {
+	if fault := p.Scored.IOError; fault != nil && fault.ID == hints.NoLineEnds {
+		return false
+	}
 	return p.isWrong() && !p.FailFast && !slices.ContainsFunc(p.probeRuns, trial.TimedOut) && p.absentHeader == nil
 }
 

@@ -52,7 +52,7 @@ func (p *pass) withoutReplies(ctx context.Context, full *result.Counterexample, 
 		if n := len(run.Expected); len(run.Lines) == n && run.Lines[n-1] == printed {
 			trace, example = smaller, newCounterexample(&run, result.Reduced)
 			example.Line, example.Command, example.Field = n, full.Command, full.Field
-			example.Difference = run.DifferenceAt(n-1, n-1)
+			example.Difference = run.DifferenceAt(n-1, n-1, example.Field)
 		}
 	}
 	return example, nil

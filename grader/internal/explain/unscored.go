@@ -14,7 +14,7 @@ import (
 
 var unscored = &analysis{
 	name: "unscored traces",
-	doc:  "runs long traces with unusual ids, and reduces one that the program fails",
+	doc:  "runs long traces with unusual ids and traces with long lines, and reduces one that the program fails",
 	when: func(p *pass) bool { return p.passed() && p.coversAllRules() },
 	run: func(ctx context.Context, p *pass) error {
 		p.Tell("trying further traces")
@@ -103,6 +103,13 @@ func (p *pass) tryUnscored(ctx context.Context, scored []trial.Run) error {
 	all, err := p.Unscored()
 	if err != nil {
 		return err
+	}
+	wide, err := stored.Wide.Traces(&p.exercise.Track)
+	if err != nil {
+		return err
+	}
+	for _, trace := range trial.Filter(wide, p.exercise.Open.Fair) {
+		all = append(slices.Clip(all), newExperimentCase(trace, trial.Visible))
 	}
 	// Some of these traces list the replicas out of order. A program may then print ids in ascending order or in that of the
 	// header, but a strict comparison would accept only one of the two.

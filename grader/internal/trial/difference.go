@@ -16,13 +16,14 @@ func (r *Run) Difference() *result.Difference {
 	if r.Verdict != result.WrongAnswer || r.FirstDiff == nil {
 		return nil
 	}
-	return r.DifferenceAt(r.FirstDiff.Line, r.FirstDiff.Line)
+	return r.DifferenceAt(r.FirstDiff.Line, r.FirstDiff.Line, "")
 }
 
 // DifferenceAt describes how the outputs differ, starting at r.Expected[expected] and r.Lines[printed]. It aligns the lines
 // from there on, to tell a missing, extra or reordered line from a wrong value. It returns nil if the two starting lines are
-// the same once they are normalized.
-func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
+// the same once they are normalized. If several fields are wrong, it describes the given one, which is named as in the dialect
+// and may be "".
+func (r *Run) DifferenceAt(expected, printed int, field string) *result.Difference {
 	format := replyFormat{r.Trace.Model, r.Trace.Config.Brokers}
 	want := format.outputLines(r.Expected[expected:], r.Expected[expected:])
 	got := format.outputLines(r.NormalizedLines[printed:], r.Lines[printed:])
@@ -47,7 +48,7 @@ func (r *Run) DifferenceAt(expected, printed int) *result.Difference {
 		count := outOfOrder(want, got)
 		want, got = want[:min(count, len(want))], got[:min(count, len(got))]
 	default:
-		what = format.describeValues(want[0], got[0])
+		what = format.describeValues(want[0], got[0], field)
 		want, got = want[:1], got[:1]
 	}
 	d.Step, d.Text = command+1, r.when(command, slices.Concat(want, got)[0])+what
@@ -177,16 +178,34 @@ func (f replyFormat) nameOf(line outputLine) string {
 	return "the line " + strings.Replace(name, " ", "=", 1)
 }
 
+// valueToDescribe returns the position of the wrong value that says most about the fault. That is the field with the preferred
+// name if it is wrong, and otherwise the one from which the others follow. A reply lists a cause before its effects, except
+// that the HW comes before the lists from which it is computed, such as the ISR.
+func (f replyFormat) valueToDescribe(want, got outputLine, preferred string) int {
+	wrong, values := wrongValues(want, got), want.reply.Values
+	cause := wrong[0]
+	for _, i := range wrong {
+		if preferred != "" && f.model.Word(values[i].Name) == preferred {
+			return i
+		}
+		isList := values[i].Arg != nil && (values[i].Arg.Kind == reference.Brokers || values[i].Arg.Kind == reference.Custom)
+		if isList && values[cause].Name == reference.LabelHW {
+			cause = i
+		}
+	}
+	return cause
+}
+
 // describeValues says how the printed line got differs from want, the expected line with which it was aligned.
-func (f replyFormat) describeValues(want, got outputLine) string {
+func (f replyFormat) describeValues(want, got outputLine, preferred string) string {
 	if want.reply == nil || got.reply == nil {
 		return f.nameOf(want) + " has the wrong form"
 	}
 	if want.reply.Shape != got.reply.Shape || len(wrongValues(want, got)) == 0 {
 		return f.nameOf(want) + " is wrong"
 	}
-	wrong := wrongValues(want, got)
-	right, printed := want.reply.Values[wrong[0]], got.reply.Values[wrong[0]]
+	at := f.valueToDescribe(want, got, preferred)
+	right, printed := want.reply.Values[at], got.reply.Values[at]
 	field := f.model.Word(right.Name)
 	switch {
 	case right.Arg == nil:

@@ -72,6 +72,23 @@ func TestAFieldWithoutAValueIsCalledBlank(t *testing.T) {
 	}
 }
 
+func TestOfSeveralWrongFieldsTheCauseIsNamed(t *testing.T) {
+	track, _ := tracks.Find("isr")
+	trace, err := track.Parse("trace", []byte("LAG_MAX 9\nMIN_ISR 2\nREPLICAS 5 6\nt=0 APPEND 4\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for field, line := range map[string]string{
+		"LEO": "t=0 LEO=5 HW=5 ISR=5 WRITES=OK",
+		"ISR": "t=0 LEO=4 HW=4 ISR=5 WRITES=NOT_ENOUGH_REPLICAS",
+		"HW":  "t=0 LEO=4 HW=4 ISR=5,6 WRITES=NOT_ENOUGH_REPLICAS",
+	} {
+		if got := differenceOf(NewCase(cases.Case{Trace: trace}), line); !strings.Contains(got.Text, field+" has the wrong value") {
+			t.Errorf("%s: got %q, want a sentence on %s", line, got.Text, field)
+		}
+	}
+}
+
 func TestALineThatIsPrintedWithOtherValuesIsNotCalledMissing(t *testing.T) {
 	track, _ := tracks.Find("produce")
 	trace, err := track.Parse("trace", []byte(`LAG_MAX 200

@@ -109,8 +109,13 @@ func (d Destination) has(kind Kind) bool {
 
 // IsTemplate reports whether the export is added to a folder with other files: a Git repository or, for a workflow, a students' folder.
 func (d Destination) IsTemplate() bool {
+	return d.Kind.sharesFolder() && IsRepository(d.Path) || d.IsInStudentsFolder()
+}
+
+// IsInStudentsFolder reports whether the export is a workflow, and "export student" has written to the same folder.
+func (d Destination) IsInStudentsFolder() bool {
 	_, isStudents := d.record.Flags["student"]
-	return d.Kind.sharesFolder() && IsRepository(d.Path) || d.Kind == "github" && isStudents
+	return d.Kind == "github" && isStudents
 }
 
 // LastFlags returns the flags that [Destination.Write] was given for the earlier export.

@@ -2,6 +2,7 @@ package export
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"text/template"
 
@@ -69,5 +70,5 @@ func (s StudentFolder) readme() ([]byte, error) {
 		return nil, err
 	}
 	exercise, err := handout.Markdown(s.Public.Track())
-	return append(text.Bytes(), exercise...), err
+	return append(text.Bytes(), handout.ForFolder(exercise, cmp.Or(s.Starter.Name, "leader.py"))...), err
 }

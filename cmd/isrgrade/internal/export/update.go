@@ -85,7 +85,10 @@ func (d Destination) plan(file File, changes *Changes) bool {
 	next := recordedFile{cmp.Or(file.owner, last.Owner, d.Kind), digest(file.Data)}
 	switch {
 	case exists && digest(present) == next.SHA256:
-		d.record.Files[file.Name] = next
+		// A case that the export did not write may be the instructor's original, which a later update must not remove.
+		if CaseFolder(file.Name) == "" {
+			d.record.Files[file.Name] = next
+		}
 		return false
 	case !exists && !(isRecorded && next.Owner == starterOwner):
 		changes.Added = append(changes.Added, file.Name)

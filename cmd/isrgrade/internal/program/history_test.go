@@ -76,3 +76,15 @@ func TestADamagedHistoryCountsAsEmpty(t *testing.T) {
 		t.Errorf("loaded %v without a file", known)
 	}
 }
+
+func TestAHistoryTakesOverThatOfItsFolder(t *testing.T) {
+	dir := t.TempDir()
+	folder, file := History(filepath.Join(dir, "folder")), History(filepath.Join(dir, "file"))
+	folder.Save(map[string]bool{}, result.Result{Cases: []result.CaseResult{{Name: "a", Verdict: result.Accepted}}}, nil, nil)
+	folder.SaveFirstFinding(result.FirstFinding{Heading: "first"})
+	file.TakeOver(folder)
+	file.TakeOver(file)
+	if !file.Load()["a"] || file.FirstFinding().Heading != "first" {
+		t.Errorf("got %v and %+v", file.Load(), file.FirstFinding())
+	}
+}

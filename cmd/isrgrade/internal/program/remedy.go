@@ -27,6 +27,9 @@ var remedies = map[string]string{
 
 // remedyFor returns advice for checking a file of this type, or "".
 func remedyFor(path string) string {
+	if beside := javaProgramsBeside(path); len(beside) > 0 {
+		return "add a main method, or check the file that has one: isrgrade check " + report.ShellWord(filepath.Join(filepath.Dir(path), beside[0].Name))
+	}
 	extension := filepath.Ext(path)
 	stem := strings.TrimSuffix(path, extension)
 	return strings.NewReplacer(

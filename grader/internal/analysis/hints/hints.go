@@ -73,7 +73,7 @@ func detectors(folder string) []detector {
 		{id: NoOutput, title: "the program prints nothing", detect: unless(source.opensSecondReader, unless(source.waitsForClose, unless(repliesOnStderr, nothingPrinted))), disproved: printsSomething},
 		{id: "crash", title: "a crash", detect: quotedError, deferrable: true, quotesError: true},
 		{id: "unfinished-line", title: "output that ends inside a line", detect: endsInsideLine, deferrable: true},
-		{id: "no-line-ends", title: "the missing newline after each reply", detect: noLineEnds, disproved: printsSeveralLines},
+		{id: NoLineEnds, title: "the missing newline after each reply", detect: noLineEnds, disproved: printsSeveralLines},
 		{id: "last-command-twice", title: "the last reply is printed twice", detect: lastCommandTwice, disproved: answersLastOnce},
 		{id: "extra-first-line", title: "one extra line before the first reply", detect: extraFirstLine, disproved: printsAllLines},
 		{id: "not-a-value", title: "NaN, undefined or null in a reply", detect: notAValue, deferrable: true},
@@ -82,10 +82,15 @@ func detectors(folder string) []detector {
 		{id: "missing-field", title: "a missing field in a reply", detect: missingField},
 		{id: "malformed-reply", title: "a line that is not a well-formed reply", detect: unless(noLineEnds, malformedLine), disproved: showsCauseOfFlaw, deferrable: true},
 		{id: "repeated-broker", title: "a broker that is listed twice", detect: repeatsBroker, deferrable: true},
-		{id: "last-line-missing", title: "the missing last reply", detect: lacksLastLine, disproved: answersLastCommand},
+		{id: "last-line-missing", title: "the missing last reply", detect: lacksLastLine, disproved: func(r *trial.Run) bool {
+			return answersLastCommand(r) || lacksEarlierLines(r)
+		}},
 		{id: "only-first-reply", title: "stopping after the first reply", detect: unless(noLineEnds, stopsAfterFirstReply), disproved: printsSeveralLines},
 	}
 }
+
+// NoLineEnds is the id of the error of printing all replies on one line.
+const NoLineEnds = "no-line-ends"
 
 // Fault is a hint with the id and the title of the error that it describes.
 type Fault struct{ ID, Title, Hint string }

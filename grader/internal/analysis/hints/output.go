@@ -185,6 +185,12 @@ func lacksLastLine(r *trial.Run) (string, bool) {
 	return "all lines are right but the last one is missing", true
 }
 
+// lacksEarlierLines reports whether a run lacks more lines than those of its last command with a reply.
+func lacksEarlierLines(r *trial.Run) bool {
+	printed, last := len(r.NormalizedLines), len(r.Expected)-1
+	return r.Verdict == result.WrongAnswer && r.Trace != nil && printed < last && r.CommandOf(printed) < r.CommandOf(last)
+}
+
 func extraFirstLine(r *trial.Run) (string, bool) {
 	isExtra := r.Verdict == result.WrongAnswer && len(r.Expected) > 1 && len(r.Replies) == len(r.Expected)+1 && slices.Equal(r.NormalizedLines[1:], r.Expected)
 	return "every line is right, but one more comes first; the program must print " + requiredOutput(r), isExtra

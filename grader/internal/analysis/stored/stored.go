@@ -28,6 +28,9 @@ const (
 	Long Pool = "long"
 	// Rare holds short traces that distinguish the hypotheses that Long does not.
 	Rare Pool = "rare"
+	// Wide holds traces with the longest input and output lines that a track's handout allows. Unlike the other pools, it
+	// is not generated.
+	Wide Pool = "wide"
 )
 
 // File returns the path of a track's pool, relative to this package.

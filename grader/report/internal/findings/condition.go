@@ -55,22 +55,22 @@ func causeHint(c *result.Condition) []string {
 
 // conditionFirst reorders the findings when all[at] states a condition that covers every failure, such as "goes wrong only
 // when a broker id is large". That finding moves to the front, but stays behind leading findings about a failure of the
-// grader, flaky output, a crash or an I/O error. Unless the report is detailed, it also absorbs findings of broken rules, as
-// a list of Items. It absorbs only the rules that concern the same field of the reply as the first one, because a rule about
-// another field would read like a consequence of the first.
+// grader, flaky output, a crash or an I/O error. A broken rule tells the student more than a condition, so the first one
+// gives the finding its title and example. Unless the report is detailed, further broken rules become its Items, but only those
+// that concern the same field of the reply: a rule about another field would read like a consequence of the first.
 func (b builder) conditionFirst(all []Finding, at int) []Finding {
-	condition, field := all[at], ""
+	condition, field, hasRule := all[at], "", false
 	all = slices.Delete(all, at, at+1)
 	for _, rule := range b.BrokenRules() {
 		at, ruleField := indexOf(all, rule.Key()), cmp.Or(rule.Counterexample, &result.Counterexample{}).Field
-		if at < 0 || b.detailed || len(condition.Items) > 0 && ruleField != field {
+		if at < 0 || hasRule && (b.detailed || ruleField != field) {
 			continue
 		}
-		if len(condition.Items) == 0 && all[at].Example != nil {
-			condition.Example, condition.keys = all[at].Example, slices.Insert(condition.keys, 0, rule.Key())
+		if hasRule {
+			condition.Items, condition.keys = append(condition.Items, all[at].Heading()), append(condition.keys, all[at].keys...)
+		} else {
+			condition, field, hasRule = underRule(condition, all[at]), ruleField, true
 		}
-		condition.Text, field = causeHint(b.FailsWhen), ruleField
-		condition.Items, condition.keys = append(condition.Items, all[at].Heading()), append(condition.keys, all[at].keys...)
 		all = slices.Delete(all, at, at+1)
 	}
 	first := 0
@@ -81,4 +81,12 @@ func (b builder) conditionFirst(all []Finding, at int) []Finding {
 		condition.Example = all[first].Example
 	}
 	return slices.Insert(all, first, condition)
+}
+
+// underRule returns the finding of a broken rule, with that of a condition added to its text.
+func underRule(condition, rule Finding) Finding {
+	rule.Text = slices.Concat(rule.Text, []string{capitalized(condition.Title) + "."}, condition.Text)
+	rule.Example = cmp.Or(rule.Example, condition.Example)
+	rule.keys, rule.stage = slices.Concat(rule.keys, condition.keys), condition.stage
+	return rule
 }

@@ -79,11 +79,11 @@ func TestALikelyMistakeIsOneFinding(t *testing.T) {
 	wantHeadings(t, r, false, "(a)", "(c)")
 }
 
-func TestAConditionLeadsAndKeepsTheRules(t *testing.T) {
+func TestABrokenRuleLeadsAndKeepsTheCondition(t *testing.T) {
 	r := withRules("a", "b")
 	r.FailsWhen = &result.Condition{Text: "an id is 0"}
-	if first := wantHeadings(t, r, false, "only when an id is 0")[0]; len(first.Items) != 2 || first.Example == nil {
-		t.Errorf("got %+v, want a trace and both rules", first)
+	if first := wantHeadings(t, r, false, "(a)")[0]; len(first.Items) != 1 || first.Example == nil || !slices.Contains(first.Text, "Your program goes wrong only when an id is 0.") {
+		t.Errorf("got %+v, want a trace, the condition and the other rule", first)
 	}
 }
 
@@ -93,8 +93,8 @@ func TestARuleOnAnotherFieldIsNotListedUnderACondition(t *testing.T) {
 	for i, field := range []string{"ISR", "WRITES", "ISR"} {
 		r.Rules[i].Counterexample.Field = field
 	}
-	first := wantHeadings(t, r, false, "only when an id is 0", "(b)")[0]
-	if want := []string{"Your program broke a (a)", "Your program broke c (c)"}; !slices.Equal(first.Items, want) {
+	first := wantHeadings(t, r, false, "(a)", "(b)")[0]
+	if want := []string{"Your program broke c (c)"}; !slices.Equal(first.Items, want) {
 		t.Errorf("the condition lists %q, want %q", first.Items, want)
 	}
 }

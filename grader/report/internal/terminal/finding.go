@@ -32,8 +32,30 @@ func (p *printer) body() {
 	} else if slices.ContainsFunc(listed, hasExample) {
 		p.line("  To see the input: %s", p.verboseCommand())
 	}
+	endOfFindings := p.Len()
 	p.failedCases(full)
 	p.paragraphs(p.report.Remarks)
+	if p.options.Verbose && strings.Count(p.String()[endOfFindings:], "\n") > maxSummaryLines {
+		p.furtherInputs()
+	}
+}
+
+// furtherInputs repeats the findings that a short report lists without their inputs. That report sends the student to
+// --verbose for them, where the failed cases have pushed them off the screen.
+func (p *printer) furtherInputs() {
+	short := &printer{result: p.result, report: findings.Of(p.result, false /* detailed */), width: p.width, detail: details[len(details)-1]}
+	further := short.report.Findings[len(short.inFull()):]
+	if len(further) == 0 {
+		return
+	}
+	short.title("The further findings again, the most important last")
+	for _, finding := range slices.Backward(further) {
+		short.title("%s", wording.Visible(finding.Heading()))
+		if finding.Example != nil {
+			short.example(finding.Example, finding.Difference())
+		}
+	}
+	p.WriteString(short.String())
 }
 
 // inFull returns the findings that the report writes in full, with their examples: all of them if it is verbose, and

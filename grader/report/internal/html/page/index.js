@@ -36,7 +36,8 @@ document.addEventListener("DOMContentLoaded", () => {
     body.append(...next);
     drawn = end;
     more.hidden = drawn >= size;
-    found.textContent = size === total ? `${total} submissions` : `${size} of ${total} submissions`;
+    const count = total === 1 ? "1 submission" : `${total} submissions`;
+    found.textContent = size === total ? count : `${size} of ${count}`;
   }
 
   function redraw() {

@@ -1,0 +1,65 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/starter"
+	"isrgrade/internal/tier"
+)
+
+var (
+	// readmeCommand matches an indented command, without its comment, or a command in a sentence.
+	readmeCommand = regexp.MustCompile("(?m)^    (isrgrade(?: \\S+)+)|`((?:isrgrade|cc|c\\+\\+|rustc) [^`]+)`")
+	readmeTrace   = regexp.MustCompile("(?s)```trace\n(.*?)```")
+)
+
+func TestIntegrationEveryCommandOfTheStudentsReadmeWorks(t *testing.T) {
+	tier.Integration(t)
+	for _, track := range tracks.IDs() {
+		for _, language := range []string{"", "c"} {
+			t.Run(track+"/"+language, func(t *testing.T) { followReadme(t, track, language) })
+		}
+	}
+}
+
+func TestEvalTheStudentsReadmeWorksInEveryLanguage(t *testing.T) {
+	tier.Eval(t)
+	for _, language := range starter.Languages() {
+		t.Run(language, func(t *testing.T) { followReadme(t, tracks.Default, language) })
+	}
+}
+
+func followReadme(t *testing.T, track, language string) {
+	t.Parallel()
+	dir := t.TempDir()
+	if language != "" {
+		language = "--language " + language
+	}
+	runCommand(t, dir, "isrgrade export student --track "+track+" "+language+" work")
+	dir = filepath.Join(dir, "work")
+	text, err := os.ReadFile(filepath.Join(dir, "README.md"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	writeFile(t, dir, "trace.txt", string(readmeTrace.FindSubmatch(text)[1]))
+	// NAME is a placeholder, a check with --watch does not end, and a starter need not fail a whole exam.
+	runnable := strings.NewReplacer("NAME", "exactly-lag-max", " --watch", "", "--exam", "--exam --fail-fast", "\n", " ")
+	isDone := map[string]bool{}
+	for _, match := range readmeCommand.FindAllStringSubmatch(string(text), -1) {
+		line := runnable.Replace(match[1] + match[2])
+		if !strings.HasPrefix(line, "isrgrade check") {
+			runCommand(t, dir, line+" || exit 2") // only a check may report failures
+		} else if !isDone[line] {
+			runCommand(t, dir, "ISRGRADE_LOCATE_TIME=10ms "+line)
+		}
+		isDone[line] = true
+	}
+	if len(isDone) < 6 {
+		t.Errorf("found only the commands %v", isDone)
+	}
+}

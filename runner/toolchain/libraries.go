@@ -1,0 +1,51 @@
+package toolchain
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/lists"
+	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/refs"
+)
+
+// libraryNote returns a note that names the libraries that the given files load, or nil. An interpreter finds the libraries
+// that a student has installed, so the program works at home but not where it is graded. The argument boundary is as for
+// [refs.Referenced].
+func libraryNote(boundary string, files ...string) []string {
+	var names []string
+	for _, file := range files {
+		if main, err := filepath.Abs(file); err == nil {
+			names = lists.AppendNew(names, librariesOf(main, boundary)...)
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+	return []string{"The program loads " + failure.QuoteList(names) + ", which the grader may lack; the program may then get no points. " +
+		"Use only the standard library and your own files, unless your instructor allows more."}
+}
+
+// librariesOf returns the modules that a script and the files that it uses load, without the standard ones and its own.
+func librariesOf(main, boundary string) []string {
+	var loaded, own []string
+	for _, file := range refs.Referenced(main, boundary).Paths {
+		name, err := filepath.Rel(filepath.Dir(main), file)
+		parts := strings.Split(filepath.ToSlash(strings.TrimSuffix(name, filepath.Ext(name))), "/")
+		if err != nil || slices.Contains(parts, "node_modules") || slices.Contains(parts, "site-packages") {
+			continue
+		}
+		l := lang.OfSource(file)
+		if l.CourseID == "python" { // a module can be imported by the name of a package that the main file is in
+			own = append(own, parts...)
+			own = append(own, filepath.Base(filepath.Dir(file)))
+		}
+		if l.CourseID == "python" || l.References.UsesNodeModules {
+			loaded = append(loaded, l.Libraries(l.WithoutComments(fileinfo.TextOf(file)))...)
+		}
+	}
+	return slices.DeleteFunc(loaded, func(name string) bool { return slices.Contains(own, name) })
+}
