@@ -119,8 +119,8 @@ eval-mutants: ## small changes of right programs that are wrong, and yet pass ev
 eval-programs: ## the example programs in every language, and large or random classes
 	$(EVAL) -skip '^TestEvalRelease' $$(go list ./... | grep -vxF "$$(go list $(DIAGNOSIS) $(CASES))")
 
-eval-locate: build ## how often check finds the line and the variable of a planted fault
-	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((16 * $(SCALE))) locations
+eval-locate: build ## how often check finds the line of a planted fault, in each language
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) locations
 
 eval-audit: build ## check each claim in the reports of faulty programs by running it
 	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims

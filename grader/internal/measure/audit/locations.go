@@ -94,7 +94,7 @@ func printLocationTable(all []locationJudgement) {
 	}
 	correct := where(all, locationJudgement.isCorrect)
 	faulty := where(all, func(j locationJudgement) bool { return !j.isCorrect() })
-	withVariable := where(faulty, locationJudgement.canJudgeVariable)
+	withVariable := where(faulty, func(j locationJudgement) bool { return j.canJudgeVariable() && (j.replayed || len(j.variables) > 0) })
 	isWrong := func(j locationJudgement) bool { return j.variableIsWrong }
 
 	fmt.Println()
