@@ -86,6 +86,10 @@ integration-wine: ## check programs with the Windows builds of their tools under
 	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"
 	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade
 
+.PHONY: image-check
+image-check: ## build deploy/Dockerfile with docker or podman, and grade each language in it
+	.ci/image-check
+
 race: ## run the quick tests of the concurrent packages under the race detector
 	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
 

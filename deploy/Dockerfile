@@ -8,7 +8,7 @@ ARG COMMIT=
 RUN make install PREFIX=/usr/local COMMIT="$COMMIT"
 
 FROM debian:trixie-slim
-ARG PACKAGES="python3 nodejs default-jdk-headless gcc g++ libc6-dev make cmake"
+ARG PACKAGES="python3 nodejs default-jdk-headless gcc g++ libc6-dev rustc cargo make cmake"
 RUN apt-get update \
  && apt-get install -y --no-install-recommends $PACKAGES \
  && rm -rf /var/lib/apt/lists/* \

@@ -9,7 +9,11 @@ spec:
   completionMode: Indexed
   completions: 4 # pods; the same number stands in JOB_COMPLETIONS
   parallelism: 4
-  backoffLimit: 8 # a pod that is evicted goes on where it was
+  backoffLimitPerIndex: 2 # a shard that keeps failing does not end the others
+  podFailurePolicy:
+    rules:
+      - action: Ignore # a pod that is evicted goes on where it was
+        onPodConditions: [{type: DisruptionTarget}]
   template:
     spec:
       restartPolicy: Never
@@ -43,6 +47,7 @@ spec:
               value: /tmp # caches of compilers
           securityContext:
             allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
             capabilities:
               drop: [ALL]
           resources:

@@ -1,7 +1,7 @@
 #!/bin/bash
 # Grades a class as a Slurm job array, one shard a task:
 #
-#     sbatch --array=0-3 slurm-array.sh CLASS OUT --config grading.yaml [FLAG...]
+#     sbatch --wait --array=0-3 slurm-array.sh CLASS OUT --config grading.yaml [FLAG...]
 #
 # CLASS is the folder with the submissions, OUT a folder that all nodes share; the
 # flags are those of `isrgrade batch`, which reads grading.yaml only if --config
@@ -21,6 +21,13 @@ class=${1:?the folder with the submissions}
 out=${2:?the folder for the shards}
 shift 2
 
+refuse() {
+	echo "slurm-array.sh: $1" >&2
+	exit 2
+}
+
+[ -n "${SLURM_ARRAY_TASK_ID:-}" ] || refuse "this job is not an array; give sbatch one task for each shard, as in --array=0-3"
+
 # Slurm runs a copy of this script elsewhere: isrgrade must be on PATH, or named.
 grader=${ISRGRADE:-isrgrade}
 
@@ -35,8 +42,13 @@ if [ "$count" -gt 1 ] && [ "${SLURM_ARRAY_TASK_MAX:-$last}" -eq "$last" ] && [ !
 	mv "$shape.$SLURM_ARRAY_TASK_ID" "$shape"
 fi
 if [ -e "$shape" ]; then
-	read -r SLURM_ARRAY_TASK_MIN SLURM_ARRAY_TASK_STEP SLURM_ARRAY_TASK_COUNT <"$shape"
-	export SLURM_ARRAY_TASK_MIN SLURM_ARRAY_TASK_STEP SLURM_ARRAY_TASK_COUNT
+	read -r first step count <"$shape"
+	last=$((first + step * (count - 1)))
+	if ((SLURM_ARRAY_TASK_ID < first || SLURM_ARRAY_TASK_ID > last || (SLURM_ARRAY_TASK_ID - first) % step)); then
+		tasks=$first-$last:$step
+		refuse "$out has $count shards, and none for task $SLURM_ARRAY_TASK_ID; use --array=${tasks%:1}, or a new folder for another number of shards"
+	fi
+	export SLURM_ARRAY_TASK_MIN=$first SLURM_ARRAY_TASK_STEP=$step SLURM_ARRAY_TASK_COUNT=$count
 fi
 
 status=0

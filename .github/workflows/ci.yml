@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checks, windows, quick, commands, packages, release] # see .ci/run
+        part: [checks, windows, quick, commands, packages, slurm, release] # see .ci/run
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -38,7 +38,7 @@ jobs:
         with:
           name: logs-${{ matrix.part }}
           path: ${{ runner.temp }}/logs
-          if-no-files-found: ignore # the part "checks" runs no test
+          if-no-files-found: ignore # the parts "checks" and "slurm" run no Go test
           retention-days: 1
 
   skipped:

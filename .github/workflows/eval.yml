@@ -29,3 +29,10 @@ jobs:
           sudo git config --system --add safe.directory '*'
           # rustc is a proxy, which looks for its toolchain in the home folder.
           sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" .ci/run eval "SEED=$seed"
+
+  image:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+      - run: make image-check

@@ -84,7 +84,7 @@ func (c *console) batch(ctx *cli.Context) error {
 		display.BatchSummary(out, plan.Out, result)
 		display.NextStep(out, plan, submissions.Layout)
 	})
-	return cmp.Or(err, classVerdict(result.Summary))
+	return cmp.Or(err, classVerdict(result))
 }
 
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was

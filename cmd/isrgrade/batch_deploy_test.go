@@ -84,20 +84,13 @@ func TestThePodsReadTheirSettingsFromASecret(t *testing.T) {
 	}
 }
 
-func TestIntegrationDeployScriptsGradeTheWholeClassInShards(t *testing.T) {
+func TestIntegrationThePodsGradeTheWholeClassInShards(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	c := smallClass(t, 6)
 	config := writeFile(t, t.TempDir(), "grading.yaml", "suites:\n  hidden:\n    seed: 7\n    count: 2\n")
 	single := gradeInOneRun(t, c, "--config", config)
-	t.Run("the pods of the Kubernetes job", func(t *testing.T) {
-		t.Parallel()
-		mergeAndCompare(t, single, gradeAsKubernetesPods(t, c, config))
-	})
-	t.Run("the tasks of the Slurm array", func(t *testing.T) {
-		t.Parallel()
-		mergeAndCompare(t, single, gradeAsSlurmTasks(t, c, config))
-	})
+	mergeAndCompare(t, single, gradeAsKubernetesPods(t, c, config))
 }
 
 // gradeAsKubernetesPods runs each pod's command locally, with the variables that Kubernetes
@@ -138,17 +131,6 @@ func gradeAsKubernetesPods(t *testing.T, c *testClass, config string) string {
 		}
 		env = append(env, "JOB_COMPLETION_INDEX="+strconv.Itoa(pod), "CONFIG="+config, "CLASS="+c.dir, "OUT="+out, "HOME="+os.Getenv("HOME"))
 		shell(t, env, append(container.Command, container.Args...)...)
-	}
-	return out
-}
-
-// gradeAsSlurmTasks returns the folder of shards.
-func gradeAsSlurmTasks(t *testing.T, c *testClass, config string) string {
-	t.Helper()
-	out := t.TempDir()
-	for task := range 3 {
-		env := []string{"SLURM_ARRAY_TASK_ID=" + strconv.Itoa(task), "SLURM_ARRAY_TASK_COUNT=3", "SLURM_ARRAY_TASK_MIN=0"}
-		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), c.dir, out, "--config", config)
 	}
 	return out
 }

@@ -93,18 +93,3 @@ func TestIntegrationStoredCasesReadBackUnchanged(t *testing.T) {
 		}
 	}
 }
-
-func TestIntegrationAResubmittedSlurmTaskGradesItsOwnShard(t *testing.T) {
-	tier.Integration(t)
-	class, out := t.TempDir(), t.TempDir()
-	writeFile(t, class, "ada.txt", "no program")
-	task := func(id, first, count string) {
-		env := []string{"SLURM_ARRAY_TASK_ID=" + id, "SLURM_ARRAY_TASK_MIN=" + first, "SLURM_ARRAY_TASK_COUNT=" + count}
-		shell(t, env, "bash", filepath.Join(root, "deploy", "slurm-array.sh"), class, out)
-	}
-	task("1", "0", "3") // of --array=0-2, the only task that started
-	task("2", "2", "1") // --array=2
-	task("0", "0", "1") // --array=0
-	done := call(t, "merge", filepath.Join(out, "shard-0"), filepath.Join(out, "shard-1"), filepath.Join(out, "shard-2"), "-o", filepath.Join(out, "class"))
-	checkContains(t, done.out+done.errOut, "1 submission\n")
-}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -88,10 +89,14 @@ func classError(err error) error {
 
 // classVerdict returns the error that determines the exit status after grading a class. A failure of the
 // grader takes precedence over failed submissions.
-func classVerdict(summary class.Summary) error {
+func classVerdict(done class.Report) error {
+	summary, advice := done.Summary, "run the same command to retry"
+	if done.FailedIn != nil {
+		advice = "remove the cause, repeat the batch that wrote " + strings.Join(done.FailedIn, " and ") + ", and merge again"
+	}
 	if failed := summary.Verdicts[result.JudgeError]; failed > 0 {
-		return fmt.Errorf("the grader failed on %d of %s and graded the others; run the same command to retry",
-			failed, report.Plural(summary.Count, "submission", "submissions"))
+		return fmt.Errorf("the grader failed on %d of %s and graded the others; %s",
+			failed, report.Plural(summary.Count, "submission", "submissions"), advice)
 	}
 	if summary.Verdicts[result.Accepted] < summary.Count {
 		return errNotPassed

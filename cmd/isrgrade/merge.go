@@ -49,5 +49,5 @@ func (c *console) merge(ctx *cli.Context) error {
 		return classError(err)
 	}
 	err = c.print(func(out io.Writer) { display.BatchSummary(out, ctx.String("output"), result) })
-	return cmp.Or(err, classVerdict(result.Summary))
+	return cmp.Or(err, classVerdict(result))
 }

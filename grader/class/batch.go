@@ -25,6 +25,9 @@ type batch struct {
 	graded        int // the number of submissions that this run graded
 	cleanupErrors []error
 	rollbacks     map[string]manifest.Rollback // the submissions that went back to older files, by id
+	contents      map[string]string            // see [manifest.Run.Contents]
+	versions      journal.Versions             // of all tools of this machine
+	toolChanges   []string                     // those that Watch.ToolChanged has received
 
 	// keptCount is the number of "kept" results: those that another build of isrgrade produced, and that this run does not
 	// regrade (see kept.go). The fields below describe the same results.
@@ -94,7 +97,10 @@ func (b *batch) begin(ctx context.Context) error {
 	if b.firstRunner, err = s.plan.Open(ctx); err != nil {
 		return fmt.Errorf("set up the confinement: %w", err)
 	}
-	if s.key, err = settingsKey(ctx, s.plan.Grading, b.firstRunner.Confinement().Level.String(), s.plan.ToolsMemory); err != nil {
+	if s.key, err = settingsKey(s.plan.Grading, b.firstRunner.Confinement().Level.String()); err != nil {
+		return err
+	}
+	if b.versions, err = installedVersions(ctx, s.plan.Grading.Toolchain.Tools, s.plan.ToolsMemory); err != nil {
 		return err
 	}
 	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()
@@ -143,7 +149,7 @@ func (b *batch) manifest() manifest.Run {
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: b.caseWarnings(),
 		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),
 		Values: s.plan.Stated.Values, Named: named, Dropped: manifest.DroppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
-		UnreadConfig: s.plan.Stated.Unread, Feedback: string(s.plan.Feedback), PublicDigests: s.plan.Grading.PublicDigests,
+		UnreadConfig: s.plan.Stated.Unread, Feedback: string(s.plan.Feedback), PublicDigests: s.plan.Grading.PublicDigests, Contents: b.contents,
 	}
 }
 
@@ -230,6 +236,7 @@ func (b *batch) reuse(j job, stored journal.Position) error {
 			return err
 		}
 	}
+	j.key.Versions = key.Versions
 	return b.update.record(j.entries[0], j.key, result)
 }
 

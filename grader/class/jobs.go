@@ -32,12 +32,15 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 	s := b.session
 	// jobIndex maps a job's Key.RunDigest to the job's index in toGrade, so that identical submissions share one job.
 	jobIndex := map[[sha256.Size]byte]int{}
-	for _, entry := range s.entries {
+	own, err := b.hashClass(ctx)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, j := range own {
 		if ctx.Err() != nil {
 			return nil, nil, ctx.Err()
 		}
-		j := newJob(s.key, entry)
-		content := j.key.Content
+		entry, content := j.entries[0], j.key.Content
 		kept, err := b.keepOldResult(&j) // upgrading isrgrade must not change a grade
 		if err = errors.Join(err, b.update.updateFilesDigest(entry, content, j.key.Content), b.update.recordEarlierScore(entry, j.key)); err != nil {
 			return nil, nil, err
@@ -51,7 +54,7 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 			continue
 		}
 		sum := j.key.RunDigest()
-		if _, graded := s.journal.ByRunDigest[sum]; graded && !s.plan.Regrade {
+		if at, graded := s.journal.ByRunDigest[sum]; graded && !s.plan.Regrade && !b.hasOtherTools(at) {
 			reused = append(reused, j)
 			continue
 		}
@@ -63,6 +66,25 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 		toGrade = append(toGrade, j)
 	}
 	return toGrade, reused, b.checkKeptStages()
+}
+
+// hashClass returns a job for each submission of this run's shard. A shard also hashes the rest of the class, for b.contents.
+func (b *batch) hashClass(ctx context.Context) (own []job, err error) {
+	s := b.session
+	b.contents = map[string]string{}
+	for _, entry := range s.plan.Entries {
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+		j := newJob(s.key, entry)
+		if !s.plan.Shard.IsWhole() && j.readErr == nil {
+			b.contents[entry.ID] = j.key.Content
+		}
+		if s.plan.Shard.Has(entry.ID) {
+			own = append(own, j)
+		}
+	}
+	return own, nil
 }
 
 // downloadTime estimates when a submission was downloaded: it returns the modification time of the submission's newest file,
@@ -91,7 +113,8 @@ func (b *batch) downloadTime(entry Entry) time.Time {
 
 // needsGrading reports whether a submission is to be graded in this run.
 func (b *batch) needsGrading(id string, key journal.Key) bool {
-	return b.isSelected(id) && (b.session.plan.Regrade || !b.session.journal.IsCurrent(id, key))
+	s := b.session
+	return b.isSelected(id) && (s.plan.Regrade || !s.journal.IsCurrent(id, key) || b.hasOtherTools(s.journal.ByID[id]))
 }
 
 // isSelected reports whether the user asked to grade a submission. An empty Plan.Only selects all.

@@ -57,9 +57,9 @@ func TestIntegrationEachPartOfTheKeyMatters(t *testing.T) {
 				return &leveledRunner{fakeRunner{runs: &s.runs, track: s.track}}, nil
 			}
 		}, "limits or options"},
-		{"a tool's version", func(t *testing.T, s *classroom) {
+		{"the version of a tool that the program does not use", func(t *testing.T, s *classroom) {
 			s.plan.Grading.Toolchain.Tools = toolchain.NewTools(folderWithTool(t, "gcc", "gcc 99.1"))
-		}, "tools"},
+		}, ""},
 		{"what is shown", func(_ *testing.T, s *classroom) { s.plan.Show = result.ShowNone }, ""},
 		{"the number of workers", func(_ *testing.T, s *classroom) { s.plan.Jobs = 3 }, ""},
 		{"the title", func(_ *testing.T, s *classroom) { s.plan.Title = "other" }, ""},

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // Merge adds the results and decisions of other output folders to the folder out, which need not exist. These are either
@@ -111,6 +112,11 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	}
 	done, err = u.finish(m)
 	done.KeptByMerge, done.TakenByMerge = merged.Kept, merged.Taken
+	for _, entry := range s.entries {
+		if s.journal.ByID[entry.ID].IsJudgeError {
+			done.FailedIn = lists.AppendNew(done.FailedIn, merged.HolderOf(entry.ID).Path)
+		}
+	}
 	return done, err
 }
 
@@ -137,12 +143,16 @@ func (u *update) takeResult(entry Entry, from *merge.Source) error {
 	if err := s.folder.Sources().CopyFrom(folder.Folder(from.Path).Sources(), at.Key.Content); err != nil {
 		return err
 	}
-	if before, found := s.journal.ByID[entry.ID]; found && before.KeyDigest == at.KeyDigest && (!before.IsJudgeError || at.IsJudgeError) {
-		return nil
-	}
 	key, result, err := from.Journal.Read(at)
 	if err != nil {
 		return err
+	}
+	if before, found := s.journal.ByID[entry.ID]; found && before.KeyDigest == at.KeyDigest {
+		// Equal keys can have different scores after --regrade, for example if a busy node had caused timeouts.
+		_, old, err := s.journal.Read(before)
+		if err != nil || at.IsJudgeError || before.Key == at.Key && old.Score == result.Score && old.Verdict == result.Verdict {
+			return err
+		}
 	}
 	return u.record(entry, key, result)
 }

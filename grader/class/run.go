@@ -68,6 +68,8 @@ type Watch struct {
 	// Doubted is called with the lines of the journal, the file of stored results, that were edited or
 	// damaged.
 	Doubted func(lines []DoubtedLine)
+	// ToolChanged is called with the old and the new version of a tool, because of which submissions are graded again.
+	ToolChanged func(change string)
 	// Begin is called once, with the number of submissions that will have a result, and how many need grading.
 	Begin func(all, toGrade int)
 	// Graded is called for each submission that is graded now, in the order in
@@ -111,7 +113,9 @@ type Report struct {
 	// Only [Merge] sets these two lists of messages. KeptByMerge describes each result or setting that the output folder kept,
 	// because the merged folders had an older one. TakenByMerge describes each decision that the merge changed.
 	KeptByMerge, TakenByMerge []string
-	Uncleaned                 error // cleanup errors, which affect no result
+	// FailedIn, which only [Merge] sets, lists the folders from which the results with a judge error come.
+	FailedIn  []string
+	Uncleaned error // cleanup errors, which affect no result
 }
 
 // InterruptedError reports that a run was stopped. The finished results are in the journal.

@@ -1,28 +1,24 @@
 package class
 
 import (
-	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"io"
 	"os"
-	"strings"
 	"sync"
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/submission"
-	"isrgrade/runner/toolchain"
 )
 
-// This file hashes what all results of a run depend on: the cases, the options, the tools and isrgrade itself.
+// This file hashes what all results of a run depend on: the cases, the options and isrgrade itself.
 
 // settingsKey returns the key that all submissions of a run share. Its Content field, which differs for each
-// submission, is empty. The level is that of the confinement, and versionCache is the path of the file that
-// caches the versions of compilers.
-func settingsKey(ctx context.Context, grading submission.Grader, level, versionCache string) (journal.Key, error) {
+// submission, is empty. The level is that of the confinement.
+func settingsKey(grading submission.Grader, level string) (journal.Key, error) {
 	options, err := optionsDigest(grading.Options, level, grading.Locate, grading.Toolchain.AllowRead...)
 	if err != nil {
 		return journal.Key{}, err
@@ -31,13 +27,9 @@ func settingsKey(ctx context.Context, grading submission.Grader, level, versionC
 	if err != nil {
 		return journal.Key{}, err
 	}
-	tools, err := toolsDigest(ctx, grading.Toolchain.Tools, toolchain.OpenVersionCache(versionCache))
-	if err != nil {
-		return journal.Key{}, err
-	}
 	// Include the seed in the digest of the suite, because it determines the random cases.
 	suite := journal.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
-	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self, Tools: tools}, nil
+	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self}, nil
 }
 
 // optionsDigest hashes all options, so that a new field is included automatically. The locate argument is
@@ -73,22 +65,4 @@ func hashExecutable() (string, error) {
 		return "", fmt.Errorf("read the grader's own file: %w", err)
 	}
 	return hex.EncodeToString(hash.Sum(nil)), nil
-}
-
-// toolsDigest hashes the versions of the installed compilers and interpreters. It covers all languages,
-// because a submission's language is known only after unpacking. This rarely causes needless regrading,
-// since the versions seldom change.
-func toolsDigest(ctx context.Context, tools *toolchain.Tools, cache *toolchain.VersionCache) (string, error) {
-	findings, err := tools.Survey(ctx, cache)
-	if err != nil {
-		return "", fmt.Errorf("look for compilers and interpreters: %w", err)
-	}
-	_ = cache.Save() // this is only a cache; if saving fails, the next run is a little slower
-	var text strings.Builder
-	for _, finding := range findings {
-		for _, tool := range finding.Tools {
-			fmt.Fprintf(&text, "%q %q %q\n", finding.Language, tool.Name, tool.Version)
-		}
-	}
-	return journal.HexDigest(text.String()), nil
 }

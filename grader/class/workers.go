@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 
+	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/result"
@@ -32,7 +33,7 @@ func (b *batch) runWorkers(ctx context.Context, jobs []job) error {
 	var running sync.WaitGroup
 	workers := make([]*worker, max(1, min(b.session.plan.Jobs, len(jobs))))
 	for i := range workers {
-		workers[i] = &worker{plan: b.session.plan, runner: b.firstRunner}
+		workers[i] = &worker{plan: b.session.plan, versions: b.versions, runner: b.firstRunner}
 		b.firstRunner = nil
 		running.Go(func() { workers[i].work(ctx, queue, results) })
 	}
@@ -55,6 +56,7 @@ func (b *batch) runWorkers(ctx context.Context, jobs []job) error {
 // worker grades jobs one after another in its own runner.
 type worker struct {
 	plan          Plan
+	versions      journal.Versions
 	runner        runner.Runner // nil until it is opened, and again after closeRunner
 	cleanupErrors []error
 }
@@ -62,7 +64,7 @@ type worker struct {
 func (w *worker) work(ctx context.Context, queue <-chan job, results chan<- finishedJob) {
 	defer w.closeRunner()
 	for j := range queue {
-		r := w.grade(ctx, j)
+		r := w.grade(ctx, &j)
 		if ctx.Err() != nil {
 			return
 		}
@@ -87,8 +89,8 @@ func (w *worker) noteCleanup(what string, err error) {
 	}
 }
 
-// grade grades one job, and turns any error into a result.
-func (w *worker) grade(ctx context.Context, j job) result.Result {
+// grade grades one job, and turns any error into a result. It adds the tools that were used to the job's key.
+func (w *worker) grade(ctx context.Context, j *job) result.Result {
 	grading := w.plan.Grading
 	result, err := w.tryToGrade(ctx, j)
 	name := j.entries[0].Program
@@ -106,7 +108,7 @@ func (w *worker) grade(ctx context.Context, j job) result.Result {
 	}
 }
 
-func (w *worker) tryToGrade(ctx context.Context, j job) (result.Result, error) {
+func (w *worker) tryToGrade(ctx context.Context, j *job) (result.Result, error) {
 	entry := j.entries[0]
 	if j.refused != nil {
 		return result.Result{}, j.refused
@@ -128,6 +130,9 @@ func (w *worker) tryToGrade(ctx context.Context, j job) (result.Result, error) {
 	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
 		r, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
 		r.SourceSHA256 = sourceDigest(staged.PathsOf(r.GradedFile)...)
+		if err == nil && r.Verdict != result.JudgeError {
+			j.key.Versions = w.versions.Only(languagesUsed(staged, r))
+		}
 		return err
 	})
 	w.noteCleanup("remove the folder of "+entry.Program, cleanupErr)

@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/programs"
 )
@@ -56,6 +57,18 @@ func (p Program) Paths(folder string) []string { return programs.Program(p).Path
 // folder is not a folder.
 func Sources(folder, languageName string, preferred []string) []string {
 	return programs.Sources(folder, languageName, preferred)
+}
+
+// LanguagesOf returns the languages of some files, and of the sources in some folders.
+func LanguagesOf(paths ...string) (names []string) {
+	for _, path := range paths {
+		for _, file := range append(Sources(path, "", nil), path) {
+			if l, known := lang.OfFile(file); known {
+				names = lists.AppendNew(names, l.Name)
+			}
+		}
+	}
+	return names
 }
 
 // IsSource reports whether a file is named like a source of a known language, a header or a Makefile.

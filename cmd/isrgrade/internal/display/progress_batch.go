@@ -30,7 +30,11 @@ func NewBatchProgress(out io.Writer) *BatchProgress {
 
 // Callbacks returns the functions through which class.Run reports progress.
 func (p *BatchProgress) Callbacks() class.Watch {
-	return class.Watch{Gone: p.printRemoved, Doubted: p.printDamagedLines, Begin: p.start, Graded: p.advance}
+	return class.Watch{Gone: p.printRemoved, Doubted: p.printDamagedLines, Begin: p.start, Graded: p.advance, ToolChanged: p.printToolChange}
+}
+
+func (p *BatchProgress) printToolChange(change string) {
+	fmt.Fprintf(p.out, "grading again what uses a changed tool: %s\n", report.Visible(change))
 }
 
 func (p *BatchProgress) printRemoved(labels []string) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Key identifies everything that a result depends on. Each field is a SHA-256 digest in hex. Equal keys
+// Key identifies everything that a result depends on. Each field but Versions is a SHA-256 digest in hex. Equal keys
 // yield the same result, apart from time and memory use.
 type Key struct {
 	Content string `json:"content"` // the files that were handed in
@@ -16,10 +16,12 @@ type Key struct {
 	// from modified sources. Go builds are reproducible, so rebuilding the same sources gives the same
 	// digest.
 	Grader string `json:"grader"`
-	Tools  string `json:"tools"` // versions of the compilers and interpreters
+	Tools  string `json:"tools"` // all installed compilers and interpreters; empty since release 1.11.0
+	// Versions has the tools that the submission uses. They are known only after grading, so no digest of the key covers them.
+	Versions Versions `json:"versions,omitempty"`
 }
 
-// RunDigest hashes every field but Weights. If any of those fields changes, the program must be run again.
+// RunDigest hashes every digest but Weights. If any of those fields changes, the program must be run again.
 func (k Key) RunDigest() [sha256.Size]byte {
 	return sha256.Sum256([]byte(strings.Join([]string{k.Content, k.Suite, k.Options, k.Grader, k.Tools}, " ")))
 }
@@ -58,7 +60,7 @@ func (k Key) Diff(other Key) []Part {
 		Suite:   k.Suite != other.Suite,
 		Options: k.Options != other.Options,
 		Grader:  k.Grader != other.Grader,
-		Tools:   k.Tools != other.Tools,
+		Tools:   k.Tools != other.Tools && k.Tools != "" && other.Tools != "" || other.Versions.ChangeTo(k.Versions) != "",
 		Weights: k.Suite == other.Suite && k.Weights != other.Weights,
 	} {
 		if differs {

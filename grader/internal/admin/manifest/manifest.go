@@ -34,6 +34,9 @@ type Run struct {
 	Key     journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
 	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// Contents holds, by id, the digest of every readable submission of the class, so that a merge can notice a stale shard.
+	// Only shards since release 1.11.0 have it.
+	Contents map[string]string `json:"contents,omitempty"`
 	// Feedback is the learning platform for which the students' pages are also packed into feedback.zip, or "" for none.
 	Feedback string `json:"feedback,omitempty"`
 	// FirstSuite is the digest of this run's cases (Key.Suite), computed in the way of the first of the two releases called

@@ -100,7 +100,7 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 		if theyAreLater {
 			return other.hasScore || !own.hasScore || !own.key.CountsIn(m.Run.Key)
 		}
-		return other.hasScore && own.key == other.key && m.HolderOf(id).Journal.ByID[id].IsJudgeError
+		return other.hasScore && own.key.Digest() == other.key.Digest() && m.HolderOf(id).Journal.ByID[id].IsJudgeError
 	}
 	// Keep our submission. The other folder may lack it only because it was run on a part of the class.
 	if other.files == "" {

@@ -1,6 +1,7 @@
 package merge
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -124,7 +125,7 @@ func (c Class) holderOf(id string) *Source {
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
 	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
-	whole.Rollbacks = map[string]manifest.Rollback{}
+	whole.Rollbacks, whole.Contents = map[string]manifest.Rollback{}, nil
 	for _, shard := range c {
 		whole.Date = max(whole.Date, shard.Run.Date)
 		if shard.Run.Time.After(whole.Time) {
@@ -157,7 +158,7 @@ func checkShards(shards []*Source) error {
 			return mergeError("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
 		}
 	}
-	if err := checkComplete(shards); err != nil {
+	if err := cmp.Or(checkSameFiles(shards), checkComplete(shards)); err != nil {
 		return err
 	}
 	for _, shard := range shards {
@@ -165,7 +166,7 @@ func checkShards(shards []*Source) error {
 			return mergeError("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.Path)
 		}
 	}
-	return nil
+	return checkSameTools(shards)
 }
 
 func checkSameClass(first, shard *Source) error {
@@ -178,9 +179,6 @@ func checkSameClass(first, shard *Source) error {
 	}
 	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
 		return mergeError("run every shard again with the same --config; changed points grade nothing again", "%s and %s have different overrides", first.Path, shard.Path)
-	}
-	if !reflect.DeepEqual(shard.Run.Entries, first.Run.Entries) || !reflect.DeepEqual(shard.Run.Roster, first.Run.Roster) {
-		return mergeError("grade all shards from the same folder, with the same roster", "%s and %s saw different submissions or rosters", first.Path, shard.Path)
 	}
 	return nil
 }
