@@ -156,6 +156,9 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 	since := program.DescribeChanges(before, r, notRun)
 	past.Save(before, r, settings.cases.names, notRun)
 	if !complete {
+		if since != "" {
+			past.ForgetScore()
+		}
 		return since
 	}
 	if score, known := past.SwapScore(r); known && since != "" && score != r.Score {

@@ -44,7 +44,9 @@ func Merge(folders []string, out string, show result.Show, tracks report.Tracks)
 		if show != "" {
 			merged.Run.Show, merged.Run.PageShow = show, nil
 		}
+		lastTime := u.session.previous.Time
 		done, err = u.commitMerge(merged)
+		done.SameShards = len(classes[0]) > 1 && !lastTime.IsZero() && classes[0].Time().Equal(lastTime)
 		return err
 	})
 	return done, err

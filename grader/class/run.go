@@ -113,6 +113,8 @@ type Report struct {
 	// Only [Merge] sets these two lists of messages. KeptByMerge describes each result or setting that the output folder kept,
 	// because the merged folders had an older one. TakenByMerge describes each decision that the merge changed.
 	KeptByMerge, TakenByMerge []string
+	// SameShards is set by [Merge] if no shard has run since the last merge, as happens if their job was canceled.
+	SameShards bool
 	// FailedIn, which only [Merge] sets, lists the folders from which the results with a judge error come.
 	FailedIn  []string
 	Uncleaned error // cleanup errors, which affect no result

@@ -136,6 +136,9 @@ func editText(r result.Result, location result.Location, example string) string 
 			text += ", together with the change on " + lineText(r, other) + ","
 		}
 	}
+	if r.IOError != nil && r.IOError.ID == result.DebugPrint && location.Fault != result.DebugPrint { // the search has ignored them
+		text = strings.TrimSuffix(text, ",") + ", once the debug prints are gone,"
+	}
 	passing := "every case"
 	if r.HiddenCases > 0 {
 		passing = "every visible case"

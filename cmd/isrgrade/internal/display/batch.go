@@ -115,6 +115,9 @@ func writeMerge(w io.Writer, result class.Report) {
 	for _, taken := range result.TakenByMerge {
 		fmt.Fprintf(w, "  %s\n", report.Visible(taken))
 	}
+	if result.SameShards {
+		fmt.Fprintln(w, "No shard has run since the last merge into this folder; if you expected new grades, run the shards again.")
+	}
 	for _, kept := range result.KeptByMerge {
 		fmt.Fprintf(w, "kept %s\n", report.Visible(kept))
 	}

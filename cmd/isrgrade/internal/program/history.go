@@ -71,7 +71,7 @@ func (h History) Load() map[string]bool {
 // as failed. Earlier cases that are not in inSuite are dropped, except random cases and those of the exam, which only some
 // checks run. Save ignores errors, since at worst the next check shows no comparison.
 func (h History) Save(before map[string]bool, r result.Result, inSuite map[string]bool, notRun []string) {
-	if h == "" {
+	if h == "" || r.Build != nil { // the next check is compared with the last one that compiled
 		return
 	}
 	maps.DeleteFunc(before, func(name string, _ bool) bool { return !inSuite[name] && !isOptional(name) })
@@ -108,6 +108,13 @@ func (h History) SwapScore(r result.Result) (last result.Points, known bool) {
 		_ = osfile.WriteFile(path, text, 0o600) // at worst, the next check shows no comparison
 	}
 	return last, known
+}
+
+// ForgetScore removes the recorded score, after a check that has changed the outcomes of cases without getting a whole score.
+func (h History) ForgetScore() {
+	if h != "" {
+		_ = os.Remove(string(h) + ".scores") // there may be none
+	}
 }
 
 // FirstFinding returns the first finding of the last check, or the zero value.

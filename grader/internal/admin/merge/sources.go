@@ -11,6 +11,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
@@ -114,6 +115,9 @@ func (c Class) name() string {
 	}
 	return c[0].Path
 }
+
+// Time returns when the last of the folders' runs began.
+func (c Class) Time() time.Time { return c.run().Time }
 
 // holderOf returns the shard to which a student belongs.
 func (c Class) holderOf(id string) *Source {

@@ -100,7 +100,13 @@ func (s *search) find(ctx context.Context) ([]result.Location, error) {
 		return nil, err
 	}
 	err = s.run(ctx)
-	return s.locations(), err
+	found := s.locations()
+	if s.onlyDebugPrints {
+		for i := range found {
+			found[i].Fault = result.DebugPrint
+		}
+	}
+	return found, err
 }
 
 func (s *search) run(ctx context.Context) error {
