@@ -47,7 +47,7 @@ func TestIntegrationAFindingHasOneCauseAndItsOwnEvidence(t *testing.T) {
 func TestIntegrationAnEditDoesNotMakeCasesPassBesideADebugPrint(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
-	debug := []string{"print(partition.status(now))", "print('here')\n            print(partition.status(now))"}
+	debug := []string{"print(partition.status(now))", "print('here')\n                print(partition.status(now))"}
 	for want, edits := range map[string][]string{
 		`Removing [^,]* makes every case pass`:                 debug,
 		`once the debug prints are gone, makes\s+every\s+case`: slices.Concat(debug, []string{"follower.leo >= self.hw", "follower.leo > self.hw"}),
