@@ -58,7 +58,7 @@ func (o *OpenPoints) Fair(trace *Trace) bool {
 		return true
 	}
 	return o.Adapt(trace) == trace && !slices.ContainsFunc(o.Choices, func(choice reference.Mutation) bool {
-		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(choice))) // NewPlayer simulates a program that follows the alternative rule
+		return !sameReplies(trace.Expected(), trace.RepliesOf(trace.Model.NewSimulator(choice)))
 	})
 }
 

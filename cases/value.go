@@ -66,7 +66,7 @@ func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 		return r.parseName(word)
 	default:
 		n, ok := parseNumber(word)
-		return n, ok && n >= arg.Least // Least is the argument's minimum value
+		return n, ok && n >= arg.Min()
 	}
 }
 
@@ -77,7 +77,8 @@ func (r *Reader) parseName(word []byte) (int64, bool) {
 			return 0, false
 		}
 	}
-	if len(word) == 0 || r.config.Names == nil { // there is no table if the header was invalid
+	// After an invalid header, the reader goes on only to find further errors, and has no table in which to store the name.
+	if len(word) == 0 || r.config.Names == nil {
 		return 0, len(word) > 0
 	}
 	return r.config.Names.Add(string(word)), true

@@ -98,8 +98,8 @@ func (t *tour) makeMove(move int) {
 	t.node = t.graph.Edges[t.node][move]
 }
 
-// testMove makes a move, and then sends a walk, a sequence of commands that checks the resulting state. Each test of the
-// same move uses that state's next walk.
+// testMove appends a move (one command) to the trace, followed by a walk: commands whose replies show whether the program has
+// reached the right state. A state has several walks, so the nth test of a move uses the nth walk of the state that it leads to.
 func (t *tour) testMove(move int) {
 	timesTested := t.coverage.Take(t.node, move)
 	t.makeMove(move)

@@ -38,8 +38,7 @@ func (c *console) isCommandLine(ctx *cli.Context) bool {
 }
 
 // courseOf returns the course folder that contains a submission, or "". It returns an error if the
-// folder belongs to a course other than "Build Kafka", unless the settings name a dialect (a format of
-// input and output).
+// folder belongs to a course other than "Build Kafka", unless the settings name a dialect.
 func courseOf(cfg config.Config, submitted toolchain.Submission) (string, error) {
 	folder := program.CourseFolder(submitted)
 	// The error is ignored here, because the build reports an invalid manifest.

@@ -104,7 +104,7 @@ func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (er
 }
 
 // localGrader returns the Grader for a local check, in which users check their own program. The fields OtherDialect,
-// OtherCommands and Elsewhere let it recognize a program that was written for another dialect (format of input and output)
+// OtherCommands and Elsewhere let it recognize a program that was written for another dialect
 // or another track.
 func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) submission.Grader {
 	g := submission.Grader{

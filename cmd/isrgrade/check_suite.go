@@ -98,7 +98,7 @@ func narrowSuite(ctx *cli.Context, cfg config.Config, whole *grader.Suite, track
 	return suite, err
 }
 
-// otherDialect returns the selected cases in the built-in dialect (format of input and output) that the
+// otherDialect returns the selected cases in the built-in dialect that the
 // check does not use: the handout's or the course's. A program that answers in that dialect is graded in
 // it, unless the settings or the manifest of a course folder has fixed the dialect.
 func otherDialect(ctx *cli.Context, s checkSettings) (submission.OtherDialect, error) {

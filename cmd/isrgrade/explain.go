@@ -70,7 +70,7 @@ func (c *console) explain(ctx *cli.Context) error {
 
 // explainName explains the stage, mistake or case of that name. Reports print names without their track.
 // So if exactly one other track has the name, that track is used, unless the user chose a track or a
-// dialect (a format of input and output).
+// dialect.
 func explainName(ctx *cli.Context, out io.Writer, cfg config.Config, track *gen.Exercise, name string) error {
 	if found, ok := findCase(ctx, cfg, name); ok {
 		display.Trace(out, found.Trace)

@@ -87,7 +87,7 @@ func starterIn(ctx *cli.Context, language string, track *cases.Track) (name stri
 }
 
 // checkStarterCommand returns the command that checks a starter once it is saved in the given file. The command includes
-// --dialect only if check would not choose the starter's dialect (its format of input and output) by itself. It does choose
+// --dialect only if check would not choose the starter's dialect by itself. It does choose
 // it if the dialect comes from isrgrade.yaml, or is the default both in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, cfg config.Config, track cases.Track, file string) string {
 	words := append([]string{"isrgrade", "check"}, trackArgs(cfg)...)

@@ -49,7 +49,7 @@ func (s *Session) Restate(verdict Verdict) *Account {
 }
 
 func (e *Engine) edit(mutation Mutation) reference.Edit {
-	return e.exercise.Metadata(mutation.Entry).Describe(mutation.Way) // Way is the variant
+	return e.exercise.Metadata(mutation.Entry).Describe(mutation.variant())
 }
 
 // editPrior returns how plausible the edits of a hypothesis are, as the sum of their priors.
@@ -83,8 +83,9 @@ func (s *Session) sameOutput(a, b Hypothesis) bool {
 	return !slices.ContainsFunc(s.search.Runs, func(run Run) bool { return Differ(first, second, run.Trace) })
 }
 
-// equivalents returns the descriptions of edit i of a hypothesis and of the edits that can replace it. Those
-// that describe an effect come first, then the more plausible ones, then those with a shorter text (Does).
+// equivalents returns the ways in which a report can describe the edit h[i]. Different edits of a rule can give the same
+// output, so the result also has each edit that takes the place of h[i] in another of the hypotheses in all. The best
+// description comes first: one that says what the program does and not how it is written, then the likelier, then the shorter.
 func (s *Session) equivalents(h Hypothesis, i int, all []Hypothesis) []reference.Edit {
 	rest := h.Without(i)
 	var edits []reference.Edit

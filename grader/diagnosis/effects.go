@@ -70,10 +70,9 @@ func (e *effects) fitWith(mutation int) *fit {
 }
 
 // mutationIndex returns the index of a mutation in a list that holds every variant of every [Entry], in order.
-// Ways is an entry's number of variants, and Way is the mutation's variant.
 func (s *Search) mutationIndex(mutation Mutation) int {
-	for variants := 0; len(s.firstIndex) < len(s.Entries); variants += s.Entries[len(s.firstIndex)-1].Ways {
+	for variants := 0; len(s.firstIndex) < len(s.Entries); variants += s.Entries[len(s.firstIndex)-1].variants() {
 		s.firstIndex = append(s.firstIndex, variants)
 	}
-	return s.firstIndex[mutation.Entry] + mutation.Way
+	return s.firstIndex[mutation.Entry] + mutation.variant()
 }

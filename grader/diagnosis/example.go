@@ -39,7 +39,7 @@ func WithDistinctNumbers(exercise *gen.Exercise, mutation reference.Mutation, tr
 }
 
 // Example is a small trace that exposes a mistake. It is fair to every program: its expected output does
-// not depend on anything that the dialect (the input and output format) leaves unspecified, which
+// not depend on anything that the dialect leaves unspecified, which
 // exercise.Open describes.
 type Example struct {
 	*cases.Trace      // nil if none is known

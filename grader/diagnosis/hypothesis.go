@@ -40,6 +40,9 @@ type Entry struct {
 	Parts []string
 }
 
+func (m Mutation) variant() int { return m.Way }
+
+func (e *Entry) variants() int       { return e.Ways }
 func (e *Entry) isDecoy() bool       { return e.Unlisted }
 func (e *Entry) isRewrite() bool     { return e.Spelling }
 func (e *Entry) isMissingRule() bool { return e.Unwritten != "" }

@@ -20,13 +20,13 @@ func NewTrack(track *cases.Track) *Track {
 		d.Entries = append(d.Entries, Entry{
 			ID: metadata.ID, Topic: metadata.Topic, Stage: metadata.Stage, Nameless: metadata.Nameless,
 			Unwritten: unwrittenStage(track, metadata),
-			Ways:      track.Ways[i],            // number of variants
-			Altered:   track.Altered[i],         // number of further variants with other constants
-			Unlisted:  metadata.Unlisted,        // is a decoy
-			Edit:      metadata.Describe != nil, // is a decoy with a description
-			Spelling:  metadata.Spelling,        // is another correct way to write a rule
-			Often:     metadata.Often,           // the entry's prior
-			Parts:     metadata.Parts,           // the mistakes that it consists of
+			Ways:      track.Variants(i),
+			Altered:   track.Altered[i],
+			Unlisted:  metadata.IsDecoy(),
+			Edit:      metadata.IsEdit(),
+			Spelling:  metadata.IsRewrite(),
+			Often:     metadata.Prior(),
+			Parts:     metadata.Parts,
 		})
 		for k := range entries {
 			compatible[i] = append(compatible[i], track.Compatible(i, k))

@@ -16,7 +16,7 @@ type Summary struct {
 // Summarize separates the mistakes of a verdict from the stages that are not begun.
 func (e *Engine) Summarize(v Verdict) Summary {
 	// Faults drops the equivalent rewrites, which are correct rules. Call it again after splitting the compound
-	// mistakes, because one of their parts may be correct in this dialect (the input and output format).
+	// mistakes, because one of their parts may be correct in this dialect.
 	named := e.Faults(e.SplitCompounds(e.Faults(v.Named)))
 	s := Summary{NotBegun: e.notBegun(named)}
 	for _, mutation := range named {

@@ -109,7 +109,7 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 // printing a reply. It will probably hang again, so the full limit would only waste time.
 const cpuLimitAfterHang = time.Second
 
-// screen finds out whether a program prints replies in the suite's dialect (its input and output format) or in
+// screen finds out whether a program prints replies in the suite's dialect or in
 // the alternative one, and whether it is the starter. If score is true, it also computes the program's
 // points on the visible cases.
 func (b *builder) screen(ctx context.Context, c intake.Candidate, program grader.Program, score bool) (intake.Trial, error) {

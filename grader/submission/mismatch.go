@@ -22,7 +22,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// OtherDialect is a second dialect (a format of input and output) in which a program is tried if it passes
+// OtherDialect is a second dialect in which a program is tried if it passes
 // no case in the first.
 type OtherDialect struct {
 	Suite, Whole *grader.Suite // like the fields of the same names in Grader

@@ -74,7 +74,7 @@ func (s sourceFile) hasCommandsOf(model, other *reference.Model) bool {
 }
 
 // usesFieldNamesOf reports whether the source spells the output fields as the first model does and not as the
-// second does. The two models use different dialects (input and output formats), so this identifies the
+// second does. The two models use different dialects, so this identifies the
 // dialect of a program that prints nothing.
 func (s sourceFile) usesFieldNamesOf(model, other *reference.Model) bool {
 	usesFirst, usesSecond := false, false

@@ -28,8 +28,8 @@ type Grader struct {
 	// program as the full run did.
 	Whole *grader.Suite
 
-	// A failing program may have been written for another track or another dialect (a format of input and
-	// output). The next functions supply those alternatives. They are functions because loading is slow
+	// A failing program may have been written for another track or another dialect.
+	// The next functions supply those alternatives. They are functions because loading is slow
 	// and seldom needed. Each may be nil.
 
 	// Elsewhere returns the other tracks, on which a program is tried in case it was written for one of them.

@@ -14,7 +14,7 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// Course is the name of the built-in dialect (the format of input and output) of the course "Build
+// Course is the name of the built-in dialect of the course "Build
 // Kafka". In this file, "the lesson" is that course's lesson on replication.
 const Course = "course"
 

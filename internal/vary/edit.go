@@ -19,10 +19,10 @@ const (
 	// Cases with up to shortCase commands are edited first, because an edit changes less of what a short case tests, and
 	// its run is cheap. Longer ones serve only a suite that has too few short ones.
 	shortCase = 25
-	// Cases with more than maxEditedCommands commands are not edited, and at most maxEditedCases cases are. This bounds
+	// Cases with more than maxEditedCommands commands are not edited, and at most maxOriginals cases are. This bounds
 	// the work for a large suite that an instructor has written.
 	maxEditedCommands = 1000
-	maxEditedCases    = 200
+	maxOriginals      = 200
 	// maxEditDraws is the number of random edits that are tried on a case before it is skipped. In some tracks most
 	// edits give an invalid trace, because the omitted command is needed by a later one, or the repeated command has an
 	// id that must be unique.
@@ -61,7 +61,7 @@ func editingOrder(originals []cases.Case, seed uint64) []cases.Case {
 	slices.SortStableFunc(order, func(a, b cases.Case) int {
 		return cmp.Compare(max(len(a.Trace.Steps), shortCase), max(len(b.Trace.Steps), shortCase))
 	})
-	return order[:min(len(order), maxEditedCases)]
+	return order[:min(len(order), maxOriginals)]
 }
 
 // verbsOf returns the sequence of the commands without their arguments, as a key for a map.

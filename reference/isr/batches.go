@@ -31,3 +31,18 @@ func (s *State) FirstBatchAfter(offset int64) (batch Batch, found bool) {
 	}
 	return s.Appended[i], true
 }
+
+// LastBatchUpTo returns the last element of s.Appended that ends at or before offset, or the zero value. Like
+// [State.FirstBatchAfter], it uses binary search if it can.
+func (s *State) LastBatchUpTo(offset int64) Batch {
+	end := len(s.Appended)
+	if !s.hasShrunk {
+		end = sort.Search(end, func(k int) bool { return s.Appended[k].End > offset })
+	}
+	for _, batch := range slices.Backward(s.Appended[:end]) {
+		if batch.End <= offset {
+			return batch
+		}
+	}
+	return Batch{}
+}

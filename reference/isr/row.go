@@ -4,7 +4,7 @@ import "isrgrade/reference"
 
 // This file converts a State to and from a row: a flat []int64 that the searches for test traces can
 // store and compare without knowing the track. A row holds the HW, then the fields of each replica,
-// leader first, and then the entries of State.Appended.
+// leader first, then the scratch fields of the state and of each replica, and then the entries of State.Appended.
 
 // The number of values that each field takes in the bounded model, the small version of this track
 // that searches explore exhaustively. An offset is 0, 1 or 2 records behind the leader's LEO. The
@@ -30,6 +30,9 @@ func fields(c *Config) []reference.Field {
 	}
 	for i := range c.Replicas {
 		all = append(all, replicaFields(i)...)
+	}
+	for broker := reference.OfPartition; broker < len(c.Replicas); broker++ {
+		all = append(all, reference.Field{Name: "noted", Broker: broker, Kind: reference.FieldSmall, Base: 1})
 	}
 	for range maxBatches {
 		all = append(all,
@@ -69,6 +72,10 @@ func appendRow(_ *Config, s *State, row []int64) ([]int64, bool) {
 		r := &s.Replicas[i]
 		row = append(row, r.LEO, r.LastFetchLeaderLEO, r.LastCaughtUpTime, r.LastFetchTime, reference.Bit(r.InISR), reference.Bit(r.Fetched), reference.Bit(r.Credited))
 	}
+	row = append(row, s.Noted)
+	for i := range s.Replicas {
+		row = append(row, s.Replicas[i].Noted)
+	}
 	if len(s.Appended) > maxBatches {
 		return row, false
 	}
@@ -88,6 +95,10 @@ func setRow(_ *Config, s *State, row []int64) {
 			InISR: row[4] == 1, Fetched: row[5] == 1, Credited: row[6] == 1,
 		}
 		row = row[replicaLen:]
+	}
+	s.Noted, row = row[0], row[1:]
+	for i := range s.Replicas {
+		s.Replicas[i].Noted, row = row[0], row[1:]
 	}
 	s.Appended = s.Appended[:0]
 	for ; len(row) > 0; row = row[batchLen:] {

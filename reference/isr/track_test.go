@@ -1,6 +1,9 @@
 package isr_test
 
 import (
+	"math/rand/v2"
+	"reflect"
+	"slices"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -33,6 +36,8 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 				t.Fatalf("the command is written %q, want %q", line, commands[i].Text(&config))
 			}
 			if row, fits := simulator.Row(nil); fits {
+				simulator = model.NewPlayer(reference.Mutation{Entry: entry})
+				simulator.Begin(header)
 				simulator.SetRow(row)
 			}
 			simulator.Step(&command, &reply)
@@ -50,6 +55,32 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 			t.Fatalf("%d fields describe a row of %d numbers", len(fields), len(row))
 		}
 	})
+}
+
+func TestARowRestoresEveryMistakeAndDecoyIntoANewSimulator(t *testing.T) {
+	model, random := mistakes.Model(), rand.New(rand.NewPCG(1, 1))
+	for entry, variants := range model.Ways {
+		for variant := range variants {
+			config, commands := randomTrace(random.IntN, 60)
+			header, mutation := isr.Header(config), reference.Mutation{Entry: entry, Variant: variant}
+			original, restored := model.NewPlayer(mutation), model.NewPlayer(mutation)
+			original.Begin(&header)
+			for _, command := range isr.AllToGeneric(commands) {
+				row, fits := original.Row(nil)
+				if !fits {
+					break
+				}
+				restored.Begin(&header)
+				restored.SetRow(row)
+				var want, got reference.Reply
+				original.Step(&command, &want)
+				restored.Step(&command, &got)
+				if !reflect.DeepEqual(got, want) || !slices.Equal(rowOf(restored), rowOf(original)) {
+					t.Fatalf("%+v behaves differently after it is restored from %v", mutation, row)
+				}
+			}
+		}
+	}
 }
 
 func rowOf(simulator reference.Simulator) []int64 {

@@ -28,8 +28,8 @@ const (
 	argISR      = 3 // LEADER
 
 	argBroker      = 0 // BROKER, FETCH
-	argBrokerEpoch = 1 // BROKER, FETCH
-	argHealth      = 2 // BROKER
+	argBrokerEpoch = 1 // BROKER, FETCH: the number after the @, which grows when the broker restarts
+	argHealth      = 2 // BROKER: whether the broker is alive, fenced or shutting down
 	argOffset      = 2 // FETCH
 	argKnownEpoch  = 3 // FETCH: the leader epoch that the follower knows
 	argLastEpoch   = 4 // FETCH: the leader epoch of the follower's last record

@@ -119,12 +119,12 @@ type Action uint8
 // command's list, but not Steps.After.
 const (
 	Expire                Action = iota + 1 // answers the requests whose deadline has passed
-	GrowLog                                 // calls Lesson.Grow and, for a PRODUCE, Base, Need and Deadline
-	CreditCaughtUp                          // calls Lesson.CaughtUp to update the follower's lastCaughtUpTime
-	RecordFetch                             // calls Lesson.FollowerLEO and Lesson.Remember
-	JoinFetcher                             // calls Lesson.Joins and Lesson.Admit
-	ShrinkISR                               // calls Lesson.Leaves for every member of the ISR
-	RaiseHW                                 // calls Lesson.HighWatermark and Lesson.Advance
+	GrowLog                                 // appends the records with Lesson.Grow; for a PRODUCE, also calls Base, Need and Deadline
+	CreditCaughtUp                          // updates the follower's lastCaughtUpTime, with Lesson.CaughtUp
+	RecordFetch                             // stores the follower's LEO and its last fetch, with Lesson.FollowerLEO and Lesson.Remember
+	JoinFetcher                             // adds the follower to the ISR with Lesson.Admit, if Lesson.Joins returns true
+	ShrinkISR                               // removes the members of the ISR for which Lesson.Leaves returns true
+	RaiseHW                                 // updates the HW, with Lesson.HighWatermark and Lesson.Advance
 	RejectIfNotLeader                       // if TurnsAway returns true, rejects the request and ends the command
 	RefuseBelowMin                          // if Refuses returns true, rejects the request and ends the command
 	AnswerOrQueueProducer                   // answers the PRODUCE that has just arrived, or lets it wait

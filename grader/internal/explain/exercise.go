@@ -44,7 +44,7 @@ func (x *Exercise) translate(text string) string {
 }
 
 // UsableRuns returns the runs that the diagnosis can use. It drops long cases, and traces that rely on something that the
-// dialect (the input and output format) leaves unspecified. For example, if a trace omits a header line, each program assumes
+// dialect leaves unspecified. For example, if a trace omits a header line, each program assumes
 // its own default. That default could change the output of a program with a mistake in a way that the diagnosis cannot predict.
 // It also drops the run on a variation (a copy of a case with other numbers) if it had the same outcome as the original case.
 func (x *Exercise) UsableRuns(runs []trial.Run) []trial.Run {

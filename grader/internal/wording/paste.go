@@ -16,7 +16,7 @@ func Exercise(result result.Result) string {
 	return "exercise " + Visible(result.Track)
 }
 
-// UsesOtherDialect reports whether a result was graded in a dialect (a format of input and output) other than
+// UsesOtherDialect reports whether a result was graded in a dialect other than
 // the one that the handout describes.
 func UsesOtherDialect(result result.Result) bool {
 	return result.Dialect != "" && result.Dialect != reference.Handout

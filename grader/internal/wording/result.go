@@ -11,10 +11,6 @@ import (
 	"isrgrade/grader/result"
 )
 
-// UnscoredText is the message for a program that passes every case, but fails on a further trace that
-// the grader tried.
-const UnscoredText = "The program passes the scored cases and keeps its points, but it is wrong on a further, unscored trace."
-
 // EditedCasesText describes a program that passes cases but fails most of them once they are slightly edited (see
 // [result.EditedCases]). It returns "" for any other program. The text accuses the student of nothing, because memorized
 // answers are only one possible cause.

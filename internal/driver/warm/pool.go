@@ -18,7 +18,8 @@ import (
 type Hosts struct {
 	// First, if not nil, is the host of the first server. The caller closes it.
 	First runner.Runner
-	// Open, if not nil, opens the host for each server that does not use First. The [Session] closes these hosts.
+	// Open creates a further runner when the [Session] wants to start a server and First is nil or taken. The Session closes
+	// that runner. If Open is nil, only First is used.
 	Open func() (runner.Runner, error)
 	// Max is the maximum number of servers that may run at once.
 	Max int

@@ -1,8 +1,6 @@
 package mistakes
 
 import (
-	"slices"
-
 	"isrgrade/reference/internal/steplist"
 	"isrgrade/reference/isr"
 )
@@ -190,12 +188,7 @@ func ignoreFetches(r *isr.Rules, ignored func(s *isr.State, f *isr.Replica, offs
 func hwAtBatchEnd(r *isr.Rules) {
 	r.Steps.Append = steplist.InsertAfter(r.Steps.Append, isr.GrowLog, isr.NoteAppend) // fills s.Appended
 	wrapWatermark(func(_ *isr.Config, s *isr.State, hw int64) int64 {
-		for _, batch := range slices.Backward(s.Appended) {
-			if batch.End <= hw {
-				return batch.End
-			}
-		}
-		return 0
+		return s.LastBatchUpTo(hw).End
 	})(r)
 }
 

@@ -1,8 +1,6 @@
 package mistakes
 
 import (
-	"slices"
-
 	"isrgrade/reference/internal/steplist"
 	"isrgrade/reference/isr"
 )
@@ -146,12 +144,8 @@ func lateSinceFirstMissedAppend(r *isr.Rules, usePreviousFetch bool) condition {
 		return caughtUp(s, follower, t, offset)
 	}
 	return func(c *isr.Config, s *isr.State, i int, t int64) bool {
-		for _, batch := range s.Appended {
-			if i != isr.Leader && batch.End > s.Replicas[i].Noted {
-				return t-batch.Time > c.LagMax
-			}
-		}
-		return false
+		batch, found := s.FirstBatchAfter(s.Replicas[i].Noted)
+		return i != isr.Leader && found && t-batch.Time > c.LagMax
 	}
 }
 
@@ -165,8 +159,8 @@ func lagByStopwatch(r *isr.Rules) {
 		if f.Noted > 0 {
 			return f.Noted - 1
 		}
-		if at := slices.IndexFunc(s.Appended, func(b isr.Batch) bool { return b.End > f.LEO }); at >= 0 {
-			return s.Appended[at].Time
+		if batch, found := s.FirstBatchAfter(f.LEO); found {
+			return batch.Time
 		}
 		return now
 	}

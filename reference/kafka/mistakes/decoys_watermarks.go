@@ -218,9 +218,6 @@ func divergenceVariants() []mutation {
 		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
 			return found.Epoch < lastEpoch && found.Offset < offset
 		},
-		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
-			return found.Epoch < lastEpoch || found.Offset <= offset && lastEpoch < found.Epoch
-		},
 		func(s *kafka.State, _ kafka.EpochStart, lastEpoch, _ int64) bool { return lastEpoch < s.Epoch },
 		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
 			return found.Epoch < lastEpoch || found.Offset+1 < offset

@@ -1,5 +1,5 @@
 // Package config decides what is graded and how. It reads an instructor's grading.yaml and the isrgrade.yaml of
-// a students' folder, opens a track in a dialect (a format of input and output), and builds the suite from
+// a students' folder, opens a track in a dialect, and builds the suite from
 // built-in, user-supplied, random and hidden cases.
 package config
 

@@ -97,7 +97,7 @@ func NewSuite(exercise *gen.Exercise, parts []grader.Part) (*grader.Suite, error
 }
 
 // LoadCases reads the cases in dir, or the built-in ones if dir is empty. Cases written in the dialect
-// (format of input and output) of the course "Build Kafka" are converted to the dialect that track uses.
+// of the course "Build Kafka" are converted to the dialect that track uses.
 func LoadCases(track *cases.Track, dir string) ([]cases.Case, error) {
 	found, written, err := LoadAsWritten(track, dir)
 	if written == track {

@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/submission"
 )
 
-// A program that fails may have been written for another track, or for another dialect (a format of input
-// and output). This file provides what submission.Grader needs to find that out.
+// A program that fails may have been written for another track, or for another dialect.
+// This file provides what submission.Grader needs to find that out.
 
 // OtherTracks returns a small suite for each track except the one being checked.
 func OtherTracks(checkedID string) ([]submission.OtherTrack, error) {

@@ -194,7 +194,7 @@ func traceFiles(dir, exportDir string) ([]File, error) {
 }
 
 // dialectExport returns the value that --dialect must have inside an export to select the dialect
-// (format of input and output) of model. For a dialect that is not built in, it also returns the file
+// of model. For a dialect that is not built in, it also returns the file
 // that defines it.
 func dialectExport(model *reference.Model) (value string, files []File) {
 	if model.Dialect == nil || model.Dialect.File() == "" {

@@ -1,6 +1,6 @@
 // Package handout prepares the text of an exercise for a student who has only the executable. It takes the
 // track's document from docs/, replaces the links into the repository, and rewrites the passages that
-// depend on the dialect (the format of input and output).
+// depend on the dialect.
 package handout
 
 import (

@@ -11,8 +11,8 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-// unsupportedError explains why no starter can be generated for a dialect (a format of input and
-// output), although the dialect itself is valid.
+// unsupportedError explains why no starter can be generated for a dialect,
+// although the dialect itself is valid.
 type unsupportedError struct{ reason string }
 
 func (e *unsupportedError) Error() string { return e.reason }

@@ -18,7 +18,7 @@ type outputSyntax struct {
 	Accepted, Refused   string // the words that say whether writes are accepted
 }
 
-// newOutputSyntax translates the template of the reply in a dialect (a format of input and output). In
+// newOutputSyntax translates the template of the reply in a dialect. In
 // the template, fixed texts (Literals) and values alternate.
 func (lang language) newOutputSyntax(reply *dialect.Template) outputSyntax {
 	index := func(name string) int {

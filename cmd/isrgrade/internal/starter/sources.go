@@ -65,8 +65,7 @@ func (s Source) Read(starters fs.FS, track string) (name string, text []byte, er
 	return path.Base(files[0]), text, nil
 }
 
-// InDialect is like Read, but adapts the starter to the track's dialect (its format of input and
-// output).
+// InDialect is like Read, but adapts the starter to the track's dialect.
 func (s Source) InDialect(starters fs.FS, track cases.Track) (name string, text []byte, err error) {
 	name, text, err = s.Read(starters, track.ID)
 	d := dialect.Of(track.Model)

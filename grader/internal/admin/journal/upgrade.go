@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Early releases did not record the track or the dialect (the input and output format) in their results, because they had only
+// Early releases did not record the track or the dialect in their results, because they had only
 // one. Two releases were called 1.0.0. firstTrack is the only track of the first, and firstDialect is the only dialect of both.
 const (
 	firstTrack   = "isr"

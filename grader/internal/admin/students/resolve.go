@@ -72,12 +72,6 @@ func (s Student) isDuplicateOf(earlier Student) bool {
 	return s.IsAbsent() && (slices.Contains(s.Keys, earlier.ID) || slices.Contains(earlier.Keys, s.ID) || isSameStudent(s, earlier))
 }
 
-// ResolveList calls [Resolve] for each name in the comma-separated value of a flag. [SplitNames] explains how it handles a name
-// that itself contains a comma.
-func ResolveList(names []string, all []Student) ([]Student, error) {
-	return SplitNames(names, func(name string) (Student, error) { return Resolve(name, all) })
-}
-
 // SplitNames calls resolve for each value of a flag. The command line splits the values at commas, so SplitNames
 // joins adjacent values again where they form one name, such as "Lovelace, Ada".
 func SplitNames[T any](names []string, resolve func(string) (T, error)) ([]T, error) {

@@ -101,7 +101,7 @@ func TestAListOfNamesMayContainCommas(t *testing.T) {
 		{rule: "A name that was split at its comma is joined again.", names: []string{"7", "Lovelace", " Ada", "8"}, want: []string{"7", "123", "8"}},
 		{rule: "One unknown name fails the whole list, and the error names it.", names: []string{"7", "Emmy", "8"}, unknown: "Emmy"},
 	} {
-		found, err := ResolveList(test.names, exampleClass())
+		found, err := SplitNames(test.names, func(name string) (Student, error) { return Resolve(name, exampleClass()) })
 		var got []string
 		for _, student := range found {
 			got = append(got, student.ID)

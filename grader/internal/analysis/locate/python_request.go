@@ -90,7 +90,7 @@ func referenceState(fields []reference.Field, simulator reference.Simulator) map
 	state := map[string][]int64{}
 	for i, field := range fields[:min(len(fields), len(row))] {
 		switch {
-		case field.Broker == reference.OfPartition, field.Broker == 0 && field.Name == reference.LabelLEO: // 0 is the leader
+		case field.Broker == reference.OfPartition && field.Base != 1, field.Broker == 0 && field.Name == reference.LabelLEO: // 0 is the leader
 			state[field.Name] = []int64{row[i]}
 		case field.Broker > 0 && field.Base > 1:
 			// field.Base is the number of different values that the field can take. A field with only one value is left out,

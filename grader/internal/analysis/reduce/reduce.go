@@ -20,9 +20,9 @@ type Reducer struct {
 	Experimenter trial.Experimenter
 	Allowed      func(*cases.Trace) bool // reports whether a smaller trace may be tried; may be nil
 	Wanted       func(*trial.Run) bool   // reports whether a failed run may be kept; may be nil
-	// Sizes enables the reductions in sizes.go, for a failure that may depend on the size of the input, such as an overflow.
-	// These reductions also change ids and names. If Sizes is set, the program need not fail in the same way on a smaller
-	// trace: only Wanted decides which runs are kept.
+	// Sizes is set to reduce a failure that may be due to the size of the input, such as an overflow. The reducer then also makes
+	// ids and names smaller (see sizes.go). Such a fault can crash on one trace and give a wrong answer on the next, so the
+	// reducer keeps any failure that Wanted accepts, and not only those of the original kind.
 	Sizes bool
 
 	best  trial.Run

@@ -63,7 +63,7 @@ func (a *claimAudit) refutePrediction(r result.Result) string {
 	}
 	var rewrites []reference.Mutation
 	for i, metadata := range a.exercise.Nameless {
-		if isDecoy := metadata.Unlisted; !isDecoy {
+		if !metadata.IsDecoy() {
 			rewrites = append(rewrites, reference.Mutation{Entry: len(a.exercise.Catalogue) + i})
 		}
 	}
@@ -139,7 +139,7 @@ func (a *claimAudit) edits(description string) []reference.Mutation {
 	var found []reference.Mutation
 	for i, metadata := range a.exercise.Nameless {
 		entry := len(a.exercise.Catalogue) + i
-		for variant := range a.exercise.Ways[entry] { // Ways holds each entry's number of variants
+		for variant := range a.exercise.Variants(entry) {
 			if metadata.Describe != nil && metadata.Describe(variant).Does == description {
 				found = append(found, reference.Mutation{Entry: entry, Variant: variant})
 			}

@@ -182,7 +182,7 @@ func (ev *evaluator) isExact(program reference.Simulator, r result.Result) bool 
 	// Nameless lists the rule changes that have no name. A Mutation numbers them after the catalogue's mistakes, so their
 	// indices start at len(Catalogue).
 	for i, metadata := range ev.exercise.Nameless {
-		if isDecoy := metadata.Unlisted; !isDecoy {
+		if !metadata.IsDecoy() {
 			omitted = append(omitted, reference.Mutation{Entry: len(ev.exercise.Catalogue) + i})
 		}
 	}

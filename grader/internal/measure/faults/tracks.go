@@ -49,7 +49,6 @@ func Of(exercise *gen.Exercise) []Fault {
 func isrCatalogue() []reference.Mistake[isr.Rules] {
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
-		// Bends means that the mistake calls the right rule and alters its result, instead of replacing the rule.
 		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
 		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Words: metadata, Apply: m.Apply, Variants: m.Variants})
 	}

@@ -34,7 +34,7 @@ func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *pi
 	return new(picture.Draw(scene))
 }
 
-// Dialects is a cache of tracks, each loaded in a dialect (a format of input and output). It is shared between the pages of a
+// Dialects is a cache of tracks, each loaded in a dialect. It is shared between the pages of a
 // class, because loading a dialect takes longer than writing the rest of a page.
 type Dialects struct {
 	Tracks Tracks
@@ -60,7 +60,7 @@ func (d *Dialects) of(result result.Result) *cases.Track {
 	return d.opened[key]
 }
 
-// trackInDialect returns the track in the dialect (format of input and output) that the result was
+// trackInDialect returns the track in the dialect that the result was
 // graded in.
 func trackInDialect(track cases.Track, result result.Result) (cases.Track, error) {
 	if result.DialectFile != "" || !dialect.IsName(result.Dialect) {

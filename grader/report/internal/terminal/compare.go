@@ -112,6 +112,11 @@ func (r *row) excerpt(columns int) row {
 		return utf8.RuneCountInString(strings.TrimRight(string(line[start:endOfValue(line, same)]), " ,"))
 	}
 	part.marks = strings.Repeat(" ", min(from, 1)+start-from) + strings.Repeat("^", max(width(wanted), width(got)))
+	// Later fields keep their marks, because the sentence above the lines may be about one of them.
+	shift, shown := min(from, 1)-from, utf8.RuneCountInString(strings.TrimSuffix(part.expected, "…"))
+	if next := same + strings.IndexByte(r.marks[same:]+" ", ' '); next+shift < shown {
+		part.marks = padded(part.marks, next+shift) + r.marks[next:shown-shift]
+	}
 	return part
 }
 

@@ -104,3 +104,10 @@ func TestBarIsFullOrEmptyOnlyAtTheExtremes(t *testing.T) {
 		}
 	}
 }
+
+func TestAnExcerptMarksEveryWrongFieldThatItShows(t *testing.T) {
+	got := alignedRow("t=1 HW=0 ISR=5,6 WRITES=OK", "t=1 HW=4 ISR=5 WRITES=NOT_ENOUGH_REPLICAS", 30)
+	if want := "    ^^^^ ^^^^^^^"; !strings.HasPrefix(got.marks, want) {
+		t.Errorf("got %q, want the marks %q", got, want)
+	}
+}

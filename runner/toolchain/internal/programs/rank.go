@@ -21,7 +21,8 @@ func (p Program) penalties() []bool {
 	return []bool{p.Prebuilt, p.Minor, !p.Own, p.TestOrBackup, !p.HasMainName(), !p.Default}
 }
 
-// HasMainName reports whether p is a project, or has a usual name for a main file, such as main.py.
+// HasMainName reports whether p has a usual name for a main file, such as main.py. It also reports true for a project, and for
+// a file that is not a source, such as an executable.
 func (p Program) HasMainName() bool {
 	l, isSource := lang.OfFile(p.Name)
 	_, hasUsualName := lang.PickMain([]string{p.Name}, l.MainStems, fileinfo.Stem)

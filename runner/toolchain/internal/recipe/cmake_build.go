@@ -56,9 +56,10 @@ func CMakeEnv(goos string, tools map[string]installed.Tool) []string {
 	return nil
 }
 
-// ByCMake returns a function that copies the folder root, and whose recipe builds with CMake the project in the folder
-// project, which is root or below it. Only the executables that are made from the file main are built. If version is not
-// "", any higher cmake_minimum_required in the copy is lowered to it.
+// ByCMake returns the [CopyFunc] for a submission that CMake builds. It copies all of the folder root, because a project may
+// refer to files above its own folder. The argument project is the folder with CMakeLists.txt, and main is the source file
+// whose executables are built. If version is not "", a cmake_minimum_required that asks for a newer CMake is lowered to it
+// in the copy.
 func ByCMake(root, project, main, version string) CopyFunc {
 	return func(w *workspace.Dir) (Recipe, string, error) {
 		items, err := workspace.CopyFolder(root, w.Src)
