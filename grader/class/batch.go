@@ -149,7 +149,8 @@ func (b *batch) manifest() manifest.Run {
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: b.caseWarnings(),
 		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),
 		Values: s.plan.Stated.Values, Named: named, Dropped: manifest.DroppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
-		UnreadConfig: s.plan.Stated.Unread, Feedback: string(s.plan.Feedback), PublicDigests: s.plan.Grading.PublicDigests, Contents: b.contents,
+		UnreadConfig: s.plan.Stated.Unread, Feedback: string(s.plan.Feedback), PublicDigests: s.plan.Grading.PublicDigests,
+		Contents: b.contents, Versions: b.versions.Or(s.previous.Versions),
 	}
 }
 

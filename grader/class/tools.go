@@ -30,11 +30,13 @@ func installedVersions(ctx context.Context, tools *toolchain.Tools, cacheFile st
 				known = append(known, fmt.Sprintf("%s %q", tool.Name, tool.Version))
 			}
 		}
+		text := strings.Join(known, " with ")
 		if !finding.Found {
-			versions = versions.With(finding.Language, journal.NotInstalled)
-		} else if len(known) == len(finding.Tools) {
-			versions = versions.With(finding.Language, strings.Join(known, " with "))
+			text = journal.NotInstalled
+		} else if len(known) < len(finding.Tools) {
+			text = journal.Unknown
 		}
+		versions = versions.With(finding.Language, text)
 	}
 	return versions, nil
 }
@@ -48,12 +50,16 @@ func languagesUsed(staged intake.Staged, r result.Result) []string {
 			paths = append(paths, filepath.Join(c.Part.Path, program.Name))
 		}
 	}
-	return append(toolchain.LanguagesOf(paths...), r.Language)
+	used := toolchain.LanguagesOf(paths...)
+	if r.Language == "Makefile" && slices.Contains(used, "C") { // a Makefile can give C to the compiler for C++
+		used = append(used, "C++")
+	}
+	return append(used, r.Language)
 }
 
 // hasOtherTools reports whether a tool on which a stored result depends has changed, and tells the user of each change once.
 func (b *batch) hasOtherTools(stored journal.Position) bool {
-	change := stored.Key.Versions.ChangeTo(b.versions)
+	change := stored.Key.Versions.Or(b.session.previous.Versions).ChangeTo(b.versions)
 	if tell := b.session.plan.Watch.ToolChanged; change != "" && tell != nil && !slices.Contains(b.toolChanges, change) {
 		b.toolChanges = append(b.toolChanges, change)
 		tell(change)

@@ -52,6 +52,30 @@ func TestOnlyAUsedToolCausesARegrade(t *testing.T) {
 	}
 }
 
+func TestAResultOfAnUnknownVersionIsGradedAgainAtTheNextChange(t *testing.T) {
+	s := newClassroom(t, map[string]string{"ada.c": scriptWith()})
+	var graded []int
+	for _, gcc := range []string{"", "gcc 1", "gcc 2"} {
+		s.withTools(t, gcc, "Lua 1")
+		graded = append(graded, s.run().Graded)
+	}
+	if want := []int{1, 0, 1}; !slices.Equal(graded, want) {
+		t.Errorf("the runs graded %v submissions, want %v", graded, want)
+	}
+}
+
+func TestAMergeRefusesTwoVersionsInOneShard(t *testing.T) {
+	s, dir := newClassroom(t, map[string]string{"ada.c": scriptWith(), "bob.c": scriptWith() + "\n"}), t.TempDir()
+	s.withTools(t, "gcc 1", "Lua 1")
+	shards := []string{s.gradeShard(dir, 1), s.gradeShard(dir, 2)}
+	s.withTools(t, "gcc 2", "Lua 1")
+	s.plan.Only = []string{"ada"}
+	s.gradeShard(dir, 1)
+	if _, err := Merge(shards, filepath.Join(dir, "class"), "", findTrack); !strings.Contains(fmt.Sprint(err), "not the same tools") {
+		t.Errorf("got %v", err)
+	}
+}
+
 func TestOnlyAUsedToolBlocksAMerge(t *testing.T) {
 	for gcc, want := range map[string]string{"gcc 1": "<nil>", "": "<nil>", "gcc 2": `shard-1 graded C with cc "gcc 1", and .*shard-2 with cc "gcc 2"`} {
 		s, dir := newClassroom(t, map[string]string{"ada.c": scriptWith(), "eve.c": scriptWith()}), t.TempDir()

@@ -7,12 +7,30 @@ import (
 	"strings"
 )
 
-// Versions lists the versions of compilers and interpreters, in a line "LANGUAGE: TOOLS" for each language. A language whose
-// versions could not be read has no line, and so never counts as changed. The type is a string so that keys can be compared.
+// Versions lists the versions of compilers and interpreters, in a line "LANGUAGE: TOOLS" for each language.
+// The type is a string so that keys can be compared.
 type Versions string
 
-// NotInstalled takes the place of the tools of a language that cannot be run.
-const NotInstalled = "not installed"
+// These words take the place of a language's tools.
+const (
+	NotInstalled = "not installed"
+	Unknown      = "unknown" // a version could not be read; that never counts as a change
+)
+
+// IsVersion reports whether the text for a language names its tools.
+func IsVersion(tools string) bool { return tools != "" && tools != NotInstalled && tools != Unknown }
+
+// Or returns v with the versions of other in place of its unknown ones.
+func (v Versions) Or(other Versions) (filled Versions) {
+	others := maps.Collect(other.All)
+	for language, tools := range v.All {
+		if tools == Unknown && IsVersion(others[language]) {
+			tools = others[language]
+		}
+		filled = filled.With(language, tools)
+	}
+	return filled
+}
 
 // With returns v with the line for a further language.
 func (v Versions) With(language, tools string) Versions {
@@ -43,7 +61,7 @@ func (v Versions) Only(languages []string) (used Versions) {
 func (v Versions) ChangeTo(now Versions) string {
 	current := maps.Collect(now.All)
 	for language, was := range v.All {
-		if is, isKnown := current[language]; isKnown && is != NotInstalled && is != was {
+		if is := current[language]; IsVersion(is) && was != Unknown && is != was {
 			return fmt.Sprintf("%s was %s, and is now %s", language, was, is)
 		}
 	}

@@ -34,6 +34,8 @@ type Run struct {
 	Key     journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
 	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// Versions has all tools of the machine, for the results that were graded while a version could not be read.
+	Versions journal.Versions `json:"versions,omitempty"`
 	// Contents holds, by id, the digest of every readable submission of the class, so that a merge can notice a stale shard.
 	// Only shards since release 1.11.0 have it.
 	Contents map[string]string `json:"contents,omitempty"`

@@ -42,7 +42,7 @@ func differenceInFiles(a, b manifest.Run) string {
 	return ""
 }
 
-// checkSameTools checks that no two shards graded the same language with different tools. It ignores results that were kept
+// checkSameTools checks that the shards graded each language with the same tools. It ignores results that were kept
 // from another build of isrgrade, since running their shard again would not change them.
 func checkSameTools(shards []*Source) error {
 	type use struct{ tools, shard string }
@@ -50,16 +50,16 @@ func checkSameTools(shards []*Source) error {
 	for _, shard := range shards {
 		for _, entry := range shard.Run.Entries {
 			at := shard.Journal.ByID[entry.ID]
-			if at.GraderDigest != shard.Run.Key.Grader {
+			if shard.Run.Shard.IsWhole() || at.GraderDigest != shard.Run.Key.Grader {
 				continue
 			}
 			for language, tools := range at.Key.Versions.All {
-				if tools == journal.NotInstalled {
+				if !journal.IsVersion(tools) {
 					continue
 				}
 				first[language] = cmp.Or(first[language], use{tools, shard.Path})
-				if other := first[language]; other.tools != tools && other.shard != shard.Path {
-					return mergeError("run one of them again with the other's version", "not the same tools: %s graded %s with %s, and %s with %s",
+				if other := first[language]; other.tools != tools {
+					return mergeError("run the shards again with one version, and without --only", "not the same tools: %s graded %s with %s, and %s with %s",
 						other.shard, language, other.tools, shard.Path, tools)
 				}
 			}
