@@ -5,6 +5,7 @@ import (
 	"encoding/hex"
 	"fmt"
 
+	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -17,12 +18,21 @@ func (s *Suite) CasesDigest() string {
 		fmt.Fprintf(hash, "dialect %q %q\n", dialect.Name(), dialect.File())
 	}
 	for _, stage := range s.stages {
-		fmt.Fprintf(hash, "stage %q %q\n", stage.id, stage.title)
+		fmt.Fprintf(hash, "stage %q %q\n", stage.id, hashedTitle(stage.id, stage.title))
 	}
 	for _, c := range s.cases {
 		fmt.Fprintf(hash, "case %q %q %t %q %q\n", c.Name, c.Stage, c.Hidden, c.Input, c.Expected)
 	}
 	return hex.EncodeToString(hash.Sum(nil))
+}
+
+// hashedTitle returns the title of a stage as the digests have it. The stage "own" has another title if an instructor wrote
+// its cases. Stored results were hashed with the usual title, and must not seem to be for other cases.
+func hashedTitle(id, title string) string {
+	if id == cases.OwnStage {
+		return ownStageTitle
+	}
+	return title
 }
 
 // WeightsDigest returns the hex SHA-256 of the points of the stages and cases.
@@ -43,7 +53,7 @@ func (s *Suite) WeightsDigest() string {
 func (s *Suite) FirstReleaseDigest() string {
 	hash := sha256.New()
 	for _, stage := range s.stages {
-		fmt.Fprintf(hash, "stage %q %q %d\n", stage.id, stage.title, stage.maxScore)
+		fmt.Fprintf(hash, "stage %q %q %d\n", stage.id, hashedTitle(stage.id, stage.title), stage.maxScore)
 	}
 	for _, c := range s.cases {
 		fmt.Fprintf(hash, "case %q %q %t %d %q %q\n", c.Name, c.Stage, c.Hidden, c.Max, c.Input, c.Expected)

@@ -97,12 +97,15 @@ func StageParts(track *cases.Track, found []cases.Case) []Part {
 	for _, stage := range track.Stages {
 		parts = append(parts, Part{ID: stage.ID, Title: stage.Title, Weight: int64(stage.Weight), Cases: byStage[stage.ID]})
 	}
-	return append(parts, Part{ID: cases.OwnStage, Title: "cases of your own", Weight: ownStageWeight, Cases: byStage[cases.OwnStage]})
+	return append(parts, Part{ID: cases.OwnStage, Title: ownStageTitle, Weight: ownStageWeight, Cases: byStage[cases.OwnStage]})
 }
 
 // ownStageWeight is the weight of the user's own cases that belong to no stage. It equals the sum of the weights of a track's
 // stages.
 const ownStageWeight = 100
+
+// ownStageTitle is part of the digests that output folders store, so it must not change.
+const ownStageTitle = "cases of your own"
 
 // Only returns a suite of the cases for which keep reports true. Each case keeps its points.
 func (s *Suite) Only(keep func(c cases.Case) bool) *Suite {
