@@ -21,7 +21,7 @@ import (
 )
 
 // version is the release. The Makefile reads it from this line to name the archives.
-const version = "1.10.0"
+const version = "1.11.0"
 
 // console holds the standard streams and the state of one run of isrgrade. The commands are its methods.
 type console struct {

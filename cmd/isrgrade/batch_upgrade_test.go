@@ -25,7 +25,7 @@ import (
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
-// and with hidden variations were made.
+// and with hidden variations were made, and exports.txtar how the exports were.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for

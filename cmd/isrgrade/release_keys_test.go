@@ -15,7 +15,7 @@ import (
 )
 
 // releases are the commits of the earlier releases; docs/contributing.md has their versions.
-var releases = []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b", "4d142de6", "356cd346", "668a0656"}
+var releases = []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b", "4d142de6", "356cd346", "668a0656", "126169e4"}
 
 // A keySample is a program whose result has keys that other results omit.
 type keySample struct {
