@@ -52,14 +52,32 @@ def send(data: bytes) -> None:
         stream.write(data)
 
 
-def load(path: str) -> CodeType:
-    """Compiles the program and imports the standard modules that it names."""
+def compile_file(path: str) -> CodeType:
     with open(path, "rb") as source:
-        code = compile(source.read(), path, "exec", dont_inherit=True)
-    for name in PRELOADABLE:
-        if name in code.co_names:
-            __import__(name)
+        return compile(source.read(), path, "exec", dont_inherit=True)
+
+
+def collect_names(code: CodeType, folder: str, names: set[str]) -> None:
+    """Adds the global names of code, and of the modules in folder that it names."""
+    new = set(code.co_names) - names
+    names.update(new)
+    for name in new:
+        try:
+            module = compile_file(os.path.join(folder, name + ".py"))
+        except (OSError, SyntaxError, ValueError):
+            continue  # Most names are not modules, and a child reports a broken one itself.
+        collect_names(module, folder, names)
+
+
+def load(path: str) -> CodeType:
+    """Compiles the program, and imports the standard modules that it or its modules name."""
+    code = compile_file(path)
     folder = os.path.dirname(os.path.realpath(path))
+    names: set[str] = set()
+    collect_names(code, folder, names)
+    for name in PRELOADABLE:
+        if name in names:
+            __import__(name)
     own = {name.partition(".")[0] for name in os.listdir(folder)} - {"__main__"}
     if not own.isdisjoint(sys.modules):
         sys.exit("a file of the program has the name of a module that is loaded")
@@ -136,15 +154,15 @@ class Shutdown:
     """Spares a child the teardown of the parent's modules, which copies most of its memory."""
 
     def __init__(self) -> None:
-        self.succeeded = False
+        self.status: int | None = None  # the exit status, once it is known
         atexit.register(self.exit_early)  # first, so it runs last
 
     def exit_early(self) -> None:
         """Exits unless the teardown has a finalizer to run, such as that of an open file."""
         types = set(map(type, gc.get_objects()))  # without the parent's, which are frozen
         plain = sys.stdout is sys.__stdout__ and not any(hasattr(t, "__del__") for t in types)
-        if self.succeeded and plain and flush_streams():
-            os._exit(0)
+        if self.status is not None and plain and flush_streams():
+            os._exit(self.status)
         gc.unfreeze()  # a frozen cache could keep the program's objects from being finalized
 
 
@@ -154,12 +172,17 @@ def run_child(code: CodeType, argv: list[str], shutdown: Shutdown) -> None:
     signal.setitimer(signal.ITIMER_PROF, CHILD_CPU_SECONDS)
     try:
         run_as_main(argv, code)
-        shutdown.succeeded = True
+        shutdown.status = 0
+    except SystemExit as request:
+        if request.code is None or (isinstance(request.code, int) and request.code == 0):
+            shutdown.status = 0
+        raise
     except Exception as error:  # noqa: BLE001
         frames = error.__traceback__
         while frames and frames.tb_frame.f_code is not code:  # omit the driver's
             frames = frames.tb_next
         sys.excepthook(type(error), error.with_traceback(frames), frames)
+        shutdown.status = 1
         sys.exit(1)
     finally:
         flush_streams()  # Python does so after a script, before atexit, but not after -c

@@ -199,8 +199,9 @@ func goLanguage() Language {
 const cMainPattern = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*(?:[^;\s].*)?)?$`
 
 // jvmFlags suit short-lived programs: no optimizing compiler, garbage collector threads or
-// statistics files.
-const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m "
+// statistics files. A method is compiled after five times the usual number of calls, since most runs end before that pays.
+const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m" +
+	" -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000 "
 
 const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none" +
 	// The encoding properties make javac print its messages in UTF-8, in Java 17 and later.
