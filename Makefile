@@ -107,6 +107,10 @@ eval-accuracy: ## precision and recall of the diagnosis, with the budgets of bat
 	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-runs 400 -parts heldout' | \
 		xargs -L 1 -P 2 go run ./grader/internal/measure/eval -seed $(SEED) -repeat $(SCALE)
 
+.PHONY: accuracy
+accuracy: ## the rows of eval-accuracy for isr and seed 1, which must not get worse
+	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./grader/internal/measure/eval
+
 EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
 DIAGNOSIS := ./grader ./grader/diagnosis
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
@@ -149,6 +153,10 @@ fuzz: ## run every fuzz target for FUZZTIME (default 20s)
 
 bench: ## measure: ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...
+
+.PHONY: bench-class
+bench-class: build ## measure: batch on classes of 200; BASE=PATH compares with another build
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' class
 
 ROUNDS ?= 3
 bench-peers: build ## measure: CPU time against check50 and problemtools on the same cases

@@ -10,8 +10,16 @@ permissions:
 
 jobs:
   eval:
+    strategy:
+      fail-fast: false
+      matrix:
+        include: # A test in internal/gate checks that the scales are large enough.
+          - {parts: eval-accuracy, scale: 60}
+          - {parts: eval-mutants, scale: 8}
+          - {parts: eval-cases, scale: 20}
+          - {parts: eval-diagnosis eval-programs eval-locate eval-audit eval-release, scale: 1}
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@v6
         with:
@@ -22,13 +30,14 @@ jobs:
           check-latest: true
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - name: Run make eval with a new seed, as root because .ci/run installs packages
+      - name: Run the parts with a new seed, as root because .ci/run installs packages
         run: |
           seed=$GITHUB_RUN_NUMBER
-          echo "The seed is $seed. To repeat this run: make eval SEED=$seed" | tee -a "$GITHUB_STEP_SUMMARY"
+          echo "The seed is $seed. To repeat this run: make ${{ matrix.parts }} SEED=$seed SCALE=${{ matrix.scale }}" | tee -a "$GITHUB_STEP_SUMMARY"
           sudo git config --system --add safe.directory '*'
           # rustc is a proxy, which looks for its toolchain in the home folder.
-          sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" .ci/run eval "SEED=$seed"
+          sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" \
+            .ci/run --keep-going ${{ matrix.parts }} "SEED=$seed" SCALE=${{ matrix.scale }}
 
   image:
     runs-on: ubuntu-24.04

@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
+	"isrgrade/internal/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/failover"
@@ -144,7 +145,9 @@ func randomWalk(random *rand.Rand, c *failover.Config, from failover.State) iter
 // place where it was injected exposes it.
 func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	tier.Eval(t)
-	const faults, walks, missRate = 1_000, 600, 0.01
+	const walks = 600
+	scale := min(2, tier.Scale())
+	faults := 1_000 * scale
 	random := rand.New(rand.NewPCG(tier.SeedFrom(4), 1))
 	chosen := examModels()
 	exposed, missed := 0, 0
@@ -177,8 +180,9 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 		}
 	}
 	t.Logf("of %d planted faults the exam exposes %d", exposed+missed, exposed)
-	if allowed := tier.MaxFailures(exposed+missed, missRate); missed > allowed {
-		t.Errorf("of %d planted faults the exam misses %d, want at most %d", exposed+missed, missed, allowed)
+	sample := gate.Sample{Seed: tier.SeedFrom(1)}.With("scale", scale, 1)
+	if err := sample.Check("exam/failover", exposed, exposed+missed); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/gen"
+	"isrgrade/internal/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr"
 )
@@ -190,10 +191,8 @@ func distinguishable(c *isr.Config, right, wrong isr.State, now int64) bool {
 // exam is generated.
 func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 	tier.Eval(t)
-	// The exam missed 3 of 2,000 faults in docs/performance.md. This rate holds even if all three were in one model.
-	const missRate = 0.003
 	faults := 100 * tier.Scale() // in each model
-	exam := newExam(t)
+	exam, allExposed := newExam(t), 0
 	for followers := 1; followers <= 2; followers++ {
 		traces, random := typedExam(exam, followers), rand.New(rand.NewPCG(tier.SeedFrom(1), uint64(followers)))
 		exposed, missed := 0, 0
@@ -207,9 +206,11 @@ func TestEvalExamExposesPlantedSingleTransitionFaults(t *testing.T) {
 			}
 		}
 		t.Logf("%d followers: %d of %d exposed", followers, exposed, faults)
-		if allowed := tier.MaxFailures(faults, missRate); missed > allowed {
-			t.Errorf("with %d followers the exam misses %d of %d planted faults; want at most %d", followers, missed, faults, allowed)
-		}
+		allExposed += exposed
+	}
+	sample := gate.Sample{Seed: tier.SeedFrom(1)}.With("scale", tier.Scale(), 1)
+	if err := sample.Check("exam/isr", allExposed, 2*faults); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/internal/stategraph"
+	"isrgrade/internal/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"
@@ -17,8 +18,8 @@ import (
 // exposes it. A fault that the exam misses counts only if it is detectable at all.
 func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 	tier.Eval(t)
-	const missRate = 0.05 // docs/performance.md has the measured rate
-	faults := min(1_000, 100*tier.Scale())
+	scale := min(10, tier.Scale())
+	faults := 100 * scale
 	random := rand.New(rand.NewPCG(tier.SeedFrom(4), 1))
 	tours := examTours(t)
 	exposed, missed := 0, 0
@@ -27,8 +28,9 @@ func TestEvalTheExamExposesPlantedFaults(t *testing.T) {
 		exposed, missed = exposed+e, missed+m
 	}
 	t.Logf("of %d planted faults the exam exposes %d", exposed+missed, exposed)
-	if allowed := tier.MaxFailures(exposed+missed, missRate); missed > allowed {
-		t.Errorf("of %d planted faults the exam misses %d, want at most %d", exposed+missed, missed, allowed)
+	sample := gate.Sample{Seed: tier.SeedFrom(1)}.With("scale", scale, 1)
+	if err := sample.Check("exam/kafka", exposed, exposed+missed); err != nil {
+		t.Error(err)
 	}
 }
 

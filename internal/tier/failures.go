@@ -2,8 +2,8 @@ package tier
 
 import "math"
 
-// falseAlarm bounds the probability that one check of a rate fails by chance. With up to ten such checks, chance alone fails
-// fewer than 1 in 1,000 runs of `make eval`.
+// falseAlarm bounds the probability that one check of a rate fails by chance. It is small because `make eval` makes about 50
+// such checks.
 const falseAlarm = 1e-4
 
 // MaxFailures returns how many failures a test should allow in a random sample, if each trial fails with the probability rate.

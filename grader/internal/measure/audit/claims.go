@@ -36,7 +36,7 @@ func hasClaims(p program) bool {
 
 // auditClaims tests the claims in the report of each faulty program, and prints the totals. Each program
 // must be a single file. In a dialect other than the handout's, only the commands are tested.
-func auditClaims(binary string, programs []program) error {
+func auditClaims(binary string, programs []program, wholeSet string) error {
 	const workers = 1 // the search for the faulty line has a time limit, so it must not compete for the CPU
 	all, err := checkAll(binary, programs, workers, func(r report, tempDir string) (*claimAudit, error) {
 		exercise, _ := tracks.Find(r.track)
@@ -61,6 +61,9 @@ func auditClaims(binary string, programs []program) error {
 	printShare(fmt.Sprintf("a false claim, among %d claims", claims), all, hasFalseClaim)
 	if n := len(where(all, hasFalseClaim)); n > 0 {
 		return fmt.Errorf("%d reports make a false claim", n)
+	}
+	if wholeSet == "fresh" {
+		return checkFloor("claims/fresh/explained", whole, confirmsAny(claimName, claimAccount, claimLine))
 	}
 	return nil
 }

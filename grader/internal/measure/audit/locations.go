@@ -14,7 +14,7 @@ import (
 
 // auditLocations prints how often isrgrade reports the faulty line, and how often the lines and the variable that
 // it reports are right.
-func auditLocations(binary string, programs []program) error {
+func auditLocations(binary string, programs []program, wholeSet string) error {
 	// The search is limited in wall time too, so each check gets two processors.
 	all, err := checkAll(binary, programs, max(1, runtime.NumCPU()/2), judgeLocations)
 	if err != nil {
@@ -28,6 +28,30 @@ func auditLocations(binary string, programs []program) error {
 		case j.isCorrect() && j.hasLocation():
 			err = errors.Join(err, fmt.Errorf("%s was given a location", j.name))
 		}
+	}
+	return errors.Join(err, checkLocationFloors(wholeSet, where(all, func(j locationJudgement) bool { return !j.isCorrect() })))
+}
+
+// checkLocationFloors applies the gates of a set, if it has any. Each language or track has a floor of its own, because the
+// total would hide a search that has stopped working in just one.
+func checkLocationFloors(set string, faulty []locationJudgement) (err error) {
+	var groupOf func(locationJudgement) string
+	switch set {
+	case "languages":
+		groupOf = func(j locationJudgement) string { return j.result.Language }
+		lines := slices.Concat(areFaulty(faulty, result.EvidenceEdit), areFaulty(faulty, result.EvidencePartial))
+		err = checkFloor("locations/languages/faulty", lines, func(is bool) bool { return is })
+	case "tracks":
+		groupOf = func(j locationJudgement) string { return j.track }
+	default:
+		return nil
+	}
+	groups := map[string][]locationJudgement{"found": faulty}
+	for _, j := range faulty {
+		groups[groupOf(j)] = append(groups[groupOf(j)], j)
+	}
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		err = errors.Join(err, checkFloor("locations/"+set+"/"+name, groups[name], locationJudgement.hasFaultyLine))
 	}
 	return err
 }

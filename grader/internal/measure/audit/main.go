@@ -9,7 +9,9 @@
 //
 // The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong
 // variable are right, on the set languages or the one that -set names. It exits with 1 if a correct program fails or
-// gets a location, or if a faulty one passes.
+// gets a location, or if a faulty one passes. Both commands also exit with 1 if a count is below its floor; see package gate.
+//
+// The command "class" measures `isrgrade batch` on a class in Python and one in Java. -sample sets their size.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
 // were written without reading the code that they measure. The exception is the set "narrow", which was written together with the
@@ -29,15 +31,16 @@ import (
 
 // options are the flags.
 type options struct {
-	binary, set, pattern string
-	faults, sample       int
-	seed                 uint64
+	binary, base, set, pattern string
+	faults, sample             int
+	seed                       uint64
 }
 
 func main() {
 	var o options
 	flag.StringVar(&o.binary, "isrgrade", "bin/isrgrade", "the program to audit")
 	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, for claims also narrow, and for locations also languages, tracks or tuning")
+	flag.StringVar(&o.base, "base", "", "for class: another build of isrgrade to compare with")
 	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
 	flag.StringVar(&o.pattern, "run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.IntVar(&o.sample, "sample", 0, "use only this many programs, and not all")
@@ -50,19 +53,23 @@ func main() {
 }
 
 // A command is a subcommand of this tool, "claims" or "locations". It audits some programs and prints one table.
+// If the programs are all those of one set, wholeSet is its name, and the audit applies the gates of that set.
 type command struct {
-	audit             func(binary string, programs []program) error
+	audit             func(binary string, programs []program, wholeSet string) error
 	applies           func(program) bool // selects the programs that the command can audit; nil selects all
 	sets, defaultSets []string
 }
 
 func run(o options, args []string) error {
+	if slices.Equal(args, []string{"class"}) {
+		return benchmarkClasses(o)
+	}
 	commands := map[string]command{
 		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "narrow", "heldout"}, defaultSets: []string{"early", "fresh", "far", "narrow", "heldout"}},
 		"locations": {audit: auditLocations, sets: []string{"languages", "heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"languages"}},
 	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
-		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations")
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations|class")
 	}
 	cmd := commands[args[0]]
 	sets := cmd.defaultSets
@@ -93,5 +100,8 @@ func run(o options, args []string) error {
 		i := random.Below(len(programs))
 		programs = slices.Delete(programs, i, i+1)
 	}
-	return cmd.audit(o.binary, programs)
+	if len(sets) > 1 || o.faults > 1 || o.pattern != "" || o.sample > 0 {
+		return cmd.audit(o.binary, programs, "")
+	}
+	return cmd.audit(o.binary, programs, sets[0])
 }

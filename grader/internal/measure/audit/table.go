@@ -3,6 +3,8 @@ package main
 import (
 	"fmt"
 	"slices"
+
+	"isrgrade/internal/gate"
 )
 
 // where returns the elements for which keep reports true.
@@ -11,6 +13,11 @@ func where[T any](all []T, keep func(T) bool) []T {
 }
 
 func printRow(title, value string) { fmt.Printf("%-56s %s\n", title, value) }
+
+// checkFloor applies the named gate to the number of elements for which test reports true.
+func checkFloor[T any](name string, all []T, test func(T) bool) error {
+	return gate.Floor(name, len(where(all, test)), len(all))
+}
 
 // printShare prints a row that says for how many elements test reports true. It prints nothing if there are
 // no elements.

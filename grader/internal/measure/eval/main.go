@@ -2,8 +2,7 @@
 
 // Eval measures how accurately the diagnosis names mistakes. It simulates programs with random mistakes,
 // grades them with Suite.Grade as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
-// status is 1 if too many programs of a row are accused of a mistake that they do not make with the word
-// "certain", the diagnosis's highest level of confidence. See [falseCertainRate].
+// status is 1 if a count fails its gate; see package gate.
 //
 //	go run ./grader/internal/measure/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
@@ -22,23 +21,16 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/internal/measure/faults"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/gate"
 )
 
-// falseCertainRate returns the target for one row of the table: the share of its programs for which the diagnosis may name a
-// mistake that the program does not make and call it "certain". A row fails if it exceeds that share by more than chance
-// explains (see [tier.MaxFailures]).
-func falseCertainRate(part string) float64 {
-	if part == "heldout" {
-		return 1.0 / 100
-	}
-	return 1.0 / 500
-}
+// batchRuns is the number of further runs that batch allows a diagnosis.
+const batchRuns = 150
 
 func main() {
 	track := flag.String("track", tracks.Default, "the exercise")
 	seed := flag.Uint64("seed", 1, "seed of the random programs")
-	runs := flag.Int("runs", 150, "further runs per program: batch allows 150, check 400")
+	runs := flag.Int("runs", batchRuns, "further runs per program: batch allows 150, check 400")
 	parts := flag.String("parts", "heldout,tuning,mistakes", "kinds of programs")
 	repeat := flag.Int("repeat", 1, "programs per fault and number of mistakes; the part mistakes has 250 times as many")
 	verbose := flag.Bool("v", false, "list each false or missing name")
@@ -54,6 +46,7 @@ func main() {
 	}
 	table := tabwriter.NewWriter(os.Stdout, 0, 0, 2, ' ', 0)
 	fmt.Fprintf(table, "%s, seed %d, %d runs\t%s\n", *track, *seed, *runs, heading)
+	sample := gate.Sample{Seed: *seed}.With("runs", *runs, batchRuns).With("scale", *repeat, 1)
 	var failures []error
 	for part := range strings.SplitSeq(*parts, ",") {
 		// Each part gets its own random stream. The length of the part's name selects the stream, which works because the
@@ -63,8 +56,10 @@ func main() {
 			log.Fatal(err)
 		}
 		fmt.Fprintf(table, "%s\t%s\n", part, row)
-		if allowed := tier.MaxFailures(row.programs, falseCertainRate(part)); row.falseCertain > allowed {
-			failures = append(failures, fmt.Errorf("%s: %d of %d programs have a false certain name; at most %d may", part, row.falseCertain, row.programs, allowed))
+		name := *track + "/" + part
+		failures = append(failures, sample.Check(name+"/exact", row.exact, row.programs), sample.Check(name+"/sound", row.programs-row.falseCertain, row.programs))
+		if part != "mistakes" { // Nearly all programs of that part are exact, which leaves none for these two counts.
+			failures = append(failures, sample.Check(name+"/precision", row.namedCorrectly, row.named), sample.Check(name+"/recall", row.visibleNamed, row.visible))
 		}
 	}
 	if err := table.Flush(); err != nil {

@@ -1,9 +1,7 @@
 // Mutants measures how well the built-in cases, and their variations with other numbers, catch wrong programs that are not in
 // our catalogue. It makes small edits to correct Python programs; each edited program is a mutant. It prints the survivors,
 // which are wrong mutants that pass all cases or all variations, and then the table for docs/performance.md. The exit status
-// is 1 if one of two rates is exceeded by more than chance explains (see [tier.MaxFailures]): one wrong mutant in 1,000
-// survives; using the variations as hidden cases changes one grade in 100 by over 1 point. It is also 1 if one graded mutant in
-// 100 would be suspected of memorizing its answers (see result.EditedCases).
+// is 1 if a count fails its gate; see package gate.
 //
 //	go run ./grader/internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
@@ -23,7 +21,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/gate"
 )
 
 // These glob patterns match the correct programs to mutate. TRACK stands for the id of a track. The tuning programs may be
@@ -32,6 +30,12 @@ import (
 const (
 	heldOutPrograms = "grader/internal/measure/audit/programs/tracks/TRACK.txtar"
 	tuningPrograms  = "submissions/TRACK/accepted/*.py submissions/TRACK/accepted/bases/*.py"
+)
+
+// The counts of package gate were recorded with these defaults.
+const (
+	defaultSample = 400
+	defaultTraces = 500
 )
 
 // A program is a correct solution of an exercise, from which the mutants are made.
@@ -46,8 +50,8 @@ func main() {
 	track := flag.String("track", "", "measure only this track")
 	path := flag.String("program", "", "mutate this trusted program, and not ours; needs -track")
 	tuning := flag.Bool("tuning", false, "mutate the programs with which the cases were tuned, and not the held-out ones")
-	flag.IntVar(&o.sample, "sample", 400, "try at most this many edits from each of a program's four rounds of edits")
-	flag.IntVar(&o.traces, "traces", 500, "the number of random traces")
+	flag.IntVar(&o.sample, "sample", defaultSample, "try at most this many edits from each of a program's four rounds of edits")
+	flag.IntVar(&o.traces, "traces", defaultTraces, "the number of random traces")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample and of the random traces")
 	flag.Parse()
 	patterns := heldOutPrograms
@@ -58,23 +62,36 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	total, err := measureAll(os.Stdout, programs, o)
+	tallies, total, err := measureAll(os.Stdout, programs, o)
 	if err != nil {
 		log.Fatal(err)
 	}
 	if total.scored == 0 {
 		log.Fatal("no wrong mutant was graded; raise -sample")
 	}
-	if max(total.survivors, total.variedSurvivors) > tier.MaxFailures(total.wrong, 0.001) {
-		log.Fatal("significantly more than one wrong mutant in 1,000 survives")
+	sample := gate.Sample{Seed: o.seed}.With("sample", o.sample, defaultSample).With("traces", o.traces, defaultTraces)
+	if *tuning || *path != "" {
+		sample = gate.Sample{} // No counts were recorded for these programs.
 	}
-	if total.scored-total.withinOnePoint > tier.MaxFailures(total.scored, 0.01) {
-		log.Fatal("the variations move significantly more than one grade in 100 by over 1 point")
+	for i, t := range tallies {
+		err = errors.Join(err, t.check(sample, programs[i].exercise.ID))
 	}
+	err = errors.Join(err, total.check(sample.With("programs", len(programs), len(tracks.IDs())), "all"))
 	// Hardly any mutant is listed, so this target needs no margin for chance.
-	if 100*total.failsEdited >= total.scored {
-		log.Fatal("one graded mutant in 100 or more is listed for its edited cases")
+	if err = errors.Join(err, gate.Floor("mutants/all/unlisted", total.scored-total.failsEdited, total.scored)); err != nil {
+		log.Fatal(err)
 	}
+}
+
+// check applies the gates of one row of the table.
+func (t tally) check(sample gate.Sample, row string) error {
+	name := "mutants/" + row
+	return errors.Join(
+		sample.Check(name+"/killed", t.wrong-t.survivors, t.wrong),
+		sample.Check(name+"/killed-varied", t.wrong-t.variedSurvivors, t.wrong),
+		sample.Check(name+"/within-1-point", t.withinOnePoint, t.scored),
+		sample.Check(name+"/unlisted", t.scored-t.failsEdited, t.scored),
+	)
 }
 
 // findPrograms returns the correct Python programs to mutate. If path is set, that is the only one. Otherwise they are the
@@ -105,8 +122,8 @@ func findPrograms(root, patterns, track, path string) ([]program, error) {
 }
 
 // measureAll measures the mutants of every program. It prints the survivors (wrong mutants that the cases or their variations
-// miss) and a table with one row per program, and returns the sum of the rows.
-func measureAll(out io.Writer, programs []program, o options) (tally, error) {
+// miss) and a table with one row per program, and returns the rows and their sum.
+func measureAll(out io.Writer, programs []program, o options) ([]tally, tally, error) {
 	tallies := make([]tally, len(programs))
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
@@ -117,7 +134,7 @@ func measureAll(out io.Writer, programs []program, o options) (tally, error) {
 		})
 	}
 	if err := group.Wait(); err != nil {
-		return tally{}, err
+		return nil, tally{}, err
 	}
 	var total tally
 	table := tableHead
@@ -127,5 +144,5 @@ func measureAll(out io.Writer, programs []program, o options) (tally, error) {
 		total.add(t)
 	}
 	fmt.Fprint(out, table, total.row("all", ""))
-	return total, nil
+	return tallies, total, nil
 }

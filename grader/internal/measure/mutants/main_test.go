@@ -63,7 +63,7 @@ func TestIntegrationNoMutantOfASampleSurvives(t *testing.T) {
 		t.Fatalf("got %d programs and the error %v, want two for each track", len(programs), err)
 	}
 	var out strings.Builder
-	total, err := measureAll(&out, programs, options{root: root, sample: 10, traces: 60, seed: 1})
+	_, total, err := measureAll(&out, programs, options{root: root, sample: 10, traces: 60, seed: 1})
 	if err != nil || total.survivors+total.variedSurvivors > 0 || total.wrong < 200 {
 		t.Errorf("got the error %v and\n%s", err, &out)
 	}

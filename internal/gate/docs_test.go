@@ -1,0 +1,70 @@
+package gate
+
+import (
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+func (c count) String() string { return fmt.Sprintf("%d of %d", c.good, c.all) }
+
+func (c count) bad() int { return c.all - c.good }
+
+func (c count) percent() string {
+	return strings.Replace(fmt.Sprintf("%.1f%%", 100*float64(c.good)/float64(c.all)), "100.0", "100", 1)
+}
+
+// pageHas returns a function that requires a page to have a table's row with the given cells, one after another.
+func pageHas(t *testing.T, path string) func(cells ...any) {
+	text := regexp.MustCompile("`|(\\d),(\\d)").ReplaceAllString(readFile(t, path), "$1$2")
+	return func(cells ...any) {
+		t.Helper()
+		if row := fmt.Sprintf("|"+strings.Repeat(" %v |", len(cells)), cells...); !strings.Contains(text, row) {
+			t.Errorf("%s does not have the counts of counts.txt: %s", path, row)
+		}
+	}
+}
+
+func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
+	c, has := recorded(t), pageHas(t, "docs/performance.md")
+	accuracy := func(track, set string, runs int, options string) {
+		of := func(name string) count { return c[track+"/"+strings.ReplaceAll(set, "-", "")+"/"+name+options] }
+		has(track, set, runs, of("sound").all, of("precision").percent(), of("recall").percent(), of("sound").bad())
+	}
+	mutants := func(row string) {
+		of := func(name string) count { return c["mutants/"+row+"/"+name] }
+		has(row, of("killed").all, of("killed").bad(), of("killed-varied").bad(), of("within-1-point"), of("unlisted").bad())
+	}
+	locations := func(set, columns string) {
+		var cells []any
+		for column := range strings.FieldsSeq(columns) {
+			cells = append(cells, c["locations/"+set+"/"+column])
+		}
+		has(cells...)
+	}
+	for _, track := range []string{"isr", "produce", "kafka", "failover"} {
+		accuracy(track, "held-out", 150, "")
+		mutants(track)
+	}
+	accuracy("isr", "held-out", 400, ",runs=400")
+	accuracy("isr", "tuning", 150, "")
+	exact := c["isr/mistakes/exact"]
+	has("isr", "catalogue", 150, exact.all, fmt.Sprint(exact.good, " exact |"), c["isr/mistakes/sound"].bad())
+	mutants("all")
+	for track, options := range map[string]string{"isr": ",scale=10", "failover": ",scale=2", "kafka": ",scale=10"} {
+		exam := c["exam/"+track+options]
+		has(track, exam.all, exam.good)
+	}
+	locations("languages", "C C++ Go Java JavaScript Python Rust found")
+	locations("tracks", "isr produce kafka failover")
+	has(c["claims/fresh/explained"])
+}
+
+func TestTheReadmeHasTheRecordedCounts(t *testing.T) {
+	c, has := recorded(t), pageHas(t, "README.md")
+	killed, tracks, isr := c["mutants/all/killed"], c["locations/tracks/found"], c["locations/tracks/isr"]
+	has(c["claims/fresh/explained"])
+	has(count{good: killed.bad(), all: killed.all})
+	has(fmt.Sprintf("%v in isr, in seven languages; %d of %d in the other tracks, in Python", c["locations/languages/found"], tracks.good-isr.good, tracks.all-isr.all))
+}
