@@ -6,8 +6,8 @@ import (
 	"strings"
 )
 
-// This file replaces a variable or field by another. Types are unknown, so the way in which a program uses a name stands in
-// for its type.
+// This file replaces a variable or field by another. Types are unknown, so the type of a name is inferred from the way in
+// which the program uses it.
 
 // A reference is one use of a variable, with its fields and indexes, such as followers[i].leo.
 type reference struct {

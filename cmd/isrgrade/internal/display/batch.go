@@ -59,7 +59,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	summary := r.Summary
 	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
 	if r.Left > 0 { // Left counts the submissions that were not graded because of --only
-		fmt.Fprintf(w, " (%d others have no current result and were left out)", r.Left)
+		fmt.Fprintf(w, " (left out for lack of a current result: %d)", r.Left)
 	}
 	fmt.Fprintln(w)
 	for _, verdict := range verdicts() {

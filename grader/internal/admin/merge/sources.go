@@ -175,7 +175,7 @@ func checkShards(shards []*Source) error {
 
 func checkSameClass(first, shard *Source) error {
 	if changed := journal.PartNames(shard.Run.Key.Diff(first.Run.Key)); len(changed) > 0 {
-		return mergeError("grade all shards with the same program, cases, options and tools",
+		return mergeError("grade all shards with the same build of isrgrade, and the same cases and options",
 			"%s and %s were graded differently: not the same %s", first.Path, shard.Path, strings.Join(changed, ", "))
 	}
 	if shard.Run.Shard.Count != first.Run.Shard.Count {
