@@ -191,7 +191,7 @@ func (a randomAssignment) publicRoutes() result.Result {
 	home := decoded[result.Result](a, a.shell("class/ada", "isrgrade check --json"))
 
 	step := regexp.MustCompile(`run: (.*)`).FindSubmatch(a.read("github/.github/workflows/isrgrade.yml"))
-	a.shell("github", "GITHUB_OUTPUT=../outputs "+string(step[1]))
+	a.shell("github", "export GITHUB_OUTPUT=../outputs; "+string(step[1]))
 	if outputs := string(a.read("outputs")); !slices.Contains(strings.Fields(outputs), "points="+home.Score.String()) {
 		a.Errorf("the workflow's outputs are %.60q, want %s points", outputs, home.Score)
 	}

@@ -36,6 +36,7 @@ func TestEvalTheStudentsReadmeWorksInEveryLanguage(t *testing.T) {
 
 func followReadme(t *testing.T, track, language string) {
 	t.Parallel()
+	needTools(t, "main.go") // Otherwise doctor would compile Go's library anew.
 	dir := t.TempDir()
 	if language != "" {
 		language = "--language " + language

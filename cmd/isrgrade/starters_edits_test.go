@@ -31,6 +31,7 @@ func TestIntegrationEachKindOfEditRepairsACompletedStarter(t *testing.T) {
 	for _, group := range archive.Files {
 		for language := range strings.FieldsSeq(group.Name) {
 			file := finished.save(t, language)
+			needTools(t, file)
 			for row := range strings.Lines(string(group.Data)) {
 				for _, rule := range repairingRules(t, syntaxes[language], file, strings.Split(strings.TrimSuffix(row, "\n"), " ==> ")) {
 					hasRepaired[fmt.Sprint(rule)] = true
