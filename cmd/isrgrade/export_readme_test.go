@@ -19,7 +19,7 @@ var (
 )
 
 func TestIntegrationEveryCommandOfTheStudentsReadmeWorks(t *testing.T) {
-	tier.Integration(t)
+	tier.IntegrationAndEval(t)
 	for _, track := range tracks.IDs() {
 		for _, language := range []string{"", "c"} {
 			t.Run(track+"/"+language, func(t *testing.T) { followReadme(t, track, language) })
@@ -37,6 +37,7 @@ func TestEvalTheStudentsReadmeWorksInEveryLanguage(t *testing.T) {
 func followReadme(t *testing.T, track, language string) {
 	t.Parallel()
 	needTools(t, "main.go") // Otherwise doctor would compile Go's library anew.
+	runsSlowCommands := tier.Large() || track == tracks.Default && language != ""
 	dir := t.TempDir()
 	if language != "" {
 		language = "--language " + language
@@ -55,6 +56,11 @@ func followReadme(t *testing.T, track, language string) {
 	isDone := map[string]bool{}
 	for _, match := range readmeCommand.FindAllStringSubmatch(string(text), -1) {
 		line := runnable.Replace(match[1] + match[2])
+		// These two commands take most of the time, so only `make eval` repeats them in every folder.
+		if isSlow := strings.Contains(line, "--exam") || line == "isrgrade doctor"; isSlow && !runsSlowCommands {
+			isDone[line] = true
+			continue
+		}
 		if !strings.HasPrefix(line, "isrgrade check") {
 			runCommand(t, dir, line+" || exit 2") // only a check may report failures
 		} else if !isDone[line] {
