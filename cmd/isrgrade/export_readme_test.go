@@ -16,6 +16,8 @@ var (
 	// readmeCommand matches an indented command, without its comment, or a command in a sentence.
 	readmeCommand = regexp.MustCompile("(?m)^    (isrgrade(?: \\S+)+)|`((?:isrgrade|cc|c\\+\\+|rustc) [^`]+)`")
 	readmeTrace   = regexp.MustCompile("(?s)```trace\n(.*?)```")
+	// slowCommand matches the commands that take most of the time. Only `make eval` runs them in every folder.
+	slowCommand = regexp.MustCompile("--exam|doctor|export site")
 )
 
 func TestIntegrationEveryCommandOfTheStudentsReadmeWorks(t *testing.T) {
@@ -56,8 +58,7 @@ func followReadme(t *testing.T, track, language string) {
 	isDone := map[string]bool{}
 	for _, match := range readmeCommand.FindAllStringSubmatch(string(text), -1) {
 		line := runnable.Replace(match[1] + match[2])
-		// These two commands take most of the time, so only `make eval` repeats them in every folder.
-		if isSlow := strings.Contains(line, "--exam") || line == "isrgrade doctor"; isSlow && !runsSlowCommands {
+		if slowCommand.MatchString(line) && !runsSlowCommands {
 			isDone[line] = true
 			continue
 		}
