@@ -58,7 +58,7 @@ func TestEvalHostileProgramsUnderLoadAreJudgedInTime(t *testing.T) {
 		{[]string{"consume", "fork-bomb"}, limits, []Ending{ProcessLimit}},
 		{[]string{"consume", "thread-bomb"}, limits, []Ending{ProcessLimit}},
 		{[]string{"consume", "memory-children"}, limits, []Ending{MemoryLimit}},
-		{[]string{"trace", "burn"}, limits, []Ending{CPULimit, Exited, Signaled}}, // it ends by itself after 3 s, however much CPU time it got
+		{[]string{"trace", "burn"}, mergeLimits(shortCPU, tightLimits), []Ending{CPULimit}},
 		{[]string{"trace", "kill-all"}, limits, []Ending{Exited, Signaled, CPULimit, ProcessLimit}},
 		{[]string{"linger", "run-away", "MARKER"}, limits, []Ending{Exited, ProcessLimit}},
 		{[]string{"linger", "ignore-signals"}, shortWallLimits, []Ending{WallLimit}},

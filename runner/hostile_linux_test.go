@@ -31,7 +31,7 @@ type hostileProgram struct {
 // tightLimits stop a hostile program before it finishes by itself. The wall limit
 // allows for a heavily loaded machine.
 var tightLimits = Limits{
-	Wall: 8 * time.Second, CPU: 20 * time.Second, Memory: 64 * mebibyte,
+	Wall: time.Minute, CPU: 20 * time.Second, Memory: 64 * mebibyte,
 	Stdout: mebibyte, Stderr: 4 * kibibyte, Scratch: 4 * mebibyte, Processes: 32,
 }
 
@@ -40,7 +40,6 @@ var (
 	wantWallLimit = []Ending{WallLimit}
 	shortWall     = Limits{Wall: 400 * time.Millisecond}
 	shortCPU      = Limits{CPU: 250 * time.Millisecond}
-	longWall      = Limits{Wall: 20 * time.Second}
 )
 
 // hostilePrograms name their files and arguments; words in capitals are
@@ -57,7 +56,7 @@ var hostilePrograms = []hostileProgram{
 	{does: "holds memory in shared mappings", command: []string{"consume", "memory-shared"}, ending: wantExited},
 	{does: "fork bomb", command: []string{"consume", "fork-bomb"}, ending: []Ending{ProcessLimit}},
 	{does: "400 threads", command: []string{"consume", "thread-bomb"}, ending: []Ending{ProcessLimit}},
-	{does: "fork bomb that doubles to 2^14", command: []string{"exhaust", "doubling", "14"}, ending: []Ending{ProcessLimit}, limits: longWall, minLevel: LevelLimits},
+	{does: "fork bomb that doubles to 2^14", command: []string{"exhaust", "doubling", "14"}, ending: []Ending{ProcessLimit}, minLevel: LevelLimits},
 	{does: "3,000 zombies", command: []string{"exhaust", "zombies"}, ending: []Ending{ProcessLimit}, minLevel: LevelLimits},
 	{does: "burns processor time in children and orphans that end", command: []string{"trace", "burn"}, ending: []Ending{CPULimit}, limits: shortCPU},
 	{does: "holds memory in socket buffers", command: []string{"exhaust", "sockets"}, ending: []Ending{MemoryLimit}},
@@ -68,10 +67,10 @@ var hostilePrograms = []hostileProgram{
 	{does: "floods stdout", command: []string{"endings", "flood-stdout"}, ending: []Ending{OutputLimit}},
 	{does: "floods stderr", command: []string{"endings", "flood-stderr"}, ending: []Ending{OutputLimit}},
 	{does: "fills the disk with one file", command: []string{"files", "fill-with-one"}, ending: []Ending{ScratchLimit}},
-	{does: "fills the disk with 40,000 files", command: []string{"files", "fill-with-many"}, ending: []Ending{ScratchLimit}, limits: longWall},
+	{does: "fills the disk with 40,000 files", command: []string{"files", "fill-with-many"}, ending: []Ending{ScratchLimit}},
 	{does: "fills the disk with files that are unlinked, mapped and closed", command: []string{"exhaust", "mapped-files"}, ending: []Ending{ScratchLimit}},
 	{does: "fills the disk in a folder that cannot be listed", command: []string{"exhaust", "closed-folder"}, ending: []Ending{ScratchLimit}},
-	{does: "makes 60,000 folders of mode 0", command: []string{"exhaust", "closed-folders", "60000"}, smallCommand: []string{"exhaust", "closed-folders", "6000"}, ending: []Ending{ScratchLimit}, limits: longWall},
+	{does: "makes 60,000 folders of mode 0", command: []string{"exhaust", "closed-folders", "60000"}, smallCommand: []string{"exhaust", "closed-folders", "6000"}, ending: []Ending{ScratchLimit}},
 	{does: "leaves a daemon that holds stdout", command: []string{"linger", "daemon", "MARKER"}, ending: wantExited},
 	{does: "forks processes that fork and exit", command: []string{"linger", "run-away", "MARKER"}, ending: wantExited, minLevel: LevelLimits},
 	{does: "leaves deep folders, closed folders, links and files to the next run", command: []string{"linger", "find-litter"}, ending: wantExited, before: []string{"linger", "litter"}},

@@ -24,7 +24,7 @@ func TestIntegrationWithoutUserNamespaces(t *testing.T) {
 	}
 	t.Parallel() // safe: the subprocess uses its own process marker
 	program, temp := testBinary(t)
-	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
+	ctx, cancel := context.WithTimeout(t.Context(), 10*time.Minute)
 	defer cancel()
 	const forbid = `echo 0 >/proc/sys/user/max_user_namespaces && export ` + noNamespacesVariable + `=1 && exec "$@"`
 	cmd := exec.CommandContext(ctx, "unshare", "-Ur", "sh", "-c", forbid, "sh",

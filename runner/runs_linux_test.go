@@ -158,7 +158,7 @@ func TestIntegrationRunsMeasureMemoryAndTime(t *testing.T) {
 			if o.Ending != MemoryLimit || o.PeakRSS < 100*mebibyte || o.PeakRSS > 420*mebibyte {
 				t.Errorf("memory: %v at a peak of %d MiB", o.Ending, o.PeakRSS/mebibyte)
 			}
-			o = run(t, r, Spec{Argv: []string{program, "cpu-children"}, Read: []string{dir}}, nil, Limits{CPU: 200 * time.Millisecond})
+			o = run(t, r, Spec{Argv: []string{program, "cpu-children"}, Read: []string{dir}}, nil, Limits{CPU: 200 * time.Millisecond, Wall: tightLimits.Wall})
 			if o.Ending != CPULimit || o.CPU < 200*time.Millisecond || o.Wall < 50*time.Millisecond {
 				t.Errorf("time: %v after %v CPU, %v wall", o.Ending, o.CPU, o.Wall)
 			}

@@ -81,11 +81,17 @@ static int thread_bomb(void) {
     return finished();
 }
 
+static int processor_alone(void) {
+    use_cpu(1000);
+    return finished();
+}
+
+/* Each child stays below the limit of the tests, so only their sum exceeds it. */
 static int processor_in_children(void) {
     for (int i = 0; i < 4; i++)
         if (fork() == 0) {
-            alarm(3);
-            for (;;) {}
+            use_cpu(150);
+            _exit(0);
         }
     while (wait(NULL) > 0) {}
     return finished();
@@ -93,7 +99,7 @@ static int processor_in_children(void) {
 
 int main(int argc, char **argv) {
     (void)argc;
-    if (is_mode(argv, "cpu")) { alarm(3); for (;;) {} }
+    if (is_mode(argv, "cpu")) return processor_alone();
     if (is_mode(argv, "cpu-children")) return processor_in_children();
     if (is_mode(argv, "memory")) return memory_alone();
     if (is_mode(argv, "memory-children")) return memory_in_children();

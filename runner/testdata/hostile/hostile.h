@@ -11,6 +11,7 @@
 #include <sys/stat.h>
 #include <sys/types.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #define SHARED static __attribute__((unused))
@@ -37,6 +38,13 @@ SHARED int number_of(const char *variable) {
 
 SHARED int is_mode(char **argv, const char *mode) {
     return argv[1] && strcmp(argv[1], mode) == 0;
+}
+
+/* Loops until this process has used so much CPU time. A bound on wall time would
+ * let a program on a busy machine end before it has reached its CPU limit. */
+SHARED void use_cpu(long milliseconds) {
+    while (clock() < milliseconds * (CLOCKS_PER_SEC / 1000))
+        for (volatile int i = 0; i < 100000; i++) {}
 }
 
 /* Says that the program came to its own end, or to its bound. */

@@ -98,15 +98,15 @@ static int kills_everybody(void) {
 
 /* Orphans are waited for by somebody else. */
 static int burns_in_children(void) {
-    alarm(3);
-    for (int i = 0;; i++) {
+    for (int i = 0; i < 60; i++) {
         if (fork() == 0) {
             if (i % 2 && fork() > 0) _exit(0);
-            for (volatile int j = 0; j < 20000000; j++) {}
+            use_cpu(20);
             _exit(0);
         }
         wait(NULL);
     }
+    return finished();
 }
 
 int main(int argc, char **argv) {
