@@ -30,9 +30,10 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 	defaults, _ := Load("", "")
 	for want, texts := range map[string][]string{
 		"track": {"track: kafka"}, "dialect": {"dialect: course"}, "weights": {"weights: {hidden: 1}"}, "strict": {"strict: true"},
-		"suites.cases": {"suites: {cases: a}"}, "suites.extra": {"suites: {extra: a}\nweights: {own: 100}"}, "overrides": {"overrides: {ada: {points: 1}}"},
-		"suites.random": {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
-		"suites.hidden": {"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}", "suites: {hidden: {vary: true}}"},
+		"suites.cases": {"suites: {cases: a}"}, "suites.extra": {"suites: {extra: a}"}, "overrides": {"overrides: {ada: {points: 1}}"},
+		"weights suites.extra": {"suites: {extra: a}\nweights: {own: 5}"},
+		"suites.random":        {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
+		"suites.hidden":        {"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}", "suites: {hidden: {vary: true}}"},
 		"limits": {
 			"limits: {wall: 1s}", "limits: {cpu: 1s}", "limits: {memory: 9MiB}", "limits: {stdout: 9MiB}", "limits: {stderr: 9MiB}", "limits: {scratch: 9MiB}", "limits: {processes: 9}",
 		},

@@ -5,11 +5,13 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"os"
 	"reflect"
 	"strconv"
 	"strings"
 
+	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/internal/lists"
@@ -116,6 +118,10 @@ func DifferentKeys(run, file Config) []string {
 	if run.Track != file.Track { // another track has other stages anyway
 		run.Weights = file.Weights
 	}
+	if run.Suites.Extra != file.Suites.Extra { // extra cases bring another default for weights.own
+		run.Weights = withoutDefaultOwn(run.Weights)
+		file.Weights = withoutDefaultOwn(file.Weights)
+	}
 	if len(run.Overrides) >= len(file.Overrides) { // those of a run may have been resolved, so only their number is compared
 		run.Overrides = file.Overrides
 	}
@@ -126,4 +132,13 @@ func DifferentKeys(run, file Config) []string {
 		}
 	}
 	return keys
+}
+
+// withoutDefaultOwn returns a copy of weights that has weights.own only if it differs from the default without extra cases.
+func withoutDefaultOwn(weights map[string]weight) map[string]weight {
+	weights = maps.Clone(weights)
+	if weights[cases.OwnStage] == weightOf(ownWeight) {
+		delete(weights, cases.OwnStage)
+	}
+	return weights
 }
