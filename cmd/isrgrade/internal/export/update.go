@@ -38,6 +38,11 @@ func (d Destination) Write(files []File, flags map[string]string, update bool) (
 		}
 	}
 	d.planRemovals(files, update, &changes)
+	// While files of an export without a record remain, its flags stay unknown, so that the update that finally
+	// replaces those files still warns of that.
+	if len(flags) == 0 && d.LastFlags() == nil && !changes.WasNew && len(changes.Outdated) > 0 {
+		flags = nil
+	}
 	d.record.Flags[d.Kind] = flags
 	text, _ := json.MarshalIndent(d.record, "", "  ") // it has only strings
 	list := plainFile(RecordName, append(text, '\n'))
