@@ -39,10 +39,15 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 	_, others, _ := strings.Cut(r.Chosen, result.AlsoThere)
 	for _, file := range s.folder.Sources().Read(content).Files {
 		wasThere := slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Text == file.Text })
-		if !wasThere && slices.Contains(strings.Split(others, ", "), file.Name) {
-			text := file.Name + " is new, but " + r.GradedFile + " from an earlier run is still graded"
-			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Program: file.Name, Text: text})
+		if wasThere || !slices.Contains(strings.Split(others, ", "), file.Name) {
+			continue
 		}
+		what := "is new"
+		if slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Name == file.Name }) {
+			what = "has changed"
+		}
+		text := fmt.Sprintf("%s %s, but %s from an earlier run is still graded", file.Name, what, r.GradedFile)
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Program: file.Name, Text: text})
 	}
 	return nil
 }
