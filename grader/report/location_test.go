@@ -81,6 +81,12 @@ func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
 	wantParts(t, render(t, write), "Changing line 2 fixes 21 of the 25 failing cases, so the fault may be there:")
 }
 
+func TestALineIsNotSaidToHaveAConditionThatTheEditAdds(t *testing.T) {
+	r := withLocations()
+	r.Locations[0].Source, r.Locations[0].Subject = "hw = low", result.SubjectCondition
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }), "Adding or changing a condition on line 2")
+}
+
 func TestTheLineThatSetsAVariableIsOnlyInJSON(t *testing.T) {
 	result := withLocations()
 	shown := render(t, func(w *strings.Builder) error {

@@ -115,7 +115,7 @@ func changeText(r result.Result, location result.Location) string {
 		result.ChangeGlobal:       "Declaring the variable on %s global",
 		result.ChangeUnwrap:       "Removing the condition on %s",
 		result.SubjectComparison:  "Changing a comparison on %s",
-		result.SubjectCondition:   "Changing a condition on %s",
+		result.SubjectCondition:   "Adding or changing a condition on %s",
 		result.SubjectLoop:        "Changing the loop on %s",
 		result.SubjectName:        "Changing a name on %s",
 		result.SubjectType:        "Changing a type on %s",
