@@ -33,6 +33,11 @@ func (p *pass) addNextStep(ctx context.Context, runs []trial.Run) (err error) {
 		// Most of the named mistakes match the output only by coincidence, so the stage that seems not begun probably does too.
 		p.NotBegun = nil
 	}
+	isEarlier := func(stage string) bool { return p.exercise.StageIndex(stage) < firstFailed }
+	if p.IsSubset && slices.ContainsFunc(p.NotBegun, isEarlier) {
+		// The stage to write next is not among the chosen cases, and the rule of a later stage would not fix them.
+		return nil
+	}
 	stage := p.exercise.Stages[firstFailed]
 	p.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: p.translate(stage.Rule)}
 	run, err := p.setStepTrace(ctx, stage.ID, runs)
