@@ -154,7 +154,8 @@ func TestALimitOfAnyValueIsFoundExactly(t *testing.T) {
 	t.Parallel()
 	forEachTrack(t, func(t *testing.T, suite *Suite) {
 		track := suite.exercise.ID
-		for _, limit := range []int64{123_456_789_012, 86_400_000, 999_999_999_999_999 / 7}[:tier.Rounds(1, 3)] {
+		times := []int64{123_456_789_012, 86_400_000, 999_999_999_999_999 / 7}
+		for _, limit := range times[:min(len(times), tier.Rounds(1, 3))] {
 			got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), crashesAbove(track, limits.Time, limit)})
 			if title := sizeFinding(got); !strings.HasPrefix(title, "the program fails only when") || !strings.HasSuffix(title, fmt.Sprint(" is above ", limit)) {
 				t.Errorf("a limit of %d: got %q", limit, title)
@@ -222,6 +223,16 @@ func TestASizeBesideAMistakeIsNotCalledTheOnlyFault(t *testing.T) {
 	got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite, mistake...), crashesAbove("isr", limits.Time, math.MaxInt32)})
 	if title := sizeFinding(got); !claimed(got, "shrink-at-limit") || title != "the program has a fault that shows only when a time needs more than 31 bits" {
 		t.Errorf("got %v and %q", ids(got), title)
+	}
+}
+
+func TestTheThresholdOfAWrongRuleIsNotASizeLimit(t *testing.T) {
+	t.Parallel()
+	suite := builtInSuite(t)
+	all := faults.Of(suite.exercise)
+	f := all[slices.IndexFunc(all, func(f faults.Fault) bool { return f.Name == "nine tenths of the log may join" })]
+	if title := sizeFinding(gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: f.Simulator()})); title != "" {
+		t.Error(title)
 	}
 }
 

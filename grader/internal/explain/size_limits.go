@@ -136,9 +136,8 @@ func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) 
 	return failing, len(ordinary) > 0, err
 }
 
-// reportLimits adds one finding that describes all the limits. If the program also has another fault, it drops a limit on a
-// count, such as the number of brokers, unless the program crashes there. A wrong answer on a large count could be due to the
-// other fault.
+// reportLimits adds one finding that describes all the limits. If the program also has another fault, it drops the limits that
+// could be due to that fault.
 func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 	failed, passed := search.Count(found...)
 	title, isOnlyFault := "the program fails only when ", failed == trial.CountFailures(search.Runs)
@@ -146,7 +145,7 @@ func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
 		title = "the program has a fault that shows only when "
 	}
 	if !isOnlyFault {
-		found = trial.Filter(found, func(l size.Limit) bool { return !l.IsCount() || l.Example.EndedBadly() })
+		found = slices.DeleteFunc(found, size.Limit.MayBeWrongRule)
 	}
 	if len(found) == 0 {
 		return

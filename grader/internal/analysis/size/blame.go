@@ -130,10 +130,9 @@ func (s *Search) valueLimits(ctx context.Context, example trial.Run, quantity li
 	}
 	// Blame a sum only if its limit is round, that is, at a power of 2 or 10. If any limit is round, drop those that are not:
 	// the limits on the two terms of a sum, for example, would be different for another pair of terms.
-	isRoundLimit := func(l Limit) bool { return isRound(l.Max) || isRound(l.Max+1) }
-	found = slices.DeleteFunc(found, func(l Limit) bool { return isSum(l.Field) && !isRoundLimit(l) })
-	if slices.ContainsFunc(found, isRoundLimit) {
-		return trial.Filter(found, isRoundLimit), true, nil
+	found = slices.DeleteFunc(found, func(l Limit) bool { return isSum(l.Field) && !l.isRound() })
+	if slices.ContainsFunc(found, Limit.isRound) {
+		return trial.Filter(found, Limit.isRound), true, nil
 	}
 	// A limit that is not round is trusted only if lowering kept the order of the numbers. Otherwise the program might pass the
 	// lowered trace merely because it no longer triggers a wrong rule.

@@ -44,6 +44,17 @@ func (l Limit) IsCount() bool {
 	return l.Quantity != lineLength && !slices.Contains(values[:], l.Quantity)
 }
 
+// MayBeWrongRule reports whether a wrong rule could explain the limit just as well. That holds for wrong answers beyond a
+// count, or beyond a time or offset that suggests no type or array: a rule that computes with such numbers has thresholds too.
+func (l Limit) MayBeWrongRule() bool {
+	isComputed := l.Quantity == limits.Time || l.Quantity == limits.Offset
+	isArbitrary := isComputed && !l.isRound() && !l.IsWidth()
+	return !l.Example.EndedBadly() && (l.IsCount() || isArbitrary)
+}
+
+// isRound reports whether the limit is at a power of 2 or of 10.
+func (l Limit) isRound() bool { return isRound(l.Max) || isRound(l.Max+1) }
+
 // A Search looks for the limits of one program. It wraps a [trial.Experimenter], and records every run made through it in Runs.
 type Search struct {
 	Exercise *gen.Exercise
