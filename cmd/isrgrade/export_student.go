@@ -1,6 +1,8 @@
 package main
 
 import (
+	"path"
+
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
@@ -34,9 +36,15 @@ func (c *console) exportStudent(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	folder := export.StudentFolder{Graded: graded, Public: public, Version: version}
-	if ctx.IsSet("language") {
-		if folder.Starter.Name, folder.Starter.Data, err = starterIn(ctx, ctx.String("language"), public.Track()); err != nil {
+	if err := findStarters(ctx, &d, public); err != nil {
+		return err
+	}
+	folder := export.StudentFolder{
+		Graded: graded, Public: public, Version: version, Language: ctx.String("language"), OmitsStarter: d.OmitsStarters(),
+	}
+	dropsLanguage := ctx.Bool("update") && folder.Language == ""
+	if ctx.IsSet("language") && !dropsLanguage {
+		if folder.Starter.Name, folder.Starter.Data, err = starterIn(ctx, folder.Language, public.Track()); err != nil {
 			return err
 		}
 	}
@@ -46,4 +54,25 @@ func (c *console) exportStudent(ctx *cli.Context) error {
 	}
 	graded.Notes = public.Notes // the points of the grade are shown, as in the README
 	return c.writeExport(ctx, d, graded, files, "hand it out to your students")
+}
+
+// findStarters gives the destination of an update the names of the exercise's starters. If the earlier export did not record
+// its flags, it also sets --language to that of its starter.
+func findStarters(ctx *cli.Context, d *export.Destination, assignment export.Assignment) error {
+	if !ctx.Bool("update") {
+		return nil
+	}
+	for _, language := range starter.Languages() {
+		name, _, err := starterIn(ctx, language, assignment.Track())
+		if err != nil {
+			continue // Some dialects have no starters.
+		}
+		d.StarterNames = append(d.StarterNames, name)
+		if d.LastFlags() == nil && !ctx.IsSet("language") && path.Ext(name) == path.Ext(d.NamedStarter()) {
+			if err := ctx.Set("language", language); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -12,17 +11,13 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
 
 func updateFlag() cli.Flag {
-	return toggle("update", "update an earlier export; starters, and files that were added or edited, stay as they are")
+	return toggle("update", "update an earlier export; students' programs, and files that were added or edited, are kept")
 }
-
-// keptFlags are the flags of an export that an update need not repeat, since grading.yaml has no key for them.
-func keptFlags() []string { return []string{"language", "hidden-visibility", "deadline"} }
 
 // openDestination returns the destination of an export of an assignment. For an update, it also sets the flags that are kept.
 func openDestination(ctx *cli.Context) (export.Destination, error) {
@@ -31,38 +26,19 @@ func openDestination(ctx *cli.Context) (export.Destination, error) {
 		return export.Destination{}, err
 	}
 	d, err := export.OpenDestination(path, export.Kind(ctx.Command.Name))
-	if err != nil || !ctx.Bool("update") {
+	d.RestoreStarter = ctx.IsSet("language") // A language that is only remembered does not count.
+	if err != nil || !ctx.Bool("update") || !d.Exists() {
 		return d, err
 	}
-	for _, name := range slices.Sorted(maps.Keys(d.LastFlags())) {
-		switch {
-		case ctx.IsSet(name):
-		case slices.Contains(keptFlags(), name):
-			err = cmp.Or(err, usage.Wrap(ctx.Set(name, d.LastFlags()[name])))
-		case !hasGradingFlags(ctx):
-			return d, usage.Errorf("%s was exported with --%s; give that again, or the update would reset it to the default settings", path, report.Visible(name))
-		}
+	if err := checkNothingForgotten(ctx, d); err != nil {
+		return d, err
 	}
-	return d, err
-}
-
-// flagsToRecord returns the kept flags with their values, and the names of those that say how to grade, whose values may be secret.
-func flagsToRecord(ctx *cli.Context) map[string]string {
-	flags := map[string]string{}
-	for _, name := range ctx.LocalFlagNames() {
-		if slices.Contains(keptFlags(), name) {
-			flags[name] = fmt.Sprint(ctx.Value(name))
-		} else if name == "config" || isGradingFlag(name) {
-			flags[name] = ""
-		}
-	}
-	return flags
+	return d, restoreKeptFlags(ctx, d)
 }
 
 // writeExport writes the files of an assignment. It then says what has changed, how the points are divided, and what to do next.
 func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string) error {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	lastFlags := d.LastFlags()
 	changes, err := d.Write(files, flagsToRecord(ctx), ctx.Bool("update"))
 	if err != nil {
 		return err
@@ -72,18 +48,24 @@ func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment
 	isUpdate := ctx.Bool("update") && !changes.WasNew
 	display.ExportChanges(c.stderr, changes, isUpdate)
 	if isUpdate {
-		c.printNotes(updateNotes(ctx, d, lastFlags))
+		c.printNotes(updateNotes(ctx, d))
+	} else if ctx.Bool("update") && ctx.String("language") != "" {
+		c.printNotes([]string{"there was no export to update, so this one has a starter, which can replace a student's program."})
 	}
-	place, changed := d.Path, slices.Concat(changes.Added, changes.Replaced, changes.Removed)
+	plan, place := changes.Plan, d.Path
+	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
 	if export.IsRepository(d.Path) && d.IsTemplate() {
 		place = "the repository " + d.Path
 		next = "commit " + report.Visible(strings.Join(append(export.WithCaseFolders(changed), export.RecordName), " and "))
 	} else if d.IsTemplate() {
 		next = "make it the template repository"
 	}
+	if isUpdate && d.Kind == "github" && d.IsTemplate() {
+		place = "the workflow in " + place
+	}
 	switch {
-	case len(changes.Outdated)+len(changes.Strays) > 0:
-		fmt.Fprintf(c.stderr, "Written to %s, for %s, but it is not up to date until you have dealt with the files that were left alone.\n", place, assignment)
+	case !plan.IsComplete():
+		fmt.Fprintf(c.stderr, "Written to %s, for %s, but it is not up to date until you have dealt with the files named above.\n", place, assignment)
 	case !isUpdate:
 		fmt.Fprintf(c.stderr, "Written to %s, for %s; %s.\n", place, assignment, next)
 	case len(changed) == 0:
@@ -94,8 +76,9 @@ func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment
 	return nil
 }
 
-// updateNotes names what an update has not carried over from the earlier export, whose flags are nil if they are unknown.
-func updateNotes(ctx *cli.Context, d export.Destination, lastFlags map[string]string) (notes []string) {
+// updateNotes names what an update has not carried over from the earlier export.
+func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
+	lastFlags := d.LastFlags()
 	for _, name := range slices.Sorted(maps.Keys(lastFlags)) {
 		if !ctx.IsSet(name) {
 			notes = append(notes, fmt.Sprintf("the earlier export had --%s, and this one has not; to keep it, update again with that flag.", report.Visible(name)))
@@ -103,6 +86,10 @@ func updateNotes(ctx *cli.Context, d export.Destination, lastFlags map[string]st
 	}
 	if lastFlags == nil {
 		notes = append(notes, "the earlier export did not record its flags; give them again, or they get their default values.")
+	}
+	if d.OmitsStarters() && ctx.String("language") != "" {
+		notes = append(notes, "an updated zip file has no starter, so that students can unpack it over their folders; "+
+			"those who begin now get one from isrgrade starter.")
 	}
 	if d.IsInStudentsFolder() {
 		notes = append(notes, "this command does not look at README.md; isrgrade export student --update does.")

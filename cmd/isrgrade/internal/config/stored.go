@@ -10,8 +10,10 @@ import (
 	"reflect"
 	"strconv"
 	"strings"
+	"time"
 
 	"isrgrade/cases"
+	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/internal/lists"
@@ -141,4 +143,36 @@ func withoutDefaultOwn(weights map[string]weight) map[string]weight {
 		delete(weights, cases.OwnStage)
 	}
 	return weights
+}
+
+// NonDefaultKeys returns the keys to which the text of an exported settings file gives other values than their defaults.
+// A key has no Flag if the flag could not give its value.
+func NonDefaultKeys(text []byte) ([]Key, error) {
+	file, err := yamlfile.New("", text, "")
+	if err != nil {
+		return nil, err
+	}
+	cfg, err := load(file, "")
+	if err != nil {
+		return nil, err
+	}
+	defaults, err := Load("", cfg.Track)
+	defaults.Track = tracks.Default
+	if cfg.Dialect == reference.Handout {
+		cfg.Dialect = ""
+	}
+	withTimeout := defaults.Limits
+	if cpu, err := time.ParseDuration(cfg.Limits.CPU); err == nil {
+		withTimeout.SetCPU(cpu)
+	}
+	var keys []Key
+	for _, key := range Keys() {
+		if key.Name == "limits" && cfg.Limits != withTimeout {
+			key.Flag = ""
+		}
+		if key.Has(Exported) && !reflect.DeepEqual(cfg.Field(key), defaults.Field(key)) {
+			keys = append(keys, key)
+		}
+	}
+	return keys, err
 }

@@ -18,7 +18,7 @@ func (d Destination) changeZip(written []File, removed []string) error {
 	var kept []*zip.File
 	if archive, ok := d.files.(*zip.Reader); ok {
 		kept = slices.DeleteFunc(slices.Clone(archive.File), func(entry *zip.File) bool {
-			name := strings.ReplaceAll(entry.Name, `\`, "/") // some tools on Windows write backslashes
+			name := path.Clean(strings.ReplaceAll(entry.Name, `\`, "/")) // some tools write backslashes, or begin with "./"
 			return slices.Contains(removed, name) || slices.ContainsFunc(written, func(file File) bool { return file.Name == name })
 		})
 	}

@@ -61,6 +61,10 @@ func digest(data []byte) string {
 type Destination struct {
 	Path string
 	Kind Kind
+	// RestoreStarter brings back a starter that was deleted from a folder.
+	RestoreStarter bool
+	// StarterNames are the exercise's starters in all languages. An instructor may have added one to a zip file.
+	StarterNames []string
 
 	files  fs.FS // the present content; nil if there is none
 	record record
@@ -101,11 +105,16 @@ func (d Destination) read(name string) ([]byte, bool) {
 	return data, true
 }
 
-func (d Destination) has(kind Kind) bool {
-	_, exists := d.read(kind.signature())
-	_, isRecorded := d.record.Flags[kind]
+// Exists reports whether the destination has an export of this kind.
+func (d Destination) Exists() bool {
+	_, exists := d.read(d.Kind.signature())
+	_, isRecorded := d.record.Flags[d.Kind]
 	return exists || isRecorded
 }
+
+// OmitsStarters reports whether the export updates a students' zip file. Students unpack that over their folders, where a
+// starter would replace their programs.
+func (d Destination) OmitsStarters() bool { return d.Kind == "student" && isZip(d.Path) && d.Exists() }
 
 // IsTemplate reports whether the export is added to a folder with other files: a Git repository or, for a workflow, a students' folder.
 func (d Destination) IsTemplate() bool {

@@ -18,20 +18,25 @@ type StudentFolder struct {
 	// Version is the release of isrgrade that students should install. Another may have other built-in cases.
 	Version string
 	// Starter is the program that students begin with. Its Name is empty if they choose a language themselves.
-	Starter File
+	Starter  File
+	Language string // of the starter
+	// OmitsStarter makes the README say how to get the starter; see [Destination.OmitsStarters].
+	OmitsStarter bool
 }
 
 // readmeData is the input of the template for the README.md of a [StudentFolder].
 type readmeData struct {
 	config.Config
 	Version, Starter string
+	Language         string
+	OmitsStarter     bool
 	Stages           []result.StageResult     // the visible parts, with the points that a student's check gives them
 	InGrade          map[string]result.Points // the points of each part in the instructor's grade, by its id
 	Hidden           *result.StageResult      // nil without hidden cases
 	OnlyVariations   bool                     // whether each hidden case is a variation of a visible one
 }
 
-// Files returns the files of the folder.
+// Files returns the files that are wanted in the folder.
 func (s StudentFolder) Files() ([]File, error) {
 	files, err := s.Public.PublicFiles()
 	if err != nil {
@@ -54,6 +59,7 @@ func (s StudentFolder) readme() ([]byte, error) {
 	data := readmeData{
 		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
+		Language: s.Language, OmitsStarter: s.OmitsStarter,
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

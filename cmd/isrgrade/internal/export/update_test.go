@@ -48,7 +48,10 @@ func TestAnUpdateEqualsANewExportApartFromOtherPeoplesFiles(t *testing.T) {
 			want := rapid.MapOf(names, rapid.SampledFrom([]string{"one", "two"})).Draw(r, "files")
 			changes, err := update(path, want)
 			for name := range edited {
-				if want[name] == "" && CaseFolder(name) != "" && !slices.Contains(changes.Strays, name) {
+				if want[name] != "" && !slices.Contains(changes.Plan[LeaveDifferent], name) {
+					r.Fatalf("%s differs, and is not named: %+v", name, changes)
+				}
+				if want[name] == "" && CaseFolder(name) != "" && !slices.Contains(changes.Plan[LeaveStray], name) {
 					r.Fatalf("%s is not named: %+v", name, changes)
 				}
 			}
@@ -80,5 +83,61 @@ func TestAFailedUpdateLeavesTheOldExport(t *testing.T) {
 	_, err = update(dir, map[string]string{"README.md": "new", "extra/b.trace": "new"})
 	if after := contentOf(t, dir); err == nil || !maps.Equal(before, after) {
 		t.Errorf("got %v and %v, want %v and an error", after, err, before)
+	}
+}
+
+func TestNoPlanLosesWorkOrHidesADifference(t *testing.T) {
+	versions := []string{"", "a", "b", "c"}
+	for i := range 4 * 4 * 4 * 16 { // The bits of i give every combination.
+		f := fileState{owner: settingsOwner, wanted: versions[i&3], last: versions[i>>2&3], found: versions[i>>4&3]}
+		rules := policy{mayRemove: i&64 != 0, restoreStarter: i&128 != 0, omitStarters: i&256 != 0}
+		isStarter := i&512 != 0
+		if isStarter {
+			f.owner = starterOwner
+		}
+		action := rules.action(f)
+		after, changes := map[Action]string{Add: f.wanted, Replace: f.wanted, Remove: "", RenameStarter: ""}[action]
+		if !changes {
+			after = f.found
+		}
+		isEdited := f.found != "" && f.found != f.last && f.found != f.wanted
+		isOmitted := isStarter && rules.omitStarters
+		switch {
+		case isEdited && changes && action != RenameStarter:
+			t.Errorf("%+v loses %+v", rules, f)
+		case isOmitted && after != "":
+			t.Errorf("%+v leaves %+v in the zip file", rules, f)
+		case isOmitted, isStarter && isEdited:
+		case rules.plan([]fileState{f}).IsComplete() != (after == f.wanted):
+			t.Errorf("%+v is wrong about whether %+v is up to date", rules, f)
+		}
+	}
+}
+
+func TestAnUpdatedZipKeepsAnEditedStarterUnderAnotherName(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "file.zip")
+	readme := "2. **Write** your program in `leader.c`, which already reads the commands"
+	old := []File{
+		plainFile("README.md", []byte(readme)), plainFile("isrgrade.yaml", nil),
+		plainFile("./leader.c", []byte("edited")), plainFile("util.h", nil),
+	}
+	if err := Write(path, old); err != nil {
+		t.Fatal(err)
+	}
+	wanted := map[string]string{"README.md": readme, "isrgrade.yaml": ""}
+	want := map[string]string{"README.md": readme, "isrgrade.yaml": "", "util.h": "", "leader.c.starter.txt": "edited"}
+	for range 2 {
+		changes, err := update(path, wanted)
+		if got := contentOf(t, path); err != nil || !maps.Equal(got, want) || !slices.Equal(changes.Foreign, []string{"util.h"}) {
+			t.Fatalf("got %v, %+v and %v, want %v", got, changes, err, want)
+		}
+	}
+	d, _ := OpenDestination(path, "student")
+	if err := d.changeZip([]File{plainFile("leader.c", []byte("another"))}, nil); err != nil {
+		t.Fatal(err)
+	}
+	want["leader.c"] = "another"
+	if _, err := update(path, wanted); err == nil || !maps.Equal(contentOf(t, path), want) {
+		t.Errorf("got %v and %v, want both starters and an error", contentOf(t, path), err)
 	}
 }
