@@ -13,6 +13,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/gradebook"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -173,6 +174,9 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909})
 	term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
 	for _, name := range []string{"2-uploaded", "1-empty"} {
+		for i := range term.book.facts.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
+			term.book.facts.Rows[i].Snapshot = uploaded.Snapshot{}
+		}
 		if filling := term.fill(recorded(t, "attempts/"+name), gradebook.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
 			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)
 		}
@@ -184,12 +188,12 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 
 func TestASkippedCorrectionOfAReopenedAttemptNeverVerifies(t *testing.T) {
 	reopened := recorded(t, "attempts/2-uploaded")
-	for _, clock := range []string{"10:57 PM", "2:57 PM"} {
+	for _, clock := range []string{", 10:", ", 2:"} {
 		term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909, "62": 0})
 		term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
 		term.book.Results[0].Score = 9500
 		term.fill(reopened, gradebook.Options{})
-		verified := term.verify(bytes.ReplaceAll(reopened, []byte("10:57 PM"), []byte(clock)))
+		verified := term.verify(bytes.ReplaceAll(reopened, []byte(", 10:"), []byte(clock)))
 		if verified.Differences[0].ID != "57" {
 			t.Errorf("at %s: %+v", clock, verified.Differences)
 		}

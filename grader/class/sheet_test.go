@@ -136,6 +136,17 @@ func (m *platformModel) see(id, cell, score string) {
 	}
 }
 
+// fillOld fills an earlier download, which may be refused only if it is a worksheet that has changed since.
+func (m *platformModel) fillOld(r *rapid.T, file download, options gradebook.Options) {
+	book, _ := m.read(r, file)
+	term := moodleTerm{r, book}
+	if !term.refusesAsOlder(file.text) {
+		m.fill(r, file, options)
+	} else if !m.isMoodle || slices.Equal(file.text, m.download(file.section).text) {
+		r.Fatalf("this sheet is refused as older:\n%s", file.text)
+	}
+}
+
 // fill does what "grades fill --write" does, and returns the file of --write-changes.
 func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
 	book, sheet := m.read(r, file)
@@ -340,7 +351,7 @@ func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
 		steps := []func(){
 			func() { m.decide(r) },
 			func() { m.upload(m.fill(r, m.download(section()), options())) },
-			func() { m.fill(r, rapid.SampledFrom(m.downloads).Draw(r, "download"), options()) },
+			func() { m.fillOld(r, rapid.SampledFrom(m.downloads).Draw(r, "download"), options()) },
 			func() { m.upload(rapid.SampledFrom(m.filled).Draw(r, "file")) },
 			func() { m.verify(r, section()) },
 			func() { m.handIn(m.student(r), rapid.SampledFrom(programs).Draw(r, "program")) },

@@ -131,6 +131,26 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 	return maximum{decimalComma: s.hasCommas(at)}, err
 }
 
+// checkPointsPossible refuses a Canvas assignment whose maximum is 0, as that of a new one is, or empty. Canvas would count
+// every point as extra credit, and no score can be scaled to such a maximum.
+func (s *Sheet) checkPointsPossible(at int, results []result.Result) error {
+	scored := slices.IndexFunc(results, func(r result.Result) bool { return r.MaxScore > 0 })
+	// Unlike the row "Manual Posting", the row "Points Possible" has a title.
+	index := slices.IndexFunc(s.list.Rows, func(row table.Row) bool { return !s.list.HasID(row) && row.Text(0) != "" })
+	if !s.list.IsCanvas() || scored < 0 || index < 0 {
+		return nil
+	}
+	row, title, want := s.list.Rows[index], s.list.Header.Text(at), results[scored].MaxScore
+	remedy := fmt.Sprintf("set the assignment's points to %s in Canvas, and export the gradebook again", want)
+	if row.Text(at) == "" && canvasHeader.MatchString(title) {
+		return &Error{s.file, row.Line, fmt.Sprintf(`%q has no maximum: its "Points Possible" is empty`, title), remedy}
+	}
+	if points, isNumber := parsePoints(row.Text(at)); isNumber && points == 0 {
+		return &Error{s.file, row.Line, fmt.Sprintf("the sheet gives at most 0 points and the results at most %s", want), remedy}
+	}
+	return nil
+}
+
 // hasCommas reports whether any points in a column are written with a decimal comma. Looking at the
 // maximum is not enough, since spreadsheets write a whole number without decimals.
 func (s *Sheet) hasCommas(at int) bool {

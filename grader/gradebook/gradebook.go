@@ -9,6 +9,7 @@
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
 //   - A grade that was changed on the platform is replaced only on request.
+//   - A worksheet whose dates show that it is older than one in Options.Known is refused.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
 //     Differences, the Accepted rows or the Reopened rows.
 package gradebook
@@ -206,6 +207,9 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if err != nil {
 		return Filling{}, err
 	}
+	if err := s.checkPointsPossible(at, results); err != nil {
+		return Filling{}, err
+	}
 	sheetMax, err := s.findMaximum(at)
 	if err != nil {
 		return Filling{}, err
@@ -230,6 +234,10 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 		return Filling{}, s.needWorksheet()
 	}
 	f.people = uploaded.Rows(options.Known).MarkRewrittenDates(f.readPeople())
+	f.addSnapshots()
+	if err := f.checkAge(); err != nil {
+		return Filling{}, err
+	}
 	if f.accepted, err = f.rowsNamed("--accept", options.Accept); err != nil {
 		return Filling{}, err
 	}

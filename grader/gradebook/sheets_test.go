@@ -159,3 +159,23 @@ func TestSpacesAroundATitleAreIgnored(t *testing.T) {
 		}
 	}
 }
+
+func TestACanvasAssignmentWithoutPointsIsRefused(t *testing.T) {
+	for rows, want := range map[string]string{
+		"Points Possible,,0.00":               "at most 0 points",
+		`Mögliche Punkte,,"0,00"`:             "at most 0 points",
+		"Points Possible,,":                   `"Points Possible" is empty`,
+		",,Manual Posting\nPoints Possible,,": `"Points Possible" is empty`,
+	} {
+		sheet, err := Read("sheet.csv", []byte("Student,ID,Replication (7)\n"+rows+"\nAda,501,\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, scale := range []bool{false, true} {
+			_, err := sheet.FillWith([]result.Result{resultOf("501", 8750)}, Options{Scale: scale})
+			if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "points to 100 in Canvas") {
+				t.Errorf("%q, scale %t: got %v, want %s", rows, scale, err, want)
+			}
+		}
+	}
+}

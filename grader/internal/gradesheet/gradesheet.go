@@ -44,6 +44,7 @@ type Student struct {
 	Modified     string // the date of the submission's last change; "-" without a submission
 	FollowUp     bool   // the submission is newer than the grade
 	Locked       bool   // the grade cannot be changed
+	GradeDate    string // the date of the last change to the grade or feedback; "-" without one
 	HasGradeDate bool   // somebody has saved a grade or feedback
 	OwnDueDate   string // the student's due date or "none", if it is not that of the class and may not have passed
 
@@ -181,6 +182,23 @@ func (l *List) findParticipants() {
 // ParticipantPrefix returns the word that precedes the numbers in ids such as "Participant 501", if the list
 // looks like Moodle's grading worksheet. Otherwise it returns "".
 func (l *List) ParticipantPrefix() string { return l.participantPrefix }
+
+// ParticipantNumber returns the number in an id such as "Participant 501", or "" if the student has no such id.
+func (s Student) ParticipantNumber() string {
+	id := cmp.Or(s.Identifier, s.Row.Text(0))
+	if word := participantWord(id); word != "" {
+		return id[len(word):]
+	}
+	return ""
+}
+
+// GroupCells returns a student's cells in the columns that may hold the group.
+func (l *List) GroupCells(student Student) (cells []string) {
+	for _, at := range l.columns.groups {
+		cells = append(cells, student.Row.Text(at))
+	}
+	return cells
+}
 
 // IsIDColumn reports whether a column identifies students.
 func (l *List) IsIDColumn(at int) bool {

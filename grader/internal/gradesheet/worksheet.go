@@ -246,7 +246,8 @@ func (w Worksheet) fillStudent(student *Student) {
 	student.HandedIn = state == draft || state == submitted || state == reopened
 	student.Modified, student.FollowUp = student.Row.Text(w.DateColumn), isFollowUp(student.Status)
 	student.Locked = isNo(student.Row.Text(w.editableColumn))
-	student.HasGradeDate = datePattern().MatchString(student.Row.Text(w.gradeDateColumn))
+	student.GradeDate = student.Row.Text(w.gradeDateColumn)
+	student.HasGradeDate = datePattern().MatchString(student.GradeDate)
 	// Moodle calls a reopened attempt late if it was reopened after the due date.
 	if student.HandedIn && !student.Reopened {
 		student.Late = cmp.Or(student.Late, lateness(student.Status))

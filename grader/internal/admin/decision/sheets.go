@@ -52,8 +52,8 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next.SheetEntries = append(next.SheetEntries, sheet.notInSheetEntries(slices.Concat(next.Rows.Compare(scores)))...)
 	if sheet.IsPreview {
 		sheet.Rows = slices.Clone(sheet.Rows)
-		for i := range sheet.Rows {
-			sheet.Rows[i] = uploaded.Row{Student: sheet.Rows[i].Student, Submission: sheet.Rows[i].Submission}
+		for i, row := range sheet.Rows {
+			sheet.Rows[i] = uploaded.Row{Student: row.Student, Submission: row.Submission, Snapshot: row.Snapshot}
 		}
 		next.Rows = s.Rows.With(sheet.Rows)
 	}

@@ -34,6 +34,7 @@ type Row struct {
 	// score or the submission changes, so that a message can say for which score the cell was accepted.
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
 	Submission   Submission  `json:"submission,omitzero"`
+	Snapshot     Snapshot    `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
 	// Column is the platform's id of the sheet's column that the remembered grade belongs to, or "" if the sheet gives no id.
 	Column       string          `json:"column,omitempty"`
 	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // what is remembered of other columns, by their ids
@@ -147,6 +148,7 @@ func (rows Rows) Updater() func(Row) Row {
 			row.OtherColumns = old.OtherColumns
 		}
 		row.Submission = old.Submission.next(row.Submission)
+		row.Snapshot = cmp.Or(row.Snapshot, old.Snapshot)
 		old.LastAccepted = cmp.Or(old.Accepted, old.LastAccepted)
 		if row.Submission.Changes != old.Submission.Changes {
 			old.Accepted = nil
