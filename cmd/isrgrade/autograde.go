@@ -12,6 +12,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/autograde"
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
 )
@@ -66,12 +68,20 @@ func (c *console) autograde(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	deadline, err := deadlineOf(ctx, platform.Deadline)
+	if platform.Deadline, err = deadlineOf(ctx, platform.Deadline); err != nil {
+		return err
+	}
+	cfg, judgeErr := readConfig(ctx, configSources{})
+	inputs := outfile.Inputs(append(cfg.Files(), ctx.String("config")))
+	file, err := inputs.Results("--results", ctx.String("results"), ctx.Args().First())
 	if err != nil {
 		return err
 	}
-	file := &autograde.ResultFile{Name: ctx.String("results")}
-	r, show, judgeErr := c.gradeOnPlatform(ctx, platform, deadline, file)
+	var r result.Result
+	var show result.Show
+	if judgeErr == nil {
+		r, show, judgeErr = c.gradeOnPlatform(ctx, cfg, platform, file)
+	}
 	if judgeErr == nil && r.Verdict == result.JudgeError {
 		judgeErr = verdictError(r)
 	}
@@ -89,13 +99,11 @@ func (c *console) autograde(ctx *cli.Context) error {
 }
 
 // gradeOnPlatform returns the result, and what the student may see of the hidden cases.
-func (c *console) gradeOnPlatform(ctx *cli.Context, platform autograde.Platform, deadline time.Duration, results *autograde.ResultFile) (result.Result, result.Show, error) {
-	deadlineCtx, cancel := context.WithTimeout(ctx.Context, deadline)
+func (c *console) gradeOnPlatform(
+	ctx *cli.Context, cfg config.Config, platform autograde.Platform, results *outfile.Report,
+) (result.Result, result.Show, error) {
+	deadlineCtx, cancel := context.WithTimeout(ctx.Context, platform.Deadline)
 	defer cancel()
-	cfg, err := readConfig(ctx, configSources{})
-	if err != nil {
-		return result.Result{}, "", err
-	}
 	// No entries are given, so that one submission cannot choose its dialect.
 	settings, grader, err := classGrader(deadlineCtx, cfg, nil)
 	if err != nil {

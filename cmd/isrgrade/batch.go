@@ -14,6 +14,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
@@ -57,14 +58,17 @@ func (c *console) batch(ctx *cli.Context) error {
 		return err
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	instructorFiles := []string{ctx.String("output"), ctx.String("config"), cfg.Roster, memory.RosterFile(), cfg.DialectFile()}
-	for _, path := range cfg.CaseFolders() {
-		instructorFiles = append(instructorFiles, *path)
-	}
-	submissions, remove, err := findSubmissions(ctx, folder, instructorFiles)
+	inputs := outfile.Inputs(append(cfg.Files(), memory.RosterFile()))
+	submissions, remove, err := findSubmissions(ctx, folder, append(inputs, ctx.String("output")))
 	defer remove()
 	if err != nil {
 		return usage.Wrap(err)
+	}
+	if isFile(folder) { // an archive; findSubmissions has checked a folder
+		inputs = append(inputs, folder)
+	}
+	if err := inputs.CheckFolder(ctx.String("output")); err != nil {
+		return err
 	}
 	plan, err := c.batchPlan(ctx, cfg, memory, folder, submissions)
 	if err != nil {

@@ -63,9 +63,6 @@ func parseCheckFlags(ctx *cli.Context) (flags parsedCheckFlags, err error) {
 	if jobs := ctx.Int("jobs"); jobs < 1 {
 		return flags, usage.Errorf("--jobs is %d; give 1 or more", jobs)
 	}
-	if err := usage.CheckOutputFolder(ctx.String("output")); err != nil {
-		return flags, err
-	}
 	format := ctx.String("format")
 	if ctx.Bool("json") {
 		if ctx.IsSet("format") && format != "json" {

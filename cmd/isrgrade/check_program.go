@@ -1,6 +1,9 @@
 package main
 
 import (
+	"path/filepath"
+	"slices"
+
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -47,4 +50,13 @@ func courseOf(cfg config.Config, submitted toolchain.Submission) (string, error)
 		return "", usage.Errorf("%s", course.OtherNote())
 	}
 	return folder, nil
+}
+
+// programFiles returns the files that a submission names: its program or the sources in its folder, and its arguments.
+func programFiles(submitted toolchain.Submission) []string {
+	names := slices.Concat([]string{submitted.Path}, submitted.Command, submitted.Args)
+	for _, source := range toolchain.Sources(submitted.Path, "", nil) {
+		names = append(names, filepath.Join(submitted.Path, source))
+	}
+	return slices.DeleteFunc(names, func(name string) bool { return !isFile(name) })
 }

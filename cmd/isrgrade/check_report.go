@@ -72,10 +72,7 @@ func (c *console) writeReport(settings checkSettings, r result.Result, text repo
 		return fmt.Errorf("write the report: %w", err)
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	if err := osfile.WriteFile(settings.output, content.Bytes(), 0o644); err != nil {
-		return usage.CannotWrite("--output "+settings.output, err)
-	}
-	return nil
+	return usage.CannotWrite("--output "+settings.output, settings.file.Write(content.Bytes()))
 }
 
 // completeResult fills in the fields of a result that come from the command line.

@@ -6,6 +6,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
@@ -31,8 +32,9 @@ type checkSettings struct {
 
 	format reportFormat
 	text   report.TextOptions
-	output string // the report's file; "" for standard output
-	site   string // the address of the site that HTML reports link to, or ""
+	output string          // the report's file; "" for standard output
+	file   *outfile.Report // nil for standard output
+	site   string          // the address of the site that HTML reports link to, or ""
 }
 
 // newCheckSettings computes the settings from the flags, a settings file and the program's dialect.
@@ -44,6 +46,12 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 	s := checkSettings{program: program, asBatch: ctx.String("config") != "", format: flags.format, output: ctx.String("output")}
 	if s.config, err = readConfig(ctx, configSources{near: cmp.Or(program.Path, ".")}); err != nil {
 		return s, err
+	}
+	if s.output != "" {
+		inputs := outfile.Inputs(append(s.config.Files(), programFiles(program)...))
+		if s.file, err = inputs.Report("--output", s.output); err != nil {
+			return s, err
+		}
 	}
 	if s.asBatch {
 		err = s.gradeAsBatch(ctx, c.stderr)

@@ -15,6 +15,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
@@ -34,11 +35,10 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	isOld := book.HasFilled(download)
 	writes := ctx.Bool("write") || ctx.Bool("write-changes")
 	filling.File = cmp.Or(ctx.Args().First(), defaultFilledName(ctx))
-	var writeErr error
 	if writes {
-		writeErr = c.writeFilled(ctx, book, filling)
-	}
-	if writes && writeErr == nil {
+		if err := c.writeFilled(ctx, book, filling); err != nil {
+			return err
+		}
 		c.noteIfNotStored(book.RememberFilled(download, filling, config.FindTrack))
 	} else {
 		c.noteIfNotStored(book.RememberPreview(filling, config.FindTrack))
@@ -56,10 +56,10 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	}
 	if !writes {
 		fmt.Fprintf(c.stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
-	} else if writeErr == nil {
+	} else {
 		c.adviseUpload(ctx, filling)
 	}
-	return writeErr
+	return nil
 }
 
 // writeFlag returns the flag of "grades fill" that writes the safest file that the sheet's platform imports.
@@ -108,23 +108,21 @@ func defaultFilledName(ctx *cli.Context) string {
 // existing file only if "grades fill" wrote that file from the same output folder, and nobody has edited it since.
 func (c *console) writeFilled(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) error {
 	name := filling.File
-	if ctx.Bool("write-changes") && osfile.SameFile(name, ctx.String("sheet")) {
-		return usage.Errorf("%s is the downloaded sheet; give another name for the changes", name)
+	inputs := outfile.Inputs{ctx.String("sheet")}
+	if err := inputs.Check(name); err != nil {
+		return err
 	}
 	if filling.Text == nil {
-		return c.removeOutdated(book, slices.Compact([]string{name, defaultFilledName(ctx)}))
+		return c.removeOutdated(inputs, book, slices.Compact([]string{name, defaultFilledName(ctx)}))
 	}
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
 		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
 	}
 	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
-	if err := osfile.WriteFile(name, filling.Text, 0o644); err != nil {
-		return usage.CannotWrite(name, err)
-	}
-	return nil
+	return inputs.Replace(name, filling.Text, 0o644)
 }
 
-func (c *console) removeOutdated(book class.Gradebook, names []string) error {
+func (c *console) removeOutdated(inputs outfile.Inputs, book class.Gradebook, names []string) error {
 	for _, name := range names {
 		if _, err := os.Lstat(name); err != nil {
 			continue
@@ -133,8 +131,8 @@ func (c *console) removeOutdated(book class.Gradebook, names []string) error {
 			fmt.Fprintf(c.stderr, "warning: %s stays, because it is not as grades fill wrote it from this output folder; do not upload it.\n", report.Visible(name))
 			continue
 		}
-		if err := os.Remove(name); err != nil {
-			return usage.CannotWrite(name, err)
+		if err := inputs.Remove(name); err != nil {
+			return err
 		}
 		fmt.Fprintf(c.stderr, "Removed %s, which is out of date.\n", report.Visible(name))
 	}

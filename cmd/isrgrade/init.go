@@ -2,10 +2,8 @@ package main
 
 import (
 	"crypto/rand"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"math"
 	"math/big"
 	"os"
@@ -14,6 +12,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
@@ -64,12 +63,10 @@ func (c *console) initConfig(ctx *cli.Context) error {
 		return fmt.Errorf("draw a seed: %w", err)
 	}
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), seed)
-	err = c.writeNewFile(configName, text, export.SecretMode)
-	if errors.Is(err, fs.ErrExist) {
-		return usage.Errorf("%s already exists and was not changed; for another assignment, run isrgrade init in a new folder", configName)
-	}
-	if err != nil {
-		return usage.CannotWrite(configName, err)
+	defer c.cleanup.delayExit()()
+	const advice = "for another assignment, run isrgrade init in a new folder"
+	if err := outfile.Create(configName, text, export.SecretMode, advice); err != nil {
+		return err
 	}
 	c.printNotes(append(repositoryWarning(configName), lostSettingsNotes()...))
 	return c.print(func(out io.Writer) {

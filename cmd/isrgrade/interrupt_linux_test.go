@@ -13,8 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/urfave/cli/v2"
-
 	"isrgrade/internal/tier"
 )
 
@@ -53,16 +51,11 @@ var blockingArgs = map[string][]string{
 }
 
 func TestEveryCommandHasAnInterruptTest(t *testing.T) {
-	var walk func(prefix string, commands []*cli.Command)
-	walk = func(prefix string, commands []*cli.Command) {
-		for _, command := range commands {
-			if len(blockingArgs[prefix+command.Name]) == 0 {
-				t.Errorf("add %q to blockingArgs", prefix+command.Name)
-			}
-			walk(prefix+command.Name+" ", command.Subcommands)
+	for _, name := range commandPaths("", newApp(&console{}).Commands) {
+		if len(blockingArgs[name]) == 0 {
+			t.Errorf("add %q to blockingArgs", name)
 		}
 	}
-	walk("", newApp(&console{}).Commands)
 }
 
 func TestIntegrationEveryCommandEndsOnASignal(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
@@ -42,6 +43,10 @@ func (c *console) merge(ctx *cli.Context) error {
 		if show, err = result.ParseShow(text); err != nil {
 			return usage.Errorf("--show: %w", err)
 		}
+	}
+	// class.Merge itself refuses to write into a folder that it reads.
+	if err := (outfile.Inputs{}).CheckFolder(ctx.String("output")); err != nil {
+		return err
 	}
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
 	result, err := class.Merge(ctx.Args().Slice(), ctx.String("output"), show, config.FindTrack)

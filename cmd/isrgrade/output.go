@@ -2,10 +2,8 @@ package main
 
 import (
 	"bufio"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"strconv"
 	"sync"
@@ -13,7 +11,7 @@ import (
 	"github.com/urfave/cli/v2"
 	"golang.org/x/term"
 
-	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/grader/report"
 )
 
@@ -83,32 +81,8 @@ func (w *syncWriter) Write(text []byte) (int, error) {
 	return w.out.Write(text)
 }
 
-// writeNewFile writes a file completely or not at all. It returns [fs.ErrExist] if the file exists.
-func (c *console) writeNewFile(name string, text []byte, mode fs.FileMode) error {
-	defer c.cleanup.delayExit()()
-	file, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
-	if err != nil {
-		return err
-	}
-	_, err = file.Write(text)
-	if err = errors.Join(err, file.Close()); err != nil {
-		_ = os.Remove(name) // if this fails too, the error of the write is still the one to report
-	}
-	return err
-}
-
-// saveNewOutput writes the file that --output names. It never overwrites, because the file may be a
-// student's work.
+// saveNewOutput writes the file that --output names. It never overwrites, because the file may be a student's work.
 func (c *console) saveNewOutput(output string, text []byte) error {
-	if err := usage.CheckOutputFolder(output); err != nil {
-		return err
-	}
-	err := c.writeNewFile(output, text, 0o644)
-	if errors.Is(err, fs.ErrExist) {
-		return usage.Errorf("%s already exists and was not changed; give another name, or remove it first", output)
-	}
-	if err != nil {
-		return usage.CannotWrite("--output "+output, err)
-	}
-	return nil
+	defer c.cleanup.delayExit()()
+	return outfile.Create(output, text, 0o644, "give another name")
 }

@@ -51,3 +51,7 @@ func (c Class) submissionAround(path string) (string, bool) {
 		return slices.ContainsFunc(entry.Files, func(file File) bool { return osfile.Within(file.Path, top) })
 	})
 }
+
+// OutputFiles lists the existing files that a run with the output folder out may replace or remove, and reports whether
+// an earlier run wrote them.
+func OutputFiles(out string) (files []string, isOutput bool) { return folder.Folder(out).Files() }

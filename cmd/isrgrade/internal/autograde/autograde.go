@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
@@ -27,7 +28,7 @@ type Job struct {
 	Folder string
 	// Results is the file that the caller writes the result to afterwards. If Grade drops privileges, it opens the file
 	// first.
-	Results *ResultFile
+	Results *outfile.Report
 	// Secrets are the files and folders that reveal hidden cases.
 	Secrets []string
 	// SeedInArguments reports whether the seed of the hidden cases was given on the command line, which

@@ -41,7 +41,7 @@ func (j Job) dropPrivileges() (home string, err error) {
 	if err != nil {
 		return home, err
 	}
-	if err := j.Results.keepOpen(); err != nil {
+	if err := j.Results.KeepOpen(); err != nil {
 		return home, err
 	}
 	if err := becomeNobody(); err != nil {

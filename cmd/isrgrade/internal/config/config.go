@@ -178,6 +178,15 @@ func (c *Config) DialectFile() string {
 	return c.Dialect
 }
 
+// Files returns the paths that the settings come from or name, such as the roster and the folders of cases. Some may be "".
+func (c *Config) Files() []string {
+	paths := []string{c.file.Name, c.Roster, c.DialectFile()}
+	for _, path := range c.CaseFolders() {
+		paths = append(paths, *path)
+	}
+	return paths
+}
+
 // HasHidden reports whether hidden cases are configured.
 func (c *Config) HasHidden() bool {
 	return c.Suites.Hidden.Dir != "" || c.Suites.Hidden.Seed != nil

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
 )
 
 // Error is an error that the user can correct.
@@ -36,23 +35,12 @@ func DidYouMean(name string) string {
 	return " (did you mean " + name + "?)"
 }
 
-// CheckOutputFolder checks that the folder of an output file exists, before any work is done.
-func CheckOutputFolder(output string) error {
-	dir := filepath.Dir(output)
-	info, err := os.Stat(dir)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return Errorf("--output %s: there is no folder %s; make it first", output, dir)
-	case err == nil && !info.IsDir():
-		return Errorf("--output %s: %s is not a folder; give a path inside an existing folder", output, dir)
-	default:
-		return nil
-	}
-}
-
-// CannotWrite returns a usage error for a failed write. The argument where describes the destination. The
+// CannotWrite returns a usage error for a failed write, or nil for nil. The argument where describes the destination. The
 // message omits the path in err, because that is the path of a temporary file that the user does not know.
 func CannotWrite(where string, err error) error {
+	if err == nil {
+		return nil
+	}
 	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
 		err = pathErr.Err
 	} else if linkErr, ok := errors.AsType[*os.LinkError](err); ok {

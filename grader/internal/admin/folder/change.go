@@ -99,7 +99,7 @@ func (f Folder) directories() []string {
 // removeLeftovers removes the temporary files that a killed process has left. The top level of the output folder may also hold
 // the user's own files, so there it removes only the temporary files that belong to a report.
 func (f Folder) removeLeftovers() {
-	reports := []string{pages.JSONFile, pages.CSVFile, pages.JUnitFile, pages.IndexFile, pages.FeedbackFile}
+	reports := reportNames()
 	for _, dir := range f.directories() {
 		osfile.RemoveLeftovers(dir, func(name string) bool { return dir != string(f) || slices.Contains(reports, name) })
 	}

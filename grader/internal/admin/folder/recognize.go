@@ -1,6 +1,8 @@
 package folder
 
 import (
+	"bytes"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -42,7 +44,7 @@ func IsOutput(dir string) bool {
 	if err != nil || !Folder(dir).HasState() {
 		return false
 	}
-	outputNames := []string{StateName, pages.PageFolder, pages.JSONFile, pages.CSVFile, pages.JUnitFile, pages.IndexFile, pages.FeedbackFile}
+	outputNames := append(reportNames(), StateName, pages.PageFolder)
 	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
 		return !slices.Contains(outputNames, entry.Name()) && !strings.HasPrefix(entry.Name(), ".")
 	})
@@ -60,4 +62,28 @@ func HasStateAndReports(dir string) bool {
 		}
 	}
 	return true
+}
+
+// Files lists the existing files that a run may replace or remove, and reports whether an earlier run wrote them. The
+// reports of a run are also recognized without the state, which an instructor may have deleted to start afresh.
+func (f Folder) Files() (files []string, isOutput bool) {
+	for _, pattern := range append(reportNames(), pages.PageFolder+"/*.html", StateName+"/*") {
+		names, _ := fs.Glob(os.DirFS(string(f)), pattern) // it fails only for a malformed pattern
+		for _, name := range names {
+			files = append(files, filepath.Join(string(f), name))
+		}
+	}
+	if slices.Contains(files, f.JournalPath()) || f.HasState() {
+		return files, true
+	}
+	holds := func(name, mark string) bool {
+		text, _ := ReadRegularFile(filepath.Join(string(f), name))
+		return bytes.Contains(text, []byte(mark))
+	}
+	return files, holds(pages.JSONFile, `"isrgrade-class/`) && holds(pages.CSVFile, "id,name,program,") &&
+		holds(pages.IndexFile, `href="`+pages.PageFolder+"/")
+}
+
+func reportNames() []string {
+	return []string{pages.JSONFile, pages.CSVFile, pages.JUnitFile, pages.IndexFile, pages.FeedbackFile}
 }

@@ -1,0 +1,22 @@
+package outfile
+
+import (
+	"os"
+
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
+	"isrgrade/grader/report"
+)
+
+// CheckFolder returns an error if grading a class into the folder out would replace or remove an input, or a file that
+// no earlier run wrote. Package class does the writing.
+func (in Inputs) CheckFolder(out string) error {
+	files, isOutput := class.OutputFiles(out)
+	for _, name := range files {
+		if info, err := os.Lstat(name); !isOutput && err == nil && (info.Size() > 0 || info.IsDir()) {
+			return usage.Errorf("%s is not an output folder of isrgrade, and would lose %s; give a new folder",
+				out, report.Visible(name))
+		}
+	}
+	return in.Check(files...)
+}
