@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/urfave/cli/v2"
@@ -47,7 +48,7 @@ func (c *console) exportSiteCommand() *cli.Command {
 				return usage.Errorf("the site supports only the handouts' format; leave out --dialect")
 			}
 			destination, err := exportDestination(ctx, "isrgrade-site")
-			if err != nil {
+			if err = cmp.Or(err, export.CheckNew(destination)); err != nil {
 				return err
 			}
 			defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return

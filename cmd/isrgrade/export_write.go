@@ -27,6 +27,9 @@ func openDestination(ctx *cli.Context) (export.Destination, error) {
 	}
 	d, err := export.OpenDestination(path, export.Kind(ctx.Command.Name))
 	d.RestoreStarter = ctx.IsSet("language") // A language that is only remembered does not count.
+	if err == nil {
+		err = d.CheckFree(nil, ctx.Bool("update"))
+	}
 	if err != nil || !ctx.Bool("update") || !d.Exists() {
 		return d, err
 	}
@@ -39,6 +42,7 @@ func openDestination(ctx *cli.Context) (export.Destination, error) {
 // writeExport writes the files of an assignment. It then says what has changed, how the points are divided, and what to do next.
 func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string) error {
 	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	d.Inputs = append(assignment.Inputs, ctx.String("binary"))
 	changes, err := d.Write(files, flagsToRecord(ctx), ctx.Bool("update"))
 	if err != nil {
 		return err

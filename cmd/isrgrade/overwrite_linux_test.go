@@ -45,7 +45,7 @@ const oneStatus = "LAG_MAX 1000\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"
 
 // usersFiles is the work that no command may change.
 var usersFiles = map[string]string{
-	"class/ada/leader.sh":     "echo t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK\n",
+	"class/ada/leader.sh":     "#!/bin/sh\necho t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK\n",
 	"settings":                "strict: false\nsuites: {cases: cases}\n",
 	"cases/one":               oneStatus,
 	"sheet.csv":               "Student,ID,SIS User ID,SIS Login ID,Section,ISR (7)\nPoints Possible,,,,,100\nAda,1,s1,ada,A,\n",
@@ -158,6 +158,7 @@ func usersFolder(t *testing.T) string {
 func runInFolder(t *testing.T, dir, line string) (status int, output string) {
 	command := exec.CommandContext(t.Context(), binary, strings.Fields(line)...)
 	command.Dir = dir
+	command.Env = append(os.Environ(), "PATH="+dir) // batch would ask every compiler for its version
 	text, _ := command.CombinedOutput()
 	return command.ProcessState.ExitCode(), string(text)
 }
@@ -180,4 +181,14 @@ func commandPaths(prefix string, commands []*cli.Command) (paths []string) {
 		paths = append(paths, commandPaths(prefix+command.Name+" ", command.Subcommands)...)
 	}
 	return paths
+}
+
+func TestAnUpdateKeepsItsOwnSettings(t *testing.T) {
+	t.Parallel()
+	dir := usersFolder(t)
+	runInFolder(t, dir, "export gradescope --config settings out")
+	status, output := runInFolder(t, dir, "export gradescope --config out/grading.yaml --timeout 9s --update out")
+	if status != 2 || !strings.Contains(output, "grading.yaml is an input") {
+		t.Errorf("status %d:\n%s", status, output)
+	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/inputfile"
@@ -30,7 +31,8 @@ const (
 // An Assignment is a configuration that is ready to be exported. Its cases have already been loaded, so that the instructor
 // sees any error in them at the time of the export, and not later on a platform or on a student's machine.
 type Assignment struct {
-	Notes []string // remarks for the instructor
+	Notes  []string // remarks for the instructor
+	Inputs outfile.Inputs
 
 	config   config.Config
 	settings config.Settings
@@ -43,6 +45,7 @@ type Assignment struct {
 func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 	settings, err := cfg.Settings(ctx)
 	a := Assignment{Notes: settings.Notes, config: cfg.Only(config.Exported), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
+	a.Inputs = cfg.Files()
 	if len(cfg.Overrides) > 0 {
 		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
 	}

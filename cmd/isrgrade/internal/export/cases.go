@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
-	"isrgrade/internal/osfile"
 )
 
 // PairFiles returns each case as N.in and N.out, numbered from 1.
@@ -66,14 +66,15 @@ func WriteSuite(ctx context.Context, dir string, files []File, track *cases.Trac
 			return ctx.Err()
 		}
 		name := filepath.Join(dir, filepath.FromSlash(file.Name))
-		if _, err := os.Lstat(name); err != nil {
-			added = append(added, name)
+		if _, err := os.Lstat(name); err == nil {
+			continue // checkOverwrite has compared it
 		}
+		added = append(added, name)
 		if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 			return usage.Errorf("--output %s: cannot make the folder: %w", dir, err)
 		}
-		if err := osfile.WriteFile(name, file.Data, file.Mode); err != nil {
-			return usage.CannotWrite("--output "+dir, err)
+		if err := (outfile.Inputs{}).Replace(name, file.Data, file.Mode); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -100,7 +101,7 @@ func checkOverwrite(dir string, files []File, track *cases.Track) error {
 	}
 	for _, file := range files {
 		name := filepath.Join(dir, filepath.FromSlash(file.Name))
-		if text, err := os.ReadFile(name); err == nil && !bytes.Equal(text, file.Data) {
+		if text, err := os.ReadFile(name); !os.IsNotExist(err) && !bytes.Equal(text, file.Data) {
 			return usage.Errorf("--output %s: %s already exists with different content; give a new folder", dir, name)
 		}
 	}

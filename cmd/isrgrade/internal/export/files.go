@@ -5,7 +5,6 @@ package export
 import (
 	"archive/zip"
 	"bytes"
-	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -14,8 +13,8 @@ import (
 	"strings"
 	"time"
 
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/osfile"
 )
 
 // File is one file of an export.
@@ -40,24 +39,21 @@ func plainFile(name string, data []byte) File { return File{Name: name, Data: da
 // Write writes files to destination, which must name a new or empty folder or, if it ends in .zip, a new
 // zip file.
 func Write(destination string, files []File) error {
-	if err := checkNew(destination); err != nil {
+	if err := CheckNew(destination); err != nil {
 		return err
 	}
 	if isZip(destination) {
-		return writeZip(destination, files, nil)
+		return writeZip(nil, destination, files, nil)
 	}
-	for _, file := range files {
-		if err := writeFile(filepath.Join(destination, filepath.FromSlash(file.Name)), file); err != nil {
-			return err
-		}
-	}
-	return nil
+	return changeFolder(nil, destination, files, nil) // nothing is replaced, so no input is at risk
 }
 
 func isZip(name string) bool { return strings.HasSuffix(strings.ToLower(name), ".zip") }
 
-func checkNew(destination string) error {
-	if _, err := os.Lstat(destination); isZip(destination) && !errors.Is(err, fs.ErrNotExist) {
+// CheckNew returns an error unless [Write] can write to destination.
+func CheckNew(destination string) error {
+	_, err := os.Lstat(destination)
+	if info, _ := os.Stat(destination); err == nil && (isZip(destination) || info == nil || !info.IsDir()) {
 		return usage.Errorf("%s already exists; give another name", destination)
 	}
 	if entries, _ := os.ReadDir(destination); len(entries) > 0 {
@@ -66,18 +62,8 @@ func checkNew(destination string) error {
 	return nil
 }
 
-func writeFile(name string, file File) error {
-	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
-		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(name), err)
-	}
-	if err := osfile.WriteFile(name, file.Data, file.Mode); err != nil {
-		return usage.CannotWrite(name, err)
-	}
-	return nil
-}
-
 // writeZip atomically writes a zip with the given files, and with the entries that are kept from an older one.
-func writeZip(name string, files []File, kept []*zip.File) error {
+func writeZip(inputs outfile.Inputs, name string, files []File, kept []*zip.File) error {
 	data, err := zipFiles(files, kept)
 	if err != nil {
 		return fmt.Errorf("write the export: %w", err)
@@ -86,7 +72,10 @@ func writeZip(name string, files []File, kept []*zip.File) error {
 	if slices.ContainsFunc(files, File.IsSecret) || slices.ContainsFunc(kept, func(entry *zip.File) bool { return entry.Mode() == SecretMode }) {
 		archive.Mode = SecretMode
 	}
-	return writeFile(name, archive)
+	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
+		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(name), err)
+	}
+	return inputs.Replace(name, archive.Data, archive.Mode)
 }
 
 func zipFiles(files []File, kept []*zip.File) ([]byte, error) {

@@ -10,6 +10,7 @@ import (
 	"os"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/inputfile"
 )
@@ -59,8 +60,9 @@ func digest(data []byte) string {
 
 // A Destination is the folder or zip file of an export, which need not exist.
 type Destination struct {
-	Path string
-	Kind Kind
+	Path   string
+	Kind   Kind
+	Inputs outfile.Inputs
 	// RestoreStarter brings back a starter that was deleted from a folder.
 	RestoreStarter bool
 	// StarterNames are the exercise's starters in all languages. An instructor may have added one to a zip file.

@@ -25,7 +25,7 @@ type Changes struct {
 // Write exports files, and records the given flags. Unless update is set, it only adds files. An update also replaces and removes
 // files, if they are as an earlier export wrote them. After an error, the destination is as before.
 func (d Destination) Write(files []File, flags map[string]string, update bool) (Changes, error) {
-	if err := d.checkFree(files, update); err != nil {
+	if err := d.CheckFree(files, update); err != nil {
 		return Changes{}, err
 	}
 	states, others := d.survey(files)
@@ -78,17 +78,18 @@ func (d Destination) apply(plan Plan, wanted []File, next record) error {
 	if isZip(d.Path) {
 		return d.changeZip(written, removed)
 	}
-	return changeFolder(d.Path, written, removed)
+	return changeFolder(d.Inputs, d.Path, written, removed)
 }
 
-// checkFree returns an error if the destination cannot take the export.
-func (d Destination) checkFree(files []File, update bool) error {
+// CheckFree returns an error if the destination cannot take the export. Without files, it checks what can be known
+// before they are made.
+func (d Destination) CheckFree(files []File, update bool) error {
 	const advice = "give --update to update an earlier export"
 	if update && (d.Exists() || d.IsTemplate()) {
 		return nil
 	}
 	if !d.IsTemplate() {
-		err := checkNew(d.Path)
+		err := CheckNew(d.Path)
 		if err != nil && update {
 			return usage.Errorf("%s is not from isrgrade export %s, so it cannot be updated; give that export, or a new destination", d.Path, d.Kind)
 		}
