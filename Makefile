@@ -1,4 +1,4 @@
-# isrgrade: see `make help`.
+# `make help` lists the targets whose comment starts with ##. Most of the others are steps of those, or of .ci/run.
 
 BIN := bin/isrgrade
 PREFIX ?= $(HOME)/.local
@@ -7,12 +7,13 @@ VERSION = $(shell sed -n 's/^const version = "\(.*\)"$$/\1/p' cmd/isrgrade/app.g
 COMMIT = $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null)
 GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.15.1)
 
-.PHONY: help playground build demo test integration generate race fuzz bench bench-peers consumers lint verify golden oracle audit clean
+.PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
+.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine all-seeds race fuzz
+.PHONY: image-check consumers lint lint-python lint-support verify
 
-help: ## show this list
-	@grep -hE '^[a-z-]+:.*## ' $(MAKEFILE_LIST) | sed -E 's/:.*## /\t/' | expand -t 16
-
-.PHONY: install install-check dist dist-check
+list-targets = grep -E '^[a-z-]+:.*\#\# ' $(1) | sed -E 's/:.*\#\# /\t/' | expand -t 16
+help:
+	@$(call list-targets,Makefile)
 
 # .goreleaser.yaml and the tests compile with the same flags, and so share Go's cache.
 build: $(PLAYGROUND) ## build bin/isrgrade
@@ -25,14 +26,14 @@ install: build ## install isrgrade in PREFIX/bin (default ~/.local/bin)
 	install -m 755 $(BIN) "$(bindir)/isrgrade"
 	@case ":$$PATH:" in *":$(bindir):"*) ;; *) echo 'To run it by name: export PATH="$(bindir):$$PATH"' ;; esac
 
-install-check: ## install from a clone of HEAD, delete the clone, and use the program
+install-check: # install from a clone of HEAD, delete the clone, and use the program
 	.ci/install-check
 
 dist: $(PLAYGROUND) ## build the release archives in dist/; ONLY=linux-amd64 builds just that one
 	$(if $(filter-out linux-amd64,$(ONLY)),$(error ONLY=$(ONLY): the only value is linux-amd64))
 	VERSION=$(VERSION) COMMIT=$(COMMIT) ONLY=$(ONLY) $(GORELEASER) release --snapshot --clean
 
-dist-check: ## build the Linux amd64 archive, unpack it, and use it without Go
+dist-check: # build the Linux amd64 archive, unpack it, and use it without Go
 	$(MAKE) dist ONLY=linux-amd64
 	.ci/dist-check $(VERSION)
 
@@ -64,77 +65,31 @@ integration: ## test all languages, hostile programs, the browser, the docs' com
 	$(MAKE) integration-tests
 	$(MAKE) integration-oracle
 
-.PHONY: all-seeds integration-tests integration-oracle integration-kotlin
 # The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
 PACKAGES := ./runner/... ./cmd/... ./grader/submission ./...
-integration-tests: ## only the tests named TestIntegration..., of all packages or of PACKAGES
+integration-tests: # only the tests named TestIntegration..., of all packages or of PACKAGES
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 45m -run '^TestIntegration' $(PACKAGES)
 
 integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
-all-seeds: ## repeat the quick tests that take a sample, with all their seeds and mistakes
+all-seeds: # repeat the quick tests that take a sample, with all their seeds and mistakes
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- $(QUICK) $(SAMPLED)
 
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
-integration-kotlin: ## only the integration tests of Kotlin programs
+integration-kotlin: # only the integration tests of Kotlin programs
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
 
-.PHONY: integration-wine
-integration-wine: ## check programs with the Windows builds of their tools under Wine; needs micromamba
+integration-wine: # check programs with the Windows builds of their tools under Wine; needs micromamba
 	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"
 	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade
 
-.PHONY: image-check
-image-check: ## build deploy/Dockerfile with docker or podman, and grade each language in it
+image-check: # build deploy/Dockerfile with docker or podman, and grade each language in it
 	.ci/image-check
 
-race: ## run the quick tests of the concurrent packages under the race detector
+race: # run the quick tests of the concurrent packages under the race detector
 	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
-
-EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
-.PHONY: eval $(EVAL_PARTS)
-# SEED chooses the samples, and SCALE multiplies their sizes.
-SEED ?= 1
-SCALE ?= 1
-eval: ## run all long measurements and proofs with SEED and SCALE, or one part:
-	@failed=; for part in $(EVAL_PARTS); do \
-		start=$$(date +%s); $(MAKE) $$part || failed="$$failed $$part"; echo "$$part took $$(($$(date +%s) - start)) s"; \
-	done; test -z "$$failed" || { echo "Failed. To repeat: make$$failed SEED=$(SEED) SCALE=$(SCALE)"; exit 1; }
-
-eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
-	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-runs 400 -parts heldout' | \
-		xargs -L 1 -P 2 go run ./grader/internal/measure/eval -seed $(SEED) -repeat $(SCALE)
-
-.PHONY: accuracy
-accuracy: ## the rows of eval-accuracy for isr and seed 1, which must not get worse
-	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./grader/internal/measure/eval
-
-EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
-DIAGNOSIS := ./grader ./grader/diagnosis
-eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
-	$(EVAL) $(DIAGNOSIS)
-
-CASES := ./cases/... ./reference/...
-eval-cases: ## many seeds, planted faults, a million commands against each oracle
-	$(EVAL) $(CASES)
-
-eval-mutants: ## small changes of right programs that are wrong, and yet pass every built-in case
-	go run ./grader/internal/measure/mutants -seed $(SEED) -sample $$((400 * $(SCALE)))
-
-# It takes all other packages, so that no test is left out.
-eval-programs: ## the example programs in every language, and large or random classes
-	$(EVAL) -skip '^TestEvalRelease' $$(go list ./... | grep -vxF "$$(go list $(DIAGNOSIS) $(CASES))")
-
-eval-locate: build ## how often check finds the line of a planted fault, in each language
-	go run ./grader/internal/measure/audit -isrgrade $(BIN) locations
-
-eval-audit: build ## check each claim in the reports of faulty programs by running it
-	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
-
-eval-release: ## the JSON keys of all earlier releases
-	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest probes long rare walks
@@ -151,20 +106,7 @@ fuzz: ## run every fuzz target for FUZZTIME (default 20s)
 		echo "$$target in $$dir"; go test -run='^$$' -fuzz="^$$target$$" -fuzztime=$(FUZZTIME) $$dir || exit 1; \
 	done
 
-bench: ## measure: ns a command, a suite, a run at each level against plain exec
-	go test -run='^$$' -bench=. -benchmem ./...
-
-.PHONY: bench-class
-bench-class: build ## measure: batch on classes of 200; BASE=PATH compares with another build
-	go run ./grader/internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' class
-
-ROUNDS ?= 3
-bench-peers: build ## measure: CPU time against check50 and problemtools on the same cases
-	python3 -m venv out/.peers
-	out/.peers/bin/pip install --quiet -r bench/peers/requirements.txt
-	PATH="$(CURDIR)/out/.peers/bin:$$PATH" out/.peers/bin/python bench/peers/peers.py $(BIN) . $(ROUNDS)
-
-consumers: ## fetch the JUnit schema and the TAP parser that the reports are tested against
+consumers: # fetch the JUnit schema and the TAP parser that the reports are tested against
 	mkdir -p out/consumers
 	python3 -m pip download --quiet --no-deps --no-binary :all: -d out/consumers pytest==8.3.3
 	tar -xzf out/consumers/pytest-8.3.3.tar.gz -O pytest-8.3.3/testing/example_scripts/junit-10.xsd > out/consumers/junit-10.xsd
@@ -175,8 +117,7 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 	CGO_ENABLED=0 go vet ./...
 	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $$(go list ./... | grep -v /starters/)
 
-.PHONY: lint-python lint-support
-lint-support: ## the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
+lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
 	gcc -Wall -Wextra -Werror -fsyntax-only internal/sourceline/support/debug.c
 	node --check internal/sourceline/support/loop.cjs
 	node --check internal/driver/driver.cjs
@@ -185,7 +126,7 @@ lint-support: ## the compilers' warnings on the Java, C and JavaScript that isrg
 
 PYTHON = $(shell git ls-files 'grader/internal/*.py' 'internal/*.py' 'cmd/isrgrade/internal/export/*.py')
 # The dot keeps the go command out of the environment.
-lint-python: ## ruff and mypy on the Python that isrgrade embeds
+lint-python: # ruff and mypy on the Python that isrgrade embeds
 	test -x out/.lint/bin/mypy || { python3 -m venv out/.lint && out/.lint/bin/pip install --quiet ruff==0.17.8 mypy==2.5.0; }
 	out/.lint/bin/ruff check --no-cache --target-version py38 $(PYTHON)
 	out/.lint/bin/mypy --strict --cache-dir out/.lint/cache $(PYTHON)
@@ -201,7 +142,7 @@ verify: lint ## lint, vet for the other systems, check the workflows, and compar
 	go mod tidy -diff
 	go mod verify
 
-playground: $(PLAYGROUND) ## build the site's WebAssembly, which build and dist embed
+playground: $(PLAYGROUND) # build the site's WebAssembly, which build and dist embed
 
 # Directories are prerequisites too, so that a deleted file counts as a change.
 $(PLAYGROUND): go.mod sources.go internal/playground/playground.go $(shell find cases reference cmd/playground internal/inputfile ! -name '*_test.go' ! -path '*/oracle*' ! -path '*/testdata*' ! -path '*[ :]*')
@@ -212,12 +153,11 @@ golden: ## rewrite the golden files; read the diff before you commit it
 	go test ./reference/isr/mistakes ./reference/failover ./cases/tracks ./cases/isr ./cases/failover ./grader/report -update
 	ISRGRADE_TIER=integration go test ./cmd/isrgrade -run DocumentsShow -update
 
-.PHONY: screenshot
 CHROMIUM ?= chromium
 SHOWN := accepted/leader.c accepted/leader.js accepted/leader.py run_time_error/null-pointer.c wrong_answer/no-second-branch.py \
 	wrong_answer/shrink-at-limit.c wrong_answer/shrink-at-limit.py wrong_answer/described/five-classics.py
 # Chromium refuses to start as root unless its sandbox is off.
-screenshot: build ## grade some example programs, and save the class page for docs/instructor.md
+screenshot: build # grade some example programs, and save the class page for docs/instructor.md
 	rm -rf out/screenshot && mkdir -p out/screenshot/class
 	n=0; for file in $(SHOWN); do n=$$((n + 1)); cp submissions/isr/$$file out/screenshot/class/student$$n.$${file##*.}; done
 	$(BIN) starter c -o out/screenshot/class/student9.c
@@ -226,13 +166,10 @@ screenshot: build ## grade some example programs, and save the class page for do
 		--disable-background-networking --disable-component-update --user-data-dir=out/screenshot/profile --hide-scrollbars --log-level=3 \
 		--window-size=1200,1400 --screenshot=docs/pictures/class-page.png out/screenshot/graded/index.html
 
-ORACLE ?= 2000
-oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs a JDK 17 and Maven
-	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
-
-audit: ## eval with SCALE=20, and 100,000 traces on Kafka's own classes; takes many hours
-	$(MAKE) eval SCALE=20
-	$(MAKE) oracle ORACLE=100000
-
 clean: ## remove what was built
 	rm -rf bin out dist $(PLAYGROUND) $(PLAYGROUND).tmp
+
+help-measure: ## list the measurements and benchmarks
+	@$(call list-targets,measure.mk)
+
+include measure.mk

@@ -1,0 +1,64 @@
+# The measurements of docs/performance.md. The Makefile includes this file; see `make help-measure`.
+
+EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
+.PHONY: eval $(EVAL_PARTS) accuracy bench bench-class bench-peers oracle audit
+
+# SEED chooses the samples, and SCALE multiplies their sizes.
+SEED ?= 1
+SCALE ?= 1
+eval: ## run all long measurements and proofs with SEED and SCALE, or one part:
+	@failed=; for part in $(EVAL_PARTS); do \
+		start=$$(date +%s); $(MAKE) $$part || failed="$$failed $$part"; echo "$$part took $$(($$(date +%s) - start)) s"; \
+	done; test -z "$$failed" || { echo "Failed. To repeat: make$$failed SEED=$(SEED) SCALE=$(SCALE)"; exit 1; }
+
+eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
+	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-runs 400 -parts heldout' | \
+		xargs -L 1 -P 2 go run ./grader/internal/measure/eval -seed $(SEED) -repeat $(SCALE)
+
+accuracy: ## the rows of eval-accuracy for isr and seed 1, which must not get worse
+	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./grader/internal/measure/eval
+
+EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
+DIAGNOSIS := ./grader ./grader/diagnosis
+eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
+	$(EVAL) $(DIAGNOSIS)
+
+CASES := ./cases/... ./reference/...
+eval-cases: ## many seeds, planted faults, a million commands against each oracle
+	$(EVAL) $(CASES)
+
+eval-mutants: ## small changes of right programs that are wrong, and yet pass every built-in case
+	go run ./grader/internal/measure/mutants -seed $(SEED) -sample $$((400 * $(SCALE)))
+
+# It takes all other packages, so that no test is left out.
+eval-programs: ## the example programs in every language, and large or random classes
+	$(EVAL) -skip '^TestEvalRelease' $$(go list ./... | grep -vxF "$$(go list $(DIAGNOSIS) $(CASES))")
+
+eval-locate: build ## how often check finds the line of a planted fault, in each language
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) locations
+
+eval-audit: build ## check each claim in the reports of faulty programs by running it
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
+
+eval-release: ## the JSON keys of all earlier releases
+	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade
+
+bench: ## ns a command, a suite, a run at each level against plain exec
+	go test -run='^$$' -bench=. -benchmem ./...
+
+bench-class: build ## batch on classes of 200; BASE=PATH compares with another build
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' class
+
+ROUNDS ?= 3
+bench-peers: build ## CPU time against check50 and problemtools on the same cases
+	python3 -m venv out/.peers
+	out/.peers/bin/pip install --quiet -r bench/peers/requirements.txt
+	PATH="$(CURDIR)/out/.peers/bin:$$PATH" out/.peers/bin/python bench/peers/peers.py $(BIN) . $(ROUNDS)
+
+ORACLE ?= 2000
+oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs a JDK 17 and Maven
+	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
+
+audit: ## eval with SCALE=20, and 100,000 traces on Kafka's own classes; takes many hours
+	$(MAKE) eval SCALE=20
+	$(MAKE) oracle ORACLE=100000
