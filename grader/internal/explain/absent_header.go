@@ -11,28 +11,18 @@ import (
 	"isrgrade/grader/result"
 )
 
-var absentHeader = &analysis{
-	name: "absent header",
-	doc:  "finds out whether the program fails only because it assumes another value for an absent header line",
-	when: (*pass).isWrong,
-	run: func(ctx context.Context, p *pass) (err error) {
-		p.absentHeader, err = p.findAbsentHeader(ctx, p.runs)
-		p.hasIOError = p.hasIOError || p.absentHeader != nil
-		return err
-	},
-}
-
 // findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
 // of those cases once the line is added. Otherwise it returns nil.
-func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.IOError, error) {
+func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.IOError, error) {
 	failed := trial.Filter(runs, trial.IsFailure)
-	if len(failed) == 0 || slices.ContainsFunc(failed, func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }) {
+	hasFullHeader := func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }
+	if !s.begin(ctx, "absent header") || len(failed) == 0 || slices.ContainsFunc(failed, hasFullHeader) {
 		return nil, nil
 	}
 	first := &failed[0]
 	complete := *first.Trace
 	complete.Config.Absent = nil // write all header lines
-	rerun, err := p.Try(ctx, first.Hidden, &complete)
+	rerun, err := s.Try(ctx, first.Hidden, &complete)
 	// If the first run's output was right, that run failed for a reason other than the header, such as a crash.
 	outputWasRight := slices.Equal(first.NormalizedLines, first.Expected)
 	if err != nil || rerun[0].Failed() || outputWasRight {
@@ -43,13 +33,13 @@ func (p *pass) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.
 	if first.Hidden { // do not report the assumed value, through which a program could leak the hidden input
 		return fault, nil
 	}
-	for _, line := range p.absentLines(first.Trace) {
-		value, found, err := p.assumedValue(ctx, line, runs)
+	for _, line := range s.absentLines(first.Trace) {
+		value, found, err := s.assumedValue(ctx, line, runs)
 		if err != nil {
 			return nil, err
 		}
 		if found {
-			name := p.exercise.Word(line.name)
+			name := s.exercise.Word(line.name)
 			fault.Title = "the program fails only where the " + name + " line is absent"
 			fault.Hint = fmt.Sprintf("Without a %s line, your program acts as if it were %d. Use %d in that case", name, value, line.defaultValue)
 			break
@@ -66,10 +56,10 @@ type absentLine struct {
 }
 
 // absentLines returns the header lines that a trace's input omits.
-func (p *pass) absentLines(trace *cases.Trace) []absentLine {
+func (s *subject) absentLines(trace *cases.Trace) []absentLine {
 	var lines []absentLine
 	for i, number := range trace.Config.Numbers {
-		line := absentLine{p.exercise.Grammar.Header[i].Name, i, number}
+		line := absentLine{s.exercise.Grammar.Header[i].Name, i, number}
 		if line.isAbsentFrom(trace) {
 			lines = append(lines, line)
 		}
@@ -107,7 +97,7 @@ const minAssumed, maxAssumed = -1, 64
 
 // assumedValue returns the value that the program takes an absent line to have. It reports false unless exactly
 // one value reproduces the visible cases that omit the line, and the experiments that separate such values.
-func (p *pass) assumedValue(ctx context.Context, line absentLine, runs []trial.Run) (value int64, found bool, err error) {
+func (s *subject) assumedValue(ctx context.Context, line absentLine, runs []trial.Run) (value int64, found bool, err error) {
 	var values []int64
 	for value := int64(minAssumed); value <= maxAssumed; value++ {
 		values = append(values, value)
@@ -120,14 +110,14 @@ func (p *pass) assumedValue(ctx context.Context, line absentLine, runs []trial.R
 			keepMatching(r)
 		}
 	}
-	for len(values) > 1 && !p.Spent() {
-		trace := p.separatingTrace(line, values[0], values[len(values)-1])
+	for len(values) > 1 && !s.Spent() {
+		trace := s.separatingTrace(line, values[0], values[len(values)-1])
 		if trace == nil {
 			break
 		}
 		// The trace may depend on a value that the dialect leaves unspecified. Run it as a hidden trace, so that no later
 		// analysis shows it as an example.
-		experiment, err := p.Try(ctx, true, trace)
+		experiment, err := s.Try(ctx, true, trace)
 		if err != nil {
 			return 0, false, err
 		}
@@ -140,18 +130,18 @@ func (p *pass) assumedValue(ctx context.Context, line absentLine, runs []trial.R
 }
 
 // separatingTrace returns a trace without the line on which two values for it give different output, or nil.
-func (p *pass) separatingTrace(line absentLine, low, high int64) *cases.Trace {
+func (s *subject) separatingTrace(line absentLine, low, high int64) *cases.Trace {
 	var traces []*cases.Trace
-	for _, c := range slices.Concat(p.Cases, p.Probes) {
+	for _, c := range slices.Concat(s.Cases, s.Probes) {
 		if !c.Hidden && !c.Long {
 			traces = append(traces, c.Trace)
 		}
 	}
-	for _, trace := range append(traces, p.Engine().Random(0)...) {
+	for _, trace := range append(traces, s.Engine().Random(0)...) {
 		if slices.Equal(line.output(trace, low), line.output(trace, high)) {
 			continue
 		}
-		if p.exercise.Open.Fair(line.withValue(trace, low)) && p.exercise.Open.Fair(line.withValue(trace, high)) {
+		if s.exercise.Open.Fair(line.withValue(trace, low)) && s.exercise.Open.Fair(line.withValue(trace, high)) {
 			return line.withValue(trace, line.defaultValue)
 		}
 	}

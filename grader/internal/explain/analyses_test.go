@@ -21,14 +21,16 @@ func TestResidualTraceTriggersNoNamedMistake(t *testing.T) {
 		doubled.LagMax *= 2
 		return named.Leaves(&doubled, s, replica, t)
 	}
-	p := passOf(t, programOf(rules))
-	if p.Remaining = p.describeResidual(hypothesisOf(ids...), p.runs); p.Remaining == nil {
+	p := subjectOf(t, programOf(rules))
+	residual := p.describeResidual(hypothesisOf(ids...), p.runs)
+	if residual == nil {
 		t.Fatal("no residual")
 	}
-	if err := p.isolateResidual(t.Context(), hypothesisOf(ids...), p.runs); err != nil {
+	residual, err := p.withResidualTrace(t.Context(), residual, hypothesisOf(ids...), sizeFault{}, nil)
+	if err != nil {
 		t.Fatal(err)
 	}
-	found := p.Remaining.Counterexample
+	found := residual.Counterexample
 	if found == nil || found.Minimal != result.OneMinimal {
 		t.Fatalf("the residual trace is %+v, want a 1-minimal one", found)
 	}
@@ -66,10 +68,11 @@ func TestARuleIsNotBrokenWhileOneThatItNeedsIsUntested(t *testing.T) {
 // A program that never removes a follower never shows that it would remove one too early.
 func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 	t.Parallel()
-	p := passOf(t, programOf(rulesWith("never-shrinks")))
-	p.named, p.exact = hypothesisOf("no-second-branch", "never-shrinks"), true
-	claims := []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
-	if err := p.addClaimTraces(t.Context(), claims); err != nil {
+	p := subjectOf(t, programOf(rulesWith("never-shrinks")))
+	e := explanation{coverage: byMistakes, named: hypothesisOf("no-second-branch", "never-shrinks")}
+	e.claims = []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
+	claims, err := p.claimsWithTraces(t.Context(), e)
+	if err != nil {
 		t.Fatal(err)
 	}
 	if claims[0].ID != "never-shrinks" || !claims[0].IsShown() || claims[1].IsShown() || claims[1].Counterexample != nil {
@@ -81,10 +84,11 @@ func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 // not late.
 func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 	t.Parallel()
-	p := passOf(t, func(trace *cases.Trace) []string { return replaced(programOf(rulesWith())(trace), `ISR=\d+,`, "ISR=") })
-	p.named = hypothesisOf("leader-removable")
-	claims := []result.Claim{{ID: "leader-removable"}}
-	if err := p.addClaimTraces(t.Context(), claims); err != nil || claims[0].IsShown() {
+	p := subjectOf(t, func(trace *cases.Trace) []string { return replaced(programOf(rulesWith())(trace), `ISR=\d+,`, "ISR=") })
+	e := explanation{named: hypothesisOf("leader-removable")}
+	e.claims = []result.Claim{{ID: "leader-removable"}}
+	claims, err := p.claimsWithTraces(t.Context(), e)
+	if err != nil || claims[0].IsShown() {
 		t.Errorf("shown by %+v, error %v", claims[0].Counterexample, err)
 	}
 }
@@ -102,13 +106,13 @@ func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
 		{wrong, true, 0, "fail-fast"},
 		{silent, false, 0, "no replies"},
 	} {
-		p := passOf(t, row.program)
-		if p.FailFast = row.failFast; probes.when(p) {
-			if err := probes.run(t.Context(), p); err != nil {
-				t.Fatal(err)
-			}
+		p := subjectOf(t, row.program)
+		p.FailFast = row.failFast
+		runs, err := p.withProbes(t.Context(), p.UsableRuns(p.runs))
+		if err != nil {
+			t.Fatal(err)
 		}
-		if further := len(p.probeRuns) - len(p.UsableRuns(p.runs)); further != row.probes || len(p.Probes) == 0 {
+		if further := len(runs) - len(p.UsableRuns(p.runs)); further != row.probes || len(p.Probes) == 0 {
 			t.Errorf("%s: %d probes were run of %d", row.why, further, len(p.Probes))
 		}
 	}
@@ -121,23 +125,25 @@ func TestTheLastFindingIsGoneOnlyIfItsTracePasses(t *testing.T) {
 		mistake, input string
 		want           bool
 	}{{"shrink-at-limit", atLimit, false}, {"hw-decreases", atLimit, true}, {"hw-decreases", "damaged", false}} {
-		p := passOf(t, programOf(rulesWith(test.mistake)))
+		p := subjectOf(t, programOf(rulesWith(test.mistake)))
 		p.LastFinding.Input = test.input
-		if err := lastFinding.run(t.Context(), p); err != nil || p.LastFindingIsGone != test.want {
-			t.Errorf("%+v: got %v, %v", test, p.LastFindingIsGone, err)
+		if isGone, err := p.recheckLastFinding(t.Context()); err != nil || isGone != test.want {
+			t.Errorf("%+v: got %v, %v", test, isGone, err)
 		}
 	}
 }
 
 func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
 	t.Parallel()
-	p := passOf(t, programOf(rulesWith("no-second-branch")))
-	for _, a := range []*analysis{brokenRules, examplesOfRules} {
-		if err := a.run(t.Context(), p); err != nil {
-			t.Fatal(err)
-		}
+	p := subjectOf(t, programOf(rulesWith("no-second-branch")))
+	rules, err := p.judgeProgram(t.Context(), incomplete, sizeFault{})
+	if err != nil {
+		t.Fatal(err)
 	}
-	rule := result.Result{Rules: p.Rules}.BrokenRules()[0]
+	if rules, err = p.withRuleExamples(t.Context(), rules); err != nil {
+		t.Fatal(err)
+	}
+	rule := result.Result{Rules: rules}.BrokenRules()[0]
 	if rule.Example == nil || strings.Count(rule.Example.Trace, "STATUS") != 1 || rule.Example.Actual[0] == rule.Example.Expected[0] {
 		t.Errorf("the example of %s is %+v, want one STATUS with a wrong reply", rule.ID, rule.Example)
 	}
@@ -146,7 +152,7 @@ func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
 func TestNoNumberOfAReducedTraceCanBeLowered(t *testing.T) {
 	t.Parallel()
 	program := programOf(rulesWith("late-by-half-more"))
-	p := passOf(t, program)
+	p := subjectOf(t, program)
 	found, _, err := p.reduceRun(t.Context(), smallestFailure(p.runs), nil, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -9,46 +9,46 @@ import (
 	"isrgrade/grader/result"
 )
 
-var causesOfRules = &analysis{
-	name: "causes of rules",
-	doc:  "finds the shown mistakes and the edits that break each rule on the trace on which the program breaks it",
-	when: (*pass).breaksRules,
-	run: func(_ context.Context, p *pass) error {
-		var keys []string
-		var mutations diagnosis.Hypothesis
-		for _, claim := range trial.Filter(p.Mistakes, result.Claim.IsShown) {
-			keys, mutations = append(keys, claim.ID), append(mutations, p.mutationOf(claim))
+// withCauses returns the rules, each broken one with the shown mistakes and the edits that break it on its trace.
+func (s *subject) withCauses(ctx context.Context, rules []result.Rule, e explanation) ([]result.Rule, error) {
+	if !anyBroken(rules) || !s.begin(ctx, "causes of rules") {
+		return rules, nil
+	}
+	rules = slices.Clone(rules)
+	var keys []string
+	var mutations diagnosis.Hypothesis
+	for _, claim := range trial.Filter(e.claims, result.Claim.IsShown) {
+		keys, mutations = append(keys, claim.ID), append(mutations, s.mutationOf(claim))
+	}
+	for i, edit := range e.edits {
+		keys, mutations = append(keys, result.BehaviorKey(i)), append(mutations, edit)
+	}
+	for i, rule := range rules {
+		if rule.State != result.RuleBroken {
+			continue
 		}
-		for i, edit := range p.edits {
-			keys, mutations = append(keys, result.BehaviorKey(i)), append(mutations, edit)
+		c, err := s.CounterexampleCase(rule.Counterexample)
+		if err != nil {
+			return rules, err
 		}
-		for i, rule := range p.Rules {
-			if rule.State != result.RuleBroken {
-				continue
-			}
-			c, err := p.CounterexampleCase(rule.Counterexample)
-			if err != nil {
-				return err
-			}
-			for j, mutation := range mutations {
-				if p.modelBreaks(diagnosis.Hypothesis{mutation}, c, rule.ID) {
-					p.Rules[i].Faults = append(p.Rules[i].Faults, keys[j])
-				}
-			}
-			// If no single fault breaks the rule but all of them together do, list them all.
-			if p.Rules[i].Faults == nil && p.exact && p.modelBreaks(p.named, c, rule.ID) {
-				p.Rules[i].Faults = keys
+		for j, mutation := range mutations {
+			if s.modelBreaks(diagnosis.Hypothesis{mutation}, c, rule.ID) {
+				rules[i].Faults = append(rules[i].Faults, keys[j])
 			}
 		}
-		return nil
-	},
+		// If no single fault breaks the rule but all of them together do, list them all.
+		if rules[i].Faults == nil && e.coverage.isExact() && s.modelBreaks(e.named, c, rule.ID) {
+			rules[i].Faults = keys
+		}
+	}
+	return rules, nil
 }
 
 // modelBreaks reports whether the reference with some mutations breaks a rule on a case.
-func (p *pass) modelBreaks(model diagnosis.Hypothesis, c trial.Case, rule string) bool {
-	lines := slices.Clone(p.Engine().Lines(model, c.Trace))
+func (s *subject) modelBreaks(model diagnosis.Hypothesis, c trial.Case, rule string) bool {
+	lines := slices.Clone(s.Engine().Lines(model, c.Trace))
 	for i := range lines {
-		lines[i] = p.exercise.InDialect(lines[i])
+		lines[i] = s.exercise.InDialect(lines[i])
 	}
-	return p.BreaksRule(trial.Run{Case: c, Comparison: trial.Comparison{Lines: lines}}, rule)
+	return s.BreaksRule(trial.Run{Case: c, Comparison: trial.Comparison{Lines: lines}}, rule)
 }

@@ -24,8 +24,8 @@ func wrongWhen(rules isr.Rules, test func(*isr.Config, *isr.State) bool) isr.Rul
 // conditionOf returns the failure condition found for a program with the named mistakes.
 func conditionOf(t *testing.T, program program, budget int, named ...string) *result.Condition {
 	t.Helper()
-	p := newPass(inputOf(t, program, budget))
-	found, err := p.findCondition(t.Context(), hypothesisOf(named...), p.runs)
+	p := newSubject(inputOf(t, program, budget))
+	found, err := p.findCondition(t.Context(), explanation{named: hypothesisOf(named...)}, p.runs, sizeFault{}, nil)
 	if err != nil || p.runsLeft < 0 {
 		t.Fatalf("%d runs are left of %d: %v", p.runsLeft, budget, err)
 	}
@@ -64,11 +64,12 @@ func TestConditionIgnoresFailuresOfNamedMistakes(t *testing.T) {
 
 func TestNoConditionIsClaimedBesideALikelyMistake(t *testing.T) {
 	t.Parallel()
-	p := newPass(inputOf(t, programOf(wrongWhen(rulesWith("hw-decreases"), largeID)), 100))
+	p := newSubject(inputOf(t, programOf(wrongWhen(rulesWith("hw-decreases"), largeID)), 100))
 	for certain, want := range map[bool]bool{true: true, false: false} {
-		p.Mistakes = []result.Claim{{ID: "hw-decreases", Shown: new(true), Certain: certain}}
-		if got := failureCondition.when(p); got != want {
-			t.Errorf("beside a mistake with certain = %t, the search for a condition runs: %t", certain, got)
+		e := explanation{named: hypothesisOf("hw-decreases")}
+		e.claims = []result.Claim{{ID: "hw-decreases", Shown: new(true), Certain: certain}}
+		if got, err := p.findCondition(t.Context(), e, p.runs, sizeFault{}, nil); err != nil || (got != nil) != want {
+			t.Errorf("beside a mistake with certain = %t, found %+v, %v", certain, got, err)
 		}
 	}
 }

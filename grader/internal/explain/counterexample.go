@@ -34,10 +34,18 @@ func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
 	return c
 }
 
+// exampleOf returns a failed run as the example of a finding, or nil if it is hidden, has no wrong line or reached a limit.
+func exampleOf(run *trial.Run) *result.Counterexample {
+	if run.Hidden || !isReducible(*run) {
+		return nil
+	}
+	return newCounterexample(run, result.Reduced)
+}
+
 // reduce shrinks the trace of a failed run. It tries only the traces that allowed accepts, and keeps only the
 // failures that wanted accepts. A nil function accepts everything.
-func (p *pass) reduce(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*result.Counterexample, error) {
-	smallest, minimal, err := p.reduceRun(ctx, failing, allowed, wanted)
+func (s *subject) reduce(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*result.Counterexample, error) {
+	smallest, minimal, err := s.reduceRun(ctx, failing, allowed, wanted)
 	if err != nil {
 		return nil, err
 	}
@@ -46,8 +54,8 @@ func (p *pass) reduce(ctx context.Context, failing *trial.Run, allowed func(*cas
 
 // reduceRun is like reduce, but returns the run on the reduced trace, and how small that trace is known to be:
 // [result.OneMinimal] or [result.Reduced].
-func (p *pass) reduceRun(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
-	reducer := reduce.Reducer{Exercise: p.exercise, Experimenter: p.Experimenter, Allowed: allowed, Wanted: wanted}
+func (s *subject) reduceRun(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (trial.Run, string, error) {
+	reducer := reduce.Reducer{Exercise: s.exercise, Experimenter: s.Experimenter, Allowed: allowed, Wanted: wanted}
 	smallest, minimal, err := reducer.Reduce(ctx, *failing)
 	if minimal {
 		return smallest, result.OneMinimal, err

@@ -6,15 +6,15 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-var debugPrints = &analysis{
-	name: "debug prints",
-	doc:  "removes debug prints from the runs, so that the later analyses see only the replies",
-	when: (*pass).isWrong,
-	run: func(_ context.Context, p *pass) error {
-		clean, found := trial.WithoutDebugPrints(p.runs)
-		if p.onlyDebugPrints = trial.CountFailures(clean) == 0; !p.onlyDebugPrints {
-			p.runs, p.probeRuns, p.SkipDebugPrints = clean, p.UsableRuns(clean), found
-		}
-		return nil
-	},
+// removeDebugPrints returns the runs without their debug prints, so that later analyses see only the replies. If the
+// prints are the only fault, it leaves them in, so that an example can show them.
+func (s *subject) removeDebugPrints(ctx context.Context) (_ []trial.Run, removed bool, _ coverage) {
+	if !s.begin(ctx, "debug prints") {
+		return s.Runs, false, incomplete
+	}
+	clean, removed := trial.WithoutDebugPrints(s.Runs)
+	if trial.CountFailures(clean) == 0 {
+		return s.Runs, false, byDebugPrints
+	}
+	return clean, removed, incomplete
 }

@@ -14,52 +14,51 @@ import (
 	"isrgrade/reference"
 )
 
-// distinctNumbers replaces the small numbers of each example trace with ones that are easier to tell apart; see
-// [reduce.WithDistinctNumbers]. It needs only a few runs for each trace, so it runs even if the earlier analyses have used up
-// the budget.
-var distinctNumbers = &analysis{
-	name: "distinct numbers",
-	doc:  "gives each trace that is shown times and offsets that a reader can tell apart",
-	when: func(p *pass) bool { return p.Flaky == nil && !p.onlySize && len(p.shownTraces()) > 0 },
-	run: func(ctx context.Context, p *pass) error {
-		// Findings that share a trace must go on sharing it, because a report shows it only once.
-		for left := p.shownTraces(); len(left) > 0 && p.timeouts == 0 && !p.expired; {
-			text := left[0].Trace
-			isSame := func(c *result.Counterexample) bool { return c.Trace == text }
-			same := trial.Filter(left, isSame)
-			left = slices.DeleteFunc(left, isSame)
-			if err := p.renumber(ctx, same); err != nil {
-				return err
-			}
-		}
+// renumberExamples replaces the small numbers of each example trace with ones that are easier to tell apart; see
+// [reduce.WithDistinctNumbers]. It finds nothing new, and so returns no value: it rewrites the examples and rules of d in
+// place. It needs only a few runs for each trace, so it runs even if the budget is used up.
+func (s *subject) renumberExamples(ctx context.Context, d Diagnosis, named diagnosis.Hypothesis) error {
+	left := s.shownTraces(d)
+	if len(left) == 0 || !s.begin(ctx, "distinct numbers") {
 		return nil
-	},
+	}
+	// Findings that share a trace must go on sharing it, because a report shows it only once.
+	for len(left) > 0 && s.timeouts == 0 && !s.expired {
+		text := left[0].Trace
+		isSame := func(c *result.Counterexample) bool { return c.Trace == text }
+		same := trial.Filter(left, isSame)
+		left = slices.DeleteFunc(left, isSame)
+		if err := s.renumber(ctx, same, s.mutants(named, d.Step), d.Rules); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // shownTraces returns the trace of each finding, unless it may derive from a hidden case.
-func (p *pass) shownTraces() []*result.Counterexample {
+func (s *subject) shownTraces(d Diagnosis) []*result.Counterexample {
 	var all []*result.Counterexample
-	if !p.Scored.FailedHiddenCase() {
-		all = append(all, p.Counterexample)
+	if !s.Scored.FailedHiddenCase() {
+		all = append(all, d.Counterexample)
 	}
-	if p.Step != nil {
-		all = append(all, p.Step.Counterexample)
+	if d.Step != nil {
+		all = append(all, d.Step.Counterexample)
 	}
-	if p.Remaining != nil {
-		all = append(all, p.Remaining.Counterexample)
+	if d.Remaining != nil {
+		all = append(all, d.Remaining.Counterexample)
 	}
-	for _, finding := range p.Findings {
+	for _, finding := range d.Findings {
 		if finding.ID != result.FaultSize { // a finding about size depends on the exact numbers of its trace
 			all = append(all, finding.Counterexample)
 		}
 	}
-	for _, rule := range p.Rules {
+	for _, rule := range d.Rules {
 		all = append(all, rule.Counterexample)
 	}
-	for _, claim := range p.Mistakes {
+	for _, claim := range d.Mistakes {
 		all = append(all, claim.Counterexample)
 	}
-	for _, behavior := range p.Behavior {
+	for _, behavior := range d.Behavior {
 		all = append(all, behavior.Counterexample)
 	}
 	return slices.DeleteFunc(all, func(c *result.Counterexample) bool { return c == nil })
@@ -67,22 +66,22 @@ func (p *pass) shownTraces() []*result.Counterexample {
 
 // renumber takes examples that all have the same trace. It looks for a version of that trace with more distinct numbers on
 // which the program fails in the same way, and updates the examples in place if it finds one.
-func (p *pass) renumber(ctx context.Context, examples []*result.Counterexample) error {
-	c, err := p.CounterexampleCase(examples[0])
+func (s *subject) renumber(ctx context.Context, examples []*result.Counterexample, mutants []reference.Simulator, rules []result.Rule) error {
+	c, err := s.CounterexampleCase(examples[0])
 	if err != nil {
 		return err
 	}
-	original, err := p.runCached(ctx, c.Trace)
+	original, err := s.runCached(ctx, c.Trace)
 	if err != nil {
 		return err
 	}
-	mutants, best := p.mutants(), original
-	shown := reduce.WithDistinctNumbers(p.exercise, c.Trace, mutants, func(trace *cases.Trace) bool {
-		if err != nil || p.timeouts > 0 {
+	best := original
+	shown := reduce.WithDistinctNumbers(s.exercise, c.Trace, mutants, func(trace *cases.Trace) bool {
+		if err != nil || s.timeouts > 0 {
 			return false
 		}
 		var run trial.Run
-		if run, err = p.runCached(ctx, trace); err != nil || !failsAlike(&original, &run, mutants) || !p.breaksSameRules(&original, &run) {
+		if run, err = s.runCached(ctx, trace); err != nil || !failsAlike(&original, &run, mutants) || !s.breaksSameRules(rules, &original, &run) {
 			return false
 		}
 		best = run
@@ -92,7 +91,7 @@ func (p *pass) renumber(ctx context.Context, examples []*result.Counterexample) 
 		return err
 	}
 	for _, example := range examples {
-		if err := p.replaceExample(ctx, example, &best); err != nil {
+		if err := s.replaceExample(ctx, example, &best, rules); err != nil {
 			return err
 		}
 	}
@@ -102,19 +101,19 @@ func (p *pass) renumber(ctx context.Context, examples []*result.Counterexample) 
 // mutants returns the simulated programs that were used to choose the example traces, and whose behavior new numbers must
 // therefore preserve. They are the reference with all named faults, with each fault alone, and, for an unfinished program,
 // without each rule of a later stage.
-func (p *pass) mutants() []reference.Simulator {
-	models := []diagnosis.Hypothesis{p.named}
-	for _, mutation := range p.named {
+func (s *subject) mutants(named diagnosis.Hypothesis, step *result.Step) []reference.Simulator {
+	models := []diagnosis.Hypothesis{named}
+	for _, mutation := range named {
 		models = append(models, diagnosis.Hypothesis{mutation})
 	}
-	if p.Step != nil {
-		for _, entry := range p.laterRules(p.Step.Stage) {
+	if step != nil {
+		for _, entry := range s.laterRules(step.Stage) {
 			models = append(models, diagnosis.Hypothesis{{Entry: entry}})
 		}
 	}
 	var all []reference.Simulator
 	for _, model := range models {
-		all = append(all, p.exercise.NewPlayer(model.Mutations()...))
+		all = append(all, s.exercise.NewPlayer(model.Mutations()...))
 	}
 	return all
 }
@@ -141,28 +140,28 @@ func crashMessage(run *trial.Run) string {
 }
 
 // breaksSameRules reports whether two runs break the same rules, at the same replies and for the same reasons.
-func (p *pass) breaksSameRules(a, b *trial.Run) bool {
-	return slices.EqualFunc(p.brokenSteps(a), p.brokenSteps(b), func(x, y gen.Step) bool {
+func (s *subject) breaksSameRules(rules []result.Rule, a, b *trial.Run) bool {
+	return slices.EqualFunc(s.brokenSteps(rules, a), s.brokenSteps(rules, b), func(x, y gen.Step) bool {
 		return x.Rule == y.Rule && x.Reply == y.Reply && x.Differs == y.Differs && reduce.WithoutNumbers(x.Broken) == reduce.WithoutNumbers(y.Broken)
 	})
 }
 
 // brokenSteps returns the steps of a run that break a rule, if the report names such a rule.
-func (p *pass) brokenSteps(run *trial.Run) []gen.Step {
-	if !p.breaksRules() {
+func (s *subject) brokenSteps(rules []result.Rule, run *trial.Run) []gen.Step {
+	if !anyBroken(rules) {
 		return nil
 	}
-	return trial.Filter(p.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Broken != "" })
+	return trial.Filter(s.exercise.Judge.Steps(run.Trace, run.Lines), func(step gen.Step) bool { return step.Broken != "" })
 }
 
 // replaceExample overwrites an example with the trace and output of run, a renumbered version on which the program fails in the
 // same way.
-func (p *pass) replaceExample(ctx context.Context, example *result.Counterexample, run *trial.Run) error {
-	if at := slices.IndexFunc(p.Rules, func(rule result.Rule) bool { return rule.Counterexample == example }); at >= 0 {
-		for _, step := range p.brokenSteps(run) {
-			if step.Rule == p.Rules[at].ID && step.Reply == example.Line-1 {
-				found := p.brokenRule(p.exercise.Judge.Rules[at], judgedStep{step, run})
-				p.Rules[at].Observed, *example = found.Observed, *found.Counterexample
+func (s *subject) replaceExample(ctx context.Context, example *result.Counterexample, run *trial.Run, rules []result.Rule) error {
+	if at := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.Counterexample == example }); at >= 0 {
+		for _, step := range s.brokenSteps(rules, run) {
+			if step.Rule == rules[at].ID && step.Reply == example.Line-1 {
+				found := s.brokenRule(s.exercise.Judge.Rules[at], judgedStep{step, run})
+				rules[at].Observed, *example = found.Observed, *found.Counterexample
 				break
 			}
 		}
@@ -175,7 +174,7 @@ func (p *pass) replaceExample(ctx context.Context, example *result.Counterexampl
 		return nil
 	}
 	if example.Minimal == result.OneMinimal {
-		minimal, err := reduce.IsMinimal(ctx, p.Experimenter, *run)
+		minimal, err := reduce.IsMinimal(ctx, s.Experimenter, *run)
 		if err != nil {
 			return err
 		}

@@ -6,13 +6,10 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 )
 
-var exactHints = &analysis{
-	name: "exact hints",
-	doc:  "drops the hints on input and output that the named faults make needless",
-	when: func(p *pass) bool { return p.exact },
-	run: func(_ context.Context, p *pass) error {
-		found := hints.ForExplained(p.runs)
-		p.hints, p.hasIOError = &found, found.FixFirst != nil
+// exactHints returns the hints on input and output without those that the named faults make needless, or nil to keep all.
+func (s *subject) exactHints(ctx context.Context, explained coverage) *hints.Found {
+	if !explained.isExact() || !s.begin(ctx, "exact hints") {
 		return nil
-	},
+	}
+	return new(hints.ForExplained(s.runs))
 }

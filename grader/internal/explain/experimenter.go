@@ -32,6 +32,7 @@ type Experimenter struct {
 	run RunFunc
 
 	runsLeft int
+	reserved int       // further runs, which are held back for a later analysis
 	deadline time.Time // when the experiments must end; only a slow program gets there with runs left
 	expired  bool      // the deadline has passed
 	timeouts int       // the number of runs that hit the time limit
@@ -87,6 +88,12 @@ func (e *Experimenter) visibleRuns() []trial.Run {
 		runs = append(runs, *e.runsByInput[input])
 	}
 	return runs
+}
+
+// reserve holds back n runs of the budget, and releases those that were held back before.
+func (e *Experimenter) reserve(n int) {
+	e.runsLeft += e.reserved - n
+	e.reserved = n
 }
 
 // Spent reports whether the budget is exhausted, and records whether the deadline was the cause.

@@ -1,13 +1,17 @@
-// Package explain finds out why a program is wrong. It is modeled on golang.org/x/tools/go/analysis: each analysis
-// is a file, analyses.go lists them in order, and [Explain] runs those whose condition holds.
+// Package explain finds out why a program is wrong. Start reading at [subject.diagnose] in phases.go, which takes the
+// phases in order.
+//
+// A phase calls analyses, each of which has a file of its own. An analysis is a method of [subject], the program under
+// diagnosis. It takes the earlier results that it needs as arguments and returns its own, which the phase records in
+// [findings]. Its first lines say when it does not apply.
 package explain
 
 import (
 	"context"
+	"slices"
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/debuglog"
 )
 
 // Input is what the analyses are given.
@@ -23,40 +27,23 @@ type Input struct {
 	Tell func(phase string) // reports progress
 }
 
-// An analysis looks for one kind of finding, and adds it to a [pass], usually by calling [pass.report]. Its function run is
-// called only if its function when reports true. It may use the findings of earlier analyses, but must work without them.
-type analysis struct {
-	name, doc string
-	when      func(*pass) bool
-	// reserve, if not nil, returns how many runs of the program this analysis needs. Earlier analyses must leave that many
-	// unused, but at most a quarter of the budget.
-	reserve func(*pass) int
-	run     func(context.Context, *pass) error
-}
+// Explain diagnoses a program. After an error it returns what has been found so far.
+func Explain(ctx context.Context, in Input) (Diagnosis, error) { return newSubject(in).explain(ctx) }
 
-// Explain runs the analyses. After an error it returns what has been found so far.
-func Explain(ctx context.Context, in Input) (Diagnosis, error) { return explainWith(ctx, in, analyses) }
-
-func explainWith(ctx context.Context, in Input, list []*analysis) (Diagnosis, error) {
-	p := newPass(in)
-	budget := p.runsLeft
-	for i, a := range list {
-		if !a.when(p) {
-			continue
-		}
-		reserved := 0
-		for _, later := range list[i+1:] {
-			if later.reserve != nil && later.when(p) {
-				reserved += min(later.reserve(p), budget/4)
-			}
-		}
-		debuglog.Log(ctx, "analysis", "name", a.name, "does", a.doc)
-		p.runsLeft -= reserved
-		err := a.run(ctx, p)
-		p.runsLeft += reserved
-		if err != nil {
-			return p.diagnosis(), err
+func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
+	var f findings
+	err := s.diagnose(ctx, &f)
+	d := f.diagnosis()
+	// The top-level counterexample is the trace of the first fault, unless it shows a crash that no other trace shows.
+	if examples := f.examples(); len(examples) > 0 && examples[len(examples)-1].Fault != result.FaultCrash {
+		d.Counterexample = examples[0].Counterexample
+	}
+	if d.Remaining != nil {
+		d.Remaining.Field = s.exercise.Word(d.Remaining.Field) // as the dialect names it
+		if at := slices.IndexFunc(s.runs, func(r trial.Run) bool { return r.Name == d.Remaining.Example }); at >= 0 {
+			d.residualEvidence = s.EvidenceOf(&s.runs[at])
 		}
 	}
-	return p.diagnosis(), nil
+	d.EndedByClock = s.expired && !s.passed()
+	return d, err
 }

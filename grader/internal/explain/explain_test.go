@@ -1,8 +1,10 @@
 package explain
 
 import (
-	"context"
 	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/debuglog"
 	"isrgrade/reference/isr"
 )
 
@@ -29,17 +32,28 @@ func samplePrograms() map[string]program {
 	}
 }
 
-// recorded returns analyses that also append their names to ran.
-func recorded(list []*analysis, ran *[]string) (all []*analysis) {
-	for _, a := range list {
-		recording := *a
-		recording.run = func(ctx context.Context, p *pass) error {
-			*ran = append(*ran, a.name)
-			return a.run(ctx, p)
-		}
-		all = append(all, &recording)
+// submatches returns the first group of each match of a pattern.
+func submatches(pattern, text string) (all []string) {
+	for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(text, -1) {
+		all = append(all, match[1])
 	}
 	return all
+}
+
+// analysisNames returns the names that the package's source passes to [subject.begin].
+func analysisNames(t *testing.T) (names []string) {
+	files, _ := filepath.Glob("*.go")
+	for _, file := range files {
+		source, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		names = append(names, submatches(`\.begin\(ctx, "(.+?)"`, string(source))...)
+	}
+	if len(names) == 0 {
+		t.Fatal("found no analysis")
+	}
+	return names
 }
 
 func TestTheListSaysWhatRuns(t *testing.T) {
@@ -53,41 +67,44 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 		"flaky":    "debug prints, probes, absent header, certain mistakes, varying output",
 	}
 	for name, program := range samplePrograms() {
-		var ran []string
+		var log strings.Builder
 		in := inputOf(t, program, 150)
 		if name == "unknown" {
 			in.LastFinding.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 		}
-		if _, err := explainWith(t.Context(), in, recorded(analyses, &ran)); err != nil {
+		if _, err := Explain(debuglog.NewContext(t.Context(), &log), in); err != nil {
 			t.Fatal(err)
 		}
+		ran := submatches(`msg=analysis name="?([a-z ]+)`, log.String())
 		if got := strings.Join(ran, ", "); want[name] != "" && got != want[name] {
 			t.Errorf("%s: ran %s; want %s", name, got, want[name])
 		}
 		all = append(all, ran...)
 	}
-	for _, a := range analyses {
-		if !slices.Contains(all, a.name) {
-			t.Errorf("no sample program gets the analysis %q", a.name)
+	for _, name := range analysisNames(t) {
+		if !slices.Contains(all, name) {
+			t.Errorf("no sample program gets the analysis %q", name)
 		}
 	}
 }
 
 func TestAnyAnalysisMayBeLeftOut(t *testing.T) {
 	t.Parallel()
-	for i, left := range analyses {
+	for _, left := range analysisNames(t) {
 		for name, program := range samplePrograms() {
-			found, err := explainWith(t.Context(), inputOf(t, program, 60), slices.Delete(slices.Clone(analyses), i, i+1))
+			s := newSubject(inputOf(t, program, 60))
+			s.skip = left
+			found, err := s.explain(t.Context())
 			if err != nil || name == "right" && len(found.AddTo(result.Result{}).Examples()) > 0 {
-				t.Fatalf("%s without %s: %+v, %v", name, left.name, found, err)
+				t.Fatalf("%s without %s: %+v, %v", name, left, found, err)
 			}
 			if name == "mistaken" && !slices.Equal(ids(found.Mistakes), []string{"shrink-at-limit"}) {
-				t.Errorf("without %s, the mistakes are %v", left.name, ids(found.Mistakes))
+				t.Errorf("without %s, the mistakes are %v", left, ids(found.Mistakes))
 			}
 			for _, example := range found.AddTo(result.Result{}).Examples() {
 				c, err := theExercise().CounterexampleCase(example.Counterexample)
 				if runs, _ := program.run(t.Context(), []trial.Case{c}, Settings{}); err != nil || !runs[0].Failed() {
-					t.Errorf("%s without %s passes the trace of %s (%v)", name, left.name, example.Fault, err)
+					t.Errorf("%s without %s passes the trace of %s (%v)", name, left, example.Fault, err)
 				}
 			}
 		}

@@ -10,71 +10,121 @@ import (
 	"isrgrade/reference"
 )
 
-// recordVerdict records the outcome of the search for mistakes in the pass. If account is not nil and has changes, it is used instead of
-// the verdict. An account is a hypothesis with small edits of the rules that reproduces every run.
-func (p *pass) recordVerdict(verdict diagnosis.Verdict, account *diagnosis.Account) {
-	if account != nil && len(account.Changes) > 0 {
-		verdict, p.edits = diagnosis.Verdict{Named: account.Set}, account.Edits
-		for _, edits := range account.Changes {
-			p.Behavior = append(p.Behavior, p.newBehavior(edits, account.NotBegun))
-		}
-	}
-	p.named, p.certain, p.exact = verdict.Named, verdict.Certain, verdict.Certain || len(p.Behavior) > 0
-	p.addClaims(verdict, p.runs)
-	runs := p.probeRuns
-	// Use the experiments too, unless the suite has hidden cases, from which an experiment might have been derived.
-	if !slices.ContainsFunc(p.Cases, func(c trial.Case) bool { return c.Hidden }) {
-		runs = slices.Concat(runs, p.visibleRuns())
-	}
-	p.wrongRuns = trial.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
+// coverage says how much of a program's wrong output is explained, and by what.
+type coverage int
+
+const (
+	incomplete      coverage = iota // some failures are unexplained, and any named mistake is only likely
+	byMistakes                      // mistakes of the catalogue alone reproduce every run
+	byEdits                         // small edits of the rules, perhaps together with mistakes, reproduce every run
+	byDebugPrints                   // the program passes once its debug prints are removed
+	bySize                          // the program fails only on inputs beyond some size
+	byVaryingOutput                 // the program prints different outputs for the same input
+)
+
+// isExact reports whether the named faults reproduce every run.
+func (c coverage) isExact() bool { return c == byMistakes || c == byEdits }
+
+// endsSearch reports whether the failures have a cause other than a wrong rule, so that there is no fault to name.
+func (c coverage) endsSearch() bool { return c == byDebugPrints || c == bySize || c == byVaryingOutput }
+
+// An explanation says what explains a program's failures, and lists its named faults. A named fault is a mutation of
+// the reference: a mistake of the catalogue, or an edit of a rule.
+type explanation struct {
+	coverage  coverage
+	named     diagnosis.Hypothesis // all mutations that the search has found
+	edits     diagnosis.Hypothesis // for each element of behaviors, the edit that it describes
+	wrongRuns []trial.Run          // the runs with a wrong answer, up to the end of the search, that a student may see
+
+	// These describe the faults for the report; see [findings.diagnosis].
+	claims             []result.Claim
+	behaviors          []result.Behavior
+	notBegun, likeness []string
+	printsTheSame      [][]string
+	reproduced         *result.Explained
 }
 
-// addClaims records in the result the mistakes that the diagnosis named, one [result.Claim] each. Mistakes in code
+// shownFaults returns e.named without the mistakes for which no example trace was found. The report omits those
+// mistakes, so later analyses must not treat a failure as explained by them.
+func (s *subject) shownFaults(e explanation) diagnosis.Hypothesis {
+	named := e.named
+	for _, claim := range e.claims {
+		if !claim.IsShown() {
+			named = named.Except(diagnosis.Hypothesis{s.mutationOf(claim)})
+		}
+	}
+	return named
+}
+
+// newExplanation describes the outcome of the search for mistakes. If account is not nil and has changes, it is used
+// instead of the verdict. An account is a hypothesis with small edits of the rules that reproduces every run.
+func (s *subject) newExplanation(verdict diagnosis.Verdict, account *diagnosis.Account) (e explanation) {
+	if account != nil && len(account.Changes) > 0 {
+		verdict = diagnosis.Verdict{Named: account.Set}
+		e.coverage, e.edits = byEdits, account.Edits
+		for _, edits := range account.Changes {
+			e.behaviors = append(e.behaviors, s.newBehavior(edits, account.NotBegun))
+		}
+	} else if verdict.Certain {
+		e.coverage = byMistakes
+	}
+	e.named = verdict.Named
+	runs := s.probeRuns
+	// Use the experiments too, unless the suite has hidden cases, from which an experiment might have been derived.
+	if !slices.ContainsFunc(s.Cases, func(c trial.Case) bool { return c.Hidden }) {
+		runs = slices.Concat(runs, s.visibleRuns())
+	}
+	e.wrongRuns = trial.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
+	return s.withClaims(e, verdict, s.runs)
+}
+
+// withClaims returns e with the mistakes that the verdict names, one [result.Claim] each. Mistakes in code
 // that the student has written come first, ordered by the points they cost. They are followed, in stage
 // order, by the mistakes that only mean that a stage is not begun.
-func (p *pass) addClaims(verdict diagnosis.Verdict, runs []trial.Run) {
-	summary := p.Engine().Summarize(verdict)
-	p.NotBegun, p.PrintsTheSame, p.Likeness = summary.NotBegun, summary.Same, summary.Likeness
+func (s *subject) withClaims(e explanation, verdict diagnosis.Verdict, runs []trial.Run) explanation {
+	summary := s.Engine().Summarize(verdict)
+	e.notBegun, e.printsTheSame, e.likeness = summary.NotBegun, summary.Same, summary.Likeness
 	if !verdict.Certain {
-		p.NotBegun = slices.DeleteFunc(p.NotBegun, func(stage string) bool { return p.seemsImplemented(stage, verdict.Named, runs) })
+		e.notBegun = slices.DeleteFunc(e.notBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
 	}
-	if len(p.Behavior) == 1 && p.Behavior[0].NotBegun != "" {
-		p.NotBegun = []string{p.Behavior[0].NotBegun}
+	if len(e.behaviors) == 1 && e.behaviors[0].NotBegun != "" {
+		e.notBegun = []string{e.behaviors[0].NotBegun}
 	}
 	for _, mutation := range summary.Mistakes {
-		claim := p.newClaim(mutation, verdict.Certain, runs)
+		claim := s.newClaim(mutation, verdict.Certain, runs)
 		if summary.Rivalled.Has(mutation.Entry) { // other mistakes give the same output
 			claim.Certain, claim.Rivalled = false, true
 		}
-		p.Mistakes = append(p.Mistakes, claim)
+		e.claims = append(e.claims, claim)
 	}
-	slices.SortStableFunc(p.Mistakes, func(a, b result.Claim) int {
-		return cmp.Or(cmp.Compare(p.notBegunIndex(&a, p.NotBegun), p.notBegunIndex(&b, p.NotBegun)), cmp.Compare(b.Costs, a.Costs))
+	slices.SortStableFunc(e.claims, func(a, b result.Claim) int {
+		return cmp.Or(cmp.Compare(s.notBegunIndex(&a, e.notBegun), s.notBegunIndex(&b, e.notBegun)), cmp.Compare(b.Costs, a.Costs))
 	})
-	if len(verdict.Named) > 0 && !verdict.Certain && len(p.Behavior) == 0 {
-		p.Explained = p.explainedBy(verdict.Named, runs)
+	if len(verdict.Named) > 0 && !e.coverage.isExact() {
+		e.reproduced = s.explainedBy(verdict.Named, runs)
 	}
+	return e
 }
 
 // notBegunIndex returns the index of the stage that a claim reports as not begun, or -1.
-func (p *pass) notBegunIndex(claim *result.Claim, notBegun []string) int {
+func (s *subject) notBegunIndex(claim *result.Claim, notBegun []string) int {
 	if !claim.StandsFor(notBegun) {
 		return -1
 	}
-	return p.exercise.StageIndex(claim.NotBegun)
+	return s.exercise.StageIndex(claim.NotBegun)
 }
 
 // newClaim describes a mistake for the report. Claim.Explains counts the failed cases that trigger the mistake, and Claim.Of
 // counts all failed cases.
-func (p *pass) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial.Run) result.Claim {
-	metadata, entry := p.exercise.Metadata(mutation.Entry), p.Engine().Entries[mutation.Entry]
+func (s *subject) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial.Run) result.Claim {
+	metadata, entry := s.exercise.Metadata(mutation.Entry), s.Engine().Entries[mutation.Entry]
 	variant, missingStage := mutation.Way, entry.Unwritten
 	claim := result.Claim{
 		ID: metadata.ID, Title: metadata.Title, Certain: certain, Of: trial.CountFailures(runs), NotBegun: missingStage, Way: variant, Stage: cmp.Or(missingStage, entry.Stage),
 		Does: metadata.DescribeVariant(variant), LessonSays: metadata.LessonSays, Hint: metadata.Hint,
 	}
 	for i := range runs {
-		if runs[i].Failed() && p.Engine().Shows(diagnosis.Hypothesis{mutation}, runs[i].Trace) {
+		if runs[i].Failed() && s.Engine().Shows(diagnosis.Hypothesis{mutation}, runs[i].Trace) {
 			claim.Explains++
 			claim.Costs += result.Points(runs[i].Max)
 		}
@@ -83,10 +133,10 @@ func (p *pass) newClaim(mutation diagnosis.Mutation, certain bool, runs []trial.
 }
 
 // explainedBy counts the cases, passed or failed, whose output a hypothesis reproduces.
-func (p *pass) explainedBy(hypothesis diagnosis.Hypothesis, runs []trial.Run) *result.Explained {
+func (s *subject) explainedBy(hypothesis diagnosis.Hypothesis, runs []trial.Run) *result.Explained {
 	e := &result.Explained{Of: len(runs)}
 	for i := range runs {
-		if len(runs[i].Replies) == len(runs[i].NormalizedLines) && slices.Equal(p.Engine().Lines(hypothesis, runs[i].Trace), runs[i].Replies) {
+		if len(runs[i].Replies) == len(runs[i].NormalizedLines) && slices.Equal(s.Engine().Lines(hypothesis, runs[i].Trace), runs[i].Replies) {
 			e.Cases++
 		}
 	}
@@ -102,15 +152,15 @@ const copyHint = "If you did write that code, check that it runs at all, and whe
 
 // newBehavior returns the report's description of a fault that has no name. The edits are wrong rules that all produce the
 // same output, the likeliest first. The first one gives the description, and others may be listed as possible causes.
-func (p *pass) newBehavior(edits []reference.Edit, notBegun string) result.Behavior {
+func (s *subject) newBehavior(edits []reference.Edit, notBegun string) result.Behavior {
 	best := edits[0]
-	behavior := result.Behavior{Rule: best.Rule, Does: p.translate(best.Does), Should: p.translate(best.Should), NotBegun: notBegun}
+	behavior := result.Behavior{Rule: best.Rule, Does: s.translate(best.Does), Should: s.translate(best.Should), NotBegun: notBegun}
 	for _, other := range edits[1:] {
 		// An implausible edit would distract from a likely cause, so list it only if there is none yet.
 		// The best edit is no likely cause itself if it only describes an Effect, or is implausible too.
 		lacksCause := len(behavior.Causes) == 0 && (best.Effect || best.Prior == lowestPrior)
 		if len(behavior.Causes) < maxCauses && (other.Prior > lowestPrior || lacksCause) {
-			behavior.Causes = append(behavior.Causes, result.Cause{Rule: other.Rule, Does: p.translate(other.Does)})
+			behavior.Causes = append(behavior.Causes, result.Cause{Rule: other.Rule, Does: s.translate(other.Does)})
 		}
 	}
 	if slices.ContainsFunc(edits, func(e reference.Edit) bool { return e.MayBeCopy }) {

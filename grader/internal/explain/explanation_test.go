@@ -11,7 +11,7 @@ import (
 
 func TestAbsentMistakesAreNotNamed(t *testing.T) {
 	t.Parallel()
-	suite := passOf(t, programOf(rulesWith()))
+	suite := subjectOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	for _, row := range []struct {
 		found, named, notBegun []string
@@ -30,13 +30,12 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 		for _, id := range row.found {
 			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: engine.Find(id)})
 		}
-		found := newPass(suite.Input)
-		found.addClaims(diagnosis.Verdict{Named: hypothesis, Certain: true}, nil)
-		named := ids(found.Mistakes)
+		found := suite.withClaims(explanation{}, diagnosis.Verdict{Named: hypothesis, Certain: true}, nil)
+		named := ids(found.claims)
 		slices.Sort(named)
 		slices.Sort(row.named)
-		if !slices.Equal(named, row.named) || !slices.Equal(found.NotBegun, row.notBegun) {
-			t.Errorf("%v: named %v, not begun %v; want %v, %v: %s", row.found, named, found.NotBegun, row.named, row.notBegun, row.why)
+		if !slices.Equal(named, row.named) || !slices.Equal(found.notBegun, row.notBegun) {
+			t.Errorf("%v: named %v, not begun %v; want %v, %v: %s", row.found, named, found.notBegun, row.named, row.notBegun, row.why)
 		}
 	}
 }
@@ -44,20 +43,19 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 // A stage is either begun or not, so a program cannot merely resemble a missing stage.
 func TestLikenessListsNoMissingStage(t *testing.T) {
 	t.Parallel()
-	suite := passOf(t, programOf(rulesWith()))
+	suite := subjectOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	like := diagnosis.Hypothesis{{Entry: engine.Find("2-fetch")}, {Entry: engine.Find("shrink-at-limit")}}
-	found := newPass(suite.Input)
-	found.addClaims(diagnosis.Verdict{Likeness: like}, nil)
-	if want := []string{"shrink-at-limit"}; !slices.Equal(found.Likeness, want) {
-		t.Errorf("Likeness = %v, want %v", found.Likeness, want)
+	found := suite.withClaims(explanation{}, diagnosis.Verdict{Likeness: like}, nil)
+	if want := []string{"shrink-at-limit"}; !slices.Equal(found.likeness, want) {
+		t.Errorf("Likeness = %v, want %v", found.likeness, want)
 	}
 }
 
 // The mistake that costs more points is reported first, regardless of the catalogue's order.
 func TestCostliestMistakeComesFirst(t *testing.T) {
 	t.Parallel()
-	suite := passOf(t, programOf(rulesWith()))
+	suite := subjectOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	failed := make([]trial.Run, len(suite.Cases))
 	for i, c := range suite.Cases {
@@ -69,9 +67,8 @@ func TestCostliestMistakeComesFirst(t *testing.T) {
 		if other := engine.Find(pair[1]); engine.Allows(hypothesis, other) {
 			hypothesis = hypothesis.With(diagnosis.Mutation{Entry: other})
 		}
-		found := newPass(suite.Input)
-		found.addClaims(diagnosis.Verdict{Named: hypothesis, Certain: true}, failed)
-		reported := found.Mistakes
+		found := suite.withClaims(explanation{}, diagnosis.Verdict{Named: hypothesis, Certain: true}, failed)
+		reported := found.claims
 		if len(reported) < 2 {
 			continue
 		}
@@ -89,7 +86,7 @@ func TestCostliestMistakeComesFirst(t *testing.T) {
 
 func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 	t.Parallel()
-	suite := passOf(t, programOf(rulesWith()))
+	suite := subjectOf(t, programOf(rulesWith()))
 	named := hypothesisOf("any-fetch-counts", "follower-leo-never-back")
 	for _, row := range []struct {
 		same      diagnosis.Hypothesis
@@ -99,12 +96,11 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 		{hypothesisOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "a mistake common to both hypotheses stays certain"},
 		{hypothesisOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a larger hypothesis is not an alternative"},
 	} {
-		found := newPass(suite.Input)
-		found.addClaims(diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Hypothesis{row.same}}, nil)
-		if len(found.Mistakes) != len(named) {
-			t.Fatalf("named %v", ids(found.Mistakes))
+		found := suite.withClaims(explanation{}, diagnosis.Verdict{Named: named, Certain: true, Same: []diagnosis.Hypothesis{row.same}}, nil)
+		if len(found.claims) != len(named) {
+			t.Fatalf("named %v", ids(found.claims))
 		}
-		for _, claim := range found.Mistakes {
+		for _, claim := range found.claims {
 			if want := claim.ID == row.ambiguous; claim.Rivalled != want || claim.Certain == want {
 				t.Errorf("%s: certain %v, ambiguous %v; %s", claim.ID, claim.Certain, claim.Rivalled, row.why)
 			}
@@ -114,7 +110,7 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 
 func TestWeakLikelyNamesAreDropped(t *testing.T) {
 	t.Parallel()
-	p, name := passOf(t, programOf(rulesWith("shrink-at-limit", "append-adds-one"))), hypothesisOf("shrink-at-limit")
+	p, name := subjectOf(t, programOf(rulesWith("shrink-at-limit", "append-adds-one"))), hypothesisOf("shrink-at-limit")
 	if got := p.withoutWeakMistakes(diagnosis.Verdict{Named: name, Likeness: name}, p.runs); len(got.Named) > 0 {
 		t.Errorf("named %v, though most cases append several records", got.Named)
 	}

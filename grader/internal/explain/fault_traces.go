@@ -13,21 +13,19 @@ import (
 	"isrgrade/grader/result"
 )
 
-// tracesOfFaults finds an example trace for each fault, which here means a mutation of the reference: a named mistake, or an
-// edit of a rule. It picks candidate traces by simulating the mutations, confirms them by running the program, and reduces
-// them. It uses nothing that derives from a hidden case, so students may see its traces. They are also fair: they depend on
-// nothing that the exercise leaves unspecified.
-var tracesOfFaults = &analysis{
-	name: "traces of faults",
-	doc:  "finds for each named mistake and each edit a small trace that shows it alone",
-	when: func(p *pass) bool { return len(p.Mistakes)+len(p.edits) > 0 },
-	run: func(ctx context.Context, p *pass) error {
-		p.Tell("looking for the smallest trace")
-		if err := p.addClaimTraces(ctx, p.Mistakes); err != nil {
-			return err
-		}
-		return p.addBehaviorTraces(ctx, p.Behavior, p.edits)
-	},
+// withFaultTraces returns e with a small example trace for each named fault. It picks candidate traces by simulating the
+// faults, confirms them by running the program, and reduces them. It uses nothing that derives from a hidden case, so
+// students may see its traces. They are also fair: they depend on nothing that the exercise leaves unspecified.
+func (s *subject) withFaultTraces(ctx context.Context, e explanation) (_ explanation, err error) {
+	if len(e.claims)+len(e.edits) == 0 || !s.begin(ctx, "traces of faults") {
+		return e, nil
+	}
+	s.Tell("looking for the smallest trace")
+	if e.claims, err = s.claimsWithTraces(ctx, e); err != nil {
+		return e, err
+	}
+	e.behaviors, err = s.behaviorsWithTraces(ctx, e)
+	return e, err
 }
 
 // maxCandidateTraces limits the traces on which the program is run to show one fault.
@@ -36,32 +34,32 @@ const maxCandidateTraces = 3
 // isolate returns the condition that an example trace for the given mutation must meet: it triggers that mutation, and none of
 // the other diagnosed ones. Without this condition, two mistakes that cancel each other could be taken for a mistake that the
 // program does not make.
-func (p *pass) isolate(mutation diagnosis.Mutation) diagnosis.Isolation {
-	others := slices.DeleteFunc(p.Engine().SplitCompounds(p.Engine().Faults(p.named)), func(m diagnosis.Mutation) bool { return m == mutation })
-	return p.Engine().Isolate(diagnosis.Hypothesis{mutation}, p.named, others)
+func (s *subject) isolate(named diagnosis.Hypothesis, mutation diagnosis.Mutation) diagnosis.Isolation {
+	others := slices.DeleteFunc(s.Engine().SplitCompounds(s.Engine().Faults(named)), func(m diagnosis.Mutation) bool { return m == mutation })
+	return s.Engine().Isolate(diagnosis.Hypothesis{mutation}, named, others)
 }
 
-func (p *pass) mutationOf(claim result.Claim) diagnosis.Mutation {
-	return diagnosis.Mutation{Entry: p.Engine().Find(claim.ID), Way: claim.Way}
+func (s *subject) mutationOf(claim result.Claim) diagnosis.Mutation {
+	return diagnosis.Mutation{Entry: s.Engine().Find(claim.ID), Way: claim.Way}
 }
 
-// addClaimTraces looks for a trace that shows each named mistake (claim) in the program. It moves the claims for which it
-// finds one to the front of the slice.
-func (p *pass) addClaimTraces(ctx context.Context, claims []result.Claim) error {
+// claimsWithTraces looks for a trace that shows each of e.claims in the program. It returns the claims, those with a
+// trace first.
+func (s *subject) claimsWithTraces(ctx context.Context, e explanation) ([]result.Claim, error) {
 	var shown, others []result.Claim
-	for _, claim := range claims {
-		example, err := p.Engine().Example(ctx, p.mutationOf(claim))
+	for _, claim := range e.claims {
+		example, err := s.Engine().Example(ctx, s.mutationOf(claim))
 		if err != nil {
-			return err
+			return e.claims, err
 		}
-		claim.Fields = strings.Join(p.wrongFields(p.mutationOf(claim), example.Trace), ",")
-		trace, err := p.find(ctx, p.isolate(p.mutationOf(claim)), example)
+		claim.Fields = strings.Join(s.wrongFields(s.mutationOf(claim), example.Trace), ",")
+		trace, err := s.find(ctx, e, s.isolate(e.named, s.mutationOf(claim)), example)
 		if err != nil {
-			return err
+			return e.claims, err
 		}
-		if trace != nil && !p.exact {
-			if trace, err = p.confirmCause(ctx, p.mutationOf(claim), trace); err != nil {
-				return err
+		if trace != nil && !e.coverage.isExact() {
+			if trace, err = s.confirmCause(ctx, s.mutationOf(claim), trace); err != nil {
+				return e.claims, err
 			}
 		}
 		setTrace(&claim, trace)
@@ -71,19 +69,18 @@ func (p *pass) addClaimTraces(ctx context.Context, claims []result.Claim) error 
 			others = append(others, claim)
 		}
 	}
-	copy(claims, append(shown, others...))
-	return nil
+	return append(shown, others...), nil
 }
 
 // wrongFields returns the fields of the first reply that a mutation changes, as the dialect names them.
-func (p *pass) wrongFields(mutation diagnosis.Mutation, trace *cases.Trace) []string {
+func (s *subject) wrongFields(mutation diagnosis.Mutation, trace *cases.Trace) []string {
 	if trace == nil {
 		return nil
 	}
-	right, wrong := p.Engine().Lines(nil, trace), p.Engine().Lines(diagnosis.Hypothesis{mutation}, trace)
+	right, wrong := s.Engine().Lines(nil, trace), s.Engine().Lines(diagnosis.Hypothesis{mutation}, trace)
 	for i := range min(len(right), len(wrong)) {
 		if right[i] != wrong[i] {
-			return trial.DifferingFields(p.exercise.InDialect(right[i]), p.exercise.InDialect(wrong[i]))
+			return trial.DifferingFields(s.exercise.InDialect(right[i]), s.exercise.InDialect(wrong[i]))
 		}
 	}
 	return nil
@@ -92,22 +89,22 @@ func (p *pass) wrongFields(mutation diagnosis.Mutation, trace *cases.Trace) []st
 // confirmCause returns the example of a mistake, or nil if an unknown fault only happens to print the same
 // there. As a control, it runs the program on similar traces that have the same right replies and do not
 // trigger the mistake. If the program gives the same wrong replies on all of them, the mistake is not the cause.
-func (p *pass) confirmCause(ctx context.Context, mutation diagnosis.Mutation, example *result.Counterexample) (*result.Counterexample, error) {
-	c, err := p.CounterexampleCase(example)
+func (s *subject) confirmCause(ctx context.Context, mutation diagnosis.Mutation, example *result.Counterexample) (*result.Counterexample, error) {
+	c, err := s.CounterexampleCase(example)
 	if err != nil {
 		return nil, err
 	}
 	alone := diagnosis.Hypothesis{mutation}
 	var correct diagnosis.Hypothesis // no mutations
-	right, wrong := withoutTimes(p.Engine().Lines(correct, c.Trace)), withoutTimes(p.Engine().Lines(alone, c.Trace))
+	right, wrong := withoutTimes(s.Engine().Lines(correct, c.Trace)), withoutTimes(s.Engine().Lines(alone, c.Trace))
 	controls := slices.DeleteFunc(reduce.Variations(c.Trace), func(trace *cases.Trace) bool {
-		return p.Engine().Shows(alone, trace) || withoutTimes(p.Engine().Lines(correct, trace)) != right || !p.exercise.Open.Fair(trace)
+		return s.Engine().Shows(alone, trace) || withoutTimes(s.Engine().Lines(correct, trace)) != right || !s.exercise.Open.Fair(trace)
 	})
-	if len(controls) == 0 || p.Spent() {
+	if len(controls) == 0 || s.Spent() {
 		return example, nil
 	}
 	for _, trace := range controls[:min(len(controls), maxCandidateTraces)] {
-		if run, err := p.runCached(ctx, trace); err != nil || withoutTimes(run.Replies) != wrong {
+		if run, err := s.runCached(ctx, trace); err != nil || withoutTimes(run.Replies) != wrong {
 			return example, err
 		}
 	}
@@ -131,34 +128,34 @@ func setTrace(c *result.Claim, trace *result.Counterexample) {
 	}
 }
 
-// addBehaviorTraces sets the Counterexample of each behavior; behaviors[i] is the report's description of edits[i]. It prefers
-// a trace that triggers the edit and no other diagnosed mutation. If it finds none, it takes one on which the edit at least
-// changes the output.
-func (p *pass) addBehaviorTraces(ctx context.Context, behaviors []result.Behavior, edits diagnosis.Hypothesis) error {
-	for i, edit := range edits {
-		trace, err := p.find(ctx, p.isolate(edit), diagnosis.Example{})
+// behaviorsWithTraces returns e.behaviors, each with a Counterexample. It prefers a trace that triggers the behavior's
+// edit and no other named fault. If it finds none, it takes one on which the edit at least changes the output.
+func (s *subject) behaviorsWithTraces(ctx context.Context, e explanation) ([]result.Behavior, error) {
+	behaviors := slices.Clone(e.behaviors)
+	for i, edit := range e.edits {
+		trace, err := s.find(ctx, e, s.isolate(e.named, edit), diagnosis.Example{})
 		if trace == nil && err == nil {
-			trace, err = p.find(ctx, p.Engine().Contribution(edit, p.named), diagnosis.Example{})
+			trace, err = s.find(ctx, e, s.Engine().Contribution(edit, e.named), diagnosis.Example{})
 		}
 		if err != nil {
-			return err
+			return behaviors, err
 		}
 		behaviors[i].Counterexample = trace
 	}
-	return nil
+	return behaviors, nil
 }
 
 // find returns a small trace that shows one fault of the program, or nil. The trace must satisfy isolation, which tests by
 // simulation that it triggers that fault, and the program must print on it what isolation predicts. find tries the catalogue's
 // example of the mistake first, if there is one.
-func (p *pass) find(ctx context.Context, isolation diagnosis.Isolation, example diagnosis.Example) (*result.Counterexample, error) {
-	allowed := func(trace *cases.Trace) bool { return isolation.Holds(trace) && p.exercise.Open.Fair(trace) }
+func (s *subject) find(ctx context.Context, e explanation, isolation diagnosis.Isolation, example diagnosis.Example) (*result.Counterexample, error) {
+	allowed := func(trace *cases.Trace) bool { return isolation.Holds(trace) && s.exercise.Open.Fair(trace) }
 	tried := 0
-	for candidate := range p.candidates(isolation, example.Trace) {
+	for candidate := range e.candidates(isolation, example.Trace) {
 		if !allowed(candidate) {
 			continue
 		}
-		small := reduce.ShrinkWhile(p.exercise, candidate, allowed)
+		small := reduce.ShrinkWhile(s.exercise, candidate, allowed)
 		if candidate == example.Trace && len(small.Steps) == len(candidate.Steps) {
 			// Shrinking saved no command, so keep the catalogue's example, which the student also sees in `isrgrade mistakes`.
 			small = candidate
@@ -166,21 +163,21 @@ func (p *pass) find(ctx context.Context, isolation diagnosis.Isolation, example 
 		// Try the shrunk trace first, and then the original. A further, unknown fault of the program may change its output on
 		// the shrunk trace only.
 		for _, trace := range slices.Compact([]*cases.Trace{small, candidate}) {
-			run, err := p.runCached(ctx, trace)
+			run, err := s.runCached(ctx, trace)
 			switch {
 			case err != nil:
 				return nil, err
 			case !matchesPrediction(isolation, &run):
 				continue
 			case trace != example.Trace:
-				return p.reduce(ctx, &run, allowed, func(r *trial.Run) bool { return matchesPrediction(isolation, r) })
+				return s.reduce(ctx, &run, allowed, func(r *trial.Run) bool { return matchesPrediction(isolation, r) })
 			case example.Shortest:
 				return newCounterexample(&run, result.Shortest), nil
 			default:
 				return newCounterexample(&run, result.Reduced), nil
 			}
 		}
-		if tried++; tried == maxCandidateTraces || p.Spent() {
+		if tried++; tried == maxCandidateTraces || s.Spent() {
 			break
 		}
 	}
@@ -193,13 +190,13 @@ func matchesPrediction(isolation diagnosis.Isolation, run *trial.Run) bool {
 
 // candidates yields traces that may meet the isolation's condition, the most promising first: the example,
 // the prefixes of runs that went as predicted, and then traces that were not run.
-func (p *pass) candidates(isolation diagnosis.Isolation, example *cases.Trace) iter.Seq[*cases.Trace] {
+func (e explanation) candidates(isolation diagnosis.Isolation, example *cases.Trace) iter.Seq[*cases.Trace] {
 	return func(yield func(*cases.Trace) bool) {
 		if example != nil && !yield(example) {
 			return
 		}
 		var confirmed, failed []*cases.Trace
-		for _, run := range p.wrongRuns {
+		for _, run := range e.wrongRuns {
 			failed = append(failed, run.Trace)
 			if prefix := isolation.PrefixShowingFault(run.Trace); prefix != nil {
 				if lines := isolation.Lines(prefix); slices.Equal(lines, run.Replies[:min(len(lines), len(run.Replies))]) {
@@ -213,6 +210,6 @@ func (p *pass) candidates(isolation diagnosis.Isolation, example *cases.Trace) i
 				return
 			}
 		}
-		isolation.Search(example, failed, p.exact)(yield)
+		isolation.Search(example, failed, e.coverage.isExact())(yield)
 	}
 }

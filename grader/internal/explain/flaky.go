@@ -8,16 +8,6 @@ import (
 	"isrgrade/grader/result"
 )
 
-var varyingOutput = &analysis{
-	name: "varying output",
-	doc:  "repeats failed cases; if the output varies, no later analysis runs",
-	when: func(p *pass) bool { return p.isWrong() && !p.verdict.Certain },
-	run: func(ctx context.Context, p *pass) (err error) {
-		p.Flaky, err = p.findFlaky(ctx, p.runs)
-		return err
-	},
-}
-
 // flakyRepeats is how many times failed cases are rerun to check that the program is deterministic. A
 // program that picks one of two outputs at random goes undetected with a probability of 1 in 4,096.
 const flakyRepeats = 12
@@ -25,18 +15,18 @@ const flakyRepeats = 12
 // findFlaky checks whether the program prints different outputs for the same input, which would make every
 // other finding unreliable. It picks one failed case for each kind of failure and reruns these cases in
 // turn. It returns nil if every rerun that ends in time matches the first run.
-func (p *pass) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flaky, error) {
+func (s *subject) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flaky, error) {
 	indices := slices.DeleteFunc(trial.FirstOfEachKind(runs), func(i int) bool {
 		return runs[i].Verdict != result.WrongAnswer && runs[i].Verdict != result.RunTimeError
 	})
-	if len(indices) == 0 {
+	if !s.begin(ctx, "varying output") || len(indices) == 0 {
 		return nil, nil
 	}
-	again := make([]trial.Case, min(flakyRepeats, max(0, p.runsLeft)))
+	again := make([]trial.Case, min(flakyRepeats, max(0, s.runsLeft)))
 	for i := range again {
 		again[i] = runs[indices[i%len(indices)]].Case
 	}
-	repeated, err := p.tryCases(ctx, again)
+	repeated, err := s.tryCases(ctx, again)
 	if err != nil {
 		return nil, err
 	}

@@ -20,7 +20,7 @@ func TestATimeLimitAloneIsNotFlaky(t *testing.T) {
 			return runs, nil
 		}
 		in.Experimenter = NewExperimenter(rerun, runner.DefaultLimits(), flakyRepeats, 0)
-		flaky, err := newPass(in).findFlaky(t.Context(), in.Runs)
+		flaky, err := newSubject(in).findFlaky(t.Context(), in.Runs)
 		if err != nil || (flaky != nil) != want {
 			t.Errorf("reruns end with %s: got %v, %v; want flaky = %v", verdict, flaky, err, want)
 		}

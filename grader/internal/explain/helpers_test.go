@@ -98,7 +98,7 @@ func inputOf(t *testing.T, p program, budget int) Input {
 	return in
 }
 
-func passOf(t *testing.T, p program) *pass { return newPass(inputOf(t, p, 0)) }
+func subjectOf(t *testing.T, p program) *subject { return newSubject(inputOf(t, p, 0)) }
 
 func ids(claims []result.Claim) (all []string) {
 	for _, claim := range claims {

@@ -7,33 +7,27 @@ import (
 	"isrgrade/grader/result"
 )
 
-// lastFinding checks whether the student has fixed the first finding of the previous check. That the new report lacks the
+// recheckLastFinding reports whether the student has fixed the first finding of the previous check. That the new report lacks the
 // finding is no proof: another fault may hide it, or it may now be described differently. So the program is run on that
 // finding's trace again.
-var lastFinding = &analysis{
-	name: "last finding",
-	doc:  "runs the trace of the first finding of the last check again",
-	when: func(p *pass) bool { return p.LastFinding.Input != "" && p.Flaky == nil && p.timeouts == 0 },
-	run: func(ctx context.Context, p *pass) error {
-		last := p.LastFinding
-		c, err := p.CounterexampleCase(&result.Counterexample{Trace: last.Input})
-		if err != nil { // the stored trace is damaged or in another dialect, so it cannot be run
-			return nil
-		}
-		run, err := p.runCached(ctx, c.Trace)
-		if err == nil {
-			p.LastFindingIsGone = p.isGone(last, run)
-		}
-		return err
-	},
+func (s *subject) recheckLastFinding(ctx context.Context) (isGone bool, err error) {
+	if s.LastFinding.Input == "" || s.timeouts > 0 || !s.begin(ctx, "last finding") {
+		return false, nil
+	}
+	c, err := s.CounterexampleCase(&result.Counterexample{Trace: s.LastFinding.Input})
+	if err != nil { // the stored trace is damaged or in another dialect, so it cannot be run
+		return false, nil
+	}
+	run, err := s.runCached(ctx, c.Trace)
+	return err == nil && s.isGone(s.LastFinding, run), err
 }
 
-func (p *pass) isGone(last result.FirstFinding, run trial.Run) bool {
+func (s *subject) isGone(last result.FirstFinding, run trial.Run) bool {
 	switch {
 	case !run.Failed():
 		return true
 	case run.Verdict != result.WrongAnswer || len(run.Replies) < len(run.Expected):
 		return false
 	}
-	return last.Crashed || last.Rule != "" && p.exercise.Judge != nil && p.KeepsRule(run, last.Rule)
+	return last.Crashed || last.Rule != "" && s.exercise.Judge != nil && s.KeepsRule(run, last.Rule)
 }

@@ -12,52 +12,46 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Students write a program stage by stage. If a program is unfinished, a list of all that is missing would not
-// help, so the result gets a [result.Step]: the earliest failing stage, with a trace that needs no later rule.
-// An unwritten stage or rule is simulated like a mistake, by a mutation of the reference that leaves it out;
-// the field Unwritten of that mutation's entry is the id of the stage.
-var nextStage = &analysis{
-	name: "next stage",
-	doc:  "finds out whether the program is unfinished, and which stage to write next",
-	when: func(p *pass) bool { return p.isWrong() && !p.breaksRules() },
-	run:  func(ctx context.Context, p *pass) error { return p.addNextStep(ctx, p.withinSize(p.runs)) },
-}
-
-func (p *pass) addNextStep(ctx context.Context, runs []trial.Run) (err error) {
-	runs = trial.Filter(runs, func(r trial.Run) bool { return p.exercise.StageIndex(r.Stage) >= 0 })
-	firstFailed := p.exercise.StageIndex(trial.FirstFailedStage(runs))
-	if firstFailed < 0 || !p.isUnfinished(firstFailed, runs) {
-		return nil
+// findNextStep returns the stage that an unfinished program needs next, or nil. It also returns e, revised to agree with it.
+//
+// Students write a program stage by stage, so a list of all that is missing would not help. The step is the earliest
+// failing stage, with a trace that needs no later rule. An unwritten stage or rule is simulated like a mistake, by a
+// mutation that leaves it out; the field Unwritten of that mutation's entry is the id of the stage.
+func (s *subject) findNextStep(ctx context.Context, e explanation, ioError *result.IOError, runs []trial.Run) (*result.Step, explanation, error) {
+	runs = trial.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
+	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
+	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, ioError, firstFailed, runs) {
+		return nil, e, nil
 	}
-	if len(p.NotBegun) == 1 && mostLackTrace(p.Mistakes) {
+	if len(e.notBegun) == 1 && mostLackTrace(e.claims) {
 		// Most of the named mistakes match the output only by coincidence, so the stage that seems not begun probably does too.
-		p.NotBegun = nil
+		e.notBegun = nil
 	}
-	isEarlier := func(stage string) bool { return p.exercise.StageIndex(stage) < firstFailed }
-	if p.IsSubset && slices.ContainsFunc(p.NotBegun, isEarlier) {
+	isEarlier := func(stage string) bool { return s.exercise.StageIndex(stage) < firstFailed }
+	if s.IsSubset && slices.ContainsFunc(e.notBegun, isEarlier) {
 		// The stage to write next is not among the chosen cases, and the rule of a later stage would not fix them.
-		return nil
+		return nil, e, nil
 	}
-	stage := p.exercise.Stages[firstFailed]
-	p.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: p.translate(stage.Rule)}
-	run, err := p.setStepTrace(ctx, stage.ID, runs)
+	stage := s.exercise.Stages[firstFailed]
+	trace, run, err := s.stepTrace(ctx, e, stage.ID, runs)
+	step := &result.Step{Stage: stage.ID, Title: stage.Title, Rule: s.translate(stage.Rule), Counterexample: trace}
 	if run == nil || err != nil {
-		return err
+		return step, e, err
 	}
 	// If the trace of the next stage also shows a named fault, use it for that fault too, so that the report does not show two
 	// traces for the same problem.
-	trace := p.Step.Counterexample
-	for i := range p.Mistakes {
-		if isolation := p.isolate(p.mutationOf(p.Mistakes[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			setTrace(&p.Mistakes[i], trace)
+	e.claims, e.behaviors = slices.Clone(e.claims), slices.Clone(e.behaviors)
+	for i := range e.claims {
+		if isolation := s.isolate(e.named, s.mutationOf(e.claims[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
+			setTrace(&e.claims[i], trace)
 		}
 	}
-	for i, edit := range p.edits {
-		if isolation := p.isolate(edit); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			p.Behavior[i].Counterexample = trace
+	for i, edit := range e.edits {
+		if isolation := s.isolate(e.named, edit); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
+			e.behaviors[i].Counterexample = trace
 		}
 	}
-	return nil
+	return step, e, nil
 }
 
 // A program without a diagnosis counts as unfinished if, from its first failing stage on, it fails more than
@@ -66,23 +60,23 @@ const unfinishedPercent = 90
 
 // isUnfinished reports whether a program lacks whole stages or is far from right, rather than being complete
 // with a small fault. firstFailed is the index of the earliest stage that fails.
-func (p *pass) isUnfinished(firstFailed int, runs []trial.Run) bool {
-	notBegun := func(stage int) bool { return slices.Contains(p.NotBegun, p.exercise.Stages[stage].ID) }
-	last := len(p.exercise.Stages) - 1
+func (s *subject) isUnfinished(e explanation, ioError *result.IOError, firstFailed int, runs []trial.Run) bool {
+	notBegun := func(stage int) bool { return slices.Contains(e.notBegun, s.exercise.Stages[stage].ID) }
+	last := len(s.exercise.Stages) - 1
 	switch {
-	case len(p.NotBegun) > 1,
+	case len(e.notBegun) > 1,
 		firstFailed >= last-1 && notBegun(last), // only the last two stages fail, and the last is missing
-		notBegun(firstFailed) && !p.implementsLaterStage(firstFailed, runs),
-		mostLackTrace(p.Mistakes),
-		firstFailed == 0 && !slices.ContainsFunc(p.runs, printsOrFails) && !p.IsSubset:
+		notBegun(firstFailed) && !s.implementsLaterStage(e.named, firstFailed, runs),
+		mostLackTrace(e.claims),
+		firstFailed == 0 && !slices.ContainsFunc(s.runs, printsOrFails) && !s.IsSubset:
 		return true
 	}
-	hasShownMistake := slices.ContainsFunc(p.Mistakes, func(c result.Claim) bool { return c.IsShown() && c.NotBegun == "" })
-	hasOtherCause := p.exact || hasShownMistake || p.hasIOError || slices.ContainsFunc(runs, trial.TimedOut)
-	if hasOtherCause || p.IsSubset || p.FailFast {
+	hasShownMistake := slices.ContainsFunc(e.claims, func(c result.Claim) bool { return c.IsShown() && c.NotBegun == "" })
+	hasOtherCause := e.coverage.isExact() || hasShownMistake || ioError != nil || slices.ContainsFunc(runs, trial.TimedOut)
+	if hasOtherCause || s.IsSubset || s.FailFast {
 		return false
 	}
-	later := trial.Filter(runs, func(r trial.Run) bool { return p.exercise.StageIndex(r.Stage) >= firstFailed })
+	later := trial.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= firstFailed })
 	return (firstFailed > 0 || hasWrongReply(runs)) && 100*trial.CountFailures(later) > unfinishedPercent*len(later)
 }
 
@@ -99,16 +93,16 @@ func mostLackTrace(claims []result.Claim) bool {
 
 // implementsLaterStage reports whether the diagnosed program would print something else without one of the
 // stages after the current one. If no follower ever leaves the ISR, for example, a rule on rejoining has no effect.
-func (p *pass) implementsLaterStage(current int, runs []trial.Run) bool {
-	engine := p.Engine()
+func (s *subject) implementsLaterStage(named diagnosis.Hypothesis, current int, runs []trial.Run) bool {
+	engine := s.Engine()
 	for i, entry := range engine.Entries {
-		stage := p.exercise.StageIndex(entry.Unwritten)
+		stage := s.exercise.StageIndex(entry.Unwritten)
 		// Consider only the mutations that leave out a later stage. If a stage has Shortcuts, a program may lack any subset of
 		// its rules, so only the mutation that leaves out the whole stage is considered.
-		if stage <= current || p.exercise.Stages[stage].Shortcuts && !entry.IsUnwrittenStage() || !engine.Allows(p.named, i) {
+		if stage <= current || s.exercise.Stages[stage].Shortcuts && !entry.IsUnwrittenStage() || !engine.Allows(named, i) {
 			continue
 		}
-		with, without := engine.Program(p.named), engine.Program(p.named.With(diagnosis.Mutation{Entry: i}))
+		with, without := engine.Program(named), engine.Program(named.With(diagnosis.Mutation{Entry: i}))
 		if slices.ContainsFunc(runs, func(r trial.Run) bool { return diagnosis.Differ(with, without, r.Trace) }) {
 			return true
 		}
@@ -116,49 +110,47 @@ func (p *pass) implementsLaterStage(current int, runs []trial.Run) bool {
 	return false
 }
 
-// setStepTrace sets the trace of p.Step, and returns the program's run on it, or nil. It prefers the
+// stepTrace returns a trace for a stage, or nil, and the program's run on it if the trace is new. It prefers the
 // trace of a mistake in that stage if the diagnosis is exact, and otherwise reduces one of the stage's visible cases.
-func (p *pass) setStepTrace(ctx context.Context, stage string, runs []trial.Run) (*trial.Run, error) {
-	for _, claim := range p.Mistakes {
-		inStage := claim.NotBegun == stage || p.Engine().Entries[p.mutationOf(claim).Entry].Stage == stage
-		if !p.exact || claim.Counterexample == nil || !inStage {
+func (s *subject) stepTrace(ctx context.Context, e explanation, stage string, runs []trial.Run) (*result.Counterexample, *trial.Run, error) {
+	for _, claim := range e.claims {
+		inStage := claim.NotBegun == stage || s.Engine().Entries[s.mutationOf(claim).Entry].Stage == stage
+		if !e.coverage.isExact() || claim.Counterexample == nil || !inStage {
 			continue
 		}
-		if c, err := p.CounterexampleCase(claim.Counterexample); err == nil && p.needsNoLaterStage(stage, c.Trace) {
-			p.Step.Counterexample = claim.Counterexample
-			return nil, nil
+		if c, err := s.CounterexampleCase(claim.Counterexample); err == nil && s.needsNoLaterStage(stage, c.Trace) {
+			return claim.Counterexample, nil, nil
 		}
 	}
 	runs = trial.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Stage == stage })
-	failing := smallestFailure(trial.Filter(runs, func(r trial.Run) bool { return p.needsNoLaterStage(stage, r.Trace) }))
+	failing := smallestFailure(trial.Filter(runs, func(r trial.Run) bool { return s.needsNoLaterStage(stage, r.Trace) }))
 	if failing == nil {
 		failing = smallestFailure(runs)
 	}
 	if failing == nil {
-		return nil, nil
+		return nil, nil, nil
 	}
 	// The rules are about followers, so first keep two brokers: the leader and one follower. Allow fewer only if
 	// the result still has needless commands, and the stage introduces no command (Verbs) that it should show.
-	inStage, minBrokers := p.withinStage(stage, failing.Trace), min(2, len(failing.Trace.Config.Brokers))
+	inStage, minBrokers := s.withinStage(stage, failing.Trace), min(2, len(failing.Trace.Config.Brokers))
 	keepsFollower := func(t *cases.Trace) bool { return len(t.Config.Brokers) >= minBrokers && inStage(t) }
-	run, minimal, err := p.reduceRun(ctx, failing, keepsFollower, nil)
+	run, minimal, err := s.reduceRun(ctx, failing, keepsFollower, nil)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	if minimal != result.OneMinimal && len(p.exercise.Stages[p.exercise.StageIndex(stage)].Verbs) == 0 {
-		if run, minimal, err = p.reduceRun(ctx, &run, inStage, nil); err != nil {
-			return nil, err
+	if minimal != result.OneMinimal && len(s.exercise.Stages[s.exercise.StageIndex(stage)].Verbs) == 0 {
+		if run, minimal, err = s.reduceRun(ctx, &run, inStage, nil); err != nil {
+			return nil, nil, err
 		}
 	}
-	p.Step.Counterexample = newCounterexample(&run, minimal)
-	return &run, nil
+	return newCounterexample(&run, minimal), &run, nil
 }
 
 // laterRules returns the catalogue indices of the mutations that leave out a later stage or one of its rules.
-func (p *pass) laterRules(stage string) []int {
-	entries, current := gen.LaterRules(&p.exercise.Track, stage), p.exercise.StageIndex(stage)
-	for i, entry := range p.Engine().Entries {
-		if current >= 0 && entry.IsUnwrittenStage() && p.exercise.StageIndex(entry.Unwritten) > current {
+func (s *subject) laterRules(stage string) []int {
+	entries, current := gen.LaterRules(&s.exercise.Track, stage), s.exercise.StageIndex(stage)
+	for i, entry := range s.Engine().Entries {
+		if current >= 0 && entry.IsUnwrittenStage() && s.exercise.StageIndex(entry.Unwritten) > current {
 			entries = append(entries, i)
 		}
 	}
@@ -167,33 +159,33 @@ func (p *pass) laterRules(stage string) []int {
 
 // needsNoLaterStage reports whether a program could pass the trace without implementing any command or rule that is
 // introduced after the given stage.
-func (p *pass) needsNoLaterStage(stage string, trace *cases.Trace) bool {
-	for _, later := range p.exercise.Stages[p.exercise.StageIndex(stage)+1:] {
+func (s *subject) needsNoLaterStage(stage string, trace *cases.Trace) bool {
+	for _, later := range s.exercise.Stages[s.exercise.StageIndex(stage)+1:] {
 		if slices.ContainsFunc(trace.Steps, func(step cases.Step) bool {
 			return slices.Contains(later.Verbs, trace.Model.Grammar.Verbs[step.Command.Verb].Name)
 		}) {
 			return false
 		}
 	}
-	return !p.needsAny(p.laterRules(stage), trace)
+	return !s.needsAny(s.laterRules(stage), trace)
 }
 
 // withinStage returns a function that reports whether a trace needs no rule of a stage after the given one. It restricts the
 // reduction of the trace original, so the later rules that original already needs are allowed.
-func (p *pass) withinStage(stage string, original *cases.Trace) func(*cases.Trace) bool {
-	rules := slices.DeleteFunc(p.laterRules(stage), func(rule int) bool { return p.needsAny([]int{rule}, original) })
-	return func(trace *cases.Trace) bool { return !p.needsAny(rules, trace) }
+func (s *subject) withinStage(stage string, original *cases.Trace) func(*cases.Trace) bool {
+	rules := slices.DeleteFunc(s.laterRules(stage), func(rule int) bool { return s.needsAny([]int{rule}, original) })
+	return func(trace *cases.Trace) bool { return !s.needsAny(rules, trace) }
 }
 
 // needsAny reports whether leaving out one of the rules changes the output on the trace.
-func (p *pass) needsAny(rules []int, trace *cases.Trace) bool {
-	return slices.ContainsFunc(rules, func(missing int) bool { return p.Engine().Shows(diagnosis.Hypothesis{{Entry: missing}}, trace) })
+func (s *subject) needsAny(rules []int, trace *cases.Trace) bool {
+	return slices.ContainsFunc(rules, func(missing int) bool { return s.Engine().Shows(diagnosis.Hypothesis{{Entry: missing}}, trace) })
 }
 
 // seemsImplemented reports whether the program passes most of the cases that need the rules that the
 // diagnosis finds missing in the stage.
-func (p *pass) seemsImplemented(stage string, named diagnosis.Hypothesis, runs []trial.Run) bool {
-	missing := trial.Filter(named, func(m diagnosis.Mutation) bool { return p.Engine().Entries[m.Entry].Unwritten == stage })
-	affected := trial.Filter(runs, func(r trial.Run) bool { return p.Engine().Shows(missing, r.Trace) })
+func (s *subject) seemsImplemented(stage string, named diagnosis.Hypothesis, runs []trial.Run) bool {
+	missing := trial.Filter(named, func(m diagnosis.Mutation) bool { return s.Engine().Entries[m.Entry].Unwritten == stage })
+	affected := trial.Filter(runs, func(r trial.Run) bool { return s.Engine().Shows(missing, r.Trace) })
 	return 2*trial.CountFailures(affected) < len(affected)
 }

@@ -1,41 +1,155 @@
 package explain
 
-// analyses lists the analyses in the order in which they run. To add one, declare it in a file of its own and list it here.
-//
-// The comments sum up when each analysis runs. A named fault is a mistake of the catalogue, or an edit of a rule that the
-// report describes as a behavior. A program that only crashes has no wrong reply, and so no named fault. A program is
-// unfinished if nextStage found a stage that is not written.
-var analyses = []*analysis{
-	// For a program that passes every case:
-	unscored, // runs unless only a selection of the cases was graded
+import (
+	"cmp"
+	"context"
+	"slices"
 
-	// For a program that fails a case, by a wrong reply, a crash or a limit:
-	debugPrints,     // if debug prints are the only fault, the searches for other faults are skipped
-	probes,          // runs after a wrong reply
-	absentHeader,    // if an absent header line is the cause, no mistake is named and no rule is judged
-	certainMistakes, // runs after a wrong reply, unless a run timed out
-	varyingOutput,   // runs unless mistakes are certain; if the output varies, no other analysis follows
-	// sizeLimits runs unless mistakes are certain, and also for a program that failed only an unscored trace. If the size of
-	// the input explains every failure, the other searches for faults are skipped.
-	sizeLimits,
-	likelyMistakes, // runs after a wrong reply, unless a run timed out or mistakes are certain
-	exactHints,     // runs if the named faults reproduce every run
-	otherDefault,   // runs if the named faults reproduce every run
-	// brokenRules runs if the track has a judge of rules and the program printed anything, unless a run timed out or mistakes
-	// are certain.
-	brokenRules,
-	tracesOfFaults,      // runs if there is a named fault
-	nextStage,           // runs unless the program breaks a rule
-	unexplainedFailures, // runs after a wrong reply, unless a run timed out or the named faults explain all runs
-	smallestTrace,       // runs if no fault has an example trace yet
-	traceOfResidual,     // runs if there are unexplained failures, unless the program is unfinished
-	causesOfRules,       // runs if the program breaks a rule
+	"isrgrade/grader/result"
+)
 
-	// For a program that fails a case or an unscored trace:
-	failureCondition, // runs if a failure is unexplained, unless the program is unfinished or a mistake is only likely
-	distinctNumbers,  // runs if a finding has a trace; it comes late, so that its runs affect no search
-	examplesOfRules,  // runs if the program breaks a rule
+// diagnose takes the phases of the diagnosis in order, and records their results in f.
+func (s *subject) diagnose(ctx context.Context, f *findings) error {
+	// A program that passes every case may still fail a longer trace.
+	if s.passed() {
+		if err := s.tryFurtherTraces(ctx, f); err != nil {
+			return err
+		}
+		return s.finishExamples(ctx, f)
+	}
+	// 1. Look for one cause of all failures: debug prints, an absent header line, known mistakes that reproduce every
+	// run, output that varies, or the size of the input.
+	search, err := s.findSoleCause(ctx, f)
+	if err != nil {
+		return err
+	}
+	if f.coverage.endsSearch() {
+		return s.finishExamples(ctx, f)
+	}
+	// 2. Name the mistakes, the independent findings and the broken rules, and find a trace for each.
+	if err := s.nameFaults(ctx, search, f); err != nil {
+		return err
+	}
+	// 3. Describe what is left: the stage to write next, the unexplained failures, and what their inputs share.
+	if err := s.describeUnexplained(ctx, f); err != nil {
+		return err
+	}
+	// 4. Make the traces easy to read, and rerun that of the previous check. Coming last, these runs affect no search.
+	return s.finishExamples(ctx, f)
+}
 
-	// For any program:
-	lastFinding, // runs if the previous check had a finding; it is last, so that its run affects no other finding
+func (s *subject) tryFurtherTraces(ctx context.Context, f *findings) (err error) {
+	if f.counterexample, f.risks, err = s.tryUnscored(ctx); err != nil || f.counterexample == nil {
+		return err
+	}
+	if f.size, f.coverage, err = s.findSizeFault(ctx); err != nil || f.coverage == bySize {
+		return err
+	}
+	f.condition, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size, f.general())
+	return err
+}
+
+// findSoleCause returns the state of the search for mistakes, which nameFaults continues.
+func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistakeSearch, err error) {
+	if s.runs, s.SkipDebugPrints, f.coverage = s.removeDebugPrints(ctx); f.coverage == byDebugPrints {
+		f.counterexample, err = s.reduceSmallest(ctx, s.runs)
+		return search, err
+	}
+	if s.probeRuns, err = s.withProbes(ctx, s.UsableRuns(s.runs)); err != nil {
+		return search, err
+	}
+	s.reserve(s.runsForRules())
+	if f.absentHeader, err = s.findAbsentHeader(ctx, s.runs); err != nil {
+		return search, err
+	}
+	if f.absentHeader != nil {
+		s.reserve(0) // no rule will be judged
+	} else if search, err = s.searchCatalogue(ctx); err != nil || search.verdict.Certain {
+		return search, err
+	}
+	if f.flaky, err = s.findFlaky(ctx, s.runs); err != nil {
+		return search, err
+	}
+	if f.flaky != nil {
+		f.coverage = byVaryingOutput
+		return search, nil
+	}
+	f.size, f.coverage, err = s.findSizeFault(ctx)
+	return search, err
+}
+
+// independentAnalyses each return one finding, or nil. Every report format prints such a finding, so a new one needs
+// only its file and a line here.
+var independentAnalyses = []func(*subject, context.Context, explanation) (*result.Finding, error){
+	(*subject).findOtherDefault,
+}
+
+func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findings) (err error) {
+	if f.absentHeader != nil { // the student must fix that first
+		return nil
+	}
+	if f.explanation, err = s.nameMistakes(ctx, search); err != nil {
+		return err
+	}
+	f.hints = s.exactHints(ctx, f.coverage)
+	for _, analyze := range independentAnalyses {
+		finding, err := analyze(s, ctx, f.explanation)
+		if err != nil {
+			return err
+		}
+		if finding != nil {
+			f.independent = append(f.independent, *finding)
+		}
+	}
+	s.reserve(0) // release the runs for the rules
+	if f.rules, err = s.judgeProgram(ctx, f.coverage, f.size); err != nil {
+		return err
+	}
+	if f.explanation, err = s.withFaultTraces(ctx, f.explanation); err != nil {
+		return err
+	}
+	f.rules, err = s.withCauses(ctx, f.rules, f.explanation)
+	return err
+}
+
+func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err error) {
+	runs := f.size.within(s.runs)
+	if !anyBroken(f.rules) {
+		ioError := cmp.Or(f.absentHeader, s.Scored.IOError)
+		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, ioError, runs); err != nil {
+			return err
+		}
+	}
+	if f.absentHeader == nil {
+		f.residual = s.findResidual(ctx, f.explanation, runs)
+	}
+	if len(f.examples()) == 0 {
+		if f.counterexample, err = s.reduceSmallest(ctx, runs); err != nil {
+			return err
+		}
+	}
+	if f.step != nil { // the other failures are due to the stages that are not written yet
+		return nil
+	}
+	if f.residual, err = s.withResidualTrace(ctx, f.residual, s.shownFaults(f.explanation), f.size, f.counterexample); err != nil {
+		return err
+	}
+	f.condition, err = s.findCondition(ctx, f.explanation, slices.Concat(s.runs, s.probeRuns), f.size, f.general())
+	return err
+}
+
+func (s *subject) finishExamples(ctx context.Context, f *findings) (err error) {
+	if f.coverage == byVaryingOutput { // another run would prove nothing
+		return nil
+	}
+	if f.coverage != bySize {
+		if err := s.renumberExamples(ctx, f.diagnosis(), f.named); err != nil {
+			return err
+		}
+	}
+	if f.rules, err = s.withRuleExamples(ctx, f.rules); err != nil {
+		return err
+	}
+	f.lastFindingIsGone, err = s.recheckLastFinding(ctx)
+	return err
 }

@@ -4,20 +4,19 @@ import (
 	"context"
 	"io/fs"
 	"path"
+	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 )
 
-var probes = &analysis{
-	name: "probes",
-	doc:  "runs the stored traces that tell mistakes apart; they are outside the budget",
-	when: func(p *pass) bool { return p.isWrong() && !p.FailFast && hasWrongReply(p.probeRuns) },
-	run: func(ctx context.Context, p *pass) error {
-		runs, err := p.run(ctx, p.Probes, Settings{SkipDebugPrints: p.SkipDebugPrints, LikeCases: true})
-		p.probeRuns = append(p.probeRuns, runs...)
-		return err
-	},
+// withProbes returns the given runs followed by the program's runs on the probes, which are outside the budget.
+func (s *subject) withProbes(ctx context.Context, runs []trial.Run) ([]trial.Run, error) {
+	if s.FailFast || !hasWrongReply(runs) || !s.begin(ctx, "probes") {
+		return runs, nil
+	}
+	further, err := s.run(ctx, s.Probes, Settings{SkipDebugPrints: s.SkipDebugPrints, LikeCases: true})
+	return slices.Concat(runs, further), err
 }
 
 // loadProbes reads a track's embedded probes. A probe is an extra trace, worth no points, on which only

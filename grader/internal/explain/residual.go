@@ -10,23 +10,25 @@ import (
 	"isrgrade/grader/result"
 )
 
-var unexplainedFailures = &analysis{
-	name: "unexplained failures",
-	doc:  "describes the residual: the wrong replies that the named mistakes do not explain",
-	when: func(p *pass) bool { return p.canName() && !p.exact },
-	run: func(_ context.Context, p *pass) error {
-		p.Remaining = p.describeResidual(p.shownFaults(), p.withinSize(p.runs))
-		p.setResidualExample(p.shownFaults(), p.withinSize(p.runs))
+// findResidual describes the residual, which is the wrong replies that the shown mistakes do not explain, or returns nil.
+func (s *subject) findResidual(ctx context.Context, e explanation, runs []trial.Run) *result.Residual {
+	if e.coverage.isExact() || !s.canName() || !s.begin(ctx, "unexplained failures") {
 		return nil
-	},
+	}
+	named := s.shownFaults(e)
+	found := s.describeResidual(named, runs)
+	if found != nil {
+		found.Example = s.residualCase(named, runs, found.Field)
+	}
+	return found
 }
 
 // describeResidual describes the failures that the named mistakes do not explain. It returns nil if there are none.
 // If fields is not empty, the description is about one of those output fields.
-func (p *pass) describeResidual(named diagnosis.Hypothesis, runs []trial.Run, fields ...string) *result.Residual {
+func (s *subject) describeResidual(named diagnosis.Hypothesis, runs []trial.Run, fields ...string) *result.Residual {
 	var all []residual.Divergence
 	for i := range runs {
-		if divergence, found := p.divergence(named, &runs[i]); found {
+		if divergence, found := s.divergence(named, &runs[i]); found {
 			all = append(all, divergence)
 		}
 	}
@@ -38,27 +40,22 @@ func (p *pass) describeResidual(named diagnosis.Hypothesis, runs []trial.Run, fi
 }
 
 // divergence returns the first line of a run that differs from what the named mistakes predict.
-func (p *pass) divergence(named diagnosis.Hypothesis, run *trial.Run) (residual.Divergence, bool) {
-	return residual.FirstDivergence(run, p.Engine().Lines(named, run.Trace))
+func (s *subject) divergence(named diagnosis.Hypothesis, run *trial.Run) (residual.Divergence, bool) {
+	return residual.FirstDivergence(run, s.Engine().Lines(named, run.Trace))
 }
 
-// setResidualExample sets p.Remaining.Example and attaches evidence to that case. It picks the smallest
-// visible case whose first wrong line is explained by no named mistake and is wrong in the field
-// p.Remaining.Field.
-func (p *pass) setResidualExample(named diagnosis.Hypothesis, runs []trial.Run) {
-	if p.Remaining == nil {
-		return
-	}
+// residualCase returns the name of the smallest visible case whose first wrong line is wrong in the given field and is
+// explained by no named mistake, or "".
+func (s *subject) residualCase(named diagnosis.Hypothesis, runs []trial.Run, field string) string {
 	run := shortestRun(runs, func(r trial.Run) bool {
 		if r.Hidden || r.Verdict != result.WrongAnswer || r.FirstDiff == nil {
 			return false
 		}
-		first, found := p.divergence(named, &r)
-		return found && first.Line == r.FirstDiff.Line && slices.Contains(first.Fields, p.Remaining.Field)
+		first, found := s.divergence(named, &r)
+		return found && first.Line == r.FirstDiff.Line && slices.Contains(first.Fields, field)
 	})
 	if run == nil {
-		return
+		return ""
 	}
-	p.Remaining.Example = run.Name
-	p.residualEvidence = p.EvidenceOf(run)
+	return run.Name
 }

@@ -9,27 +9,26 @@ import (
 	"isrgrade/grader/result"
 )
 
-// examplesOfRules shortens the trace of each broken rule for the report. The traces on which rules are judged ask for a reply
+// withRuleExamples returns the rules, each broken one with a short trace. The traces on which rules are judged ask for a reply
 // after every command, but a student needs to see only the replies that the wrong line depends on.
-var examplesOfRules = &analysis{
-	name: "examples of rules",
-	doc:  "drops the replies from the trace of each broken rule that its wrong line does not depend on",
-	when: (*pass).breaksRules,
-	run: func(ctx context.Context, p *pass) (err error) {
-		for i, rule := range p.Rules {
-			if rule.State == result.RuleBroken && err == nil {
-				p.Rules[i].Example, err = p.withoutReplies(ctx, rule.Counterexample, p.exercise.Judge.Rules[i].QuotesPrevious)
-			}
+func (s *subject) withRuleExamples(ctx context.Context, rules []result.Rule) (_ []result.Rule, err error) {
+	if !anyBroken(rules) || !s.begin(ctx, "examples of rules") {
+		return rules, nil
+	}
+	rules = slices.Clone(rules)
+	for i, rule := range rules {
+		if rule.State == result.RuleBroken && err == nil {
+			rules[i].Example, err = s.withoutReplies(ctx, rule.Counterexample, s.exercise.Judge.Rules[i].QuotesPrevious)
 		}
-		return err
-	},
+	}
+	return rules, err
 }
 
 // withoutReplies shortens the example of a broken rule by dropping commands that print a reply, as long as the last reply stays
 // the same, both as expected and as printed. If keepPrevious is set, the reply before the last is kept too. It returns nil if
 // no command can be dropped.
-func (p *pass) withoutReplies(ctx context.Context, full *result.Counterexample, keepPrevious bool) (*result.Counterexample, error) {
-	c, err := p.CounterexampleCase(full)
+func (s *subject) withoutReplies(ctx context.Context, full *result.Counterexample, keepPrevious bool) (*result.Counterexample, error) {
+	c, err := s.CounterexampleCase(full)
 	if err != nil || full.Line != len(full.Expected) || full.Line > len(full.Actual) {
 		return nil, err
 	}
@@ -39,13 +38,13 @@ func (p *pass) withoutReplies(ctx context.Context, full *result.Counterexample, 
 		last--
 	}
 	var example *result.Counterexample
-	for trace, reply := c.Trace, last; reply >= 0 && p.timeouts == 0; reply-- {
+	for trace, reply := c.Trace, last; reply >= 0 && s.timeouts == 0; reply-- {
 		command := c.CommandOf(reply)
 		smaller := reduce.WithoutCommands(trace, command, command+1)
-		if smaller == nil || !p.exercise.Open.Fair(smaller) || lastReply(smaller) != wanted {
+		if smaller == nil || !s.exercise.Open.Fair(smaller) || lastReply(smaller) != wanted {
 			continue
 		}
-		run, err := p.runCached(ctx, smaller)
+		run, err := s.runCached(ctx, smaller)
 		if err != nil {
 			return nil, err
 		}

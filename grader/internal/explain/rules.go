@@ -11,19 +11,19 @@ import (
 	"isrgrade/grader/result"
 )
 
-var brokenRules = &analysis{
-	name: "broken rules",
-	doc:  "judges each rule of the exercise by the state that the program itself printed",
-	when: func(p *pass) bool {
-		prints := slices.ContainsFunc(p.runs, func(r trial.Run) bool { return len(r.Lines) > 0 })
-		return p.hasUsableFailures() && p.exercise.Judge != nil && !p.certain && prints
-	},
-	reserve: func(p *pass) int { return len(p.RuleCases()) + ruleReductions },
-	run: func(ctx context.Context, p *pass) (err error) {
-		p.Tell("judging each rule")
-		p.Rules, err = p.judgeProgram(ctx)
-		return err
-	},
+func anyBroken(rules []result.Rule) bool { return len(result.Result{Rules: rules}.BrokenRules()) > 0 }
+
+func (s *subject) canJudge() bool {
+	prints := slices.ContainsFunc(s.runs, func(r trial.Run) bool { return len(r.Lines) > 0 })
+	return s.exercise.Judge != nil && prints && s.hasUsableFailures()
+}
+
+// runsForRules returns how many runs the earlier analyses must leave for judgeProgram: at most a quarter of the budget.
+func (s *subject) runsForRules() int {
+	if !s.canJudge() {
+		return 0
+	}
+	return min(len(s.RuleCases())+ruleReductions, s.runsLeft/4)
 }
 
 // ruleReductions is how many times the program may be run to shorten the example trace of the first rule that it breaks.
@@ -32,15 +32,19 @@ const ruleReductions = 10
 // judgeProgram runs the program on the cases from RuleCases, and returns for each rule of the exercise whether the program
 // keeps it. It returns nil if no rule could be judged. A broken rule is reported as untested if its stage comes after the
 // last one that the suite tests.
-func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
-	runs, err := p.tryCases(ctx, p.RuleCases())
+func (s *subject) judgeProgram(ctx context.Context, explained coverage, size sizeFault) ([]result.Rule, error) {
+	if explained == byMistakes || !s.canJudge() || !s.begin(ctx, "broken rules") {
+		return nil, nil
+	}
+	s.Tell("judging each rule")
+	runs, err := s.tryCases(ctx, s.RuleCases())
 	if err != nil {
 		return nil, err
 	}
-	rules := p.JudgeRules(p.withinSize(runs))
-	last := p.lastStage()
+	rules := s.JudgeRules(size.within(runs))
+	last := s.lastStage()
 	for i, rule := range rules {
-		if rule.State == result.RuleBroken && p.exercise.StageIndex(rule.Stage) > last {
+		if rule.State == result.RuleBroken && s.exercise.StageIndex(rule.Stage) > last {
 			rules[i] = result.Rule{ID: rule.ID, State: result.RuleUntested, Text: rule.Text}
 		}
 	}
@@ -52,7 +56,7 @@ func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
 		if n > 0 {
 			maxRuns = 1 // for the later rules, only cut the trace after the wrong reply
 		}
-		if rules[at], err = p.shortenRuleTrace(ctx, p.exercise.Judge.Rules[at], broken, maxRuns); err != nil {
+		if rules[at], err = s.shortenRuleTrace(ctx, s.exercise.Judge.Rules[at], broken, maxRuns); err != nil {
 			break
 		}
 	}
@@ -60,12 +64,12 @@ func (p *pass) judgeProgram(ctx context.Context) ([]result.Rule, error) {
 }
 
 // lastStage returns the index of the latest stage that the suite tests.
-func (p *pass) lastStage() int {
+func (s *subject) lastStage() int {
 	last := -1
-	for _, stage := range p.Scored.Stages {
-		index := p.exercise.StageIndex(stage.ID)
+	for _, stage := range s.Scored.Stages {
+		index := s.exercise.StageIndex(stage.ID)
 		if index < 0 { // not a stage of the exercise, so its cases may need any rule
-			return len(p.exercise.Stages)
+			return len(s.exercise.Stages)
 		}
 		last = max(last, index)
 	}
@@ -73,25 +77,25 @@ func (p *pass) lastStage() int {
 }
 
 // shortenRuleTrace drops the end of a broken rule's trace, and then each command that the program does not need to break it.
-func (p *pass) shortenRuleTrace(ctx context.Context, judged gen.Rule, rule result.Rule, runsLeft int) (result.Rule, error) {
-	c, err := p.CounterexampleCase(rule.Counterexample)
+func (s *subject) shortenRuleTrace(ctx context.Context, judged gen.Rule, rule result.Rule, runsLeft int) (result.Rule, error) {
+	c, err := s.CounterexampleCase(rule.Counterexample)
 	if err != nil {
 		return rule, err
 	}
 	trace := c.Trace
 	try := func(from, to int) error {
 		smaller := reduce.WithoutCommands(trace, from, to)
-		if smaller == nil || runsLeft == 0 || !p.exercise.Open.Fair(smaller) {
+		if smaller == nil || runsLeft == 0 || !s.exercise.Open.Fair(smaller) {
 			return nil
 		}
 		runsLeft--
-		run, err := p.runCached(ctx, smaller)
+		run, err := s.runCached(ctx, smaller)
 		if err != nil {
 			return err
 		}
-		for _, step := range p.exercise.Judge.Steps(smaller, run.Lines) {
+		for _, step := range s.exercise.Judge.Steps(smaller, run.Lines) {
 			if step.Rule == rule.ID && step.Broken != "" && step.Differs && step.Reply == len(run.Expected)-1 {
-				found := p.brokenRule(judged, judgedStep{step, &run})
+				found := s.brokenRule(judged, judgedStep{step, &run})
 				trace, rule.Observed, rule.Counterexample = smaller, found.Observed, found.Counterexample
 			}
 		}

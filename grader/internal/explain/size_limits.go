@@ -14,23 +14,41 @@ import (
 	"isrgrade/internal/lists"
 )
 
-var sizeLimits = &analysis{
-	name: "size limits",
-	doc:  "finds the sizes beyond which the program fails; its runs are outside the budget",
-	when: func(p *pass) bool { return p.isWrong() && !p.verdict.Certain || p.passed() && p.Counterexample != nil },
-	run: func(ctx context.Context, p *pass) error {
-		// Start from the visible cases only, because the experiments so far may derive from hidden ones. For a program that
-		// passed, the experiments come from the unscored traces, and can be used too.
-		search := &size.Search{Exercise: p.exercise, Runs: trial.Filter(p.runs, trial.IsVisible)}
-		if p.passed() {
-			search.Runs = append(search.Runs, p.visibleRuns()...)
-		}
-		found, err := p.findLimits(ctx, search)
-		if err == nil {
-			p.reportLimits(search, found)
-		}
-		return err
-	},
+// A sizeFault describes the sizes of input beyond which a program fails. The zero value means that none is known.
+type sizeFault struct {
+	search      *size.Search
+	limits      []size.Limit
+	findings    []result.Finding // one finding for all limits, or none
+	condition   *result.Condition
+	failedCases []string // the visible failed cases that exceed a limit
+}
+
+func (f sizeFault) isTooLarge(trace *cases.Trace) bool {
+	return len(f.limits) > 0 && f.search.Exceeds(trace, f.limits...)
+}
+
+// within drops the runs that exceed a limit. In those, the failure due to size would mask the program's other faults.
+func (f sizeFault) within(runs []trial.Run) []trial.Run {
+	return trial.Filter(runs, func(r trial.Run) bool { return !f.isTooLarge(r.Trace) })
+}
+
+// findSizeFault finds the sizes beyond which the program fails. Its runs are outside the budget.
+func (s *subject) findSizeFault(ctx context.Context) (sizeFault, coverage, error) {
+	if !s.begin(ctx, "size limits") {
+		return sizeFault{}, incomplete, nil
+	}
+	// Start from the visible cases only, because the experiments so far may derive from hidden ones. For a program that
+	// passed, the experiments come from the unscored traces, and can be used too.
+	search := &size.Search{Exercise: s.exercise, Runs: trial.Filter(s.runs, trial.IsVisible)}
+	if s.passed() {
+		search.Runs = append(search.Runs, s.visibleRuns()...)
+	}
+	found, err := s.findLimits(ctx, search)
+	if err != nil {
+		return sizeFault{}, incomplete, err
+	}
+	fault, explained := s.describeLimits(search, found)
+	return fault, explained, nil
 }
 
 const (
@@ -42,20 +60,20 @@ const (
 
 // renewBudget gives the search for size limits a new experimenter with sizeRuns runs, and returns it. The deadline stays the
 // same.
-func (p *pass) renewBudget(search *size.Search) *Experimenter {
-	e := NewExperimenter(p.run, p.Limits, sizeRuns, 0)
-	e.Settings, e.deadline, search.Experimenter = p.Settings, p.deadline, e
+func (s *subject) renewBudget(search *size.Search) *Experimenter {
+	e := NewExperimenter(s.run, s.Limits, sizeRuns, 0)
+	e.Settings, e.deadline, search.Experimenter = s.Settings, s.deadline, e
 	return e
 }
 
-func (p *pass) findLimits(ctx context.Context, search *size.Search) ([]size.Limit, error) {
+func (s *subject) findLimits(ctx context.Context, search *size.Search) ([]size.Limit, error) {
 	var found []size.Limit
 	for range maxLimits {
 		if slices.ContainsFunc(search.Runs, trial.TimedOut) {
 			break
 		}
-		candidates, err := p.nextLimits(ctx, search, found)
-		p.expired = p.expired || time.Now().After(p.deadline)
+		candidates, err := s.nextLimits(ctx, search, found)
+		s.expired = s.expired || time.Now().After(s.deadline)
 		if err != nil || len(candidates) == 0 {
 			return found, err
 		}
@@ -71,30 +89,30 @@ func (p *pass) findLimits(ctx context.Context, search *size.Search) ([]size.Limi
 }
 
 // nextLimits picks a failed run that the limits found so far do not explain, and returns the limits that might explain it.
-func (p *pass) nextLimits(ctx context.Context, search *size.Search, found []size.Limit) ([]size.Limit, error) {
-	p.renewBudget(search)
+func (s *subject) nextLimits(ctx context.Context, search *size.Search, found []size.Limit) ([]size.Limit, error) {
+	s.renewBudget(search)
 	failing, hasOtherFaults, err := largeFailure(ctx, search, found)
 	if err != nil || failing == nil {
 		return nil, err
 	}
 	first := len(search.Runs)
-	smallest, err := search.Shrink(ctx, *failing, hasOtherFaults || p.IsSubset)
+	smallest, err := search.Shrink(ctx, *failing, hasOtherFaults || s.IsSubset)
 	if err != nil || slices.ContainsFunc(search.Runs, trial.TimedOut) {
 		return nil, err
 	}
-	e := p.renewBudget(search)
+	e := s.renewBudget(search)
 	candidates, err := search.Limits(ctx, smallest, search.Runs[first:])
 	if err != nil || len(candidates) == 0 {
 		return nil, err
 	}
 	// Also run the long unscored traces. They tell apart sizes that grow together in the cases, such as the number of commands
 	// and the number of waiting requests.
-	if len(found) == 0 && !p.passed() && p.coversAllRules() && !e.Spent() {
-		long, err := p.Unscored()
+	if len(found) == 0 && !s.passed() && s.coversAllRules() && !e.Spent() {
+		long, err := s.Unscored()
 		if err != nil {
 			return nil, err
 		}
-		runs, err := e.tryCases(ctx, trial.Filter(long, func(c trial.Case) bool { return p.exercise.Open.Fair(c.Trace) }))
+		runs, err := e.tryCases(ctx, trial.Filter(long, func(c trial.Case) bool { return s.exercise.Open.Fair(c.Trace) }))
 		if err != nil {
 			return nil, err
 		}
@@ -136,42 +154,42 @@ func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) 
 	return failing, len(ordinary) > 0, err
 }
 
-// reportLimits adds one finding that describes all the limits. If the program also has another fault, it drops the limits that
+// describeLimits describes all the limits as one fault. If the program also has another fault, it drops the limits that
 // could be due to that fault.
-func (p *pass) reportLimits(search *size.Search, found []size.Limit) {
+func (s *subject) describeLimits(search *size.Search, found []size.Limit) (sizeFault, coverage) {
 	failed, passed := search.Count(found...)
 	title, isOnlyFault := "the program fails only when ", failed == trial.CountFailures(search.Runs)
-	if !isOnlyFault || p.Scored.NotRun > 0 || p.IsSubset {
+	if !isOnlyFault || s.Scored.NotRun > 0 || s.IsSubset {
 		title = "the program has a fault that shows only when "
 	}
 	if !isOnlyFault {
 		found = slices.DeleteFunc(found, size.Limit.MayBeWrongRule)
 	}
 	if len(found) == 0 {
-		return
+		return sizeFault{}, incomplete
 	}
-	p.isTooLarge = func(trace *cases.Trace) bool { return search.Exceeds(trace, found...) }
 	condition := result.Condition{ID: found[0].ID(), Failed: failed, Of: failed + passed, Others: len(search.Runs) - failed - passed}
 	for _, limit := range found[1:] {
 		condition.Or = append(condition.Or, limit.ID())
 	}
 	var texts []string
 	for _, limit := range found {
-		texts = append(texts, p.translate(limit.String()))
-		condition.Slips = lists.AppendNew(condition.Slips, limit.Hint(p.Scored.Language))
+		texts = append(texts, s.translate(limit.String()))
+		condition.Slips = lists.AppendNew(condition.Slips, limit.Hint(s.Scored.Language))
 	}
 	condition.Text = strings.Join(texts, ", or when ")
 	finding := result.Finding{
 		ID: result.FaultSize, Title: title + condition.Text, Counterexample: newCounterexample(&found[0].Example, result.Reduced),
-		Text: p.translate(found[0].Evidence()) + " Hint: " + strings.Join(condition.Slips, " "),
+		Text: s.translate(found[0].Evidence()) + " Hint: " + strings.Join(condition.Slips, " "),
 	}
-	for _, r := range p.runs {
-		if r.Failed() && !r.Hidden && p.isTooLarge(r.Trace) {
-			p.TooLarge = append(p.TooLarge, r.Name)
+	fault := sizeFault{search: search, limits: found, findings: []result.Finding{finding}, condition: &condition}
+	for _, r := range s.runs {
+		if r.Failed() && !r.Hidden && fault.isTooLarge(r.Trace) {
+			fault.failedCases = append(fault.failedCases, r.Name)
 		}
 	}
-	p.report(finding, nil)
-	if p.onlySize = isOnlyFault; isOnlyFault {
-		p.FailsWhen, p.Counterexample = &condition, finding.Counterexample
+	if isOnlyFault {
+		return fault, bySize
 	}
+	return fault, incomplete
 }

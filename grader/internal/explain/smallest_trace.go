@@ -10,27 +10,20 @@ import (
 	"isrgrade/grader/result"
 )
 
-var smallestTrace = &analysis{
-	name: "smallest trace",
-	doc:  "reduces the smallest failing case, if no fault has a trace yet",
-	when: func(p *pass) bool { return (p.isWrong() || p.onlyDebugPrints) && len(p.examples()) == 0 },
-	run: func(ctx context.Context, p *pass) (err error) {
-		p.Tell("looking for the smallest trace")
-		p.Counterexample, err = p.reduceSmallest(ctx, p.withinSize(p.runs))
-		return err
-	},
-}
-
 // reduceSmallest reduces the smallest failing case of the first failed stage. It returns nil if there is no
 // such case, for example because the program only times out.
-func (p *pass) reduceSmallest(ctx context.Context, runs []trial.Run) (*result.Counterexample, error) {
+func (s *subject) reduceSmallest(ctx context.Context, runs []trial.Run) (*result.Counterexample, error) {
+	if !s.begin(ctx, "smallest trace") {
+		return nil, nil
+	}
+	s.Tell("looking for the smallest trace")
 	// Prefer a failing case without very large values, because its trace is easier to understand.
-	ordinary := trial.Filter(runs, func(r trial.Run) bool { return r.Failed() && !size.HasLargeValue(p.exercise.ID, r.Trace) })
+	ordinary := trial.Filter(runs, func(r trial.Run) bool { return r.Failed() && !size.HasLargeValue(s.exercise.ID, r.Trace) })
 	smallest := cmp.Or(smallestFailure(ordinary), smallestFailure(runs))
 	if smallest == nil {
 		return nil, nil
 	}
-	return p.reduce(ctx, smallest, p.withinStage(smallest.Stage, smallest.Trace), nil)
+	return s.reduce(ctx, smallest, s.withinStage(smallest.Stage, smallest.Trace), nil)
 }
 
 // smallestFailure returns the failed run with the smallest input in the first failed stage. It

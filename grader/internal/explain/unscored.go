@@ -12,16 +12,6 @@ import (
 	"isrgrade/internal/dialect"
 )
 
-var unscored = &analysis{
-	name: "unscored traces",
-	doc:  "runs long traces with unusual ids and traces with long lines, and reduces one that the program fails",
-	when: func(p *pass) bool { return p.passed() && p.coversAllRules() },
-	run: func(ctx context.Context, p *pass) error {
-		p.Tell("trying further traces")
-		return p.tryUnscored(ctx, p.runs)
-	},
-}
-
 // A program that passes every case is also run on a few long traces. They are worth no points, but a
 // program that fails one is wrong, and its author should know.
 const (
@@ -97,81 +87,83 @@ func withOtherLeader(ids []int64, n int) []int64 {
 	return slices.Concat(ids[leader:], ids[:leader])
 }
 
-// tryUnscored runs a program that has passed the cases (the argument scored) on the unscored traces. If it
-// fails one, the diagnosis gets a reduced counterexample.
-func (p *pass) tryUnscored(ctx context.Context, scored []trial.Run) error {
-	all, err := p.Unscored()
-	if err != nil {
-		return err
+// tryUnscored runs a program that has passed the cases on the unscored traces, and on traces with long lines. It returns
+// a reduced counterexample if the program fails one, and the risks (see [Exercise.RunRisks]) in all its runs.
+func (s *subject) tryUnscored(ctx context.Context) (*result.Counterexample, []result.Risk, error) {
+	if !s.coversAllRules() || !s.begin(ctx, "unscored traces") {
+		return nil, nil, nil
 	}
-	wide, err := stored.Wide.Traces(&p.exercise.Track)
+	s.Tell("trying further traces")
+	all, err := s.Unscored()
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	for _, trace := range trial.Filter(wide, p.exercise.Open.Fair) {
+	wide, err := stored.Wide.Traces(&s.exercise.Track)
+	if err != nil {
+		return nil, nil, err
+	}
+	for _, trace := range trial.Filter(wide, s.exercise.Open.Fair) {
 		all = append(slices.Clip(all), newExperimentCase(trace, trial.Visible))
 	}
 	// Some of these traces list the replicas out of order. A program may then print ids in ascending order or in that of the
 	// header, but a strict comparison would accept only one of the two.
-	if listsIDsAscending(p.exercise) {
-		p.Lenient = true
+	if listsIDsAscending(s.exercise) {
+		s.Lenient = true
 	}
-	runs, err := p.tryCases(ctx, all)
+	runs, err := s.tryCases(ctx, all)
 	if err != nil {
-		return err
+		return nil, nil, err
 	}
-	p.runRisks = p.RunRisks(slices.Concat(scored, runs)) // what the online course's tests may reject
+	risks := s.RunRisks(slices.Concat(s.runs, runs))
 	runs = trial.Filter(runs, isReducible)
 	if len(runs) == 0 {
-		return nil
+		return nil, risks, nil
 	}
 	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.FirstDiff.Line) - b.CommandOf(b.FirstDiff.Line) })
-	if p.Counterexample, err = p.reduceUnscored(ctx, earliest); err != nil {
-		return err
+	example, err := s.reduceUnscored(ctx, earliest)
+	if err == nil && s.exercise.DialectName() == dialect.Course {
+		risks = append(risks, s.unscoredRisk(example))
 	}
-	if p.exercise.DialectName() == dialect.Course {
-		p.runRisks = append(p.runRisks, p.unscoredRisk(p.Counterexample))
-	}
-	return nil
+	return example, risks, err
 }
 
-// inAnyOrder returns a copy of p that does not require a trace's header to list the replicas in ascending order, because the
-// unscored traces do not. It returns p itself if the dialect has no such requirement.
-func (p *pass) inAnyOrder() *pass {
-	if !listsIDsAscending(p.exercise) {
-		return p
+// inAnyOrder returns a copy of s that does not require a trace's header to list the replicas in ascending order, because the
+// unscored traces do not. It returns s itself if the dialect has no such requirement.
+func (s *subject) inAnyOrder() *subject {
+	if !listsIDsAscending(s.exercise) {
+		return s
 	}
-	anyOrder, loaded, exercise, open := *p, *p.Exercise, *p.exercise, *p.exercise.Open
+	anyOrder, loaded, exercise, open := *s, *s.Exercise, *s.exercise, *s.exercise.Open
 	open.Ascending, exercise.Open, loaded.exercise, anyOrder.Exercise = false, &open, &exercise, &loaded
 	return &anyOrder
 }
 
 // reduceUnscored reduces an unscored trace that the program fails. If the trace lists its broker ids out of order, although the
 // dialect's cases never do, the result keeps that order only if the program does not fail with ascending ids.
-func (p *pass) reduceUnscored(ctx context.Context, failing trial.Run) (*result.Counterexample, error) {
-	if !listsIDsAscending(p.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
-		return p.reduce(ctx, &failing, nil, nil)
+func (s *subject) reduceUnscored(ctx context.Context, failing trial.Run) (*result.Counterexample, error) {
+	if !listsIDsAscending(s.exercise) || slices.IsSorted(failing.Trace.Config.Brokers) {
+		return s.reduce(ctx, &failing, nil, nil)
 	}
 	withSmallIDs := *failing.Trace
 	withSmallIDs.Config.Brokers = withIDs(failing.Trace.Config.Brokers, smallIDs[:])
-	runs, err := p.Try(ctx, trial.Visible, p.exercise.Open.Adapt(failing.Trace), &withSmallIDs)
+	runs, err := s.Try(ctx, trial.Visible, s.exercise.Open.Adapt(failing.Trace), &withSmallIDs)
 	if err != nil {
 		return nil, err
 	}
 	ascendingRun, smallIDsRun := runs[0], runs[1]
 	if isReducible(ascendingRun) {
-		return p.reduce(ctx, &ascendingRun, nil, nil)
+		return s.reduce(ctx, &ascendingRun, nil, nil)
 	}
 	if isReducible(smallIDsRun) {
 		failing = smallIDsRun
 	}
-	return p.inAnyOrder().reduce(ctx, &failing, nil, nil)
+	return s.inAnyOrder().reduce(ctx, &failing, nil, nil)
 }
 
 // coversAllRules reports whether a program that passes the suite can be expected to implement every rule.
 // That is so if the suite is not a selection of cases, and includes the exercise's last stage
 // or the user's own cases.
-func (p *pass) coversAllRules() bool {
-	last := p.exercise.Stages[len(p.exercise.Stages)-1].ID
-	return !p.IsSubset && slices.ContainsFunc(p.Scored.Stages, func(stage result.StageResult) bool { return stage.ID == last || stage.ID == cases.OwnStage })
+func (s *subject) coversAllRules() bool {
+	last := s.exercise.Stages[len(s.exercise.Stages)-1].ID
+	return !s.IsSubset && slices.ContainsFunc(s.Scored.Stages, func(stage result.StageResult) bool { return stage.ID == last || stage.ID == cases.OwnStage })
 }

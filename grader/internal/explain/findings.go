@@ -1,0 +1,49 @@
+package explain
+
+import (
+	"slices"
+
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/result"
+)
+
+// findings holds what the analyses have returned so far. Only the phases have access to it.
+type findings struct {
+	explanation
+	risks             []result.Risk
+	absentHeader      *result.IOError
+	flaky             *result.Flaky
+	size              sizeFault
+	hints             *hints.Found
+	independent       []result.Finding
+	rules             []result.Rule
+	step              *result.Step
+	residual          *result.Residual
+	counterexample    *result.Counterexample // a failing trace that belongs to no named fault
+	condition         *result.Condition
+	lastFindingIsGone bool
+}
+
+// general returns the findings that have no field of their own in a result.
+func (f *findings) general() []result.Finding { return slices.Concat(f.size.findings, f.independent) }
+
+func (f *findings) diagnosis() Diagnosis {
+	d := Diagnosis{
+		Mistakes: f.claims, Behavior: f.behaviors, NotBegun: f.notBegun, PrintsTheSame: f.printsTheSame,
+		Likeness: f.likeness, Explained: f.reproduced, Findings: f.general(), TooLarge: f.size.failedCases,
+		Rules: f.rules, Step: f.step, Remaining: f.residual, Counterexample: f.counterexample, FailsWhen: f.condition,
+		Flaky: f.flaky, LastFindingIsGone: f.lastFindingIsGone,
+		hints: f.hints, absentHeader: f.absentHeader, runRisks: f.risks,
+	}
+	if f.coverage == bySize {
+		d.FailsWhen, d.Counterexample = f.size.condition, f.size.findings[0].Counterexample
+	}
+	return d
+}
+
+// examples returns the example traces so far, except those of broken rules and of [findings.general].
+func (f *findings) examples() []result.Example {
+	r := f.diagnosis().AddTo(result.Result{})
+	r.Rules, r.Findings = nil, nil
+	return r.Examples()
+}
