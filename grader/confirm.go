@@ -17,15 +17,14 @@ import (
 )
 
 // This file confirms a program's runs before they are scored. A run can mislead for two reasons: the machine had a fault, or
-// the run was warm (it reused a running Python interpreter or JVM instead of starting a fresh process). Neither cause makes a
-// program print exactly what mistakes of the catalogue print, so a failure with such output is trusted. Any other failure
-// counts only if it happens again in a fresh process.
+// the run was warm (see [Options.Warm]). Neither cause makes a program print exactly what mistakes of the catalogue print, so
+// a failure with such output is trusted. Any other failure counts only if it happens again in a fresh process.
 //
 // A sample of the passed cases is rerun before the failures. If a fault of the machine lasts long enough to make a case fail
 // twice, it makes that sample fail too, and so is noticed.
 
 // ErrUnconfirmed reports that a case gave a different result when it was run again in a fresh process. The program must then
-// be graded again without warm runs, that is, without reusing an interpreter or JVM between cases.
+// be graded again without warm runs.
 var ErrUnconfirmed = errors.New("a run did not repeat in a fresh process")
 
 // A Rebuild builds the program again, since a fault of the machine may have spoiled its first build.
@@ -33,7 +32,7 @@ type Rebuild func(context.Context) (Program, error)
 
 // Confirm reruns the doubtful failures and a sample of the passed cases in fresh processes, and returns [ErrUnconfirmed] if
 // one gives a different result. Otherwise it returns the runs, in which each warm run that it repeated is replaced by the
-// fresh one. (A warm run reuses a running interpreter or JVM.)
+// fresh one.
 //
 // The argument rebuild is nil if the result will not be stored as a grade. Confirm then reruns only warm runs and, of the
 // failed ones, only the first and those that a report shows.

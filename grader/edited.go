@@ -53,7 +53,7 @@ func (g *Grading) runEdited(ctx context.Context, runs []trial.Run) *result.Edite
 		return nil
 	}
 	outcome := g.countEdited(ctx, edited)
-	// A warm run (one that reuses an interpreter or JVM) may fail where a fresh process would pass, so run the cases again before
+	// A warm run may fail where a fresh process would pass, so run the cases again before
 	// the instructor is told that the program fails them. The second round uses fresh processes, because an input gets at
 	// most one warm run.
 	if outcome.FailsMost() && slices.ContainsFunc(edited, func(c trial.Case) bool { return g.warm.RanWarm(c.Input) }) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -18,13 +19,13 @@ import (
 // tableRunner answers the known cases correctly, and prints nothing for any other input. It counts the other inputs that were
 // not marked as secret.
 type tableRunner struct {
-	*rulesRunner
+	*gradertest.Program
 	known   []trial.Case
 	exposed *int
 }
 
 func (r tableRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
-	outcome, err := r.rulesRunner.Run(ctx, spec, input, limits)
+	outcome, err := r.Program.Run(ctx, spec, input, limits)
 	if !slices.ContainsFunc(r.known, func(c trial.Case) bool { return bytes.Equal(c.Input, input) }) {
 		outcome.Stdout = nil
 		if !spec.Secret {
@@ -35,11 +36,11 @@ func (r tableRunner) Run(ctx context.Context, spec runner.Spec, input []byte, li
 }
 
 func editedSuite(t *testing.T) *Suite {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := NewSuite(theExercise(), StageParts(&theExercise().Track, found))
+	suite, err := NewSuite(gradertest.Exercise(), StageParts(&gradertest.Exercise().Track, found))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +59,7 @@ func scoreOf(t *testing.T, suite *Suite, r runner.Runner) result.Result {
 
 func TestATableFailsItsEditedCasesAndOnlyInstructorsSeeThat(t *testing.T) {
 	suite := editedSuite(t)
-	table := tableRunner{programOf(mistakes.Apply()), suite.cases, new(int)}
+	table := tableRunner{gradertest.ProgramOf(mistakes.Apply()), suite.cases, new(int)}
 	r := scoreOf(t, suite, table)
 	if r.Score != r.MaxScore || r.Edited == nil || *r.Edited != (result.EditedCases{Run: 20, Failed: 20}) || *table.exposed > 0 {
 		t.Fatalf("got %s points, the edited cases %+v, and %d of them not as secrets; want all points and 20 of 20 failed", r.Score, r.Edited, *table.exposed)
@@ -88,7 +89,7 @@ func TestAProgramWithAKnownMistakePassesItsEditedCases(t *testing.T) {
 	suite := editedSuite(t)
 	ran := 0
 	for _, mistake := range mistakes.All() {
-		r := scoreOf(t, suite, programOf(mistakes.Apply(mistake)))
+		r := scoreOf(t, suite, gradertest.ProgramOf(mistakes.Apply(mistake)))
 		if r.Edited == nil {
 			continue
 		}
@@ -97,7 +98,7 @@ func TestAProgramWithAKnownMistakePassesItsEditedCases(t *testing.T) {
 			t.Errorf("%s fails %d edited cases", mistake.ID, r.Edited.Failed)
 		}
 	}
-	if ran < len(theExercise().Catalogue)/2 {
+	if ran < len(gradertest.Exercise().Catalogue)/2 {
 		t.Errorf("only %d programs ran edited cases", ran)
 	}
 }

@@ -6,15 +6,36 @@ import (
 	"log"
 	"slices"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
 
-// Grade a program on the built-in cases. The program here is a mutant of the reference that
-// runs in this process. Package submission compiles and confines real programs.
+// simulated is a [runner.Runner] that computes a program's replies in this process.
+type simulated struct {
+	track     *cases.Track
+	simulator reference.Simulator
+}
+
+func (s simulated) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+	trace, err := s.track.Parse("input", input)
+	if err != nil {
+		return runner.Outcome{}, err
+	}
+	var output []byte
+	for _, line := range slices.Concat(trace.RepliesOf(s.simulator)...) {
+		output = fmt.Appendln(output, line)
+	}
+	return runner.Outcome{Ending: runner.Exited, Stdout: output, StdoutBytes: int64(len(output))}, nil
+}
+
+func (simulated) Confinement() runner.Confinement { return runner.Confinement{Level: runner.LevelNone} }
+func (simulated) Close() error                    { return nil }
+
+// Grade a program on the built-in cases. The program here is the reference with one mistake. For a real program, take
+// the runner from [runner.Open] and set Program.Spec, or use package submission, which also compiles it.
 func ExampleSuite_Grade() {
 	exercise, _ := tracks.Find("isr")
 	builtIn, err := exercise.BuiltIn()
@@ -26,8 +47,8 @@ func ExampleSuite_Grade() {
 		log.Fatal(err)
 	}
 
-	entry := slices.IndexFunc(exercise.Catalogue, func(w reference.Metadata) bool { return w.ID == "shrink-at-limit" })
-	mutant := &faults.Runner{Exercise: &exercise, Simulator: exercise.NewPlayer(reference.Mutation{Entry: entry})}
+	mistake := reference.Mutation{Entry: exercise.Find("shrink-at-limit")}
+	mutant := simulated{&exercise.Track, exercise.NewPlayer(mistake)}
 	options := grader.Options{Limits: runner.DefaultLimits()}
 	result, err := suite.Grade(context.Background(), []runner.Runner{mutant}, grader.Program{}, options, nil)
 	if err != nil {

@@ -10,14 +10,16 @@ import (
 	"time"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/gradertest"
+	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
 
 func TestARightProgramGetsAHundredPoints(t *testing.T) {
-	r := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
+	r := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(isr.CorrectRules()))
 	if r.Verdict != result.Accepted || r.Score != totalPoints || r.MaxScore != totalPoints {
 		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", r.Verdict, r.Score, r.MaxScore)
 	}
@@ -27,9 +29,9 @@ func TestARightProgramGetsAHundredPoints(t *testing.T) {
 }
 
 func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
-	rules := reference.CorrectRules()
-	rules.Joins = func(*reference.Config, *reference.State, int, int64) bool { return false }
-	r := gradeProgram(t, builtInSuite(t), programOf(rules))
+	rules := isr.CorrectRules()
+	rules.Joins = func(*isr.Config, *isr.State, int, int64) bool { return false }
+	r := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 	var byCases, byStages, maxScore result.Points
 	for _, c := range r.Cases {
 		byCases += c.Score
@@ -44,8 +46,8 @@ func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
 }
 
 func TestStageWeightsAreThoseOfTheCases(t *testing.T) {
-	r := gradeProgram(t, builtInSuite(t), programOf(reference.CorrectRules()))
-	for i, stage := range theExercise().Stages {
+	r := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(isr.CorrectRules()))
+	for i, stage := range gradertest.Exercise().Stages {
 		if got := r.Stages[i]; got.ID != stage.ID || got.MaxScore != result.Points(stage.Weight)*point {
 			t.Errorf("stage %d is %s with %s points, want %s with %d", i, got.ID, got.MaxScore, stage.ID, stage.Weight)
 		}
@@ -53,9 +55,9 @@ func TestStageWeightsAreThoseOfTheCases(t *testing.T) {
 }
 
 // endingWith returns a program that prints the correct output and then ends with the given outcome.
-func endingWith(how runner.Outcome) *rulesRunner {
-	program := programOf(reference.CorrectRules())
-	program.edit = func(_ int, output string) runner.Outcome {
+func endingWith(how runner.Outcome) *gradertest.Program {
+	program := gradertest.ProgramOf(isr.CorrectRules())
+	program.Edit = func(_ int, output string) runner.Outcome {
 		outcome := how
 		outcome.Stdout = []byte(output)
 		return outcome
@@ -87,14 +89,14 @@ func TestVerdictDependsOnHowTheRunEnded(t *testing.T) {
 }
 
 // brokenRunner is a runner whose Run always returns an error.
-type brokenRunner struct{ *rulesRunner }
+type brokenRunner struct{ *gradertest.Program }
 
 func (brokenRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
 	return runner.Outcome{}, errors.New("no more processes")
 }
 
 func TestOurOwnFaultIsNeverTheStudents(t *testing.T) {
-	r := gradeProgram(t, builtInSuite(t), brokenRunner{programOf(reference.CorrectRules())})
+	r := gradeProgram(t, builtInSuite(t), brokenRunner{gradertest.ProgramOf(isr.CorrectRules())})
 	if r.Verdict != result.JudgeError || !strings.Contains(r.Error, "no more processes") {
 		t.Errorf("verdict %s, error %q; want judge_error with the cause", r.Verdict, r.Error)
 	}
@@ -105,10 +107,10 @@ func TestOurOwnFaultIsNeverTheStudents(t *testing.T) {
 
 func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 	suite := builtInSuite(t)
-	rules := reference.CorrectRules()
+	rules := isr.CorrectRules()
 	rules.Grow = func(_, n int64) int64 { return n }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
-	r, err := suite.Grade(context.Background(), []runner.Runner{programOf(rules)}, Program{}, options, nil)
+	r, err := suite.Grade(context.Background(), []runner.Runner{gradertest.ProgramOf(rules)}, Program{}, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -125,7 +127,7 @@ func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 
 func TestNarrowedSuiteKeepsThePointsOfItsCases(t *testing.T) {
 	suite := builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "3-shrink" })
-	result := gradeProgram(t, suite, programOf(reference.CorrectRules()))
+	result := gradeProgram(t, suite, gradertest.ProgramOf(isr.CorrectRules()))
 	if len(result.Stages) != 1 || result.MaxScore.String() != "15" || result.Score.String() != "15" {
 		t.Errorf("%d stages, %s of %s points; want one stage, 15 of 15", len(result.Stages), result.Score, result.MaxScore)
 	}
@@ -133,16 +135,16 @@ func TestNarrowedSuiteKeepsThePointsOfItsCases(t *testing.T) {
 
 // HiddenCases includes the cases that were skipped because grading stopped early.
 func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := NewSuite(theExercise(), append(StageParts(&theExercise().Track, found[1:]), Part{ID: "hidden", Title: "hidden", Weight: 50, Hidden: true, Cases: found[:1]}))
+	suite, err := NewSuite(gradertest.Exercise(), append(StageParts(&gradertest.Exercise().Track, found[1:]), Part{ID: "hidden", Title: "hidden", Weight: 50, Hidden: true, Cases: found[:1]}))
 	if err != nil {
 		t.Fatal(err)
 	}
-	silent := programOf(reference.CorrectRules())
-	silent.edit = func(int, string) runner.Outcome { return printed("") }
+	silent := gradertest.ProgramOf(isr.CorrectRules())
+	silent.Edit = func(int, string) runner.Outcome { return gradertest.Printed("") }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
 	result, err := suite.Grade(t.Context(), []runner.Runner{silent}, Program{Name: "test"}, options, nil)
 	if err != nil {
@@ -156,16 +158,16 @@ func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 func TestCanceledGradingReturnsTheContextError(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	_, err := builtInSuite(t).Grade(ctx, []runner.Runner{programOf(reference.CorrectRules())}, Program{}, Options{}, nil)
+	_, err := builtInSuite(t).Grade(ctx, []runner.Runner{gradertest.ProgramOf(isr.CorrectRules())}, Program{}, Options{}, nil)
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("error is %v, want the context's", err)
 	}
 }
 
 func TestAProgramThatAnswersDifferentlyIsFlakyAndNothingIsCertain(t *testing.T) {
-	program := programOf(reference.CorrectRules())
-	program.edit = func(call int, output string) runner.Outcome {
-		return printed(strings.ReplaceAll(output, "HW=", fmt.Sprintf("HW=%d", call)))
+	program := gradertest.ProgramOf(isr.CorrectRules())
+	program.Edit = func(call int, output string) runner.Outcome {
+		return gradertest.Printed(strings.ReplaceAll(output, "HW=", fmt.Sprintf("HW=%d", call)))
 	}
 	result := gradeProgram(t, builtInSuite(t), program)
 	if result.Flaky == nil || len(result.Flaky.First) == 0 || len(result.Flaky.Second) == 0 {
@@ -180,8 +182,8 @@ func TestAProgramThatAnswersDifferentlyIsFlakyAndNothingIsCertain(t *testing.T) 
 
 // coinRunner randomly runs one of two programs each time.
 type coinRunner struct {
-	*rulesRunner
-	other *rulesRunner
+	*gradertest.Program
+	other *gradertest.Program
 	coin  *rand.Rand
 }
 
@@ -189,20 +191,38 @@ func (c *coinRunner) Run(ctx context.Context, spec runner.Spec, input []byte, li
 	if c.coin.IntN(2) == 0 {
 		return c.other.Run(ctx, spec, input, limits)
 	}
-	return c.rulesRunner.Run(ctx, spec, input, limits)
+	return c.Program.Run(ctx, spec, input, limits)
 }
 
 // The program is correct in half of its runs, and wrong in only a few fields in the rest.
 func TestRandomOutputIsFlaky(t *testing.T) {
 	suite := builtInSuite(t)
-	wrong := reference.CorrectRules()
+	wrong := isr.CorrectRules()
 	mistake, _ := mistakes.ByID("never-shrinks")
 	mistake.Apply(&wrong)
 	seeds := uint64(10)
 	for seed := range seeds {
-		program := &coinRunner{programOf(reference.CorrectRules()), programOf(wrong), rand.New(rand.NewPCG(seed, 0))}
+		program := &coinRunner{gradertest.ProgramOf(isr.CorrectRules()), gradertest.ProgramOf(wrong), rand.New(rand.NewPCG(seed, 0))}
 		if result := gradeProgram(t, suite, program); result.Flaky == nil {
 			t.Errorf("seed %d: not reported as flaky; mistakes: %+v", seed, result.Mistakes)
 		}
+	}
+}
+
+func TestANoteAboutOrderShowsAVisibleLine(t *testing.T) {
+	trace, err := builtInSuite(t).exercise.Parse("order", []byte("LAG_MAX 5\nMIN_ISR 1\nREPLICAS 9 10\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	visible := trial.Run{Case: trial.NewCase(cases.Case{Name: "counterexample", Trace: trace}), Verdict: result.Accepted}
+	printed := strings.Replace(visible.Expected[0], "ISR=9,10", "ISR=10,9", 1)
+	visible.Comparison = trial.Compare(trace, visible.Expected, []byte(printed+"\n"), false)
+	hidden := visible
+	hidden.Hidden = true
+	if got := leniencies([]trial.Run{hidden, visible}); len(got) != 1 || !strings.Contains(got[0], printed) {
+		t.Errorf("got %q, want one note with %q", got, printed)
+	}
+	if got := leniencies([]trial.Run{hidden}); len(got) != 1 || strings.Contains(got[0], "10") {
+		t.Errorf("got %q, want one note without the hidden line", got)
 	}
 }

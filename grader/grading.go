@@ -50,7 +50,7 @@ type Grading struct {
 	runners []runner.Runner // these runners start a fresh process for each run
 	program Program
 	options Options
-	// warm provides the warm runs, which reuse one interpreter or JVM for many cases. It is nil if they are disabled.
+	// warm provides the warm runs. It is nil if they are disabled.
 	warm *warm.Session
 }
 
@@ -63,7 +63,7 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 		program.Launch.IsGrade = options.IsGrade
 		g.warm = warm.NewSession(ctx, hosts, program.Launch, program.Spec, options.Limits)
 	}
-	// PairVariations alternates between visible and hidden cases. A warm process (an interpreter or JVM that is reused) must
+	// PairVariations alternates between visible and hidden cases. A warm process must
 	// be restarted at each such change and would save nothing, so run all cases in fresh processes.
 	if options.PairVariations && slices.ContainsFunc(s.cases, isVariation) {
 		for i := range s.cases {
@@ -73,7 +73,7 @@ func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Prog
 	return g
 }
 
-// RanWarm reports whether one of the runs was warm, that is, reused a running interpreter or JVM.
+// RanWarm reports whether one of the runs was warm; see [Options.Warm].
 func (g *Grading) RanWarm(runs Runs) bool {
 	return slices.ContainsFunc(runs.all, func(run trial.Run) bool { return g.warm.RanWarm(run.Input) })
 }

@@ -6,9 +6,10 @@ import (
 	"sync"
 	"testing"
 
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
@@ -26,7 +27,7 @@ type loggedRun struct {
 }
 
 type loggingRunner struct {
-	*rulesRunner
+	*gradertest.Program
 	log *runLog
 }
 
@@ -35,7 +36,7 @@ func (r loggingRunner) Run(ctx context.Context, spec runner.Spec, input []byte, 
 	w.mutex.Lock()
 	w.started = append(w.started, loggedRun{string(input), spec.Secret, w.ended})
 	w.mutex.Unlock()
-	outcome, err := r.rulesRunner.Run(ctx, spec, input, limits)
+	outcome, err := r.Program.Run(ctx, spec, input, limits)
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
 	w.ended++
@@ -43,13 +44,13 @@ func (r loggingRunner) Run(ctx context.Context, spec runner.Spec, input []byte, 
 }
 
 func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
 	hidden, visible := found[:4], found[4:]
-	parts := append([]Part{{ID: "hidden", Title: "hidden", Weight: 50, Hidden: true, Cases: hidden}}, StageParts(&theExercise().Track, visible)...)
-	suite, err := NewSuite(theExercise(), parts)
+	parts := append([]Part{{ID: "hidden", Title: "hidden", Weight: 50, Hidden: true, Cases: hidden}}, StageParts(&gradertest.Exercise().Track, visible)...)
+	suite, err := NewSuite(gradertest.Exercise(), parts)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,7 +59,7 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 		secret[string(c.Trace.Input())] = true
 	}
 	w := &runLog{}
-	runners := []runner.Runner{loggingRunner{programOf(reference.CorrectRules()), w}, loggingRunner{programOf(reference.CorrectRules()), w}}
+	runners := []runner.Runner{loggingRunner{gradertest.ProgramOf(isr.CorrectRules()), w}, loggingRunner{gradertest.ProgramOf(isr.CorrectRules()), w}}
 	r, err := suite.Grade(t.Context(), runners, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil || r.Verdict != result.Accepted || len(r.Cases) != len(found) {
 		t.Fatalf("verdict %v of %d cases (%v)", r.Verdict, len(r.Cases), err)
@@ -79,17 +80,17 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 // Experiments derived from a hidden case, such as reruns that detect flakiness and reduced traces,
 // must be secret too.
 func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := NewSuite(theExercise(), []Part{{ID: "hidden", Title: "hidden", Weight: 1, Hidden: true, Cases: found}})
+	suite, err := NewSuite(gradertest.Exercise(), []Part{{ID: "hidden", Title: "hidden", Weight: 1, Hidden: true, Cases: found}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	w := &runLog{}
-	program := programOf(reference.CorrectRules())
-	program.edit = func(_ int, output string) runner.Outcome { return printed(output + "one line too many\n") }
+	program := gradertest.ProgramOf(isr.CorrectRules())
+	program.Edit = func(_ int, output string) runner.Outcome { return gradertest.Printed(output + "one line too many\n") }
 	_, err = suite.Grade(t.Context(), []runner.Runner{loggingRunner{program, w}}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -12,11 +12,12 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
@@ -27,7 +28,7 @@ const pairs = 7
 // visible case. Other built-in cases stand in for the variations, so that all inputs differ.
 func pairedSuite(t *testing.T) *Suite {
 	t.Helper()
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +37,7 @@ func pairedSuite(t *testing.T) *Suite {
 	for i, original := range visible {
 		hidden[i+1].VariationOf = original.Name
 	}
-	suite, err := NewSuite(theExercise(), append(StageParts(&theExercise().Track, visible), Part{ID: "hidden", Weight: 50, Hidden: true, Cases: hidden}))
+	suite, err := NewSuite(gradertest.Exercise(), append(StageParts(&gradertest.Exercise().Track, visible), Part{ID: "hidden", Weight: 50, Hidden: true, Cases: hidden}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,13 +46,13 @@ func pairedSuite(t *testing.T) *Suite {
 
 // scriptedRunner ends the nth case of a suite in the nth way, and answers any other input correctly.
 type scriptedRunner struct {
-	*rulesRunner
+	*gradertest.Program
 	suite *Suite
 	ways  []string
 }
 
 func (r scriptedRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
-	outcome, err := r.rulesRunner.Run(ctx, spec, input, limits)
+	outcome, err := r.Program.Run(ctx, spec, input, limits)
 	at := slices.IndexFunc(r.suite.cases, func(c trial.Case) bool { return bytes.Equal(c.Input, input) })
 	if at < 0 {
 		return outcome, err
@@ -77,7 +78,7 @@ func drawWays(t *rapid.T, count int) []string {
 
 func gradeWays(t rapid.TB, suite *Suite, ways []string, options Options) result.Result {
 	options.Limits = runner.DefaultLimits()
-	program := scriptedRunner{programOf(reference.CorrectRules()), suite, ways}
+	program := scriptedRunner{gradertest.ProgramOf(isr.CorrectRules()), suite, ways}
 	r, err := suite.Grade(context.Background(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
 	if err != nil {
 		t.Fatal(err)

@@ -2,7 +2,6 @@ package grader
 
 import (
 	"context"
-	"reflect"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,10 +9,9 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
-	reference "isrgrade/reference/isr"
-	"isrgrade/reference/isr/mistakes"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
@@ -34,11 +32,11 @@ func gradeWith(t *testing.T, options Options, runners ...runner.Runner) result.R
 
 // unfinishedProgram behaves like a starter: it counts the leader's records, but its high watermark
 // stays at 0.
-func unfinishedProgram() *rulesRunner {
-	program := programOf(reference.CorrectRules())
+func unfinishedProgram() *gradertest.Program {
+	program := gradertest.ProgramOf(isr.CorrectRules())
 	highWatermark := regexp.MustCompile(`HW=\d+ ISR=\S+`)
-	program.edit = func(_ int, output string) runner.Outcome {
-		return printed(highWatermark.ReplaceAllString(output, "HW=0 ISR=5,6,7"))
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(highWatermark.ReplaceAllString(output, "HW=0 ISR=5,6,7"))
 	}
 	return program
 }
@@ -103,23 +101,8 @@ func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
 	}
 }
 
-// A certain diagnosis depends on every case, so none may be skipped.
-func TestStageByStageNamesTheSameMistake(t *testing.T) {
-	for _, mistake := range mistakes.All() {
-		if !mistake.Lesson && !tier.Sample(mistake.ID) {
-			continue
-		}
-		graded := gradedWith(t, mistake)
-		whole, staged := graded.plain, graded.staged
-		same := func(a, b result.Claim) bool { return reflect.DeepEqual(a, b) }
-		if !slices.EqualFunc(whole.Mistakes, staged.Mistakes, same) || whole.Score != staged.Score || staged.NotRun > 0 {
-			t.Errorf("%s: named %+v with %d cases left out, want %+v", mistake.ID, staged.Mistakes, staged.NotRun, whole.Mistakes)
-		}
-	}
-}
-
 func TestTwoMistakesThatFailTwoStagesAreStillNamedForCertain(t *testing.T) {
-	result := gradeWith(t, interactiveOptions, programOf(rulesWith(t, "append-sets-leo", "hw-off-by-one")))
+	result := gradeWith(t, interactiveOptions, gradertest.ProgramOf(gradertest.RulesWith(t, "append-sets-leo", "hw-off-by-one")))
 	if len(result.Mistakes) != 2 || !result.Mistakes[0].Certain || result.NotRun > 0 {
 		t.Errorf("named %+v with %d cases left out; want both for certain", result.Mistakes, result.NotRun)
 	}
@@ -127,7 +110,7 @@ func TestTwoMistakesThatFailTwoStagesAreStillNamedForCertain(t *testing.T) {
 
 // endlessRunner always hits the CPU limit. Each of two concurrent runs waits for the other.
 type endlessRunner struct {
-	*rulesRunner
+	*gradertest.Program
 	both *sync.WaitGroup
 	cpu  *[]time.Duration
 	lock *sync.Mutex
@@ -146,7 +129,7 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 	var both sync.WaitGroup
 	both.Add(2)
 	var cpu []time.Duration
-	program := endlessRunner{programOf(reference.CorrectRules()), &both, &cpu, new(sync.Mutex)}
+	program := endlessRunner{gradertest.ProgramOf(isr.CorrectRules()), &both, &cpu, new(sync.Mutex)}
 	r := gradeWith(t, interactiveOptions, program, program)
 	if !slices.Equal(cpu, []time.Duration{5 * time.Second, 5 * time.Second}) {
 		t.Errorf("it was run with %v of CPU time; want twice, with 5s each", cpu)

@@ -10,9 +10,10 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/driver"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
@@ -38,13 +39,13 @@ func (f *fakeServer) Run(ctx context.Context, spec runner.Spec, _ []byte, limits
 }
 
 func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
-	right, wrong := programOf(reference.CorrectRules()), programOf(mistakes.Apply(mistakes.All()[0]))
-	silent := programOf(reference.CorrectRules())
-	silent.edit = func(int, string) runner.Outcome { return runner.Outcome{} }
+	right, wrong := gradertest.ProgramOf(isr.CorrectRules()), gradertest.ProgramOf(mistakes.Apply(mistakes.All()[0]))
+	silent := gradertest.ProgramOf(isr.CorrectRules())
+	silent.Edit = func(int, string) runner.Outcome { return runner.Outcome{} }
 	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	for _, test := range []struct {
 		name        string
-		warm, fresh *rulesRunner
+		warm, fresh *gradertest.Program
 		want        result.Verdict
 		startsOver  bool
 	}{
@@ -66,7 +67,7 @@ func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 }
 
 // warmGrade runs the steps of a grade, with one program in warm runs and another in fresh ones.
-func warmGrade(t *testing.T, suite *Suite, warm, fresh *rulesRunner) (result.Result, int, error) {
+func warmGrade(t *testing.T, suite *Suite, warm, fresh *gradertest.Program) (result.Result, int, error) {
 	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	log := &runLog{}
 	g := suite.Begin(t.Context(), []runner.Runner{loggingRunner{fresh, log}}, program, Options{Limits: runner.DefaultLimits(), Warm: &fakeServer{Runner: warm}})
@@ -80,25 +81,25 @@ func warmGrade(t *testing.T, suite *Suite, warm, fresh *rulesRunner) (result.Res
 }
 
 func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.T) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := NewSuite(theExercise(), []Part{{ID: "a", Weight: 1, Cases: found[:30]}, {ID: "b", Weight: 1, Hidden: true, Cases: found[30:]}})
+	suite, err := NewSuite(gradertest.Exercise(), []Part{{ID: "a", Weight: 1, Cases: found[:30]}, {ID: "b", Weight: 1, Hidden: true, Cases: found[30:]}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	right, wrong := programOf(reference.CorrectRules()), programOf(rulesWith(t, "shrink-at-limit"))
+	right, wrong := gradertest.ProgramOf(isr.CorrectRules()), gradertest.ProgramOf(gradertest.RulesWith(t, "shrink-at-limit"))
 	// The first run is fresh, and two passes and one failure are repeated.
 	wantFresh := map[string]int{"right": 3, "wrong": 4}
-	for name, program := range map[string]*rulesRunner{"right": right, "wrong": wrong} {
+	for name, program := range map[string]*gradertest.Program{"right": right, "wrong": wrong} {
 		if r, fresh, err := warmGrade(t, suite, program, program); err != nil || fresh != wantFresh[name] || (r.Verdict == result.Accepted) != (program == right) {
 			t.Errorf("%s: %s after %d fresh runs, %v", name, r.Verdict, fresh, err)
 		}
 	}
 	for spoiled := range suite.Len() - 1 {
-		warm, runs := programOf(reference.CorrectRules()), 0
-		warm.edit = func(_ int, output string) runner.Outcome {
+		warm, runs := gradertest.ProgramOf(isr.CorrectRules()), 0
+		warm.Edit = func(_ int, output string) runner.Outcome {
 			if runs++; runs == spoiled+1 {
 				output = strings.Replace(output, "LEO=", "LEO=77", 1)
 			}
@@ -111,9 +112,9 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 }
 
 func TestADiagnosisThatWarmRunsMisledIsRepeatedAndKeepsTheScore(t *testing.T) {
-	suite, right := builtInSuite(t), programOf(reference.CorrectRules())
-	warm, runs := programOf(reference.CorrectRules()), 0
-	warm.edit = func(_ int, output string) runner.Outcome {
+	suite, right := builtInSuite(t), gradertest.ProgramOf(isr.CorrectRules())
+	warm, runs := gradertest.ProgramOf(isr.CorrectRules()), 0
+	warm.Edit = func(_ int, output string) runner.Outcome {
 		if runs++; runs >= suite.Len() { // the first case is run fresh
 			output = strings.Replace(output, "LEO=", "LEO=77", 1)
 		}

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"bytes"
@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/runner"
 )
 
@@ -28,7 +30,7 @@ func (r *defaultingRunner) Run(_ context.Context, _ runner.Spec, input []byte, _
 	if !bytes.Contains(input, []byte("MIN_ISR")) {
 		trace.Config.Numbers[1] = r.minISR
 	}
-	return printed(strings.Join(slices.Concat(trace.Expected()...), "\n")), nil
+	return gradertest.Printed(strings.Join(slices.Concat(trace.Expected()...), "\n")), nil
 }
 
 func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
@@ -41,8 +43,8 @@ func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	public := Part{ID: "public", Public: true, Cases: []cases.Case{{Name: "bare", Trace: trace.WithReplies()}}}
-	suite, err := NewSuite(exercise, append(StageParts(&exercise.Track, builtIn), public))
+	public := grader.Part{ID: "public", Public: true, Cases: []cases.Case{{Name: "bare", Trace: trace.WithReplies()}}}
+	suite, err := newSuite(exercise, append(grader.StageParts(&exercise.Track, builtIn), public))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,19 +1,20 @@
-package grader
+package explain_test
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/internal/tier"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 )
 
 // staticField returns a fault that shares one field among all followers, like a static variable.
-func staticField(field func(*reference.Replica) *int64) func(*reference.Rules) {
-	return func(r *reference.Rules) {
+func staticField(field func(*isr.Replica) *int64) func(*isr.Rules) {
+	return func(r *isr.Rules) {
 		remember := r.Remember
-		r.Remember = func(s *reference.State, i int, t, offset int64) {
+		r.Remember = func(s *isr.State, i int, t, offset int64) {
 			remember(s, i, t, offset)
 			for k := range s.Replicas[1:] {
 				*field(&s.Replicas[1+k]) = *field(&s.Replicas[i])
@@ -23,9 +24,9 @@ func staticField(field func(*reference.Replica) *int64) func(*reference.Rules) {
 }
 
 // minimumOver returns a fault that computes the HW from a subset of the followers.
-func minimumOver(part func(followers []reference.Replica) []reference.Replica) func(*reference.Rules) {
-	return func(r *reference.Rules) {
-		r.HighWatermark = func(_ *reference.Config, s *reference.State, _ int64) int64 {
+func minimumOver(part func(followers []isr.Replica) []isr.Replica) func(*isr.Rules) {
+	return func(r *isr.Rules) {
+		r.HighWatermark = func(_ *isr.Config, s *isr.State, _ int64) int64 {
 			lowest := s.LeaderLEO()
 			if len(s.Replicas) == 1 {
 				return lowest
@@ -40,19 +41,19 @@ func minimumOver(part func(followers []reference.Replica) []reference.Replica) f
 	}
 }
 
-func checksOnlyTheLast(r *reference.Rules) {
+func checksOnlyTheLast(r *isr.Rules) {
 	leaves := r.Leaves
-	r.Leaves = func(c *reference.Config, s *reference.State, i int, t int64) bool {
+	r.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return i == len(s.Replicas)-1 && leaves(c, s, i, t)
 	}
 }
 
 // printsALocalHW makes STATUS compute the HW for its reply without storing it.
-func printsALocalHW(r *reference.Rules) {
-	r.Steps.Status = []reference.Action{reference.ShrinkISR, reference.Print}
-	var state *reference.State
+func printsALocalHW(r *isr.Rules) {
+	r.Steps.Status = []isr.Action{isr.ShrinkISR, isr.Print}
+	var state *isr.State
 	leaves, smallest := r.Leaves, r.HighWatermark
-	r.Leaves = func(c *reference.Config, s *reference.State, i int, t int64) bool {
+	r.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		state = s
 		return leaves(c, s, i, t)
 	}
@@ -61,19 +62,19 @@ func printsALocalHW(r *reference.Rules) {
 
 // The faults are written by hand, independently of the edits that the diagnosis tries.
 func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
-	losesHW := func(r *reference.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
+	losesHW := func(r *isr.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
 	for _, test := range []struct {
 		want   string
 		names  []string
-		change func(*reference.Rules)
+		change func(*isr.Rules)
 	}{
-		{"shared one LEO", nil, staticField(func(f *reference.Replica) *int64 { return &f.LEO })},
-		{"shared one lastCaughtUpTime", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastCaughtUpTime })},
-		{"shared one lastFetchTime", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastFetchTime })},
-		{"shared one lastFetchLeaderLEO", nil, staticField(func(f *reference.Replica) *int64 { return &f.LastFetchLeaderLEO })},
+		{"shared one LEO", nil, staticField(func(f *isr.Replica) *int64 { return &f.LEO })},
+		{"shared one lastCaughtUpTime", nil, staticField(func(f *isr.Replica) *int64 { return &f.LastCaughtUpTime })},
+		{"shared one lastFetchTime", nil, staticField(func(f *isr.Replica) *int64 { return &f.LastFetchTime })},
+		{"shared one lastFetchLeaderLEO", nil, staticField(func(f *isr.Replica) *int64 { return &f.LastFetchLeaderLEO })},
 		{"it never raised the HW", nil, losesHW},
-		{"HW looked only at the first follower in REPLICAS", nil, minimumOver(func(f []reference.Replica) []reference.Replica { return f[:1] })},
-		{"HW left out the last follower in REPLICAS", []string{"no-second-branch"}, minimumOver(func(f []reference.Replica) []reference.Replica { return f[:len(f)-1] })},
+		{"HW looked only at the first follower in REPLICAS", nil, minimumOver(func(f []isr.Replica) []isr.Replica { return f[:1] })},
+		{"HW left out the last follower in REPLICAS", []string{"no-second-branch"}, minimumOver(func(f []isr.Replica) []isr.Replica { return f[:len(f)-1] })},
 		{"late followers looked only at the last follower in REPLICAS", nil, checksOnlyTheLast},
 		{"printed the raised HW but did not keep it", nil, printsALocalHW},
 	} {
@@ -81,9 +82,9 @@ func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 			continue
 		}
 		t.Run(test.want, func(t *testing.T) {
-			rules := rulesWith(t, test.names...)
+			rules := gradertest.RulesWith(t, test.names...)
 			test.change(&rules)
-			result := gradeProgram(t, builtInSuite(t), programOf(rules))
+			result := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 			if len(result.Behavior) != 1 || !strings.Contains(result.Behavior[0].Does, test.want) || result.Behavior[0].Counterexample == nil ||
 				!slices.Equal(ids(result), test.names) || slices.Contains(result.NotBegun, "2-fetch") != (result.Behavior[0].NotBegun == "2-fetch") || result.Remaining != nil {
 				t.Errorf("named %q, not begun %q, residual %+v, behaviors:\n%s", ids(result), result.NotBegun, result.Remaining, behaviorTexts(result))

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"math/rand/v2"
@@ -8,11 +8,12 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 )
 
 // behaviorTexts joins the texts of all behaviors in a result.
@@ -29,31 +30,31 @@ func behaviorTexts(r result.Result) string {
 
 // The faults are written by hand, independently of the edits that the diagnosis tries.
 func TestAFaultWithoutANameIsDescribed(t *testing.T) {
-	storesOffset := func(r *reference.Rules) {
-		r.Remember = func(s *reference.State, i int, t, offset int64) {
+	storesOffset := func(r *isr.Rules) {
+		r.Remember = func(s *isr.State, i int, t, offset int64) {
 			s.Replicas[i].LastFetchLeaderLEO, s.Replicas[i].LastFetchTime = offset, t
 		}
 	}
-	joinsAtHWOnly := func(r *reference.Rules) {
-		r.Joins = func(_ *reference.Config, s *reference.State, i int, _ int64) bool { return s.Replicas[i].LEO == s.HW }
+	joinsAtHWOnly := func(r *isr.Rules) {
+		r.Joins = func(_ *isr.Config, s *isr.State, i int, _ int64) bool { return s.Replicas[i].LEO == s.HW }
 	}
 	for why, test := range map[string]struct {
 		names, want []string
-		change      func(*reference.Rules)
+		change      func(*isr.Rules)
 	}{
 		"one edit":         {nil, []string{"last-fetch: after a FETCH it stored the fetch offset in lastFetchLeaderLEO"}, storesOffset},
 		"beside a mistake": {[]string{"min-isr-strict"}, []string{"join: ", "== the HW"}, joinsAtHWOnly},
-		"two edits":        {nil, []string{"last-fetch: ", "join: "}, func(r *reference.Rules) { storesOffset(r); joinsAtHWOnly(r) }},
+		"two edits":        {nil, []string{"last-fetch: ", "join: "}, func(r *isr.Rules) { storesOffset(r); joinsAtHWOnly(r) }},
 		"the effect before its causes": {nil, []string{"caught-up: it always took the second branch", "\nlast-fetch: after a FETCH it did not change lastFetchLeaderLEO"},
-			func(r *reference.Rules) {
-				r.Remember = func(s *reference.State, i int, t, _ int64) { s.Replicas[i].LastFetchTime = t }
+			func(r *isr.Rules) {
+				r.Remember = func(s *isr.State, i int, t, _ int64) { s.Replicas[i].LastFetchTime = t }
 			}},
-		"a copy is changed": {nil, []string{"fetch: ", "copy"}, func(r *reference.Rules) { r.Steps.Fetch = []reference.Action{reference.RaiseHW} }},
+		"a copy is changed": {nil, []string{"fetch: ", "copy"}, func(r *isr.Rules) { r.Steps.Fetch = []isr.Action{isr.RaiseHW} }},
 	} {
 		t.Run(why, func(t *testing.T) {
-			rules := rulesWith(t, test.names...)
+			rules := gradertest.RulesWith(t, test.names...)
 			test.change(&rules)
-			result := gradeProgram(t, builtInSuite(t), programOf(rules))
+			result := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 			missing := slices.ContainsFunc(test.want, func(words string) bool { return !strings.Contains(behaviorTexts(result), words) })
 			if missing || !slices.Equal(ids(result), test.names) || result.Remaining != nil {
 				t.Errorf("named %q, residual %+v, behaviors:\n%s\nwant %q and %q", ids(result), result.Remaining, behaviorTexts(result), test.names, test.want)
@@ -64,18 +65,18 @@ func TestAFaultWithoutANameIsDescribed(t *testing.T) {
 
 // No edit doubles LAG_MAX, although a constant limit fits some cases.
 func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), programOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax })))
+	result := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax })))
 	if len(result.Behavior) > 0 || result.Remaining == nil {
 		t.Errorf("behaviors %q, residual %+v; want only a residual", behaviorTexts(result), result.Remaining)
 	}
 }
 
 // randomEdits draws one or two edits.
-func randomEdits(random *rand.Rand, suite *Suite) (mutations []frame.Mutation) {
-	var all []frame.Mutation
+func randomEdits(random *rand.Rand, suite *testSuite) (mutations []reference.Mutation) {
+	var all []reference.Mutation
 	for entry, e := range suite.engine().Entries {
 		for variant := 0; e.Edit && variant < e.Ways; variant++ {
-			all = append(all, frame.Mutation{Entry: entry, Variant: variant})
+			all = append(all, reference.Mutation{Entry: entry, Variant: variant})
 		}
 	}
 	for range 1 + random.IntN(2) {
@@ -86,7 +87,7 @@ func randomEdits(random *rand.Rand, suite *Suite) (mutations []frame.Mutation) {
 
 // checkMinimal checks that a counterexample fails and, if it is 1-minimal, that it passes when any
 // one command is removed.
-func checkMinimal(t *testing.T, suite *Suite, mutations []frame.Mutation, example *result.Counterexample) {
+func checkMinimal(t *testing.T, suite *testSuite, mutations []reference.Mutation, example *result.Counterexample) {
 	t.Helper()
 	trace, err := suite.exercise.Parse("counterexample", []byte(example.Trace))
 	if err != nil {

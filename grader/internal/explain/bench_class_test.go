@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"math/rand/v2"
@@ -7,7 +7,9 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"isrgrade/grader"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/gradertest"
 )
 
 // classSize is how many submissions BenchmarkClassOverhead has.
@@ -17,21 +19,22 @@ const classSize = 1000
 // batch, it shares one suite among GOMAXPROCS goroutines. A third of the simulated programs are
 // correct; the others have one to three random mistakes.
 func BenchmarkClassOverhead(b *testing.B) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		b.Fatal(err)
 	}
 	for b.Loop() {
-		suite, err := NewSuite(theExercise(), StageParts(&theExercise().Track, found))
+		suite, err := grader.NewSuite(gradertest.Exercise(), grader.StageParts(&gradertest.Exercise().Track, found))
 		if err != nil {
 			b.Fatal(err)
 		}
-		gradeClass(b, suite, classOf(suite))
+		shared := &testSuite{Suite: suite, exercise: gradertest.Exercise()}
+		gradeClass(b, shared, classOf(shared))
 	}
 	b.ReportMetric(b.Elapsed().Seconds()*1000/float64(b.N*classSize), "ms/submission")
 }
 
-func classOf(suite *Suite) []diagnosis.Hypothesis {
+func classOf(suite *testSuite) []diagnosis.Hypothesis {
 	random := rand.New(rand.NewPCG(1, 7))
 	class := make([]diagnosis.Hypothesis, classSize)
 	for i := range class {
@@ -42,7 +45,7 @@ func classOf(suite *Suite) []diagnosis.Hypothesis {
 	return class
 }
 
-func gradeClass(b *testing.B, suite *Suite, class []diagnosis.Hypothesis) {
+func gradeClass(b *testing.B, suite *testSuite, class []diagnosis.Hypothesis) {
 	var group errgroup.Group
 	group.SetLimit(runtime.GOMAXPROCS(0))
 	for _, hypothesis := range class {

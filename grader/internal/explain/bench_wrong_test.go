@@ -1,22 +1,25 @@
-package grader
+package explain_test
 
 import (
+	"isrgrade/grader"
+	"isrgrade/grader/internal/gradertest"
+
 	"testing"
 )
 
 // BenchmarkDiagnosisOverhead measures the cost of grading a wrong program, excluding process runs.
 // Like a single check, it builds a new suite each time.
 func BenchmarkDiagnosisOverhead(b *testing.B) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		b.Fatal(err)
 	}
-	rules := rulesWith(b, "no-second-branch")
+	rules := gradertest.RulesWith(b, "no-second-branch")
 	for b.Loop() {
-		suite, err := NewSuite(theExercise(), StageParts(&theExercise().Track, found))
+		suite, err := grader.NewSuite(gradertest.Exercise(), grader.StageParts(&gradertest.Exercise().Track, found))
 		if err != nil {
 			b.Fatal(err)
 		}
-		gradeProgram(b, suite, programOf(rules))
+		gradeProgram(b, &testSuite{Suite: suite}, gradertest.ProgramOf(rules))
 	}
 }

@@ -1,9 +1,11 @@
-package grader
+package explain_test
 
 import (
 	"testing"
 	"time"
 
+	"isrgrade/grader"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
@@ -18,9 +20,9 @@ func TestResultReportsDiagnosisDeadline(t *testing.T) {
 		"enough of it":   {time.Hour, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			program := programOf(mistakes.Apply(mistakes.All()[0]))
-			options := Options{Limits: runner.DefaultLimits(), ExperimentTime: test.budget}
-			result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
+			program := gradertest.ProgramOf(mistakes.Apply(mistakes.All()[0]))
+			options := grader.Options{Limits: runner.DefaultLimits(), ExperimentTime: test.budget}
+			result, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: "test"}, options, nil)
 			if err != nil {
 				t.Fatal(err)
 			}

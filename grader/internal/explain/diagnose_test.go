@@ -1,14 +1,18 @@
-package grader
+package explain_test
 
 import (
+	"reflect"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 
+	"isrgrade/grader"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
-	frame "isrgrade/reference"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
@@ -48,21 +52,22 @@ func gradedWith(t *testing.T, mistake mistakes.Mistake) gradings {
 	if known, found := gradingsCache.Load(mistake.ID); found {
 		return known.(gradings)
 	}
-	suite, program := builtInSuite(t), programOf(mistakes.Apply(mistake))
-	model := simulatedProgram(suite, frame.Mutation{Entry: suite.exercise.Find(mistake.ID)})
-	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, interactiveOptions, program)}
+	suite, program := builtInSuite(t), gradertest.ProgramOf(mistakes.Apply(mistake))
+	model := simulatedProgram(suite, reference.Mutation{Entry: suite.exercise.Find(mistake.ID)})
+	byStage := grader.Options{Limits: runner.DefaultLimits(), StageByStage: true, MostTimeouts: 2}
+	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, suite, program, byStage)}
 	gradingsCache.Store(mistake.ID, graded)
 	return graded
 }
 
 func TestALikelyMistakeIsNamedAsLikelyWhenSomethingElseGoesWrongToo(t *testing.T) {
 	mistake, _ := mistakes.ByID("early-rejoin")
-	program := programOf(mistakes.Apply(mistake))
-	program.edit = func(_ int, output string) runner.Outcome {
+	program := gradertest.ProgramOf(mistakes.Apply(mistake))
+	program.Edit = func(_ int, output string) runner.Outcome {
 		if strings.Count(output, "\n") > 3 {
 			return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stdout: []byte(output)}
 		}
-		return printed(output)
+		return gradertest.Printed(output)
 	}
 	result := gradeProgram(t, builtInSuite(t), program)
 	if len(result.Mistakes) == 0 || result.Mistakes[0].ID != "early-rejoin" || result.Mistakes[0].Certain {
@@ -72,9 +77,9 @@ func TestALikelyMistakeIsNamedAsLikelyWhenSomethingElseGoesWrongToo(t *testing.T
 
 func TestDebugPrintsDoNotHideAMistake(t *testing.T) {
 	mistake, _ := mistakes.ByID("shrink-at-limit")
-	program := programOf(mistakes.Apply(mistake))
-	program.edit = func(_ int, output string) runner.Outcome {
-		return printed("reading the header\n" + output)
+	program := gradertest.ProgramOf(mistakes.Apply(mistake))
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed("reading the header\n" + output)
 	}
 	result := gradeProgram(t, builtInSuite(t), program)
 	if len(result.Mistakes) == 0 || result.Mistakes[0].ID != "shrink-at-limit" || !result.Mistakes[0].Certain {
@@ -83,8 +88,8 @@ func TestDebugPrintsDoNotHideAMistake(t *testing.T) {
 }
 
 func TestARightProgramWithDebugPrintsMakesNoMistake(t *testing.T) {
-	program := programOf(reference.CorrectRules())
-	program.edit = func(_ int, output string) runner.Outcome { return printed("ready\n" + output) }
+	program := gradertest.ProgramOf(isr.CorrectRules())
+	program.Edit = func(_ int, output string) runner.Outcome { return gradertest.Printed("ready\n" + output) }
 	r := gradeProgram(t, builtInSuite(t), program)
 	if r.Verdict != result.WrongAnswer || len(r.Mistakes) > 0 {
 		t.Errorf("verdict %s, named %+v; want wrong_answer and none", r.Verdict, r.Mistakes)
@@ -93,9 +98,9 @@ func TestARightProgramWithDebugPrintsMakesNoMistake(t *testing.T) {
 
 // A starter that ignores FETCH and never shrinks the ISR has missing stages, not mistakes.
 func TestEmptyProgramHasNoNamedMistake(t *testing.T) {
-	rules := rulesWith(t, "never-shrinks", "min-isr-ignored")
-	rules.HighWatermark = func(*reference.Config, *reference.State, int64) int64 { return 0 }
-	result := gradeProgram(t, builtInSuite(t), programOf(rules))
+	rules := gradertest.RulesWith(t, "never-shrinks", "min-isr-ignored")
+	rules.HighWatermark = func(*isr.Config, *isr.State, int64) int64 { return 0 }
+	result := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 	if len(result.Mistakes) > 0 || len(result.NotBegun) == 0 || result.NotBegun[0] != "2-fetch" {
 		t.Errorf("named %+v, not begun %v; want no name and 2-fetch not begun", result.Mistakes, result.NotBegun)
 	}
@@ -104,16 +109,31 @@ func TestEmptyProgramHasNoNamedMistake(t *testing.T) {
 // Output that a crash cut off is evidence neither for nor against a mistake.
 func TestTruncatedRunDoesNotRefuteAMistake(t *testing.T) {
 	mistake, _ := mistakes.ByID("early-rejoin")
-	program := programOf(mistakes.Apply(mistake))
-	program.edit = func(_ int, output string) runner.Outcome {
+	program := gradertest.ProgramOf(mistakes.Apply(mistake))
+	program.Edit = func(_ int, output string) runner.Outcome {
 		lines := strings.SplitAfter(output, "\n")
 		if len(lines) < 5 {
-			return printed(output)
+			return gradertest.Printed(output)
 		}
 		return runner.Outcome{Ending: runner.Signaled, Signal: "SIGSEGV", Stdout: []byte(strings.Join(lines[:3], ""))}
 	}
 	result := gradeProgram(t, builtInSuite(t), program)
 	if len(result.Mistakes) != 1 || result.Mistakes[0].ID != "early-rejoin" || result.Mistakes[0].Certain {
 		t.Errorf("named %+v, want early-rejoin alone, likely", result.Mistakes)
+	}
+}
+
+// A certain diagnosis depends on every case, so none may be skipped.
+func TestStageByStageNamesTheSameMistake(t *testing.T) {
+	for _, mistake := range mistakes.All() {
+		if !mistake.Lesson && !tier.Sample(mistake.ID) {
+			continue
+		}
+		graded := gradedWith(t, mistake)
+		whole, staged := graded.plain, graded.staged
+		same := func(a, b result.Claim) bool { return reflect.DeepEqual(a, b) }
+		if !slices.EqualFunc(whole.Mistakes, staged.Mistakes, same) || whole.Score != staged.Score || staged.NotRun > 0 {
+			t.Errorf("%s: named %+v with %d cases left out, want %+v", mistake.ID, staged.Mistakes, staged.NotRun, whole.Mistakes)
+		}
 	}
 }

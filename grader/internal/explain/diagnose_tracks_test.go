@@ -1,8 +1,9 @@
-package grader
+package explain_test
 
 import (
 	"testing"
 
+	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
@@ -12,7 +13,7 @@ import (
 // Each track's package under cases tests that no shortest trace is longer than the one in the
 // track's documentation.
 func TestEveryMistakeOfEveryTrackIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		for entry, metadata := range suite.exercise.Catalogue {
 			if metadata.Lesson || tier.Sample(metadata.ID) {
 				t.Run(metadata.ID, func(t *testing.T) { checkNamedWithCertainty(t, suite, entry) })
@@ -21,7 +22,7 @@ func TestEveryMistakeOfEveryTrackIsNamedWithCertaintyAndShownByAShortestTrace(t 
 	})
 }
 
-func checkNamedWithCertainty(t *testing.T, suite *Suite, entry int) {
+func checkNamedWithCertainty(t *testing.T, suite *testSuite, entry int) {
 	t.Helper()
 	want := suite.exercise.Catalogue[entry].ID
 	r := gradeSimulated(t, suite, entry)
@@ -31,7 +32,7 @@ func checkNamedWithCertainty(t *testing.T, suite *Suite, entry int) {
 	if claim := r.Mistakes[0]; claim.Explains != claim.Of || claim.Of == 0 {
 		t.Errorf("explains %d of %d failed cases, want all", claim.Explains, claim.Of)
 	}
-	stored, err := ShortestTrace(t.Context(), suite.exercise, reference.Mutation{Entry: entry})
+	stored, err := grader.ShortestTrace(t.Context(), suite.exercise, reference.Mutation{Entry: entry})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -43,7 +44,7 @@ func checkNamedWithCertainty(t *testing.T, suite *Suite, entry int) {
 
 // gradeSimulated grades a simulated program with one mistake. Results for the lesson's mistakes are
 // shared with other tests.
-func gradeSimulated(t *testing.T, suite *Suite, entry int) result.Result {
+func gradeSimulated(t *testing.T, suite *testSuite, entry int) result.Result {
 	t.Helper()
 	if mistake, found := mistakes.ByID(suite.exercise.Catalogue[entry].ID); found && suite == builtInSuite(t) {
 		return gradedWith(t, mistake).simulated

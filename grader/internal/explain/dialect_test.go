@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"context"
@@ -7,6 +7,8 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/grader"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
@@ -26,13 +28,13 @@ func (r *courseRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ run
 	if err != nil {
 		return runner.Outcome{}, err
 	}
-	handout := theExercise()
+	handout := gradertest.Exercise()
 	mutations, err := handout.ParseMutations(r.ids...)
 	lines := slices.Concat(trace.RepliesOf(handout.NewPlayer(mutations...))...)
-	return printed(strings.Join(lines, "\n")), err
+	return gradertest.Printed(strings.Join(lines, "\n")), err
 }
 
-func courseSuite(t *testing.T) *Suite {
+func courseSuite(t *testing.T) *testSuite {
 	t.Helper()
 	exercise, _ := tracks.Find("isr")
 	var err error
@@ -43,7 +45,7 @@ func courseSuite(t *testing.T) *Suite {
 	if err != nil {
 		t.Fatal(err)
 	}
-	suite, err := NewSuite(&exercise, StageParts(&exercise.Track, found))
+	suite, err := newSuite(&exercise, grader.StageParts(&exercise.Track, found))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,8 +54,8 @@ func courseSuite(t *testing.T) *Suite {
 
 // isObservable reports whether removing id from the mistakes in all changes the output on some
 // case. One mistake can mask another.
-func isObservable(suite *Suite, id string, all []string) bool {
-	handout := theExercise()
+func isObservable(suite *testSuite, id string, all []string) bool {
+	handout := gradertest.Exercise()
 	with, _ := handout.ParseMutations(all...)
 	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(other string) bool { return other == id })...)
 	return slices.ContainsFunc(suite.cases, func(c trial.Case) bool {
@@ -63,10 +65,10 @@ func isObservable(suite *Suite, id string, all []string) bool {
 
 // gradeInCourse checks that a program with an unspecified behavior (choice) and some mistakes is
 // diagnosed with exactly those mistakes.
-func gradeInCourse(t *testing.T, suite *Suite, choice string, mistakes ...string) {
+func gradeInCourse(t *testing.T, suite *testSuite, choice string, mistakes ...string) {
 	t.Helper()
 	program := &courseRunner{faults.Runner{Exercise: suite.exercise}, slices.Concat(mistakes, strings.Fields(choice))}
-	result, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{}, Options{}, nil)
+	result, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{}, grader.Options{}, nil)
 	var named []string
 	for _, claim := range result.Mistakes {
 		named = append(named, claim.ID)

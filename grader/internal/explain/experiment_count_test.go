@@ -1,8 +1,9 @@
-package grader
+package explain_test
 
 import (
 	"testing"
 
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -13,9 +14,9 @@ const maxExtraRuns = 14
 func TestOneMistakeNeedsFewExperiments(t *testing.T) {
 	suite := builtInSuite(t)
 	for _, mistake := range mistakes.All()[:10] {
-		program := programOf(mistakes.Apply(mistake))
+		program := gradertest.ProgramOf(mistakes.Apply(mistake))
 		result := gradeProgram(t, suite, program)
-		further := *program.calls - len(suite.cases) - len(suite.analyzed.Probes)
+		further := *program.Calls - len(suite.cases) - len(suite.analyzed.Probes)
 		if len(result.Mistakes) != 1 || !result.Mistakes[0].Certain || further > maxExtraRuns {
 			t.Errorf("%s: claims %+v after %d further runs, want it certain after at most %d", mistake.ID, result.Mistakes, further, maxExtraRuns)
 		}

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"context"
@@ -8,21 +8,23 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )
 
-func hypothesisOfIDs(suite *Suite, ids ...string) (hypothesis diagnosis.Hypothesis) {
+func hypothesisOfIDs(suite *testSuite, ids ...string) (hypothesis diagnosis.Hypothesis) {
 	for _, id := range ids {
 		hypothesis = hypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(id)})
 	}
 	return hypothesis
 }
 
-func traceOf(t *testing.T, suite *Suite, example *result.Counterexample) *cases.Trace {
+func traceOf(t *testing.T, suite *testSuite, example *result.Counterexample) *cases.Trace {
 	t.Helper()
 	if example == nil {
 		t.Fatal("there is no trace")
@@ -36,7 +38,7 @@ func traceOf(t *testing.T, suite *Suite, example *result.Counterexample) *cases.
 
 // actsAlone reports whether the program of a hypothesis prints the same wrong output as one of its mistakes,
 // and prints the right output without that mistake.
-func actsAlone(suite *Suite, hypothesis diagnosis.Hypothesis, mutation diagnosis.Mutation, trace *cases.Trace) bool {
+func actsAlone(suite *testSuite, hypothesis diagnosis.Hypothesis, mutation diagnosis.Mutation, trace *cases.Trace) bool {
 	engine, alone := suite.engine(), diagnosis.Hypothesis{mutation}
 	return engine.Shows(alone, trace) && !engine.Shows(hypothesis.Except(alone), trace) && slices.Equal(engine.Lines(hypothesis, trace), engine.Lines(alone, trace))
 }
@@ -44,7 +46,7 @@ func actsAlone(suite *Suite, hypothesis diagnosis.Hypothesis, mutation diagnosis
 func TestEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, tier.Rounds(2, 6)) }
 
 func checkShown(t *testing.T, programs int) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		random := rand.New(rand.NewPCG(4, 5))
 		for range programs {
 			hypothesis := randomHypothesis(random, suite, 2)
@@ -94,7 +96,7 @@ func (r stderrRunner) Run(ctx context.Context, spec runner.Spec, input []byte, l
 }
 
 func TestATraceHasTheLastTenLinesOfStandardError(t *testing.T) {
-	result := gradeProgram(t, builtInSuite(t), stderrRunner{programOf(rulesWith(t, "shrink-at-limit"))})
+	result := gradeProgram(t, builtInSuite(t), stderrRunner{gradertest.ProgramOf(gradertest.RulesWith(t, "shrink-at-limit"))})
 	if got := strings.Join(result.Mistakes[0].Counterexample.Stderr, ""); got != "cdefghijkl" {
 		t.Errorf("standard error is %q", got)
 	}
@@ -102,7 +104,7 @@ func TestATraceHasTheLastTenLinesOfStandardError(t *testing.T) {
 
 // The stored trace needs two brokers, because the search for it did not try fewer.
 func TestAnExampleThatCanBeShortenedIsNotCalledShortest(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		if suite.exercise.ID != "failover" {
 			return
 		}
@@ -136,7 +138,7 @@ func TestABehaviorHasATraceWithoutTheNamedMistake(t *testing.T) {
 
 // The broker ids of the hidden cases occur nowhere else.
 func TestExamplesNeverDeriveFromHiddenCases(t *testing.T) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,15 +148,15 @@ func TestExamplesNeverDeriveFromHiddenCases(t *testing.T) {
 		}
 		c.Trace.Steps = cases.NewTrace(c.Trace.Model, c.Trace.Config, c.Trace.Commands()).Steps
 	}
-	parts := StageParts(&theExercise().Track, found)
+	parts := grader.StageParts(&gradertest.Exercise().Track, found)
 	for i := range parts {
 		parts[i].Hidden = true
 	}
-	suite, err := NewSuite(theExercise(), parts)
+	suite, err := newSuite(gradertest.Exercise(), parts)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, program := range [][]string{{"no-second-branch", "min-isr-strict"}, theExercise().Starter} {
+	for _, program := range [][]string{{"no-second-branch", "min-isr-strict"}, gradertest.Exercise().Starter} {
 		mutations := hypothesisOfIDs(suite, program...).Mutations()
 		r := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
 		for _, example := range result.Conceal(r, result.ShowHint).Examples() {

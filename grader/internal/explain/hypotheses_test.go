@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"math/rand/v2"
@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
@@ -15,25 +16,25 @@ import (
 )
 
 // unseen returns thousands of isr traces that the diagnosis does not use.
-var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(theExercise()) })
+var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(gradertest.Exercise()) })
 
 // sameOutput reports whether two hypotheses produce the same output on the unseen traces.
 func sameOutput(a, b diagnosis.Hypothesis) bool {
-	return !faults.Differ(theExercise().NewPlayer(a.Mutations()...), theExercise().NewPlayer(b.Mutations()...), unseen())
+	return !faults.Differ(gradertest.Exercise().NewPlayer(a.Mutations()...), gradertest.Exercise().NewPlayer(b.Mutations()...), unseen())
 }
 
 // gradeHypothesis grades the program of a hypothesis.
-func gradeHypothesis(t testing.TB, suite *Suite, hypothesis diagnosis.Hypothesis) result.Result {
+func gradeHypothesis(t testing.TB, suite *testSuite, hypothesis diagnosis.Hypothesis) result.Result {
 	t.Helper()
 	return gradeProgram(t, suite, simulatedProgram(suite, hypothesis.Mutations()...))
 }
 
-func simulatedProgram(suite *Suite, mutations ...reference.Mutation) faults.Runner {
+func simulatedProgram(suite *testSuite, mutations ...reference.Mutation) faults.Runner {
 	return faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mutations...)}
 }
 
 // randomHypothesis draws size compatible mistakes.
-func randomHypothesis(random *rand.Rand, suite *Suite, size int) (hypothesis diagnosis.Hypothesis) {
+func randomHypothesis(random *rand.Rand, suite *testSuite, size int) (hypothesis diagnosis.Hypothesis) {
 	for _, mutation := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
 		hypothesis = append(hypothesis, diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 	}
@@ -64,7 +65,7 @@ func TestEvalEveryUnknownFaultShowsSomewhere(t *testing.T) {
 		"a fetch below the leader's LEO counts only if it makes progress",
 		"STATUS lets followers rejoin before it shrinks the ISR",
 	}}
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		traces := faults.Unseen(suite.exercise)
 		for _, fault := range faults.Of(suite.exercise) {
 			shows := faults.Differ(fault.Simulator(), suite.exercise.NewPlayer(), traces)

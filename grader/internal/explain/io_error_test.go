@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"reflect"
@@ -7,16 +7,20 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
 // replacing returns a program with the rules whose output is rewritten by a regular expression.
-func replacing(rules reference.Rules, pattern, with string) *rulesRunner {
-	program, matches := programOf(rules), regexp.MustCompile(pattern)
-	program.edit = func(_ int, output string) runner.Outcome { return printed(matches.ReplaceAllString(output, with)) }
+func replacing(rules isr.Rules, pattern, with string) *gradertest.Program {
+	program, matches := gradertest.ProgramOf(rules), regexp.MustCompile(pattern)
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(matches.ReplaceAllString(output, with))
+	}
 	return program
 }
 
@@ -35,9 +39,9 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 		{`(?m)^t=`, "t=1 HW=None LEO=3\nt=", hints.DebugPrint, "Its other lines are right"},
 		{`\n`, "\n\n", hints.DebugPrint, "an empty line"},
 	} {
-		options := Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
-		program := replacing(reference.CorrectRules(), test.pattern, test.with)
-		result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, Program{}, options, nil)
+		options := grader.Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
+		program := replacing(isr.CorrectRules(), test.pattern, test.with)
+		result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, grader.Program{}, options, nil)
 		if fault := result.IOError; err != nil || fault == nil || fault.ID != test.id || fault.Title == "" ||
 			!strings.Contains(fault.Hint, test.text) || !slices.Equal(result.Hints, []string{fault.Hint}) {
 			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q", test.with, fault, result.Hints, err, test.id, test.text)
@@ -47,10 +51,10 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 
 func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
 	for _, ids := range [][]string{nil, {"shrink-at-limit"}} {
-		rules := rulesWith(t, ids...)
-		options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
-		plain := gradeProgram(t, builtInSuite(t), programOf(rules))
-		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, Program{}, options, nil)
+		rules := gradertest.RulesWith(t, ids...)
+		options := grader.Options{Limits: runner.DefaultLimits(), StageByStage: true}
+		plain := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
+		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, grader.Program{}, options, nil)
 		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
 			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, noisy.IOError, err)
 		}

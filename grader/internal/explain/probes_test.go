@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"fmt"
@@ -13,7 +13,7 @@ import (
 const maxProbes = 12
 
 func TestProbesAreWellFormedAndFew(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		probes := suite.analyzed.Probes
 		if len(probes) == 0 || len(probes) > maxProbes {
 			t.Errorf("%d probes, want 1 to %d: each is an extra run of every failed program", len(probes), maxProbes)
@@ -23,7 +23,7 @@ func TestProbesAreWellFormedAndFew(t *testing.T) {
 
 // When a single stage is checked, the diagnosis has only that stage's few cases and the probes.
 func TestEveryMistakeShowsInAProbe(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		engine := suite.engine()
 		for entry := range engine.Entries {
 			if e := engine.Entries[entry]; e.Unlisted || e.Spelling {
@@ -37,7 +37,7 @@ func TestEveryMistakeShowsInAProbe(t *testing.T) {
 }
 
 func TestCasesAndProbesDistinguishAllMistakes(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		engine := suite.engine()
 		idsByOutput := map[string][]string{} // ids of mistakes, keyed by their output
 		for entry := range engine.Entries {

@@ -1,10 +1,11 @@
-package grader
+package explain_test
 
 import (
 	"slices"
 	"testing"
 
 	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
 )
@@ -105,7 +106,7 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 // gradeFault grades a program of the track isr with the fault of this name and some mistakes.
 func gradeFault(t *testing.T, name string, mistakes ...variantOf) result.Result {
 	t.Helper()
-	suite, all := builtInSuite(t), faults.Of(theExercise())
+	suite, all := builtInSuite(t), faults.Of(gradertest.Exercise())
 	fault := all[slices.IndexFunc(all, func(f faults.Fault) bool { return f.Name == name })]
 	simulator := fault.Simulator(hypothesisOfVariants(t, suite.engine(), mistakes).Mutations()...)
 	return gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: simulator})

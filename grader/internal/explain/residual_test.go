@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"regexp"
@@ -6,17 +6,18 @@ import (
 	"strconv"
 	"testing"
 
-	reference "isrgrade/reference/isr"
+	"isrgrade/grader/internal/gradertest"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
 // withLagLimit returns rules with the given mistakes and one fault outside the catalogue: followers
 // are removed by limit(LAG_MAX) instead of LAG_MAX.
-func withLagLimit(t *testing.T, limit func(lagMax int64) int64, ids ...string) reference.Rules {
+func withLagLimit(t *testing.T, limit func(lagMax int64) int64, ids ...string) isr.Rules {
 	t.Helper()
-	rules := rulesWith(t, ids...)
+	rules := gradertest.RulesWith(t, ids...)
 	leaves := rules.Leaves
-	rules.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+	rules.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 		other := *c
 		other.LagMax = limit(c.LagMax)
 		return leaves(&other, s, replica, t)
@@ -27,25 +28,25 @@ func withLagLimit(t *testing.T, limit func(lagMax int64) int64, ids ...string) r
 // Raising LAG_MAX to at least 100 changes the output on the mistake's stored shortest trace.
 func TestMistakesTraceShowsOnlyThatMistake(t *testing.T) {
 	const id = "hw-over-all-replicas"
-	result := gradeProgram(t, builtInSuite(t), programOf(withLagLimit(t, func(lagMax int64) int64 { return max(lagMax, 100) }, id)))
+	result := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(withLagLimit(t, func(lagMax int64) int64 { return max(lagMax, 100) }, id)))
 	if !claimed(result, id) || result.Counterexample == nil {
 		t.Fatalf("named %v, the trace is %v", ids(result), result.Counterexample)
 	}
-	trace, err := theExercise().Parse("counterexample", []byte(result.Counterexample.Trace))
+	trace, err := gradertest.Exercise().Parse("counterexample", []byte(result.Counterexample.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}
-	mistaken := rulesWith(t, id)
-	if want := replyLines(&mistaken, trace); !slices.Equal(result.Counterexample.Actual, want) {
+	mistaken := gradertest.RulesWith(t, id)
+	if want := gradertest.ReplyLines(&mistaken, trace); !slices.Equal(result.Counterexample.Actual, want) {
 		t.Errorf("the program printed %q, with the mistake alone it prints %q", result.Counterexample.Actual, want)
 	}
 }
 
 // A JavaScript program loses the last digits of large numbers, in addition to its other faults.
 func TestFaultIsFoundDespiteRoundedNumbers(t *testing.T) {
-	program := programOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax }, "rejoin-at-leader-leo"))
-	program.edit = func(_ int, output string) runner.Outcome {
-		return printed(regexp.MustCompile(`\d+`).ReplaceAllStringFunc(output, func(number string) string {
+	program := gradertest.ProgramOf(withLagLimit(t, func(lagMax int64) int64 { return 2 * lagMax }, "rejoin-at-leader-leo"))
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(regexp.MustCompile(`\d+`).ReplaceAllStringFunc(output, func(number string) string {
 			float, _ := strconv.ParseFloat(number, 64)
 			return strconv.FormatFloat(float, 'f', -1, 64)
 		}))

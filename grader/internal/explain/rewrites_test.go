@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"slices"

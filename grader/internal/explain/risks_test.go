@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
@@ -74,7 +75,7 @@ func TestStrictCheckAndUnspecifiedBehaviorHaveNoRisk(t *testing.T) {
 	for _, choice := range [][]string{nil, {"hw-not-on-append"}, {"hw-not-on-fetch"}, {"hw-only-at-status"}, {"offsets-in-32-bits"}} {
 		program := &reorderingRunner{print: ascending}
 		program.Exercise, program.ids = suite.exercise, choice
-		r, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{}, Options{Strict: true}, nil)
+		r, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{}, grader.Options{Strict: true}, nil)
 		if err != nil || r.Verdict != result.Accepted || r.Counterexample != nil || r.RunRisks != nil {
 			t.Errorf("%v: %v, %s, risks %v, counterexample %+v", choice, err, r.Verdict, r.RunRisks, r.Counterexample)
 		}
@@ -120,7 +121,7 @@ func TestAFollowerRejoinsUnderALeaderThatIsNotTheLowestID(t *testing.T) {
 
 func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 	suite := courseSuite(t)
-	runs := suite.runsWithVerdict(result.WrongAnswer, nil)[:1]
+	runs := []trial.Run{{Case: suite.cases[0], Verdict: result.WrongAnswer}}
 	trace := *runs[0].Trace
 	trace.Config.Brokers = []int64{5, 6, 7}
 	runs[0].Trace, runs[0].Public, runs[0].CRLF = &trace, true, false
@@ -136,7 +137,7 @@ func TestRisksQuoteVisibleRunsOnly(t *testing.T) {
 
 func TestAnExitCodeAloneFailsNoTestOfTheCourse(t *testing.T) {
 	suite := courseSuite(t)
-	runs := suite.runsWithVerdict(result.RunTimeError, nil)[:1]
+	runs := []trial.Run{{Case: suite.cases[0], Verdict: result.RunTimeError}}
 	runs[0].Public = true
 	runs[0].Outcome = runner.Outcome{Ending: runner.Exited, ExitCode: 3}
 	if risks := suite.analyzed.RunRisks(runs); riskIDs(risks) != "exit-code" || !strings.Contains(risks[0].Text, "status 3") {

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"math/rand/v2"
@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
@@ -16,7 +17,7 @@ import (
 )
 
 // simulatedRuns returns the runs of a mutant on some cases. The argument edit may change its output.
-func simulatedRuns(suite *Suite, all []trial.Case, edit func(string) string, mutations ...reference.Mutation) []trial.Run {
+func simulatedRuns(suite *testSuite, all []trial.Case, edit func(string) string, mutations ...reference.Mutation) []trial.Run {
 	var runs []trial.Run
 	for _, c := range all {
 		output := strings.Join(slices.Concat(c.Trace.RepliesOf(suite.exercise.NewPlayer(mutations...))...), "\n") + "\n"
@@ -39,7 +40,7 @@ func rulesIn(rules []result.Rule, state string) (ids []string) {
 }
 
 // withStatusAfterEachCommand returns random traces of the form that can be judged.
-func withStatusAfterEachCommand(t *testing.T, suite *Suite, count int) []trial.Case {
+func withStatusAfterEachCommand(t *testing.T, suite *testSuite, count int) []trial.Case {
 	const status = 2
 	var all []trial.Case
 	for _, trace := range gen.PlainTraces(suite.exercise, 9, count) {
@@ -61,7 +62,7 @@ func withStatusAfterEachCommand(t *testing.T, suite *Suite, count int) []trial.C
 }
 
 func TestARightProgramKeepsEveryRuleWhicheverOpenPointsItChose(t *testing.T) {
-	for _, suite := range []*Suite{builtInSuite(t), courseSuite(t)} {
+	for _, suite := range []*testSuite{builtInSuite(t), courseSuite(t)} {
 		choices := [][]reference.Mutation{nil}
 		for _, choice := range openChoices(suite) {
 			choices = append(choices, []reference.Mutation{choice})
@@ -77,7 +78,7 @@ func TestARightProgramKeepsEveryRuleWhicheverOpenPointsItChose(t *testing.T) {
 	}
 }
 
-func openChoices(suite *Suite) []reference.Mutation {
+func openChoices(suite *testSuite) []reference.Mutation {
 	if suite.exercise.Open == nil {
 		return nil
 	}
@@ -94,7 +95,7 @@ var rulesOfMistakes = map[string]string{
 }
 
 func TestAMistakeBreaksItsOwnRulesAndNoOthers(t *testing.T) {
-	for _, suite := range []*Suite{builtInSuite(t), courseSuite(t)} {
+	for _, suite := range []*testSuite{builtInSuite(t), courseSuite(t)} {
 		for id, want := range rulesOfMistakes {
 			mutations, err := suite.exercise.ParseMutations(id)
 			if err != nil {
@@ -164,8 +165,10 @@ func FuzzJudge(f *testing.F) {
 }
 
 func TestAProgramWithoutACertainNameGetsItsFirstRuleOnATraceThatItRan(t *testing.T) {
-	program := programOf(rulesWith(t, "shrink-at-limit", "min-isr-ignored"))
-	program.edit = func(_ int, output string) runner.Outcome { return printed(strings.ReplaceAll(output, "=OK", "=true")) }
+	program := gradertest.ProgramOf(gradertest.RulesWith(t, "shrink-at-limit", "min-isr-ignored"))
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(strings.ReplaceAll(output, "=OK", "=true"))
+	}
 	r := gradeProgram(t, builtInSuite(t), program)
 	broken := r.BrokenRules()
 	if len(broken) != 2 || broken[0].ID != "stays-at-limit" || broken[1].ID != "writable" || r.Step != nil || r.Score != 0 {
@@ -178,7 +181,7 @@ func TestAProgramWithoutACertainNameGetsItsFirstRuleOnATraceThatItRan(t *testing
 	if result.Conceal(r, result.ShowHint).Rules == nil || result.Conceal(r, result.ShowNone).Rules != nil {
 		t.Error("--show does not treat the rules as a hint")
 	}
-	if certain := gradeProgram(t, builtInSuite(t), programOf(rulesWith(t, "shrink-at-limit"))); certain.Rules != nil {
+	if certain := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(gradertest.RulesWith(t, "shrink-at-limit"))); certain.Rules != nil {
 		t.Errorf("a certain name comes with the rules %+v", certain.Rules)
 	}
 }

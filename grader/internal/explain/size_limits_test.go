@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"context"
@@ -12,6 +12,8 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
 	"isrgrade/internal/limits"
@@ -37,7 +39,7 @@ func (p narrowProgram) Run(_ context.Context, _ runner.Spec, input []byte, _ run
 	for _, line := range slices.Concat(trace.RepliesOf(p.Simulator)...) {
 		fmt.Fprintln(&output, line)
 	}
-	return printed(output.String()), nil
+	return gradertest.Printed(output.String()), nil
 }
 
 func sizeFinding(r result.Result) string {
@@ -64,7 +66,7 @@ func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
 		31: func(n int64) int64 { return int64(int32(n)) },
 		53: func(n int64) int64 { return int64(min(float64(n), 1<<63-1024)) },
 	}
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		track, fields := suite.exercise.ID, map[string]limits.Quantity{}
 		for _, c := range suite.cases {
 			limits.Replace(track, c.Trace, func(n limits.Number) int64 {
@@ -97,7 +99,7 @@ func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
 
 func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 	t.Parallel()
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		track := suite.exercise.ID
 		check := func(want string, read func(*cases.Trace) *cases.Trace) {
 			if got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), read}); sizeFinding(got) != "the program fails only when "+want {
@@ -134,7 +136,7 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 
 func TestAShortBufferIsNamedAsTheLengthOfALine(t *testing.T) {
 	t.Parallel()
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		lengths := map[string][]int{"isr": {79, 39, 63}, "produce": {63, 79, 49}, "kafka": {79, 63}, "failover": {31}}[suite.exercise.ID]
 		for _, length := range lengths[:min(len(lengths), tier.Rounds(1, 3))] {
 			got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
@@ -152,7 +154,7 @@ func TestAShortBufferIsNamedAsTheLengthOfALine(t *testing.T) {
 
 func TestALimitOfAnyValueIsFoundExactly(t *testing.T) {
 	t.Parallel()
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		track := suite.exercise.ID
 		times := []int64{123_456_789_012, 86_400_000, 999_999_999_999_999 / 7}
 		for _, limit := range times[:min(len(times), tier.Rounds(1, 3))] {
@@ -180,7 +182,7 @@ func TestTwoSizesThatAreNeededTogetherAreBothNamed(t *testing.T) {
 
 func TestASumThatOverflowsIsNamed(t *testing.T) {
 	t.Parallel()
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		if suite.exercise.ID != "produce" {
 			return
 		}
@@ -239,7 +241,7 @@ func TestTheThresholdOfAWrongRuleIsNotASizeLimit(t *testing.T) {
 func TestEvalAWrongRuleIsNotBlamedOnSize(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		for _, f := range tier.EveryNthByName(4, faults.Of(suite.exercise), func(f faults.Fault) string { return f.Name }) {
 			if s := sizeFinding(gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: f.Simulator()})); s != "" {
 				t.Errorf("%s: %s", f.Name, s)
@@ -250,14 +252,14 @@ func TestEvalAWrongRuleIsNotBlamedOnSize(t *testing.T) {
 
 func TestARoundedNumberHasTheWrongValueAndGetsItsType(t *testing.T) {
 	t.Parallel()
-	program := programOf(rulesWith(t))
-	program.edit = func(_ int, output string) runner.Outcome {
-		return printed(regexp.MustCompile(`\d{16,}`).ReplaceAllStringFunc(output, func(digits string) string {
+	program := gradertest.ProgramOf(gradertest.RulesWith(t))
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(regexp.MustCompile(`\d{16,}`).ReplaceAllStringFunc(output, func(digits string) string {
 			rounded, _ := strconv.ParseFloat(digits, 64)
 			return strconv.FormatFloat(rounded, 'f', -1, 64)
 		}))
 	}
-	got, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, Program{Language: "JavaScript"}, Options{Limits: runner.DefaultLimits()}, nil)
+	got, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, grader.Program{Language: "JavaScript"}, grader.Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil || !strings.Contains(sizeFinding(got), "more than 53 bits") || !strings.Contains(got.Findings[0].Text, "BigInt") || len(got.Hints) > 0 {
 		t.Fatalf("got %+v, the hints %q and %v", got.Findings, got.Hints, err)
 	}

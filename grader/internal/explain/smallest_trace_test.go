@@ -1,22 +1,23 @@
-package grader
+package explain_test
 
 import (
-	"context"
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
 // oneAtATime returns rules that remove at most one follower per check, a fault that is not in the
 // catalogue.
-func oneAtATime() reference.Rules {
-	rules := reference.CorrectRules()
+func oneAtATime() isr.Rules {
+	rules := isr.CorrectRules()
 	inLesson := rules.Leaves
-	rules.Leaves = func(c *reference.Config, s *reference.State, replica int, t int64) bool {
+	rules.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
 		for i := range replica {
 			if inLesson(c, s, i, t) && !s.Replicas[i].InISR && s.Replicas[i].LastFetchTime < t {
 				return false // another one has just left
@@ -28,13 +29,13 @@ func oneAtATime() reference.Rules {
 }
 
 func TestUnknownFaultGetsAOneMinimalTrace(t *testing.T) {
-	program := programOf(oneAtATime())
+	program := gradertest.ProgramOf(oneAtATime())
 	r := gradeProgram(t, builtInSuite(t), program)
 	c := r.Counterexample
 	if c == nil || c.Minimal != result.OneMinimal {
 		t.Fatalf("counterexample is %+v, want a 1-minimal one", c)
 	}
-	trace, err := theExercise().Parse("counterexample", []byte(c.Trace))
+	trace, err := gradertest.Exercise().Parse("counterexample", []byte(c.Trace))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,16 +56,12 @@ func TestUnknownFaultGetsAOneMinimalTrace(t *testing.T) {
 
 func failsIn(t *testing.T, program runner.Runner, trace *cases.Trace, field string) bool {
 	t.Helper()
-	c := newSuiteCase(cases.Case{Trace: trace}, Part{}, 0)
-	run, err := runCase(context.Background(), program, Program{}, c, Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	run := gradertest.Run(t, program, cases.Case{Trace: trace})
 	return run.FirstDiff != nil && run.FirstDiff.Field == field
 }
 
 func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
-	found, err := theExercise().BuiltIn()
+	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,7 +81,7 @@ func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
 			if s == nil {
 				continue
 			}
-			if _, err := theExercise().Parse(c.Name, s.Input()); err != nil {
+			if _, err := gradertest.Exercise().Parse(c.Name, s.Input()); err != nil {
 				t.Errorf("%s: %v", c.Name, err)
 			}
 		}
@@ -92,8 +89,8 @@ func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
 }
 
 func TestUnfinishedReductionIsNotCalledMinimal(t *testing.T) {
-	options := Options{Limits: runner.DefaultLimits(), ExperimentRuns: 3}
-	r, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{programOf(oneAtATime())}, Program{Name: "test"}, options, nil)
+	options := grader.Options{Limits: runner.DefaultLimits(), ExperimentRuns: 3}
+	r, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{gradertest.ProgramOf(oneAtATime())}, grader.Program{Name: "test"}, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"math/rand/v2"

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"fmt"
@@ -60,7 +60,7 @@ func withoutStages(engine *diagnosis.Engine, stages []cases.Stage, bits uint, ra
 }
 
 // diagnosisErrors lists the ways in which result misdescribes the program.
-func (h partialProgram) diagnosisErrors(suite *Suite, r result.Result) []string {
+func (h partialProgram) diagnosisErrors(suite *testSuite, r result.Result) []string {
 	var wrong []string
 	engine := suite.engine()
 	if h.matchesClaims(suite, r) {
@@ -93,7 +93,7 @@ func (h partialProgram) diagnosisErrors(suite *Suite, r result.Result) []string 
 
 // hasMistake reports whether the program has the mistake, or result lists the program's actual
 // mistakes as an equivalent hypothesis.
-func (h partialProgram) hasMistake(suite *Suite, id string, r result.Result) bool {
+func (h partialProgram) hasMistake(suite *testSuite, id string, r result.Result) bool {
 	engine := suite.engine()
 	actual := append(engine.IDs(suite.engine().SplitCompounds(h.hypothesis())), engine.IDs(h.hypothesis())...)
 	return slices.Contains(actual, id) || slices.ContainsFunc(r.PrintsTheSame, func(ids []string) bool {
@@ -103,7 +103,7 @@ func (h partialProgram) hasMistake(suite *Suite, id string, r result.Result) boo
 
 // equalsUnwritten reports whether the planted mistake has the same output as omitting the stage,
 // which can happen when few other stages are written.
-func (h partialProgram) equalsUnwritten(suite *Suite, stage string) bool {
+func (h partialProgram) equalsUnwritten(suite *testSuite, stage string) bool {
 	engine := suite.engine()
 	unwritten := slices.DeleteFunc(h.hypothesis(), func(m diagnosis.Mutation) bool { return slices.Contains(h.planted, m) })
 	entry := slices.IndexFunc(engine.Entries, func(e diagnosis.Entry) bool { return e.Unwritten == stage })
@@ -115,7 +115,7 @@ func (h partialProgram) equalsUnwritten(suite *Suite, stage string) bool {
 
 // matchesClaims reports whether a program with exactly the claimed mistakes has the same output on
 // all cases and on hundreds of random traces.
-func (h partialProgram) matchesClaims(suite *Suite, r result.Result) bool {
+func (h partialProgram) matchesClaims(suite *testSuite, r result.Result) bool {
 	var claimedHypothesis diagnosis.Hypothesis
 	for _, claim := range r.Mistakes {
 		claimedHypothesis = claimedHypothesis.With(diagnosis.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way})
@@ -132,7 +132,7 @@ func (h partialProgram) matchesClaims(suite *Suite, r result.Result) bool {
 // couldBeRight reports whether replacing part of the hypothesis with an equivalent rewrite leaves
 // the output unchanged on thousands of traces. If so, it would be wrong to report the part as
 // missing.
-func (s *Suite) couldBeRight(hypothesis, part diagnosis.Hypothesis) bool {
+func (s *testSuite) couldBeRight(hypothesis, part diagnosis.Hypothesis) bool {
 	engine, rest := s.engine(), hypothesis.Except(part)
 	for entry := range engine.Entries {
 		if engine.Entries[entry].Spelling && engine.Allows(rest, entry) && sameOutput(hypothesis, rest.With(diagnosis.Mutation{Entry: entry})) {
@@ -148,7 +148,7 @@ func (h partialProgram) isListedAsEquivalent(r result.Result, id string) bool {
 }
 
 // shows reports whether removing part of the hypothesis changes the output on some case.
-func (s *Suite) shows(hypothesis, part diagnosis.Hypothesis) bool {
+func (s *testSuite) shows(hypothesis, part diagnosis.Hypothesis) bool {
 	without := slices.DeleteFunc(slices.Clone(hypothesis), func(m diagnosis.Mutation) bool { return slices.Contains(part, m) })
 	engine := s.engine()
 	return slices.ContainsFunc(s.cases, func(c trial.Case) bool {
@@ -157,7 +157,7 @@ func (s *Suite) shows(hypothesis, part diagnosis.Hypothesis) bool {
 }
 
 // blankUpTo reports whether this stage or an earlier one is entirely unwritten.
-func blankUpTo(suite *Suite, hypothesis diagnosis.Hypothesis, stage string) bool {
+func blankUpTo(suite *testSuite, hypothesis diagnosis.Hypothesis, stage string) bool {
 	return slices.ContainsFunc(hypothesis, func(m diagnosis.Mutation) bool {
 		entry := suite.engine().Entries[m.Entry]
 		return entry.IsUnwrittenStage() && suite.exercise.StageIndex(entry.Stage) <= suite.exercise.StageIndex(stage)

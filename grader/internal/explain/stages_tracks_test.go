@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/result"
@@ -18,7 +19,7 @@ import (
 // mistakes in them. The starter has only the first stage. The next step is the earliest stage that
 // fails.
 func TestPartialProgramsGetTheirMissingStages(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		stages := suite.exercise.Stages
 		for written := range len(stages) {
 			if written == 0 && !hasNameless(suite, stages[0].ID) {
@@ -32,7 +33,7 @@ func TestPartialProgramsGetTheirMissingStages(t *testing.T) {
 	})
 }
 
-func checkNotBegun(t *testing.T, suite *Suite, written int) {
+func checkNotBegun(t *testing.T, suite *testSuite, written int) {
 	t.Helper()
 	track, stages := suite.engine(), suite.exercise.Stages
 	var hypothesis diagnosis.Hypothesis
@@ -44,8 +45,8 @@ func checkNotBegun(t *testing.T, suite *Suite, written int) {
 		}
 	}
 	program := simulatedProgram(suite, hypothesis.Mutations()...)
-	options := Options{Limits: runner.DefaultLimits(), StageByStage: true}
-	r, err := suite.Grade(t.Context(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
+	options := grader.Options{Limits: runner.DefaultLimits(), StageByStage: true}
+	r, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: "test"}, options, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -87,12 +88,12 @@ func leftOutOf(track *diagnosis.Engine, stage cases.Stage) diagnosis.Hypothesis 
 	return hypothesis
 }
 
-func hasNameless(suite *Suite, stage string) bool {
+func hasNameless(suite *testSuite, stage string) bool {
 	return slices.ContainsFunc(suite.engine().Entries, func(e diagnosis.Entry) bool { return e.Nameless && e.ID == stage })
 }
 
 // checkStep checks the step of a right program that lacks all but the first stages.
-func checkStep(t *testing.T, suite *Suite, r result.Result, written int) {
+func checkStep(t *testing.T, suite *testSuite, r result.Result, written int) {
 	t.Helper()
 	next := suite.exercise.Stages[written]
 	if next.Shortcuts && written == len(suite.exercise.Stages)-1 {

@@ -1,4 +1,4 @@
-package grader
+package explain_test
 
 import (
 	"cmp"
@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
@@ -34,33 +35,35 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)
 	}
 	for name, rules := range map[string]isr.Rules{"joins late": joinsLate, "all ids above 127": smallIDs, "ids as substrings": substrings} {
-		r := gradeProgram(t, builtInSuite(t), programOf(rules))
+		r := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 		if c := r.Counterexample; r.Verdict != result.Accepted || r.Score != totalPoints || c == nil || c.Commands > 10 {
 			t.Errorf("%s: %s, %s points, counterexample %+v", name, r.Verdict, r.Score, c)
 		}
-		first := builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "1-log" })
-		if c := gradeProgram(t, first, programOf(rules)).Counterexample; c != nil {
+		first := &testSuite{Suite: builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "1-log" })}
+		if c := gradeProgram(t, first, gradertest.ProgramOf(rules)).Counterexample; c != nil {
 			t.Errorf("%s: a check of one stage shows %+v", name, c)
 		}
 	}
 }
 
 func TestCorrectProgramHasNoCounterexampleAndFewExtraRuns(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, suite *Suite) {
+	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		if result := gradeProgram(t, suite, simulatedProgram(suite)); result.Counterexample != nil || result.Error != "" {
 			t.Errorf("%+v %s", result.Counterexample, result.Error)
 		}
 	})
-	program := programOf(isr.CorrectRules())
+	program := gradertest.ProgramOf(isr.CorrectRules())
 	gradeProgram(t, builtInSuite(t), program)
-	if cases := builtInSuite(t).Len(); *program.calls > cases+cases/5 {
-		t.Errorf("%d runs for %d cases", *program.calls, cases)
+	if cases := builtInSuite(t).Len(); *program.Calls > cases+cases/5 {
+		t.Errorf("%d runs for %d cases", *program.Calls, cases)
 	}
 }
 
-func editing(rules isr.Rules, from, to string) *rulesRunner {
-	program := programOf(rules)
-	program.edit = func(_ int, output string) runner.Outcome { return printed(strings.ReplaceAll(output, from, to)) }
+func editing(rules isr.Rules, from, to string) *gradertest.Program {
+	program := gradertest.ProgramOf(rules)
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(strings.ReplaceAll(output, from, to))
+	}
 	return program
 }
 
@@ -73,7 +76,7 @@ func TestTheTraceOfADebugPrintIsReduced(t *testing.T) {
 
 func TestTheResidualDescribesTheFaultOfItsTrace(t *testing.T) {
 	for _, ids := range [][]string{nil, {"hw-decreases"}, {"hw-not-on-append"}, {"early-rejoin"}} {
-		result := gradeProgram(t, builtInSuite(t), editing(rulesWith(t, ids...), "NOT_ENOUGH_REPLICAS", "None"))
+		result := gradeProgram(t, builtInSuite(t), editing(gradertest.RulesWith(t, ids...), "NOT_ENOUGH_REPLICAS", "None"))
 		if result.Remaining == nil {
 			t.Fatalf("%v: nothing remains", ids)
 		}

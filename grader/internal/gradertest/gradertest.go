@@ -1,4 +1,5 @@
-package grader
+// Package gradertest simulates programs of the track isr for the tests of grading and of the diagnosis.
+package gradertest
 
 import (
 	"context"
@@ -10,42 +11,44 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader/result"
-	reference "isrgrade/reference/isr"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
 
-// rulesRunner simulates a program: it parses its input and replies according to its rules. This
+// Program simulates a program: it parses its input and replies according to its rules. This
 // lets a test grade thousands of programs. Real processes are tested end to end in cmd/isrgrade.
-type rulesRunner struct {
-	rules reference.Rules
-	edit  func(call int, output string) runner.Outcome // nil leaves the output alone
-	calls *int
+type Program struct {
+	rules isr.Rules
+	Edit  func(call int, output string) runner.Outcome // nil leaves the output alone
+	Calls *int                                         // the number of runs so far
 }
 
-func programOf(rules reference.Rules) *rulesRunner {
-	return &rulesRunner{rules: rules, calls: new(int)}
+// ProgramOf returns a program that follows the given rules.
+func ProgramOf(rules isr.Rules) *Program {
+	return &Program{rules: rules, Calls: new(int)}
 }
 
-func (r *rulesRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
-	trace, err := theExercise().Parse("input", input)
+// Run replies to a trace without starting a process.
+func (r *Program) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.Limits) (runner.Outcome, error) {
+	trace, err := Exercise().Parse("input", input)
 	if err != nil {
 		return runner.Outcome{}, fmt.Errorf("the program was given an invalid trace: %w", err)
 	}
 	var output strings.Builder
-	for _, line := range replyLines(&r.rules, trace) {
+	for _, line := range ReplyLines(&r.rules, trace) {
 		output.WriteString(line + "\n")
 	}
-	*r.calls++
-	if r.edit != nil {
-		return r.edit(*r.calls, output.String()), nil
+	*r.Calls++
+	if r.Edit != nil {
+		return r.Edit(*r.Calls, output.String()), nil
 	}
-	return printed(output.String()), nil
+	return Printed(output.String()), nil
 }
 
-// rulesWith returns the lesson's rules with the named mistakes applied.
-func rulesWith(t testing.TB, ids ...string) reference.Rules {
+// RulesWith returns the lesson's rules with the named mistakes applied.
+func RulesWith(t testing.TB, ids ...string) isr.Rules {
 	t.Helper()
 	var chosen []mistakes.Mistake
 	for _, id := range ids {
@@ -58,20 +61,23 @@ func rulesWith(t testing.TB, ids ...string) reference.Rules {
 	return mistakes.Apply(chosen...)
 }
 
-func printed(output string) runner.Outcome {
+// Printed returns the outcome of a run that printed output and exited normally.
+func Printed(output string) runner.Outcome {
 	return runner.Outcome{Ending: runner.Exited, Stdout: []byte(output), StdoutBytes: int64(len(output))}
 }
 
-func (r *rulesRunner) Confinement() runner.Confinement {
+// Confinement reports that there is no sandbox.
+func (r *Program) Confinement() runner.Confinement {
 	return runner.Confinement{Level: runner.LevelNone}
 }
 
-func (r *rulesRunner) Close() error { return nil }
+// Close does nothing.
+func (r *Program) Close() error { return nil }
 
-// replyLines returns the lines that a program with these rules prints.
-func replyLines(rules *reference.Rules, trace *cases.Trace) []string {
-	config := reference.ReadConfig(&trace.Config)
-	replies := rules.Run(&config, reference.AllFromGeneric(trace.Commands()))
+// ReplyLines returns the lines that a program with these rules prints.
+func ReplyLines(rules *isr.Rules, trace *cases.Trace) []string {
+	config := isr.ReadConfig(&trace.Config)
+	replies := rules.Run(&config, isr.AllFromGeneric(trace.Commands()))
 	lines := make([]string, len(replies))
 	for i := range replies {
 		lines[i] = replies[i].String()
@@ -79,35 +85,22 @@ func replyLines(rules *reference.Rules, trace *cases.Trace) []string {
 	return lines
 }
 
-// makeBuiltIn builds the suite of built-in cases once.
-var makeBuiltIn = sync.OnceValues(func() (*Suite, error) {
-	found, err := theExercise().BuiltIn()
-	if err != nil {
-		return nil, err
-	}
-	return NewSuite(theExercise(), StageParts(&theExercise().Track, found))
-})
-
-func builtInSuite(t testing.TB) *Suite {
-	t.Helper()
-	suite, err := makeBuiltIn()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return suite
-}
-
-func gradeProgram(t testing.TB, suite *Suite, program runner.Runner) result.Result {
-	t.Helper()
-	result, err := suite.Grade(context.Background(), []runner.Runner{program}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return result
-}
-
-// theExercise returns the exercise that these tests grade.
-var theExercise = sync.OnceValue(func() *gen.Exercise {
+// Exercise returns the exercise that the programs solve.
+var Exercise = sync.OnceValue(func() *gen.Exercise {
 	exercise := lesson.Exercise()
 	return &exercise
 })
+
+// Run runs a program on a case, and judges its output.
+func Run(t testing.TB, program runner.Runner, c cases.Case) trial.Run {
+	t.Helper()
+	run := trial.Run{Case: trial.NewCase(c), Limits: runner.DefaultLimits()}
+	outcome, err := program.Run(t.Context(), runner.Spec{}, run.Input, run.Limits)
+	if err != nil {
+		t.Fatal(err)
+	}
+	run.Outcome = outcome
+	run.Outcome.Stdout = nil // grading keeps only the lines
+	run.Judge(outcome.Stdout, false /* strict */)
+	return run
+}

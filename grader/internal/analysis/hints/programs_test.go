@@ -1,15 +1,14 @@
-package grader
+package hints_test
 
 import (
 	"regexp"
 	"strings"
 	"testing"
 
-	"isrgrade/cases"
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/result"
-	reference "isrgrade/reference/isr"
+	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
@@ -75,7 +74,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 			return runner.Outcome{Ending: runner.CPULimit}
 		}, "still computing when it reached the time limit"},
 		{"an endless loop after the last reply", func(output string) runner.Outcome {
-			outcome := printed(output)
+			outcome := gradertest.Printed(output)
 			outcome.Ending = runner.CPULimit
 			return outcome
 		}, "every line is right, but the program does not exit. It keeps computing"},
@@ -104,8 +103,8 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			program := programOf(reference.CorrectRules())
-			program.edit = func(_ int, output string) runner.Outcome { return test.edit(output) }
+			program := gradertest.ProgramOf(isr.CorrectRules())
+			program.Edit = func(_ int, output string) runner.Outcome { return test.edit(output) }
 			hints := hintsFor(t, program)
 			if test.hint == "" && hints != "" || !strings.Contains(hints, test.hint) || test.hint == "BigInt" && strings.Contains(hints, "malformed") {
 				t.Errorf("hints are %q, want %q", hints, test.hint)
@@ -117,16 +116,20 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 // hintsFor returns the hints for a program's runs on the cases. Hints need no diagnosis.
 func hintsFor(t *testing.T, program runner.Runner) string {
 	t.Helper()
-	runs, err := runAll(t.Context(), []runner.Runner{program}, Program{}, builtInSuite(t).cases, Options{Limits: runner.DefaultLimits()}, nil)
+	builtIn, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
+	}
+	var runs []trial.Run
+	for _, c := range builtIn {
+		runs = append(runs, gradertest.Run(t, program, c))
 	}
 	return strings.Join(hints.For(runs, "").Hints, "\n")
 }
 
 func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {
-	program := programOf(reference.CorrectRules())
-	program.edit = func(_ int, output string) runner.Outcome {
+	program := gradertest.ProgramOf(isr.CorrectRules())
+	program.Edit = func(_ int, output string) runner.Outcome {
 		printed := "after the append LEO=4\n" + output
 		return runner.Outcome{Ending: runner.Exited, Stdout: []byte(printed), StdoutBytes: int64(len(printed))}
 	}
@@ -138,30 +141,12 @@ func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {
 
 // A prompt leaves the last line unterminated, which must not be mistaken for an unflushed buffer.
 func TestPromptGetsNoBufferOrDebugPrintHint(t *testing.T) {
-	program := programOf(reference.CorrectRules())
-	program.edit = func(_ int, output string) runner.Outcome {
+	program := gradertest.ProgramOf(isr.CorrectRules())
+	program.Edit = func(_ int, output string) runner.Outcome {
 		return runner.Outcome{Ending: runner.Exited, ExitCode: 1, Stdout: []byte("command: command: command: command: " + output + "command: "), StdoutBytes: 99}
 	}
 	hints := hintsFor(t, program)
 	if strings.Contains(hints, "flush") || strings.Contains(hints, "debug prints") {
 		t.Errorf("hints are %q; want only the prompt hint", hints)
-	}
-}
-
-func TestANoteAboutOrderShowsAVisibleLine(t *testing.T) {
-	trace, err := builtInSuite(t).exercise.Parse("order", []byte("LAG_MAX 5\nMIN_ISR 1\nREPLICAS 9 10\nt=0 STATUS\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	visible := trial.Run{Case: trial.NewCase(cases.Case{Name: "counterexample", Trace: trace}), Verdict: result.Accepted}
-	printed := strings.Replace(visible.Expected[0], "ISR=9,10", "ISR=10,9", 1)
-	visible.Comparison = trial.Compare(trace, visible.Expected, []byte(printed+"\n"), false)
-	hidden := visible
-	hidden.Hidden = true
-	if got := leniencies([]trial.Run{hidden, visible}); len(got) != 1 || !strings.Contains(got[0], printed) {
-		t.Errorf("got %q, want one note with %q", got, printed)
-	}
-	if got := leniencies([]trial.Run{hidden}); len(got) != 1 || strings.Contains(got[0], "10") {
-		t.Errorf("got %q, want one note without the hidden line", got)
 	}
 }
