@@ -19,7 +19,7 @@ accuracy: ## the rows of eval-accuracy for isr and seed 1, which must not get wo
 	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./grader/internal/measure/eval
 
 EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
-DIAGNOSIS := ./grader ./grader/diagnosis
+DIAGNOSIS := ./grader/internal/explain ./grader/diagnosis
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
 	$(EVAL) $(DIAGNOSIS)
 
