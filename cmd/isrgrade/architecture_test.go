@@ -46,6 +46,11 @@ func brokenRule(importer, imported string) string {
 	if layerOf(imported) > layerOf(importer) {
 		return "no package imports from a higher layer, here " + layers[layerOf(imported)].name
 	}
+	const commands, rootCommand = `^cmd/isrgrade/internal/\w+cmd$`, "cmd/isrgrade/internal/rootcmd"
+	isStart := importer == "cmd/isrgrade" && imported == rootCommand
+	if matches(commands, imported) && importer != rootCommand && !isStart {
+		return "only the root command imports a command"
+	}
 	for _, r := range importRules {
 		if matches(r.from, importer) && matches(r.to, imported) && !matches(developerTools, importer) {
 			return r.rule
@@ -81,6 +86,7 @@ func TestForbiddenImportsAreRecognized(t *testing.T) {
 	for importer, imported := range map[string]string{
 		"reference/isr": "cases", "internal/osfile": "runner", "runner/toolchain": "reference", "runner": "runner/toolchain",
 		"cases/gen": "time", "grader": "reference/isr", "grader/report/internal/html": "grader/submission", "grader/submission": "grader/class",
+		"cmd/isrgrade/internal/batchcmd": "cmd/isrgrade/internal/checkcmd", "cmd/isrgrade": "cmd/isrgrade/internal/gencmd",
 	} {
 		if brokenRule(importer, imported) == "" {
 			t.Errorf("%s may import %s", importer, imported)

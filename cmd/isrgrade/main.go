@@ -1,5 +1,5 @@
-// Command isrgrade grades programs that act as the leader of one Kafka partition. This package only
-// parses flags, calls the grading packages and writes their reports.
+// Command isrgrade grades programs that act as the leader of one Kafka partition. Package rootcmd lists its
+// commands, and the command NAME is in internal/NAMEcmd.
 package main
 
 import (
@@ -11,18 +11,24 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
 	"isrgrade/runner"
 )
+
+// commit is the Git commit that the executable was built from, or "". The Makefile sets it with -ldflags=-X, because the go
+// command's own record of the commit (-buildvcs) can be turned off.
+var commit string
 
 func main() {
 	runner.RunSupervisorIfAsked() // the sandbox starts this executable again, to supervise a program
 	tuneGC()
-	enableEscapeSequences()
-	cli.HelpPrinter = printHelp
+	console.EnableEscapeSequences()
+	cli.HelpPrinter = rootcmd.PrintHelp
 	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	c := &console{stdin: os.Stdin, stdout: os.Stdout, stderr: os.Stderr}
-	go exitOnInterrupt(ctx, &c.cleanup)
-	os.Exit(c.run(ctx, os.Args))
+	c := &console.Console{Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr, Commit: commit}
+	go c.ExitOnInterrupt(ctx)
+	os.Exit(rootcmd.Run(ctx, c, os.Args))
 }
 
 // tuneGC makes the garbage collector run after every 16 MiB of allocation instead of every 4 MiB. The live

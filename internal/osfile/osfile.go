@@ -5,6 +5,7 @@ package osfile
 
 import (
 	"errors"
+	"os"
 	"path/filepath"
 	"strings"
 )
@@ -26,4 +27,10 @@ const (
 func Within(path, folder string) bool {
 	relative, err := filepath.Rel(folder, path)
 	return err == nil && relative != ".." && !strings.HasPrefix(relative, ".."+string(filepath.Separator))
+}
+
+// IsFile reports whether path exists and is not a folder. A pipe therefore counts as a file.
+func IsFile(path string) bool {
+	info, err := os.Stat(path)
+	return err == nil && !info.IsDir()
 }

@@ -1,39 +1,17 @@
-package main
+package e2e
 
 import (
 	"os/exec"
-	"runtime/debug"
 	"strings"
 	"testing"
-)
 
-func TestVersionShowsTheCommitWhereItIsKnown(t *testing.T) {
-	recorded := func(modified string) *debug.BuildInfo {
-		return &debug.BuildInfo{Settings: []debug.BuildSetting{
-			{Key: "vcs.modified", Value: modified},
-			{Key: "vcs.revision", Value: "0123456789abcdef0123456789abcdef01234567"},
-		}}
-	}
-	for _, test := range []struct {
-		linked string
-		info   *debug.BuildInfo
-		want   string
-	}{
-		{"", nil, ""},
-		{"", &debug.BuildInfo{}, ""},
-		{"", recorded("false"), " (commit 0123456789ab)"},
-		{"", recorded("true"), " (commit 0123456789ab-dirty)"},
-		{"fedcba987654", recorded("true"), " (commit fedcba987654)"},
-	} {
-		if got, want := versionLine(test.linked, test.info), "isrgrade "+version+test.want; got != want {
-			t.Errorf("got %q, want %q", got, want)
-		}
-	}
-}
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
+)
 
 func TestTheManualPageHasEveryCommandAndIsFreeOfErrors(t *testing.T) {
 	page := call(t, "man")
-	for _, command := range newApp(&console{}).Commands {
+	for _, command := range rootcmd.New(&console.Console{}).Commands {
 		if !strings.Contains(page.out, ".SH "+command.Name) && !strings.Contains(page.out, command.Usage) {
 			t.Errorf("the manual page does not mention %s", command.Name)
 		}

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"archive/zip"
@@ -19,7 +19,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
@@ -64,7 +66,7 @@ func newRandomAssignment(t *testing.T, track cases.Track, random *rand.Rand) ran
 	a.source = randomProgram(t, track.ID, random)
 	settings := fmt.Sprintf("track: %s\nstrict: %t\nlimits: {cpu: %ds}\noverrides:\n  %s: {reviewed: true}\nweights:\n",
 		track.ID, random.IntN(2) == 0, 5+random.IntN(5), secretStudent)
-	for _, id := range append(stageIDs(&track), cases.OwnStage, config.RandomPart, config.HiddenPart) {
+	for _, id := range append(cmdflag.StageIDs(&track), cases.OwnStage, config.RandomPart, config.HiddenPart) {
 		a.weights[id] = 1 + random.Int64N(60)
 		settings += fmt.Sprintf("  %s: %d\n", id, a.weights[id])
 	}
@@ -115,7 +117,7 @@ func (a randomAssignment) shell(folder, line string) []byte {
 	var errOut strings.Builder
 	command.Stderr = &errOut
 	out, _ := command.Output()
-	if status := command.ProcessState.ExitCode(); status != statusPassed && status != statusFailed {
+	if status := command.ProcessState.ExitCode(); status != exit.Passed && status != exit.Failed {
 		a.Fatalf("%s: status %d\n%s", line, status, errOut.String())
 	}
 	return out

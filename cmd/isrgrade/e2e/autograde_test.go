@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"encoding/json"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
 
@@ -103,7 +104,7 @@ func TestIntegrationTheClassroom50AutograderGradesACheckout(t *testing.T) {
 	needTools(t, "leader.c")
 	needTools(t, "autograder.py")
 	folder := filepath.Join(t.TempDir(), "export")
-	if done := call(t, "export", "classroom50", folder); done.status != statusPassed {
+	if done := call(t, "export", "classroom50", folder); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}
 	right, err := os.ReadFile(filepath.Join(root, "submissions/isr/accepted/leader.c"))

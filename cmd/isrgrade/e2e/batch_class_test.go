@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
@@ -58,8 +59,8 @@ func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 	out := filepath.Join(t.TempDir(), "out")
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)
 	done := call(t, "batch", "--config", config, c.dir, "-o", out)
-	if done.status != statusFailed {
-		t.Fatalf("the status is %d; want %d: some programs are wrong\n%s", done.status, statusFailed, done.errOut)
+	if done.status != exit.Failed {
+		t.Fatalf("the status is %d; want %d: some programs are wrong\n%s", done.status, exit.Failed, done.errOut)
 	}
 	c.check(t, classResults(t, out))
 }
@@ -94,7 +95,7 @@ func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 	c.keepOnly(t, tier.EveryNth(10, slices.Sorted(maps.Keys(c.want))))
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")
-	if done := call(t, "batch", "--config", config, c.dir, "-o", single); done.status != statusFailed {
+	if done := call(t, "batch", "--config", config, c.dir, "-o", single); done.status != exit.Failed {
 		t.Fatalf("the status is %d\n%s", done.status, done.errOut)
 	}
 	c.check(t, classResults(t, single))

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"bytes"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/goccy/go-yaml"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr/mistakes"
@@ -40,7 +41,7 @@ func shell(t *testing.T, env []string, args ...string) {
 func gradeInOneRun(t *testing.T, c *testClass, flags ...string) map[string]result.Result {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "single")
-	if done := call(t, append([]string{"batch", c.dir, "-o", out}, flags...)...); done.status != statusFailed {
+	if done := call(t, append([]string{"batch", c.dir, "-o", out}, flags...)...); done.status != exit.Failed {
 		t.Fatalf("batch: status %d\n%s", done.status, done.errOut)
 	}
 	return classResults(t, out)
@@ -54,7 +55,7 @@ func mergeAndCompare(t *testing.T, single map[string]result.Result, shards strin
 		t.Fatal(err)
 	}
 	merged := filepath.Join(t.TempDir(), "merged")
-	if done := call(t, append(append([]string{"merge"}, folders...), "-o", merged)...); done.status != statusFailed {
+	if done := call(t, append(append([]string{"merge"}, folders...), "-o", merged)...); done.status != exit.Failed {
 		t.Fatalf("merge: status %d\n%s", done.status, done.errOut)
 	}
 	sameResults(t, classResults(t, merged), single)

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"iter"
@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
 
@@ -35,7 +36,7 @@ func runCommand(t *testing.T, dir, line string) {
 	command.Dir = dir
 	command.Env = append(os.Environ(), "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"))
 	out, _ := command.CombinedOutput() // the exit status is checked below
-	if status := command.ProcessState.ExitCode(); status != statusPassed && status != statusFailed {
+	if status := command.ProcessState.ExitCode(); status != exit.Passed && status != exit.Failed {
 		t.Errorf("%s ends with status %d\n%s", strings.TrimSpace(line), status, out)
 	}
 }

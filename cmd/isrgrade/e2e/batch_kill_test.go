@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"bytes"
@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
@@ -36,7 +37,7 @@ func runKilled(t *testing.T, killPoints []int64, random *rand.Rand, out string, 
 			continue
 		}
 		err := <-ended
-		if status := command.ProcessState.ExitCode(); status != statusPassed && status != statusFailed {
+		if status := command.ProcessState.ExitCode(); status != exit.Passed && status != exit.Failed {
 			t.Fatalf("the last run ended with %v\n%s", err, errOut.String())
 		}
 		if killed < len(killPoints) {
@@ -130,7 +131,7 @@ func TestIntegrationAKilledBatchResumesWithTheSameResults(t *testing.T) {
 		}
 	}
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")
-	if done := call(t, "batch", c.dir, "-o", single); done.status != statusFailed {
+	if done := call(t, "batch", c.dir, "-o", single); done.status != exit.Failed {
 		t.Fatalf("status %d\n%s", done.status, done.errOut)
 	}
 	random := rand.New(rand.NewPCG(7, 0))
@@ -158,8 +159,8 @@ func TestIntegrationAnInterruptedBatchSaysHowToResume(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = command.Wait() // the exit status is checked below
-	if status := command.ProcessState.ExitCode(); status != statusInterrupted {
-		t.Errorf("the status is %d; want %d", status, statusInterrupted)
+	if status := command.ProcessState.ExitCode(); status != exit.Interrupted {
+		t.Errorf("the status is %d; want %d", status, exit.Interrupted)
 	}
 	if !bytes.Contains(errOut.Bytes(), []byte("run the same command to continue")) {
 		t.Errorf("stderr does not say how to resume:\n%s", errOut.String())

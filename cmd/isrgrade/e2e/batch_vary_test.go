@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"fmt"
@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/internal/tier"
 )
 
@@ -80,7 +81,7 @@ func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 			writeFile(t, class, "sequence.py", sequenceTable(t, c.track, c.dialect, right))
 			const seed = "8675309123456"
 			runCommand(t, dir, "isrgrade init --track "+c.track+" --dialect "+c.dialect)
-			writeFile(t, dir, configName, regexp.MustCompile(`seed: \d+`).ReplaceAllString(read(dir, configName), "seed: "+seed))
+			writeFile(t, dir, setup.ConfigName, regexp.MustCompile(`seed: \d+`).ReplaceAllString(read(dir, setup.ConfigName), "seed: "+seed))
 			for _, shard := range []string{"1", "2"} {
 				runCommand(t, dir, "isrgrade batch --config grading.yaml --shard "+shard+"/2 "+class+" -o "+shard)
 			}

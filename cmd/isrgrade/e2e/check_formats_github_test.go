@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"io"
@@ -9,12 +9,13 @@ import (
 
 	"github.com/rhysd/actionlint"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
 
 func TestTheExportedWorkflowPassesActionlint(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "template")
-	if done := call(t, "export", "github", folder); done.status != statusPassed {
+	if done := call(t, "export", "github", folder); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}
 	file := filepath.Join(folder, ".github/workflows/isrgrade.yml")

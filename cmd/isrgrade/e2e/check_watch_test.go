@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"bufio"
@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
 
@@ -68,14 +69,14 @@ func TestIntegrationWatchChecksAgainOnSavingAndSaysWhatChanged(t *testing.T) {
 	}
 	await("9 cases that passed fail")
 	await("waiting until")
-	if status := end(); status != statusFailed {
+	if status := end(); status != exit.Failed {
 		t.Errorf("status %d, want that of the last check", status)
 	}
 }
 
 func TestWatchNeedsAFile(t *testing.T) {
 	done := call(t, "check", "--watch", "--", "cat")
-	if done.status != statusUsage {
+	if done.status != exit.Usage {
 		t.Errorf("status %d, want 2", done.status)
 	}
 	checkContains(t, done.errOut, "--watch", "no file or folder")

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"os"
@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
@@ -40,7 +41,7 @@ func TestIntegrationTheExamFindsARareFaultAndMinimizesItsTrace(t *testing.T) {
 		t.Fatalf("the built-in cases already find the fault (%s), so it is not rare", r.Verdict)
 	}
 	r, done := checkJSON(t, "--exam", "--timeout", "60s", program)
-	if done.status != statusFailed || r.Exam == nil || r.Exam.Passed {
+	if done.status != exit.Failed || r.Exam == nil || r.Exam.Passed {
 		t.Fatalf("status %d, exam %+v; want it not passed", done.status, r.Exam)
 	}
 	if r.Exam.Transitions < 100_000 || r.Exam.States < 5_000 {

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"archive/zip"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
 
@@ -18,7 +19,7 @@ func autograder(t *testing.T, flags ...string) string {
 	t.Helper()
 	home := t.TempDir()
 	export := append(append([]string{"export", "gradescope"}, flags...), filepath.Join(home, "source"))
-	if done := call(t, export...); done.status != statusPassed {
+	if done := call(t, export...); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}
 	for _, folder := range []string{"results", "submission"} {
@@ -205,7 +206,7 @@ func TestIntegrationTheGradescopeZipRunsAsRootInAChroot(t *testing.T) {
 	}
 	folder := t.TempDir()
 	archive := filepath.Join(folder, "autograder.zip")
-	if done := call(t, "export", "gradescope", "--hidden-seed", "7", archive); done.status != statusPassed {
+	if done := call(t, "export", "gradescope", "--hidden-seed", "7", archive); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}
 	checkModes(t, archive, "run_autograder", "setup.sh", "isrgrade")

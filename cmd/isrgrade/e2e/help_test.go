@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"os"
@@ -8,6 +8,10 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf8"
+
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
 
 	"github.com/urfave/cli/v2"
 )
@@ -26,7 +30,7 @@ func TestAllHelpFits80Columns(t *testing.T) {
 			check(slices.Concat(path, []string{command.Name}), command.Subcommands)
 		}
 	}
-	check(nil, newApp(&console{}).Commands)
+	check(nil, rootcmd.New(&console.Console{}).Commands)
 }
 
 func TestHelpListsTheEverydayCategoryFirst(t *testing.T) {
@@ -43,11 +47,11 @@ func TestHelpListsTheEverydayCategoryFirst(t *testing.T) {
 }
 
 func TestHelpOfEveryCommandHasAnExample(t *testing.T) {
-	app := newApp(&console{})
+	app := rootcmd.New(&console.Console{})
 	for _, command := range app.Commands {
 		t.Run(command.Name, func(t *testing.T) {
 			done := call(t, command.Name, "--help")
-			if done.status != statusPassed || !strings.Contains(done.out, "Example") && !strings.Contains(done.out, "example") {
+			if done.status != exit.Passed || !strings.Contains(done.out, "Example") && !strings.Contains(done.out, "example") {
 				t.Errorf("status %d, no example in\n%s", done.status, done.out)
 			}
 		})
@@ -55,19 +59,19 @@ func TestHelpOfEveryCommandHasAnExample(t *testing.T) {
 }
 
 func TestHelpAndTheManualHaveTheSameFlags(t *testing.T) {
-	pages, err := filepath.Glob("../../docs/*.md")
+	pages, err := filepath.Glob("../../../docs/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	manual := ""
-	for _, page := range append(pages, "../../README.md") {
+	for _, page := range append(pages, "../../../README.md") {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
 		}
 		manual += string(text)
 	}
-	app := newApp(&console{})
+	app := rootcmd.New(&console.Console{})
 	known := map[string]bool{"help": true, "version": true, "array": true} // the last is Slurm's
 	for commands := []*cli.Command{{Flags: app.Flags, Subcommands: app.Commands}}; len(commands) > 0; commands = commands[1:] {
 		commands = append(commands, commands[0].Subcommands...)

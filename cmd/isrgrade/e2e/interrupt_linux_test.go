@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"bytes"
@@ -13,6 +13,9 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
 	"isrgrade/internal/tier"
 )
 
@@ -51,7 +54,7 @@ var blockingArgs = map[string][]string{
 }
 
 func TestEveryCommandHasAnInterruptTest(t *testing.T) {
-	for _, name := range commandPaths("", newApp(&console{}).Commands) {
+	for _, name := range commandPaths("", rootcmd.New(&console.Console{}).Commands) {
 		if len(blockingArgs[name]) == 0 {
 			t.Errorf("add %q to blockingArgs", name)
 		}
@@ -102,8 +105,8 @@ func interrupt(t *testing.T, line string, signal syscall.Signal) {
 	must(t, command.Process.Signal(signal))
 	_ = command.Wait()
 	// On a busy machine the signal may come before the handler, and end the process itself.
-	if status := command.ProcessState.Sys().(syscall.WaitStatus); status.ExitStatus() != statusInterrupted && status.Signal() != signal {
-		t.Errorf("it ended with %v; want status %d", command.ProcessState, statusInterrupted)
+	if status := command.ProcessState.Sys().(syscall.WaitStatus); status.ExitStatus() != exit.Interrupted && status.Signal() != signal {
+		t.Errorf("it ended with %v; want status %d", command.ProcessState, exit.Interrupted)
 	}
 	left, _ := filepath.Glob(filepath.Join(temp, "*"))
 	// tsx keeps a cache there whenever it is asked for its version.

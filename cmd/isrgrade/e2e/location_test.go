@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"fmt"
@@ -18,7 +18,7 @@ func TestIntegrationLoneCourseFileIsLocatedInTheCoursesDialect(t *testing.T) {
 	t.Parallel()
 	const file = "submissions/course/accepted/main.py"
 	needTools(t, file)
-	source, err := os.ReadFile("../../" + file)
+	source, err := os.ReadFile("../../../" + file)
 	before, after, found := strings.Cut(string(source), "if offset >= hw:")
 	if err != nil || !found {
 		t.Fatalf("%s has no such line: %v", file, err)
@@ -41,11 +41,11 @@ func TestIntegrationTheSummaryHasEveryLineOfTheFirstFinding(t *testing.T) {
 	}
 	sourceLine, lines := regexp.MustCompile(`(?m)^ +(\d+) \| `), 0
 	for _, pattern := range patterns {
-		files, _ := filepath.Glob("../../submissions/" + pattern)
+		files, _ := filepath.Glob("../../../submissions/" + pattern)
 		files = slices.DeleteFunc(files, func(file string) bool { return strings.Contains(file, "/course/") })
 		for _, file := range tier.EveryNth(16, files) {
 			needTools(t, file)
-			out := call(t, "check", "--track", strings.Split(file, "/")[3], strings.TrimPrefix(file, "../../")).out
+			out := call(t, "check", "--track", strings.Split(file, "/")[4], strings.TrimPrefix(file, "../../../")).out
 			body, summary, _ := strings.Cut(out, "\nSummary\n")
 			for _, match := range sourceLine.FindAllStringSubmatch(body, -1) {
 				if lines++; !strings.Contains(summary, ":"+match[1]) {
@@ -71,7 +71,7 @@ func TestIntegrationTheLineIsFoundInEveryTrack(t *testing.T) {
 		{"kafka", "leader.py", "f.leo >= max(self.hw", "f.leo > max(self.hw"},
 		{"failover", "partition.py", "offset >= max(leader.hw", "offset > max(leader.hw"},
 	} {
-		file := "../../submissions/" + slip.track + "/accepted/" + slip.file
+		file := "../../../submissions/" + slip.track + "/accepted/" + slip.file
 		needTools(t, file)
 		source, err := os.ReadFile(file)
 		before, after, found := strings.Cut(string(source), slip.right)

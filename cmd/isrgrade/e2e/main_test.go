@@ -1,4 +1,5 @@
-package main
+// Package e2e runs the built binary on real programs, as its users do.
+package e2e
 
 import (
 	"bytes"
@@ -21,13 +22,10 @@ import (
 	"isrgrade/runner"
 )
 
-// The tests of this package run the built binary on real programs, as its users
-// do.
-
 var update = flag.Bool("update", false, "rewrite the golden files")
 
 // root is the repository's root, relative to this package's folder.
-const root = "../.."
+const root = "../../.."
 
 // binary is the command under test, built by TestMain.
 var binary string
@@ -67,7 +65,7 @@ func runTests(m *testing.M) int {
 		return 1
 	}
 	binary = filepath.Join(dir, "isrgrade")
-	build := exec.Command("go", "build", "-o", binary, ".")
+	build := exec.Command("go", "build", "-o", binary, "..")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0") // as make build does: exports take it to other machines
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build the command: %s\n%s", err, out)

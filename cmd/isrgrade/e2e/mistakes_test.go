@@ -1,8 +1,9 @@
-package main
+package e2e
 
 import (
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -17,7 +18,7 @@ func TestCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
 		t.Run(mistake.ID, func(t *testing.T) {
 			t.Parallel()
 			result, done := checkJSON(t, "--", binary, "expect", "--mistake", mistake.ID)
-			if done.status != statusFailed {
+			if done.status != exit.Failed {
 				t.Errorf("status %d, want 1\n%s", done.status, done.errOut)
 			}
 			if len(result.Mistakes) != 1 || result.Mistakes[0].ID != mistake.ID || !result.Mistakes[0].Certain {

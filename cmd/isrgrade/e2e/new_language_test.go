@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"encoding/json"
@@ -72,7 +72,7 @@ func buildWithLanguage(t *testing.T, row string) string {
 		t.Fatal(err)
 	}
 	command := filepath.Join(dir, "isrgrade")
-	build := exec.Command("go", "build", "-overlay", writeFile(t, dir, "overlay.json", string(overlay)), "-o", command, ".")
+	build := exec.Command("go", "build", "-overlay", writeFile(t, dir, "overlay.json", string(overlay)), "-o", command, "..")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0") // as in TestMain, so that the compiled packages are reused
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build the command: %v\n%s", err, out)

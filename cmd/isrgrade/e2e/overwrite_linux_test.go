@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"fmt"
@@ -12,6 +12,9 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
 
 	"github.com/urfave/cli/v2"
 )
@@ -71,7 +74,7 @@ func TestNoCommandLosesAUsersFile(t *testing.T) {
 	}
 	dir := usersFolder(t)
 	before := snapshot(t, dir)
-	for _, name := range commandPaths("", newApp(&console{}).Commands) {
+	for _, name := range commandPaths("", rootcmd.New(&console.Console{}).Commands) {
 		if writingArgs[name] == nil && !slices.Contains(commandsThatOnlyPrint, name) {
 			t.Errorf("add %q to writingArgs or to commandsThatOnlyPrint", name)
 		}

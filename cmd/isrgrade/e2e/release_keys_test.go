@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"encoding/json"
@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
 
@@ -115,7 +116,7 @@ func (s keySample) keys(t *testing.T, isrgrade string) []string {
 		command.Env = append(command.Env, config.LocateTimeVariable+"=1ms")
 	}
 	out, status := command.Output()
-	if isrgrade != binary && command.ProcessState.ExitCode() == statusUsage && len(s.flags) > 0 {
+	if isrgrade != binary && command.ProcessState.ExitCode() == exit.Usage && len(s.flags) > 0 {
 		s.flags = nil // the release is older than the flag
 		return s.keys(t, isrgrade)
 	}

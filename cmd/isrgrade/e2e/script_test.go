@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"errors"
@@ -32,7 +32,7 @@ func runScripts(t *testing.T, dir string) {
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
 			env.Setenv("NO_COLOR", "1")
 			env.Setenv(config.LocateWaitVariable, os.Getenv(config.LocateWaitVariable))
-			env.Setenv("SUBMISSIONS", config.Absolute("../../submissions"))
+			env.Setenv("SUBMISSIONS", config.Absolute("../../../submissions"))
 			env.Setenv("TESTDATA", config.Absolute("testdata"))
 			return nil
 		},

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"os/exec"
@@ -66,7 +66,7 @@ func buildAndRun(file string) (build, run []string) {
 func filledStarter(t *testing.T, language string, track cases.Track) func(input string) string {
 	t.Helper()
 	one, _ := starter.Find(language)
-	name, text, err := one.InDialect(starters, track)
+	name, text, err := one.InDialect(track)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -173,7 +173,7 @@ func TestCourseStartersOmitTheHandoutsFormat(t *testing.T) {
 	track := trackInDialect(t, dialect.Course)
 	names := []string{"main.py", "main.go", "Main.java", "main.js", "main.c", "main.cpp", "main.rs"}
 	for i, one := range starter.Sources() {
-		name, text, err := one.InDialect(starters, track)
+		name, text, err := one.InDialect(track)
 		if err != nil || name != names[i] || !strings.Contains(string(text), " "+name+" ") {
 			t.Errorf("%s: the name is %q, want %s, also in the text: %v", one.Names[0], name, names[i], err)
 		}

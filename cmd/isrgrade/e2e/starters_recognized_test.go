@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"slices"
@@ -27,7 +27,7 @@ func TestIntegrationStartersAreRecognized(t *testing.T) {
 			}
 			t.Run(source.Names[0]+"/"+flags[1], func(t *testing.T) {
 				t.Parallel()
-				name, _, err := source.Read(starters, tracks.Default)
+				name, _, err := source.Read(tracks.Default)
 				if err != nil {
 					t.Fatal(err)
 				}

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"slices"
@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/starter"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
@@ -24,13 +25,13 @@ func TestIntegrationEachStarterPassesStageOneAndNoMore(t *testing.T) {
 	for _, one := range starter.Sources() {
 		t.Run(one.Names[0], func(t *testing.T) {
 			t.Parallel()
-			save, _, err := one.Read(starters, tracks.Default)
+			save, _, err := one.Read(tracks.Default)
 			if err != nil {
 				t.Fatal(err)
 			}
 			needTools(t, save)
 			done := call(t, "starter", one.Names[0])
-			if done.status != statusPassed {
+			if done.status != exit.Passed {
 				t.Fatalf("status %d: %s", done.status, done.errOut)
 			}
 			file := writeFile(t, t.TempDir(), save, done.out)
@@ -123,7 +124,7 @@ func passesWhatPythonPasses(t *testing.T, track, language string, python result.
 			}
 		}
 		r, done := checkJSON(t, append(flags, file)...)
-		if done.status != statusPassed || r.Verdict != result.Accepted {
+		if done.status != exit.Passed || r.Verdict != result.Accepted {
 			t.Errorf("status %d, verdict %s\n%s", done.status, r.Verdict, done.errOut)
 		}
 		if tier.Large() {
@@ -140,12 +141,12 @@ func savedStarter(t *testing.T, track, language string) string {
 	if !found {
 		t.Fatalf("there is no starter in %s", language)
 	}
-	save, _, err := one.Read(starters, track)
+	save, _, err := one.Read(track)
 	if err != nil {
 		t.Fatal(err)
 	}
 	done := call(t, "starter", "--track", track, language)
-	if done.status != statusPassed {
+	if done.status != exit.Passed {
 		t.Fatalf("status %d: %s", done.status, done.errOut)
 	}
 	return writeFile(t, t.TempDir(), save, done.out)

@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"os"
@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
@@ -137,7 +138,7 @@ func TestIntegrationTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
 			r, done := checkJSON(t, file)
-			if done.status != statusFailed || r.Verdict != result.WrongAnswer {
+			if done.status != exit.Failed || r.Verdict != result.WrongAnswer {
 				t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, r.Verdict)
 			}
 			for _, mismatch := range describedBy(t, file).mismatches(r) {

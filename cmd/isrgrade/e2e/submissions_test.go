@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 	"isrgrade/runner/toolchain"
@@ -79,7 +80,7 @@ func TestIntegrationAcceptedSubmissionsGetFullMarks(t *testing.T) {
 			needTools(t, file)
 			flags, marks := acceptedProgramFlags(file)
 			r, done := checkJSON(t, append(flags, file)...)
-			if done.status != statusPassed || r.Verdict != result.Accepted || r.Score != r.MaxScore || r.MaxScore.String() != marks {
+			if done.status != exit.Passed || r.Verdict != result.Accepted || r.Score != r.MaxScore || r.MaxScore.String() != marks {
 				t.Errorf("status %d, verdict %s, %s of %s points; want 0, accepted, %s\n%s",
 					done.status, r.Verdict, r.Score, r.MaxScore, marks, done.errOut)
 			}
@@ -139,7 +140,7 @@ func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 				t.Parallel()
 				needTools(t, file)
 				result, done := checkJSON(t, slices.Concat(flags, []string{onDisk(t, file)})...)
-				if done.status != statusFailed || string(result.Verdict) != folder {
+				if done.status != exit.Failed || string(result.Verdict) != folder {
 					t.Errorf("status %d, verdict %s; want 1, %s\n%s", done.status, result.Verdict, folder, done.errOut)
 				}
 			})

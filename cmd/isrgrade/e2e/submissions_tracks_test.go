@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"path/filepath"
@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
 )
@@ -62,7 +63,7 @@ func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *
 				needTools(t, file)
 				want := strings.TrimSuffix(filepath.Base(file), filepath.Ext(file))
 				r, done := checkJSON(t, append(flagsForMistake(t, track, want), onDisk(t, file))...)
-				if done.status != statusFailed || r.Verdict != result.WrongAnswer {
+				if done.status != exit.Failed || r.Verdict != result.WrongAnswer {
 					t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, r.Verdict)
 				}
 				if len(r.Mistakes) != 1 || r.Mistakes[0].ID != want || !r.Mistakes[0].Certain {

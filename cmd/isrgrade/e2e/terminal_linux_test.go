@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"bufio"
@@ -11,7 +11,10 @@ import (
 
 	"golang.org/x/sys/unix"
 
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
 	"isrgrade/internal/tier"
 )
 
@@ -34,27 +37,10 @@ func TestADumbTerminalGetsNoProgressLine(t *testing.T) {
 	}
 }
 
-func TestAPipedReportGetsNoProgressLine(t *testing.T) {
-	t.Setenv("TERM", "xterm")
-	reader, pipe, err := os.Pipe()
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer reader.Close()
-	defer pipe.Close()
-	c := &console{stdout: pipe, stderr: openTerminal(t)}
-	if c.progressLine(checkSettings{}, 1) != nil {
-		t.Error("progress is drawn beside a piped report")
-	}
-	if c.progressLine(checkSettings{output: "report.txt"}, 1) == nil {
-		t.Error("no progress is drawn, although the report goes to a file")
-	}
-}
-
 func TestExplainOnATerminalPrintsUsage(t *testing.T) {
 	var out strings.Builder
-	c := &console{stdin: openTerminal(t), stdout: &out, stderr: &out}
-	if status := c.run(t.Context(), []string{"isrgrade", "explain"}); status != statusUsage {
+	c := &console.Console{Stdin: openTerminal(t), Stdout: &out, Stderr: &out}
+	if status := rootcmd.Run(t.Context(), c, []string{"isrgrade", "explain"}); status != exit.Usage {
 		t.Errorf("status %d, want 2", status)
 	}
 	checkContains(t, out.String(), "a stage", "a mistake", "a trace file")
@@ -91,7 +77,7 @@ func TestIntegrationATerminalShowsTheFindingWhileTheSearchIsBlocked(t *testing.T
 	before, after, _ := strings.Cut(shown, "Looking for the line")
 	checkContains(t, before, "(shrink-at-limit)", "REPLICAS", "expected")
 	checkContains(t, after, "No line was found", "Summary", "Fix first")
-	if status := check.ProcessState.ExitCode(); status != statusInterrupted || strings.Contains(after, "REPLICAS") {
+	if status := check.ProcessState.ExitCode(); status != exit.Interrupted || strings.Contains(after, "REPLICAS") {
 		t.Errorf("got the status %d, and after the interrupt:%s", status, after)
 	}
 }

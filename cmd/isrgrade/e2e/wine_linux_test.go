@@ -1,4 +1,4 @@
-package main
+package e2e
 
 import (
 	"bytes"
@@ -44,7 +44,7 @@ func newWine(t *testing.T) wine {
 			t.Skipf("no %s; on Debian, install wine, wine64 and gcc-mingw-w64-x86-64-win32", tool)
 		}
 	}
-	repository, err := filepath.Abs("../..")
+	repository, err := filepath.Abs("../../..")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,24 +1,27 @@
-package main
+// Package autogradecmd implements "isrgrade autograde".
+package autogradecmd
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
-	"strings"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/autograde"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
 )
 
-func (c *console) autogradeCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "autograde",
 		Usage:     "grade one submission on Gradescope or Classroom 50",
@@ -28,50 +31,30 @@ func (c *console) autogradeCommand() *cli.Command {
 			"is still written, with a message that says so.\n\n" +
 			"Example: isrgrade autograde --platform gradescope --config grading.yaml \\\n" +
 			"             --results results.json submission",
-		Flags: append(suiteFlags(),
+		Flags: append(cmdflag.Suite(),
 			&cli.StringFlag{Name: "platform", Value: "gradescope", Usage: "the `PLATFORM`: gradescope or classroom50"},
-			configFlag(), deadlineFlag(), allowReadFlag(), freshFlag(),
+			cmdflag.Config(), cmdflag.Deadline(), cmdflag.AllowRead(), cmdflag.Fresh(),
 			&cli.StringFlag{Name: "results", Usage: "write the results to `FILE`"},
-			visibilityFlag(),
+			cmdflag.Visibility(),
 		),
-		Action: c.autograde,
+		Action: c.Action(run),
 	}
 }
 
-func visibilityFlag() cli.Flag {
-	values := autograde.Visibilities()
-	return &cli.StringFlag{Name: "hidden-visibility", Value: values[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(values, ", ")}
-}
-
-func deadlineFlag() cli.Flag {
-	return &cli.DurationFlag{
-		Name: "deadline", Usage: "stop grading a submission after this `TIME`, and count the cases that were run",
-		DefaultText: "9m on Gradescope, 12m on Classroom 50",
-	}
-}
-
-// deadlineOf returns --deadline, or fallback without that flag.
-func deadlineOf(ctx *cli.Context, fallback time.Duration) (time.Duration, error) {
-	if ctx.IsSet("deadline") && ctx.Duration("deadline") < time.Second {
-		return 0, usage.Errorf("--deadline is %v; give 1s or more, as in 9m", ctx.Duration("deadline"))
-	}
-	return cmp.Or(ctx.Duration("deadline"), fallback), nil
-}
-
-// autograde runs the autograde command. It always writes a results file, except after a usage error. The
+// run always writes a results file, except after a usage error. The
 // command succeeds even if the submission loses points.
-func (c *console) autograde(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.NArg() != 1 {
 		return usage.Errorf("give --results FILE and one submission, as in: isrgrade autograde --results results.json submission")
 	}
-	platform, err := autograde.FindPlatform(ctx.String("platform"), ctx.String("hidden-visibility"), c.stdout)
+	platform, err := autograde.FindPlatform(ctx.String("platform"), ctx.String("hidden-visibility"), c.Stdout)
 	if err != nil {
 		return err
 	}
-	if platform.Deadline, err = deadlineOf(ctx, platform.Deadline); err != nil {
+	if platform.Deadline, err = cmdflag.DeadlineOf(ctx, platform.Deadline); err != nil {
 		return err
 	}
-	cfg, judgeErr := readConfig(ctx, configSources{})
+	cfg, judgeErr := setup.ReadConfig(ctx, setup.Sources{})
 	inputs := outfile.Inputs(append(cfg.Files(), ctx.String("config")))
 	file, err := inputs.Results("--results", ctx.String("results"), ctx.Args().First())
 	if err != nil {
@@ -80,10 +63,10 @@ func (c *console) autograde(ctx *cli.Context) error {
 	var r result.Result
 	var show result.Show
 	if judgeErr == nil {
-		r, show, judgeErr = c.gradeOnPlatform(ctx, cfg, platform, file)
+		r, show, judgeErr = gradeOnPlatform(c, ctx, cfg, platform, file)
 	}
 	if judgeErr == nil && r.Verdict == result.JudgeError {
-		judgeErr = verdictError(r)
+		judgeErr = exit.VerdictError(r)
 	}
 	if judgeErr != nil {
 		r = result.Result{Verdict: result.JudgeError, Error: judgeErr.Error()}
@@ -99,13 +82,13 @@ func (c *console) autograde(ctx *cli.Context) error {
 }
 
 // gradeOnPlatform returns the result, and what the student may see of the hidden cases.
-func (c *console) gradeOnPlatform(
-	ctx *cli.Context, cfg config.Config, platform autograde.Platform, results *outfile.Report,
+func gradeOnPlatform(
+	c *console.Console, ctx *cli.Context, cfg config.Config, platform autograde.Platform, results *outfile.Report,
 ) (result.Result, result.Show, error) {
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, platform.Deadline)
 	defer cancel()
 	// No entries are given, so that one submission cannot choose its dialect.
-	settings, grader, err := classGrader(deadlineCtx, cfg, nil)
+	settings, grader, err := setup.ClassGrader(deadlineCtx, cfg, nil)
 	if err != nil {
 		return result.Result{}, "", err
 	}
@@ -114,12 +97,12 @@ func (c *console) gradeOnPlatform(
 		ShowsHidden: platform.ShowsHidden,
 	}
 	if !ctx.Bool("fresh") {
-		job.Grader.Options.OpenWarm = warmOpener(deadlineCtx, settings.Confine)
+		job.Grader.Options.OpenWarm = console.WarmOpener(deadlineCtx, settings.Confine)
 	}
 	if cfg.HasHidden() {
 		job.Secrets = slices.DeleteFunc([]string{ctx.String("config"), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)
 	return result, settings.Show, err
 }

@@ -1,4 +1,5 @@
-package main
+// Package batchcmd implements "isrgrade batch".
+package batchcmd
 
 import (
 	"cmp"
@@ -12,15 +13,21 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
 )
 
-func (c *console) batchCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "batch",
 		Usage:     "grade a class: every submission in a folder",
@@ -36,45 +43,45 @@ func (c *console) batchCommand() *cli.Command {
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
 			"grader itself failed on some submissions (the others are still graded).",
 		Flags:  batchFlags(),
-		Action: c.batch,
+		Action: c.Action(run),
 	}
 }
 
-func (c *console) batch(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	memory := class.Recall(ctx.String("output")) // what the last run stored in the output folder
 	if err := memory.CheckRelease(); err != nil {
 		return usage.Wrap(err)
 	}
-	cfg, err := readConfig(ctx, configSources{memory: memory})
+	cfg, err := setup.ReadConfig(ctx, setup.Sources{Memory: memory})
 	if err != nil {
 		return err
 	}
 	cfg.MakePathsAbsolute()
 	if ctx.Bool("print-config") {
-		return printConfig(ctx, cfg, memory, c.stdout)
+		return printConfig(ctx, cfg, memory, c.Stdout)
 	}
 	folder, err := submissionsFolder(ctx)
 	if err != nil {
 		return err
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	inputs := outfile.Inputs(append(cfg.Files(), memory.RosterFile()))
 	submissions, remove, err := findSubmissions(ctx, folder, append(inputs, ctx.String("output")))
 	defer remove()
 	if err != nil {
 		return usage.Wrap(err)
 	}
-	if isFile(folder) { // an archive; findSubmissions has checked a folder
+	if osfile.IsFile(folder) { // an archive; findSubmissions has checked a folder
 		inputs = append(inputs, folder)
 	}
 	if err := inputs.CheckFolder(ctx.String("output")); err != nil {
 		return err
 	}
-	plan, err := c.batchPlan(ctx, cfg, memory, folder, submissions)
+	plan, err := batchPlan(c, ctx, cfg, memory, folder, submissions)
 	if err != nil {
 		return err
 	}
-	bar := display.NewBatchProgress(c.stderr)
+	bar := display.NewBatchProgress(c.Stderr)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)
 	bar.Finish()
@@ -82,18 +89,18 @@ func (c *console) batch(ctx *cli.Context) error {
 		err = fmt.Errorf("%s: %w", cfg.Overrides.Where(conflict.Key), err)
 	}
 	if err != nil {
-		return classError(err)
+		return exit.ClassError(err)
 	}
-	err = c.print(func(out io.Writer) {
+	err = c.Print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
 		display.NextStep(out, plan, submissions.Layout)
 	})
-	return cmp.Or(err, classVerdict(result))
+	return cmp.Or(err, exit.ClassVerdict(result))
 }
 
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
 // found, and any notes on the settings.
-func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class) (class.Plan, error) {
+func batchPlan(c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class) (class.Plan, error) {
 	if err := checkNotEmpty(folder, found); err != nil {
 		return class.Plan{}, err
 	}
@@ -101,28 +108,28 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
 	}
-	shard, err := c.selectShard(ctx)
+	shard, err := selectShard(c, ctx)
 	if err != nil {
 		return class.Plan{}, err
 	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
-	settings, grading, err := classGrader(ctx.Context, cfg, found.Entries)
+	settings, grading, err := setup.ClassGrader(ctx.Context, cfg, found.Entries)
 	if err != nil {
 		return class.Plan{}, err
 	}
 	grading.Locate = cfg.Locate
 	if !ctx.Bool("fresh") {
-		grading.Options.OpenWarm = warmOpener(ctx.Context, settings.Confine)
+		grading.Options.OpenWarm = console.WarmOpener(ctx.Context, settings.Confine)
 	}
 	if grading.LocateTime, err = config.LocateTime(); err != nil {
 		return class.Plan{}, err
 	}
-	site, err := siteOf(cfg.Site)
+	site, err := cmdflag.SiteOf(cfg.Site)
 	if err != nil {
 		return class.Plan{}, err
 	}
-	stored, err := settingsToStore(cfg)
+	stored, err := setup.SettingsToStore(cfg)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -135,9 +142,9 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		return class.Plan{}, err
 	}
 	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
-	display.Submissions(c.stderr, folder, found)
-	fmt.Fprintf(c.stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
-	c.printNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
+	display.Submissions(c.Stderr, folder, found)
+	fmt.Fprintf(c.Stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
+	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
 	if !ctx.IsSet("title") {
 		cfg.Title = cmp.Or(cfg.Title, memory.Title())
 	}
@@ -149,9 +156,9 @@ func (c *console) batchPlan(ctx *cli.Context, cfg config.Config, memory *class.M
 		Skipped: config.SkippedBackups(settings.Parts),
 		Shard:   shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.
-		Open: newClassOpener(settings.Confine, c.stderr), ToolsMemory: cacheFile("tools.json"),
+		Open: console.NewClassOpener(settings.Confine, c.Stderr), ToolsMemory: config.CacheFile("tools.json"),
 		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
-		Settings: stored, SettingsKept: !hasGradingFlags(ctx), Stated: stated,
+		Settings: stored, SettingsKept: !setup.HasGradingFlags(ctx), Stated: stated,
 	}, nil
 }
 
@@ -202,7 +209,7 @@ func checkNotEmpty(folder string, found class.Class) error {
 
 // selectShard returns the part of the class that this process grades. It is selected by --shard or, without
 // that flag, by the environment variables of a job scheduler such as Slurm.
-func (c *console) selectShard(ctx *cli.Context) (class.Shard, error) {
+func selectShard(c *console.Console, ctx *cli.Context) (class.Shard, error) {
 	if text := ctx.String("shard"); text != "" {
 		shard, err := class.ParseShard(text)
 		return shard, usage.Wrap(err)
@@ -212,16 +219,7 @@ func (c *console) selectShard(ctx *cli.Context) (class.Shard, error) {
 		return shard, usage.Wrap(err)
 	}
 	if variable != "" {
-		fmt.Fprintf(c.stderr, "grading shard %s, as %s says (--shard 1/1 grades all)\n", shard, variable)
+		fmt.Fprintf(c.Stderr, "grading shard %s, as %s says (--shard 1/1 grades all)\n", shard, variable)
 	}
 	return shard, nil
-}
-
-// cacheFile returns a path in the user's cache folder, or "" if there is no such folder.
-func cacheFile(name string) string {
-	folder, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
-	return filepath.Join(folder, "isrgrade", name)
 }

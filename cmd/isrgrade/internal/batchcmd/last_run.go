@@ -1,14 +1,10 @@
-package main
+package batchcmd
 
 import (
 	"cmp"
-	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"maps"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -17,7 +13,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -27,58 +23,6 @@ import (
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
-// storedSettings is the JSON form in which an output folder stores how it was graded.
-type storedSettings struct {
-	Track  string `json:"track"`
-	Config string `json:"config"` // in the format of grading.yaml
-	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
-	Locate    bool     `json:"locate,omitempty"`
-	AllowRead []string `json:"allow_read,omitempty"`
-}
-
-// isGradingFlag reports whether a flag says how to grade, as --track does.
-func isGradingFlag(name string) bool {
-	return slices.ContainsFunc(config.Keys(), func(key config.Key) bool { return key.Flag == name && key.Has(config.AffectsGrades) })
-}
-
-// hasGradingFlags reports whether the command line has --config or a flag that says how to grade. Such a run of batch does
-// not reuse the settings that the last run stored in the output folder.
-func hasGradingFlags(ctx *cli.Context) bool {
-	return ctx.String("config") != "" || slices.ContainsFunc(ctx.LocalFlagNames(), isGradingFlag)
-}
-
-// lastConfig returns the configuration of the last run in the output folder out.
-func lastConfig(out string, memory *class.Memory) (config.Config, error) {
-	var stored storedSettings
-	if err := json.Unmarshal(memory.Settings(), &stored); err != nil {
-		return config.Config{}, usage.Errorf("the settings stored in %s are damaged (%v); give --config or the flags of the first run", out, err)
-	}
-	cfg, err := config.LoadStored("the settings stored in "+out, stored.Track, stored.Config)
-	cfg.Show, cfg.Site = cmp.Or(string(memory.Show()), cfg.Show), memory.Site()
-	cfg.Locate, cfg.AllowRead = cfg.Locate || stored.Locate, append(cfg.AllowRead, stored.AllowRead...)
-	return cfg, err
-}
-
-// keepsLastSettings reports whether a run takes its settings from the output folder.
-func keepsLastSettings(ctx *cli.Context, memory *class.Memory) bool {
-	return !hasGradingFlags(ctx) && memory.Settings() != nil
-}
-
-// reusableLastConfig is like lastConfig, but checks the stored paths against this machine, so that a new run can use the
-// settings. It fails if the dialect file is gone, and drops the paths of allow-read that do not exist.
-func reusableLastConfig(out string, memory *class.Memory) (config.Config, error) {
-	cfg, err := lastConfig(out, memory)
-	if err != nil {
-		return cfg, err
-	}
-	if _, err := os.Stat(cfg.DialectFile()); cfg.DialectFile() != "" && errors.Is(err, fs.ErrNotExist) {
-		return cfg, usage.Errorf("%s was graded in the dialect %s, which is gone; restore that file, or give all settings again", out, cfg.DialectFile())
-	}
-	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
-	cfg.AllowRead = slices.DeleteFunc(cfg.AllowRead, func(path string) bool { _, err := os.Stat(path); return err != nil })
-	return cfg, nil
-}
-
 // settingsNotes returns the notes that batch prints about its settings before it grades. They say which settings are kept
 // from the last run, that the hidden seed has changed, or that the current folder has a grading.yaml that this run does not
 // read.
@@ -86,7 +30,7 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 	var notes []string
 	out := report.ShellWord(ctx.String("output"))
 	kept, err := keptSettings(ctx, cfg)
-	if len(kept) > 0 && keepsLastSettings(ctx, memory) {
+	if len(kept) > 0 && setup.KeepsLastSettings(ctx, memory) {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); isrgrade batch --print-config -o %s shows them", strings.Join(kept, ", "), out))
 	}
 	if stated.ChangesSeed() {
@@ -98,18 +42,18 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 	return notes, err
 }
 
-// unreadByBatch is like [unreadConfig]: it returns a warning about a grading.yaml in the current folder that the run does
+// unreadByBatch is like [setup.UnreadConfig]: it returns a warning about a grading.yaml in the current folder that the run does
 // not read, or "". It also takes into account that batch may reuse the settings and overrides that are stored in the output
 // folder.
 func unreadByBatch(ctx *cli.Context, cfg config.Config, memory *class.Memory) string {
-	if keepsLastSettings(ctx, memory) && osfile.SameFile(memory.ConfigFile().Path, configName) {
+	if setup.KeepsLastSettings(ctx, memory) && osfile.SameFile(memory.ConfigFile().Path, setup.ConfigName) {
 		// The stored settings came from this very file. If it has been edited since, the reports say so separately.
 		return ""
 	}
 	if ctx.String("config") == "" {
 		cfg.Overrides = memory.Overrides()
 	}
-	return unreadConfig(ctx, cfg)
+	return setup.UnreadConfig(ctx, cfg)
 }
 
 // keptSettings lists the settings of cfg that differ from the defaults although no flag gives them. In a run that reuses the
@@ -172,15 +116,6 @@ func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class)
 	return memory.Feedback(found.Entries)
 }
 
-// settingsToStore returns the storedSettings of this run, as JSON.
-func settingsToStore(cfg config.Config) ([]byte, error) {
-	text, err := cfg.Stored()
-	if err != nil {
-		return nil, err
-	}
-	return json.Marshal(storedSettings{Track: cfg.Track, Config: text})
-}
-
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
 // flag or in the file of --config. Package class compares them, to warn of settings that this run has dropped by accident.
 func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (class.Stated, error) {
@@ -195,7 +130,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	// chose a settings file deliberately, either now with --config or in the run whose settings are reused. The note that
 	// settingsNotes returns is enough then.
 	lastFile := memory.ConfigFile().Path
-	keepsOtherFile := keepsLastSettings(ctx, memory) && lastFile != "" && filepath.Base(lastFile) != configName
+	keepsOtherFile := setup.KeepsLastSettings(ctx, memory) && lastFile != "" && filepath.Base(lastFile) != setup.ConfigName
 	if ctx.String("config") == "" && !keepsOtherFile {
 		stated.Unread = unreadByBatch(ctx, cfg, memory)
 	}
@@ -203,7 +138,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	if ctx.IsSet("only") {
 		cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
 	}
-	if last, err := lastConfig(ctx.String("output"), memory); err == nil {
+	if last, err := setup.LastConfig(ctx.String("output"), memory); err == nil {
 		// The error is ignored: without the last run's values, no setting is reported as dropped.
 		stated.LastValues, _ = last.Values()
 	}

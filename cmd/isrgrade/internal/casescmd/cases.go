@@ -1,20 +1,22 @@
-package main
+// Package casescmd implements "isrgrade cases".
+package casescmd
 
 import (
 	"io"
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases"
-	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader"
 )
 
-func (c *console) casesCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "cases",
 		Usage:     "list the test cases, or print one",
@@ -23,30 +25,15 @@ func (c *console) casesCommand() *cli.Command {
 			"correct replies. Add --input to get only the text that your program reads.\n\n" +
 			"Example: isrgrade cases exactly-lag-max\n" +
 			"         isrgrade cases exactly-lag-max --input | python3 leader.py",
-		Flags:        []cli.Flag{casesFlag(), trackFlag(), dialectFlag(), toggle("input", "print only the input of the case")},
-		Subcommands:  []*cli.Command{c.matrixCommand()},
-		BashComplete: c.completer(c.trackWords(caseNames), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.buffered(c.showCases),
+		Flags:        []cli.Flag{cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(), cmdflag.Toggle("input", "print only the input of the case")},
+		Subcommands:  []*cli.Command{matrixCommand(c)},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.CaseNames), map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.Buffered(showCases),
 	}
 }
 
-// casesOf returns the track and its visible cases: those that --cases or isrgrade.yaml names, or the built-in ones. It
-// prints any remarks on the cases of --cases.
-func (c *console) casesOf(ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
-	cfg, track, err := readExercise(ctx, configSources{near: "."})
-	if err != nil {
-		return nil, nil, err
-	}
-	found, err := cfg.Suites.Visible(ctx.Context, track)
-	if err != nil || !ctx.IsSet("cases") {
-		return track, found, err
-	}
-	c.printNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
-	return track, found, nil
-}
-
-func (c *console) showCases(ctx *cli.Context, out io.Writer) error {
-	track, found, err := c.casesOf(ctx)
+func showCases(c *console.Console, ctx *cli.Context, out io.Writer) error {
+	track, found, err := setup.VisibleCases(c, ctx)
 	if err != nil {
 		return err
 	}

@@ -1,4 +1,4 @@
-package main
+package casescmd
 
 import (
 	"fmt"
@@ -10,12 +10,16 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 )
 
-func (c *console) matrixCommand() *cli.Command {
+func matrixCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "matrix",
 		Usage: "show which case exposes which mistake",
@@ -23,16 +27,16 @@ func (c *console) matrixCommand() *cli.Command {
 			"tells apart. The exit status is 1 if there are any, or with --stage if a case needs a later rule.\n\n" +
 			"Example: isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{
-			casesFlag(), trackFlag(), dialectFlag(),
+			cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(),
 			&cli.StringFlag{Name: "stage", Usage: "only the cases and mistakes up to and including the stage `ID`"},
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
 		},
-		BashComplete: c.completer(nil, map[string]func() []string{"format": fixedWords("text", "csv", "json"), "stage": c.trackWords(stageIDs), "track": tracks.IDs}),
-		Action:       c.matrix,
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"format": cmdflag.FixedWords("text", "csv", "json"), "stage": cmdflag.TrackWords(c, cmdflag.StageIDs), "track": tracks.IDs}),
+		Action:       c.Action(matrix),
 	}
 }
 
-func (c *console) matrix(ctx *cli.Context) error {
+func matrix(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("cases matrix takes no argument, but %q is given; name the folder with --cases", ctx.Args().First())
 	}
@@ -42,7 +46,7 @@ func (c *console) matrix(ctx *cli.Context) error {
 	if !known {
 		return usage.Errorf("--format is %q; give text, csv or json", ctx.String("format"))
 	}
-	track, found, err := c.casesOf(ctx)
+	track, found, err := setup.VisibleCases(c, ctx)
 	if err != nil {
 		return err
 	}
@@ -60,17 +64,17 @@ func (c *console) matrix(ctx *cli.Context) error {
 		at := strings.LastIndex(body, "\n\n") + 1
 		body, summary = body[:at], body[at:]
 	}
-	if err := c.print(func(out io.Writer) { fmt.Fprint(out, body) }); err != nil {
+	if err := c.Print(func(out io.Writer) { fmt.Fprint(out, body) }); err != nil {
 		return err
 	}
 	for _, note := range matrixNotes(track, found, table) {
-		fmt.Fprint(c.stderr, report.Wrapped(report.Visible(note), ""))
+		fmt.Fprint(c.Stderr, report.Wrapped(report.Visible(note), ""))
 	}
-	if err := c.print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {
+	if err := c.Print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {
 		return err
 	}
 	if !table.Complete() {
-		return errNotPassed
+		return exit.ErrNotPassed
 	}
 	return nil
 }

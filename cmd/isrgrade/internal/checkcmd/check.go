@@ -1,4 +1,5 @@
-package main
+// Package checkcmd implements "isrgrade check".
+package checkcmd
 
 import (
 	"context"
@@ -6,12 +7,15 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/grader/result"
 )
 
-func (c *console) checkCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "check",
 		Usage:     "test one program and explain what is wrong",
@@ -26,52 +30,52 @@ func (c *console) checkCommand() *cli.Command {
 			"         isrgrade check leader.py --case exactly-lag-max\n" +
 			"         isrgrade check -- java -cp build Leader",
 		Flags: checkFlags(),
-		BashComplete: c.completer(nil, map[string]func() []string{
-			"stage": c.trackWords(stageIDs), "case": c.trackWords(caseNames), "format": formatNames,
-			"confine": fixedWords("full", "restricted", "limits", "none", "auto"),
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
+			"stage": cmdflag.TrackWords(c, cmdflag.StageIDs), "case": cmdflag.TrackWords(c, cmdflag.CaseNames), "format": formatNames,
+			"confine": cmdflag.FixedWords("full", "restricted", "limits", "none", "auto"),
 		}),
-		Action: c.check,
+		Action: c.Action(run),
 	}
 }
 
-func (c *console) check(ctx *cli.Context) error {
-	submitted, err := c.programToCheck(ctx)
+func run(c *console.Console, ctx *cli.Context) error {
+	submitted, err := programToCheck(c, ctx)
 	if err != nil {
 		return err
 	}
-	settings, err := c.newCheckSettings(ctx, submitted)
+	settings, err := newCheckSettings(c, ctx, submitted)
 	if err != nil {
 		return err
 	}
 	if ctx.Bool("watch") {
-		return c.watch(ctx, settings)
+		return watch(c, ctx, settings)
 	}
-	_, err = c.checkOnce(ctx, settings, nil)
+	_, err = checkOnce(c, ctx, settings, nil)
 	return err
 }
 
 // grade builds and grades the program. If live is not nil, grade writes the parts of the report to it as they become known.
 // Under --watch, the channel changed is closed when the program is saved again, which ends the search for the faulty line.
-func (c *console) grade(ctx context.Context, settings checkSettings, changed <-chan struct{}, live *liveReport) (result.Result, error) {
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+func grade(ctx context.Context, c *console.Console, settings checkSettings, changed <-chan struct{}, live *liveReport) (result.Result, error) {
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	// Copy the grader, because the runners and callbacks that are set below last for this run only.
 	g := settings.grader
 	g.EndSearch = changed
-	runners, err := c.openRunners(ctx, settings.jobs, settings.open)
+	runners, err := c.OpenRunners(ctx, settings.jobs, settings.open)
 	if err != nil {
 		return result.Result{}, err
 	}
-	defer c.closeRunners(runners)
+	defer c.CloseRunners(runners)
 	if settings.warm {
-		g.Options.OpenWarm = warmOpener(ctx, runners[0].Confinement().Level)
+		g.Options.OpenWarm = console.WarmOpener(ctx, runners[0].Confinement().Level)
 	}
-	progress := c.progressLine(settings, g.Suite.Len())
+	progress := progressLine(c, settings, g.Suite.Len())
 	defer progress.Finish()
 	g.Options.Tell = progress.Set // called with each phase of grading
 	// Unlike the progress line, these messages are ordinary lines, so they also appear if standard error is redirected.
 	g.Toolchain.Progress = func(activity string) {
 		progress.Finish()
-		fmt.Fprintln(c.stderr, activity)
+		fmt.Fprintln(c.Stderr, activity)
 	}
 	g.Options.Warn = g.Toolchain.Progress
 	g.Options.Scored = func(r result.Result) {
@@ -96,9 +100,9 @@ func (c *console) grade(ctx context.Context, settings checkSettings, changed <-c
 // progressLine returns the line on standard error that shows the progress of a check, or nil if the report goes into a pipe.
 // The pipe's reader, such as less or tee, writes to the same terminal at unpredictable times, so the progress line could not
 // be erased before the report appears.
-func (c *console) progressLine(settings checkSettings, cases int) *display.ProgressLine {
-	if settings.output == "" && display.IsPipe(c.stdout) {
+func progressLine(c *console.Console, settings checkSettings, cases int) *display.ProgressLine {
+	if settings.output == "" && display.IsPipe(c.Stdout) {
 		return nil
 	}
-	return display.NewProgressLine(c.stderr, cases)
+	return display.NewProgressLine(c.Stderr, cases)
 }

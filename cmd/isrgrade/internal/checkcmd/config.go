@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"fmt"
@@ -9,6 +9,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 )
@@ -27,14 +29,14 @@ func (s *checkSettings) gradeAsBatch(ctx *cli.Context, log io.Writer) error {
 		path := config.Absolute(s.program.Path)
 		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}} // File.As is the submitted name
 	}
-	settings, grader, err := classGrader(ctx.Context, s.config, entries)
+	settings, grader, err := setup.ClassGrader(ctx.Context, s.config, entries)
 	if err != nil {
 		return err
 	}
 	s.grader = grader
 	s.grader.MissingIsZero = true          // a submission with nothing to run scores 0
 	s.grader.Options.EvidenceForAll = true // keep the details of every failed case
-	s.open, s.jobs = newClassOpener(settings.Confine, log), settings.Jobs
+	s.open, s.jobs = console.NewClassOpener(settings.Confine, log), settings.Jobs
 	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
 	if len(s.config.Overrides) > 0 {
 		s.cases.notes = append(s.cases.notes, fmt.Sprintf("The overrides in %s are not applied here: this is the score before any override.", ctx.String("config")))

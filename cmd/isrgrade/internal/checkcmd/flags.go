@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"fmt"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner"
@@ -16,34 +17,34 @@ import (
 
 func checkFlags() []cli.Flag {
 	return slices.Concat(
-		flagsFor("Everyday use",
-			toggle("watch", "check again each time the program is saved"),
+		cmdflag.Category("Everyday use",
+			cmdflag.Toggle("watch", "check again each time the program is saved"),
 			&cli.StringSliceFlag{Name: "stage", Usage: "run only the stage `ID`, as in 3-shrink, 3 or shrink (repeatable)"},
 			&cli.StringSliceFlag{Name: "case", Usage: "run only the case `NAME` (repeatable)"},
-			toggle("verbose", "show every finding in full, every failed case, whole inputs and line diffs"),
-			toggle("show-fix", "show the change that was tried on the reported line"),
+			cmdflag.Toggle("verbose", "show every finding in full, every failed case, whole inputs and line diffs"),
+			cmdflag.Toggle("show-fix", "show the change that was tried on the reported line"),
 		),
-		flagsFor("The exercise and its cases",
-			trackFlag(), dialectFlag(), randomFlag(), seedFlag(),
-			toggle("exam", "add the exam: long cases that try every command in every state of a small model"),
-			casesFlag(),
+		cmdflag.Category("The exercise and its cases",
+			cmdflag.Track(), cmdflag.Dialect(), cmdflag.Random(), cmdflag.Seed(),
+			cmdflag.Toggle("exam", "add the exam: long cases that try every command in every state of a small model"),
+			cmdflag.Cases(),
 			&cli.StringFlag{Name: "config", Usage: "grade as batch does with the YAML `FILE`, and show the hidden cases"},
-			strictFlag(),
+			cmdflag.Strict(),
 		),
-		flagsFor("Running the program",
-			toggle("fail-fast", "stop at the first case that fails"),
+		cmdflag.Category("Running the program",
+			cmdflag.Toggle("fail-fast", "stop at the first case that fails"),
 			&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
 				Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", maxTimeouts)},
-			timeoutFlag(), freshFlag(),
+			cmdflag.Timeout(), cmdflag.Fresh(),
 			&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
-			confineFlag(), allowReadFlag(),
-			toggle("allow-edits", "the program is your own: run edited copies of it even if they could change your files"),
+			cmdflag.Confine(), cmdflag.AllowRead(),
+			cmdflag.Toggle("allow-edits", "the program is your own: run edited copies of it even if they could change your files"),
 		),
-		flagsFor("The report",
+		cmdflag.Category("The report",
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the report: " + strings.Join(formatNames(), ", ")},
-			toggle("json", "the same as --format json"),
+			cmdflag.Toggle("json", "the same as --format json"),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the report to `FILE` instead of standard output"},
-			siteFlag(),
+			cmdflag.Site(),
 		),
 	)
 }

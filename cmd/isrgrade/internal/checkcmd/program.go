@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"path/filepath"
@@ -7,19 +7,21 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
 
 // programToCheck returns what to check: a program with its arguments, or the command after "--".
-func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error) {
+func programToCheck(c *console.Console, ctx *cli.Context) (toolchain.Submission, error) {
 	args := ctx.Args().Slice()
 	if len(args) == 0 {
 		folder, err := program.CurrentFolder()
 		return toolchain.Submission{Path: folder}, err
 	}
-	if c.isCommandLine(ctx) {
+	if isCommandLine(c, ctx) {
 		return toolchain.Submission{Command: args}, nil
 	}
 	path, programArgs := args[0], args[1:]
@@ -35,9 +37,9 @@ func (c *console) programToCheck(ctx *cli.Context) (toolchain.Submission, error)
 // isCommandLine reports whether "--" precedes the first argument, which means that the arguments are a
 // whole command to run. The flag parser drops a "--" in that position, so this looks at the raw
 // arguments.
-func (c *console) isCommandLine(ctx *cli.Context) bool {
-	before := len(c.args) - ctx.NArg() - 1
-	return before > 0 && c.args[before] == "--"
+func isCommandLine(c *console.Console, ctx *cli.Context) bool {
+	before := len(c.Args) - ctx.NArg() - 1
+	return before > 0 && c.Args[before] == "--"
 }
 
 // courseOf returns the course folder that contains a submission, or "". It returns an error if the
@@ -58,5 +60,5 @@ func programFiles(submitted toolchain.Submission) []string {
 	for _, source := range toolchain.Sources(submitted.Path, "", nil) {
 		names = append(names, filepath.Join(submitted.Path, source))
 	}
-	return slices.DeleteFunc(names, func(name string) bool { return !isFile(name) })
+	return slices.DeleteFunc(names, func(name string) bool { return !osfile.IsFile(name) })
 }

@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"bufio"
@@ -13,7 +13,10 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
@@ -25,11 +28,11 @@ import (
 // checkOnce checks the program and writes the report. The diagnosis takes seconds, so a text report on
 // standard output begins as soon as the cases have run. Under --watch, changed is closed when the program
 // is saved again.
-func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-chan struct{}) (result.Result, error) {
+func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, changed <-chan struct{}) (result.Result, error) {
 	text := settings.text
 	var live *liveReport
 	if settings.format.forTerminal && settings.output == "" {
-		live = &liveReport{out: c.stdout, options: text, complete: func(r *result.Result) { c.completeResult(ctx, settings, r) }}
+		live = &liveReport{out: c.Stdout, options: text, complete: func(r *result.Result) { completeResult(c, ctx, settings, r) }}
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// Grading may switch to the other dialect or choose another program of a folder, but the last finding is needed before
@@ -38,11 +41,11 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
-	graded, gradeErr := c.grade(ctx.Context, settings, changed, live)
+	graded, gradeErr := grade(ctx.Context, c, settings, changed, live)
 	if gradeErr != nil && len(graded.Cases) == 0 {
 		return graded, gradeErr
 	}
-	c.completeResult(ctx, settings, &graded)
+	completeResult(c, ctx, settings, &graded)
 	if hasHistory {
 		text.Since = sinceLastCheck(settings, graded, gradeErr == nil)
 		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
@@ -53,31 +56,31 @@ func (c *console) checkOnce(ctx *cli.Context, settings checkSettings, changed <-
 		past.SaveFirstFinding(report.FirstFindingOf(graded))
 	}
 	if live == nil {
-		return graded, cmp.Or(c.writeReport(settings, graded, text), gradeErr, verdictError(graded))
+		return graded, cmp.Or(writeReport(c, settings, graded, text), gradeErr, exit.VerdictError(graded))
 	}
-	return graded, cmp.Or(live.finish(graded, text), gradeErr, verdictError(graded))
+	return graded, cmp.Or(live.finish(graded, text), gradeErr, exit.VerdictError(graded))
 }
 
 // writeReport writes the report atomically to --output, or to standard output.
-func (c *console) writeReport(settings checkSettings, r result.Result, text report.TextOptions) error {
+func writeReport(c *console.Console, settings checkSettings, r result.Result, text report.TextOptions) error {
 	if settings.output == "" {
-		out := bufio.NewWriter(c.stdout)
+		out := bufio.NewWriter(c.Stdout)
 		if err := settings.format.write(out, r, text); err != nil {
 			return fmt.Errorf("write the report: %w", err)
 		}
-		return flush(out)
+		return console.Flush(out)
 	}
 	var content bytes.Buffer
 	if err := settings.format.write(&content, r, text); err != nil {
 		return fmt.Errorf("write the report: %w", err)
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	return usage.CannotWrite("--output "+settings.output, settings.file.Write(content.Bytes()))
 }
 
 // completeResult fills in the fields of a result that come from the command line.
-func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *result.Result) {
-	r.Command, r.Site = c.replayCommand(ctx, settings), settings.site
+func completeResult(c *console.Console, ctx *cli.Context, settings checkSettings, r *result.Result) {
+	r.Command, r.Site = replayCommand(c, ctx, settings), settings.site
 	r.Seed, r.DialectFlag = settings.cases.seed, settings.config.Dialect
 	if settings.format.forTerminal {
 		r.SaveInput = saveInput
@@ -99,7 +102,7 @@ func (c *console) completeResult(ctx *cli.Context, settings checkSettings, r *re
 // saveInput writes a program's input to a file in the user's cache folder, so that a report can refer to that file. It
 // returns the file's path, or "" if the file cannot be written.
 func saveInput(input string) string {
-	file := cacheFile(fmt.Sprintf("inputs/%.4x.txt", sha256.Sum256([]byte(input))))
+	file := config.CacheFile(fmt.Sprintf("inputs/%.4x.txt", sha256.Sum256([]byte(input))))
 	if file == "" || os.MkdirAll(filepath.Dir(file), 0o700) != nil || osfile.WriteFile(file, []byte(input), 0o600) != nil {
 		return ""
 	}
@@ -108,8 +111,8 @@ func saveInput(input string) string {
 
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
-func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string {
-	words := append([]string{"isrgrade", "check"}, trackArgs(settings.config)...)
+func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) string {
+	words := append([]string{"isrgrade", "check"}, cmdflag.TrackArgs(settings.config)...)
 	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
 			words = append(words, "--"+name, report.ShellWord(value))
@@ -129,7 +132,7 @@ func (c *console) replayCommand(ctx *cli.Context, settings checkSettings) string
 			words = append(words, "--"+name)
 		}
 	}
-	if c.isCommandLine(ctx) {
+	if isCommandLine(c, ctx) {
 		words = append(words, "--")
 	}
 	if ctx.NArg() == 0 {

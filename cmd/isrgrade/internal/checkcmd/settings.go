@@ -1,12 +1,15 @@
-package main
+package checkcmd
 
 import (
 	"cmp"
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
@@ -14,7 +17,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// checkSettings says how a check grades and reports. [console.newCheckSettings] computes it, and nothing
+// checkSettings says how a check grades and reports. [newCheckSettings] computes it, and nothing
 // changes it afterwards.
 type checkSettings struct {
 	program toolchain.Submission
@@ -26,7 +29,7 @@ type checkSettings struct {
 	cases   caseSelection
 	grader  submission.Grader
 
-	open runnerOpener
+	open console.Opener
 	jobs int  // the number of runners to open
 	warm bool // whether several cases may run in one interpreter process
 
@@ -38,13 +41,13 @@ type checkSettings struct {
 }
 
 // newCheckSettings computes the settings from the flags, a settings file and the program's dialect.
-func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submission) (checkSettings, error) {
+func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Submission) (checkSettings, error) {
 	flags, err := parseCheckFlags(ctx)
 	if err != nil {
 		return checkSettings{}, err
 	}
 	s := checkSettings{program: program, asBatch: ctx.String("config") != "", format: flags.format, output: ctx.String("output")}
-	if s.config, err = readConfig(ctx, configSources{near: cmp.Or(program.Path, ".")}); err != nil {
+	if s.config, err = setup.ReadConfig(ctx, setup.Sources{Near: cmp.Or(program.Path, ".")}); err != nil {
 		return s, err
 	}
 	if s.output != "" {
@@ -54,7 +57,7 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		}
 	}
 	if s.asBatch {
-		err = s.gradeAsBatch(ctx, c.stderr)
+		err = s.gradeAsBatch(ctx, c.Stderr)
 	} else {
 		err = s.gradeLocally(ctx, flags.confine)
 	}
@@ -68,7 +71,7 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
 	s.grader.Locate, s.grader.ShowFix = true, ctx.Bool("show-fix") // Locate enables the search for the faulty line
 	s.grader.LocateTime, s.grader.LocateWait = flags.locateTime, flags.locateWait
-	s.grader.Starter = starterTexts(*s.cases.suite.Track())
+	s.grader.Starter = setup.StarterTexts(*s.cases.suite.Track())
 	s.grader.AllowEdits = ctx.Bool("allow-edits")
 	// The grader normally tries a failing program on the other tracks, in case --track is wrong. Turn that off if --case or
 	// --stage is given, because failing a few selected cases is no sign of a wrong track.
@@ -80,12 +83,12 @@ func (c *console) newCheckSettings(ctx *cli.Context, program toolchain.Submissio
 		s.grader.Options.FailFast, s.jobs = true, 1
 	}
 	s.text = report.TextOptions{
-		Verbose: ctx.Bool("verbose"), Columns: c.columns(), Praise: s.cases.praise,
+		Verbose: ctx.Bool("verbose"), Columns: c.Columns(), Praise: s.cases.praise,
 		// Leave room for the line "waiting until ... is saved", which --watch prints after the report.
 		SpareLine:   ctx.Bool("watch"),
 		FirstHidden: s.asBatch, // show the first hidden case that fails
 	}
-	s.site, err = siteOf(ctx.String("site"))
+	s.site, err = cmdflag.SiteOf(ctx.String("site"))
 	return s, err
 }
 
@@ -107,7 +110,7 @@ func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (er
 	}
 	options, err := localOptions(ctx, s.config, s.format)
 	s.grader = localGrader(ctx, *s, options)
-	s.open, s.jobs = newOpener(confine), ctx.Int("jobs")
+	s.open, s.jobs = console.NewOpener(confine), ctx.Int("jobs")
 	return err
 }
 
@@ -116,7 +119,7 @@ func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (er
 // or another track.
 func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) submission.Grader {
 	g := submission.Grader{
-		Version: version, Local: true, Options: options, ReadSettings: config.ReadHandedIn,
+		Version: console.Version, Local: true, Options: options, ReadSettings: config.ReadHandedIn,
 		Toolchain:     toolchain.Options{AllowRead: ctx.StringSlice("allow-read")},
 		OtherDialect:  func() (submission.OtherDialect, error) { return otherDialect(ctx, s) },
 		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },
@@ -124,7 +127,7 @@ func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) subm
 	}
 	// With OtherCommands, a program whose source has commands of another track is tried on that track even if it passes
 	// cases here. That is not wanted if the track was chosen explicitly.
-	if namesTrack(ctx, s.config) {
+	if setup.NamesTrack(ctx, s.config) {
 		g.OtherCommands, g.TrackIsChosen = nil, true
 	}
 	return g

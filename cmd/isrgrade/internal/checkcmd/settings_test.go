@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"slices"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/runner/toolchain"
 )
 
@@ -25,7 +26,7 @@ func TestOnlyAnInteractiveCheckGivesUpEarlyOnABlockedProgram(t *testing.T) {
 	} {
 		got := time.Duration(-1)
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
-			settings, err := new(console).newCheckSettings(ctx, toolchain.Submission{})
+			settings, err := newCheckSettings(new(console.Console), ctx, toolchain.Submission{})
 			got = settings.grader.Options.Limits.Patience
 			return err
 		}}
@@ -42,7 +43,7 @@ func TestGradesAndFreshNeverUseTheWarmRunner(t *testing.T) {
 	} {
 		got := !want
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
-			settings, err := new(console).newCheckSettings(ctx, toolchain.Submission{})
+			settings, err := newCheckSettings(new(console.Console), ctx, toolchain.Submission{})
 			got = settings.warm
 			return err
 		}}

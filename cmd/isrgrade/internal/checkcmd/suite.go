@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"slices"
@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -16,9 +17,6 @@ import (
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
 )
-
-// The id and title of the stage that holds the tests that come with the course "Build Kafka".
-const courseTestsID, courseTestsTitle = "course-tests", "the course's own tests"
 
 // caseSelection holds the cases that a check runs, and what the report says about them.
 type caseSelection struct {
@@ -41,7 +39,7 @@ func chooseRandomSeed(ctx *cli.Context, cfg *config.Config) error {
 	case random.Count == 0:
 		random.Seed = 0
 	case !slices.ContainsFunc(cfg.Named(), func(path string) bool { return strings.HasPrefix(path, "suites.random.") }):
-		random.Seed = seedOf(ctx)
+		random.Seed = cmdflag.SeedOf(ctx)
 	}
 	return nil
 }
@@ -65,7 +63,7 @@ func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, cours
 	builtIn := cfg.Suites.Cases == ""
 	if builtIn && config.DialectOfFolder(course) == dialect.Course && track.DialectName() == dialect.Course {
 		// A Public part is always run and is compared strictly. This one has no weight, so it is worth no points.
-		tests := grader.Part{ID: courseTestsID, Title: courseTestsTitle, Public: true}
+		tests := grader.Part{ID: program.CourseTestsID, Title: program.CourseTestsTitle, Public: true}
 		tests.Cases, s.notes = dialect.CourseTests(&track.Track, course)
 		parts = append(parts, tests)
 	}

@@ -1,4 +1,4 @@
-package main
+package checkcmd
 
 import (
 	"errors"
@@ -7,13 +7,15 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/grader/report"
 )
 
 // watch checks a program each time it is saved. An interrupt is the normal way to stop, so
 // the exit status is that of the last check.
-func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
+func watch(c *console.Console, ctx *cli.Context, settings checkSettings) error {
 	saved, err := program.Watch(ctx.Context, settings.program)
 	if err != nil {
 		return err
@@ -27,22 +29,22 @@ func (c *console) watch(ctx *cli.Context, settings checkSettings) error {
 			defer close(changed)
 			watchErr, watching = <-saved // an interrupt closes the channel, which makes watching false
 		}()
-		graded, checkErr := c.checkOnce(ctx, settings, changed)
+		graded, checkErr := checkOnce(c, ctx, settings, changed)
 		if ctx.Err() != nil {
 			return checkErr
 		}
-		if checkErr != nil && !errors.Is(checkErr, errNotPassed) {
-			fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx.Context, checkErr))
+		if checkErr != nil && !errors.Is(checkErr, exit.ErrNotPassed) {
+			fmt.Fprintf(c.Stderr, "isrgrade: %s\n", exit.Message(ctx.Context, checkErr))
 		}
 		// With --watch, the report leaves room for this line at the end of its summary, so that the line does not push the
 		// summary off the screen.
-		fmt.Fprintf(c.stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", report.Visible(program.Name(program.MainFile(settings.program, graded))))
+		fmt.Fprintf(c.Stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", report.Visible(program.Name(program.MainFile(settings.program, graded))))
 		if <-changed; ctx.Err() != nil {
 			return checkErr
 		}
 		if watchErr != nil || !watching {
 			return watchErr
 		}
-		fmt.Fprintf(c.stderr, "\n--- saved at %s ---\n", time.Now().Format(time.TimeOnly))
+		fmt.Fprintf(c.Stderr, "\n--- saved at %s ---\n", time.Now().Format(time.TimeOnly))
 	}
 }

@@ -1,64 +1,129 @@
-package main
+// Package cmdflag defines the flags that several commands share, reads their values, and completes them in a shell.
+// A function that is named after a flag, such as [Track], returns its definition.
+package cmdflag
 
 import (
+	"cmp"
 	"math/rand/v2"
 	"net/url"
+	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/autograde"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/report"
 	"isrgrade/runner"
 )
 
-// This file defines the flags that several commands share, and reads their values.
+func Visibility() cli.Flag {
+	values := autograde.Visibilities()
+	return &cli.StringFlag{Name: "hidden-visibility", Value: values[0], Usage: "`WHEN` Gradescope shows hidden cases: " + strings.Join(values, ", ")}
+}
 
-// toggle returns a boolean flag whose help omits the default.
-func toggle(name, usage string) cli.Flag {
+func Deadline() cli.Flag {
+	return &cli.DurationFlag{
+		Name: "deadline", Usage: "stop grading a submission after this `TIME`, and count the cases that were run",
+		DefaultText: "9m on Gradescope, 12m on Classroom 50",
+	}
+}
+
+// DeadlineOf returns --deadline, or fallback without that flag.
+func DeadlineOf(ctx *cli.Context, fallback time.Duration) (time.Duration, error) {
+	if ctx.IsSet("deadline") && ctx.Duration("deadline") < time.Second {
+		return 0, usage.Errorf("--deadline is %v; give 1s or more, as in 9m", ctx.Duration("deadline"))
+	}
+	return cmp.Or(ctx.Duration("deadline"), fallback), nil
+}
+
+// Exercise returns the flags with which an instructor chooses the exercise and its cases.
+func Exercise() []cli.Flag {
+	return []cli.Flag{
+		Track(), Dialect(),
+		&cli.Uint64Flag{Name: "hidden-seed", Usage: "add hidden cases generated from this `SEED`; those of isrgrade init are fairer", DefaultText: "none"},
+		&cli.StringFlag{Name: "hidden", Usage: "add the trace files in `DIR` as hidden cases"},
+		Random(),
+		&cli.Uint64Flag{Name: "seed", Value: config.DefaultSeed, Usage: "`SEED` of the random cases"},
+		Cases(), Strict(),
+	}
+}
+
+// Suite returns the flags that autograde and the exports of autograders share with batch.
+func Suite() []cli.Flag { return append(Exercise(), Show(), Timeout()) }
+
+func Show() cli.Flag {
+	return &cli.StringFlag{Name: "show", Value: string(config.DefaultShow), Usage: "`WHAT` students see of hidden cases: full, actual, hint or none"}
+}
+
+// ExerciseArgs returns those of the flags --track and --dialect that the user gave, with their values quoted for a shell.
+// With these flags, another command in the same folder selects the same exercise.
+func ExerciseArgs(ctx *cli.Context) []string {
+	var words []string
+	for _, name := range []string{"track", "dialect"} {
+		if ctx.IsSet(name) {
+			words = append(words, "--"+name, report.ShellWord(ctx.String(name)))
+		}
+	}
+	return words
+}
+
+// Category puts flags into a category, which is a heading in the help. It uses reflection, because every flag type of the
+// cli package has a field Category but no method to set it.
+func Category(category string, flags ...cli.Flag) []cli.Flag {
+	for _, flag := range flags {
+		reflect.ValueOf(flag).Elem().FieldByName("Category").SetString(category)
+	}
+	return flags
+}
+
+// Toggle returns a boolean flag whose help omits the default.
+func Toggle(name, usage string) cli.Flag {
 	return &cli.BoolFlag{Name: name, Usage: usage, DisableDefaultText: true}
 }
 
-func confineFlag() cli.Flag {
+func Confine() cli.Flag {
 	return &cli.StringFlag{Name: "confine", Value: runner.LevelAuto.String(), Usage: "`LEVEL` of confinement (the sandbox): full, restricted, limits, none or auto"}
 }
 
-func allowReadFlag() cli.Flag {
+func AllowRead() cli.Flag {
 	return &cli.StringSliceFlag{Name: "allow-read", Usage: "let the program and its tools read `PATH` as well (repeatable)"}
 }
 
-func configFlag() cli.Flag {
+func Config() cli.Flag {
 	return &cli.StringFlag{Name: "config", Usage: "read the settings from the YAML `FILE`; flags override it"}
 }
 
-func freshFlag() cli.Flag {
-	return toggle("fresh", "start Python, Node.js or Java anew for every case (slower)")
+func Fresh() cli.Flag {
+	return Toggle("fresh", "start Python, Node.js or Java anew for every case (slower)")
 }
 
-func strictFlag() cli.Flag {
-	return toggle("strict", "require exact output, including line endings, spaces and the order of the ISR")
+func Strict() cli.Flag {
+	return Toggle("strict", "require exact output, including line endings, spaces and the order of the ISR")
 }
 
-func timeoutFlag() cli.Flag {
+func Timeout() cli.Flag {
 	return &cli.DurationFlag{Name: "timeout", Value: runner.DefaultLimits().CPU, Usage: "limit each run to this much processor `TIME`"}
 }
 
-func randomFlag() cli.Flag {
+func Random() cli.Flag {
 	return &cli.IntFlag{Name: "random", Usage: "add this `NUMBER` of random cases", DefaultText: "none"}
 }
 
-func casesFlag() cli.Flag {
+func Cases() cli.Flag {
 	return &cli.StringFlag{Name: "cases", Usage: "use the trace files in `DIR` (or one file) instead of the built-in ones"}
 }
 
-func seedFlag() cli.Flag {
+func Seed() cli.Flag {
 	return &cli.Uint64Flag{Name: "seed", Usage: "`SEED` of the random cases", DefaultText: "a new seed, which is printed"}
 }
 
-// seedOf returns --seed, or a new random seed.
-func seedOf(ctx *cli.Context) uint64 {
+// SeedOf returns --seed, or a new random seed.
+func SeedOf(ctx *cli.Context) uint64 {
 	if ctx.IsSet("seed") {
 		return ctx.Uint64("seed")
 	}
@@ -66,16 +131,16 @@ func seedOf(ctx *cli.Context) uint64 {
 	return 1 + rand.Uint64N(maxSeed)
 }
 
-func trackFlag() cli.Flag {
+func Track() cli.Flag {
 	return &cli.StringFlag{Name: "track", Value: tracks.Default, Usage: "`ID` of the exercise: " + strings.Join(tracks.IDs(), ", ")}
 }
 
-func siteFlag() cli.Flag {
+func Site() cli.Flag {
 	return &cli.StringFlag{Name: "site", Usage: "link HTML reports to the playground at `ADDRESS` (see isrgrade export site)"}
 }
 
-// siteOf validates the URL given with --site and returns it without a trailing slash.
-func siteOf(given string) (string, error) {
+// SiteOf validates the URL given with --site and returns it without a trailing slash.
+func SiteOf(given string) (string, error) {
 	address, err := url.Parse(given)
 	if err != nil || given != "" && !slices.Contains([]string{"http", "https", "file"}, address.Scheme) {
 		return "", usage.Errorf("--site is %q; give the whole address of the folder with its index.html, as in https://example.edu/replication", given)
@@ -83,13 +148,13 @@ func siteOf(given string) (string, error) {
 	return strings.TrimSuffix(given, "/"), nil
 }
 
-func dialectFlag() cli.Flag {
+func Dialect() cli.Flag {
 	return &cli.StringFlag{Name: "dialect", Usage: "format of input and output: handout, course, or a `FILE` that describes one"}
 }
 
-// trackArgs returns the words "--track ID" for a command line that isrgrade prints for the user to run. It returns nil if
+// TrackArgs returns the words "--track ID" for a command line that isrgrade prints for the user to run. It returns nil if
 // they are not needed, because the configured track is the one of the settings file or, if no file names one, the default.
-func trackArgs(cfg config.Config) []string {
+func TrackArgs(cfg config.Config) []string {
 	if cfg.Track == cfg.TrackWithoutFlag() {
 		return nil
 	}

@@ -1,6 +1,6 @@
 //go:build !windows
 
-package main
+package console
 
-// enableEscapeSequences does nothing: only Windows consoles need it.
-func enableEscapeSequences() {}
+// EnableEscapeSequences does nothing: only Windows consoles need it.
+func EnableEscapeSequences() {}

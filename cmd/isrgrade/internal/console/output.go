@@ -1,4 +1,4 @@
-package main
+package console
 
 import (
 	"bufio"
@@ -15,12 +15,12 @@ import (
 	"isrgrade/grader/report"
 )
 
-// columns returns $COLUMNS or the terminal's width, or 0 if neither is known.
-func (c *console) columns() int {
+// Columns returns $COLUMNS or the terminal's width, or 0 if neither is known.
+func (c *Console) Columns() int {
 	if columns, err := strconv.Atoi(os.Getenv("COLUMNS")); err == nil && columns > 0 {
 		return columns
 	}
-	file, isFile := c.stdout.(*os.File)
+	file, isFile := c.Stdout.(*os.File)
 	if !isFile {
 		return 0
 	}
@@ -31,58 +31,65 @@ func (c *console) columns() int {
 	return width
 }
 
-// outputBufferSize is large enough to hold all replies to a trace of ordinary size. If such a trace
+// BufferSize is large enough to hold all replies to a trace of ordinary size. If such a trace
 // turns out to be malformed, the buffer is never flushed, so the user sees the error without partial
 // output.
-const outputBufferSize = 1 << 20
+const BufferSize = 1 << 20
 
-// print calls write with a buffered standard output, and returns the first write error.
-func (c *console) print(write func(out io.Writer)) error {
-	out := bufio.NewWriter(c.stdout)
+// Print calls write with a buffered standard output, and returns the first write error.
+func (c *Console) Print(write func(out io.Writer)) error {
+	out := bufio.NewWriter(c.Stdout)
 	write(out)
-	return flush(out)
+	return Flush(out)
 }
 
-// buffered returns an action that calls write with a buffered standard output.
-func (c *console) buffered(write func(*cli.Context, io.Writer) error) cli.ActionFunc {
+// Buffered returns an action that calls write with a buffered standard output.
+func (c *Console) Buffered(write func(*Console, *cli.Context, io.Writer) error) cli.ActionFunc {
 	return func(ctx *cli.Context) error {
-		out := bufio.NewWriter(c.stdout)
-		if err := write(ctx, out); err != nil {
+		out := bufio.NewWriter(c.Stdout)
+		if err := write(c, ctx, out); err != nil {
 			return err
 		}
-		return flush(out)
+		return Flush(out)
 	}
 }
 
-// printNotes prints remarks to standard error. A remark may quote a user's file, so its control characters are replaced.
-func (c *console) printNotes(notes []string) {
+// PrintNotes prints remarks to standard error. A remark may quote a user's file, so its control characters are replaced.
+func (c *Console) PrintNotes(notes []string) {
 	for _, note := range notes {
-		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(note))
+		fmt.Fprintf(c.Stderr, "note: %s\n", report.Visible(note))
 	}
 }
 
-func flush(out *bufio.Writer) error {
+// Flush flushes a buffer of standard output.
+func Flush(out *bufio.Writer) error {
 	if err := out.Flush(); err != nil {
 		return fmt.Errorf("write the output: %w", err)
 	}
 	return nil
 }
 
-// syncWriter lets the debug log and the command write to standard error from several goroutines. A
-// syncWriter is not recognized as a terminal, so no progress line is drawn between the log records.
-type syncWriter struct {
+// SyncWriter lets the debug log and the command write to standard error from several goroutines. A
+// SyncWriter is not recognized as a terminal, so no progress line is drawn between the log records.
+type SyncWriter struct {
 	mutex sync.Mutex
-	out   io.Writer
+	Out   io.Writer
 }
 
-func (w *syncWriter) Write(text []byte) (int, error) {
+func (w *SyncWriter) Write(text []byte) (int, error) {
 	w.mutex.Lock()
 	defer w.mutex.Unlock()
-	return w.out.Write(text)
+	return w.Out.Write(text)
 }
 
-// saveNewOutput writes the file that --output names. It never overwrites, because the file may be a student's work.
-func (c *console) saveNewOutput(output string, text []byte) error {
-	defer c.cleanup.delayExit()()
+// SaveNewOutput writes the file that --output names. It never overwrites, because the file may be a student's work.
+func (c *Console) SaveNewOutput(output string, text []byte) error {
+	defer c.DelayExit()()
 	return outfile.Create(output, text, 0o644, "give another name")
+}
+
+// ReadsTerminal reports whether standard input is a terminal.
+func (c *Console) ReadsTerminal() bool {
+	file, ok := c.Stdin.(*os.File)
+	return ok && term.IsTerminal(int(file.Fd()))
 }

@@ -1,4 +1,4 @@
-package main
+package console
 
 import (
 	"context"
@@ -12,11 +12,11 @@ import (
 	"isrgrade/runner"
 )
 
-// runnerOpener opens one of several runners (sandboxes) that run concurrently.
-type runnerOpener func(context.Context) (runner.Runner, error)
+// Opener opens one of several runners (sandboxes) that run concurrently.
+type Opener func(context.Context) (runner.Runner, error)
 
-// newOpener returns a runnerOpener for a level of confinement.
-func newOpener(level runner.Level) runnerOpener {
+// NewOpener returns a Opener for a level of confinement.
+func NewOpener(level runner.Level) Opener {
 	// The runners share a gate, with which one of them can pause the others while it repeats a run that timed out.
 	gate := new(runner.Gate)
 	return func(ctx context.Context) (runner.Runner, error) {
@@ -24,10 +24,10 @@ func newOpener(level runner.Level) runnerOpener {
 	}
 }
 
-// newClassOpener returns a runnerOpener for a class, whose submissions are not trusted. The opener fails
+// NewClassOpener returns a Opener for a class, whose submissions are not trusted. The opener fails
 // if the level is [tooWeak]. If it uses a level that does not protect files, it writes one warning to log.
-func newClassOpener(level runner.Level, log io.Writer) runnerOpener {
-	open := newOpener(level)
+func NewClassOpener(level runner.Level, log io.Writer) Opener {
+	open := NewOpener(level)
 	var warning sync.Once
 	return func(ctx context.Context) (runner.Runner, error) {
 		r, err := open(ctx)
@@ -57,13 +57,13 @@ func warnIfUnprotected(log io.Writer, level runner.Level) {
 	}
 }
 
-// openRunners opens count runners, or none if one of them fails.
-func (c *console) openRunners(ctx context.Context, count int, open runnerOpener) ([]runner.Runner, error) {
+// OpenRunners opens count runners, or none if one of them fails.
+func (c *Console) OpenRunners(ctx context.Context, count int, open Opener) ([]runner.Runner, error) {
 	var runners []runner.Runner
 	for range count {
 		r, err := open(ctx)
 		if err != nil {
-			c.closeRunners(runners)
+			c.CloseRunners(runners)
 			return nil, fmt.Errorf("set up the confinement: %w", err)
 		}
 		runners = append(runners, r)
@@ -71,18 +71,18 @@ func (c *console) openRunners(ctx context.Context, count int, open runnerOpener)
 	return runners, nil
 }
 
-// closeRunners closes the runners and prints any errors.
-func (c *console) closeRunners(runners []runner.Runner) {
+// CloseRunners closes the runners and prints any errors.
+func (c *Console) CloseRunners(runners []runner.Runner) {
 	for _, r := range runners {
 		if err := r.Close(); err != nil {
-			fmt.Fprintf(c.stderr, "isrgrade: close a runner: %s\n", err)
+			fmt.Fprintf(c.Stderr, "isrgrade: close a runner: %s\n", err)
 		}
 	}
 }
 
-// warmOpener returns a value for grader.Options.OpenWarm, which opens the runner for an interpreter that is kept running for
+// WarmOpener returns a value for grader.Options.OpenWarm, which opens the runner for an interpreter that is kept running for
 // many cases. Such a runner must not share the [runner.Gate] of the ordinary runners. A runner that repeats a timed-out run
 // waits at the gate until the others are idle, and the interpreter runs until grading ends.
-func warmOpener(ctx context.Context, level runner.Level) func() (runner.Runner, error) {
+func WarmOpener(ctx context.Context, level runner.Level) func() (runner.Runner, error) {
 	return func() (runner.Runner, error) { return runner.Open(ctx, runner.Options{Level: level}) }
 }

@@ -1,25 +1,29 @@
-package main
+// Package decidecmd implements "isrgrade decide".
+package decidecmd
 
 import (
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
 )
 
-func (c *console) decideCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "decide",
 		Usage:     "settle a student's entries, or change a score",
@@ -31,19 +35,19 @@ func (c *console) decideCommand() *cli.Command {
 			"Example: isrgrade decide graded ada --accept\n" +
 			"         isrgrade decide graded ada --points 85 --note \"as agreed\"",
 		Flags: []cli.Flag{
-			toggle("accept", "settle the entries; the score stays"),
+			cmdflag.Toggle("accept", "settle the entries; the score stays"),
 			&cli.StringFlag{Name: "points", Usage: "set the final score to `N` of 100 points, even if the sheet has another maximum"},
 			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` of 100 points from the measured score"},
 			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
 			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it, and an empty one removes it"},
-			toggle("bonus", "allow --points above the maximum"),
-			toggle("undo", "remove the decision"),
+			cmdflag.Toggle("bonus", "allow --points above the maximum"),
+			cmdflag.Toggle("undo", "remove the decision"),
 		},
-		Action: c.decide,
+		Action: c.Action(run),
 	}
 }
 
-func (c *console) decide(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	args := ctx.Args().Slice()
 	// Remove a "--" that follows the output folder. The flag parser drops a "--" only if it precedes all arguments.
 	if at := slices.Index(args, "--"); at > 0 && at < len(args)-1 {
@@ -53,9 +57,9 @@ func (c *console) decide(ctx *cli.Context) error {
 		return usage.Errorf("give the output folder and a student, as in: isrgrade decide graded ada --accept")
 	}
 	out := args[0]
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	if len(ctx.LocalFlagNames()) == 0 {
-		return c.showDecisions(out, args[1:])
+		return showDecisions(c, out, args[1:])
 	}
 	request, err := decideRequest(ctx, args[1:])
 	if err != nil {
@@ -63,15 +67,15 @@ func (c *console) decide(ctx *cli.Context) error {
 	}
 	decided, err := class.Decide(out, request, config.FindTrack)
 	if err != nil {
-		return classError(err)
+		return exit.ClassError(err)
 	}
-	return c.print(func(w io.Writer) { display.Decided(w, decided) })
+	return c.Print(func(w io.Writer) { display.Decided(w, decided) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
-func (c *console) showDecisions(out string, names []string) error {
-	book, err := readGradebook(out)
-	if is[*class.ReportsError](err) {
+func showDecisions(c *console.Console, out string, names []string) error {
+	book, err := setup.ReadGradebook(out)
+	if errors.As(err, new(*class.ReportsError)) {
 		return err
 	}
 	if errors.Is(err, fs.ErrNotExist) || err == nil && book.Folder() == "" {
@@ -87,11 +91,11 @@ func (c *console) showDecisions(out string, names []string) error {
 	for _, name := range names {
 		student, lines, err := book.History(name)
 		if err != nil {
-			return classError(err)
+			return exit.ClassError(err)
 		}
 		display.History(&text, student, lines)
 	}
-	return c.print(func(w io.Writer) { fmt.Fprint(w, text.String()) })
+	return c.Print(func(w io.Writer) { fmt.Fprint(w, text.String()) })
 }
 
 // decideRequest returns the decision that the flags describe.
@@ -131,20 +135,4 @@ func pointsFlag(ctx *cli.Context, name string) (*result.Points, error) {
 		return nil, usage.Errorf("--%s is %w", name, err)
 	}
 	return points, nil
-}
-
-// readGradebook reads the results from path, which is an output folder or the results.json in it. It first rewrites the
-// reports if a decide command was interrupted there. It also checks whether the settings file has changed since the last
-// run.
-func readGradebook(path string) (class.Gradebook, error) {
-	out := path
-	if info, err := os.Stat(path); err == nil && !info.IsDir() {
-		out = filepath.Dir(path)
-	}
-	if err := class.Recover(out, config.FindTrack); err != nil {
-		return class.Gradebook{}, err
-	}
-	book, err := class.ReadGradebook(path)
-	book.RecheckConfig(config.Recheck)
-	return book, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/tracks"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/report"
 	"isrgrade/reference"
@@ -85,4 +86,18 @@ func writeExample(ctx context.Context, out io.Writer, track *gen.Exercise, mutat
 		fmt.Fprintf(out, "  < %s   this program prints\n", line)
 	}
 	return nil
+}
+
+// MistakeByID describes a mistake, or says that the dialect allows it.
+func MistakeByID(ctx context.Context, out io.Writer, track *gen.Exercise, id string) error {
+	mutations, err := track.ParseMutations(id)
+	// A dialect (a variant of the exercise) may omit a mistake that the handout's catalogue has.
+	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
+		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
+		return err
+	}
+	if err != nil {
+		return err
+	}
+	return Mistake(ctx, out, track, mutations[0])
 }

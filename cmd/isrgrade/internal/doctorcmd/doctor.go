@@ -1,4 +1,5 @@
-package main
+// Package doctorcmd implements "isrgrade doctor".
+package doctorcmd
 
 import (
 	"bufio"
@@ -9,12 +10,14 @@ import (
 	"github.com/fatih/color"
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
-func (c *console) doctorCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "doctor",
 		Usage: "show which languages and sandboxes work here",
@@ -22,20 +25,20 @@ func (c *console) doctorCommand() *cli.Command {
 			"of confinement, shows which one is used, and says how to get a stronger one. It then " +
 			"builds and runs a small program in each installed language.\n\n" +
 			"Example: isrgrade doctor",
-		Action: c.doctor,
+		Action: c.Action(run),
 	}
 }
 
-func (c *console) doctor(ctx *cli.Context) error {
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+func run(c *console.Console, ctx *cli.Context) error {
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	tools := toolchain.NewTools(os.Getenv("PATH"))
 	// The empty name means that there is no cache file, so every tool is asked for its version again.
 	languages, err := tools.Survey(ctx.Context, toolchain.OpenVersionCache(""))
 	if err != nil {
 		return fmt.Errorf("look for languages: %w", err)
 	}
-	out := bufio.NewWriter(c.stdout)
-	fmt.Fprintf(out, "isrgrade %s, %s/%s\n", version, runtime.GOOS, runtime.GOARCH)
+	out := bufio.NewWriter(c.Stdout)
+	fmt.Fprintf(out, "isrgrade %s, %s/%s\n", console.Version, runtime.GOOS, runtime.GOARCH)
 	display.Confinement(out, runner.Survey(ctx.Context, runner.Options{}))
 	sandbox, err := runner.Open(ctx.Context, runner.Options{})
 	if err != nil {
@@ -44,7 +47,7 @@ func (c *console) doctor(ctx *cli.Context) error {
 	defer func() { _ = sandbox.Close() }() // a failure only leaves temporary files behind
 	fmt.Fprintf(out, "\n%s\n", color.New(color.Bold).Sprint("Languages"))
 	for _, finding := range languages {
-		if err := flush(out); err != nil { // show the output so far, since the next build takes seconds
+		if err := console.Flush(out); err != nil { // show the output so far, since the next build takes seconds
 			return err
 		}
 		if finding.Found {
@@ -57,5 +60,5 @@ func (c *console) doctor(ctx *cli.Context) error {
 		}
 		display.Language(out, finding)
 	}
-	return flush(out)
+	return console.Flush(out)
 }

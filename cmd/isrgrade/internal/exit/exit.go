@@ -1,4 +1,5 @@
-package main
+// Package exit maps the outcome of a command to its exit status and its error message.
+package exit
 
 import (
 	"context"
@@ -17,35 +18,35 @@ import (
 
 // The exit statuses.
 const (
-	statusPassed      = 0
-	statusFailed      = 1
-	statusUsage       = 2
-	statusJudgeError  = 3
-	statusInterrupted = 130 // as shells report SIGINT
+	Passed      = 0
+	Failed      = 1
+	Usage       = 2
+	JudgeError  = 3
+	Interrupted = 130 // as shells report SIGINT
 )
 
-// errNotPassed sets the exit status 1. It is not printed, because the report shows what failed.
-var errNotPassed = errors.New("not passed")
+// ErrNotPassed sets the exit status 1. It is not printed, because the report shows what failed.
+var ErrNotPassed = errors.New("not passed")
 
-// exitStatus maps an error to an exit status. An error of an unknown type counts as a judge error, that
+// Status maps an error to an exit status. An error of an unknown type counts as a judge error, that
 // is, a failure of the grader itself.
-func exitStatus(ctx context.Context, err error) int {
+func Status(ctx context.Context, err error) int {
 	switch {
 	case err == nil:
-		return statusPassed
-	case errors.Is(err, errNotPassed):
-		return statusFailed
+		return Passed
+	case errors.Is(err, ErrNotPassed):
+		return Failed
 	case isUsage(err):
-		return statusUsage
+		return Usage
 	case ctx.Err() != nil:
-		return statusInterrupted
+		return Interrupted
 	default:
-		return statusJudgeError
+		return JudgeError
 	}
 }
 
-// errorMessage returns the text to print for an error.
-func errorMessage(ctx context.Context, err error) string {
+// Message returns the text to print for an error.
+func Message(ctx context.Context, err error) string {
 	if usageErr, ok := errors.AsType[*toolchain.UsageError](err); ok {
 		return usageErr.Error() // this error already names the program
 	}
@@ -69,8 +70,8 @@ func isUsage(err error) bool {
 		is[reference.UnknownMistakeError](err) || is[reference.UnknownVariantError](err) || is[reference.ConflictError](err)
 }
 
-// classError converts an error from package class to a usage error if the user can correct it.
-func classError(err error) error {
+// ClassError converts an error from package class to a usage error if the user can correct it.
+func ClassError(err error) error {
 	unknown, isUnknown := errors.AsType[*class.UnknownIDError](err)
 	switch {
 	case is[*class.InterruptedError](err):
@@ -87,9 +88,9 @@ func classError(err error) error {
 	}
 }
 
-// classVerdict returns the error that determines the exit status after grading a class. A failure of the
+// ClassVerdict returns the error that determines the exit status after grading a class. A failure of the
 // grader takes precedence over failed submissions.
-func classVerdict(done class.Report) error {
+func ClassVerdict(done class.Report) error {
 	summary, advice := done.Summary, "run the same command to retry"
 	if done.FailedIn != nil {
 		advice = "remove the cause, repeat the batch that wrote " + strings.Join(done.FailedIn, " and ") + ", and merge again"
@@ -99,19 +100,19 @@ func classVerdict(done class.Report) error {
 			failed, report.Plural(summary.Count, "submission", "submissions"), advice)
 	}
 	if summary.Verdicts[result.Accepted] < summary.Count {
-		return errNotPassed
+		return ErrNotPassed
 	}
 	return nil
 }
 
-// verdictError returns the error that sets the exit status of a check.
-func verdictError(r result.Result) error {
+// VerdictError returns the error that sets the exit status of a check.
+func VerdictError(r result.Result) error {
 	switch r.Verdict {
 	case result.Accepted:
 		return nil
 	case result.JudgeError:
 		return fmt.Errorf("the grader failed, not the program: %s", r.Error)
 	default:
-		return errNotPassed
+		return ErrNotPassed
 	}
 }

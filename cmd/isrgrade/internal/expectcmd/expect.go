@@ -1,4 +1,5 @@
-package main
+// Package expectcmd implements "isrgrade expect".
+package expectcmd
 
 import (
 	"bufio"
@@ -10,10 +11,15 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/reference"
 )
 
-func (c *console) expectCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "expect",
 		Usage:     "print the correct replies to a trace",
@@ -26,16 +32,16 @@ func (c *console) expectCommand() *cli.Command {
 			"Example: isrgrade expect --mistake no-second-branch trace.txt",
 		Flags: []cli.Flag{
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
-			toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
-			trackFlag(), dialectFlag(),
+			cmdflag.Toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
+			cmdflag.Track(), cmdflag.Dialect(),
 		},
-		BashComplete: c.completer(nil, map[string]func() []string{"mistake": c.trackWords(mistakeIDs), "track": tracks.IDs}),
-		Action:       c.expect,
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"mistake": cmdflag.TrackWords(c, cmdflag.MistakeIDs), "track": tracks.IDs}),
+		Action:       c.Action(run),
 	}
 }
 
-func (c *console) expect(ctx *cli.Context) error {
-	cfg, err := readConfig(ctx, configSources{near: "."})
+func run(c *console.Console, ctx *cli.Context) error {
+	cfg, err := setup.ReadConfig(ctx, setup.Sources{Near: "."})
 	if err != nil {
 		return err
 	}
@@ -46,15 +52,15 @@ func (c *console) expect(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
-	err = c.readTrace(ctx, cfg, func(trace *traceStream) error {
-		printer := replyPrinter{trace: trace, out: out, warnings: c.stderr, inline: ctx.Bool("inline")}
+	out := bufio.NewWriterSize(c.Stdout, console.BufferSize)
+	err = traceinput.Read(c, ctx, cfg, func(trace *traceinput.Stream) error {
+		printer := replyPrinter{trace: trace, out: out, warnings: c.Stderr, inline: ctx.Bool("inline")}
 		return printer.print(handout.NewPlayer(mutations...))
 	})
 	if err != nil {
 		return err
 	}
-	return flush(out)
+	return console.Flush(out)
 }
 
 // maxWrongReplies limits the warnings about a trace file that states wrong replies. After this many warnings, the replies of
@@ -63,26 +69,26 @@ const maxWrongReplies = 10
 
 // replyPrinter prints the replies to a trace, command by command.
 type replyPrinter struct {
-	trace    *traceStream
+	trace    *traceinput.Stream
 	out      io.Writer
 	warnings io.Writer
 	inline   bool // whether to print the trace's header, commands and comments along with the replies
 }
 
 func (p *replyPrinter) print(simulator reference.Simulator) error {
-	correct := p.trace.track.NewPlayer()
-	correct.Begin(p.trace.header)
-	simulator.Begin(p.trace.header)
+	correct := p.trace.Track.NewPlayer()
+	correct.Begin(p.trace.Config)
+	simulator.Begin(p.trace.Config)
 	if p.inline {
 		intro, _ := p.trace.Comments()
-		fmt.Fprint(p.out, &cases.Trace{Model: p.trace.track.Model, Config: *p.trace.header, Intro: intro})
+		fmt.Fprint(p.out, &cases.Trace{Model: p.trace.Track.Model, Config: *p.trace.Config, Intro: intro})
 	}
 	var reply reference.Reply
 	for wrong := 0; p.trace.Next(); {
 		step := p.trace.Step()
 		correct.Step(&step.Command, &reply)
 		if len(step.Replies) > 0 && wrong < maxWrongReplies {
-			for _, problem := range step.CheckReplies(p.trace.name, p.lines(&reply)) {
+			for _, problem := range step.CheckReplies(p.trace.Name, p.lines(&reply)) {
 				fmt.Fprintf(p.warnings, "warning: %s\n", problem)
 				wrong++
 			}
@@ -99,9 +105,9 @@ func (p *replyPrinter) print(simulator reference.Simulator) error {
 }
 
 func (p *replyPrinter) lines(reply *reference.Reply) []string {
-	lines := p.trace.track.Grammar.Lines(p.trace.header, reply)
+	lines := p.trace.Track.Grammar.Lines(p.trace.Config, reply)
 	for i, line := range lines {
-		lines[i] = p.trace.track.InDialect(line)
+		lines[i] = p.trace.Track.InDialect(line)
 	}
 	return lines
 }
@@ -110,7 +116,7 @@ func (p *replyPrinter) printStep(step *cases.Step, replies []string) error {
 	if !p.inline {
 		return p.printLines("", replies)
 	}
-	command := p.trace.track.InDialect(string(p.trace.track.Grammar.AppendCommand(nil, p.trace.header, &step.Command)))
+	command := p.trace.Track.InDialect(string(p.trace.Track.Grammar.AppendCommand(nil, p.trace.Config, &step.Command)))
 	return cmp.Or(p.printLines("#", step.Comments), p.printLines("", []string{command}), p.printLines("> ", replies))
 }
 

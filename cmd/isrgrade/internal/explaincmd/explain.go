@@ -1,4 +1,5 @@
-package main
+// Package explaincmd implements "isrgrade explain".
+package explaincmd
 
 import (
 	"bufio"
@@ -12,16 +13,23 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/osfile"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
 
-func (c *console) explainCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "explain",
 		Usage:     "explain a stage, a mistake, or each reply to a trace",
@@ -35,27 +43,27 @@ func (c *console) explainCommand() *cli.Command {
 			"         isrgrade explain exactly-lag-max\n" +
 			"         isrgrade explain tests/10-replication/1\n" +
 			"         isrgrade explain trace.txt",
-		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		BashComplete: c.completer(c.trackWords(explainableNames), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.explain,
+		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, explainableNames), map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.Action(run),
 	}
 }
 
-func (c *console) explain(ctx *cli.Context) error {
-	cfg, track, err := readExercise(ctx, configSources{near: "."})
+func run(c *console.Console, ctx *cli.Context) error {
+	cfg, track, err := setup.ReadExercise(ctx, setup.Sources{Near: "."})
 	if err != nil {
 		return err
 	}
 	name := ctx.Args().First()
-	if name == "" && c.readsTerminal() {
+	if name == "" && c.ReadsTerminal() {
 		return usage.Errorf("explain takes %s, or a trace file; give - to type a trace", explainableKinds(track))
 	}
-	out := bufio.NewWriterSize(c.stdout, outputBufferSize)
-	if ctx.NArg() == 1 && name != "" && name != "-" && !isFile(traceFile(name)) {
+	out := bufio.NewWriterSize(c.Stdout, console.BufferSize)
+	if ctx.NArg() == 1 && name != "" && name != "-" && !osfile.IsFile(traceinput.File(name)) {
 		err = explainName(ctx, out, cfg, track, strings.TrimSuffix(name, "?")) // the class page marks a likely mistake with "?"
 	} else {
-		err = c.readTrace(ctx, cfg, func(trace *traceStream) error {
-			explainer := display.NewExplainer(out, trace.track.Model, trace.header)
+		err = traceinput.Read(c, ctx, cfg, func(trace *traceinput.Stream) error {
+			explainer := display.NewExplainer(out, trace.Track.Model, trace.Config)
 			for trace.Next() {
 				explainer.Step(trace.Step())
 			}
@@ -65,14 +73,14 @@ func (c *console) explain(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	return flush(out)
+	return console.Flush(out)
 }
 
 // explainName explains the stage, mistake or case of that name. Reports print names without their track.
 // So if exactly one other track has the name, that track is used, unless the user chose a track or a
 // dialect.
 func explainName(ctx *cli.Context, out io.Writer, cfg config.Config, track *gen.Exercise, name string) error {
-	if found, ok := findCase(ctx, cfg, name); ok {
+	if found, ok := traceinput.FindCase(ctx, cfg, name); ok {
 		display.Trace(out, found.Trace)
 		return nil
 	}
@@ -87,7 +95,7 @@ func explainName(ctx *cli.Context, out io.Writer, cfg config.Config, track *gen.
 		}
 	}
 	switch {
-	case len(others) == 1 && !namesTrack(ctx, cfg) && cfg.Dialect == "":
+	case len(others) == 1 && !setup.NamesTrack(ctx, cfg) && cfg.Dialect == "":
 		return write(out)
 	case len(others) > 0:
 		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: isrgrade explain --track %s %s",
@@ -114,16 +122,16 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io
 		}
 	}
 	// Inside a folder of the course "Build Kafka", the course's own tests form an extra stage.
-	if folder := toolchain.CourseAround("."); name == courseTestsID && folder != "" && track.DialectName() == dialect.Course {
+	if folder := toolchain.CourseAround("."); name == program.CourseTestsID && folder != "" && track.DialectName() == dialect.Course {
 		found, _ = dialect.CourseTests(&track.Track, folder)
-		stage := cases.Stage{ID: courseTestsID, Title: courseTestsTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
+		stage := cases.Stage{ID: program.CourseTestsID, Title: program.CourseTestsTitle, Rule: "These tests give no points here, and need no rule beyond those of the other stages."}
 		return func(out io.Writer) error { display.Stage(out, stage, found); return nil }
 	}
 	// Look for the mistake in the track's default dialect. Another dialect's catalogue omits the mistakes that it accepts as
 	// correct.
 	fullTrack, _ := tracks.Find(track.ID)
 	if _, err := fullTrack.ParseMutations(name); err == nil {
-		return func(out io.Writer) error { return showMistake(ctx.Context, out, track, name) }
+		return func(out io.Writer) error { return display.MistakeByID(ctx.Context, out, track, name) }
 	}
 	for _, rule := range rulesOf(track) {
 		if rule.ID != name {
@@ -146,7 +154,7 @@ func rulesOf(track *gen.Exercise) []gen.Rule {
 }
 
 func explainableNames(track *cases.Track) []string {
-	return slices.Concat(stageIDs(track), mistakeIDs(track), caseNames(track))
+	return slices.Concat(cmdflag.StageIDs(track), cmdflag.MistakeIDs(track), cmdflag.CaseNames(track))
 }
 
 // explainableKinds returns a phrase for error messages that lists the kinds of names that the explain command takes.

@@ -15,6 +15,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/osfile"
 )
 
 // File is one file of an export.
@@ -106,4 +107,15 @@ func zipFiles(files []File, kept []*zip.File) ([]byte, error) {
 func IsRepository(dir string) bool {
 	_, err := os.Lstat(filepath.Join(dir, ".git")) // in a linked worktree .git is a file, not a folder
 	return err == nil
+}
+
+// RepositoryWarning returns a warning if a file that students must not read is inside a Git repository, where it could be
+// committed by accident. Otherwise it returns nil.
+func RepositoryWarning(secret string) []string {
+	for folder := osfile.RealPath(secret); folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
+		if IsRepository(filepath.Dir(folder)) {
+			return []string{secret + " is inside a Git repository. If students can read that repository, do not commit it: move it out, or add it to .gitignore."}
+		}
+	}
+	return nil
 }

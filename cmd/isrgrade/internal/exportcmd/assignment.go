@@ -1,12 +1,10 @@
-package main
+package exportcmd
 
 import (
-	"path/filepath"
-
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/internal/osfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 )
 
 // This file has the steps that the exports of an assignment share: the students' folder and the three autograders.
@@ -14,12 +12,12 @@ import (
 // readAssignment reads the settings of an export command, from its flags and --config, and returns the assignment that they
 // describe.
 func readAssignment(ctx *cli.Context) (export.Assignment, error) {
-	cfg, err := readConfig(ctx, configSources{})
+	cfg, err := setup.ReadConfig(ctx, setup.Sources{})
 	if err != nil {
 		return export.Assignment{}, err
 	}
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
-	if unread := unreadConfig(ctx, cfg); unread != "" {
+	if unread := setup.UnreadConfig(ctx, cfg); unread != "" {
 		assignment.Notes = append(assignment.Notes, unread)
 	}
 	return assignment, err
@@ -33,15 +31,4 @@ func publicAssignment(ctx *cli.Context) (graded, public export.Assignment, err e
 	}
 	public, err = graded.WithoutHidden(ctx.Context)
 	return graded, public, err
-}
-
-// repositoryWarning returns a warning if a file that students must not read is inside a Git repository, where it could be
-// committed by accident. Otherwise it returns nil.
-func repositoryWarning(secret string) []string {
-	for folder := osfile.RealPath(secret); folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
-		if export.IsRepository(filepath.Dir(folder)) {
-			return []string{secret + " is inside a Git repository. If students can read that repository, do not commit it: move it out, or add it to .gitignore."}
-		}
-	}
-	return nil
 }

@@ -1,4 +1,5 @@
-package main
+// Package exportcmd implements "isrgrade export".
+package exportcmd
 
 import (
 	"cmp"
@@ -6,13 +7,17 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/reference"
 )
 
-func (c *console) exportCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "export",
 		Usage: "write a students' folder, an autograder, a site or test files",
@@ -24,25 +29,25 @@ func (c *console) exportCommand() *cli.Command {
 			"         isrgrade export github --config grading.yaml template-repository\n" +
 			"         isrgrade export classroom50 --config grading.yaml autograder\n" +
 			"         isrgrade export site public",
-		BashComplete: c.completer(fixedWords("student", "gradescope", "github", "classroom50", "site", "tests"), nil),
+		BashComplete: cmdflag.Completer(c, cmdflag.FixedWords("student", "gradescope", "github", "classroom50", "site", "tests"), nil),
 		Subcommands: []*cli.Command{
-			c.exportStudentCommand(), c.exportGradescopeCommand(), c.exportGitHubCommand(), c.exportClassroom50Command(),
-			c.exportSiteCommand(), c.exportTestsCommand(),
+			exportStudentCommand(c), exportGradescopeCommand(c), exportGitHubCommand(c), exportClassroom50Command(c),
+			exportSiteCommand(c), exportTestsCommand(c),
 		},
 		Action: func(ctx *cli.Context) error {
 			return usage.Errorf("give student, gradescope, github, classroom50, site or tests%s, and optionally a folder, as in: isrgrade export gradescope autograder",
-				usage.DidYouMean(reference.Nearest(ctx.Args().First(), commandNames(ctx.Command))))
+				usage.DidYouMean(reference.Nearest(ctx.Args().First(), cmdflag.CommandNames(ctx.Command))))
 		},
 	}
 }
 
-func (c *console) exportSiteCommand() *cli.Command {
+func exportSiteCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "site", Usage: "write a static web site with handouts, mistakes, a playground and a quiz", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "Open index.html in a browser, or copy the folder to any web server. The site loads " +
 			"nothing from other servers.\n\n" +
 			"Example: isrgrade export site public",
-		Flags: []cli.Flag{dialectFlag()},
+		Flags: []cli.Flag{cmdflag.Dialect()},
 		Action: func(ctx *cli.Context) error {
 			if name := ctx.String("dialect"); name != "" && name != reference.Handout {
 				return usage.Errorf("the site supports only the handouts' format; leave out --dialect")
@@ -51,37 +56,37 @@ func (c *console) exportSiteCommand() *cli.Command {
 			if err = cmp.Or(err, export.CheckNew(destination)); err != nil {
 				return err
 			}
-			defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-			files, err := export.Site(ctx.Context, c.stderr)
+			defer c.DelayExit()() // Ctrl-C waits for this function to return
+			files, err := export.Site(ctx.Context, c.Stderr)
 			if err != nil {
 				return err
 			}
 			if err := export.Write(destination, files); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.stderr, "Written to %s, for all exercises; open index.html in it.\n", destination)
+			fmt.Fprintf(c.Stderr, "Written to %s, for all exercises; open index.html in it.\n", destination)
 			return nil
 		},
 	}
 }
 
-func (c *console) exportTestsCommand() *cli.Command {
+func exportTestsCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "tests", Usage: "write cases as 1.in, 1.out, 2.in, ...", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "In a course folder, the course's own test script can run these files. The file index.md gives the case and the stage of each number.\n\n" +
 			"Example: isrgrade export tests --dialect course tests/99-isrgrade\n" +
 			"         isrgrade export tests --cases my-traces tests",
-		Flags: []cli.Flag{casesFlag(), trackFlag(), dialectFlag()},
+		Flags: []cli.Flag{cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect()},
 		Action: func(ctx *cli.Context) error {
 			destination, err := exportDestination(ctx, "isrgrade-tests")
 			if err != nil {
 				return err
 			}
-			track, found, err := c.casesOf(ctx)
+			track, found, err := setup.VisibleCases(c, ctx)
 			if err != nil {
 				return err
 			}
-			defer c.cleanup.delayExit()()
+			defer c.DelayExit()()
 			if err := export.Write(destination, append(export.PairFiles(found), export.PairIndex(found))); err != nil {
 				return err
 			}
@@ -89,7 +94,7 @@ func (c *console) exportTestsCommand() *cli.Command {
 			if len(found) == 1 {
 				verb = "is"
 			}
-			fmt.Fprintf(c.stderr, "%s of the exercise %s in the dialect %s %s written to %s.\n", report.Plural(len(found), "test", "tests"), track.ID, track.DialectName(), verb, destination)
+			fmt.Fprintf(c.Stderr, "%s of the exercise %s in the dialect %s %s written to %s.\n", report.Plural(len(found), "test", "tests"), track.ID, track.DialectName(), verb, destination)
 			return nil
 		},
 	}

@@ -1,4 +1,4 @@
-package main
+package exportcmd
 
 import (
 	"fmt"
@@ -8,23 +8,26 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/autograde"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/osfile"
 )
 
 const seeREADME = "see its README.md for the next steps"
 
-func (c *console) exportGradescopeCommand() *cli.Command {
+func exportGradescopeCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "gradescope", Usage: "write an autograder for Gradescope", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "Example: isrgrade export gradescope --config grading.yaml autograder.zip",
-		Flags:       append(suiteFlags(), configFlag(), updateFlag(), binaryFlag(), deadlineFlag(), visibilityFlag()),
-		Action:      c.exportGradescope,
+		Flags:       append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline(), cmdflag.Visibility()),
+		Action:      c.Action(exportGradescope),
 	}
 }
 
-func (c *console) exportGradescope(ctx *cli.Context) error {
+func exportGradescope(c *console.Console, ctx *cli.Context) error {
 	d, err := openDestination(ctx)
 	if err != nil {
 		return err
@@ -33,7 +36,7 @@ func (c *console) exportGradescope(ctx *cli.Context) error {
 	if err := autograde.CheckVisibility(visibility); err != nil {
 		return err
 	}
-	deadline, err := deadlineOf(ctx, autograde.GradescopeDeadline)
+	deadline, err := cmdflag.DeadlineOf(ctx, autograde.GradescopeDeadline)
 	if err != nil {
 		return err
 	}
@@ -49,26 +52,26 @@ func (c *console) exportGradescope(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := c.platformBinary(ctx)
+	binary, err := platformBinary(c, ctx)
 	if err != nil {
 		return err
 	}
 	assignment.Notes = append(assignment.Notes, assignment.ConfinementNotes()...)
-	return c.writeExport(ctx, d, assignment, append(files, binary), seeREADME)
+	return writeExport(c, ctx, d, assignment, append(files, binary), seeREADME)
 }
 
-func (c *console) exportGitHubCommand() *cli.Command {
+func exportGitHubCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "github", Usage: "write a GitHub Actions workflow", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "If DIR is a Git repository, the files are added to it. Only --update " +
 			"replaces files. Students can read the repository, so the hidden cases of --config are left out.\n\n" +
 			"Example: isrgrade export github --config grading.yaml template-repository",
-		Flags:  []cli.Flag{configFlag(), updateFlag(), trackFlag(), dialectFlag(), binaryFlag()},
-		Action: c.exportGitHub,
+		Flags:  []cli.Flag{cmdflag.Config(), updateFlag(), cmdflag.Track(), cmdflag.Dialect(), binaryFlag()},
+		Action: c.Action(exportGitHub),
 	}
 }
 
-func (c *console) exportGitHub(ctx *cli.Context) error {
+func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	d, err := openDestination(ctx)
 	if err != nil {
 		return err
@@ -81,13 +84,13 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := c.platformBinary(ctx)
+	binary, err := platformBinary(c, ctx)
 	if err != nil {
 		return err
 	}
 	files = append(files, binary)
 	if !d.IsTemplate() {
-		return c.writeExport(ctx, d, public, files, seeREADME)
+		return writeExport(c, ctx, d, public, files, seeREADME)
 	}
 	updatesSettings := ctx.Bool("update") && ctx.String("config") != ""
 	if err := checkSameExercise(d.Path, public); err != nil && !updatesSettings {
@@ -95,14 +98,14 @@ func (c *console) exportGitHub(ctx *cli.Context) error {
 	}
 	// Leave out the export's README.md. It only explains how to copy the other files into a repository, and the repository
 	// has a README of its own.
-	return c.writeExport(ctx, d, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }), "")
+	return writeExport(c, ctx, d, public, slices.DeleteFunc(files, func(file export.File) bool { return file.Name == "README.md" }), "")
 }
 
 // checkSameExercise returns an error if the repository has an isrgrade.yaml that names another track or dialect than the
 // assignment does. The exported workflow passes --track and --dialect, which would silently override that file.
 func checkSameExercise(repository string, assignment export.Assignment) error {
 	name := filepath.Join(repository, config.PublicName)
-	if !isFile(name) {
+	if !osfile.IsFile(name) {
 		return nil
 	}
 	cfg, err := config.LoadPublic(name, "")
@@ -116,22 +119,22 @@ func checkSameExercise(repository string, assignment export.Assignment) error {
 	return err
 }
 
-func (c *console) exportClassroom50Command() *cli.Command {
+func exportClassroom50Command(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "classroom50", Usage: "write an autograder for Classroom 50", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "Classroom 50 publishes an autograder's files, so the hidden cases of --config are left out.\n\n" +
 			"Example: isrgrade export classroom50 --config grading.yaml autograder",
-		Flags:  append(suiteFlags(), configFlag(), updateFlag(), binaryFlag(), deadlineFlag()),
-		Action: c.exportClassroom50,
+		Flags:  append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline()),
+		Action: c.Action(exportClassroom50),
 	}
 }
 
-func (c *console) exportClassroom50(ctx *cli.Context) error {
+func exportClassroom50(c *console.Console, ctx *cli.Context) error {
 	d, err := openDestination(ctx)
 	if err != nil {
 		return err
 	}
-	deadline, err := deadlineOf(ctx, autograde.Classroom50Deadline)
+	deadline, err := cmdflag.DeadlineOf(ctx, autograde.Classroom50Deadline)
 	if err != nil {
 		return err
 	}
@@ -146,7 +149,7 @@ func (c *console) exportClassroom50(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := c.platformBinary(ctx)
+	binary, err := platformBinary(c, ctx)
 	if err != nil {
 		return err
 	}
@@ -155,7 +158,7 @@ func (c *console) exportClassroom50(ctx *cli.Context) error {
 		return err
 	}
 	public.Notes = append(public.Notes, public.ConfinementNotes()...)
-	return c.writeExport(ctx, d, public, files, seeREADME)
+	return writeExport(c, ctx, d, public, files, seeREADME)
 }
 
 func binaryFlag() cli.Flag {
@@ -163,10 +166,10 @@ func binaryFlag() cli.Flag {
 }
 
 // platformBinary returns the executable that goes into an export.
-func (c *console) platformBinary(ctx *cli.Context) (export.File, error) {
+func platformBinary(c *console.Console, ctx *cli.Context) (export.File, error) {
 	binary, err := export.ReadBinary(ctx.String("binary"))
 	for _, warning := range binary.Warnings {
-		fmt.Fprintln(c.stderr, "note: "+warning)
+		fmt.Fprintln(c.Stderr, "note: "+warning)
 	}
 	return export.File{Name: "isrgrade", Data: binary.Data, Mode: 0o755}, usage.Wrap(err)
 }

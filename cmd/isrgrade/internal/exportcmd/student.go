@@ -1,4 +1,4 @@
-package main
+package exportcmd
 
 import (
 	"path"
@@ -6,11 +6,14 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/starter"
 )
 
-func (c *console) exportStudentCommand() *cli.Command {
+func exportStudentCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "student", Usage: "write the folder that you hand out to students", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "The folder has the exercise's text and the public settings, so that a student's isrgrade check " +
@@ -19,15 +22,15 @@ func (c *console) exportStudentCommand() *cli.Command {
 			"Example: isrgrade export student --config grading.yaml assignment.zip\n" +
 			"         isrgrade export student --track produce --language java assignment",
 		Flags: []cli.Flag{
-			configFlag(), updateFlag(), trackFlag(), dialectFlag(),
-			&cli.StringFlag{Name: "language", Usage: "add the starter in this `LANGUAGE`: " + starterNames()},
+			cmdflag.Config(), updateFlag(), cmdflag.Track(), cmdflag.Dialect(),
+			&cli.StringFlag{Name: "language", Usage: "add the starter in this `LANGUAGE`: " + starter.Names()},
 		},
-		BashComplete: c.completer(nil, map[string]func() []string{"language": starter.Languages, "track": tracks.IDs}),
-		Action:       c.exportStudent,
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"language": starter.Languages, "track": tracks.IDs}),
+		Action:       c.Action(exportStudent),
 	}
 }
 
-func (c *console) exportStudent(ctx *cli.Context) error {
+func exportStudent(c *console.Console, ctx *cli.Context) error {
 	d, err := openDestination(ctx)
 	if err != nil {
 		return err
@@ -40,11 +43,11 @@ func (c *console) exportStudent(ctx *cli.Context) error {
 		return err
 	}
 	folder := export.StudentFolder{
-		Graded: graded, Public: public, Version: version, Language: ctx.String("language"), OmitsStarter: d.OmitsStarters(),
+		Graded: graded, Public: public, Version: console.Version, Language: ctx.String("language"), OmitsStarter: d.OmitsStarters(),
 	}
 	dropsLanguage := ctx.Bool("update") && folder.Language == ""
 	if ctx.IsSet("language") && !dropsLanguage {
-		if folder.Starter.Name, folder.Starter.Data, err = starterIn(ctx, folder.Language, public.Track()); err != nil {
+		if folder.Starter.Name, folder.Starter.Data, err = setup.Starter(ctx, folder.Language, public.Track()); err != nil {
 			return err
 		}
 	}
@@ -53,7 +56,7 @@ func (c *console) exportStudent(ctx *cli.Context) error {
 		return err
 	}
 	graded.Notes = public.Notes // the points of the grade are shown, as in the README
-	return c.writeExport(ctx, d, graded, files, "hand it out to your students")
+	return writeExport(c, ctx, d, graded, files, "hand it out to your students")
 }
 
 // findStarters gives the destination of an update the names of the exercise's starters. If the earlier export did not record
@@ -63,7 +66,7 @@ func findStarters(ctx *cli.Context, d *export.Destination, assignment export.Ass
 		return nil
 	}
 	for _, language := range starter.Languages() {
-		name, _, err := starterIn(ctx, language, assignment.Track())
+		name, _, err := setup.Starter(ctx, language, assignment.Track())
 		if err != nil {
 			continue // Some dialects have no starters.
 		}

@@ -1,4 +1,4 @@
-package main
+package exportcmd
 
 import (
 	"cmp"
@@ -12,8 +12,10 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
 )
 
 // This file compares the command line of an update with that of the earlier export, so that no setting is lost by accident.
@@ -78,7 +80,7 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 
 // forgottenFlags returns the recorded flags that an update needs and lacks.
 func forgottenFlags(ctx *cli.Context, d export.Destination) (forgotten []string, err error) {
-	cfg, err := readConfigFile(ctx, configSources{})
+	cfg, err := setup.ReadConfigFile(ctx, setup.Sources{})
 	if err != nil {
 		return nil, err
 	}
@@ -100,8 +102,8 @@ func forgottenFlags(ctx *cli.Context, d export.Destination) (forgotten []string,
 // updateCommand returns the present command line with the forgotten flags. A word in capitals stands for an unknown value.
 func updateCommand(ctx *cli.Context, d export.Destination, forgotten []string) string {
 	unknown := map[string]string{"config": "FILE", "cases": "DIR", "hidden": "DIR", "hidden-seed": "SEED", "strict": "true"}
-	if isFile(configName) {
-		unknown["config"] = configName
+	if osfile.IsFile(setup.ConfigName) {
+		unknown["config"] = setup.ConfigName
 	}
 	values := map[string]string{}
 	for _, name := range ctx.LocalFlagNames() {

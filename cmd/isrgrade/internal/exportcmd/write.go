@@ -1,4 +1,4 @@
-package main
+package exportcmd
 
 import (
 	"fmt"
@@ -9,14 +9,17 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
 
 func updateFlag() cli.Flag {
-	return toggle("update", "update an earlier export; students' programs, and files that were added or edited, are kept")
+	return cmdflag.Toggle("update", "update an earlier export; students' programs, and files that were added or edited, are kept")
 }
 
 // openDestination returns the destination of an export of an assignment. For an update, it also sets the flags that are kept.
@@ -40,21 +43,21 @@ func openDestination(ctx *cli.Context) (export.Destination, error) {
 }
 
 // writeExport writes the files of an assignment. It then says what has changed, how the points are divided, and what to do next.
-func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string) error {
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+func writeExport(c *console.Console, ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string) error {
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	d.Inputs = append(assignment.Inputs, ctx.String("binary"))
 	changes, err := d.Write(files, flagsToRecord(ctx), ctx.Bool("update"))
 	if err != nil {
 		return err
 	}
-	c.printNotes(append(assignment.Notes, secrecyNotes(ctx, d, assignment, files)...))
-	fmt.Fprintln(c.stderr, assignment.PointsLine())
+	c.PrintNotes(append(assignment.Notes, secrecyNotes(ctx, d, assignment, files)...))
+	fmt.Fprintln(c.Stderr, assignment.PointsLine())
 	isUpdate := ctx.Bool("update") && !changes.WasNew
-	display.ExportChanges(c.stderr, changes, isUpdate)
+	display.ExportChanges(c.Stderr, changes, isUpdate)
 	if isUpdate {
-		c.printNotes(updateNotes(ctx, d))
+		c.PrintNotes(updateNotes(ctx, d))
 	} else if ctx.Bool("update") && ctx.String("language") != "" {
-		c.printNotes([]string{"there was no export to update, so this one has a starter, which can replace a student's program."})
+		c.PrintNotes([]string{"there was no export to update, so this one has a starter, which can replace a student's program."})
 	}
 	plan, place := changes.Plan, d.Path
 	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
@@ -69,13 +72,13 @@ func (c *console) writeExport(ctx *cli.Context, d export.Destination, assignment
 	}
 	switch {
 	case !plan.IsComplete():
-		fmt.Fprintf(c.stderr, "Written to %s, for %s, but it is not up to date until you have dealt with the files named above.\n", place, assignment)
+		fmt.Fprintf(c.Stderr, "Written to %s, for %s, but it is not up to date until you have dealt with the files named above.\n", place, assignment)
 	case !isUpdate:
-		fmt.Fprintf(c.stderr, "Written to %s, for %s; %s.\n", place, assignment, next)
+		fmt.Fprintf(c.Stderr, "Written to %s, for %s; %s.\n", place, assignment, next)
 	case len(changed) == 0:
-		fmt.Fprintf(c.stderr, "Nothing changed: %s is up to date, for %s.\n", place, assignment)
+		fmt.Fprintf(c.Stderr, "Nothing changed: %s is up to date, for %s.\n", place, assignment)
 	default:
-		fmt.Fprintf(c.stderr, "Updated %s, for %s; %s.\n", place, assignment, next)
+		fmt.Fprintf(c.Stderr, "Updated %s, for %s; %s.\n", place, assignment, next)
 	}
 	return nil
 }
@@ -104,11 +107,11 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 // secrecyNotes warns of the ways in which students could get the hidden cases.
 func secrecyNotes(ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File) (notes []string) {
 	if slices.ContainsFunc(files, export.File.IsSecret) {
-		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, repositoryWarning(d.Path)...)
+		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, export.RepositoryWarning(d.Path)...)
 	}
-	for _, secret := range assignment.Secrets(ctx.String("config"), filepath.Join(d.Path, configName)) {
+	for _, secret := range assignment.Secrets(ctx.String("config"), filepath.Join(d.Path, setup.ConfigName)) {
 		if d.IsTemplate() && osfile.Within(secret, osfile.RealPath(d.Path)) {
-			notes = append(notes, repositoryWarning(secret)...)
+			notes = append(notes, export.RepositoryWarning(secret)...)
 		}
 	}
 	return notes

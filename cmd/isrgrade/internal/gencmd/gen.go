@@ -1,4 +1,5 @@
-package main
+// Package gencmd implements "isrgrade gen".
+package gencmd
 
 import (
 	"errors"
@@ -12,16 +13,21 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/internal/vary"
 )
 
-func (c *console) genCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "gen",
 		Usage: "generate new random test cases",
@@ -35,31 +41,31 @@ func (c *console) genCommand() *cli.Command {
 			"         isrgrade check --cases my-traces leader.py\n" +
 			"         isrgrade gen --seed 7 --count 20 --pairs -o tests",
 		Flags: []cli.Flag{
-			seedFlag(),
-			toggle("vary", "write a variation of each built-in case"),
+			cmdflag.Seed(),
+			cmdflag.Toggle("vary", "write a variation of each built-in case"),
 			&cli.StringFlag{Name: "cases", Usage: "with --vary: vary the cases in `DIR` (or one file) instead"},
 			&cli.IntFlag{Name: "count", Usage: "`NUMBER` of traces", DefaultText: "as few as needed"},
 			&cli.StringFlag{Name: "stage", Usage: "use only the rules up to and including the stage `ID`"},
 			&cli.StringSliceFlag{Name: "mistakes", Usage: "choose the cases for the mistakes `ID,...` only; they may expose others too"},
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
-			trackFlag(), dialectFlag(),
+			cmdflag.Track(), cmdflag.Dialect(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`"},
-			toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on if --dialect is not handout"),
+			cmdflag.Toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on if --dialect is not handout"),
 		},
-		BashComplete: c.completer(nil, map[string]func() []string{"stage": c.trackWords(stageIDs), "mistakes": c.trackWords(mistakeIDs), "track": tracks.IDs}),
-		Action:       c.gen,
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"stage": cmdflag.TrackWords(c, cmdflag.StageIDs), "mistakes": cmdflag.TrackWords(c, cmdflag.MistakeIDs), "track": tracks.IDs}),
+		Action:       c.Action(run),
 	}
 }
 
-func (c *console) gen(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("gen takes no argument, but %q is given; name the folder with -o", ctx.Args().First())
 	}
 	if ctx.String("output") == "" {
 		return usage.Errorf("gen needs --output: the folder for the trace files, as in isrgrade gen -o my-traces")
 	}
-	_, track, err := readExercise(ctx, configSources{})
+	_, track, err := setup.ReadExercise(ctx, setup.Sources{})
 	if err != nil {
 		return err
 	}
@@ -67,13 +73,13 @@ func (c *console) gen(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	generate := c.genForCatalogue
+	generate := genForCatalogue
 	if ctx.Bool("vary") {
-		generate = c.genVariations
+		generate = genVariations
 	}
-	err = generate(ctx, track, options)
-	if !ctx.IsSet("seed") && (err == nil || errors.Is(err, errNotPassed)) {
-		fmt.Fprintf(c.stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
+	err = generate(c, ctx, track, options)
+	if !ctx.IsSet("seed") && (err == nil || errors.Is(err, exit.ErrNotPassed)) {
+		fmt.Fprintf(c.Stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
 	return err
 }
@@ -89,7 +95,7 @@ func casesToVary(ctx *cli.Context, track *cases.Track) ([]cases.Case, *cases.Tra
 	return found, track, err
 }
 
-func (c *console) genVariations(ctx *cli.Context, exercise *gen.Exercise, options gen.Options) error {
+func genVariations(c *console.Console, ctx *cli.Context, exercise *gen.Exercise, options gen.Options) error {
 	originals, track, err := casesToVary(ctx, &exercise.Track)
 	if err != nil {
 		return err
@@ -104,52 +110,52 @@ func (c *console) genVariations(ctx *cli.Context, exercise *gen.Exercise, option
 	if err != nil {
 		return err
 	}
-	if err := c.writeCases(ctx, exercise, variations); err != nil {
+	if err := writeCases(c, ctx, exercise, variations); err != nil {
 		return err
 	}
 	unchanged := vary.Unchanged(originals, variations)
-	fmt.Fprintf(c.stderr, "seed %d: %s in %s\n", options.Seed, report.Plural(len(variations)-len(unchanged), "variation", "variations"), ctx.String("output"))
+	fmt.Fprintf(c.Stderr, "seed %d: %s in %s\n", options.Seed, report.Plural(len(variations)-len(unchanged), "variation", "variations"), ctx.String("output"))
 	for _, name := range unchanged {
-		fmt.Fprintf(c.stderr, "  could not vary %s, so it is written with the same input\n", report.Visible(name))
+		fmt.Fprintf(c.Stderr, "  could not vary %s, so it is written with the same input\n", report.Visible(name))
 	}
 	if track != &exercise.Track {
-		c.printNotes([]string{"The variations are in the dialect " + track.DialectName() + ", like their originals."})
+		c.PrintNotes([]string{"The variations are in the dialect " + track.DialectName() + ", like their originals."})
 	}
-	c.printNotes(config.PartlyVariedNotes(track, originals, variations))
-	c.printNotes(config.Remarks(track, grader.StageParts(track, originals)))
+	c.PrintNotes(config.PartlyVariedNotes(track, originals, variations))
+	c.PrintNotes(config.Remarks(track, grader.StageParts(track, originals)))
 	return nil
 }
 
-func (c *console) genForCatalogue(ctx *cli.Context, track *gen.Exercise, options gen.Options) error {
+func genForCatalogue(c *console.Console, ctx *cli.Context, track *gen.Exercise, options gen.Options) error {
 	result, err := gen.Suite(ctx.Context, track, options)
-	if is[*gen.OptionError](err) {
+	if errors.As(err, new(*gen.OptionError)) {
 		return usage.Wrap(err)
 	}
 	if err != nil {
 		return fmt.Errorf("generate the cases: %w", err)
 	}
-	if err := c.writeCases(ctx, track, result.Cases); err != nil {
+	if err := writeCases(c, ctx, track, result.Cases); err != nil {
 		return err
 	}
-	display.Generated(c.stderr, ctx.String("output"), options.Seed, result)
-	fmt.Fprintln(c.stderr, "they aim at the catalogue of mistakes only, so other wrong programs may pass; --vary writes stronger cases")
+	display.Generated(c.Stderr, ctx.String("output"), options.Seed, result)
+	fmt.Fprintln(c.Stderr, "they aim at the catalogue of mistakes only, so other wrong programs may pass; --vary writes stronger cases")
 	if track.Untargeted != "" {
-		fmt.Fprintln(c.stderr, track.Untargeted)
+		fmt.Fprintln(c.Stderr, track.Untargeted)
 	}
 	if track.MaxCommands > 0 && options.Commands > track.MaxCommands {
-		fmt.Fprintf(c.stderr, "note: a random trace of %s has at most %d commands, so --commands %d makes none longer\n", track.ID, track.MaxCommands, options.Commands)
+		fmt.Fprintf(c.Stderr, "note: a random trace of %s has at most %d commands, so --commands %d makes none longer\n", track.ID, track.MaxCommands, options.Commands)
 	}
 	for _, warning := range config.BeyondLimits(&track.Track, result.Cases) {
-		fmt.Fprintln(c.stderr, warning, "Give a smaller --commands.")
+		fmt.Fprintln(c.Stderr, warning, "Give a smaller --commands.")
 	}
 	if !result.Complete() { // some mistake is not exposed, or not told apart from another
-		return errNotPassed
+		return exit.ErrNotPassed
 	}
 	return nil
 }
 
-func (c *console) writeCases(ctx *cli.Context, track *gen.Exercise, all []cases.Case) error {
-	defer c.cleanup.delayExit()()                        // Ctrl-C waits for this function to return
+func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all []cases.Case) error {
+	defer c.DelayExit()()                                // Ctrl-C waits for this function to return
 	asPairs := ctx.Bool("pairs") || track.Dialect != nil // whether to write N.in and N.out instead of trace files
 	files := export.SuiteFiles(all, asPairs)
 	// Pairs are named only by number, so add an index that says which case each of them is a variation of.
@@ -172,7 +178,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 		}
 	}
 	options := gen.Options{
-		Seed: seedOf(ctx), Count: ctx.Int("count"), Followers: ctx.Int("followers"), Commands: ctx.Int("commands"),
+		Seed: cmdflag.SeedOf(ctx), Count: ctx.Int("count"), Followers: ctx.Int("followers"), Commands: ctx.Int("commands"),
 	}
 	if name := ctx.String("stage"); name != "" {
 		stages, err := config.ChooseStages(track, []string{name})

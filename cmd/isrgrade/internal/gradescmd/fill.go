@@ -1,4 +1,4 @@
-package main
+package gradescmd
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -23,7 +24,7 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-func (c *console) gradesFill(ctx *cli.Context) error {
+func fill(c *console.Console, ctx *cli.Context) error {
 	if ctx.Bool("write") && ctx.Bool("write-changes") {
 		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
 	}
@@ -31,33 +32,33 @@ func (c *console) gradesFill(ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	isOld := book.HasFilled(download)
 	writes := ctx.Bool("write") || ctx.Bool("write-changes")
 	filling.File = cmp.Or(ctx.Args().First(), defaultFilledName(ctx))
 	if writes {
-		if err := c.writeFilled(ctx, book, filling); err != nil {
+		if err := writeFilled(c, ctx, book, filling); err != nil {
 			return err
 		}
-		c.noteIfNotStored(book.RememberFilled(download, filling, config.FindTrack))
+		noteIfNotStored(c, book.RememberFilled(download, filling, config.FindTrack))
 	} else {
-		c.noteIfNotStored(book.RememberPreview(filling, config.FindTrack))
+		noteIfNotStored(c, book.RememberPreview(filling, config.FindTrack))
 	}
-	if err := c.print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, filling)) }); err != nil {
+	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, filling)) }); err != nil {
 		return err
 	}
 	if filling.OtherColumns != nil {
-		fmt.Fprintf(c.stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
+		fmt.Fprintf(c.Stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
 			report.Visible(strings.Join(filling.OtherColumns, ", ")), report.Visible(filling.Column))
 	}
 	if isOld {
-		fmt.Fprintf(c.stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
+		fmt.Fprintf(c.Stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
 			"an old download does not show the grades that were given since.\n", report.Visible(ctx.String("sheet")))
 	}
 	if !writes {
-		fmt.Fprintf(c.stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
+		fmt.Fprintf(c.Stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
 	} else {
-		c.adviseUpload(ctx, filling)
+		adviseUpload(c, ctx, filling)
 	}
 	return nil
 }
@@ -71,13 +72,13 @@ func writeFlag(filling gradebook.Filling) string {
 }
 
 // adviseUpload says what "grades fill" has written, and what to do next.
-func (c *console) adviseUpload(ctx *cli.Context, filling gradebook.Filling) {
+func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Filling) {
 	if filling.Risks != nil {
 		remedy := "Fill a fresh download, and upload it at once"
 		if filling.AllowsOnlyChanges {
 			remedy = "For a file without that risk, give --write-changes instead of --write"
 		}
-		fmt.Fprintf(c.stderr, "warning: an upload of the whole sheet can %s. %s.\n", strings.Join(filling.Risks, ", and "), remedy)
+		fmt.Fprintf(c.Stderr, "warning: an upload of the whole sheet can %s. %s.\n", strings.Join(filling.Risks, ", and "), remedy)
 	}
 	done := "Written to " + report.Visible(filling.File) + "."
 	if filling.Text == nil {
@@ -86,11 +87,11 @@ func (c *console) adviseUpload(ctx *cli.Context, filling gradebook.Filling) {
 	verify := report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD"))
 	switch {
 	case len(filling.Changes) > 0:
-		fmt.Fprintf(c.stderr, "%s\nNext, upload it, download the sheet again, and check that download with:\n  %s\n", done, verify)
+		fmt.Fprintf(c.Stderr, "%s\nNext, upload it, download the sheet again, and check that download with:\n  %s\n", done, verify)
 	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }):
-		fmt.Fprintf(c.stderr, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n", done)
+		fmt.Fprintf(c.Stderr, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n", done)
 	default:
-		fmt.Fprintf(c.stderr, "%s No cell changes, so there is nothing to upload; check a fresh download with:\n  %s\n", done, verify)
+		fmt.Fprintf(c.Stderr, "%s No cell changes, so there is nothing to upload; check a fresh download with:\n  %s\n", done, verify)
 	}
 }
 
@@ -106,14 +107,14 @@ func defaultFilledName(ctx *cli.Context) string {
 
 // writeFilled atomically writes the filled sheet or, if there is nothing to write, removes the outdated one. It touches an
 // existing file only if "grades fill" wrote that file from the same output folder, and nobody has edited it since.
-func (c *console) writeFilled(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) error {
+func writeFilled(c *console.Console, ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) error {
 	name := filling.File
 	inputs := outfile.Inputs{ctx.String("sheet")}
 	if err := inputs.Check(name); err != nil {
 		return err
 	}
 	if filling.Text == nil {
-		return c.removeOutdated(inputs, book, slices.Compact([]string{name, defaultFilledName(ctx)}))
+		return removeOutdated(c, inputs, book, slices.Compact([]string{name, defaultFilledName(ctx)}))
 	}
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
 		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
@@ -122,19 +123,19 @@ func (c *console) writeFilled(ctx *cli.Context, book class.Gradebook, filling gr
 	return inputs.Replace(name, filling.Text, 0o644)
 }
 
-func (c *console) removeOutdated(inputs outfile.Inputs, book class.Gradebook, names []string) error {
+func removeOutdated(c *console.Console, inputs outfile.Inputs, book class.Gradebook, names []string) error {
 	for _, name := range names {
 		if _, err := os.Lstat(name); err != nil {
 			continue
 		}
 		if !book.HasWritten(name) {
-			fmt.Fprintf(c.stderr, "warning: %s stays, because it is not as grades fill wrote it from this output folder; do not upload it.\n", report.Visible(name))
+			fmt.Fprintf(c.Stderr, "warning: %s stays, because it is not as grades fill wrote it from this output folder; do not upload it.\n", report.Visible(name))
 			continue
 		}
 		if err := inputs.Remove(name); err != nil {
 			return err
 		}
-		fmt.Fprintf(c.stderr, "Removed %s, which is out of date.\n", report.Visible(name))
+		fmt.Fprintf(c.Stderr, "Removed %s, which is out of date.\n", report.Visible(name))
 	}
 	return nil
 }

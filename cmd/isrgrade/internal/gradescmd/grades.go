@@ -1,6 +1,8 @@
-package main
+// Package gradescmd implements "isrgrade grades".
+package gradescmd
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"slices"
@@ -8,9 +10,13 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/gradebook"
@@ -19,16 +25,17 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-func (c *console) gradesCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:        "grades",
 		Usage:       "fill in a Canvas or Moodle grade sheet, and verify the upload",
 		Description: "Example: isrgrade grades fill --results graded --sheet grades.csv",
-		Subcommands: []*cli.Command{c.gradesFillCommand(), c.gradesVerifyCommand()},
+		Subcommands: []*cli.Command{gradesFillCommand(c), gradesVerifyCommand(c)},
 	}
 }
 
-func (c *console) gradesFillCommand() *cli.Command {
+func gradesFillCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "fill",
 		Usage:     "fill in a downloaded grade sheet",
@@ -44,17 +51,17 @@ func (c *console) gradesFillCommand() *cli.Command {
 			"         isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --write-changes",
 		Flags: append(sheetFlags(),
-			toggle("keep", "leave the cells that already have a grade"),
+			cmdflag.Toggle("keep", "leave the cells that already have a grade"),
 			&cli.StringSliceFlag{Name: "replace", Usage: "write the final score of the students `ID,...`, although their grade was changed on the platform"},
-			toggle("zero-missing", "give 0 to the students who handed in nothing"),
-			toggle("write-changes", "write the rows that change to a new file, to upload to Canvas or Moodle"),
-			toggle("write", "write the whole filled sheet to a new file"),
+			cmdflag.Toggle("zero-missing", "give 0 to the students who handed in nothing"),
+			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to Canvas or Moodle"),
+			cmdflag.Toggle("write", "write the whole filled sheet to a new file"),
 		),
-		Action: c.gradesFill,
+		Action: c.Action(fill),
 	}
 }
 
-func (c *console) gradesVerifyCommand() *cli.Command {
+func gradesVerifyCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "verify",
 		Usage: "compare a fresh download with the final scores",
@@ -66,7 +73,7 @@ func (c *console) gradesVerifyCommand() *cli.Command {
 		Flags: append(sheetFlags(),
 			&cli.StringSliceFlag{Name: "accept", Usage: "the platform is right about the students `ID,...`, until their score or cell changes"},
 		),
-		Action: c.gradesVerify,
+		Action: c.Action(verify),
 	}
 }
 
@@ -75,11 +82,11 @@ func sheetFlags() []cli.Flag {
 		&cli.StringFlag{Name: "results", Usage: "the output folder of isrgrade batch, or the results.json `FILE` in it"},
 		&cli.StringFlag{Name: "sheet", Usage: "the CSV `FILE` downloaded from the platform"},
 		&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column of points (needed if several columns could be meant)"},
-		toggle("scale", "convert the points to the sheet's maximum"),
+		cmdflag.Toggle("scale", "convert the points to the sheet's maximum"),
 	}
 }
 
-func (c *console) gradesVerify(ctx *cli.Context) error {
+func verify(c *console.Console, ctx *cli.Context) error {
 	book, download, verified, err := processSheet(ctx, 0, (*gradebook.Sheet).Verify)
 	if err != nil {
 		return err
@@ -91,20 +98,20 @@ func (c *console) gradesVerify(ctx *cli.Context) error {
 	if ctx.IsSet("accept") && book.Folder() == "" {
 		return usage.Errorf("--accept is stored in the output folder, and %s is not in one; give that folder as --results", ctx.String("results"))
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
-	c.noteIfNotStored(book.RememberVerified(verified, config.FindTrack))
-	err = c.print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx, verified)) })
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
+	noteIfNotStored(c, book.RememberVerified(verified, config.FindTrack))
+	err = c.Print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx, verified)) })
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
-		fmt.Fprintf(c.stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
+		fmt.Fprintf(c.Stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
 	case book.HasWritten(file) && !book.HasFilled(download):
-		fmt.Fprintf(c.stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", report.Visible(file))
+		fmt.Fprintf(c.Stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", report.Visible(file))
 	}
 	if agrees && book.Folder() != "" && len(report.NeedsAttention(book.Index(), report.SheetGaps{})) > 0 {
-		fmt.Fprintf(c.stderr, "note: some entries still need your attention; to list them, run: isrgrade decide %s\n", report.ShellWord(report.Visible(book.Folder())))
+		fmt.Fprintf(c.Stderr, "note: some entries still need your attention; to list them, run: isrgrade decide %s\n", report.ShellWord(report.Visible(book.Folder())))
 	}
 	if err == nil && !agrees {
-		return errNotPassed
+		return exit.ErrNotPassed
 	}
 	return err
 }
@@ -121,7 +128,7 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	if ctx.String("results") == "" || file == "" || ctx.NArg() > maxArgs {
 		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: isrgrade grades %s --results graded --sheet grades.csv", ctx.Command.Name)
 	}
-	if book, err = readGradebook(ctx.String("results")); is[*class.ReportsError](err) {
+	if book, err = setup.ReadGradebook(ctx.String("results")); errors.As(err, new(*class.ReportsError)) {
 		return book, nil, filling, err
 	} else if err != nil {
 		return book, nil, filling, usage.Errorf("--results: %w", err)
@@ -149,11 +156,11 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 // noteIfNotStored prints a note if err is not nil. The error comes from recording in the output folder that a grade sheet
 // was previewed, filled or verified. It does not fail the command, because what the command prints and writes is still
 // correct.
-func (c *console) noteIfNotStored(err error) {
-	if is[*class.ReportsError](err) {
-		fmt.Fprintf(c.stderr, "note: %s\n", report.Visible(err.Error()))
+func noteIfNotStored(c *console.Console, err error) {
+	if errors.As(err, new(*class.ReportsError)) {
+		fmt.Fprintf(c.Stderr, "note: %s\n", report.Visible(err.Error()))
 	} else if err != nil {
-		fmt.Fprintf(c.stderr, "note: %s; so the output folder does not remember this sheet\n", report.Visible(err.Error()))
+		fmt.Fprintf(c.Stderr, "note: %s; so the output folder does not remember this sheet\n", report.Visible(err.Error()))
 	}
 }
 

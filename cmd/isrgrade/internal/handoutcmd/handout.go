@@ -1,4 +1,5 @@
-package main
+// Package handoutcmd implements "isrgrade handout".
+package handoutcmd
 
 import (
 	"fmt"
@@ -9,12 +10,15 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/handout"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 )
 
-func (c *console) handoutCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "handout",
 		Usage: "print or save the text of the exercise",
@@ -22,16 +26,16 @@ func (c *console) handoutCommand() *cli.Command {
 			"or a page for a browser if FILE ends in .html.\n\n" +
 			"Example: isrgrade handout -o handout.html",
 		Flags: []cli.Flag{
-			trackFlag(),
-			dialectFlag(),
+			cmdflag.Track(),
+			cmdflag.Dialect(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "save it as `FILE`, which must not exist yet"},
 		},
-		BashComplete: c.completer(nil, map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.handout,
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.Action(run),
 	}
 }
 
-func (c *console) handout(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	argument := ctx.Args().First()
 	if slices.Contains(tracks.IDs(), argument) {
 		return usage.Errorf("handout takes no argument; to choose the exercise: isrgrade handout --track %s", argument)
@@ -39,7 +43,7 @@ func (c *console) handout(ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("handout takes no argument, but got %q; choose the exercise with --track ID, and a file with -o FILE", argument)
 	}
-	_, track, err := readExercise(ctx, configSources{near: "."})
+	_, track, err := setup.ReadExercise(ctx, setup.Sources{Near: "."})
 	if err != nil {
 		return err
 	}
@@ -51,43 +55,26 @@ func (c *console) handout(ctx *cli.Context) error {
 	// --dialect. Only the default track needs that: the other tracks have no dialects, and their handouts already include
 	// --track.
 	if track.Usual {
-		text = handout.WithFlags(text, exerciseFlags(ctx))
+		text = handout.WithFlags(text, cmdflag.ExerciseArgs(ctx))
 	}
 	if output := ctx.String("output"); output != "" {
-		return c.saveHandout(output, text)
+		return saveHandout(c, output, text)
 	}
-	if _, err := c.stdout.Write(text); err != nil {
+	if _, err := c.Stdout.Write(text); err != nil {
 		return fmt.Errorf("write the handout: %w", err)
 	}
 	return nil
 }
 
-func (c *console) saveHandout(output string, text []byte) (err error) {
+func saveHandout(c *console.Console, output string, text []byte) (err error) {
 	if extension := strings.ToLower(filepath.Ext(output)); extension == ".html" || extension == ".htm" {
 		if text, err = handout.HTML(text); err != nil {
 			return err
 		}
 	}
-	if err := c.saveNewOutput(output, text); err != nil {
+	if err := c.SaveNewOutput(output, text); err != nil {
 		return err
 	}
-	fmt.Fprintf(c.stderr, "%s is written.\n", output)
+	fmt.Fprintf(c.Stderr, "%s is written.\n", output)
 	return nil
-}
-
-// exerciseFlags returns those of the flags --track and --dialect that the user gave, with their values quoted for a shell.
-// With these flags, another command in the same folder selects the same exercise.
-func exerciseFlags(ctx *cli.Context) []string {
-	var words []string
-	for _, name := range []string{"track", "dialect"} {
-		if ctx.IsSet(name) {
-			words = append(words, "--"+name, report.ShellWord(ctx.String(name)))
-		}
-	}
-	return words
-}
-
-// readHandoutCommand returns the command that prints the handout of the exercise that ctx selects.
-func readHandoutCommand(ctx *cli.Context) string {
-	return strings.Join(append([]string{"isrgrade", "handout"}, exerciseFlags(ctx)...), " ")
 }

@@ -1,4 +1,5 @@
-package main
+// Package initcmd implements "isrgrade init".
+package initcmd
 
 import (
 	"crypto/rand"
@@ -11,28 +12,30 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
 )
 
-func (c *console) initCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "init",
 		Usage: "start an assignment: write grading.yaml with a secret seed",
 		Description: "The file makes batch grade each case twice: as students see it, and hidden, with other numbers. " +
 			"It is written to the current folder, and never overwritten. Give each assignment a folder of its own.\n\n" +
 			"Example: isrgrade init --track produce",
-		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		BashComplete: c.completer(nil, map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.initConfig,
+		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.Action(run),
 	}
 }
-
-const configName = "grading.yaml"
 
 const configTemplate = `# The settings of one assignment. Keep this file from students.
 # To see all settings: isrgrade batch --config grading.yaml --print-config
@@ -50,11 +53,11 @@ track: %s
     vary: true
 `
 
-func (c *console) initConfig(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("init takes no argument, but %q is given; run it in the assignment's folder, and name the exercise with --track", ctx.Args().First())
 	}
-	_, track, err := readExercise(ctx, configSources{})
+	_, track, err := setup.ReadExercise(ctx, setup.Sources{})
 	if err != nil {
 		return err
 	}
@@ -63,16 +66,16 @@ func (c *console) initConfig(ctx *cli.Context) error {
 		return fmt.Errorf("draw a seed: %w", err)
 	}
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), seed)
-	defer c.cleanup.delayExit()()
+	defer c.DelayExit()()
 	const advice = "for another assignment, run isrgrade init in a new folder"
-	if err := outfile.Create(configName, text, export.SecretMode, advice); err != nil {
+	if err := outfile.Create(setup.ConfigName, text, export.SecretMode, advice); err != nil {
 		return err
 	}
-	c.printNotes(append(repositoryWarning(configName), lostSettingsNotes()...))
-	return c.print(func(out io.Writer) {
-		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", configName, track.ID, track.Title)
-		fmt.Fprintf(out, "Next, write the folder for your students:\n  isrgrade export student --config %s assignment.zip\n", configName)
-		fmt.Fprintf(out, "Later, download the submissions and grade them:\n  isrgrade batch --config %s submissions.zip -o graded\n", configName)
+	c.PrintNotes(append(export.RepositoryWarning(setup.ConfigName), lostSettingsNotes()...))
+	return c.Print(func(out io.Writer) {
+		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", setup.ConfigName, track.ID, track.Title)
+		fmt.Fprintf(out, "Next, write the folder for your students:\n  isrgrade export student --config %s assignment.zip\n", setup.ConfigName)
+		fmt.Fprintf(out, "Later, download the submissions and grade them:\n  isrgrade batch --config %s submissions.zip -o graded\n", setup.ConfigName)
 		fmt.Fprintln(out, "To return a page to each student, add --feedback canvas or --feedback moodle.")
 	})
 }
@@ -84,9 +87,9 @@ func lostSettingsNotes() []string {
 	var notes []string
 	entries, _ := os.ReadDir(".") // if the folder cannot be read, there are just no notes
 	for _, entry := range entries {
-		if last, err := lastConfig(entry.Name(), class.Recall(entry.Name())); err == nil && last.Suites.Hidden.Seed != nil {
+		if last, err := setup.LastConfig(entry.Name(), class.Recall(entry.Name())); err == nil && last.Suites.Hidden.Seed != nil {
 			notes = append(notes, fmt.Sprintf("%s was graded with another seed. If its settings file is lost, get it back with: %s",
-				entry.Name(), restoreCommand(entry.Name(), configName)))
+				entry.Name(), setup.RestoreCommand(entry.Name(), setup.ConfigName)))
 		}
 	}
 	return notes

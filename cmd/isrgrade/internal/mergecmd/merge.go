@@ -1,4 +1,5 @@
-package main
+// Package mergecmd implements "isrgrade merge".
+package mergecmd
 
 import (
 	"cmp"
@@ -7,14 +8,17 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
 )
 
-func (c *console) mergeCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "merge",
 		Usage:     "combine shards of a class, or copies of an output folder",
@@ -29,11 +33,11 @@ func (c *console) mergeCommand() *cli.Command {
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the reports into `OUT`"},
 			&cli.StringFlag{Name: "show", Usage: "`WHAT` students see of hidden cases: full, actual, hint or none (default: the shards' setting)"},
 		},
-		Action: c.merge,
+		Action: c.Action(run),
 	}
 }
 
-func (c *console) merge(ctx *cli.Context) error {
+func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() == 0 || ctx.String("output") == "" {
 		return usage.Errorf("give the shards' folders and an output folder, as in: isrgrade merge shard-1 shard-2 -o graded")
 	}
@@ -48,11 +52,11 @@ func (c *console) merge(ctx *cli.Context) error {
 	if err := (outfile.Inputs{}).CheckFolder(ctx.String("output")); err != nil {
 		return err
 	}
-	defer c.cleanup.delayExit()() // Ctrl-C waits for this function to return
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := class.Merge(ctx.Args().Slice(), ctx.String("output"), show, config.FindTrack)
 	if err != nil {
-		return classError(err)
+		return exit.ClassError(err)
 	}
-	err = c.print(func(out io.Writer) { display.BatchSummary(out, ctx.String("output"), result) })
-	return cmp.Or(err, classVerdict(result))
+	err = c.Print(func(out io.Writer) { display.BatchSummary(out, ctx.String("output"), result) })
+	return cmp.Or(err, exit.ClassVerdict(result))
 }

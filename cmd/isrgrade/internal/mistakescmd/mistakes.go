@@ -1,20 +1,21 @@
-package main
+// Package mistakescmd implements "isrgrade mistakes".
+package mistakescmd
 
 import (
-	"context"
-	"fmt"
 	"io"
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 )
 
-func (c *console) mistakesCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:      "mistakes",
 		Usage:     "list the known mistakes, or explain one",
@@ -22,14 +23,14 @@ func (c *console) mistakesCommand() *cli.Command {
 		Description: "Without ID, lists all known mistakes. With ID, describes that mistake, why it is easy to " +
 			"make and what is correct, and shows a short trace that exposes it.\n\n" +
 			"Example: isrgrade mistakes no-second-branch",
-		Flags:        []cli.Flag{trackFlag(), dialectFlag()},
-		BashComplete: c.completer(c.trackWords(mistakeIDs), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.buffered(showMistakes),
+		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.MistakeIDs), map[string]func() []string{"track": tracks.IDs}),
+		Action:       c.Buffered(showMistakes),
 	}
 }
 
-func showMistakes(ctx *cli.Context, out io.Writer) error {
-	_, track, err := readExercise(ctx, configSources{near: "."})
+func showMistakes(_ *console.Console, ctx *cli.Context, out io.Writer) error {
+	_, track, err := setup.ReadExercise(ctx, setup.Sources{Near: "."})
 	if err != nil {
 		return err
 	}
@@ -38,21 +39,8 @@ func showMistakes(ctx *cli.Context, out io.Writer) error {
 		display.Mistakes(out, &track.Track)
 		return nil
 	case 1:
-		return showMistake(ctx.Context, out, track, ctx.Args().First())
+		return display.MistakeByID(ctx.Context, out, track, ctx.Args().First())
 	default:
 		return usage.Errorf("%d ids given; give one, or none to list all", ctx.NArg())
 	}
-}
-
-func showMistake(ctx context.Context, out io.Writer, track *gen.Exercise, id string) error {
-	mutations, err := track.ParseMutations(id)
-	// A dialect (a variant of the exercise) may omit a mistake that the handout's catalogue has.
-	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
-		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
-		return err
-	}
-	if err != nil {
-		return err
-	}
-	return display.Mistake(ctx, out, track, mutations[0])
 }

@@ -142,3 +142,6 @@ func IsEntryPoint(submitted toolchain.Submission, folder string) bool {
 	_, isFolder := toolchain.CourseFolder(submitted.Path)
 	return folder != "" && submitted.Path != "" && (isFolder || filepath.Clean(submitted.Path) == filepath.Join(folder, course.Entrypoint))
 }
+
+// The id and title of the stage that holds the tests that come with the course "Build Kafka".
+const CourseTestsID, CourseTestsTitle = "course-tests", "the course's own tests"

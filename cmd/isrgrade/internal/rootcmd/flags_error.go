@@ -1,4 +1,4 @@
-package main
+package rootcmd
 
 import (
 	"flag"
@@ -10,24 +10,25 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/reference"
 )
 
-// explainUsageErrors makes [console.usageError] handle the flag errors of the commands and their
+// explainUsageErrors makes [usageError] handle the flag errors of the commands and their
 // subcommands, and makes them warn of octal numbers.
-func (c *console) explainUsageErrors(commands []*cli.Command) {
+func explainUsageErrors(c *console.Console, commands []*cli.Command) {
 	for _, command := range commands {
-		command.OnUsageError = c.usageError
-		command.Before = c.warnOfOctal
-		c.explainUsageErrors(command.Subcommands)
+		command.OnUsageError = func(ctx *cli.Context, err error, _ bool) error { return usageError(c, ctx, err) }
+		command.Before = cli.BeforeFunc(c.Action(warnOfOctal))
+		explainUsageErrors(c, command.Subcommands)
 	}
 }
 
 // usageError adds advice to an error of the flag parser.
-func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
+func usageError(c *console.Console, ctx *cli.Context, err error) error {
 	command := ctx.Command
-	name, value := c.firstBadFlag(command)
+	name, value := firstBadFlag(c, command)
 	advice, programAdvice := "", ""
 	switch findFlag(command.Flags, name).(type) {
 	case *cli.DurationFlag:
@@ -52,14 +53,14 @@ func (c *console) usageError(ctx *cli.Context, err error, _ bool) error {
 
 // warnOfOctal warns of each numeric flag whose leading zero changes its value: the flag parser reads --seed 010 as the octal
 // number 8. The value is not corrected, because a class may already have been graded with the cases of that seed.
-func (c *console) warnOfOctal(ctx *cli.Context) error {
-	for name, value := range c.typedFlags(ctx.Command) {
+func warnOfOctal(c *console.Console, ctx *cli.Context) error {
+	for name, value := range typedFlags(c, ctx.Command) {
 		switch findFlag(ctx.Command.Flags, name).(type) {
 		case *cli.IntFlag, *cli.Uint64Flag:
 			number, _ := strconv.ParseUint(value, 8, 64)
 			// autograde never warns, because students may see its log and the number may be the hidden seed.
 			if hasLeadingZero(value) && number > 7 && ctx.Command.Name != "autograde" {
-				fmt.Fprintf(c.stderr, "warning: --%s %s begins with 0, so it is read as an octal number: %d; write --%[1]s %[3]d for the same result\n", name, value, number)
+				fmt.Fprintf(c.Stderr, "warning: --%s %s begins with 0, so it is read as an octal number: %d; write --%[1]s %[3]d for the same result\n", name, value, number)
 			}
 		}
 	}
@@ -71,9 +72,9 @@ func hasLeadingZero(number string) bool {
 }
 
 // typedFlags yields the name and the value of each flag of the command, as they were typed.
-func (c *console) typedFlags(command *cli.Command) iter.Seq2[string, string] {
+func typedFlags(c *console.Console, command *cli.Command) iter.Seq2[string, string] {
 	return func(yield func(name, value string) bool) {
-		args := c.args[1:]
+		args := c.Args[1:]
 		for args = args[slices.Index(args, command.Name)+1:]; len(args) > 0 && strings.HasPrefix(args[0], "-"); args = args[1:] {
 			name, value, hasValue := strings.Cut(strings.TrimLeft(args[0], "-"), "=")
 			if takesValue(command.Flags, args[0]) && len(args) > 1 {
@@ -92,13 +93,13 @@ func (c *console) typedFlags(command *cli.Command) iter.Seq2[string, string] {
 // firstBadFlag finds the flag that the flag parser has rejected. It returns the first flag of the command that is unknown or
 // has an invalid value or, if there is none, the last flag. The parser's errors are plain text, so the arguments are parsed
 // again.
-func (c *console) firstBadFlag(command *cli.Command) (name, value string) {
+func firstBadFlag(c *console.Console, command *cli.Command) (name, value string) {
 	set := flag.NewFlagSet("", flag.ContinueOnError)
 	for _, candidate := range command.Flags {
 		_ = candidate.Apply(set) // the same call already succeeded in the first parse
 	}
 	last := ""
-	for name, value := range c.typedFlags(command) {
+	for name, value := range typedFlags(c, command) {
 		if set.Set(name, value) != nil {
 			return name, value
 		}

@@ -1,15 +1,18 @@
-package main
+package rootcmd
 
 import (
 	"slices"
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/batchcmd"
+	"isrgrade/cmd/isrgrade/internal/console"
+
 	"github.com/urfave/cli/v2"
 )
 
 func TestFlagsMayFollowTheArguments(t *testing.T) {
-	app := newApp(&console{})
+	app := New(&console.Console{})
 	for _, test := range []struct{ why, args, want string }{
 		{"after the argument", "isrgrade batch DIR -o OUT", "isrgrade batch -o OUT DIR"},
 		{"on both sides", "isrgrade batch --jobs 2 DIR --regrade -o OUT", "isrgrade batch --jobs 2 --regrade -o OUT DIR"},
@@ -38,9 +41,9 @@ func TestFlagsMayFollowTheArguments(t *testing.T) {
 }
 
 func TestTakesValueIsFalseOnlyForBooleanFlags(t *testing.T) {
-	for _, flag := range batchFlags() {
+	for _, flag := range batchcmd.New(nil).Flags {
 		_, isBool := flag.(*cli.BoolFlag)
-		if takesValue(batchFlags(), "--"+flag.Names()[0]) == isBool {
+		if takesValue(batchcmd.New(nil).Flags, "--"+flag.Names()[0]) == isBool {
 			t.Errorf("--%s: takes a value: %t", flag.Names()[0], !isBool)
 		}
 	}

@@ -1,9 +1,8 @@
-package main
+package rootcmd
 
 import (
 	"fmt"
 	"io"
-	"reflect"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -11,10 +10,10 @@ import (
 	"isrgrade/grader/report"
 )
 
-// printHelp replaces the help printer of the cli package. It wraps the help to 80 columns itself, because the package's
+// PrintHelp replaces the help printer of the cli package. It wraps the help to 80 columns itself, because the package's
 // wrapping breaks examples apart and misaligns flags. It also lists the categories of commands and flags in the order of
 // their definition, where the package would sort them alphabetically.
-func printHelp(w io.Writer, template string, data any) {
+func PrintHelp(w io.Writer, template string, data any) {
 	if _, isApp := data.(*cli.App); isApp { // subcommands have no categories
 		template = strings.Replace(template, `{{template "visibleCommandCategoryTemplate" .}}`, `{{commands .VisibleCommands}}`, 1)
 	}
@@ -28,15 +27,6 @@ func commandsFor(category string, commands ...*cli.Command) []*cli.Command {
 		command.Category = category
 	}
 	return commands
-}
-
-// flagsFor puts flags into a category, which is a heading in the help. It uses reflection, because every flag type of the
-// cli package has a field Category but no method to set it.
-func flagsFor(category string, flags ...cli.Flag) []cli.Flag {
-	for _, flag := range flags {
-		reflect.ValueOf(flag).Elem().FieldByName("Category").SetString(category)
-	}
-	return flags
 }
 
 func commandHelp(commands []*cli.Command) string {

@@ -1,11 +1,12 @@
-package main
+// Package rootcmd lists the commands of isrgrade, and handles what they have in common: the global flags, the help,
+// and errors in the command line.
+package rootcmd
 
 import (
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -13,46 +14,55 @@ import (
 	"github.com/fatih/color"
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/autogradecmd"
+	"isrgrade/cmd/isrgrade/internal/batchcmd"
+	"isrgrade/cmd/isrgrade/internal/casescmd"
+	"isrgrade/cmd/isrgrade/internal/checkcmd"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/completioncmd"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/decidecmd"
+	"isrgrade/cmd/isrgrade/internal/doctorcmd"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/expectcmd"
+	"isrgrade/cmd/isrgrade/internal/explaincmd"
+	"isrgrade/cmd/isrgrade/internal/exportcmd"
+	"isrgrade/cmd/isrgrade/internal/gencmd"
+	"isrgrade/cmd/isrgrade/internal/gradescmd"
+	"isrgrade/cmd/isrgrade/internal/handoutcmd"
+	"isrgrade/cmd/isrgrade/internal/initcmd"
+	"isrgrade/cmd/isrgrade/internal/mancmd"
+	"isrgrade/cmd/isrgrade/internal/mergecmd"
+	"isrgrade/cmd/isrgrade/internal/mistakescmd"
 	"isrgrade/cmd/isrgrade/internal/program"
+	"isrgrade/cmd/isrgrade/internal/startercmd"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/cmd/isrgrade/internal/versioncmd"
 	"isrgrade/grader/report"
 	"isrgrade/internal/debuglog"
 	"isrgrade/reference"
 )
 
-// version is the release. The Makefile reads it from this line to name the archives.
-const version = "1.11.0"
-
-// console holds the standard streams and the state of one run of isrgrade. The commands are its methods.
-type console struct {
-	stdin  io.Reader
-	stdout io.Writer // standard output: results, traces and reports
-	stderr io.Writer // standard error: progress, notes and errors
-	args   []string  // the command line, as reordered by flagsFirst
-
-	cleanup cleanup
-	// helpErr is the error of helpNotFound. That callback of the cli package has no return value, so it leaves its error
-	// here for the method run.
-	helpErr error
-}
-
-// run executes one command line and returns the exit status.
-func (c *console) run(ctx context.Context, args []string) int {
-	app := newApp(c)
-	c.args = flagsFirst(app, args)
-	err := app.RunContext(ctx, c.args)
-	err = cmp.Or(err, c.helpErr)
-	if err != nil && !errors.Is(err, errNotPassed) {
-		fmt.Fprintf(c.stderr, "isrgrade: %s\n", errorMessage(ctx, err))
+// Run executes one command line and returns the exit status.
+func Run(ctx context.Context, c *console.Console, args []string) int {
+	app := New(c)
+	c.Args = flagsFirst(app, args)
+	var helpErr error // the callback cannot return an error
+	app.CommandNotFound = func(ctx *cli.Context, name string) { helpErr = helpNotFound(ctx, name) }
+	err := app.RunContext(ctx, c.Args)
+	err = cmp.Or(err, helpErr)
+	if err != nil && !errors.Is(err, exit.ErrNotPassed) {
+		fmt.Fprintf(c.Stderr, "isrgrade: %s\n", exit.Message(ctx, err))
 	}
-	return exitStatus(ctx, err)
+	return exit.Status(ctx, err)
 }
 
-func newApp(c *console) *cli.App {
+// New returns the root command.
+func New(c *console.Console) *cli.App {
 	app := &cli.App{
 		Name:    "isrgrade",
 		Usage:   "grade programs that act as the leader of one Kafka partition",
-		Version: version,
+		Version: console.Version,
 		Description: "To read an exercise, start it and check your program:\n\n" +
 			"   isrgrade handout\n" +
 			"   isrgrade starter python -o leader.py\n" +
@@ -61,44 +71,48 @@ func newApp(c *console) *cli.App {
 			"Exit status: 0 if every case passed, 1 if some failed, 2 for wrong usage or an invalid " +
 			"trace, 3 if the grader itself failed.",
 		Flags: []cli.Flag{
-			toggle("no-color", "turn colors off (setting NO_COLOR does the same)"),
-			toggle("debug", "log tools, commands, fallbacks and times to standard error"),
+			cmdflag.Toggle("no-color", "turn colors off (setting NO_COLOR does the same)"),
+			cmdflag.Toggle("debug", "log tools, commands, fallbacks and times to standard error"),
 		},
 		Before: func(ctx *cli.Context) error {
 			if ctx.Bool("no-color") {
 				color.NoColor = true
 			}
 			if ctx.Bool("debug") {
-				c.stderr = &syncWriter{out: c.stderr}
-				ctx.Context = debuglog.NewContext(ctx.Context, c.stderr)
+				c.Stderr = &console.SyncWriter{Out: c.Stderr}
+				ctx.Context = debuglog.NewContext(ctx.Context, c.Stderr)
 			}
 			return nil
 		},
 		Commands: slices.Concat(
-			commandsFor("For students", c.checkCommand(), c.handoutCommand(), c.starterCommand(), c.explainCommand(), c.mistakesCommand()),
-			commandsFor("For instructors", c.initCommand(), c.batchCommand(), c.decideCommand(), c.gradesCommand(), c.exportCommand(), c.mergeCommand(), c.autogradeCommand()),
-			commandsFor("For authors of cases", c.genCommand(), c.casesCommand(), c.expectCommand()),
-			commandsFor("For everyone", c.doctorCommand(), c.completionCommand(), c.manCommand(), c.versionCommand()),
+			commandsFor("For students",
+				checkcmd.New(c), handoutcmd.New(c), startercmd.New(c), explaincmd.New(c), mistakescmd.New(c)),
+			commandsFor("For instructors",
+				initcmd.New(c), batchcmd.New(c), decidecmd.New(c), gradescmd.New(c), exportcmd.New(c),
+				mergecmd.New(c), autogradecmd.New(c)),
+			commandsFor("For authors of cases",
+				gencmd.New(c), casescmd.New(c), expectcmd.New(c)),
+			commandsFor("For everyone",
+				doctorcmd.New(c), completioncmd.New(c), mancmd.New(c), versioncmd.New(c)),
 		),
-		Action:               c.noCommand,
-		CommandNotFound:      c.helpNotFound,
+		Action:               noCommand,
 		EnableBashCompletion: true,
-		Reader:               c.stdin,
-		Writer:               c.stdout,
-		ErrWriter:            c.stderr,
+		Reader:               c.Stdin,
+		Writer:               c.Stdout,
+		ErrWriter:            c.Stderr,
 		HideHelpCommand:      true,
-		OnUsageError:         c.usageError,
-		ExitErrHandler:       func(*cli.Context, error) {}, // console.run sets the exit status instead
+		OnUsageError:         func(ctx *cli.Context, err error, _ bool) error { return usageError(c, ctx, err) },
+		ExitErrHandler:       func(*cli.Context, error) {}, // Run sets the exit status instead
 	}
 	for _, command := range app.Commands {
 		command.HideHelpCommand = true // in "isrgrade check help", "help" is the program to check
 	}
-	c.explainUsageErrors(app.Commands)
+	explainUsageErrors(c, app.Commands)
 	return app
 }
 
 // noCommand shows the help, or returns an error for an unknown command.
-func (c *console) noCommand(ctx *cli.Context) error {
+func noCommand(ctx *cli.Context) error {
 	name := ctx.Args().First()
 	if name == "help" && ctx.NArg() > 1 {
 		return cli.ShowCommandHelp(ctx, ctx.Args().Get(1))
@@ -124,29 +138,17 @@ func (c *console) noCommand(ctx *cli.Context) error {
 // helpNotFound is the CommandNotFound callback. The cli package calls it when it looks for the help of a subcommand called
 // name and finds none. That happens for an argument that is given together with --help, and for an unknown word after a
 // command that has subcommands but no action of its own, as in "isrgrade grades foo".
-func (c *console) helpNotFound(ctx *cli.Context, name string) {
+func helpNotFound(ctx *cli.Context, name string) error {
 	if command := ctx.Command; len(command.Subcommands) > 0 && command.ArgsUsage == "" {
-		c.helpErr = unknownCommand(command, name)
-		return
+		return unknownCommand(command, name)
 	}
 	// The command takes arguments and name is one of them, as in "isrgrade check leader.py --help". Show the command's help.
-	c.helpErr = cli.ShowCommandHelp(ctx.Lineage()[1], ctx.Command.Name)
-}
-
-// commandNames returns the subcommands that the help of a command lists.
-func commandNames(parent *cli.Command) []string {
-	var names []string
-	for _, command := range parent.VisibleCommands() {
-		if command.Name != "help" { // the cli package adds a subcommand "help" by itself
-			names = append(names, command.Name)
-		}
-	}
-	return names
+	return cli.ShowCommandHelp(ctx.Lineage()[1], ctx.Command.Name)
 }
 
 // unknownCommand returns the error for a name that is not among the subcommands of parent.
 func unknownCommand(parent *cli.Command, name string) error {
-	names := commandNames(parent)
+	names := cmdflag.CommandNames(parent)
 	return usage.Errorf("%q is not a command of %s%s; the commands are %s", name, parent.HelpName,
 		usage.DidYouMean(reference.Nearest(name, names)), strings.Join(names, ", "))
 }

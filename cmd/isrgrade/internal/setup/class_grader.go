@@ -1,4 +1,4 @@
-package main
+package setup
 
 import (
 	"context"
@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/submission"
@@ -14,9 +15,9 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// classGrader returns the settings and the Grader for other people's submissions. The commands "batch", "autograde"
+// ClassGrader returns the settings and the Grader for other people's submissions. The commands "batch", "autograde"
 // and "check --config" all call it, so that they give the same score. The entries only choose the default dialect.
-func classGrader(ctx context.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
+func ClassGrader(ctx context.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
 	// If most submissions are folders of the course "Build Kafka", default to its dialect (its format).
 	cfg.DefaultDialect = reference.Handout
 	if cfg.Dialect == "" && class.MostlyCourse(entries) {
@@ -28,8 +29,8 @@ func classGrader(ctx context.Context, cfg config.Config, entries []class.Entry) 
 	}
 	tools, err := sharedToolchain(cfg.AllowRead)
 	return settings, submission.Grader{
-		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: version, Toolchain: tools,
-		Starter: starterTexts(*settings.Suite.Track()), ReadSettings: config.ReadHandedIn, PublicDigests: cfg.PublicDigests(settings),
+		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: console.Version, Toolchain: tools,
+		Starter: StarterTexts(*settings.Suite.Track()), ReadSettings: config.ReadHandedIn, PublicDigests: cfg.PublicDigests(settings),
 		// The next three functions let the grader recognize a program that was written for another track or dialect.
 		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
 		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),

@@ -1,4 +1,5 @@
-package main
+// Package setup turns the flags and files of a command into its settings, cases and grader.
+package setup
 
 import (
 	"cmp"
@@ -9,40 +10,61 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 )
 
-// Every command gets its settings from readConfig, so that one assignment gives the same points wherever it is graded.
-
-// configSources says where a command finds its settings if --config is not given. With the zero value, the command
-// has only the defaults and its flags.
-type configSources struct {
-	// near is a file or folder, and is set by the commands for students. Their settings come from the isrgrade.yaml that
-	// [config.PublicFileFor] finds for it. If near is in a course folder, that also sets the default dialect.
-	near string
-	// memory is set by batch. It holds the settings of the last run in the output folder.
-	memory *class.Memory
+// VisibleCases returns the track and its visible cases: those that --cases or isrgrade.yaml names, or the built-in ones. It
+// prints any remarks on the cases of --cases.
+func VisibleCases(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
+	cfg, track, err := ReadExercise(ctx, Sources{Near: "."})
+	if err != nil {
+		return nil, nil, err
+	}
+	found, err := cfg.Suites.Visible(ctx.Context, track)
+	if err != nil || !ctx.IsSet("cases") {
+		return track, found, err
+	}
+	c.PrintNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
+	return track, found, nil
 }
 
-// readConfig returns the validated settings of a command. It starts from the defaults of the track, applies at most
+// ConfigName is the instructor's settings file, which init writes.
+const ConfigName = "grading.yaml"
+
+// Every command gets its settings from ReadConfig, so that one assignment gives the same points wherever it is graded.
+
+// Sources says where a command finds its settings if --config is not given. With the zero value, the command
+// has only the defaults and its flags.
+type Sources struct {
+	// Near is a file or folder, and is set by the commands for students. Their settings come from the isrgrade.yaml that
+	// [config.PublicFileFor] finds for it. If Near is in a course folder, that also sets the default dialect.
+	Near string
+	// Memory is set by batch. It holds the settings of the last run in the output folder.
+	Memory *class.Memory
+}
+
+// ReadConfig returns the validated settings of a command. It starts from the defaults of the track, applies at most
 // one settings file, and then the flags. A flag changes only its own key.
-func readConfig(ctx *cli.Context, from configSources) (config.Config, error) {
-	cfg, err := readConfigFile(ctx, from)
+func ReadConfig(ctx *cli.Context, from Sources) (config.Config, error) {
+	cfg, err := ReadConfigFile(ctx, from)
 	if err != nil {
 		return cfg, err
 	}
 	applyFlags(ctx, &cfg)
-	cfg.DefaultDialect = config.DialectOfFolder(from.near)
+	cfg.DefaultDialect = config.DialectOfFolder(from.Near)
 	_, err = cfg.Validate()
 	return cfg, err
 }
 
-// readConfigFile returns the defaults, overridden by the one settings file that applies to the command.
-func readConfigFile(ctx *cli.Context, from configSources) (config.Config, error) {
+// ReadConfigFile returns the defaults, overridden by the one settings file that applies to the command.
+func ReadConfigFile(ctx *cli.Context, from Sources) (config.Config, error) {
 	track := ""
 	if ctx.IsSet("track") {
 		track = cmp.Or(ctx.String("track"), tracks.Default)
@@ -50,14 +72,14 @@ func readConfigFile(ctx *cli.Context, from configSources) (config.Config, error)
 	if name := ctx.String("config"); name != "" {
 		cfg, err := config.Load(name, track)
 		if errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("%w; %s", err, howToRestore(ctx, from.memory))
+			err = fmt.Errorf("%w; %s", err, howToRestore(ctx, from.Memory))
 		}
 		return cfg, err
 	}
-	if from.memory != nil && keepsLastSettings(ctx, from.memory) {
-		return reusableLastConfig(ctx.String("output"), from.memory)
+	if from.Memory != nil && KeepsLastSettings(ctx, from.Memory) {
+		return reusableLastConfig(ctx.String("output"), from.Memory)
 	}
-	if name := config.PublicFileFor(from.near); name != "" {
+	if name := config.PublicFileFor(from.Near); name != "" {
 		return config.LoadPublic(name, track)
 	}
 	return config.Load("", track)
@@ -67,14 +89,14 @@ func readConfigFile(ctx *cli.Context, from configSources) (config.Config, error)
 // have another seed, and so other hidden cases.
 func howToRestore(ctx *cli.Context, memory *class.Memory) string {
 	if memory == nil || memory.Settings() == nil {
-		return "if the file is lost, an output folder that was graded with it has its settings: " + restoreCommand("FOLDER", ctx.String("config"))
+		return "if the file is lost, an output folder that was graded with it has its settings: " + RestoreCommand("FOLDER", ctx.String("config"))
 	}
-	return "to write the file again with the settings of the last run: " + restoreCommand(ctx.String("output"), ctx.String("config"))
+	return "to write the file again with the settings of the last run: " + RestoreCommand(ctx.String("output"), ctx.String("config"))
 }
 
-// restoreCommand returns the command line that recreates a lost settings file from the settings that are stored in an output
+// RestoreCommand returns the command line that recreates a lost settings file from the settings that are stored in an output
 // folder. The argument out is that folder.
-func restoreCommand(out, file string) string {
+func RestoreCommand(out, file string) string {
 	return fmt.Sprintf("isrgrade batch --print-config -o %s > %s", report.ShellWord(out), report.ShellWord(file))
 }
 
@@ -109,14 +131,14 @@ func applyFlags(ctx *cli.Context, cfg *config.Config) {
 	}
 }
 
-// namesTrack reports whether a flag or a settings file has chosen the track, so that a command need not guess it.
-func namesTrack(ctx *cli.Context, cfg config.Config) bool {
+// NamesTrack reports whether a flag or a settings file has chosen the track, so that a command need not guess it.
+func NamesTrack(ctx *cli.Context, cfg config.Config) bool {
 	return ctx.IsSet("track") || slices.Contains(cfg.Named(), "track")
 }
 
-// readExercise is like readConfig, but also returns the configured track in its dialect.
-func readExercise(ctx *cli.Context, from configSources) (config.Config, *gen.Exercise, error) {
-	cfg, err := readConfig(ctx, from)
+// ReadExercise is like ReadConfig, but also returns the configured track in its dialect.
+func ReadExercise(ctx *cli.Context, from Sources) (config.Config, *gen.Exercise, error) {
+	cfg, err := ReadConfig(ctx, from)
 	if err != nil {
 		return cfg, nil, err
 	}

@@ -1,11 +1,13 @@
 package starter
 
 import (
+	"embed"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path"
 	"slices"
+	"strings"
 
 	"github.com/xrash/smetrics"
 
@@ -52,9 +54,8 @@ func Find(language string) (Source, bool) {
 	return Source{}, false
 }
 
-// Read returns the file name and the text of a track's starter. The given file system must contain a
-// folder starters/TRACK for each track.
-func (s Source) Read(starters fs.FS, track string) (name string, text []byte, err error) {
+// Read returns the file name and the text of a track's starter.
+func (s Source) Read(track string) (name string, text []byte, err error) {
 	files, err := fs.Glob(starters, path.Join("starters", track, s.file))
 	if err != nil || len(files) == 0 {
 		return "", nil, usage.Errorf("there is no starter in %s for the track %s yet; see `isrgrade handout --track %s`", s.Names[0], track, track)
@@ -66,8 +67,8 @@ func (s Source) Read(starters fs.FS, track string) (name string, text []byte, er
 }
 
 // InDialect is like Read, but adapts the starter to the track's dialect.
-func (s Source) InDialect(starters fs.FS, track cases.Track) (name string, text []byte, err error) {
-	name, text, err = s.Read(starters, track.ID)
+func (s Source) InDialect(track cases.Track) (name string, text []byte, err error) {
+	name, text, err = s.Read(track.ID)
 	d := dialect.Of(track.Model)
 	if err != nil || d == nil {
 		return name, text, err
@@ -108,3 +109,9 @@ func Nearest(language string) string {
 	}
 	return best
 }
+
+//go:embed starters
+var starters embed.FS
+
+// Names lists the languages for a message.
+func Names() string { return strings.Join(Languages(), ", ") }

@@ -1,8 +1,9 @@
-package main
+package traceinput
 
 import (
 	"bufio"
 	"bytes"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -12,22 +13,23 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
 )
 
-// traceStream reads the commands of a trace one by one, so that the trace may have any length.
-type traceStream struct {
+// Stream reads the commands of a trace one by one, so that the trace may have any length.
+type Stream struct {
 	*cases.Reader
-	name   string        // what messages call the trace, such as its file's name
-	track  *gen.Exercise // the track, in the dialect (the format) of the trace
-	header *reference.Config
+	Name   string            // what messages call the trace, such as its file's name
+	Track  *gen.Exercise     // the track, in the dialect (the format) of the trace
+	Config *reference.Config // the values of the header
 
 	// Some dialects let a trace omit a header line, and correct programs may assume different defaults for it. To find out
 	// whether that affects the replies, the trace is run on several simulators of the correct rules, one for each permitted
-	// default. The first has the default that is in header. The slice is empty if there is no other default to try.
+	// default. The first has the default that is in Config. The slice is empty if there is no other default to try.
 	simulators       []reference.Simulator
 	dependsOnDefault bool // whether the simulators have given different replies
 }
@@ -36,8 +38,8 @@ type traceStream struct {
 const sniffLength = 64 << 10
 
 // streamTrace reads the header of the trace in text and then calls consume, which reads the commands with
-// [traceStream.Next]. Unless the settings name a dialect, it is recognized from the text. Errors mention name.
-func (c *console) streamTrace(cfg config.Config, name string, text io.Reader, consume func(*traceStream) error) error {
+// [Stream.Next]. Unless the settings name a dialect, it is recognized from the text. Errors mention name.
+func streamTrace(c *console.Console, cfg config.Config, name string, text io.Reader, consume func(*Stream) error) error {
 	buffered := bufio.NewReaderSize(inputfile.DecodingReader(text), sniffLength)
 	start, _ := buffered.Peek(sniffLength)                        // any read error recurs when the trace is parsed
 	if bytes.HasPrefix(start, []byte(dialect.OlderEditionWord)) { // an unsupported edition of the course "Build Kafka"
@@ -48,18 +50,18 @@ func (c *console) streamTrace(cfg config.Config, name string, text io.Reader, co
 	if err != nil {
 		return err
 	}
-	stream := &traceStream{Reader: cases.NewReader(track.Model, name, buffered), name: name, track: track}
+	stream := &Stream{Reader: cases.NewReader(track.Model, name, buffered), Name: name, Track: track}
 	start = bytes.Clone(start) // start points into the reader's buffer, which further reading overwrites
 	err = stream.read(consume)
-	if is[*cases.SyntaxError](err) && len(start) < sniffLength {
+	if errors.As(err, new(*cases.SyntaxError)) && len(start) < sniffLength {
 		err = suggestTrack(err, start, track.ID)
 	}
-	if is[*os.PathError](err) {
+	if errors.As(err, new(*os.PathError)) {
 		return usage.CannotRead("trace", err)
 	}
 	if err == nil && stream.dependsOnDefault {
-		line, _ := track.Dialect.DefaultHeader(stream.header.Absent[0]) // the first header line that the trace omits
-		fmt.Fprintf(c.stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
+		line, _ := track.Dialect.DefaultHeader(stream.Config.Absent[0]) // the first header line that the trace omits
+		fmt.Fprintf(c.Stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
 	}
 	return err
 }
@@ -79,14 +81,14 @@ func suggestTrack(err error, text []byte, track string) error {
 }
 
 // read reads the header and lets consume read the rest.
-func (s *traceStream) read(consume func(*traceStream) error) (err error) {
-	if s.header, err = s.Header(); err != nil {
+func (s *Stream) read(consume func(*Stream) error) (err error) {
+	if s.Config, err = s.Header(); err != nil {
 		return err
 	}
 	// Each element of others is a copy of the header with another permitted default for a line that the trace omits.
-	if others := s.track.Open.OtherDefaults(s.track.Model, s.header); len(others) > 0 {
-		for _, header := range append([]reference.Config{*s.header}, others...) {
-			simulator := s.track.NewPlayer()
+	if others := s.Track.Open.OtherDefaults(s.Track.Model, s.Config); len(others) > 0 {
+		for _, header := range append([]reference.Config{*s.Config}, others...) {
+			simulator := s.Track.NewPlayer()
 			simulator.Begin(&header)
 			s.simulators = append(s.simulators, simulator)
 		}
@@ -99,7 +101,7 @@ func (s *traceStream) read(consume func(*traceStream) error) (err error) {
 
 // Next reads the next command, and reports whether there was one. It sets dependsOnDefault if the reply depends on which
 // value is assumed for a header line that the trace omits.
-func (s *traceStream) Next() bool {
+func (s *Stream) Next() bool {
 	if !s.Reader.Next() {
 		return false
 	}

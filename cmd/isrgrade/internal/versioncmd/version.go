@@ -1,15 +1,14 @@
-package main
+// Package versioncmd implements "isrgrade version".
+package versioncmd
 
 import (
 	"fmt"
 	"runtime/debug"
 
+	"isrgrade/cmd/isrgrade/internal/console"
+
 	"github.com/urfave/cli/v2"
 )
-
-// commit is the Git commit that the executable was built from, or "". The Makefile sets it with -ldflags=-X, because the go
-// command's own record of the commit (-buildvcs) can be turned off.
-var commit string
 
 // versionLine returns the version and, if the linker or the go command recorded it, the commit.
 func versionLine(revision string, info *debug.BuildInfo) string {
@@ -17,9 +16,9 @@ func versionLine(revision string, info *debug.BuildInfo) string {
 		revision = recordedCommit(info)
 	}
 	if revision == "" {
-		return "isrgrade " + version
+		return "isrgrade " + console.Version
 	}
-	return fmt.Sprintf("isrgrade %s (commit %s)", version, revision)
+	return fmt.Sprintf("isrgrade %s (commit %s)", console.Version, revision)
 }
 
 // recordedCommit returns the commit that the go command recorded in info, or "". It uses the Makefile's
@@ -40,30 +39,15 @@ func recordedCommit(info *debug.BuildInfo) string {
 	return revision + suffix
 }
 
-func (c *console) versionCommand() *cli.Command {
+// New returns the command.
+func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:        "version",
 		Usage:       "print the version and the commit",
 		Description: "Example: isrgrade version",
 		Action: func(*cli.Context) error {
 			info, _ := debug.ReadBuildInfo()
-			_, err := fmt.Fprintln(c.stdout, versionLine(commit, info))
-			return err
-		},
-	}
-}
-
-func (c *console) manCommand() *cli.Command {
-	return &cli.Command{
-		Name:        "man",
-		Usage:       "print the manual page",
-		Description: "Example: isrgrade man > ~/.local/share/man/man1/isrgrade.1",
-		Action: func(ctx *cli.Context) error {
-			page, err := ctx.App.ToManWithSection(1) // section 1 is for user commands
-			if err != nil {
-				return fmt.Errorf("write the manual page: %w", err)
-			}
-			_, err = fmt.Fprint(c.stdout, page)
+			_, err := fmt.Fprintln(c.Stdout, versionLine(c.Commit, info))
 			return err
 		},
 	}
