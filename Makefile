@@ -3,7 +3,7 @@
 BIN := bin/isrgrade
 PREFIX ?= $(HOME)/.local
 PLAYGROUND := internal/playground/playground.wasm.gz
-VERSION = $(shell sed -n 's/^const version = "\(.*\)"$$/\1/p' cmd/isrgrade/app.go)
+VERSION = $(shell sed -n 's/^const Version = "\(.*\)"$$/\1/p' cmd/isrgrade/internal/console/console.go)
 COMMIT = $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null)
 GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.15.1)
 
@@ -79,11 +79,11 @@ all-seeds: # repeat the quick tests that take a sample, with all their seeds and
 
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade ./runner/toolchain
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./runner/toolchain
 
 integration-wine: # check programs with the Windows builds of their tools under Wine; needs micromamba
 	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"
-	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade
+	CGO_ENABLED=0 ISRGRADE_TIER=integration ISRGRADE_WINE_TOOLS="$$PWD/out/.windows" $(GOTEST) -- -vet=off -timeout 30m -run LanguagesUnderWine ./cmd/isrgrade/e2e
 
 image-check: # build deploy/Dockerfile with docker or podman, and grade each language in it
 	.ci/image-check
@@ -151,7 +151,7 @@ $(PLAYGROUND): go.mod sources.go internal/playground/playground.go $(shell find 
 
 golden: ## rewrite the golden files; read the diff before you commit it
 	go test ./reference/isr/mistakes ./reference/failover ./cases/tracks ./cases/isr ./cases/failover ./grader/report -update
-	ISRGRADE_TIER=integration go test ./cmd/isrgrade -run DocumentsShow -update
+	ISRGRADE_TIER=integration go test ./cmd/isrgrade/e2e -run DocumentsShow -update
 
 CHROMIUM ?= chromium
 SHOWN := accepted/leader.c accepted/leader.js accepted/leader.py run_time_error/null-pointer.c wrong_answer/no-second-branch.py \

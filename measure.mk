@@ -41,7 +41,7 @@ eval-audit: build ## check each claim in the reports of faulty programs by runni
 	go run ./grader/internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
 
 eval-release: ## the JSON keys of all earlier releases
-	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade
+	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade/e2e
 
 bench: ## ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...

@@ -83,7 +83,7 @@ func TestThePathsInTheMapExist(t *testing.T) {
 		for _, found := range path.FindAllStringSubmatch(read(t, document), -1) {
 			name := strings.Replace(found[1], "TRACK", "isr", 1)
 			if strings.HasPrefix(name, "script/") {
-				name = "cmd/isrgrade/testdata/" + name
+				name = "cmd/isrgrade/e2e/testdata/" + name
 			}
 			if _, err := os.Stat(filepath.Join("..", name)); err != nil {
 				t.Errorf("%s names %s: %v", document, found[1], err)

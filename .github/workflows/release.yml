@@ -32,7 +32,7 @@ jobs:
           install-only: true
           version: v2.15.1
       - name: Check that the tag is the program's version
-        run: grep -Fx "const version = \"${GITHUB_REF_NAME#v}\"" cmd/isrgrade/app.go
+        run: grep -Fx "const Version = \"${GITHUB_REF_NAME#v}\"" cmd/isrgrade/internal/console/console.go
       - name: Build the archives and checksums with GoReleaser
         run: make dist GORELEASER=goreleaser
       - name: Publish them

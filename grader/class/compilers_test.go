@@ -71,7 +71,7 @@ const twoStepMakefile = "leader: leader.o\n\tcc -o leader leader.o\nleader.o: le
 // realProjects returns a function that draws a project, and the clutter that may lie beside it.
 func realProjects(t *testing.T) func(*rapid.T) (project, []project) {
 	sources := []string{repositoryFile(t, "submissions/isr/accepted/leader.c"), repositoryFile(t, "submissions/isr/wrong_answer/shrink-at-limit.c")}
-	python, starter := repositoryFile(t, "submissions/isr/wrong_answer/shrink-at-limit.py"), repositoryFile(t, "cmd/isrgrade/starters/isr/leader.c")
+	python, starter := repositoryFile(t, "submissions/isr/wrong_answer/shrink-at-limit.py"), repositoryFile(t, "cmd/isrgrade/internal/starter/starters/isr/leader.c")
 	var builds []project
 	for _, source := range slices.Backward(sources) { // each is the build of the other source
 		builds = append(builds, project{"leader": compileC(t, source), "leader.o": compileC(t, source, "-c")})

@@ -100,7 +100,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
 // found, and any notes on the settings.
-func batchPlan(c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class) (class.Plan, error) {
+func batchPlan(
+	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class,
+) (class.Plan, error) {
 	if err := checkNotEmpty(folder, found); err != nil {
 		return class.Plan{}, err
 	}

@@ -25,10 +25,14 @@ func New(c *console.Console) *cli.Command {
 			"correct replies. Add --input to get only the text that your program reads.\n\n" +
 			"Example: isrgrade cases exactly-lag-max\n" +
 			"         isrgrade cases exactly-lag-max --input | python3 leader.py",
-		Flags:        []cli.Flag{cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(), cmdflag.Toggle("input", "print only the input of the case")},
-		Subcommands:  []*cli.Command{matrixCommand(c)},
-		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.CaseNames), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.Buffered(showCases),
+		Flags: []cli.Flag{
+			cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(), cmdflag.Toggle("input", "print only the input of the case"),
+		},
+		Subcommands: []*cli.Command{matrixCommand(c)},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.CaseNames), map[string]func() []string{
+			"track": tracks.IDs,
+		}),
+		Action: c.Buffered(showCases),
 	}
 }
 

@@ -31,8 +31,12 @@ func matrixCommand(c *console.Console) *cli.Command {
 			&cli.StringFlag{Name: "stage", Usage: "only the cases and mistakes up to and including the stage `ID`"},
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
 		},
-		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"format": cmdflag.FixedWords("text", "csv", "json"), "stage": cmdflag.TrackWords(c, cmdflag.StageIDs), "track": tracks.IDs}),
-		Action:       c.Action(matrix),
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
+			"format": cmdflag.FixedWords("text", "csv", "json"),
+			"stage":  cmdflag.TrackWords(c, cmdflag.StageIDs),
+			"track":  tracks.IDs,
+		}),
+		Action: c.Action(matrix),
 	}
 }
 

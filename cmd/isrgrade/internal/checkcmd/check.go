@@ -56,7 +56,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 
 // grade builds and grades the program. If live is not nil, grade writes the parts of the report to it as they become known.
 // Under --watch, the channel changed is closed when the program is saved again, which ends the search for the faulty line.
-func grade(ctx context.Context, c *console.Console, settings checkSettings, changed <-chan struct{}, live *liveReport) (result.Result, error) {
+func grade(
+	ctx context.Context, c *console.Console, settings checkSettings, changed <-chan struct{}, live *liveReport,
+) (result.Result, error) {
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	// Copy the grader, because the runners and callbacks that are set below last for this run only.
 	g := settings.grader

@@ -35,8 +35,11 @@ func New(c *console.Console) *cli.Command {
 			cmdflag.Toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
 			cmdflag.Track(), cmdflag.Dialect(),
 		},
-		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"mistake": cmdflag.TrackWords(c, cmdflag.MistakeIDs), "track": tracks.IDs}),
-		Action:       c.Action(run),
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
+			"mistake": cmdflag.TrackWords(c, cmdflag.MistakeIDs),
+			"track":   tracks.IDs,
+		}),
+		Action: c.Action(run),
 	}
 }
 

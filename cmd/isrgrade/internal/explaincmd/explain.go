@@ -43,9 +43,11 @@ func New(c *console.Console) *cli.Command {
 			"         isrgrade explain exactly-lag-max\n" +
 			"         isrgrade explain tests/10-replication/1\n" +
 			"         isrgrade explain trace.txt",
-		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
-		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, explainableNames), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.Action(run),
+		Flags: []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, explainableNames), map[string]func() []string{
+			"track": tracks.IDs,
+		}),
+		Action: c.Action(run),
 	}
 }
 

@@ -43,7 +43,9 @@ func openDestination(ctx *cli.Context) (export.Destination, error) {
 }
 
 // writeExport writes the files of an assignment. It then says what has changed, how the points are divided, and what to do next.
-func writeExport(c *console.Console, ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string) error {
+func writeExport(
+	c *console.Console, ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File, next string,
+) error {
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	d.Inputs = append(assignment.Inputs, ctx.String("binary"))
 	changes, err := d.Write(files, flagsToRecord(ctx), ctx.Bool("update"))

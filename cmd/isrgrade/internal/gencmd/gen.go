@@ -53,8 +53,12 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "write the cases to `DIR`"},
 			cmdflag.Toggle("pairs", "write 1.in, 1.out, 2.in, ... for another judge; always on if --dialect is not handout"),
 		},
-		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"stage": cmdflag.TrackWords(c, cmdflag.StageIDs), "mistakes": cmdflag.TrackWords(c, cmdflag.MistakeIDs), "track": tracks.IDs}),
-		Action:       c.Action(run),
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
+			"stage":    cmdflag.TrackWords(c, cmdflag.StageIDs),
+			"mistakes": cmdflag.TrackWords(c, cmdflag.MistakeIDs),
+			"track":    tracks.IDs,
+		}),
+		Action: c.Action(run),
 	}
 }
 

@@ -23,9 +23,11 @@ func New(c *console.Console) *cli.Command {
 		Description: "Without ID, lists all known mistakes. With ID, describes that mistake, why it is easy to " +
 			"make and what is correct, and shows a short trace that exposes it.\n\n" +
 			"Example: isrgrade mistakes no-second-branch",
-		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
-		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.MistakeIDs), map[string]func() []string{"track": tracks.IDs}),
-		Action:       c.Buffered(showMistakes),
+		Flags: []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.MistakeIDs), map[string]func() []string{
+			"track": tracks.IDs,
+		}),
+		Action: c.Buffered(showMistakes),
 	}
 }
 

@@ -1,5 +1,5 @@
 // Package usage marks errors that the user can correct. The command exits with status 2 for them, and for a few error types
-// of other packages (see isUsage in cmd/isrgrade). It treats an unknown error as the grader's own fault.
+// of other packages (see package exit). It treats an unknown error as the grader's own fault.
 package usage
 
 import (
