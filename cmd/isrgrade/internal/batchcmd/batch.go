@@ -58,6 +58,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	cfg.MakePathsAbsolute()
 	if ctx.Bool("print-config") {
+		if out := ctx.String("output"); out != "" && memory.Settings() == nil && !setup.HasGradingFlags(ctx) {
+			c.PrintNotes([]string{out + " has no stored settings, so these are the defaults"})
+		}
 		return printConfig(ctx, cfg, memory, c.Stdout)
 	}
 	folder, err := submissionsFolder(ctx)

@@ -13,6 +13,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
@@ -32,6 +33,9 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 	kept, err := keptSettings(ctx, cfg)
 	if len(kept) > 0 && setup.KeepsLastSettings(ctx, memory) {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); isrgrade batch --print-config -o %s shows them", strings.Join(kept, ", "), out))
+	}
+	if osfile.IsFile(filepath.Join(ctx.String("output"), export.RecordName)) {
+		notes = append(notes, out+" is an export; it will also hold the grades and hidden cases, so do not hand it out")
 	}
 	if stated.ChangesSeed() {
 		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change", out))

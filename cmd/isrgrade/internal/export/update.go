@@ -93,10 +93,10 @@ func (d Destination) CheckFree(files []File, update bool) error {
 		if err != nil && update {
 			return usage.Errorf("%s is not from isrgrade export %s, so it cannot be updated; give that export, or a new destination", d.Path, d.Kind)
 		}
-		if err != nil {
+		if err != nil && d.Exists() {
 			return fmt.Errorf("%w, or %s", err, advice)
 		}
-		return nil
+		return err
 	}
 	var existing []string
 	for _, file := range files {

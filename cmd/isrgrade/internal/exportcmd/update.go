@@ -71,6 +71,12 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 			lost = append(lost, key.Name)
 		}
 	}
+	isHidden := func(key string) bool { return strings.HasPrefix(key, "suites.hidden.") }
+	cfg, _ := setup.ReadConfigFile(ctx, setup.Sources{}) // forgottenFlags has reported any error
+	if filepath.Base(ctx.String("config")) == config.PublicName && !cfg.HasHidden() && slices.ContainsFunc(lost, isHidden) {
+		return usage.Errorf("%s has hidden cases, which the students' file %s lacks; give your own settings, as in: %s",
+			d.Path, config.PublicName, updateCommand(ctx, d, []string{"config"}))
+	}
 	if len(lost) == 0 || ctx.String("config") != "" {
 		return nil
 	}

@@ -3,6 +3,7 @@ package exportcmd
 import (
 	"fmt"
 	"maps"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -27,6 +28,9 @@ func openDestination(ctx *cli.Context) (export.Destination, error) {
 	path, err := exportDestination(ctx, "isrgrade-"+ctx.Command.Name)
 	if err != nil {
 		return export.Destination{}, err
+	}
+	if _, err := os.Readlink(path); err == nil && filepath.Ext(path) == ".zip" {
+		path = osfile.RealPath(path) // update the zip file, and keep the link
 	}
 	d, err := export.OpenDestination(path, export.Kind(ctx.Command.Name))
 	d.RestoreStarter = ctx.IsSet("language") // A language that is only remembered does not count.

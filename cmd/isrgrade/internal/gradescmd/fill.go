@@ -32,6 +32,14 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	isOwnFile := book.IsFilledFile(ctx.String("sheet"), gradebook.Filling{Text: download, HasExportedNumbers: true})
+	if isOwnFile && len(filling.Changes) == 0 {
+		c.PrintNotes([]string{ctx.String("sheet") + " is a file that grades fill wrote, so it does not show what the platform has. " +
+			"Upload it if you have not, and give a new download."})
+		if ctx.Bool("write-changes") { // a file that is still to be uploaded must not be removed as outdated
+			return nil
+		}
+	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	isOld := book.HasFilled(download)
 	writes := ctx.Bool("write") || ctx.Bool("write-changes")

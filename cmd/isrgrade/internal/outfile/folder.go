@@ -2,15 +2,21 @@ package outfile
 
 import (
 	"os"
+	"path/filepath"
+	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
+	"isrgrade/internal/osfile"
 )
 
 // CheckFolder returns an error if grading a class into the folder out would replace or remove an input, or a file that
 // no earlier run wrote. Package class does the writing.
 func (in Inputs) CheckFolder(out string) error {
+	if slices.ContainsFunc(in, func(input string) bool { return osfile.SameFile(input, out) }) {
+		return refusal(out, "an input of this command") // the reports would be read as cases
+	}
 	files, isOutput := class.OutputFiles(out)
 	for _, name := range files {
 		if info, err := os.Lstat(name); !isOutput && err == nil && (info.Size() > 0 || info.IsDir()) {
@@ -19,4 +25,12 @@ func (in Inputs) CheckFolder(out string) error {
 		}
 	}
 	return in.Check(files...)
+}
+
+func isInOutputFolder(name string) bool {
+	path := osfile.RealPath(name)
+	return slices.ContainsFunc([]string{"..", "../.."}, func(up string) bool {
+		files, isOutput := class.OutputFiles(filepath.Join(path, up))
+		return isOutput && slices.Contains(files, path)
+	})
 }

@@ -181,7 +181,8 @@ func writeIfChanged(file string, content []byte) error {
 	return nil
 }
 
-// removeOldPages removes the pages of submissions that have no current result.
+// removeOldPages removes the pages of submissions that have no current result. It tells them from the instructor's own
+// files by the content security policy that all our pages have.
 func removeOldPages(folder string, pages map[string]string, summaries []report.Summary) error {
 	keep := map[string]bool{}
 	for _, summary := range summaries {
@@ -193,6 +194,10 @@ func removeOldPages(folder string, pages map[string]string, summaries []report.S
 	}
 	for _, file := range files {
 		if keep[file.Name()] || path.Ext(file.Name()) != ".html" {
+			continue
+		}
+		text, _ := os.ReadFile(filepath.Join(folder, file.Name())) // a file that cannot be read stays
+		if !bytes.Contains(text, []byte(`"Content-Security-Policy" content="default-src &#39;none&#39;`)) {
 			continue
 		}
 		if err := osfile.RemoveIfExists(filepath.Join(folder, file.Name())); err != nil {
