@@ -20,6 +20,11 @@ const (
 	// wideRounds is the number of rounds whose edits are tried on all targets. The later rounds have so many edits that they
 	// are tried only on the first target.
 	wideRounds = 2
+	// lastPairRound is the last round that may supply the second edit of a pair. The one after it has more edits than
+	// all others together.
+	lastPairRound = 2
+	// lastAlternativeRound is the last round that is searched for an alternative to a fix on a line of the starter.
+	lastAlternativeRound = 2
 	// maxPairSearches is how many of the most helpful single edits are kept, to be combined with a second edit.
 	maxPairSearches = 2
 )
@@ -109,38 +114,46 @@ func (s *search) find(ctx context.Context) ([]result.Location, error) {
 	return found, err
 }
 
+// run tries single edits round by round. What the best one achieves decides how the search goes on.
 func (s *search) run(ctx context.Context) error {
+	// A wrong edit can satisfy a single rule too. If the first target is a rule, a later round may have a better edit.
+	firstIsRule := s.Targets[0].Rule != ""
 	for round := range rounds {
-		if err := s.trySingles(ctx, round); err != nil || s.isDone() || s.best.level == passesAll && round >= rounds-2 {
+		if err := s.trySingles(ctx, round); err != nil {
 			return err
 		}
-		if s.best.level == passesAll {
-			continue
-		}
-		helpsFirst := s.best.level > removesFinding || s.best.level == removesFinding && s.best.target == 0
-		// Stop trying single edits once the first target is fixed, unless that target is a broken rule. A wrong edit can
-		// satisfy a single rule too, so in that case a later round may still find a better one.
-		if helpsFirst && s.Targets[0].Rule == "" {
-			break
-		}
-		if helpsFirst || round == 0 {
-			continue
-		}
-		if err := s.tryPairs(ctx, round); err != nil || s.best.level >= passesStages {
-			return err
-		}
-		// With several targets the program has several faults, which no single edit will fix. Settle for the partial fix.
-		if s.partial.best.edits != nil && len(s.Targets) > 1 && s.Targets[0].Rule == "" {
-			return nil
+		fixesFirst := s.best.level > removesFinding || s.best.level == removesFinding && s.best.target == 0
+		switch {
+		case s.best.level == passesAll:
+			return s.tryAlternatives(ctx, round+1)
+		case fixesFirst && !firstIsRule:
+			return s.completeFix(ctx)
+		case !fixesFirst && round > 0:
+			// With several targets the program has several faults, which no single edit will fix.
+			partialIsEnough := s.partial.best.edits != nil && len(s.Targets) > 1 && !firstIsRule
+			if err := s.tryPairs(ctx, round); err != nil || s.best.level >= passesStages || partialIsEnough {
+				return err
+			}
 		}
 	}
-	// If the first finding is the next stage to write, the cases that still fail need unwritten code, so no second edit will
-	// help.
+	return s.completeFix(ctx)
+}
+
+// tryAlternatives looks for a fix in the student's own lines, if the best one is on a line of the starter.
+func (s *search) tryAlternatives(ctx context.Context, firstRound int) (err error) {
+	for round := firstRound; round <= lastAlternativeRound && err == nil && !s.isDone(); round++ {
+		err = s.trySingles(ctx, round)
+	}
+	return err
+}
+
+// completeFix looks for a second edit that fixes the cases that still fail.
+func (s *search) completeFix(ctx context.Context) error {
+	// If the first finding is the next stage to write, those cases need unwritten code, so no edit will help.
 	if s.best.level == passesStages && slices.Index(s.Faults, result.FaultStep) == 0 {
 		return nil
 	}
-	// Skip the last round when looking for a second edit, because it has more edits than all other rounds together.
-	return s.tryPairs(ctx, rounds-2)
+	return s.tryPairs(ctx, lastPairRound)
 }
 
 // isDone reports whether no edit can be better than the best one so far.

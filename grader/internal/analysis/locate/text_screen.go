@@ -46,23 +46,26 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 	}
 }
 
-// A rankRange holds the first and the last of some values of [sourceedit.Rule.Rank].
-type rankRange struct{ first, last int }
+// A roundPlan says which edits a round tries, by their [sourceedit.Rule.Rank]. An edit that no shared build can hold
+// is built alone. That costs as much as a hundred shared edits, so it comes later than the others of its rank.
+type roundPlan struct{ firstShared, lastShared, firstAlone, lastAlone int }
 
-// ranks returns which edits the round tries in a shared build, and which of the others get a build of their own. Such a build
-// costs as much as a hundred shared edits, so those edits come later.
-func (s *screening) ranks() (shared, alone rankRange) {
+func (s *screening) plan() roundPlan {
 	const typical, likely, possible, unlikely = sourceedit.RankTypical, sourceedit.RankLikely, sourceedit.RankPossible, sourceedit.RankUnlikely
-	none := rankRange{0, -1}
-	return [rounds]rankRange{{typical, typical}, {likely, possible}, {unlikely, unlikely}, none}[s.round],
-		[rounds]rankRange{{typical, typical}, none, {likely, likely}, {possible, unlikely}}[s.round]
+	const none = -1
+	return [rounds]roundPlan{
+		0: {firstShared: typical, lastShared: typical, firstAlone: typical, lastAlone: typical},
+		1: {firstShared: likely, lastShared: possible, firstAlone: none, lastAlone: none},
+		2: {firstShared: unlikely, lastShared: unlikely, firstAlone: likely, lastAlone: likely},
+		3: {firstShared: none, lastShared: none, firstAlone: possible, lastAlone: unlikely},
+	}[s.round]
 }
 
 // batches yields the edits of the round: one at a time if they are in a shared build, and then the others, one for each runner.
 func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 	return func(yield func([]edit, error) bool) {
-		shared, alone := s.ranks()
-		for _, e := range s.editsOf(shared.first, shared.last, s.base, s.targets) {
+		plan := s.plan()
+		for _, e := range s.editsOf(plan.firstShared, plan.lastShared, s.base, s.targets) {
 			if err := s.shareIfNeeded(ctx, e); err != nil {
 				yield(nil, err)
 				return
@@ -72,9 +75,9 @@ func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 			}
 		}
 		if s.shared.isOff {
-			alone = rankRange{s.round, s.round}
+			plan.firstAlone, plan.lastAlone = s.round, s.round
 		}
-		for batch := range slices.Chunk(slices.DeleteFunc(s.editsOf(alone.first, alone.last, s.base, s.targets), s.isShared), len(s.runners)) {
+		for batch := range slices.Chunk(slices.DeleteFunc(s.editsOf(plan.firstAlone, plan.lastAlone, s.base, s.targets), s.isShared), len(s.runners)) {
 			if !yield(batch, nil) {
 				return
 			}
@@ -94,8 +97,8 @@ func (s *screening) shareIfNeeded(ctx context.Context, e edit) error {
 		return errOutOfCPU
 	}
 	// Most searches end before the unlikely edits, which outnumber all others.
-	shared, _ := s.ranks()
-	return s.share(ctx, s.base, slices.DeleteFunc(s.editsOf(shared.first, max(shared.last, sourceedit.RankPossible), s.base, s.targets), isSettled))
+	plan := s.plan()
+	return s.share(ctx, s.base, slices.DeleteFunc(s.editsOf(plan.firstShared, max(plan.lastShared, sourceedit.RankPossible), s.base, s.targets), isSettled))
 }
 
 // withRemovals takes edits that fix a target, and tests whether removing the edited statement altogether fixes a target too. It

@@ -49,7 +49,7 @@ type sharing struct {
 	screener    *warm.Screener // runs screened, in the first runner; nil if it is not running
 	screened    *sharedBuild
 	screenerCPU time.Duration // what was added to the CPU time of the search for the runs of screener
-	noScreener  bool
+	noScreener  bool          // a screener does not start, or changes what the program does, so each run gets a process
 }
 
 // buildWith returns the shared build that has base and e, or nil.
@@ -62,7 +62,11 @@ func (s *sharing) buildWith(base []edit, e edit) *sharedBuild {
 	return nil
 }
 
-// share makes a shared build with base and the first of the edits, and with as many of the others as fit.
+// A sharingError says why a program cannot have shared builds.
+type sharingError struct{ error }
+
+// share makes a shared build with base and the first of the edits, and with as many of the others as fit. If that build
+// is of no use, it turns sharing off.
 func (t *textSource) share(ctx context.Context, base, edits []edit) error {
 	defer debuglog.Phase(ctx, "shared build")()
 	t.stopScreener(ctx)
@@ -79,38 +83,38 @@ func (t *textSource) share(ctx context.Context, base, edits []edit) error {
 			b.numbers[e] = 1
 		}
 	}
-	if err != nil || t.shared.isOff || base != nil {
-		return err
+	if err == nil && base == nil {
+		err = t.checkUnedited(ctx, b)
 	}
-	isSame, err := t.behavesTheSame(ctx, b)
-	if err == nil && !isSame && !t.shared.noScreener {
-		t.stopScreener(ctx)
-		t.shared.noScreener = true
-		isSame, err = t.behavesTheSame(ctx, b)
-	}
-	if err == nil && !isSame {
-		t.stopSharing(ctx, b, "the unedited program behaves differently")
+	if errors.As(err, new(sharingError)) {
+		debuglog.Fallback(ctx, "shared build", err.Error())
+		t.shared.isOff = true
+		clear(b.numbers)
+		return nil
 	}
 	return err
 }
 
 func (t *textSource) hasSchema() bool { return t.syntax.Switch != sourceedit.Switch{} }
 
-func (t *textSource) stopSharing(ctx context.Context, b *sharedBuild, reason any) {
-	debuglog.Fallback(ctx, "shared build", reason)
-	t.shared.isOff = true
-	clear(b.numbers)
-}
-
-// behavesTheSame reports whether a shared build without an edit repeats what the graded build has done on the targets.
-func (t *textSource) behavesTheSame(ctx context.Context, b *sharedBuild) (bool, error) {
+// checkUnedited returns a [sharingError] unless b, without an edit, repeats what the graded build did on the targets.
+func (t *textSource) checkUnedited(ctx context.Context, b *sharedBuild) error {
 	for _, want := range t.unedited {
 		outcome, err := t.runShared(ctx, b, edit{}, want.trace, t.limits(false))
-		if got := runOf(want.trace, outcome); err != nil || got.endedWell != want.endedWell || !bytes.Equal(got.output, want.output) {
-			return false, err
+		switch got := runOf(want.trace, outcome); {
+		case err != nil:
+			return err
+		case got.endedWell == want.endedWell && bytes.Equal(got.output, want.output):
+			continue
+		case t.shared.noScreener:
+			return sharingError{errors.New("the unedited program behaves differently")}
 		}
+		// The screener may have caused the difference, so start over without one.
+		t.stopScreener(ctx)
+		t.shared.noScreener = true
+		return t.checkUnedited(ctx, b)
 	}
-	return true, nil
+	return nil
 }
 
 // inSource converts e to an edit of the source to which base is already applied.
@@ -124,7 +128,7 @@ func inSource(base []edit, e edit) sourceedit.Edit {
 	return sourceedit.Edit{From: e.From + shift, To: e.To + shift, Text: e.Text}
 }
 
-// buildSchema builds b with those edits that fit and compile.
+// buildSchema builds b with those edits that fit and compile. It returns a [sharingError] if no schema compiles.
 func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []edit) error {
 	parsed := map[string]sourceedit.File{}
 	for name, text := range t.files.with(b.base) {
@@ -160,8 +164,7 @@ func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []ed
 		count := len(chosen)
 		chosen = slices.DeleteFunc(chosen, func(e edit) bool { return t.unusable[e] || t.shared.alone[e] })
 		if len(chosen) == count || build == maxSchemaBuilds {
-			t.stopSharing(ctx, b, string(rejection.Output))
-			return nil
+			return sharingError{errors.New(string(rejection.Output))}
 		}
 	}
 }
