@@ -121,28 +121,3 @@ func (c Config) Only(trait Trait) Config {
 	}
 	return c
 }
-
-// publicPart returns a copy of a struct of settings whose type has only the public fields, so that YAML can neither write nor
-// read the others. The argument prefix is the struct's dotted path, with a final dot.
-func publicPart(all reflect.Value, prefix string) reflect.Value {
-	var fields []reflect.StructField
-	var values []reflect.Value
-	for field, value := range all.Fields() {
-		name := prefix + yamlName(field)
-		at := slices.IndexFunc(Keys(), func(key Key) bool { return key.Has(Public) && strings.HasPrefix(key.Name+".", name+".") })
-		if at < 0 {
-			continue
-		}
-		if Keys()[at].Name != name {
-			value = publicPart(value, name+".")
-			field.Tag = reflect.StructTag(`yaml:"` + yamlName(field) + `,omitempty"`)
-		}
-		fields = append(fields, reflect.StructField{Name: field.Name, Type: value.Type(), Tag: field.Tag})
-		values = append(values, value)
-	}
-	part := reflect.New(reflect.StructOf(fields)).Elem()
-	for i, value := range values {
-		part.Field(i).Set(value)
-	}
-	return part
-}

@@ -26,6 +26,19 @@ func TestEachFieldHasOneKey(t *testing.T) {
 	check(reflect.TypeFor[Config](), "")
 }
 
+func TestPublicConfigHasExactlyThePublicKeys(t *testing.T) {
+	for _, key := range Keys() {
+		text := "null"
+		for _, name := range slices.Backward(strings.Split(key.Name, ".")) {
+			text = "{" + name + ": " + text + "}"
+		}
+		file, _ := yamlfile.New(PublicName, []byte(text), "")
+		if err := file.Decode(new(publicConfig)); (err == nil) != key.Has(Public) {
+			t.Errorf("%s: got %v, but Has(Public) is %t", text, err, key.Has(Public))
+		}
+	}
+}
+
 func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 	defaults, _ := Load("", "")
 	for want, texts := range map[string][]string{

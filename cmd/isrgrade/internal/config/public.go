@@ -7,7 +7,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"reflect"
 	"slices"
 	"strings"
 
@@ -31,6 +30,22 @@ const PublicName = "isrgrade.yaml"
 // InstructorsCases is the title that students see for the part of a suite with the cases that belong to no stage. The usual
 // title of that part calls them the user's own cases, which is wrong if the instructor wrote them.
 const InstructorsCases = "cases of this assignment"
+
+// publicConfig has only the [Public] fields of [Config], so that YAML can neither write nor read the others.
+type publicConfig struct {
+	Track   string            `yaml:"track"`
+	Dialect string            `yaml:"dialect,omitempty"`
+	Weights map[string]weight `yaml:"weights"`
+	Suites  publicSuites      `yaml:"suites,omitempty"`
+	Strict  bool              `yaml:"strict"`
+	Limits  Limits            `yaml:"limits"`
+}
+
+type publicSuites struct {
+	Cases  string `yaml:"cases,omitempty"`
+	Extra  string `yaml:"extra,omitempty"`
+	Random Random `yaml:"random,omitempty"`
+}
 
 // publicKeys returns the advice for an isrgrade.yaml that has another key.
 func publicKeys() string {
@@ -111,7 +126,7 @@ func readPublic(name string) (yamlfile.File, error) {
 	if err != nil {
 		return file, err
 	}
-	return file, file.Decode(publicPart(reflect.ValueOf(Config{}), "").Addr().Interface())
+	return file, file.Decode(new(publicConfig))
 }
 
 // checkInside makes sure that an untrusted isrgrade.yaml refers to nothing outside its own folder. The argument path is the
@@ -194,7 +209,8 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 	if c.Suites.Random.Count == 0 {
 		c.Suites.Random = Random{}
 	}
-	text, err := yamlfile.Marshal(publicPart(reflect.ValueOf(c), "").Interface())
+	suites := publicSuites{c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
+	text, err := yamlfile.Marshal(publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits})
 	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"
 	return append([]byte(heading), text...), err
 }
