@@ -38,7 +38,8 @@ func (ids FaultIDs) matches(pattern string) bool {
 // Search returns what it finds before the deadline of ctx, using all runners at once.
 func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search for an edit")()
-	source := &textSource{TextSearch: t, all: t.traces(), files: sources{}, unusable: map[edit]bool{}, shared: sharing{alone: map[edit]bool{}}}
+	source := &textSource{TextSearch: t, all: t.traces(), files: sources{}, unusable: map[edit]bool{}}
+	source.shared = sharing{alone: map[edit]bool{}, nextAlone: map[edit]int{}}
 	for _, r := range runners {
 		source.runners = append(source.runners, meteredRunner{r, &source.used})
 	}

@@ -47,17 +47,16 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 }
 
 // A roundPlan says which edits a round tries, by their [sourceedit.Rule.Rank]. An edit that no shared build can hold
-// is built alone. That costs as much as a hundred shared edits, so it comes later than the others of its rank.
-type roundPlan struct{ firstShared, lastShared, firstAlone, lastAlone int }
+// is built alone. That costs as much as a hundred shared edits, so it comes later than the others of its rank. Each
+// round continues with those edits where the one before has stopped.
+type roundPlan struct{ firstShared, lastShared, lastAlone int }
 
 func (s *screening) plan() roundPlan {
-	const typical, likely, possible, unlikely = sourceedit.RankTypical, sourceedit.RankLikely, sourceedit.RankPossible, sourceedit.RankUnlikely
-	const none = -1
 	return [rounds]roundPlan{
-		0: {firstShared: typical, lastShared: typical, firstAlone: typical, lastAlone: typical},
-		1: {firstShared: likely, lastShared: possible, firstAlone: none, lastAlone: none},
-		2: {firstShared: unlikely, lastShared: unlikely, firstAlone: likely, lastAlone: likely},
-		3: {firstShared: none, lastShared: none, firstAlone: possible, lastAlone: unlikely},
+		0: {firstShared: sourceedit.RankTypical, lastShared: sourceedit.RankTypical, lastAlone: sourceedit.RankTypical},
+		1: {firstShared: sourceedit.RankLikely, lastShared: sourceedit.RankPossible, lastAlone: sourceedit.RankTypical},
+		2: {firstShared: sourceedit.RankUnlikely, lastShared: sourceedit.RankUnlikely, lastAlone: sourceedit.RankLikely},
+		3: {lastShared: -1, lastAlone: sourceedit.RankUnlikely}, // no shared edits are left
 	}[s.round]
 }
 
@@ -75,9 +74,12 @@ func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 			}
 		}
 		if s.shared.isOff {
-			plan.firstAlone, plan.lastAlone = s.round, s.round
+			plan.lastAlone = s.round // there are no cheaper edits to try first, so each round takes one rank
 		}
-		for batch := range slices.Chunk(slices.DeleteFunc(s.editsOf(plan.firstAlone, plan.lastAlone, s.base, s.targets), s.isShared), len(s.runners)) {
+		baseEdit := cmp.Or(s.base...)
+		edits := s.editsOf(s.shared.nextAlone[baseEdit], plan.lastAlone, s.base, s.targets)
+		s.shared.nextAlone[baseEdit] = plan.lastAlone + 1
+		for batch := range slices.Chunk(slices.DeleteFunc(edits, s.isShared), len(s.runners)) {
 			if !yield(batch, nil) {
 				return
 			}

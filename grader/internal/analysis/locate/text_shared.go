@@ -45,6 +45,9 @@ type sharing struct {
 	isOff  bool // the program does not build or behaves differently as a schema, so each edit gets a build of its own
 	builds []*sharedBuild
 	alone  map[edit]bool // the edits that no schema can hold
+	// nextAlone is the first rank whose edits have not yet been built alone. Its key is the first edit of a pair, or the
+	// zero edit in the search for single edits.
+	nextAlone map[edit]int
 
 	screener    *warm.Screener // runs screened, in the first runner; nil if it is not running
 	screened    *sharedBuild

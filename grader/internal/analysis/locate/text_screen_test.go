@@ -1,0 +1,40 @@
+package locate
+
+import (
+	"slices"
+	"testing"
+
+	"isrgrade/internal/sourceedit"
+	"isrgrade/runner"
+)
+
+func TestEachEditIsTriedOnceWheneverSharingTurnsOff(t *testing.T) {
+	for offInRound := range rounds + 1 {
+		source := &textSource{files: sources{"a": "1\n", "b": "1\n"}, runners: make([]runner.Runner, 1)}
+		source.shared = sharing{alone: map[edit]bool{}, nextAlone: map[edit]int{}}
+		var want []int
+		for rank := range sourceedit.RankUnlikely + 1 {
+			e := edit{ID: rank, File: "a"}
+			source.edits = append(source.edits, rankedEdit{edit: e, rank: rank})
+			source.shared.alone[e] = true
+			want = append(want, rank)
+		}
+		// The search for single edits takes turns with those for pairs.
+		bases := [][]edit{nil, {{ID: 8, File: "b"}}, {{ID: 9, File: "b"}}}
+		tried := make([][]int, len(bases))
+		for round := range rounds {
+			source.shared.isOff = round >= offInRound
+			for i, base := range bases {
+				for batch, err := range (&screening{textSource: source, round: round, base: base}).batches(t.Context()) {
+					if err != nil {
+						t.Fatal(err)
+					}
+					tried[i] = append(tried[i], batch[0].ID)
+				}
+			}
+		}
+		if slices.ContainsFunc(tried, func(got []int) bool { return !slices.Equal(got, want) }) {
+			t.Errorf("sharing turns off in round %d: tried the ranks %v, want %v for each base", offInRound, tried, want)
+		}
+	}
+}
