@@ -60,6 +60,7 @@ func (s Syntax) Guard() Guard {
 // The argument sources maps the name of each file to its text.
 func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 	codes, defined := map[string]string{}, map[string]bool{}
+	// declarator matches code such as `leo(n, 0)`, `leo{}` or `leo = other`.
 	declarator := regexp.MustCompile(expand(`(\w+)\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?`))
 	for name, source := range sources {
 		codes[name] = g.code(source)
@@ -88,8 +89,9 @@ func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 // allowlist's patterns are matched against. A JavaScript template literal can hold code in ${...}. If that code has
 // braces or backquotes of its own, its end cannot be found, so the rest of its line is left visible to be checked.
 func (g Guard) code(source string) string {
-	const shebang = `\A#!/.*`
+	const shebang = `\A#!/.*` // such as `#!/usr/bin/env node`
 	code := []byte(g.syntax.hide(source, shebang))
+	// The pattern matches code such as ${f({a: 1})}.
 	for _, at := range regexp.MustCompile("\\$\\{[^{}`]*[{`].*").FindAllStringIndex(source, -1) {
 		if code[at[0]] == '#' {
 			copy(code[at[0]:], source[at[0]:at[1]])

@@ -33,13 +33,21 @@ func lazy(pattern string) func() *regexp.Regexp {
 }
 
 var (
-	labelPattern     = lazy(`^(?:case\b(?:::|[^:;{\n])*?|default *|public|private|protected)(?::[^:]|->\s)`)
-	compoundPattern  = lazy(`^(?:'?\w+:\s+)?(?:\{|(?:if|for|while|switch|try|do|loop|match|synchronized|function|async function|class|fn)\b)`)
-	branchPattern    = lazy(`^\s*(?:else|catch|finally)\b`)
+	// labelPattern matches code such as `case 1: f();` or `default -> f();`.
+	labelPattern = lazy(`^(?:case\b(?:::|[^:;{\n])*?|default *|public|private|protected)(?::[^:]|->\s)`)
+	// compoundPattern matches code such as `if (a)` or `outer: for`.
+	compoundPattern = lazy(`^(?:'?\w+:\s+)?(?:\{|(?:if|for|while|switch|try|do|loop|match|synchronized|function|async function|class|fn)\b)`)
+	// branchPattern matches code such as `else {`.
+	branchPattern = lazy(`^\s*(?:else|catch|finally)\b`)
+	// continuedPattern matches code such as `.map(f)` or `&& b`.
 	continuedPattern = lazy(`^\s*(?:[.?:{]|&&|\|\||[-+*] )`)
-	bodyNextPattern  = lazy(`(?:\b(?:if|for|while) *\(BALANCED\)|\belse)$`)
-	typeHeadPattern  = lazy(`\b(?:match\s[^=]|record \w+ *[(@])|\bnew [\w.@, ]+\(BALANCED\)$|\b(?:class|struct|interface|impl|enum)\b[^()]*$`)
-	codeHeadPattern  = lazy(`(?:\)(?:\s*(?:const|noexcept|override|mutable|(?:throws|->)[^=]*))*|[-=]>|\||\b(?:else|try|do|finally|loop))$|\b(?:if|for|while|switch|fn|func)\b`)
+	// bodyNextPattern matches code such as `if (a)` or `else`.
+	bodyNextPattern = lazy(`(?:\b(?:if|for|while) *\(BALANCED\)|\belse)$`)
+	// typeHeadPattern matches code such as `class Leader`, `new Comparator()` or `match command`.
+	typeHeadPattern = lazy(`\b(?:match\s[^=]|record \w+ *[(@])|\bnew [\w.@, ]+\(BALANCED\)$|\b(?:class|struct|interface|impl|enum)\b[^()]*$`)
+	// codeHeadPattern matches code such as `void f() const`, `x =>` or `for i in ids`.
+	codeHeadPattern = lazy(`(?:\)(?:\s*(?:const|noexcept|override|mutable|(?:throws|->)[^=]*))*|[-=]>|\||\b(?:else|try|do|finally|loop))$|\b(?:if|for|while|switch|fn|func)\b`)
+	// goLiteralPattern matches code such as `[]int` or `map[int]*follower`.
 	goLiteralPattern = lazy(`\][\w.*]+$`)
 )
 
@@ -164,10 +172,14 @@ func (f File) ownCode(s *statement) string {
 }
 
 var (
-	jumpPattern        = lazy(`^(?:return|break|continue|throw|goto|yield)\b`)
+	// jumpPattern matches code such as `return hw;`.
+	jumpPattern = lazy(`^(?:return|break|continue|throw|goto|yield)\b`)
+	// declarationPattern matches code such as `let a`, `a, b :=` or `long hw`.
 	declarationPattern = lazy(`^(?:(?:let|const|var|function|class|fn)\b|[\w\s,]+:=|[\w:.]+(?:@[^=;]*@)?(?:\[\])*[\s*&]+[\w\[])`)
-	controlPattern     = lazy(`^(?:if|for|while|switch|match|do|delete|await)\b`)
-	wordPattern        = lazy(`\b[A-Za-z_]\w*`)
+	// controlPattern matches code such as `await f()`.
+	controlPattern = lazy(`^(?:if|for|while|switch|match|do|delete|await)\b`)
+	// wordPattern matches code such as `last_fetch2`.
+	wordPattern = lazy(`\b[A-Za-z_]\w*`)
 )
 
 func (f File) isJump(s *statement) bool { return jumpPattern().MatchString(f.codeOf(s.span)) }

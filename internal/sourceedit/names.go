@@ -26,7 +26,9 @@ func withNames(template, code string, at int) []string {
 	if !strings.Contains(template, "<hw>") {
 		return []string{template}
 	}
+	// The pattern matches code such as `(offset` or `, fetch_off`.
 	offsets := regexp.MustCompile(`[^\w.>]((?i:(?:fetch_?)?off(?:set)?))\b`).FindAllStringSubmatch(code[max(0, at-offsetSearchBytes):at], -1)
+	// The pattern matches code such as `this.hw = low`.
 	assigned := regexp.MustCompile(`(` + owner + `)(` + watermark + `) *= *[A-Za-z]`).FindStringSubmatch(code)
 	if assigned == nil || offsets == nil && strings.Contains(template, "<offset>") {
 		return nil
@@ -55,7 +57,7 @@ func withWords(template, source, matched string) []string {
 	if !strings.Contains(template, "<word>") {
 		return []string{template}
 	}
-	word := regexp.MustCompile(`["'][A-Z_]{2,}["']`)
+	word := regexp.MustCompile(`["'][A-Z_]{2,}["']`) // such as `"NOT_LEADER"`
 	if word.FindString(matched) != matched[1:len(matched)-1] {
 		return nil
 	}

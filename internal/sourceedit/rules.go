@@ -3,9 +3,7 @@ package sourceedit
 import "slices"
 
 // This file lists the edits that are tried on a wrong program in every language, to find its faulty line.
-// Each undoes a common slip, such as < for <=. The patterns see a string as ### and the angle brackets of
-// type arguments as @. OPERAND is a name or number with any fields, calls and indexes, ARGUMENT is one
-// argument of a call, and BALANCED is text with balanced parentheses.
+// Each undoes a common slip, such as < for <=. [Rule.Find] explains the notation of the patterns.
 
 // The values of [Rule.Rank]: how likely it is that an edit fixes a program.
 const (
@@ -15,50 +13,59 @@ const (
 	RankUnlikely
 )
 
-// comparedValue matches the right side of a comparison or of +=, and what follows it.
+// comparedValue matches the right side of a comparison or of +=, and what follows it, as in `a < b)`.
 const comparedValue = `([^-<>=](?:[<>]=?|===?|\+=) *OPERAND)( *[;){&|?\n])`
 
 // sharedRules returns the edits that are tried in all languages.
 func sharedRules() []Rule {
 	return slices.Concat(conditionRules(), operatorRules(), []Rule{
 		// Exchange break, continue and return. Only a break under an if or else becomes continue, since
-		// most others end a case of a switch.
+		// most others end a case of a switch. `if (a) break;` becomes `if (a) continue;`.
 		{Rank: RankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
+		// `return;` becomes `continue;`.
 		{Rank: RankLikely, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"continue$1"}},
+		// `return;` becomes `break;`.
 		{Rank: RankPossible, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"break$1"}},
 		{Rank: RankPossible, Find: `\bcontinue\b`, With: []string{"break"}},
 		{Rank: RankUnlikely, Find: `\b(?:continue|break)\b`, With: []string{"return"}},
-		// Exchange min and max.
+		// Exchange min and max. `min(a, b)` becomes `max(a, b)`.
 		{Rank: RankLikely, Find: `(\b|_)min(\(|_element|@)`, With: []string{"${1}max$2"}},
+		// `max_element(a, b)` becomes `min_element(a, b)`.
 		{Rank: RankLikely, Find: `(\b|_)max(\(|_element|@)`, With: []string{"${1}min$2"}},
+		// `reduce(Math::min)` becomes `reduce(Math::max)`.
 		{Rank: RankLikely, Find: `::(?:min|max)\)`, With: []string{"::min)", "::max)"}},
-		// Change = to == in a condition, and == to = in a statement.
+		// Change = to == in a condition, and == to = in a statement. `if (a = b)` becomes `if (a == b)`.
 		{Rank: RankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
+		// `a == b;` becomes `a = b;`.
 		{Rank: RankTypical, Find: `(\n[ \t]*OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
 		// Remove the semicolon in "if (x);".
 		{Rank: RankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
-		// Swap the first two arguments of a call, or the second and the third.
+		// Swap the first two arguments of a call, or the second and the third. `f(a, b)` becomes `f(b, a)`.
 		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
+		// `f(a, b, c)` becomes `f(a, c, b)`.
 		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND\??), *(OPERAND\??)([,)])`, With: []string{"$1$3, $2$4"}},
-		{Rank: RankPossible, Find: `(= *[(\[{])(OPERAND), *(OPERAND)([)\]}])`, With: []string{"$1$3, $2$4"}}, // the same for a pair
-		// Let a comparison only set a flag, or only clear it.
+		// The same for a pair: `p = (a, b)` becomes `p = (b, a)`.
+		{Rank: RankPossible, Find: `(= *[(\[{])(OPERAND), *(OPERAND)([)\]}])`, With: []string{"$1$3, $2$4"}},
+		// Let a comparison only set a flag, or only clear it. `late = a > b;` becomes `late = late || (a > b);`.
 		{Rank: RankPossible, Find: `([\n;{)][ \t]*)(OPERAND) = ([^\n;{}?=]*[^-=\n][<>][^\n\r;{}?]*)([;\r\n])`, With: []string{"$1$2 = $2 || ($3)$4", "$1$2 = $2 && ($3)$4"}},
 		// Exchange true and false.
 		{Rank: RankPossible, Find: `\btrue\b`, With: []string{"false"}},
 		{Rank: RankPossible, Find: `\bfalse\b`, With: []string{"true"}},
-		// Remove a "+ 1" or "- 1".
+		// Remove a "+ 1" or "- 1". `n - 1;` becomes `n;`.
 		{Rank: RankLikely, Find: `([\w)\]]) *[-+] *1[nL]*\b([^.])`, With: []string{"$1$2"}},
-		// Count the leader, or do not count it.
+		// Count the leader, or do not count it. `isr.size() < n` becomes `isr.size() + 1 < n`.
 		{Rank: RankPossible, Find: `(\.(?:size|length|len|count)(?:\(\))?|\blen\(OPERAND\))( *[<>])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
-		// Shift the start of a loop or a slice by one.
+		// Shift the start of a loop or a slice by one. `for (i = 0;` becomes `for (i = 1;`.
 		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
+		// `ids[1:]` becomes `ids[0:]`.
 		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},
-		// Replace a small constant.
+		// Replace a small constant. `a = -1;` becomes `a = 0;`.
 		{Rank: RankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)([nL]*\b[^.])`, With: []string{"${1}0$2"}},
+		// `a = 0;` becomes `a = 1;`.
 		{Rank: RankUnlikely, Find: `([=:(,\[] *)[02]([nL]*\b[^.])`, With: []string{"${1}1$2"}},
 		// Replace a string literal that is a word in capitals, such as "NOT_LEADER", by another such literal of the source.
 		{Rank: RankUnlikely, Find: `([^#])#{4,}([^#])`, With: []string{"$1<word>$2"}},
-		// Add or subtract one after a comparison or a +=.
+		// Add or subtract one after a comparison or a +=. `if (a < b)` becomes `if (a < b + 1)`.
 		{Rank: RankUnlikely, Find: comparedValue, With: []string{"$1 + 1$2", "$1 - 1$2"}},
 	})
 }
@@ -67,12 +74,16 @@ func sharedRules() []Rule {
 func (s Syntax) elseRules() []Rule {
 	if s.EndsAtNewline && s.HasBareHeads { // Go needs a semicolon before an if, and allows none before an else
 		return []Rule{
+			// `} else if` becomes `}; if`.
 			{Rank: RankPossible, Find: `\} *else +if\b`, With: []string{"}; if"}},
+			// `if a {}\nif b {}` becomes `if a {} else if b {}`.
 			{Rank: RankPossible, Find: `\}\s*\n[ \t]*if\b`, With: []string{"} else if"}},
 		}
 	}
 	return []Rule{
+		// `else if` becomes `if`.
 		{Rank: RankPossible, Find: `\belse +if\b`, With: []string{"if"}},
+		// `if (a) {} if (b) {}` becomes `if (a) {} else if (b) {}`.
 		{Rank: RankPossible, Find: `(\}\s*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
 	}
 }
@@ -80,19 +91,24 @@ func (s Syntax) elseRules() []Rule {
 // conditionRules returns the edits that add or correct a comparison with the high watermark, or remove a needless one.
 func conditionRules() []Rule {
 	const (
-		assign = `(OPERAND *= *OPERAND;?)`
-		before = `([\n;{)][ \t]*)`
-		after  = `(?:;|([ \t\r]*\n))`
-		isr    = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?`
-		joins  = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
+		assign = `(OPERAND *= *OPERAND;?)`                       // such as `leo = offset;`
+		before = `([\n;{)][ \t]*)`                               // the "; " before a statement
+		after  = `(?:;|([ \t\r]*\n))`                            // the ";" or the line break after a statement
+		isr    = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?` // such as `p->in_sync[i]`
+		// joins matches code such as `inSync = true` or `isr.add(id)`.
+		joins = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
 	)
 	return []Rule{
+		// `hw = low;` becomes `if (low > hw) { hw = low; }`.
 		{Rank: RankUnlikely, Fixes: "hw-decreases|hw-never-falls", Find: before + `(` + owner + watermark + `) *= *([A-Za-z][^;{}\r\n]*)` + after,
 			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
+		// `isr.add(id);` becomes `if (offset >= hw) { isr.add(id); }`.
 		{Rank: RankUnlikely, Fixes: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
+		// `if (offset >= leo) isr.add(id);` becomes `if (offset >= hw) isr.add(id);`.
 		{Rank: RankUnlikely, Fixes: "rejoin-at-leader-leo|joins-at-hw", Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
 		// Remove an if that guards an assignment with a comparison. This rule comes before the one that changes the
 		// comparison to !=, which would fix the program too, but would suggest a useless condition to the student.
+		// `if (offset > leo) leo = offset;` becomes `leo = offset;`.
 		{Rank: RankUnlikely, Fixes: "leo-never-back", Change: "unwrap",
 			Find: `\bif *\(?OPERAND *[<>]=? *OPERAND\)?\s*(?:\{\s*` + assign + `\s*\}|` + assign + `)`, With: []string{"$1$2"}},
 	}
@@ -123,18 +139,21 @@ func operatorRules() []Rule {
 		operator(RankPossible, "!==?", "=="),
 		operator(RankLikely, "&&", "||"),
 		operator(RankLikely, `\|\|`, "&&"),
-		// Change + to -, except on lines with string literals, where + probably concatenates. The rules that follow
-		// change - to +, and exchange the assignment operators =, += and -=.
+		// Change `a + b` to `a - b`, except on lines with string literals, where + probably concatenates.
+		// The rules that follow change - to +, and exchange the assignment operators =, += and -=.
 		{Rank: RankPossible, Find: `(\n[^\n#]*[\w)\]] *)\+( *[\w(][^\n#]*\n)`, With: []string{"$1-$2"}},
 		operator(RankPossible, "-", "+"),
 		operator(RankPossible, `[-+]=`, "="),
 		operator(RankPossible, `(?:-=|=\+)`, "+="),
+		// `leo = n` becomes `leo += n`.
 		{Rank: RankUnlikely, Find: `(\n[ \t]*OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
-		// Remove or add a negation.
+		// Remove or add a negation. `if (!a)` becomes `if (a)`.
 		{Rank: RankPossible, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
+		// `if (a)` becomes `if (!a)`.
 		{Rank: RankUnlikely, Find: `(\bif *\(? *|&& *)(OPERAND *[){&|])`, With: []string{"$1!$2"}},
-		// Remove the right or the left operand of && or ||.
+		// Remove the right or the left operand of && or ||. `if (a && b)` becomes `if (a)`.
 		{Rank: RankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?( *[)&|{;?])`, With: []string{"$1"}},
+		// `if (a && b)` becomes `if (b)`.
 		{Rank: RankPossible, Find: `(\bif *\(|\bif +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
 	}
 }

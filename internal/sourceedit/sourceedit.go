@@ -105,11 +105,11 @@ func (s Syntax) Parse(source string) File {
 // expand replaces the abbreviations in a pattern: BALANCED is text with balanced parentheses, OPERAND is a
 // name or number with any fields, calls and indexes, and ARGUMENT is one argument of a call.
 func expand(pattern string) string {
-	const balanced = `(?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*`
+	const balanced = `(?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*` // such as `a, f(b, (c))`
 	return strings.NewReplacer(
 		"BALANCED", balanced,
-		"OPERAND", `\w+(?:(?:\.|->|::)\w+|\(`+balanced+`\)|\[[^\]\n]*\])*`,
-		"ARGUMENT", `(?:[^(){},\n]|\{[^{}\n]*\}|\(`+balanced+`\))+`,
+		"OPERAND", `\w+(?:(?:\.|->|::)\w+|\(`+balanced+`\)|\[[^\]\n]*\])*`, // such as `p->all[i].size()`
+		"ARGUMENT", `(?:[^(){},\n]|\{[^{}\n]*\}|\(`+balanced+`\))+`, // such as `a + f(b, c)`
 	).Replace(pattern)
 }
 
@@ -174,7 +174,7 @@ func (f File) keepsSyntax(e Edit) bool {
 // of each match. It thus also finds matches inside an earlier one, such as a nested call.
 func overlappingMatches(ctx context.Context, pattern *regexp.Regexp, code string) iter.Seq[[]int] {
 	return func(yield func([]int) bool) {
-		token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`)
+		token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`) // such as `p->leo`, `<=` or `(`
 		for from := 0; from < len(code) && ctx.Err() == nil; {
 			match := pattern.FindStringSubmatchIndex(code[from:])
 			for i := range match {
@@ -197,7 +197,7 @@ func group(code string, match []int, n int) string { return code[match[2*n]:matc
 // before is all the code that precedes the declaration. The name counts as already in scope if it occurs in that code
 // outside the blocks that have been closed.
 func inScope(before, declared string) bool {
-	closedBlock := regexp.MustCompile(`(?:\([^(){}]*\)[^(){};\n]*)?\{[^{}]*\}`)
+	closedBlock := regexp.MustCompile(`(?:\([^(){}]*\)[^(){};\n]*)?\{[^{}]*\}`) // such as `(int a) { f(a); }`
 	for closedBlock.MatchString(before) {
 		before = closedBlock.ReplaceAllString(before, ";")
 	}
@@ -221,8 +221,9 @@ func (f File) difference(from, to int, text string) Edit {
 // directives, replaces strings with "#", and replaces the angle brackets of type arguments with "@". Every byte keeps
 // its position, so a match in the copy is also a range of the source.
 func (s Syntax) mask(source string) string {
+	// directive matches code such as `#include <set>` or `import java.util.*;`.
 	const directive = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
-	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`)
+	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`) // such as `List<Long>`
 	return typeArguments.ReplaceAllStringFunc(s.hide(source, directive), strings.NewReplacer("<", "@", ">", "@").Replace)
 }
 
@@ -230,16 +231,16 @@ func (s Syntax) mask(source string) string {
 // expression directive, are replaced by spaces. Line breaks are kept.
 func (s Syntax) hide(source, directive string) string {
 	const (
-		comment      = `//.*|(?s:/\*.*?\*/)`
-		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")`
+		comment      = `//.*|(?s:/\*.*?\*/)`              // such as `// text` or `/* text */`
+		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")` // such as `"a \" b"` or `"""text"""`
 		// division matches a slash that follows an operand. It is matched only to be skipped, so that the slash is not
 		// mistaken for the start of a JavaScript regular expression literal.
-		division = `(?:[\w)\]]|\+\+|--)(?:\s*/\s*[^\s/*"'\x60]\w*)+`
+		division = `(?:[\w)\]]|\+\+|--)(?:\s*/\s*[^\s/*"'\x60]\w*)+` // such as `a / b`
 	)
 	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted + "|" + division)
 	isDivision := regexp.MustCompile("^" + division)
-	isString := regexp.MustCompile("^\\w*#*[\"'`]")
-	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}")
+	isString := regexp.MustCompile("^\\w*#*[\"'`]")         // such as `"text"` or `r#"text"#`
+	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}") // such as `${hw + 1}`
 	return hidden.ReplaceAllStringFunc(source, func(text string) string {
 		if isDivision.MatchString(text) {
 			return text

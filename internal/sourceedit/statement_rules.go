@@ -26,13 +26,19 @@ func statementRules() []Rule {
 }
 
 var (
-	ifPattern          = lazy(`^(?:else\s+)?if\b`)
-	bareIfPattern      = lazy(`^if *\(BALANCED\)\s*`)
-	elsePattern        = lazy(`\belse\b`)
-	bodyPattern        = lazy(`^(?:if|else|for|while)\b`)
-	bareJumpPattern    = lazy(`^(?:return|break|continue);?$`)
+	// ifPattern matches code such as `if (a)` or `else if a`.
+	ifPattern = lazy(`^(?:else\s+)?if\b`)
+	// bareIfPattern matches code such as `if (f(a) > b)`.
+	bareIfPattern = lazy(`^if *\(BALANCED\)\s*`)
+	elsePattern   = lazy(`\belse\b`)
+	// bodyPattern matches code such as `while (a)`.
+	bodyPattern = lazy(`^(?:if|else|for|while)\b`)
+	// bareJumpPattern matches code such as `break;`.
+	bareJumpPattern = lazy(`^(?:return|break|continue);?$`)
+	// declaratorsPattern matches code such as `long a, b` or `for (int i =`.
 	declaratorsPattern = lazy(`^(?:for\b.*?(?:[=;]|:\s|\s(?:in|of)\s)|(?:let \()?[^=(]*)`)
-	callPattern        = lazy(`^[\w.>:-]+\(`)
+	// callPattern matches code such as `p->isr.add(`.
+	callPattern = lazy(`^[\w.>:-]+\(`)
 )
 
 // isPlainIf reports whether a statement is an if without an else.

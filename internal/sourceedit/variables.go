@@ -28,24 +28,36 @@ const (
 	usedAsRecord
 )
 
-const index = `\[[^\[\]\n]*\]`
+const index = `\[[^\[\]\n]*\]` // such as `[i + 1]`
 
 var (
 	indexPattern = lazy(index)
 	// referencePattern has groups for the three parts of a reference, and for the name of a method that is called on it.
-	referencePattern        = lazy(`^((?:\w+(?:` + index + `|\.get\(BALANCED\))*(?:\.|->))*?)(get[A-Z]\w*\(\)|\w+)((?:` + index + `)*)(?:(?:\.|->)(\w+\(|(?:length|size)\b)|[^\w.\[-]|-[^>]|\.\.)`)
-	beforeNumberPattern     = lazy(`(?:[-+<=]|[^-=]>|(?i:min|max)\((?:[^()]*,)?)\s*$`)
-	afterNumberPattern      = lazy(`^(?:\s*[-+<>=]|\s*!=|\.(?:min|max|\w+_sub)\()`)
+	// For example, it matches `followers[i].leo;` or `this.isr.add(`.
+	referencePattern = lazy(`^((?:\w+(?:` + index + `|\.get\(BALANCED\))*(?:\.|->))*?)(get[A-Z]\w*\(\)|\w+)((?:` + index + `)*)(?:(?:\.|->)(\w+\(|(?:length|size)\b)|[^\w.\[-]|-[^>]|\.\.)`)
+	// beforeNumberPattern matches code such as `a +` or `min(a,`.
+	beforeNumberPattern = lazy(`(?:[-+<=]|[^-=]>|(?i:min|max)\((?:[^()]*,)?)\s*$`)
+	// afterNumberPattern matches code such as `>= b` or `.saturating_sub(`.
+	afterNumberPattern = lazy(`^(?:\s*[-+<>=]|\s*!=|\.(?:min|max|\w+_sub)\()`)
+	// beforeCollectionPattern matches code such as `len(` or `for (int id :`.
 	beforeCollectionPattern = lazy(`(?:\b(?:range|of|in)\s+&?|\blen\(|\bfor *\([^;?]*[^:]: *|\.\.\.)$`)
 	// notBeforePattern and notAfterPattern match the text around a name that is declared, or is no variable.
+	// notBeforePattern matches code such as `p->` or `long *`.
 	notBeforePattern = lazy(`(?:[^.]\.|->|::|@|[\w@\]][*&]? +[*&]*)$`)
-	notAfterPattern  = lazy(`^(?:[(@]|![(\[]|::?|\s*(?::=|[-=]>)| +[A-Za-z_])`)
-	copyPattern      = lazy(`^[\w.>-]+ *= *(?:new\b|[\w.>-]+;?$)`)
-	operatorWord     = lazy(`\b(?:return|if|else|range|of|in)\s+[*&]*$`)
-	loopHeadPattern  = lazy(`^(?:while *\(BALANCED\)|while\b[^{]*|for\b[^{;]*;[^{;]*;[^{)]*)`)
-	keywordPattern   = lazy(`^(?:if|else|for|while|in|of|as|range|return|break|continue|new|let|mut|const|var|auto|final|static|u?int\d*|long|bool(?:ean)?|[iu](?:\d+|size)|true|false|null|NULL|nil|undefined|_|[A-Z][a-z]+)$`)
-	timeName         = lazy(`(?i:time|now|caught|lag)|(?:^|_)(?:t|ts|at|ms)$|[a-z](?:T|At|Ms)$`)
-	offsetName       = lazy(`(?i:leo|off|hw|water|end|low|small)`)
+	// notAfterPattern matches code such as `(a)` or `:= 0`.
+	notAfterPattern = lazy(`^(?:[(@]|![(\[]|::?|\s*(?::=|[-=]>)| +[A-Za-z_])`)
+	// copyPattern matches code such as `this.isr = isr;` or `isr = new`.
+	copyPattern = lazy(`^[\w.>-]+ *= *(?:new\b|[\w.>-]+;?$)`)
+	// operatorWord matches code such as `return *`.
+	operatorWord = lazy(`\b(?:return|if|else|range|of|in)\s+[*&]*$`)
+	// loopHeadPattern matches code such as `while (a < b)` or `for (i = 0; i < n; i++`.
+	loopHeadPattern = lazy(`^(?:while *\(BALANCED\)|while\b[^{]*|for\b[^{;]*;[^{;]*;[^{)]*)`)
+	// keywordPattern matches code such as `else`, `int64` or `Math`.
+	keywordPattern = lazy(`^(?:if|else|for|while|in|of|as|range|return|break|continue|new|let|mut|const|var|auto|final|static|u?int\d*|long|bool(?:ean)?|[iu](?:\d+|size)|true|false|null|NULL|nil|undefined|_|[A-Z][a-z]+)$`)
+	// timeName matches code such as `lastCaughtUp`, `fetch_ts` or `seenAt`.
+	timeName = lazy(`(?i:time|now|caught|lag)|(?:^|_)(?:t|ts|at|ms)$|[a-z](?:T|At|Ms)$`)
+	// offsetName matches code such as `leaderLeo` or `highWatermark`.
+	offsetName = lazy(`(?i:leo|off|hw|water|end|low|small)`)
 )
 
 func isKeyword(word string) bool { return keywordPattern().MatchString(word) }
@@ -119,7 +131,7 @@ func (f File) namesInScope(s *statement) []string {
 	return names
 }
 
-var fieldPattern = lazy(`(?:\.|->)\w+`)
+var fieldPattern = lazy(`(?:\.|->)\w+`) // such as `.leo` or `->leo`
 
 // variablesOf returns the words of code, except the names of fields.
 func variablesOf(code string) []string { return wordsOf(fieldPattern().ReplaceAllString(code, "")) }
@@ -169,7 +181,7 @@ func codeStatement(s *statement) *statement {
 	return s
 }
 
-var memberName = lazy(`(?i:isr|sync|replica|follower|broker|member|^ids$)`)
+var memberName = lazy(`(?i:isr|sync|replica|follower|broker|member|^ids$)`) // such as `inSync` or `followers`
 
 func quantityOf(name string) string {
 	switch {
