@@ -7,10 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// OpenPoints describes the behaviour that a dialect leaves unspecified. (A dialect is another
-// format for an exercise, such as the format of a course.) Correct programs may differ on these
-// open points, so only traces for which all of them print the same are fair to grade with. A nil
-// *OpenPoints leaves nothing unspecified.
+// OpenPoints describes the behaviour that a dialect leaves unspecified. Correct programs may differ on these open
+// points, so only traces for which all of them print the same are fair to grade with. A nil *OpenPoints leaves nothing
+// unspecified.
 type OpenPoints struct {
 	// Choices are alternative rules that are also correct.
 	Choices []reference.Mutation

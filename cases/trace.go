@@ -72,8 +72,8 @@ func (t *Trace) Commands() []reference.Command {
 	return commands
 }
 
-// Header returns the header's lines, without line ends. Like all text of a trace, they are in the
-// model's dialect, if it has one. A dialect is another format for the exercise, such as a course's.
+// Header returns the header's lines, without line ends. Like all text of a trace, they are in the model's dialect, if
+// it has one.
 func (t *Trace) Header() []string {
 	text := string(t.Model.Grammar.AppendHeader(nil, &t.Config))
 	lines := strings.Split(strings.TrimSuffix(text, "\n"), "\n")

@@ -80,7 +80,8 @@ type Mistake[R any] struct {
 }
 
 // Except returns a copy of a list of variants (functions that change the rules), without those at the given indices.
-// The catalogues use it to drop generated decoys that behave like a correct program or a named mistake.
+// The catalogues use it to drop generated decoys that behave like a correct program or a named mistake. Such a decoy
+// would match a program as well as the mistake does, and so keep the diagnosis from naming it.
 func Except[R any](variants []func(rules *R), indices ...int) []func(rules *R) {
 	var kept []func(rules *R)
 	for i, variant := range variants {

@@ -183,9 +183,9 @@ func (t *Track) simplest(hypotheses []Hypothesis) []Hypothesis {
 	return hypotheses[:min(len(hypotheses), maxAccounts)]
 }
 
-// confirmAccounts runs experiments that could refute the accounts, as [Session.verify] does for named
-// mistakes, and returns the surviving accounts. It also tests them against decoys (unnamed wrong rules) that
-// have no description, since such a decoy may fit better.
+// confirmAccounts runs experiments that could refute the accounts, as [Session.verify] does for named mistakes, and
+// returns the surviving accounts. It also tests them against decoys that have no description, since such a decoy may
+// fit better.
 func (s *Session) confirmAccounts(ctx context.Context, hypotheses []Hypothesis) ([]Hypothesis, error) {
 	long, err := s.engine.long()
 	if err != nil {

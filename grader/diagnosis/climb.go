@@ -34,8 +34,8 @@ func (s *Search) improve(best ScoredHypothesis, moves ...move) ScoredHypothesis 
 	return best
 }
 
-// resume restarts hill climbing from the previous result. If decoys (unnamed wrong rules) are allowed, it
-// starts from the better of the latest results with and without a decoy.
+// resume restarts hill climbing from the previous result. If decoys are allowed, it starts from the better of the
+// latest results with and without a decoy.
 func (s *Search) resume() ScoredHypothesis {
 	if s.successorCache == nil || s.successorCacheRuns != len(s.Runs) || s.Reach == Thorough {
 		s.successorCache, s.successorCacheRuns = map[successorKey][]Hypothesis{}, len(s.Runs)

@@ -7,10 +7,10 @@ import (
 	"isrgrade/cases"
 )
 
-// Approximate continues the diagnosis after [Session.Explain] has found nothing. It widens the search to
-// include decoys (unnamed wrong rules), so that a fault that only resembles a mistake is not given that
-// mistake's name. If still no hypothesis reproduces every run, it tests each mistake of the best hypothesis
-// with experiments, and reports the confirmed mistakes as "likely".
+// Approximate continues the diagnosis after [Session.Explain] has found nothing. It widens the search to include
+// decoys, so that a fault that only resembles a mistake is not given that mistake's name. If still no hypothesis
+// reproduces every run, it tests each mistake of the best hypothesis with experiments, and reports the confirmed
+// mistakes as "likely".
 func (s *Session) Approximate(ctx context.Context) (Verdict, error) {
 	// Search three times, each with a different effort (Reach). Most programs that get here can be reproduced only with a
 	// decoy, so allow one first. The thorough search then finds mistakes that mask each other, and the last search tries a

@@ -9,8 +9,7 @@ import (
 // order to keep it.
 type candidates = iter.Seq[Hypothesis]
 
-// A pool selects which mutations may be added to a hypothesis: either the decoys (wrong rules without a
-// name) or all the other mutations.
+// A pool selects which mutations may be added to a hypothesis: either the decoys or all the other mutations.
 type pool bool
 
 const nonDecoys, decoys pool = false, true

@@ -43,9 +43,8 @@ func (s *Search) wideMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	return s.withinMargin(stuck, s.successiveHalving(stuck, s.firstRound(stuck, s.extensionsFrom(stuck.Set, nonDecoys), runs)))
 }
 
-// replaceDecoyMove tries another decoy (an unnamed wrong rule). The new decoy replaces either
-// the whole hypothesis, or the current decoy together with one mistake, which may have been added only to
-// make up for that decoy.
+// replaceDecoyMove tries another decoy. The new decoy replaces either the whole hypothesis, or the current decoy
+// together with one mistake, which may have been added only to make up for that decoy.
 func (s *Search) replaceDecoyMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	return s.successorsOfEach(append(s.WithoutDecoys(stuck.Set).subsetsWithout(1), nil), decoys)
 }

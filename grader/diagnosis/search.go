@@ -30,7 +30,7 @@ type ScoredHypothesis struct {
 	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int
 	loss      int   // summed over all runs
-	hasDecoy  bool  // the hypothesis includes a decoy (an unnamed wrong rule)
+	hasDecoy  bool  // the hypothesis includes a decoy
 	rewrites  int   // number of equivalent rewrites
 	fits      []fit // how well each run is reproduced
 }

@@ -35,9 +35,8 @@ var tuning = struct {
 	// testRounds is how often experiments and search alternate if no hypothesis reproduces every run.
 	testRounds int
 	// To be reported as "likely", a mistake needs at least minSupport supporting experiments. It also needs
-	// supportPerNoise supporting runs for each run that fits the hypothesis neither with nor without the
-	// mistake, and supportPerDecoy for each run that contradicts the hypothesis's decoy (an unnamed wrong
-	// rule).
+	// supportPerNoise supporting runs for each run that fits the hypothesis neither with nor without the mistake, and
+	// supportPerDecoy for each run that contradicts the hypothesis's decoy.
 	minSupport, supportPerNoise, supportPerDecoy int
 	// An output field is treated as unreliable (see [unreliableField]) if it is the only wrong field in at least
 	// minUnreliableRuns runs, and these are at least unreliablePercent percent of the wrong runs.

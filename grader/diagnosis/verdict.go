@@ -17,9 +17,8 @@ type Verdict struct {
 	Likeness Hypothesis
 }
 
-// withOtherMistakes returns the hypotheses in hypotheses[1:] that contain no decoy (an unnamed wrong rule) and
-// whose mistakes differ from those of hypotheses[0]. If several hypotheses have the same mistakes, it returns
-// only the first of them.
+// withOtherMistakes returns the hypotheses in hypotheses[1:] that contain no decoy and whose mistakes differ from those
+// of hypotheses[0]. If several hypotheses have the same mistakes, it returns only the first of them.
 func (t *Track) withOtherMistakes(hypotheses []Hypothesis) []Hypothesis {
 	var others []Hypothesis
 	for _, h := range hypotheses[1:] {
@@ -31,11 +30,11 @@ func (t *Track) withOtherMistakes(hypotheses []Hypothesis) []Hypothesis {
 	return others
 }
 
-// verdictWithDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a
-// decoy (an unnamed wrong rule). The verdict is never certain, because the program's real fault may be a
-// wrong rule that no decoy models. Normally the verdict names only the mistakes that all the hypotheses
-// share. There is one exception: if the hypotheses offer just two sets of mistakes, of equal size, the
-// student can easily check both. The verdict then names the first set and lists the second in [Verdict.Same].
+// verdictWithDecoy returns the verdict for hypotheses that reproduce every run, but only with the help of a decoy. The
+// verdict is never certain, because the program's real fault may be a wrong rule that no decoy models. Normally the
+// verdict names only the mistakes that all the hypotheses share. There is one exception: if the hypotheses offer just
+// two sets of mistakes, of equal size, the student can easily check both. The verdict then names the first set and
+// lists the second in [Verdict.Same].
 func (t *Track) verdictWithDecoy(hypotheses []Hypothesis) Verdict {
 	var distinct []Hypothesis
 	for _, h := range hypotheses {

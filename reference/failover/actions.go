@@ -17,8 +17,7 @@ type Steps struct {
 // An Action is one step of a command. Some actions are not part of the correct rules, and are used only by mistakes.
 //
 // In the comments on the constants, "the broker" is the one that the command names, and the names in parentheses are
-// the fields of [Rules] that the action uses. The ELR (eligible leader replicas) holds brokers that have left the ISR
-// but are still safe to elect.
+// the fields of [Rules] that the action uses.
 type Action uint8
 
 // The actions that change logs and high watermarks.
@@ -67,8 +66,7 @@ const (
 // of them yields a broker.
 type Choice uint8
 
-// The sources of a candidate. The ELR (eligible leader replicas) holds brokers that have left the ISR but are still
-// safe to elect. The last leader is the broker that led when the ISR became empty (State.Last).
+// The sources of a candidate. The last leader is the broker that led when the ISR became empty (State.Last).
 const (
 	FromISR         Choice = iota + 1 // a live member of the ISR (MemberToLead)
 	FromELR                           // if the ISR is empty, the first live member of the ELR

@@ -5,9 +5,8 @@ import (
 	"sort"
 )
 
-// This file implements the correct rules, which CorrectRules assigns to the fields of Rules. The names in
-// parentheses are the Kafka methods and issues that each rule models. The ELR (eligible leader replicas) holds
-// brokers that have left the ISR but are still safe to elect.
+// This file implements the correct rules, which CorrectRules assigns to the fields of Rules. The names in parentheses
+// are the Kafka methods and issues that each rule models.
 
 // hasMinISR implements Rules.AcceptsWrites and Rules.MovesHW. The leader accepts writes and moves the HW
 // only while the ISR has at least MIN_ISR members (Partition.maybeIncrementLeaderHW, KAFKA-15583).

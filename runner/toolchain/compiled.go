@@ -90,8 +90,8 @@ func (c Compiled) prepareOrClose(ctx context.Context, product string) (Prepared,
 	return prepared, err
 }
 
-// prepareProduct returns how to run one product (an executable or main class) of the build. If the caller chose it among
-// several, the result's Main names that product, and its Unused lists the other products.
+// prepareProduct returns how to run one product of the build. If the caller chose it among several, the result's Main
+// names that product, and its Unused lists the other products.
 func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared, error) {
 	prepared := c.common
 	switch names := c.products.names; {
@@ -154,8 +154,8 @@ func (b *buildState) findProducts() (products, error) {
 	return products{names: names, noDefault: err}, nil
 }
 
-// runSpec returns the command that runs a product (an executable or main class) of the build, with the environment and the
-// readable paths that it needs. The argument subject is the submission's path, for error messages.
+// runSpec returns the command that runs a product of the build, with the environment and the readable paths that it
+// needs. The argument subject is the submission's path, for error messages.
 func (b *buildState) runSpec(ctx context.Context, product, subject string) (runner.Spec, error) {
 	p, w, l := &b.preparer, b.dir, b.recipe.Language
 	values := build.Placeholders(w, b.recipe, b.tools)

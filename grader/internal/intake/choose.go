@@ -34,8 +34,8 @@ type Trial struct {
 	Unsupported string
 
 	tried bool
-	// If the candidate's build makes several products (executables or main classes) and at least one prints replies, the Trial
-	// describes the best product, and product names it. productScores is then the value for Choice.ProductScores.
+	// If the candidate's build makes several products and at least one prints replies, the Trial describes the best
+	// product, and product names it. productScores is then the value for Choice.ProductScores.
 	product       string
 	productScores []result.Points
 }
@@ -70,9 +70,9 @@ type Choice struct {
 	// Own reports whether the chosen program is also the one that looks like the student's solution by its name and place (see
 	// [Candidate.IsOwn]).
 	Own bool
-	// ProductScores holds the score on the visible cases of each product (executable or main class) of the chosen program's
-	// build. It is set only if there are several products, and the best is not the default product of the student's own
-	// program. It omits the products that print no replies, or only the starter's.
+	// ProductScores holds the score on the visible cases of each product of the chosen program's build. It is set only
+	// if there are several products, and the best is not the default product of the student's own program. It omits the
+	// products that print no replies, or only the starter's.
 	ProductScores []result.Points
 
 	// failsBesideStarter is set only if the chosen program is the unchanged starter code. It is the most likely solution
@@ -168,8 +168,8 @@ func (t Trial) beats(other Trial) bool {
 	return t.Answers && !other.Answers
 }
 
-// tryProducts scores each product (executable or main class) of a candidate's build, and returns the trial of the best one.
-// It returns the zero Trial if there are not several products, or if none prints replies.
+// tryProducts scores each product of a candidate's build, and returns the trial of the best one. It returns the zero
+// Trial if there are not several products, or if none prints replies.
 func tryProducts(ctx context.Context, tester Tester, c Candidate) (Trial, error) {
 	products := tester.Products(ctx, c)
 	var trials []Trial
@@ -243,8 +243,8 @@ func tryEach(ctx context.Context, tester Tester, candidates []Candidate, score b
 	return trials, nil
 }
 
-// try builds and runs a candidate. If the build makes several products (executables or main classes) and one of them prints
-// replies, try returns the trial of the best product.
+// try builds and runs a candidate. If the build makes several products and one of them prints replies, try returns the
+// trial of the best product.
 func try(ctx context.Context, tester Tester, c Candidate, score bool) (Trial, error) {
 	trial, err := tryProducts(ctx, tester, c)
 	if err == nil && !trial.Answers {

@@ -6,7 +6,7 @@ import (
 )
 
 // This file defines the mistakes about how followers copy records, and how the high watermarks (HW) of the leader and
-// the followers move. The comment on Mistake explains the fields of an entry.
+// the followers move.
 
 // copies returns the mistakes about replicating records and moving the high watermark.
 func copies() []Mistake {

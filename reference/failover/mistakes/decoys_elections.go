@@ -9,9 +9,7 @@ import (
 )
 
 // This file defines the decoys for elections, truncation, the order of actions and the eligible leader replicas (ELR),
-// which have left the ISR but are still safe to elect. A decoy is a wrong rule that is never reported. If a decoy
-// matches a program better than a similar named mistake does, the diagnosis does not blame that mistake. See decoys.go
-// for the function decoy, and for why reference.Except drops some variants.
+// which have left the ISR but are still safe to elect.
 
 func electionDecoys() []Mistake {
 	return []Mistake{

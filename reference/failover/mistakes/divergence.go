@@ -2,8 +2,7 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// This file defines the mistakes about a follower whose log diverges from the leader's. The comment on Mistake explains
-// the fields of an entry.
+// This file defines the mistakes about a follower whose log diverges from the leader's.
 //
 // In the rules, followerEnd holds the epoch of the follower's last record and the follower's log end offset. leaderEnd
 // holds the greatest epoch of the leader that is not above the follower's, and the offset at which that epoch ends in

@@ -7,7 +7,7 @@ import (
 
 // This file defines the mistakes in choosing a new leader. The right choice is the first broker of the REPLICAS header
 // line that is up and in the ISR. r.Steps.Elect lists where an election looks for a candidate, and r.Steps.Up lists the
-// actions of START. The comment on Mistake explains the fields of an entry.
+// actions of START.
 
 // candidates returns the mistakes about which broker is elected.
 func candidates() []Mistake {

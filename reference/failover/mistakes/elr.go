@@ -6,7 +6,7 @@ import (
 )
 
 // This file defines the mistakes about the eligible leader replicas (ELR) and the last known leader, which matter only
-// in traces with "ELR on". The comment on Mistake explains the fields of an entry.
+// in traces with "ELR on".
 //
 // The rule StaysEligible is called for each broker when a broker joins or leaves the ISR. Its argument m describes that
 // broker, and m.Before and m.After are the sizes of the ISR before and after the change.

@@ -3,7 +3,7 @@ package mistakes
 import "isrgrade/reference/failover"
 
 // This file defines wrong versions of the rule NextEpoch. In the correct rule, the leader epoch increases at each
-// change of leader, and at no other time. The comment on Mistake explains the fields of an entry.
+// change of leader, and at no other time.
 
 // epochs returns the mistakes about when the leader epoch increases.
 func epochs() []Mistake {

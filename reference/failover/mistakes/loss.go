@@ -3,8 +3,7 @@ package mistakes
 import "isrgrade/reference/failover"
 
 // This file defines the mistakes about the ELECT command, and about the field LOST of STATUS. That field lists the
-// acknowledged records that a broker lacked when it became leader, and the rule LostTo updates it at each election. The
-// comment on Mistake explains the fields of an entry.
+// acknowledged records that a broker lacked when it became leader, and the rule LostTo updates it at each election.
 
 // loss returns the mistakes about which records are reported as lost.
 func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgiven()} }

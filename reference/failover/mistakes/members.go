@@ -6,8 +6,7 @@ import (
 )
 
 // This file defines the mistakes about the ISR and the high watermark when a broker goes down or comes back.
-// r.Steps.Down lists the actions of CRASH and STOP, and r.Steps.Up lists those of START. The comment on Mistake
-// explains the fields of an entry.
+// r.Steps.Down lists the actions of CRASH and STOP, and r.Steps.Up lists those of START.
 
 // members returns the mistakes about brokers that go down and come back.
 func members() []Mistake {

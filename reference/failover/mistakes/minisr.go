@@ -2,7 +2,7 @@ package mistakes
 
 import "isrgrade/reference/failover"
 
-// This file defines the mistakes of the stage 7-min-isr. The comment on Mistake explains the fields of an entry.
+// This file defines the mistakes of the stage 7-min-isr.
 
 // minISR returns the mistakes that belong to the stage in which MIN_ISR, Kafka's min.insync.replicas, is above 1.
 func minISR() []Mistake {

@@ -6,8 +6,7 @@ import (
 )
 
 // This file defines the mistakes about what happens right after an election. r.Steps.Lead lists the actions for when a
-// broker becomes leader, and r.Steps.Vacate lists the actions for when the partition is left without a leader. The
-// comment on Mistake explains the fields of an entry.
+// broker becomes leader, and r.Steps.Vacate lists the actions for when the partition is left without a leader.
 
 // newLeaders returns the mistakes about the state with which a new leader begins.
 func newLeaders() []Mistake {

@@ -5,8 +5,7 @@ import (
 	"isrgrade/reference/internal/steplist"
 )
 
-// This file defines the mistakes about when and where a follower truncates its log. The comment on Mistake explains the
-// fields of an entry.
+// This file defines the mistakes about when and where a follower truncates its log.
 //
 // Of the lists of actions in r.Steps, Up is for START, Lead is for a broker that becomes leader, and Diverge is for a
 // fetch by a follower whose log diverges from the leader's.

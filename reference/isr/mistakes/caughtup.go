@@ -7,9 +7,6 @@ import "isrgrade/reference/isr"
 //
 //	if offset >= the leader's LEO:        the follower is caught up now
 //	else if offset >= lastFetchLeaderLEO: it was caught up at its previous fetch
-//
-// In an entry (see [Mistake]), Lesson means that the course lesson mentions the mistake, Seen
-// estimates how common it is, and Bends means that Apply wraps the rule named by Replaces.
 func caughtUp() []Mistake {
 	return []Mistake{
 		noSecondBranch(),

@@ -2,11 +2,10 @@ package mistakes
 
 import "isrgrade/reference/isr"
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) for the caught-up rule,
-// which decides whether a fetch updates the follower's lastCaughtUpTime, and for the values that the
-// rule remembers from the previous fetch. In the correct rule, a fetch at the leader's LEO stores
-// the current time (first branch). Otherwise, one that reaches lastFetchLeaderLEO stores the time of
-// the previous fetch (second branch).
+// This file holds the decoys for the caught-up rule, which decides whether a fetch updates the follower's
+// lastCaughtUpTime, and for the values that the rule remembers from the previous fetch. In the correct rule, a fetch at
+// the leader's LEO stores the current time (first branch). Otherwise, one that reaches lastFetchLeaderLEO stores the
+// time of the previous fetch (second branch).
 
 // fetchTime computes a time that a fetch by f at time t may store in lastCaughtUpTime.
 type fetchTime func(f *isr.Replica, t int64) int64

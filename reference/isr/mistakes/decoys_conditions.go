@@ -6,9 +6,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file lists the conditions that a decoy (a wrong rule without a name; see decoys.go) can add
-// to a rule. They sample what a student might test, so their constants are arbitrary. Each condition
-// is also used in negated form.
+// This file lists the conditions that a decoy can add to a rule. They sample what a student might test, so their
+// constants are arbitrary. Each condition is also used in negated form.
 
 // condition is a predicate on replica i at time t. It has the signature of Rules.Leaves and
 // Rules.Joins.

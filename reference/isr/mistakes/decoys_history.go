@@ -5,10 +5,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) that depend on earlier
-// commands, or that ignore some fetches. They keep their history in the scratch fields State.Noted
-// and Replica.Noted, to which each decoy gives its own meaning. A "check" is the step of STATUS that
-// removes late followers.
+// This file holds the decoys that depend on earlier commands, or that ignore some fetches. They keep their history in
+// the scratch fields State.Noted and Replica.Noted, to which each decoy gives its own meaning. A "check" is the step of
+// STATUS that removes late followers.
 
 // delayedRemovals returns decoys that remove a follower only after it was late at several STATUS commands in a row, or
 // that remove no follower at a STATUS that comes too soon after the previous check for late followers.

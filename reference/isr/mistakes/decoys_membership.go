@@ -5,10 +5,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) for leaving and joining the
-// ISR. A "check" is the step of STATUS that removes late followers. The decoys' constants are
-// arbitrary. Some keep extra state in the scratch fields State.Noted and Replica.Noted, or add the
-// step NoteAppend, which records each APPEND in State.Appended.
+// This file holds the decoys for leaving and joining the ISR. A "check" is the step of STATUS that removes late
+// followers. The decoys' constants are arbitrary. Some keep extra state in the scratch fields State.Noted and
+// Replica.Noted, or add the step NoteAppend, which records each APPEND in State.Appended.
 
 // wrongLagLimits returns decoys that vary the timestamp from which a follower's lag is measured, and
 // the limit that the lag is compared with.

@@ -6,8 +6,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) for the high watermark
-// (HW), for offsets, and for accepting writes. Their constants are arbitrary.
+// This file holds the decoys for the high watermark (HW), for offsets, and for accepting writes. Their constants are
+// arbitrary.
 
 // wrongHWStatistics returns decoys that compute the HW as the second smallest, the median or the
 // mean of the LEOs instead of their minimum, over various groups of replicas.

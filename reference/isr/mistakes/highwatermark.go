@@ -8,7 +8,7 @@ import (
 
 // highWatermark returns the mistakes about the high watermark (HW). After every command, the correct rules raise it to
 // the smallest log end offset (LEO) among the in-sync replicas (ISR). This file defines the mistakes that use another
-// formula for the HW, and the files highwatermark_*.go define the rest. [Mistake] explains the fields of an entry.
+// formula for the HW, and the files highwatermark_*.go define the rest.
 func highWatermark() []Mistake {
 	return []Mistake{
 		hwOverAllReplicas(),

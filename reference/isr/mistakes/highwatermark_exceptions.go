@@ -2,9 +2,7 @@ package mistakes
 
 import "isrgrade/reference/isr"
 
-// This file holds the mistakes that add a special case to the high watermark (HW) or print a
-// different value. In an entry (see [Mistake]), Seen estimates how common the mistake is, and Bends
-// means that Apply wraps the rule named by Replaces.
+// This file holds the mistakes that add a special case to the high watermark (HW) or print a different value.
 
 func hwOffByOne() Mistake {
 	return Mistake{

@@ -5,9 +5,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file holds the mistakes about when the high watermark (HW) is raised. The correct rules raise
-// it in every command. In an entry (see [Mistake]), Seen estimates how common the mistake is, Parts
-// lists mistakes that together equal it, and Replaces names the field of isr.Rules that Apply sets.
+// This file holds the mistakes about when the high watermark (HW) is raised. The correct rules raise it in every
+// command.
 
 func hwNotOnShrink() Mistake {
 	return Mistake{

@@ -5,11 +5,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// join returns the mistakes about rejoining the in-sync replicas (ISR). Under the correct rules, a
-// follower rejoins at its own fetch, as soon as its log end offset (LEO) reaches the high watermark
-// (HW). "The check" is the step of STATUS that removes late followers. In an entry (see [Mistake]),
-// Lesson means that the course lesson mentions the mistake, Seen estimates how common it is, and
-// Bends means that Apply wraps the rule named by Replaces.
+// join returns the mistakes about rejoining the in-sync replicas (ISR). Under the correct rules, a follower rejoins at
+// its own fetch, as soon as its log end offset (LEO) reaches the high watermark (HW). "The check" is the step of STATUS
+// that removes late followers.
 func join() []Mistake {
 	return []Mistake{
 		earlyRejoin(),

@@ -2,10 +2,8 @@ package mistakes
 
 import "isrgrade/reference/isr"
 
-// logAndOffsets returns the mistakes about log end offsets (LEO). Under the correct rules, APPEND n
-// adds n to the leader's LEO, and a follower's LEO is the offset of its latest fetch. In an entry
-// (see [Mistake]), Seen estimates how common the mistake is, and Bends means that Apply wraps the
-// rule named by Replaces.
+// logAndOffsets returns the mistakes about log end offsets (LEO). Under the correct rules, APPEND n adds n to the
+// leader's LEO, and a follower's LEO is the offset of its latest fetch.
 func logAndOffsets() []Mistake {
 	return []Mistake{
 		appendSetsLEO(),

@@ -11,8 +11,7 @@ import (
 
 // rewrites returns the equivalent rewrites: other correct ways to write the rules. Each relies on an invariant of a
 // correct program, so it changes the output only if a mistake breaks that invariant. The diagnosis combines them with
-// mistakes, and never reports them. In an entry's metadata (the field Words), Spelling marks the entry as a rewrite,
-// and Bends says that it wraps the existing rule instead of replacing it.
+// mistakes, and never reports them.
 func rewrites() []catalogueEntry {
 	const wrapping, replacing = true, false
 	rewrite := func(id, field string, wraps bool, apply mutator) catalogueEntry {

@@ -5,11 +5,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// shrink returns the mistakes about removing followers from the in-sync replicas (ISR). Under the
-// correct rules, STATUS runs "the check", which removes every follower that is late: one that was
-// last caught up more than LAG_MAX ms ago. Some of the entries are in shrink_lag.go. In an entry
-// (see [Mistake]), Lesson means that the course lesson mentions the mistake, Seen estimates how
-// common it is, and Bends means that Apply wraps the rule named by Replaces.
+// shrink returns the mistakes about removing followers from the in-sync replicas (ISR). Under the correct rules, STATUS
+// runs "the check", which removes every follower that is late: one that was last caught up more than LAG_MAX ms ago.
+// Some of the entries are in shrink_lag.go.
 func shrink() []Mistake {
 	return []Mistake{
 		shrinkAtLimit(),

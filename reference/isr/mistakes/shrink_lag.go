@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file holds the mistakes that measure a follower's lag differently, or that remove late
-// followers at another command than STATUS. "The check" is the step that removes them. In an entry
-// (see [Mistake]), Seen estimates how common the mistake is, and Bends means that Apply wraps the
-// rule named by Replaces.
+// This file holds the mistakes that measure a follower's lag differently, or that remove late followers at another
+// command than STATUS. "The check" is the step that removes them.
 
 func checkAtFetchOnly() Mistake {
 	return Mistake{

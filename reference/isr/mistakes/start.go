@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// startAndMinISR returns the mistakes about the initial state, in which every replica should be in
-// the set of in-sync replicas (ISR), and about accepting writes, which needs at least MIN_ISR of
-// them. In an entry (see [Mistake]), Seen estimates how common the mistake is, and Replaces names
-// the field of isr.Rules that Apply sets.
+// startAndMinISR returns the mistakes about the initial state, in which every replica should be in the set of in-sync
+// replicas (ISR), and about accepting writes, which needs at least MIN_ISR of them.
 func startAndMinISR() []Mistake {
 	return []Mistake{
 		isrStartsWithLeader(),

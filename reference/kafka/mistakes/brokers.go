@@ -4,8 +4,7 @@ import "isrgrade/reference/kafka"
 
 // This file defines the mistakes about a broker's health and its broker epoch, which increases at each restart. Most of
 // them change one of two rules: Eligible, which decides whether a follower's metadata lets it join the ISR, and
-// OldLife, which refuses a fetch that was sent before the follower restarted. The comment on Mistake explains the
-// fields of an entry.
+// OldLife, which refuses a fetch that was sent before the follower restarted.
 
 // brokers returns the mistakes about broker metadata.
 func brokers() []Mistake {

@@ -5,13 +5,8 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// This file defines decoys: plausible wrong rules that no student is known to write, such as a rule
-// with a different bound or a different order of steps. Decoys are never reported. The diagnosis uses
-// them to tell a mistake in the catalogue from a rule that only resembles that mistake.
-//
-// The variants of a decoy are generated in loops, and some of them behave exactly like the correct rules or like a
-// named mistake. Such a variant would explain a program's output as well as the named mistake does, and so the
-// diagnosis could not name the mistake. The calls to reference.Except remove these variants by their index.
+// This file defines the decoys (see [reference.Metadata.Unlisted]): rules that no student is known to write, such as
+// one with a different bound or a different order of steps.
 
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*kafka.Rules)

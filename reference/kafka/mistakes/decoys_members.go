@@ -2,9 +2,8 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the controller's answers. A
-// decoy is a wrong rule that is never reported. If a decoy matches a program better than a similar named mistake does,
-// the diagnosis does not blame that mistake. The function decoys in decoys.go adds them to the catalogue.
+// This file defines the decoys for joining and leaving the ISR, for broker metadata and for the controller's answers.
+// The function decoys in decoys.go adds them to the catalogue.
 
 // joinOffsetVariants returns wrong versions of the rule Reached, which decides whether a follower has fetched enough
 // records to join the ISR. They differ in the offset that the follower must reach, and in whether the follower must

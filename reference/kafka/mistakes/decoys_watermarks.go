@@ -7,9 +7,8 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// This file defines the decoys for appends, the high watermark (HW), leader epochs and the order of actions. A decoy is
-// a wrong rule that is never reported. If a decoy matches a program better than a similar named mistake does, the
-// diagnosis does not blame that mistake. The function decoys in decoys.go adds them to the catalogue.
+// This file defines the decoys for appends, the high watermark (HW), leader epochs and the order of actions. The
+// function decoys in decoys.go adds them to the catalogue.
 
 // refusalVariants returns wrong rules for when an APPEND is refused. Most of them refuse whenever the correct rule
 // does, and also in one other situation. The last two refuse too rarely.

@@ -6,7 +6,7 @@ import (
 )
 
 // This file defines the mistakes about the LEADER command, with which the controller tells the leader the partition's
-// replicas, ISR, leader epoch and version. The comment on Mistake explains the fields of an entry.
+// replicas, ISR, leader epoch and version.
 
 // elections returns the mistakes in handling the LEADER command.
 func elections() []Mistake {

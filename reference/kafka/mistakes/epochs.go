@@ -3,8 +3,7 @@ package mistakes
 import "isrgrade/reference/kafka"
 
 // This file defines the mistakes about the leader epochs in a FETCH: the epoch that the follower believes to be
-// current, and the epoch of the follower's last record, from which the leader detects a diverging log. The comment on
-// Mistake explains the fields of an entry.
+// current, and the epoch of the follower's last record, from which the leader detects a diverging log.
 
 // leaderEpochs returns the mistakes in checking a fetch's leader epoch and sender.
 func leaderEpochs() []Mistake {

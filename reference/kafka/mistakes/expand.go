@@ -7,7 +7,7 @@ import (
 
 // This file defines the mistakes about followers that join the ISR. A join is pending from the leader's request
 // (ALTER_PARTITION) until the controller's ANSWER. Several mistakes change the rule Reached, which decides whether a
-// follower has fetched enough records to join. The comment on Mistake explains the fields of an entry.
+// follower has fetched enough records to join.
 
 // expand returns the mistakes about when a follower joins the ISR.
 func expand() []Mistake {

@@ -5,8 +5,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// This file defines the mistakes of the first three stages, which cover APPEND, FETCH and acks=all. The comment on
-// Mistake explains the fields of an entry.
+// This file defines the mistakes of the first three stages, which cover APPEND, FETCH and acks=all.
 
 // log returns the mistakes of the stage 1-log, in which the leader has no followers yet.
 func log() []Mistake {

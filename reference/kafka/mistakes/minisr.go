@@ -2,8 +2,7 @@ package mistakes
 
 import "isrgrade/reference/kafka"
 
-// This file defines the mistakes about min.insync.replicas, which a trace's header calls MIN_ISR. The comment on
-// Mistake explains the fields of an entry.
+// This file defines the mistakes about min.insync.replicas, which a trace's header calls MIN_ISR.
 
 // minISR returns the mistakes about min.insync.replicas.
 func minISR() []Mistake {

@@ -8,8 +8,7 @@ import (
 
 // This file defines the mistakes about the errors with which the controller can answer a request to change the ISR.
 // Most of them change the rule OutcomeOf, which maps an answer to its effect on the requested change: the leader
-// commits the change (kafka.Commit), drops it (Undo), requests it again (Retry), or leaves it pending (Stay). The
-// comment on Mistake explains the fields of an entry.
+// commits the change (kafka.Commit), drops it (Undo), requests it again (Retry), or leaves it pending (Stay).
 
 // refusals returns the mistakes in handling the controller's errors.
 func refusals() []Mistake {

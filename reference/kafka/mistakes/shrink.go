@@ -3,7 +3,7 @@ package mistakes
 import "isrgrade/reference/kafka"
 
 // This file defines the mistakes about CHECK, which proposes to remove from the ISR the followers that are not caught
-// up. The comment on Mistake explains the fields of an entry.
+// up.
 //
 // Some names refer to the two branches of the rule for lastCaughtUpTime. In the first branch, a follower that asks for
 // the leader's log end offset (LEO) is caught up now. In the second, a follower that has reached the LEO that the

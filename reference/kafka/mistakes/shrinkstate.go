@@ -3,8 +3,7 @@ package mistakes
 import "isrgrade/reference/kafka"
 
 // This file continues shrink.go with more mistakes of the stage 4-shrink. In their texts, a change of the ISR is
-// "pending" from the leader's request (ALTER_PARTITION) until the controller's ANSWER. The comment on Mistake explains
-// the fields of an entry.
+// "pending" from the leader's request (ALTER_PARTITION) until the controller's ANSWER.
 
 // shrinkState returns the mistakes of stage 4-shrink that concern the leader's stored state, such as
 // the initial values for each follower and the ISR change that is waiting for the controller.

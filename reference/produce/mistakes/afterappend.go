@@ -5,11 +5,9 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// afterAppend returns the mistakes about a request whose records are appended, but whose ISR shrinks
-// below MIN_ISR while it waits. It should get NOT_ENOUGH_REPLICAS_AFTER_APPEND once the high
-// watermark (HW) passes its records, that is, reaches Producer.Need. In an entry, Words holds the
-// texts, Seen says where the mistake has occurred, and Replaces names the field of produce.Rules
-// that Apply sets.
+// afterAppend returns the mistakes about a request whose records are appended, but whose ISR shrinks below MIN_ISR
+// while it waits. It should get NOT_ENOUGH_REPLICAS_AFTER_APPEND once the high watermark (HW) passes its records, that
+// is, reaches Producer.Need.
 func afterAppend() []Mistake {
 	return []Mistake{
 		afterAppendUnchecked(),

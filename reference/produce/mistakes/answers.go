@@ -2,9 +2,7 @@ package mistakes
 
 import "isrgrade/reference/produce"
 
-// answers returns the mistakes about which PRODUCE requests are answered at once, and which offset
-// the answer reports. In an entry, Words holds the texts, Seen says where the mistake has occurred,
-// and Replaces names the field of produce.Rules that Apply sets.
+// answers returns the mistakes about which PRODUCE requests are answered at once, and which offset the answer reports.
 func answers() []Mistake {
 	return []Mistake{
 		acksZeroAnswered(),

@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// atStatus returns the mistakes that show when STATUS removes a late follower from the ISR. The high
-// watermark (HW) may then jump, and the requests that waited for it should be answered. A producer
-// waits for the HW in its field Need. In an entry, Words holds the texts, Seen says where the
-// mistake has occurred, and Replaces names the field of produce.Rules that Apply sets.
+// atStatus returns the mistakes that show when STATUS removes a late follower from the ISR. The high watermark (HW) may
+// then jump, and the requests that waited for it should be answered. A producer waits for the HW in its field Need.
 func atStatus() []Mistake {
 	return []Mistake{
 		answersNotAtStatus(),

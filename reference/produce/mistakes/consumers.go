@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// consumers returns the mistakes about CONSUME. A consumer should wait until at least min records
-// are below the high watermark (HW), or until its wait ends. In an entry, Words holds the texts,
-// Seen says where the mistake has occurred, and Replaces names the field of produce.Rules that Apply
-// sets.
+// consumers returns the mistakes about CONSUME. A consumer should wait until at least min records are below the high
+// watermark (HW), or until its wait ends.
 func consumers() []Mistake {
 	return []Mistake{
 		consumeToLEO(),

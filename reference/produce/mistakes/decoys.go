@@ -9,13 +9,7 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// A decoy is a wrong rule without a name: a rule of the exercise with a different bound,
-// order or constant. The diagnosis needs decoys to distinguish a catalogued mistake from
-// a rule that only resembles it. They are never shown to students.
-//
-// The calls to reference.Except drop, by index, the variants whose output equals that of a correct
-// program or of catalogued mistakes. Such a variant would match a program's output as well as the
-// mistake does, and so would keep the diagnosis from naming the mistake.
+// This file defines the decoys (see [reference.Metadata.Unlisted]): rules with a different bound, order or constant.
 
 // mutator changes a set of rules in place.
 type mutator = func(*produce.Rules)

@@ -8,9 +8,7 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// This file holds the decoys (wrong rules without a name; see decoys.go) for when and in which order
-// requests are answered, for timeouts, and for consumers. The calls to reference.Except drop, by
-// index, the variants that print the same as a correct program or a catalogued mistake. The
+// This file holds the decoys for when and in which order requests are answered, for timeouts, and for consumers. The
 // constants in the wrong rules are arbitrary.
 
 // extraWaitConditions returns decoys that combine Rules.Reached, which decides whether a producer

@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// minISR returns the mistakes about refusing a PRODUCE. A request with acks all should be refused,
-// and not appended, while the ISR has fewer than MIN_ISR members. In an entry, Words holds the
-// texts, Seen says where the mistake has occurred, and Replaces names the field of produce.Rules
-// that Apply sets.
+// minISR returns the mistakes about refusing a PRODUCE. A request with acks all should be refused, and not appended,
+// while the ISR has fewer than MIN_ISR members.
 func minISR() []Mistake {
 	return []Mistake{
 		minISRUnchecked(),

@@ -11,9 +11,8 @@ import (
 // indices of the waiting requests to answer now, given which of them are ready.
 type orderRule = func(order []int, ready []bool) []int
 
-// answerOrder returns the mistakes about when waiting requests are checked, and in which order. The
-// steps WakeProducers and WakeConsumers do the checking. In an entry, Words holds the texts, and
-// Replaces names the field of produce.Rules that Apply sets.
+// answerOrder returns the mistakes about when waiting requests are checked, and in which order. The steps WakeProducers
+// and WakeConsumers do the checking.
 func answerOrder() []Mistake {
 	return []Mistake{oneAnswerPerCommand(), newestFirst(), answersAtStatusOnly()}
 }

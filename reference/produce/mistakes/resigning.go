@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// resigning returns the mistakes about RESIGN, after which the broker is no longer the leader. It
-// should answer all waiting and all later requests with NOT_LEADER_OR_FOLLOWER. In an entry, Words
-// holds the texts, Seen says where the mistake has occurred, and Replaces names the field of
-// produce.Rules that Apply sets.
+// resigning returns the mistakes about RESIGN, after which the broker is no longer the leader. It should answer all
+// waiting and all later requests with NOT_LEADER_OR_FOLLOWER.
 func resigning() []Mistake {
 	return []Mistake{
 		resignForgets(),

@@ -5,10 +5,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// timeouts returns the mistakes about deadlines. A waiting request should be answered at its
-// deadline, before any command with that or a later time runs. The step Expire does that. In an
-// entry, Words holds the texts, Seen says where the mistake has occurred, and Replaces names the
-// field of produce.Rules that Apply sets.
+// timeouts returns the mistakes about deadlines. A waiting request should be answered at its deadline, before any
+// command with that or a later time runs. The step Expire does that.
 func timeouts() []Mistake {
 	return []Mistake{
 		noTimeout(),

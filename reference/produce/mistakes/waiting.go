@@ -6,10 +6,8 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// waiting returns the mistakes about acks all. Such a request should wait until the high watermark
-// (HW) reaches Producer.Need, the offset after its last record. In an entry, Words holds the texts,
-// Seen says where the mistake has occurred, and Replaces names the field of produce.Rules that Apply
-// sets.
+// waiting returns the mistakes about acks all. Such a request should wait until the high watermark (HW) reaches
+// Producer.Need, the offset after its last record.
 func waiting() []Mistake {
 	return slices.Concat(whichReplicas(), requiredOffset(), answerOrder())
 }

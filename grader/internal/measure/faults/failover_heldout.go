@@ -8,8 +8,7 @@ import (
 
 // heldOutFailoverFaults returns the failover track's held-out faults. Do not tune the diagnosis on them.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
-// [failover.Rules]. State.Start is the offset at which the leader's epoch began.
+// Each fault replaces one field of [failover.Rules]. State.Start is the offset at which the leader's epoch began.
 func heldOutFailoverFaults() []failoverFault {
 	return slices.Concat(heldOutFailoverLeaderFaults(), heldOutFailoverReplicationFaults())
 }

@@ -10,8 +10,7 @@ type failoverFault = definition[failover.Rules]
 
 // tuningFailoverFaults returns the failover track's faults that may be used to tune the diagnosis.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
-// [failover.Rules]. State.Start is the offset at which the leader's epoch began.
+// Each fault replaces one field of [failover.Rules]. State.Start is the offset at which the leader's epoch began.
 func tuningFailoverFaults() []failoverFault {
 	return slices.Concat(failoverWriteFaults(), failoverMembershipFaults(), failoverElectionFaults(), failoverTruncationFaults())
 }

@@ -6,9 +6,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file has a constructor of faults for each rule of the isr track. A fault is a wrong rule that is not in
-// the catalogue of mistakes. In the functions that the constructors take, f is a follower, i is its index in
-// s.Replicas, and offset is where it fetches from.
+// This file has a constructor of faults for each rule of the isr track. In the functions that the constructors take, f
+// is a follower, i is its index in s.Replicas, and offset is where it fetches from.
 
 type isrFault = definition[isr.Rules]
 

@@ -6,13 +6,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// heldOutISRFaults returns the isr track's held-out faults. Do not tune the diagnosis on them. None of the
-// diagnosis's decoys (unnamed wrong rules) imitates them, except for "FETCH shrinks the ISR twice".
+// heldOutISRFaults returns the isr track's held-out faults. Do not tune the diagnosis on them. None of the diagnosis's
+// decoys imitates them, except for "FETCH shrinks the ISR twice".
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see isr_constructors.go)
-// takes a description and the wrong rule. The method [definition.including] records that a mistake of the catalogue is part
-// of the fault. A follower's lag is the time since it was last caught up, and the follower is late if its lag exceeds LagMax.
-// Replica 0 is the leader.
+// [tuningISRFaults] explains the notation.
 func heldOutISRFaults() []isrFault {
 	return slices.Concat(heldOutLeaveAndJoinFaults(), heldOutCaughtUpTimeFaults(), heldOutOtherFaults())
 }

@@ -8,10 +8,8 @@ import (
 
 // tuningISRFaults returns the isr track's faults that may be used to tune the diagnosis.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see isr_constructors.go)
-// takes a description and the wrong rule. The method [definition.including] records that a mistake of the catalogue is part
-// of the fault. A follower's lag is the time since it was last caught up, and the follower is late if its lag exceeds LagMax.
-// Replica 0 is the leader.
+// A constructor such as [joinsIf] (see isr_constructors.go) takes a description and the wrong rule. A follower's lag is
+// the time since it was last caught up, and the follower is late if its lag exceeds LagMax. Replica 0 is the leader.
 func tuningISRFaults() []isrFault {
 	return slices.Concat(
 		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), fetchStateFaults(), writeAndStepFaults(),

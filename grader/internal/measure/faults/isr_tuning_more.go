@@ -6,13 +6,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file continues the list of [tuningISRFaults]. Its faults were written without looking at the
-// diagnosis's decoys (its unnamed wrong rules).
+// This file continues the list of [tuningISRFaults]. Its faults were written without looking at the diagnosis's decoys.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. A constructor such as [joinsIf] (see isr_constructors.go)
-// takes a description and the wrong rule. The method [definition.including] records that a mistake of the catalogue is part
-// of the fault. A follower's lag is the time since it was last caught up, and the follower is late if its lag exceeds LagMax.
-// Replica 0 is the leader.
+// [tuningISRFaults] explains the notation.
 
 func moreMembershipFaults() []isrFault {
 	return []isrFault{

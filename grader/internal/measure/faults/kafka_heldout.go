@@ -8,9 +8,8 @@ import (
 
 // heldOutKafkaFaults returns the kafka track's held-out faults. Do not tune the diagnosis on them.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of [kafka.Rules].
-// State.Pending is a change of the ISR that waits for the controller. Produced is an append, with its First
-// and Last offsets and whether it has acks=All.
+// Each fault replaces one field of [kafka.Rules]. State.Pending is a change of the ISR that waits for the controller.
+// Produced is an append, with its First and Last offsets and whether it has acks=All.
 func heldOutKafkaFaults() []kafkaFault {
 	return slices.Concat(heldOutKafkaMembershipFaults(), heldOutKafkaOtherFaults())
 }

@@ -10,9 +10,9 @@ type kafkaFault = definition[kafka.Rules]
 
 // tuningKafkaFaults returns the kafka track's faults that may be used to tune the diagnosis.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of [kafka.Rules].
-// State.Start is the offset at which the leader epoch began. State.Pending is a change of the ISR that waits
-// for the controller. Produced is an append, with its First and Last offsets and whether it has acks=All.
+// Each fault replaces one field of [kafka.Rules]. State.Start is the offset at which the leader epoch began. State.Pending is
+// a change of the ISR that waits for the controller. Produced is an append, with its First and Last offsets and whether
+// it has acks=All.
 func tuningKafkaFaults() []kafkaFault {
 	return slices.Concat(kafkaLagFaults(), kafkaISRFaults(), kafkaWatermarkFaults(), kafkaEpochFaults())
 }

@@ -9,9 +9,8 @@ import (
 
 // heldOutProduceFaults returns the produce track's held-out faults. Do not tune the diagnosis on them.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
-// [produce.Rules]. Producer.Need is the HW that a request waits for, and Producer.Base the offset of its first
-// record. Consumer.Min is the number of records that a consumer waits for.
+// Each fault replaces one field of [produce.Rules]. Producer.Need is the HW that a request waits for, and Producer.Base the
+// offset of its first record. Consumer.Min is the number of records that a consumer waits for.
 func heldOutProduceFaults() []produceFault {
 	return slices.Concat(heldOutProducerFaults(), heldOutConsumerFaults(), heldOutProduceReplicationFaults())
 }

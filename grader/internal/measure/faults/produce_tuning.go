@@ -11,9 +11,8 @@ type produceFault = definition[produce.Rules]
 
 // tuningProduceFaults returns the produce track's faults that may be used to tune the diagnosis.
 //
-// A fault is a wrong rule that is not in the catalogue of mistakes. Each replaces one field of
-// [produce.Rules]. Producer.Need is the HW that a request waits for. Consumer.Min is the number of records
-// that a consumer waits for.
+// Each fault replaces one field of [produce.Rules]. Producer.Need is the HW that a request waits for. Consumer.Min is the
+// number of records that a consumer waits for.
 func tuningProduceFaults() []produceFault {
 	return slices.Concat(producerFaults(), deadlineFaults(), consumerFaults(), produceReplicationFaults())
 }

@@ -24,6 +24,7 @@ type definition[Rules any] struct {
 	includes []string     // the ids of the catalogue's mistakes that are part of the fault
 }
 
+// including records that mistakes of the catalogue are part of the fault.
 func (d definition[Rules]) including(mistakeIDs ...string) definition[Rules] {
 	d.includes = mistakeIDs
 	return d

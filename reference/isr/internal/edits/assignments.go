@@ -9,11 +9,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) that get one assignment wrong,
-// such as storing the HW instead of the fetch offset in the follower's LEO. For each of
-// correctAssignments it generates the versions with another value, another target or another
-// operator. The operands are defined in variables.go: a term is a variable plus a constant.
-// interpreter.go interprets the edited rules.
+// This file generates the edits that get one assignment wrong, such as storing the HW instead of the fetch offset in
+// the follower's LEO. For each of correctAssignments it generates the versions with another value, another target or
+// another operator. The operands are defined in variables.go: a term is a variable plus a constant. interpreter.go
+// interprets the edited rules.
 
 // assignOp is how an assignment combines the target's old value with the new value.
 type assignOp uint8

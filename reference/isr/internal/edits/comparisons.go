@@ -8,11 +8,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) that get one comparison wrong,
-// such as ">" for ">=" in the test that lets a follower rejoin the ISR. The correct rules make five
-// comparisons, which correctComparisons lists. For each of them it generates the versions with
-// another operator (relational operator replacement, in the terms of mutation testing), with a bound
-// that is off by one, or with another operand. The operands are defined in variables.go, and
+// This file generates the edits that get one comparison wrong, such as ">" for ">=" in the test that lets a follower
+// rejoin the ISR. The correct rules make five comparisons, which correctComparisons lists. For each of them it
+// generates the versions with another operator (relational operator replacement, in the terms of mutation testing),
+// with a bound that is off by one, or with another operand. The operands are defined in variables.go, and
 // interpreter.go interprets the edited rules.
 
 // operator is a relational operator. The operators never and always ignore their operands.

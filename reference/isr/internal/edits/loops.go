@@ -7,10 +7,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) in which a loop visits only
-// some of the followers, as after a wrong loop bound or a misplaced return. The rules have two such
-// loops: one finds the smallest LEO for the high watermark (HW), and one removes late followers from
-// the ISR at STATUS.
+// This file generates the edits in which a loop visits only some of the followers, as after a wrong loop bound or a
+// misplaced return. The rules have two such loops: one finds the smallest LEO for the high watermark (HW), and one
+// removes late followers from the ISR at STATUS.
 
 // partialLoop is a loop that visits only part of a list of followers.
 type partialLoop struct {

@@ -8,11 +8,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) that put correct assignments in
-// the wrong place. Every FETCH should first apply the caught-up rule, an if statement with two
-// branches that updates lastCaughtUpTime (see interpreter.go), and then store the follower's LEO,
-// lastFetchLeaderLEO and lastFetchTime. These edits move one or more of the three assignments before
-// or into the if statement, put them under another condition, or remove them.
+// This file generates the edits that put correct assignments in the wrong place. Every FETCH should first apply the
+// caught-up rule, an if statement with two branches that updates lastCaughtUpTime (see interpreter.go), and then store
+// the follower's LEO, lastFetchLeaderLEO and lastFetchTime. These edits move one or more of the three assignments
+// before or into the if statement, put them under another condition, or remove them.
 
 // placement says at which point of a FETCH, or under which condition, a program performs an assignment. The branches in
 // the names of the constants are those of the caught-up rule (see [interpreter]).

@@ -8,9 +8,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) that model bugs in the loop
-// with which STATUS removes late followers from the ISR. A follower is late if it was last caught up
-// more than LAG_MAX ago.
+// This file generates the edits that model bugs in the loop with which STATUS removes late followers from the ISR. A
+// follower is late if it was last caught up more than LAG_MAX ago.
 
 const shouldCheckAll = "It should check every follower at each STATUS."
 

@@ -7,10 +7,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// sharingEdits returns the edits (small changes to the correct rules) that model a program whose followers share state
-// that each should have for itself, as with a static field or one object stored under every id. Each edit wraps one of
-// two fields of isr.Rules: Remember, which stores a fetch's values in the follower, or Leaves, which decides whether a
-// follower is removed from the ISR.
+// sharingEdits returns the edits that model a program whose followers share state that each should have for itself, as
+// with a static field or one object stored under every id. Each edit wraps one of two fields of isr.Rules: Remember,
+// which stores a fetch's values in the follower, or Leaves, which decides whether a follower is removed from the ISR.
 func sharingEdits() []edit {
 	wholeRecord := reference.Edit{Rule: ruleFetch, Does: "all followers shared one object", Should: "Each follower should have its own LEO and times.", Prior: priorPlausible}
 	return []edit{

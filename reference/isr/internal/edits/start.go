@@ -7,8 +7,8 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// startEdits returns the edits (small changes to the correct rules) that change the initial state.
-// In the correct one, every number is 0 and every replica is in the ISR.
+// startEdits returns the edits that change the initial state. In the correct one, every number is 0 and every replica
+// is in the ISR.
 func startEdits() []edit {
 	edits := []edit{initialValueEdit(lastCaughtUpTime, termOf(lagMax))}
 	for _, target := range []variable{leaderLEO, highWatermark, followerLEO, lastCaughtUpTime, lastFetchTime} {

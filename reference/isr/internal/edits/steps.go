@@ -8,10 +8,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) that add, remove or move a step
-// of a command. The correct steps of APPEND are GrowLog and RaiseHW. Those of FETCH are
-// CreditCaughtUp (update lastCaughtUpTime), RecordFetch, JoinFetcher and RaiseHW, and those of
-// STATUS are ShrinkISR, RaiseHW and Print.
+// This file generates the edits that add, remove or move a step of a command. The correct steps of APPEND are GrowLog
+// and RaiseHW. Those of FETCH are CreditCaughtUp (update lastCaughtUpTime), RecordFetch, JoinFetcher and RaiseHW, and
+// those of STATUS are ShrinkISR, RaiseHW and Print.
 
 // stepEdit returns an edit that changes which steps the commands perform. rule, does and should become the fields Rule,
 // Does and Should of the edit's description, a [reference.Edit].

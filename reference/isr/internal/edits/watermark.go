@@ -7,10 +7,9 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// This file generates the edits (small changes to the correct rules) that compute the high watermark
-// (HW) wrongly. The correct rules raise it to the smallest log end offset (LEO) among the members of
-// the ISR. The edits change the set of replicas, the value that is taken from each, the choice among
-// those values, or how the result is combined with the old HW.
+// This file generates the edits that compute the high watermark (HW) wrongly. The correct rules raise it to the
+// smallest log end offset (LEO) among the members of the ISR. The edits change the set of replicas, the value that is
+// taken from each, the choice among those values, or how the result is combined with the old HW.
 
 const shouldRaiseHW = "It should raise the HW to the smallest LEO among the members of the ISR, the leader included."
 
