@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -117,7 +118,7 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 }
 
 // IsCaseFile reports whether [Track.Load] treats an entry of a folder as a case or as a case's expected output. It does so
-// for every regular file except hidden files, Markdown files and READMEs.
+// for every regular file except hidden files, Markdown files, READMEs, and the descriptions and settings of Kattis.
 func IsCaseFile(name string, entry fs.DirEntry) bool {
 	return entry.Type().IsRegular() && isCaseName(name)
 }
@@ -127,7 +128,8 @@ func isCaseName(name string) bool {
 	stem, _, _ := strings.Cut(base, ".")
 	extension := path.Ext(base)
 	readme := stem == "readme" && extension != ".trace" && extension != inputExtension
-	return stem != "" && extension != ".md" && !readme
+	kattis := extension == ".desc" || extension == ".hint" || base == "testdata.yaml" || base == "test_group.yaml"
+	return stem != "" && extension != ".md" && !readme && !kattis
 }
 
 // A caseFile is a parsed case file, together with the expected replies that its author wrote. The trace is valid, but the
@@ -142,11 +144,11 @@ type caseFile struct {
 func (t *Track) readCase(files fs.FS, root, name string) (*caseFile, error) {
 	text, err := inputfile.ReadFS(files, name, MaxFileSize)
 	if err != nil {
-		return nil, fmt.Errorf("read the case: %w", err)
+		return nil, cmp.Or(archiveError(name), fmt.Errorf("read the case: %w", err))
 	}
 	file := &caseFile{name: name, path: path.Join(root, name)}
 	if file.trace, err = t.Parse(file.path, text); err != nil {
-		return nil, err
+		return nil, cmp.Or(archiveError(name), err)
 	}
 	file.outputs, err = t.readOutputs(files, root, name)
 	return file, err

@@ -122,7 +122,7 @@ func (t *Track) Load(name string) ([]Case, error) {
 	}
 	found, err := t.load(os.DirFS(name), name)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(t.pairingError(os.DirFS(name), name), err)
 	}
 	links := skippedLinks(os.DirFS(name), name)
 	if len(found) == 0 && len(links) > 0 {

@@ -148,3 +148,40 @@ func TestWithRepliesReplacesEveryReplyAndLeavesItsTraceAlone(t *testing.T) {
 		t.Errorf("the trace itself has changed to\n%s", trace)
 	}
 }
+
+func TestLoadExplainsTheLayoutsOfOtherJudges(t *testing.T) {
+	const reply = "t=1 LEO=4 HW=0 ISR=5,6,7 WRITES=OK\n"
+	for in, out := range map[string]string{
+		"input1.txt": "output1.txt", "in1.txt": "out1.txt", "01": "01.a", "input/1.txt": "output/1.txt",
+		"in/1.in": "out/1.out", "1.dat": "1.ans", "1.in": "1.sol", "1.IN": "1.OUT", "1/stdin": "1/stdout",
+		"test_1.txt": "expected_output_1.txt", "timeout.in.txt": "timeout.out.txt",
+	} {
+		_, err := track.Load(writeFiles(t, map[string]string{in: goodCase, out: reply}))
+		if !strings.Contains(fmt.Sprint(err), out+" seems to be the output for "+in+"; ") {
+			t.Errorf("%s and %s: %v", in, out, err)
+		}
+	}
+	for _, files := range []map[string]string{
+		{"in.txt": goodCase, "out.txt": head + "t=0 STATSU\n"},
+		{"1.in": goodCase, "1.out": "wrong\n"},
+	} {
+		if _, err := track.Load(writeFiles(t, files)); !errors.As(err, new(cases.Problems)) {
+			t.Errorf("the faulty line of %q is not reported: %v", files, err)
+		}
+	}
+	kattis := map[string]string{"1.in": goodCase, "1.ans": reply, "1.desc": "Easy.", "testdata.yaml": "on_reject: break"}
+	if found, err := track.Load(writeFiles(t, kattis)); err != nil || len(found) != 1 {
+		t.Errorf("the folder for Kattis has %d cases: %v", len(found), err)
+	}
+}
+
+func TestLoadSaysToUnpackAnArchive(t *testing.T) {
+	for _, name := range []string{"a.ZIP", "a.tar", "a.tar.gz", "a.7z"} {
+		folder := writeFiles(t, map[string]string{name: "\x00"})
+		for _, given := range []string{folder, filepath.Join(folder, name)} {
+			if _, err := track.Load(given); !strings.Contains(fmt.Sprint(err), name+" is an archive; unpack it") {
+				t.Errorf("%s: %v", given, err)
+			}
+		}
+	}
+}
