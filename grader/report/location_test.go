@@ -2,9 +2,12 @@ package report_test
 
 import (
 	"errors"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+
+	"pgregory.net/rapid"
 
 	"isrgrade/cases"
 	"isrgrade/grader/report"
@@ -68,7 +71,8 @@ func TestAnEditThatLeavesFaultsClaimsNoCase(t *testing.T) {
 	r := withLocations()
 	r.Rules = []result.Rule{{ID: "leo", State: result.RuleBroken}}
 	for fault, want := range map[string]string{
-		"rule-leo": "the example of leo", "early-rejoin": "the example of early-rejoin", "": "one mistake",
+		"rule-leo": "the example of leo", "shrink-at-limit": "the example of shrink-at-limit",
+		"early-rejoin": "one mistake", "": "one mistake",
 	} {
 		r.Locations[0].Fault, r.Locations[0].Scope = fault, &result.FixScope{}
 		wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }),
@@ -161,4 +165,41 @@ func TestALongReportKeepsTheFixThatWasAskedFor(t *testing.T) {
 	if strings.Contains(text, "; to see all:") {
 		t.Errorf("the report is cut:\n%s", text)
 	}
+}
+
+func TestAReportUsesNoNameThatItDoesNotShow(t *testing.T) {
+	used := regexp.MustCompile(`(?:the example of |a different fault \()([\w-]*)`)
+	rapid.Check(t, func(rt *rapid.T) {
+		r := wrongAnswer()
+		faults := []string{"", "shrink-at-limit", "early-rejoin", "behavior-1", result.FaultUnexplained, result.FaultStep}
+		for _, id := range strings.Fields("a b c d e f g h")[:rapid.IntRange(0, 8).Draw(rt, "rules")] {
+			r.Rules = append(r.Rules, result.Rule{
+				ID: id, State: result.RuleBroken, Counterexample: r.Counterexample,
+				Observed: strings.Repeat("wrong ", rapid.IntRange(1, 40).Draw(rt, "words")),
+				Faults:   rapid.SliceOfN(rapid.SampledFrom(faults[1:4]), 0, 1).Draw(rt, "causes"),
+			})
+			faults = append(faults, "rule-"+id)
+		}
+		early := r
+		r.Locations = []result.Location{{
+			File: "f", Line: 1, Source: "x", Evidence: result.EvidenceEdit, Scope: &result.FixScope{},
+			Fault: rapid.SampledFrom(faults).Draw(rt, "fault"), Fix: rapid.SampledFrom([]string{"", "y"}).Draw(rt, "fix"),
+		}}
+		options := report.TextOptions{Verbose: rapid.Bool().Draw(rt, "verbose")}
+		for _, write := range []func(*strings.Builder) error{
+			func(w *strings.Builder) error { return report.WriteText(w, r, options) },
+			func(w *strings.Builder) error { return report.WriteLines(w, r) },
+			func(w *strings.Builder) error { return report.WriteSARIF(w, r) },
+			func(w *strings.Builder) error {
+				return errors.Join(report.WriteText(w, early, options), report.WriteAfterSearch(w, early, r, options))
+			},
+		} {
+			text := strings.Join(strings.Fields(render(t, write)), " ")
+			for _, match := range used.FindAllStringSubmatch(text, -1) {
+				if !regexp.MustCompile(`\(` + match[1] + `[,)]`).MatchString(used.ReplaceAllString(text, "")) {
+					rt.Fatalf("no finding has the name in %q:\n%s", match[0], text)
+				}
+			}
+		}
+	})
 }

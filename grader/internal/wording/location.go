@@ -39,13 +39,9 @@ type LocationNote struct {
 }
 
 // LocationNotes returns the text that a report prints about one suspected source line. The first note describes the line and
-// quotes it. If the location has a Fix, a second note quotes the corrected line. Set aboveExample if the report prints the
-// example of the location's fault right after the notes; they then call it "this example".
-func LocationNotes(r result.Result, location result.Location, aboveExample bool) []LocationNote {
-	text := LocationText(r, location)
-	if aboveExample {
-		text = locationText(r, location, "this example")
-	}
+// quotes it. If the location has a Fix, a second note quotes the corrected line. The argument example is as for [LocationText].
+func LocationNotes(r result.Result, location result.Location, example string) []LocationNote {
+	text := LocationText(r, location, example)
 	if location.Source == "" {
 		return []LocationNote{{Text: text + "."}}
 	}
@@ -70,14 +66,20 @@ func DivergenceText(d result.Divergence) string {
 	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
 }
 
-// LocationText returns a sentence, without a final period, that says why a source line is suspected. The location must be one
-// of [ShownLocations]. The sentence refers to the fault's example by name, so it suits formats that do not print the example
-// next to it.
-func LocationText(r result.Result, location result.Location) string {
-	return locationText(r, location, "the example of "+Visible(strings.TrimPrefix(location.Fault, "rule-")))
+// ExampleOf returns the words for the example of a location's fault. They name the fault only if one of the headings,
+// which the report must show, has that name in parentheses.
+func ExampleOf(location result.Location, headings ...string) string {
+	name := strings.TrimPrefix(location.Fault, "rule-")
+	shown := strings.Join(headings, "\n")
+	if name != "" && (strings.Contains(shown, "("+name+")") || strings.Contains(shown, "("+name+",")) {
+		return "the example of " + Visible(name)
+	}
+	return "one mistake"
 }
 
-func locationText(r result.Result, location result.Location, example string) string {
+// LocationText returns a sentence, without a final period, that says why a source line is suspected. The location must be one
+// of [ShownLocations]. The argument example is "this example" if the fault's example follows, or else from [ExampleOf].
+func LocationText(r result.Result, location result.Location, example string) string {
 	line := lineText(r, location)
 	switch {
 	case location.Evidence == result.EvidenceEdit:
@@ -145,11 +147,6 @@ func editText(r result.Result, location result.Location, example string) string 
 	}
 	switch {
 	case location.Scope != nil && len(location.Scope.Stages) == 0:
-		// Fault is empty if it is unknown, or if result.Conceal has removed the diagnosis. There is then no example to refer
-		// to.
-		if location.Fault == "" {
-			example = "one mistake"
-		}
 		return text + " fixes " + example + "; other mistakes remain"
 	case r.Verdict == result.Accepted && location.Scope == nil:
 		return text + " makes the unscored traces pass too"

@@ -106,11 +106,19 @@ func (b builder) addLines(finding *Finding, locations []result.Location, isFirst
 	// places[true] collects the confirmed source lines and places[false] the merely suspected ones, as they get different
 	// headings.
 	places := map[bool][]string{}
+	headings := []string{finding.Heading()}
+	if isFirst { // A short report omits the items of later findings.
+		headings = append(headings, finding.Items...)
+	}
 	for _, l := range locations {
 		// isShown is set if the finding's example shows this line's fault. A finding that lists several faults as Items has
 		// an example only for the first of them.
 		isShown := finding.is(l.Fault) && (len(finding.Items) == 0 || finding.keys[0] == l.Fault)
-		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l, isFirst && isShown && finding.Example != nil)...)
+		example := wording.ExampleOf(l, headings...)
+		if isFirst && isShown && finding.Example != nil {
+			example = "this example"
+		}
+		finding.Lines = append(finding.Lines, wording.LocationNotes(b.Result, l, example)...)
 		// In a finding other than the first, an edit that only makes a rule hold does not count as confirmed. The edit might
 		// damage a correct line, and the fault of an earlier finding could hide that damage.
 		confirmed := wording.IsConfirmed(l) && (isFirst || !b.onlyFixesRule(l))

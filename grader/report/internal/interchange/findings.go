@@ -27,8 +27,12 @@ const locationRulePrefix = "location-"
 // that gets a wrong value (r.Divergence), there is a finding for that too.
 func locationFindings(r result.Result) []finding {
 	var all []finding
+	var headings []string
+	for _, d := range diagnoses(r) {
+		headings = append(headings, d.message)
+	}
 	for i, location := range wording.ShownLocations(r) {
-		message := wording.LocationText(r, location) + "."
+		message := wording.LocationText(r, location, wording.ExampleOf(location, headings...)) + "."
 		if location.Fix != "" && location.Change != result.ChangeRemove {
 			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
 		}

@@ -23,6 +23,9 @@ func WriteAfterSearch(w io.Writer, early, r result.Result, options TextOptions) 
 			p.finding(finding)
 			continue
 		}
+		if i > 0 && len(finding.Lines) > 0 { // The first part may not have listed this finding.
+			p.indented(wording.Visible(finding.Heading()) + ":")
+		}
 		p.locationNotes(finding.Lines)
 		if d := p.result.Divergence; i == 0 && d != nil && slices.Contains(finding.Text, wording.DivergenceText(*d)) {
 			p.indented(wording.DivergenceText(*d))

@@ -20,6 +20,11 @@ func (p *printer) body() {
 	}
 	further := p.report.Findings[len(full):]
 	listed := further[:min(len(further), p.detail.further)]
+	// The summary names the first finding that has a source line, so that one is always listed.
+	located := slices.IndexFunc(p.report.Findings, func(f findings.Finding) bool { return len(f.Places) > 0 })
+	if located >= len(full)+len(listed) {
+		listed = slices.Concat(listed[:max(len(listed)-1, 0)], p.report.Findings[located:located+1])
+	}
 	if len(further) > 0 {
 		p.title("Also")
 	}
@@ -135,7 +140,7 @@ func (p *printer) finding(finding findings.Finding) {
 // fixes, the source lines are quoted with their fixes instead.
 func (p *printer) further(finding findings.Finding) {
 	lines := wording.Lines(wording.WrapTo(p.width, "  - ", "    ", wording.Visible(finding.Heading())))
-	if len(lines) > 2 {
+	if len(lines) > 2 && len(finding.Places) == 0 { // The text about a source line may use the name that ends the heading.
 		lines = []string{lines[0], p.clipped(lines[1])}
 	}
 	p.line("%s", strings.Join(lines, "\n"))
@@ -154,7 +159,7 @@ func (p *printer) further(finding findings.Finding) {
 // allLocations writes all suspected source lines, without the findings that they belong to.
 func (p *printer) allLocations() {
 	for _, location := range wording.ShownLocations(p.result) {
-		p.locationNotes(wording.LocationNotes(p.result, location, false /* aboveExample */))
+		p.locationNotes(wording.LocationNotes(p.result, location, wording.ExampleOf(location)))
 	}
 	p.paragraphs(wording.NonEmpty(wording.SearchNote(p.result, p.options.Verbose)))
 }
