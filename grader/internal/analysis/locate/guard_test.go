@@ -21,6 +21,7 @@ import os, sys
 from locate_guard import Guard, Refused
 out = os.path.abspath("../out")
 notes = out + "/notes"
+sys.executable = os.path.abspath("python3")  # The guard must also work for a Python in a writable folder.
 assert Guard(["."]).install()
 import multiprocessing, pathlib, shutil, socket, subprocess, tempfile
 scratch = os.getcwd()

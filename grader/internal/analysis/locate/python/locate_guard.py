@@ -83,8 +83,8 @@ class Guard:
             sys.modules.pop(module, None)
         sys.addaudithook(self.audit)
         with contextlib.suppress(OSError):
-            try:
-                os.rmdir(os.path.join(sys.executable, "absent"))
+            try:  # A path that goes up is refused even if Python is in a writable folder.
+                os.rmdir(os.path.join(sys.executable, "absent", os.pardir, "absent"))
             except Refused:
                 return True
         return False
