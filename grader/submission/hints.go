@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/portability"
 )
 
 // startHintOf returns a hint if the program could not start because of how it was built or packaged, or "".
@@ -23,7 +24,14 @@ func startHintOf(r result.Result, local bool) string {
 // is true if the program is the user's own and was not handed in.
 func startHint(stderr string, local bool) string {
 	has := func(text string) bool { return strings.Contains(stderr, text) }
-	switch {
+	_, module, _ := strings.Cut(stderr, "No module named '")
+	module, _, _ = strings.Cut(module, "'")
+	if has("ImportError: libtk") { // Python has the module, but the system lacks the library that it wraps.
+		module = "tkinter"
+	}
+	switch reason := portability.PythonModule(module); {
+	case reason != "":
+		return reason + ": remove the import, which your editor may have added"
 	case has("ReserveShadowMemoryRange") || has("Sanitizer failed to allocate"):
 		return "a build with -fsanitize=address or thread reserves terabytes of memory, which the memory limit rules out; build the program without it"
 	case local:

@@ -6,13 +6,14 @@ import (
 	"strings"
 
 	"isrgrade/internal/lists"
+	"isrgrade/internal/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/refs"
 )
 
-// libraryNote returns a note that names the libraries that the given files load, or nil. An interpreter finds the libraries
+// libraryNote returns notes that name the libraries that the given files load, or nil. An interpreter finds the libraries
 // that a student has installed, so the program works at home but not where it is graded. The argument boundary is as for
 // [refs.Referenced].
 func libraryNote(boundary string, files ...string) []string {
@@ -22,11 +23,19 @@ func libraryNote(boundary string, files ...string) []string {
 			names = lists.AppendNew(names, librariesOf(main, boundary)...)
 		}
 	}
-	if len(names) == 0 {
-		return nil
+	var notes, libraries []string
+	for _, name := range names {
+		if reason := portability.PythonModule(name); reason != "" {
+			notes = append(notes, "Remove the import of "+name+", or the program may get no points where it is graded: "+reason+".")
+		} else {
+			libraries = append(libraries, name)
+		}
 	}
-	return []string{"The program loads " + failure.QuoteList(names) + ", which the grader may lack; the program may then get no points. " +
-		"Use only the standard library and your own files, unless your instructor allows more."}
+	if len(libraries) == 0 {
+		return notes
+	}
+	return append(notes, "The program loads "+failure.QuoteList(libraries)+", which the grader may lack; the program may then get no points. "+
+		"Use only the standard library and your own files, unless your instructor allows more.")
 }
 
 // librariesOf returns the modules that a script and the files that it uses load, without the standard ones and its own.

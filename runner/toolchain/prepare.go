@@ -77,6 +77,9 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		if p.Local && !check.InCourse {
 			prepared.Notes = append(prepared.Notes, libraryNote(refs.Anywhere, submission.Command...)...)
 		}
+		if p.Local {
+			prepared.Notes = append(prepared.Notes, outdatedNote(submission.Command[0])...)
+		}
 		return Compiled{common: prepared, err: err}
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
@@ -102,6 +105,7 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		if !p.Local {
 			return compiled
 		}
+		compiled.common.Notes = append(compiled.common.Notes, outdatedNote(absolute)...)
 		return p.withCMake(ctx, submission, absolute, "", compiled)
 	}
 	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {

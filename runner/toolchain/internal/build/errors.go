@@ -1,13 +1,13 @@
 package build
 
 import (
-	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"isrgrade/internal/portability"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -45,19 +45,13 @@ var networkPhrases = []string{
 	"network is unreachable", "connection refused",
 }
 
-// microsoftFunction matches the quoted name of a function that only Microsoft's C library has, such as 'scanf_s', in the
-// output of a compiler or linker. Group 1 is the name without the suffix _s.
-var microsoftFunction = regexp.MustCompile("['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?cat|strtok|strnlen|fopen|freopen|gets|memcpy|memmove|qsort)_s['’\"]")
-
-// Note returns a hint on why the build failed, or "". There are hints for a build that needs the network, for a call of a
-// function that only Microsoft's C library has, and for a source that the build left out. Remark is appended.
+// Note returns a hint on why the build failed, or "". There are hints for a build that needs the network, for a header or
+// function that only Windows has, and for a source that the build left out. Remark is appended.
 func (e *CompileError) Note() string { return strings.TrimSpace(e.cause() + " " + e.Remark) }
 
 func (e *CompileError) cause() string {
-	if match := microsoftFunction.FindSubmatch(e.Output); match != nil {
-		name := string(match[1])
-		standard := cmp.Or(map[string]string{"gets": "fgets", "sprintf": "snprintf", "vsprintf": "vsnprintf"}[name], name)
-		return fmt.Sprintf("Only Microsoft's C library has %s_s: use %s instead, which takes its standard arguments.", name, standard)
+	if advice := portability.CAdvice(string(e.Output)); advice != "" {
+		return advice
 	}
 	if len(e.Unused) > 0 {
 		return "The build did not use " + failure.QuoteList(e.Unused) + ". It leaves out tests, backups and files with a main function. If the program needs one of them, add a Makefile."

@@ -1,0 +1,72 @@
+package portability
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+)
+
+// windowsHeader matches the headers of Windows and its compilers. It omits io.h and process.h, which are also usual
+// names for a student's own headers.
+const windowsHeader = `(?i:conio|windows|windowsx|winbase|windef|winnt|winuser|winsock2?|ws2tcpip|synchapi|` +
+	`tchar|direct|dos|intrin|crtdbg|corecrt\w*|vcruntime\w*|basetsd|sdkddkver|strsafe|atlstr)\.[hH]`
+
+// missingHeader matches the errors of GCC and Clang for a missing header, and the source line that they quote.
+const missingHeader = `error: '?([\w.]+)(?:: No such file|' file not found).*\n?(.*)`
+
+// missingName matches the messages of GCC, Clang and linkers for an unknown name. One of its groups is the name.
+const missingName = "(?:declaration of function|undeclared (?:function|identifier)|undefined reference to|" +
+	"unknown type name) ['‘`](\\w+)|['‘\"](\\w+)['’\"](?: was not declared| undeclared| is not a member of .std|" +
+	" does not name a type|, referenced from)"
+
+// checkedFunction matches functions such as scanf_s. Its group is the name of the standard function.
+const checkedFunction = "['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?cat|strtok|strnlen|fopen|freopen|gets|" +
+	"memcpy|memmove|qsort)_s['’\"]"
+
+// CAdvice returns advice if the output of a failed C or C++ build misses a header, function or type that only Windows
+// has. Otherwise it returns "".
+func CAdvice(output string) string {
+	if match := regexp.MustCompile(missingHeader).FindStringSubmatch(output); match != nil {
+		if regexp.MustCompile(`^` + windowsHeader + ` |<(?:io|process)\.h>`).MatchString(match[1] + " " + match[2]) {
+			return "Only Windows has the header " + match[1] + ": remove its #include, and the calls that need it."
+		}
+	}
+	if match := regexp.MustCompile(checkedFunction).FindStringSubmatch(output); match != nil {
+		name := match[1]
+		standard := cmp.Or(map[string]string{"gets": "fgets", "sprintf": "snprintf", "vsprintf": "vsnprintf"}[name], name)
+		return fmt.Sprintf("Only Microsoft's C library has %s_s: use %s instead, which takes its standard arguments.", name, standard)
+	}
+	for _, match := range regexp.MustCompile(missingName).FindAllStringSubmatch(output, -1) {
+		name := match[1] + match[2]
+		if remedy := remedyFor(name); remedy != "" {
+			return "Only Windows has " + name + ": " + remedy + "."
+		}
+	}
+	return ""
+}
+
+// remedyFor says how to do without a function or type of Windows. It returns "" for other names.
+func remedyFor(name string) string {
+	switch name {
+	case "_strdup", "_snprintf", "_vsnprintf", "_fileno":
+		return "use " + name[1:] + " instead"
+	case "__int64":
+		return "use long long instead"
+	}
+	switch strings.TrimLeft(name, "_") {
+	case "getch", "getche", "kbhit", "clrscr", "Sleep", "setmode", "SetConsoleCP", "SetConsoleOutputCP":
+		return "remove the call"
+	case "stricmp", "strcmpi":
+		return "use strcasecmp from <strings.h> instead"
+	case "strnicmp":
+		return "use strncasecmp from <strings.h> instead"
+	case "itoa", "ltoa", "ultoa", "i64toa", "itoa_s":
+		return "use snprintf instead"
+	case "atoi64", "strtoi64":
+		return "use strtoll instead"
+	case "strupr", "strlwr", "strrev":
+		return "write a loop over the characters instead"
+	}
+	return ""
+}
