@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -16,14 +17,15 @@ func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 	if slices.Contains(files, nil) {
 		return problems.orNil()
 	}
-	advice := []string{"The rules of a track are fixed, because every explanation rests on them; `isrgrade handout --track " + t.ID +
+	advice := []string{"The rules of a track are fixed, because every explanation rests on them; `" +
+		suggest.Command("handout --track %s", t.ID) +
 		"` states them. If these replies come from a solution with other rules, change that solution or leave out these cases."}
 	allowed, named := t.mistakesBehind(files)
 	switch {
 	case len(allowed) > 0:
 		advice = append(advice, reproduces(allowed)+" The dialect allows that, so no case may depend on it; leave out these cases.")
 	case len(named) > 0:
-		advice = append(advice, reproduces(named)+" `isrgrade mistakes --track "+t.ID+" "+named[0]+"` describes it.")
+		advice = append(advice, reproduces(named)+" `"+suggest.Command("mistakes --track %s %s", t.ID, named[0])+"` describes it.")
 		if t.Dialects != nil {
 			advice = append(advice, "To accept programs with either rule, list it under open.allow in a dialect file (see docs/course.md), "+
 				"and leave out the cases that depend on it.")

@@ -129,7 +129,7 @@ func (t *Track) Load(name string) ([]Case, error) {
 		return nil, fmt.Errorf("%s: no trace file in this folder, and symbolic links such as %s are skipped; replace them with copies", name, links[0])
 	}
 	if len(found) == 0 {
-		return nil, fmt.Errorf("%s: no trace file in this folder; add one, or generate some with `isrgrade gen -o %s`", name, name)
+		return nil, fmt.Errorf("%s: no trace file in this folder; add one, or let isrgrade gen write some into a new folder", name)
 	}
 	list := strings.Join(links, ", ")
 	for i := range found {

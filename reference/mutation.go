@@ -78,7 +78,7 @@ func (e UnknownMistakeError) Error() string {
 	if e.Near != "" {
 		near = " (did you mean " + e.Near + "?)"
 	}
-	return fmt.Sprintf("no mistake is called %q%s; `isrgrade mistakes` lists all", e.ID, near)
+	return fmt.Sprintf("no mistake is called %q%s", e.ID, near)
 }
 
 // UnknownVariantError is returned for a variant that the mistake does not have.

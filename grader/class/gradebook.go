@@ -188,3 +188,6 @@ func readResultsFile(file io.Reader) (Gradebook, error) {
 	book.Roster = rest.Roster
 	return book, err
 }
+
+// HasOverride reports whether the settings file changes a student's grade, which "isrgrade decide" then refuses to do.
+func (b Gradebook) HasOverride(id string) bool { return b.run.Overrides[id].ChangesGrade() }

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/internal/lists"
+	"isrgrade/internal/suggest"
 )
 
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
@@ -113,7 +114,7 @@ func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) 
 			return err
 		}
 		if done, err = s.publish(m); err != nil {
-			return &ReportsError{out, "the change is", "run: isrgrade decide " + report.ShellWord(out), err}
+			return &ReportsError{out, "the change is", "run: " + suggest.Example("decide %s", out), err}
 		}
 		return nil
 	})

@@ -42,8 +42,8 @@ type ConflictError struct {
 }
 
 func (e *ConflictError) Error() string {
-	return fmt.Sprintf("the override of %q conflicts with an earlier decision (%s); remove the override, or run: isrgrade decide %s %s --undo",
-		e.Key, report.Visible(e.Decision), report.ShellWord(e.Out), report.ShellWord(report.Visible(e.ID)))
+	return fmt.Sprintf("the override of %q conflicts with an earlier decision (%s); remove the override, or run: %s",
+		e.Key, report.Visible(e.Decision), report.DecideCommand(e.Out, e.ID, "--undo"))
 }
 
 // adoptCommands moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this

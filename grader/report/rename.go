@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // RenameFile returns a copy of the result of a single-file program in which the file is called name instead of old. It serves
@@ -27,7 +28,7 @@ func RenameFile(result result.Result, old, name string) result.Result {
 		}
 	}
 	if result.Build != nil && hasExtension {
-		renamed.Build.Command = strings.ReplaceAll(result.Build.Command, old, wording.ShellWord(name))
+		renamed.Build.Command = strings.ReplaceAll(result.Build.Command, old, suggest.ShellWord(name))
 	}
 	return renamed
 }

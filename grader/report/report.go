@@ -21,6 +21,7 @@ import (
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/terminal"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // TextOptions control how much WriteText shows.
@@ -91,7 +92,7 @@ func Wrapped(text, indent string) string { return wording.Wrapped(text, indent) 
 func Hanging(first, text string) string { return wording.Hanging(first, text) }
 
 // ShellWord quotes word so that the user's shell reads it as one literal argument.
-func ShellWord(word string) string { return wording.ShellWord(word) }
+func ShellWord(word string) string { return suggest.ShellWord(word) }
 
 // Visible returns s as one line in which control characters, invisible characters and
 // invalid UTF-8 are replaced by visible symbols or escapes. It is not reversible.

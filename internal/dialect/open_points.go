@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -81,13 +82,14 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 func (f *file) checkNames(track *cases.Track) error {
 	for i, id := range f.Open.Allow {
 		if track.Find(id) < 0 || slices.Index(f.Open.Allow, id) < i {
-			return f.errorAt("open.allow", "name each once; `isrgrade mistakes` lists all", "%q is unknown or repeated", id)
+			return f.errorAt("open.allow", "name each once; `"+
+				suggest.Command("mistakes")+"` lists all", "%q is unknown or repeated", id)
 		}
 	}
 	for _, name := range f.Open.Skip {
 		file, err := track.Files.Open(strings.TrimSuffix(name, "/") + ".trace")
 		if err != nil {
-			return f.errorAt("open.skip", "`isrgrade cases` lists all", "no case is called %q", name)
+			return f.errorAt("open.skip", "`"+suggest.Command("cases")+"` lists all", "no case is called %q", name)
 		}
 		file.Close()
 	}

@@ -17,6 +17,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/urfave/cli/v2"
+
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
@@ -65,7 +67,8 @@ func runTests(m *testing.M) int {
 		return 1
 	}
 	binary = filepath.Join(dir, "isrgrade")
-	build := exec.Command("go", "build", "-o", binary, "..")
+	const logSuggestions = "-ldflags=-X isrgrade/internal/suggest.logVariable=" + suggestionsVariable
+	build := exec.Command("go", "build", logSuggestions, "-o", binary, "..")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0") // as make build does: exports take it to other machines
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build the command: %s\n%s", err, out)
@@ -172,4 +175,13 @@ func checkContains(t *testing.T, text string, words ...string) {
 			t.Errorf("output:\n%sdoes not contain %q", text, word)
 		}
 	}
+}
+
+// commandPaths returns the names of commands and their subcommands, such as "grades" and "grades fill".
+func commandPaths(prefix string, commands []*cli.Command) (paths []string) {
+	for _, command := range commands {
+		paths = append(paths, prefix+command.Name)
+		paths = append(paths, commandPaths(prefix+command.Name+" ", command.Subcommands)...)
+	}
+	return paths
 }

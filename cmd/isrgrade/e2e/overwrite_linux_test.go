@@ -15,8 +15,6 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
-
-	"github.com/urfave/cli/v2"
 )
 
 // writingArgs has, for each command that writes to a path, the arguments that aim it at the path @.
@@ -175,15 +173,6 @@ func snapshot(t *testing.T, dir string) map[string]string {
 		return err
 	}))
 	return found
-}
-
-// commandPaths returns the names of commands and their subcommands, such as "grades" and "grades fill".
-func commandPaths(prefix string, commands []*cli.Command) (paths []string) {
-	for _, command := range commands {
-		paths = append(paths, prefix+command.Name)
-		paths = append(paths, commandPaths(prefix+command.Name+" ", command.Subcommands)...)
-	}
-	return paths
 }
 
 func TestAnUpdateKeepsItsOwnSettings(t *testing.T) {

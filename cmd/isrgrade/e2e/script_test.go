@@ -2,9 +2,11 @@ package e2e
 
 import (
 	"errors"
+	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -15,18 +17,46 @@ import (
 	"isrgrade/internal/tier"
 )
 
-func TestScripts(t *testing.T) { runScripts(t, "testdata/script") }
+func TestScripts(t *testing.T) { runScripts(t, nil, "testdata/script") }
 
-// These scripts are slow or need a compiler.
+// This test adds the scripts that are slow or need a compiler, and follows the advice in all scripts.
 func TestIntegrationScripts(t *testing.T) {
 	tier.Integration(t)
-	runScripts(t, "testdata/integration")
+	advice := new(follower)
+	if !strings.Contains(flag.Lookup("test.run").Value.String(), "/") { // all scripts run
+		t.Cleanup(func() { advice.checkReached(t) })
+	}
+	runScripts(t, advice, "testdata/script", "testdata/integration")
 }
 
-// runScripts runs the scripts in dir in parallel, each with its own folder and cache.
-func runScripts(t *testing.T, dir string) {
+// scriptCopies copies the scripts in dirs, with "run isrgrade" in place of "exec isrgrade", because a built-in command
+// such as exec cannot be extended.
+func scriptCopies(t *testing.T, dirs []string) (copies []string) {
+	for _, dir := range dirs {
+		names, _ := filepath.Glob(dir + "/*.txtar")
+		temp := t.TempDir()
+		for _, name := range names {
+			text, err := os.ReadFile(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			text = regexp.MustCompile(`(?m)^(! )?exec (isrgrade .*[^&\n])$`).ReplaceAll(text, []byte("${1}run $2"))
+			copies = append(copies, writeFile(t, temp, filepath.Base(name), string(text)))
+		}
+	}
+	return copies
+}
+
+func scriptRun(ts *testscript.TestScript, negated bool, args []string) {
+	if err := ts.Exec(args[0], args[1:]...); (err != nil) != negated {
+		ts.Fatalf("error: %v; want a failure: %t", err, negated)
+	}
+}
+
+// runScripts runs the scripts in dirs in parallel, each with its own folder and cache. The follower may be nil.
+func runScripts(t *testing.T, advice *follower, dirs ...string) {
 	testscript.Run(t, testscript.Params{
-		Dir: dir,
+		Files: scriptCopies(t, dirs),
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+os.Getenv("PATH"))
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
@@ -37,7 +67,8 @@ func runScripts(t *testing.T, dir string) {
 			return nil
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
-			"status": scriptStatus, "refused": scriptRefused, "contains": scriptContains, "tools": scriptTools,
+			"run": advice.around(scriptRun), "status": advice.around(scriptStatus), "refused": advice.around(scriptRefused),
+			"contains": scriptContains, "tools": scriptTools,
 		},
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // maxStderrLines is how many of the last lines of standard error are kept.
@@ -21,7 +22,7 @@ const maxReasoned = 25
 // EvidenceOf collects what a person needs to understand a failed run.
 func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 	// Replayed holds the arguments with which check runs just this case.
-	e := &result.Evidence{Stderr: hints.StderrTail(r.Outcome.Stderr, maxStderrLines), Replayed: "--case " + r.Name}
+	e := &result.Evidence{Stderr: hints.StderrTail(r.Outcome.Stderr, maxStderrLines), Replayed: "--case " + suggest.ShellWord(r.Name)}
 	if !x.exercise.Usual { // not the default track
 		e.Replayed = "--track " + x.exercise.ID + " " + e.Replayed
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // FailureTitle summarizes a failed case in one line: its verdict, followed by the sentence that describes the difference. If
@@ -32,12 +33,12 @@ func ReplayCommand(result result.Result, evidence *result.Evidence) string {
 	// evidence.Replayed holds the flags that select the case. They already include --track, so remove that flag from the
 	// rest.
 	rest := strings.TrimPrefix(checkArguments(result), TrackFlag(result))
-	return check + evidence.Replayed + " " + rest
+	return suggest.Command("check %s %s", suggest.Quoted(evidence.Replayed), suggest.Quoted(rest))
 }
 
 // VerboseCommand returns the command that shows the example of every finding.
 func VerboseCommand(result result.Result) string {
-	return check + "--verbose " + checkArguments(result)
+	return suggest.Command("check --verbose %s", suggest.Quoted(checkArguments(result)))
 }
 
 const check = "isrgrade check "

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -29,11 +30,11 @@ func DialectFlag(result result.Result) string {
 	case !UsesOtherDialect(result):
 		return ""
 	case result.DialectFlag != "": // DialectFlag is the flag's value as the user typed it
-		return "--dialect " + ShellWord(result.DialectFlag) + " "
+		return "--dialect " + suggest.ShellWord(result.DialectFlag) + " "
 	case result.DialectFile != "":
-		return "--dialect " + ShellWord(result.Dialect+".yaml") + " "
+		return "--dialect " + suggest.ShellWord(result.Dialect+".yaml") + " "
 	default:
-		return "--dialect " + ShellWord(result.Dialect) + " "
+		return "--dialect " + suggest.ShellWord(result.Dialect) + " "
 	}
 }
 
@@ -53,21 +54,21 @@ func PasteCommand(result result.Result, input []string) string {
 	switch {
 	case file == "" || len(result.Run) == 0:
 		return ""
-	case usesPowerShell():
-		return powerShellPipe(result.Compile, result.Run, "Get-Content -LiteralPath "+powerShellString(file))
+	case suggest.UsesPowerShell():
+		return powerShellPipe(result.Compile, result.Run, "Get-Content -LiteralPath "+suggest.PowerShellString(file))
 	}
-	return JoinWith(" && ", shellLine(result.Compile), shellLine(result.Run)+" < "+ShellWord(file))
+	return JoinWith(" && ", shellLine(result.Compile), shellLine(result.Run)+" < "+suggest.ShellWord(file))
 }
 
 func inlineCommand(result result.Result, input []string) string {
 	if !UsesOtherDialect(result) && len(result.Run) == 0 || len(input) == 0 {
 		return ""
 	}
-	if usesPowerShell() {
+	if suggest.UsesPowerShell() {
 		return powerShellPaste(result.Compile, result.Run, input)
 	}
 	format := strings.NewReplacer(`\`, `\\`, `%`, `%%`).Replace(strings.Join(input, "\n") + "\n")
-	command := "printf " + ShellWord(strings.ReplaceAll(format, "\n", `\n`))
+	command := "printf " + suggest.ShellWord(strings.ReplaceAll(format, "\n", `\n`))
 	if strings.HasPrefix(format, "-") {
 		command = strings.Replace(command, "printf", "printf --", 1)
 	}
@@ -77,4 +78,4 @@ func inlineCommand(result result.Result, input []string) string {
 	return JoinWith(" && ", shellLine(result.Compile), command+" | "+shellLine(result.Run))
 }
 
-func shellLine(words []string) string { return joinQuoted(words, ShellWord, " ") }
+func shellLine(words []string) string { return joinQuoted(words, suggest.ShellWord, " ") }

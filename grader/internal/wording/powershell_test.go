@@ -1,6 +1,10 @@
 package wording
 
-import "testing"
+import (
+	"testing"
+
+	"isrgrade/internal/suggest"
+)
 
 // The expected values follow PowerShell's about_Quoting_Rules.
 func TestPowerShellWord(t *testing.T) {
@@ -16,8 +20,8 @@ func TestPowerShellWord(t *testing.T) {
 		"it's":            "'it''s'",
 		"it’s;calc":       "'it’’s;calc'",
 	} {
-		if got := powerShellWord(word); got != want {
-			t.Errorf("powerShellWord(%q) = %s; want %s", word, got, want)
+		if got := suggest.PowerShellWord(word); got != want {
+			t.Errorf("suggest.PowerShellWord(%q) = %s; want %s", word, got, want)
 		}
 	}
 }

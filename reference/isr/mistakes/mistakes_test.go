@@ -229,7 +229,7 @@ func TestErrorsNameTheMistakesAndTheRemedy(t *testing.T) {
 		err       error
 		wantParts []string
 	}{
-		{reference.UnknownMistakeError{ID: "at-limit", Near: "shrink-at-limit"}, []string{`"at-limit"`, "did you mean shrink-at-limit", "isrgrade mistakes"}},
+		{reference.UnknownMistakeError{ID: "at-limit", Near: "shrink-at-limit"}, []string{`"at-limit"`, "did you mean shrink-at-limit"}},
 		{
 			reference.ConflictError{First: "shrink-at-limit", Second: "never-shrinks", Rule: "Leaves"},
 			[]string{"shrink-at-limit", "never-shrinks", "Leaves", "only one"},

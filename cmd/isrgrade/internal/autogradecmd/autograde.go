@@ -18,6 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -45,7 +46,8 @@ func New(c *console.Console) *cli.Command {
 // command succeeds even if the submission loses points.
 func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.String("results") == "" || ctx.NArg() != 1 {
-		return usage.Errorf("give --results FILE and one submission, as in: isrgrade autograde --results results.json submission")
+		return usage.Errorf("give --results FILE and one submission, as in: %s",
+			suggest.Example("autograde --results results.json submission"))
 	}
 	platform, err := autograde.FindPlatform(ctx.String("platform"), ctx.String("hidden-visibility"), c.Stdout)
 	if err != nil {

@@ -63,7 +63,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		}
 		return printConfig(ctx, cfg, memory, c.Stdout)
 	}
-	folder, err := submissionsFolder(ctx)
+	folder, err := submissionsFolder(c, ctx)
 	if err != nil {
 		return err
 	}
@@ -165,25 +165,6 @@ func batchPlan(
 		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
 		Settings: stored, SettingsKept: !setup.HasGradingFlags(ctx), Stated: stated,
 	}, nil
-}
-
-// submissionsFolder returns the folder or archive that the command line names.
-func submissionsFolder(ctx *cli.Context) (string, error) {
-	if ctx.NArg() != 1 {
-		return "", usage.Errorf("%d folders given; give the one with the submissions, as in: isrgrade batch submissions -o graded", ctx.NArg())
-	}
-	if ctx.String("output") == "" {
-		return "", usage.Errorf("no output folder given; add -o, as in: isrgrade batch %s -o graded", ctx.Args().First())
-	}
-	folder := ctx.Args().First()
-	info, err := os.Stat(folder)
-	if err != nil {
-		return "", usage.Errorf("read the submissions: %w", err)
-	}
-	if !info.IsDir() && !class.IsArchive(folder) {
-		return "", usage.Errorf("%s is not a folder or an archive; give the download from the platform, or its folder", folder)
-	}
-	return folder, nil
 }
 
 // findSubmissions finds the submissions in a folder or an archive. The argument except lists the

@@ -19,6 +19,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 )
 
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
@@ -32,7 +33,8 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 	out := report.ShellWord(ctx.String("output"))
 	kept, err := keptSettings(ctx, cfg)
 	if len(kept) > 0 && setup.KeepsLastSettings(ctx, memory) {
-		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); isrgrade batch --print-config -o %s shows them", strings.Join(kept, ", "), out))
+		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); %s shows them",
+			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", ctx.String("output"))))
 	}
 	if osfile.IsFile(filepath.Join(ctx.String("output"), export.RecordName)) {
 		notes = append(notes, out+" is an export; it will also hold the grades and hidden cases, so do not hand it out")

@@ -6,6 +6,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/program"
@@ -24,10 +25,15 @@ func programToCheck(c *console.Console, ctx *cli.Context) (toolchain.Submission,
 	if isCommandLine(c, ctx) {
 		return toolchain.Submission{Command: args}, nil
 	}
+	args = append(cmdflag.ExpandWildcards(args[:1]), args[1:]...)
+	_, isWholeFolder := cmdflag.WholeFolder(args)
+	if main, found := program.AmongFiles(args, isWholeFolder); found {
+		return toolchain.Submission{Path: main}, nil
+	}
 	path, programArgs := args[0], args[1:]
 	if len(programArgs) > 0 && programArgs[0] == "--" {
 		programArgs = programArgs[1:]
-	} else if err := program.CheckArgs(path, programArgs); err != nil {
+	} else if err := program.CheckArgs(c.Args[1:len(c.Args)-ctx.NArg()], path, programArgs); err != nil {
 		return toolchain.Submission{}, err
 	}
 	path, err := program.ResolveLesson(path)

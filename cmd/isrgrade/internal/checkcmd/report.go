@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -22,6 +23,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -91,7 +93,8 @@ func completeResult(c *console.Console, ctx *cli.Context, settings checkSettings
 	}
 	r.Exam = examResult(settings.cases.exam, r.Stages)
 	if r.Chosen != "" { // Chosen says which of several programs was graded
-		r.Notes = append(r.Notes, "There are several programs: "+r.Chosen+".", "To check another: isrgrade check FILE")
+		r.Notes = append(r.Notes, "There are several programs: "+r.Chosen+".", "To check another: "+
+			suggest.Example("check FILE"))
 	}
 	// The notes are about the selected cases. They do not apply if grading has switched to the other dialect and its cases.
 	if r.Dialect == settings.cases.suite.Model().DialectName() {
@@ -112,14 +115,14 @@ func saveInput(input string) string {
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
 func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) string {
-	words := append([]string{"isrgrade", "check"}, cmdflag.TrackArgs(settings.config)...)
+	words := cmdflag.TrackArgs(settings.config)
 	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
-			words = append(words, "--"+name, report.ShellWord(value))
+			words = append(words, "--"+name, value)
 		}
 	}
 	for _, path := range ctx.StringSlice("allow-read") {
-		words = append(words, "--allow-read", report.ShellWord(path))
+		words = append(words, "--allow-read", path)
 	}
 	if count := settings.config.Suites.Random.Count; count > 0 && (ctx.IsSet("random") || ctx.IsSet("seed")) {
 		words = append(words, "--random", strconv.Itoa(count), "--seed", strconv.FormatUint(settings.cases.seed, 10))
@@ -136,9 +139,9 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 		words = append(words, "--")
 	}
 	if ctx.NArg() == 0 {
-		words = append(words, report.ShellWord(settings.program.Path))
+		words = append(words, settings.program.Path)
 	}
-	return strings.Join(append(words, program.ShellWords(ctx.Args().Slice())...), " ")
+	return strings.Join(suggest.ShellWords(slices.Concat([]string{"isrgrade", "check"}, words, ctx.Args().Slice())), " ")
 }
 
 // sinceLastCheck records a result in the program's history, and returns the text that tells the user what has changed since

@@ -23,7 +23,7 @@ type caseSelection struct {
 	trackID string
 	suite   *grader.Suite
 	whole   *grader.Suite      // the suite before --case and --stage were applied
-	names   map[string]bool    // the names of all cases of the suite whole, for comparing with the last check
+	names   map[string]bool    // the names of all cases in whole, for comparing with the last check
 	seed    uint64             // the seed of the random cases; 0 if there are none
 	exam    *result.ExamResult // the size of the exam; nil without --exam
 	notes   []string           // remarks for the top of the report
@@ -91,7 +91,7 @@ func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, cours
 func narrowSuite(ctx *cli.Context, cfg config.Config, whole *grader.Suite, track *cases.Track, parts []grader.Part) (*grader.Suite, error) {
 	suite, err := config.Filter(whole, track, parts, ctx.StringSlice("case"), ctx.StringSlice("stage"))
 	if err == nil && selectsCases(ctx) && suite.Len() == 0 {
-		return nil, usage.Errorf("--stage selects no case: %s has no folder for that stage; `isrgrade cases` lists the cases", cfg.Suites.Cases)
+		return nil, usage.Errorf("--stage selects no case: %s has no folder for that stage; omit --stage", cfg.Suites.Cases)
 	}
 	return suite, err
 }

@@ -35,10 +35,10 @@ func Completer(c *console.Console, args func() []string, flagValues map[string]f
 	}
 }
 
-// FixedWords returns a function for [completer] that always offers the given words.
+// FixedWords returns a function for [Completer] that always offers the given words.
 func FixedWords(words ...string) func() []string { return func() []string { return words } }
 
-// TrackWords returns a function for [completer] that offers the words that list returns for the selected track, such
+// TrackWords returns a function for [Completer] that offers the words that list returns for the selected track, such
 // as its stages. The flags of an incomplete command line are not parsed, so the function looks for --track in the raw
 // arguments. Without that flag, it uses the track of isrgrade.yaml, or else the default track.
 func TrackWords(c *console.Console, list func(*cases.Track) []string) func() []string {

@@ -17,7 +17,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/autograde"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/runner"
 )
 
@@ -60,13 +59,11 @@ func Show() cli.Flag {
 	return &cli.StringFlag{Name: "show", Value: string(config.DefaultShow), Usage: "`WHAT` students see of hidden cases: full, actual, hint or none"}
 }
 
-// ExerciseArgs returns those of the flags --track and --dialect that the user gave, with their values quoted for a shell.
-// With these flags, another command in the same folder selects the same exercise.
-func ExerciseArgs(ctx *cli.Context) []string {
-	var words []string
-	for _, name := range []string{"track", "dialect"} {
+// Given returns those of the named flags that the user gave, with their values, so that a suggestion can repeat them.
+func Given(ctx *cli.Context, names ...string) (words []string) {
+	for _, name := range names {
 		if ctx.IsSet(name) {
-			words = append(words, "--"+name, report.ShellWord(ctx.String(name)))
+			words = append(words, "--"+name, ctx.String(name))
 		}
 	}
 	return words

@@ -1,6 +1,7 @@
 package config
 
 import (
+	"errors"
 	"path"
 	"slices"
 	"strings"
@@ -11,6 +12,9 @@ import (
 	"isrgrade/reference"
 )
 
+// ErrNoCase begins the error for an unknown name of a case.
+var ErrNoCase = errors.New("no case is called")
+
 // ChooseCases returns the named cases. A name is "3-shrink/exactly-lag-max" or just the
 // part after the slash.
 func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.Case, error) {
@@ -18,7 +22,7 @@ func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.
 	for _, name := range names {
 		i := slices.IndexFunc(all, func(c cases.Case) bool { return c.Name == name || path.Base(c.Name) == name })
 		if i < 0 {
-			return nil, usage.Errorf("no case is called %q%s; `isrgrade cases` lists all", name, nearestCase(track, all, name))
+			return nil, usage.Errorf("%w %q%s", ErrNoCase, name, nearestCase(track, all, name))
 		}
 		chosen = append(chosen, all[i])
 	}
@@ -29,7 +33,7 @@ func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.
 // of that name, then a case that shares a word with the name, then the case with the closest spelling.
 func nearestCase(track *cases.Track, all []cases.Case, name string) string {
 	if _, err := ChooseStages(track, []string{name}); err == nil {
-		return " (it is a stage: isrgrade check --stage " + name + ")"
+		return " (it is a stage)"
 	}
 	const minWordLength = 3
 	for word := range strings.FieldsFuncSeq(path.Base(name), func(r rune) bool { return r == '-' || r == '_' }) {
@@ -83,6 +87,7 @@ func Filter(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNa
 	for _, part := range parts {
 		all = append(all, part.Cases...)
 	}
+	caseNames, stageNames = sortNames(track, all, caseNames, stageNames)
 	chosen, err := ChooseCases(track, all, caseNames)
 	if err != nil {
 		return suite, err
@@ -97,4 +102,23 @@ func Filter(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNa
 		return slices.Contains(stages, c.Stage) || extra && len(stages) > 0 ||
 			slices.ContainsFunc(chosen, func(named cases.Case) bool { return named.Name == c.Name })
 	}), nil
+}
+
+// sortNames moves a stage that was given as a case to the stages, and the other way round. A bare number stays a case,
+// since it may mean the third case as well as the third stage.
+func sortNames(track *cases.Track, all []cases.Case, asCases, asStages []string) (caseNames, stageNames []string) {
+	for i, name := range slices.Concat(asCases, asStages) {
+		_, noCase := ChooseCases(track, all, []string{name})
+		_, noStage := ChooseStages(track, []string{name})
+		isCase := i < len(asCases)
+		if (noCase == nil) != (noStage == nil) && strings.Trim(name, "0123456789") != "" {
+			isCase = noCase == nil
+		}
+		if isCase {
+			caseNames = append(caseNames, name)
+		} else {
+			stageNames = append(stageNames, name)
+		}
+	}
+	return caseNames, stageNames
 }

@@ -11,6 +11,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -54,7 +55,8 @@ func readYAML(name string) (yamlfile.File, error) {
 	if err != nil {
 		return yamlfile.File{}, usage.Errorf("--config: %w", err)
 	}
-	file, err := yamlfile.New(name, text, "`isrgrade batch --print-config` shows all keys and their values")
+	file, err := yamlfile.New(name, text, "`"+
+		suggest.Command("batch --print-config")+"` shows all keys and their values")
 	return file, usage.Wrap(err)
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/inputfile"
@@ -163,6 +164,13 @@ func (c *Config) PublicFile() string {
 		return ""
 	}
 	return c.file.Name
+}
+
+// DropAddedCases removes the assignment's extra and random cases, for a student who tries cases of their own.
+func (c *Config) DropAddedCases() {
+	c.Suites.Extra, c.Suites.Random.Count = "", 0
+	defaults, _ := Load("", c.Track) // it cannot fail without a file
+	c.Weights[cases.OwnStage] = cmp.Or(c.Weights[cases.OwnStage], defaults.Weights[cases.OwnStage])
 }
 
 // TrackWithoutFlag returns the track that the configuration would have without the flag --track.

@@ -195,7 +195,7 @@ func unfairCases(track *cases.Track, all []cases.Case) []string {
 	if failed, _ := AllowedMistakes(track, all); len(failed) > 0 {
 		why = "They fail these mistakes, which the dialect allows: " + strings.Join(failed, ", ")
 	}
-	return []string{fmt.Sprintf("A right program may fail %d of the given cases: %s. %s. Without --vary, isrgrade gen --dialect writes fair ones.", len(names), someNames(names), why)}
+	return []string{fmt.Sprintf("A right program may fail %d of the given cases: %s. %s. Without --vary, gen --dialect writes fair ones.", len(names), someNames(names), why)}
 }
 
 // AllowedMistakes returns the ids of the catalogue's mistakes that the track's dialect accepts as correct. A mistake is in

@@ -15,7 +15,7 @@ import (
 // Opener opens one of several runners (sandboxes) that run concurrently.
 type Opener func(context.Context) (runner.Runner, error)
 
-// NewOpener returns a Opener for a level of confinement.
+// NewOpener returns an Opener for a level of confinement.
 func NewOpener(level runner.Level) Opener {
 	// The runners share a gate, with which one of them can pause the others while it repeats a run that timed out.
 	gate := new(runner.Gate)
@@ -24,7 +24,7 @@ func NewOpener(level runner.Level) Opener {
 	}
 }
 
-// NewClassOpener returns a Opener for a class, whose submissions are not trusted. The opener fails
+// NewClassOpener returns an Opener for a class, whose submissions are not trusted. The opener fails
 // if the level is [tooWeak]. If it uses a level that does not protect files, it writes one warning to log.
 func NewClassOpener(level runner.Level, log io.Writer) Opener {
 	open := NewOpener(level)
@@ -44,8 +44,8 @@ func NewClassOpener(level runner.Level, log io.Writer) Opener {
 	}
 }
 
-// tooWeak reports whether an automatically chosen level is too weak for a class. Only Linux and Windows
-// can offer runner.LevelRestricted.
+// tooWeak reports whether an automatically chosen level is too weak for a class. Only Linux can offer
+// runner.LevelRestricted, so on Windows the instructor must always choose a level.
 func tooWeak(requested, got runner.Level, goos string) bool {
 	return requested == runner.LevelAuto && (goos == "linux" || goos == "windows") && got < runner.LevelRestricted
 }

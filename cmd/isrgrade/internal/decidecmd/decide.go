@@ -20,6 +20,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -54,7 +55,8 @@ func run(c *console.Console, ctx *cli.Context) error {
 		args = slices.Delete(args, at, at+1)
 	}
 	if len(args) == 0 || len(args) == 1 && len(ctx.LocalFlagNames()) > 0 {
-		return usage.Errorf("give the output folder and a student, as in: isrgrade decide graded ada --accept")
+		return usage.Errorf("give the output folder and a student, as in: %s",
+			suggest.Example("decide graded ada --accept"))
 	}
 	out := args[0]
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
@@ -113,7 +115,8 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	changesGrade := override.Points != nil || override.Deduct != nil || override.Program != ""
 	switch {
 	case ctx.IsSet("program") && (override.Program == "" || len(ids) > 1):
-		err = usage.Errorf("--program takes one file of one student, as in: isrgrade decide graded ada --program leader.py")
+		err = usage.Errorf("--program takes one file of one student, as in: %s",
+			suggest.Example("decide graded ada --program leader.py"))
 	case request.Undo && *override != class.Override{}:
 		err = usage.Errorf("--undo takes no other flag; it removes every part of the decision")
 	case !request.Undo && !override.Reviewed && !changesGrade && !ctx.IsSet("note"):

@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
@@ -152,13 +153,15 @@ func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted 
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
 // only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
 func NextStep(w io.Writer, plan class.Plan, layout string) {
-	fill := "isrgrade grades fill --results " + report.ShellWord(report.Visible(plan.Out))
+	fill := func(sheet string) string {
+		return suggest.Example("grades fill --results %s --sheet %s --write-changes", report.Visible(plan.Out), sheet)
+	}
 	switch {
 	case plan.Shard.Count > 1 || len(plan.Only) > 0:
 	case layout == "Canvas":
-		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s --sheet grades.csv --write-changes\n", fill)
+		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("grades.csv"))
 	case layout == "Moodle":
-		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s --sheet worksheet.csv --write-changes\n", fill)
+		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s\n", fill("worksheet.csv"))
 	}
 }
 

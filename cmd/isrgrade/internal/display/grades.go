@@ -53,25 +53,15 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, command)
 	writeMoodleNotes(out, filling, book)
-	var unstored report.SheetGaps
+	unstored := report.SheetGaps{IsFilling: true}
 	// Pass on all submissions that have no result. If the output folder is that of a shard, its stored list lacks the
 	// submissions of the other shards.
 	for _, student := range book.Ungraded {
 		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
 	}
 	list := report.NeedsAttention(book.Index(), unstored)
-	// A conflict is a cell that was changed on the platform while its final score was never uploaded. writeDifferences has
-	// printed the command that resolves it. Drop the general advice to run "grades fill", which would only list the conflict
-	// again.
-	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.IsConflict }) {
-		list = slices.DeleteFunc(list, func(concern report.Concern) bool { return concern.Title == report.UploadTitle })
-	}
-	writeAttention(out, list, cmp.Or(book.Folder(), unknownFolder))
+	writeAttention(out, list, book.Folder())
 }
-
-// unknownFolder stands for the output folder in a command that is suggested to the user. It is used when the folder's path
-// is unknown, because the results file was copied out of it.
-const unknownFolder = "OUTPUT_FOLDER"
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
 // none.
@@ -150,7 +140,7 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 	}
 	fmt.Fprintf(out, "  %s\n", report.Visible(line))
 	if d.CanAccept {
-		fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--accept"))
+		fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(book.Folder(), d.ID, "--accept"))
 	}
 	warnOfTwoDeductions(out, d, book)
 }
@@ -160,7 +150,14 @@ func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Grade
 		return
 	}
 	fmt.Fprintf(out, "    warning: the work is late, and the results already have your deduction of %s; with a late policy, the student loses points twice\n", d.LateDeduction)
-	fmt.Fprintf(out, "    to remove your deduction: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--deduct 0"))
+	fmt.Fprintf(out, "    to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
+}
+
+func howToRemoveDeduction(book class.Gradebook, id string) string {
+	if book.HasOverride(id) {
+		return "delete it from the overrides in your settings file, and run batch with --config"
+	}
+	return report.DecideCommand(book.Folder(), id, "--deduct 0")
 }
 
 func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebook) {
@@ -244,7 +241,7 @@ func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Grade
 	}
 	for _, d := range filling.LateDeductions {
 		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", report.Visible(d.Student), d.LateDeduction)
-		fmt.Fprintf(out, "  to remove your deduction: %s\n", report.DecideCommand(cmp.Or(book.Folder(), unknownFolder), d.ID, "--deduct 0"))
+		fmt.Fprintf(out, "  to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
 	}
 	if filling.HasCorrections {
 		fmt.Fprintln(out, "Moodle may skip a row that already has a grade or feedback. Fill a fresh worksheet, and tick this box when you upload:")

@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -36,7 +37,11 @@ func Mistakes(out io.Writer, track *cases.Track) {
 	if anyMarked {
 		fmt.Fprint(out, "* named by the lesson itself. ")
 	}
-	fmt.Fprintln(out, "`isrgrade mistakes ID` explains one.")
+	var flags []string
+	if !track.Usual {
+		flags = []string{"--track", track.ID}
+	}
+	fmt.Fprintf(out, "`%s` explains one.\n", suggest.Example("mistakes %s ID", flags))
 }
 
 // Mistake describes one mistake and explains a short trace that exposes it.

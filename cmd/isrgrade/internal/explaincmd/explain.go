@@ -24,6 +24,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -100,8 +101,8 @@ func explainName(ctx *cli.Context, out io.Writer, cfg config.Config, track *gen.
 	case len(others) == 1 && !setup.NamesTrack(ctx, cfg) && cfg.Dialect == "":
 		return write(out)
 	case len(others) > 0:
-		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: isrgrade explain --track %s %s",
-			track.ID, name, strings.Join(others, ", "), others[0], report.ShellWord(name))
+		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: %s",
+			track.ID, name, strings.Join(others, ", "), suggest.Command("explain --track %s %s", others[0], name))
 	}
 	return usage.Errorf("%s: cannot read this trace: no file, stage, mistake or case has this name%s; give a trace file, %s",
 		name, usage.DidYouMean(reference.Nearest(name, explainableNames(&track.Track))), explainableKinds(track))

@@ -13,6 +13,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -35,8 +36,9 @@ func New(c *console.Console) *cli.Command {
 			exportSiteCommand(c), exportTestsCommand(c),
 		},
 		Action: func(ctx *cli.Context) error {
-			return usage.Errorf("give student, gradescope, github, classroom50, site or tests%s, and optionally a folder, as in: isrgrade export gradescope autograder",
-				usage.DidYouMean(reference.Nearest(ctx.Args().First(), cmdflag.CommandNames(ctx.Command))))
+			return usage.Errorf("give student, gradescope, github, classroom50, site or tests%s, and optionally a folder, as in: %s",
+				usage.DidYouMean(reference.Nearest(ctx.Args().First(), cmdflag.CommandNames(ctx.Command))),
+				suggest.Example("export gradescope autograder"))
 		},
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 )
 
 // This file compares the command line of an update with that of the earlier export, so that no setting is lost by accident.
@@ -118,7 +119,7 @@ func updateCommand(ctx *cli.Context, d export.Destination, forgotten []string) s
 	for _, name := range forgotten {
 		values[name] = cmp.Or(d.LastFlags()[name], unknown[name], strings.ToUpper(name))
 	}
-	words := []string{"isrgrade", "export", ctx.Command.Name}
+	words := []string{ctx.Command.Name}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		switch value := values[name]; value {
 		case "true":
@@ -126,8 +127,11 @@ func updateCommand(ctx *cli.Context, d export.Destination, forgotten []string) s
 		case "false":
 			words = append(words, "--"+name+"=false")
 		default:
-			words = append(words, "--"+name, report.ShellWord(value))
+			words = append(words, "--"+name, value)
 		}
 	}
-	return report.Visible(strings.Join(append(words, report.ShellWord(d.Path)), " "))
+	if slices.ContainsFunc(forgotten, func(name string) bool { return d.LastFlags()[name] == "" }) {
+		return report.Visible(suggest.Example("export %s %s", words, d.Path))
+	}
+	return report.Visible(suggest.Command("export %s %s", words, d.Path))
 }

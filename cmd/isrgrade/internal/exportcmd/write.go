@@ -17,6 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 )
 
 func updateFlag() cli.Flag {
@@ -105,7 +106,7 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 			"those who begin now get one from isrgrade starter.")
 	}
 	if d.IsInStudentsFolder() {
-		notes = append(notes, "this command does not look at README.md; isrgrade export student --update does.")
+		notes = append(notes, "this command does not look at README.md; "+suggest.Example("export student --update")+" does.")
 	}
 	return notes
 }

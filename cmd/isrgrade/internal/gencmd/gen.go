@@ -4,6 +4,7 @@ package gencmd
 import (
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -23,6 +24,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/vary"
 )
 
@@ -63,11 +65,8 @@ func New(c *console.Console) *cli.Command {
 }
 
 func run(c *console.Console, ctx *cli.Context) error {
-	if ctx.NArg() > 0 {
-		return usage.Errorf("gen takes no argument, but %q is given; name the folder with -o", ctx.Args().First())
-	}
-	if ctx.String("output") == "" {
-		return usage.Errorf("gen needs --output: the folder for the trace files, as in isrgrade gen -o my-traces")
+	if err := chooseOutput(c, ctx); err != nil {
+		return err
 	}
 	_, track, err := setup.ReadExercise(ctx, setup.Sources{})
 	if err != nil {
@@ -86,6 +85,33 @@ func run(c *console.Console, ctx *cli.Context) error {
 		fmt.Fprintf(c.Stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
 	return err
+}
+
+// chooseOutput checks --output. An argument takes the place of that flag, unless it could be meant as a number, a track,
+// a stage, a mistake or the cases to vary.
+func chooseOutput(c *console.Console, ctx *cli.Context) error {
+	name, hasOutput := ctx.Args().First(), ctx.String("output") != ""
+	switch {
+	case ctx.NArg() == 0 && hasOutput:
+		return nil
+	case ctx.NArg() == 0:
+		return usage.Errorf("gen needs --output: the folder for the trace files, as in %s",
+			suggest.Command("%s -o my-traces", c.Args[1:]))
+	case ctx.NArg() == 1 && !hasOutput && isOnlyNewFolder(name):
+		return ctx.Set("output", name)
+	default:
+		return usage.Errorf("gen takes no argument, but %q is given; name the new folder with -o, the cases to vary with "+
+			"--cases, the exercise with --track, and a number with --count or --seed", name)
+	}
+}
+
+func isOnlyNewFolder(name string) bool {
+	if _, err := os.Lstat(name); err == nil || strings.Trim(name, "0123456789") == "" || name == "help" || name == "vary" {
+		return false
+	}
+	return !slices.ContainsFunc(tracks.All(), func(track cases.Track) bool {
+		return track.ID == name || track.StageIndex(name) >= 0 || track.Find(name) >= 0
+	})
 }
 
 // casesToVary loads the cases of which "gen --vary" writes variations. It also returns the track in the dialect that the

@@ -22,6 +22,7 @@ import (
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 )
 
 func fill(c *console.Console, ctx *cli.Context) error {
@@ -52,7 +53,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	} else {
 		noteIfNotStored(c, book.RememberPreview(filling, config.FindTrack))
 	}
-	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, filling)) }); err != nil {
+	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, book, filling)) }); err != nil {
 		return err
 	}
 	if filling.OtherColumns != nil {
@@ -92,7 +93,8 @@ func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Fillin
 	if filling.Text == nil {
 		done = "No file is written."
 	}
-	verify := report.Visible(sheetCommand(ctx, "verify", "NEW_DOWNLOAD"))
+	verify := report.Visible(
+		suggest.Example("grades verify --results %s %s", ctx.String("results"), sheetArgs(ctx, "NEW_DOWNLOAD")))
 	switch {
 	case len(filling.Changes) > 0:
 		fmt.Fprintf(c.Stderr, "%s\nNext, upload it, download the sheet again, and check that download with:\n  %s\n", done, verify)

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -15,7 +14,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
@@ -23,6 +21,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -100,7 +99,9 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	noteIfNotStored(c, book.RememberVerified(verified, config.FindTrack))
-	err = c.Print(func(out io.Writer) { agrees = display.Verification(out, verified, book, sameSheet(ctx, verified)) })
+	err = c.Print(func(out io.Writer) {
+		agrees = display.Verification(out, verified, book, sameSheet(ctx, book, verified))
+	})
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
 		fmt.Fprintf(c.Stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
@@ -108,7 +109,8 @@ func verify(c *console.Console, ctx *cli.Context) error {
 		fmt.Fprintf(c.Stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", report.Visible(file))
 	}
 	if agrees && book.Folder() != "" && len(report.NeedsAttention(book.Index(), report.SheetGaps{})) > 0 {
-		fmt.Fprintf(c.Stderr, "note: some entries still need your attention; to list them, run: isrgrade decide %s\n", report.ShellWord(report.Visible(book.Folder())))
+		fmt.Fprintf(c.Stderr, "note: some entries still need your attention; to list them, run: %s\n",
+			suggest.Command("decide %s", report.Visible(book.Folder())))
 	}
 	if err == nil && !agrees {
 		return exit.ErrNotPassed
@@ -126,7 +128,8 @@ type sheetProcess func(*gradebook.Sheet, []result.Result, gradebook.Options) (gr
 func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book class.Gradebook, download []byte, filling gradebook.Filling, err error) {
 	file := ctx.String("sheet")
 	if ctx.String("results") == "" || file == "" || ctx.NArg() > maxArgs {
-		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: isrgrade grades %s --results graded --sheet grades.csv", ctx.Command.Name)
+		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: %s",
+			suggest.Example("grades %s --results graded --sheet grades.csv", ctx.Command.Name))
 	}
 	if book, err = setup.ReadGradebook(ctx.String("results")); errors.As(err, new(*class.ReportsError)) {
 		return book, nil, filling, err
@@ -164,24 +167,28 @@ func noteIfNotStored(c *console.Console, err error) {
 	}
 }
 
-func sameSheet(ctx *cli.Context, filling gradebook.Filling) display.SheetCommand {
+func sameSheet(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) display.SheetCommand {
 	return func(name string, flags ...string) string {
 		if name == "fill" {
 			flags = append(flags, writeFlag(filling))
 		}
-		return sheetCommand(ctx, name, ctx.String("sheet"), flags...)
+		flags = append(sheetArgs(ctx, ctx.String("sheet")), flags...)
+		if book.Folder() == "" && slices.Contains(flags, "--accept") { // only an output folder can store that
+			return suggest.Example("grades verify --results OUTPUT_FOLDER %s", flags)
+		}
+		return suggest.Command("grades %s --results %s %s", name, ctx.String("results"), flags)
 	}
 }
 
-// sheetCommand returns the command line of "grades fill" or "grades verify", as name says, for a message that suggests the
-// next step. The line has the given sheet and flags, and repeats --results, --column and --scale of the running command.
-func sheetCommand(ctx *cli.Context, name, sheet string, flags ...string) string {
-	words := []string{"isrgrade", "grades", name, "--results", ctx.String("results"), "--sheet", sheet}
+// sheetArgs returns the flags for a suggested "grades fill" or "grades verify": the given sheet, and --column
+// and --scale of the running command.
+func sheetArgs(ctx *cli.Context, sheet string) []string {
+	words := []string{"--sheet", sheet}
 	if column := ctx.String("column"); column != "" {
 		words = append(words, "--column", column)
 	}
 	if ctx.Bool("scale") {
 		words = append(words, "--scale")
 	}
-	return strings.Join(program.ShellWords(append(words, flags...)), " ")
+	return words
 }

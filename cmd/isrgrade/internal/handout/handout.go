@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/site"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/suggest"
 )
 
 var (
@@ -80,9 +81,9 @@ func replaceLink(label, document, trackID string) string {
 	switch {
 	case isTrack && document != trackID:
 		// The flag is needed even for the default track, since the student's folder may select another one.
-		return label + " (`isrgrade handout --track " + document + "`)"
+		return label + " (`" + suggest.Command("handout --track %s", document) + "`)"
 	case document == "site":
-		return label + " (`isrgrade export site FOLDER`)"
+		return label + " (`" + suggest.Example("export site FOLDER") + "`)"
 	default:
 		return label
 	}

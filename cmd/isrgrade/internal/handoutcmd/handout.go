@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/handout"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -38,7 +39,8 @@ func New(c *console.Console) *cli.Command {
 func run(c *console.Console, ctx *cli.Context) error {
 	argument := ctx.Args().First()
 	if slices.Contains(tracks.IDs(), argument) {
-		return usage.Errorf("handout takes no argument; to choose the exercise: isrgrade handout --track %s", argument)
+		return usage.Errorf("handout takes no argument; to choose the exercise: %s",
+			suggest.Command("handout --track %s %s", argument, cmdflag.Given(ctx, "dialect", "output")))
 	}
 	if ctx.NArg() > 0 {
 		return usage.Errorf("handout takes no argument, but got %q; choose the exercise with --track ID, and a file with -o FILE", argument)
@@ -55,7 +57,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	// --dialect. Only the default track needs that: the other tracks have no dialects, and their handouts already include
 	// --track.
 	if track.Usual {
-		text = handout.WithFlags(text, cmdflag.ExerciseArgs(ctx))
+		text = handout.WithFlags(text, suggest.ShellWords(cmdflag.Given(ctx, "track", "dialect")))
 	}
 	if output := ctx.String("output"); output != "" {
 		return saveHandout(c, output, text)

@@ -21,6 +21,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -74,8 +75,10 @@ func run(c *console.Console, ctx *cli.Context) error {
 	c.PrintNotes(append(export.RepositoryWarning(setup.ConfigName), lostSettingsNotes()...))
 	return c.Print(func(out io.Writer) {
 		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", setup.ConfigName, track.ID, track.Title)
-		fmt.Fprintf(out, "Next, write the folder for your students:\n  isrgrade export student --config %s assignment.zip\n", setup.ConfigName)
-		fmt.Fprintf(out, "Later, download the submissions and grade them:\n  isrgrade batch --config %s submissions.zip -o graded\n", setup.ConfigName)
+		fmt.Fprintf(out, "Next, write the folder for your students:\n  %s\n",
+			suggest.Command("export student --config %s assignment.zip", setup.ConfigName))
+		fmt.Fprintf(out, "Later, download the submissions and grade them:\n  %s\n",
+			suggest.Example("batch --config %s submissions.zip -o graded", setup.ConfigName))
 		fmt.Fprintln(out, "To return a page to each student, add --feedback canvas or --feedback moodle.")
 	})
 }

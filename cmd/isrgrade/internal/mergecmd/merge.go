@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -39,7 +40,8 @@ func New(c *console.Console) *cli.Command {
 
 func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() == 0 || ctx.String("output") == "" {
-		return usage.Errorf("give the shards' folders and an output folder, as in: isrgrade merge shard-1 shard-2 -o graded")
+		return usage.Errorf("give the shards' folders and an output folder, as in: %s",
+			suggest.Example("merge shard-1 shard-2 -o graded"))
 	}
 	var show result.Show
 	if text := ctx.String("show"); text != "" {

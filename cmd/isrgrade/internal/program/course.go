@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
 	"isrgrade/runner/toolchain"
 )
 
@@ -40,17 +41,21 @@ func currentCourse() (string, error) {
 	switch below := coursesBelow(); len(below) {
 	case 0:
 		if slices.ContainsFunc(toolchain.Programs("."), isAtTop) {
-			return "", usage.Errorf("no program given; to check the one in this folder, run: isrgrade check .")
+			return "", usage.Errorf("no program given; to check the one in this folder, run: %s",
+				suggest.Command("check ."))
 		}
-		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s or %s); name the program, as in: isrgrade check leader.py", toolchain.CourseManifest, config.PublicName)
+		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s or %s); name the program, as in: %s", toolchain.CourseManifest, config.PublicName,
+			suggest.Example("check leader.py"))
 	case 1:
 		then := " &&"
 		if runtime.GOOS == "windows" { // PowerShell 5 has no &&
 			then = ";"
 		}
-		return "", usage.Errorf("no program given, but the folder %s has an exercise; run: cd %s%s isrgrade check", below[0], report.ShellWord(below[0]), then)
+		return "", usage.Errorf("no program given, but the folder %s has an exercise; run: cd %s%s %s",
+			below[0], below[0], then, suggest.Example("check"))
 	default:
-		return "", usage.Errorf("no program given, but %d folders here have an exercise, such as %s and %s; name one, as in: isrgrade check %[2]s", len(below), below[0], below[1])
+		return "", usage.Errorf("no program given, but %d folders here have an exercise, such as %s and %s; name one, as in: %s",
+			len(below), below[0], below[1], suggest.Command("check %s", suggest.Quoted(below[0])))
 	}
 }
 
@@ -104,7 +109,8 @@ func ResolveLesson(arg string) (string, error) {
 		return folder, err
 	}
 	if want := replicationNumber(folder); number != want || !strings.HasPrefix(dialect.LessonSuffix, suffix) {
-		return "", usage.Errorf("isrgrade checks only lesson %s, on replication: isrgrade check %[1]s; for lesson %s use the course's script: ./run_tests.sh %[2]s", want, arg)
+		return "", usage.Errorf("isrgrade checks only lesson %s, on replication: %s; for lesson %s use the course's script: ./run_tests.sh %[3]s",
+			want, suggest.Command("check %s", want), arg)
 	}
 	return folder, nil
 }

@@ -6,12 +6,9 @@ package program
 import (
 	"errors"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 
-	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/runner/toolchain"
 )
 
@@ -37,31 +34,4 @@ func NothingToRun(submission toolchain.Submission, err error) *toolchain.UsageEr
 		return nil
 	}
 	return problem
-}
-
-// CheckArgs checks the words that followed the program on the command line without a "--" before them. It
-// returns an error if these words suggest a mistyped command line: a second file, or an interpreter in the
-// place of the program, as in "isrgrade check python3 leader.py".
-func CheckArgs(program string, args []string) error {
-	if _, err := os.Stat(program); err != nil && len(args) > 0 {
-		if _, err := exec.LookPath(program); err == nil {
-			return usage.Errorf("there is no file %s here; to run it as a command, put -- before it: isrgrade check -- %s", program, strings.Join(ShellWords(append([]string{program}, args...)), " "))
-		}
-	}
-	for _, word := range args {
-		if _, err := os.Stat(word); err == nil || filepath.Ext(word) == filepath.Ext(program) && filepath.Ext(word) != "" {
-			return usage.Errorf("unexpected %s after the program %s; check takes one program, and its arguments go after --, as in: isrgrade check %s -- %s",
-				word, program, report.ShellWord(program), report.ShellWord(word))
-		}
-	}
-	return nil
-}
-
-// ShellWords quotes each word for a shell.
-func ShellWords(words []string) []string {
-	quoted := make([]string, len(words))
-	for i, word := range words {
-		quoted[i] = report.ShellWord(word)
-	}
-	return quoted
 }

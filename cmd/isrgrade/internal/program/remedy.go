@@ -5,37 +5,32 @@ import (
 	"path/filepath"
 	"strings"
 
-	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 	"isrgrade/runner/toolchain"
 )
 
-// remedies maps an extension to advice on checking a file that cannot be run directly. FILE is
-// replaced by the path, STEM by the path without its extension, and FOLDER and NAME by the folder and
-// the last element of STEM.
-var remedies = map[string]string{
-	".r":     "run it with its interpreter: isrgrade check -- Rscript FILE",
-	".jl":    "run it with its interpreter: isrgrade check -- julia FILE",
-	".ipynb": "export the notebook as a program (jupyter nbconvert --to script FILE), then: isrgrade check STEM.py",
-	".class": "run it with Java: isrgrade check -- java -cp FOLDER NAME",
-	".jar":   "run it with Java: isrgrade check -- java -jar FILE",
-	".zip":   "unpack it (unzip FILE -d STEM), then check the folder: isrgrade check STEM",
-	".tar":   "unpack it (mkdir STEM && tar -xf FILE -C STEM), then check the folder: isrgrade check STEM",
-	".gz":    "unpack it (tar -xf FILE), then check the folder that it makes",
-	".7z":    "unpack it, then check the folder: isrgrade check STEM",
-	".txt":   "give the file the extension of its language, as in leader.py",
-}
-
-// remedyFor returns advice for checking a file of this type, or "".
+// remedyFor returns advice for checking a file that cannot be run directly, or "".
 func remedyFor(path string) string {
 	if beside := javaProgramsBeside(path); len(beside) > 0 {
-		return "add a main method, or check the file that has one: isrgrade check " + report.ShellWord(filepath.Join(filepath.Dir(path), beside[0].Name))
+		main := filepath.Join(filepath.Dir(path), beside[0].Name)
+		return "add a main method, or check the file that has one: " + suggest.Command("check %s", main)
 	}
-	extension := filepath.Ext(path)
-	stem := strings.TrimSuffix(path, extension)
-	return strings.NewReplacer(
-		"FILE", report.ShellWord(path), "STEM", report.ShellWord(stem), "NAME", report.ShellWord(filepath.Base(stem)),
-		"FOLDER", report.ShellWord(filepath.Dir(path)),
-	).Replace(remedies[strings.ToLower(extension)])
+	stem := strings.TrimSuffix(path, filepath.Ext(path))
+	file, folder := suggest.ShellWord(path), suggest.ShellWord(stem)
+	check := func(args ...string) string { return suggest.Example("check %s", args) } // each needs another tool
+	return map[string]string{
+		".r":     "run it with its interpreter: " + check("--", "Rscript", path),
+		".jl":    "run it with its interpreter: " + check("--", "julia", path),
+		".ipynb": "export the notebook as a program (jupyter nbconvert --to script " + file + "), then: " + check(stem+".py"),
+		".class": "run it with Java: " + check("--", "java", "-cp", filepath.Dir(path), filepath.Base(stem)),
+		".jar":   "run it with Java: " + check("--", "java", "-jar", path),
+		".zip":   "unpack it (unzip " + file + " -d " + folder + "), then check the folder: " + check(stem),
+		".tar":   "unpack it (mkdir " + folder + " && tar -xf " + file + " -C " + folder + "), then check the folder: " + check(stem),
+		".gz":    "unpack it (tar -xf " + file + "), then check the folder that it makes",
+		".7z":    "unpack it, then check the folder: " + check(stem),
+		".txt":   "give the file the extension of its language, as in leader.py",
+		".trace": "give a trace with --cases, and then the program",
+	}[strings.ToLower(filepath.Ext(path))]
 }
 
 // WithRemedy adds advice to an error about a file that cannot be checked directly.
@@ -57,6 +52,6 @@ func WithStarterAdvice(err error) error {
 		return err
 	}
 	copied := *problem
-	copied.Remedy = "write one, or begin with a starter, as in: isrgrade starter python -o leader.py"
+	copied.Remedy = "write one, or begin with a starter, as in: " + suggest.Command("starter python -o leader.py")
 	return &copied
 }

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
@@ -21,6 +22,9 @@ func explainUsageErrors(c *console.Console, commands []*cli.Command) {
 	for _, command := range commands {
 		command.OnUsageError = func(ctx *cli.Context, err error, _ bool) error { return usageError(c, ctx, err) }
 		command.Before = cli.BeforeFunc(c.Action(warnOfOctal))
+		if command.Action != nil {
+			command.Action = withListing(command.Action)
+		}
 		explainUsageErrors(c, command.Subcommands)
 	}
 }
@@ -41,14 +45,15 @@ func usageError(c *console.Console, ctx *cli.Context, err error) error {
 	case nil:
 		advice = suggestFlag(command.VisibleFlags(), name)
 		if name != "" && command.Name == "check" {
-			programAdvice = "; flags for your program go after --, as in: isrgrade check leader.py -- --fast"
+			programAdvice = "; flags for your program go after --, as in: " + suggest.Example("check leader.py -- --fast")
 		}
 	}
 	message := err.Error()
 	if len(name) > 1 { // the parser's message writes the flag as -name, but the help writes --name
 		message = strings.Replace(message, " -"+name, " --"+name, 1)
 	}
-	return usage.Errorf("%s%s; see `%s --help`%s", message, advice, command.HelpName, programAdvice)
+	help := suggest.Command("%s --help", strings.Fields(command.HelpName)[1:])
+	return usage.Errorf("%s%s; see `%s`%s", message, advice, help, programAdvice)
 }
 
 // warnOfOctal warns of each numeric flag whose leading zero changes its value: the flag parser reads --seed 010 as the octal

@@ -34,22 +34,24 @@ import (
 	"isrgrade/cmd/isrgrade/internal/mancmd"
 	"isrgrade/cmd/isrgrade/internal/mergecmd"
 	"isrgrade/cmd/isrgrade/internal/mistakescmd"
-	"isrgrade/cmd/isrgrade/internal/program"
 	"isrgrade/cmd/isrgrade/internal/startercmd"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/cmd/isrgrade/internal/versioncmd"
-	"isrgrade/grader/report"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
 
 // Run executes one command line and returns the exit status.
 func Run(ctx context.Context, c *console.Console, args []string) int {
 	app := New(c)
-	c.Args = flagsFirst(app, args)
 	var helpErr error // the callback cannot return an error
 	app.CommandNotFound = func(ctx *cli.Context, name string) { helpErr = helpNotFound(ctx, name) }
-	err := app.RunContext(ctx, c.Args)
+	args, err := joinCaseFiles(args)
+	if err == nil {
+		c.Args = flagsFirst(app, args)
+		err = app.RunContext(ctx, c.Args)
+	}
 	err = cmp.Or(err, helpErr)
 	if err != nil && !errors.Is(err, exit.ErrNotPassed) {
 		fmt.Fprintf(c.Stderr, "isrgrade: %s\n", exit.Message(ctx, err))
@@ -122,14 +124,14 @@ func noCommand(ctx *cli.Context) error {
 	}
 	if slices.Contains([]string{"test", "tests", "run", "run_tests", "run-tests"}, name) {
 		return usage.Errorf("%q is not a command; to test your program: %s", name,
-			strings.Join(append([]string{"isrgrade", "check"}, program.ShellWords(ctx.Args().Tail())...), " "))
+			suggest.Example("check %s", ctx.Args().Tail()))
 	}
 	if _, err := os.Stat(name); err == nil {
-		return usage.Errorf("%q is not a command; to check a program: isrgrade check %s", name, report.ShellWord(name))
+		return usage.Errorf("%q is not a command; to check a program: %s", name, suggest.Command("check %s", ctx.Args().Slice()))
 	}
 	for _, command := range ctx.App.VisibleCommands() {
 		if findFlag(command.Flags, name) != nil {
-			return usage.Errorf("%q is a flag, not a command: isrgrade %s --%s", name, command.Name, name)
+			return usage.Errorf("%q is a flag, not a command: %s", name, suggest.Example("%s %s", command.Name, "--"+name))
 		}
 	}
 	return unknownCommand(ctx.Command, name)

@@ -17,7 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/grader"
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 )
 
 // VisibleCases returns the track and its visible cases: those that --cases or isrgrade.yaml names, or the built-in ones. It
@@ -38,8 +38,6 @@ func VisibleCases(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.
 // ConfigName is the instructor's settings file, which init writes.
 const ConfigName = "grading.yaml"
 
-// Every command gets its settings from ReadConfig, so that one assignment gives the same points wherever it is graded.
-
 // Sources says where a command finds its settings if --config is not given. With the zero value, the command
 // has only the defaults and its flags.
 type Sources struct {
@@ -51,11 +49,14 @@ type Sources struct {
 }
 
 // ReadConfig returns the validated settings of a command. It starts from the defaults of the track, applies at most
-// one settings file, and then the flags. A flag changes only its own key.
+// one settings file, and then the flags. All commands that grade use it, so that they give the same points.
 func ReadConfig(ctx *cli.Context, from Sources) (config.Config, error) {
 	cfg, err := ReadConfigFile(ctx, from)
 	if err != nil {
 		return cfg, err
+	}
+	if cfg.PublicFile() != "" && ctx.String("cases") != "" {
+		cfg.DropAddedCases()
 	}
 	applyFlags(ctx, &cfg)
 	cfg.DefaultDialect = config.DialectOfFolder(from.Near)
@@ -89,7 +90,8 @@ func ReadConfigFile(ctx *cli.Context, from Sources) (config.Config, error) {
 // have another seed, and so other hidden cases.
 func howToRestore(ctx *cli.Context, memory *class.Memory) string {
 	if memory == nil || memory.Settings() == nil {
-		return "if the file is lost, an output folder that was graded with it has its settings: " + RestoreCommand("FOLDER", ctx.String("config"))
+		return "if the file is lost, an output folder that was graded with it has its settings: " +
+			suggest.Example("batch --print-config -o FOLDER > %s", ctx.String("config"))
 	}
 	return "to write the file again with the settings of the last run: " + RestoreCommand(ctx.String("output"), ctx.String("config"))
 }
@@ -97,7 +99,7 @@ func howToRestore(ctx *cli.Context, memory *class.Memory) string {
 // RestoreCommand returns the command line that recreates a lost settings file from the settings that are stored in an output
 // folder. The argument out is that folder.
 func RestoreCommand(out, file string) string {
-	return fmt.Sprintf("isrgrade batch --print-config -o %s > %s", report.ShellWord(out), report.ShellWord(file))
+	return suggest.Command("batch --print-config -o %s > %s", out, file)
 }
 
 // applyFlags overrides the configuration with the flags that were given.

@@ -10,11 +10,12 @@ import (
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/starter"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/suggest"
 )
 
 // ReadHandoutCommand returns the command that prints the handout of the exercise that ctx selects.
 func ReadHandoutCommand(ctx *cli.Context) string {
-	return strings.Join(append([]string{"isrgrade", "handout"}, cmdflag.ExerciseArgs(ctx)...), " ")
+	return suggest.Command("handout %s", cmdflag.Given(ctx, "track", "dialect"))
 }
 
 // Starter returns the file name and the text of a track's starter in a language.

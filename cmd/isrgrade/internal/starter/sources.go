@@ -58,7 +58,7 @@ func Find(language string) (Source, bool) {
 func (s Source) Read(track string) (name string, text []byte, err error) {
 	files, err := fs.Glob(starters, path.Join("starters", track, s.file))
 	if err != nil || len(files) == 0 {
-		return "", nil, usage.Errorf("there is no starter in %s for the track %s yet; see `isrgrade handout --track %s`", s.Names[0], track, track)
+		return "", nil, usage.Errorf("there is no starter in %s for the track %s yet; choose another language", s.Names[0], track)
 	}
 	if text, err = fs.ReadFile(starters, files[0]); err != nil {
 		return "", nil, fmt.Errorf("read the embedded starter: %w", err)

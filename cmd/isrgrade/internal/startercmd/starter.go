@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -17,7 +16,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/starter"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
 )
 
 // New returns the command.
@@ -78,14 +77,17 @@ func run(c *console.Console, ctx *cli.Context) error {
 // --dialect only if check would not choose the starter's dialect by itself. It does choose
 // it if the dialect comes from isrgrade.yaml, or is the default both in the current directory and in the file's folder.
 func checkStarterCommand(ctx *cli.Context, cfg config.Config, track cases.Track, file string) string {
-	words := append([]string{"isrgrade", "check"}, cmdflag.TrackArgs(cfg)...)
+	words := cmdflag.TrackArgs(cfg)
 	dialect := cmp.Or(cfg.Dialect, cfg.DefaultDialect)
 	isFound := dialect == cfg.DefaultDialect && dialect == config.DialectOfFolder(filepath.Dir(file))
 	if cfg.PublicFile() != "" {
 		isFound = !ctx.IsSet("dialect")
 	}
 	if track.Dialects != nil && !isFound {
-		words = append(words, "--dialect", report.ShellWord(dialect))
+		words = append(words, "--dialect", dialect)
 	}
-	return strings.Join(append(words, report.ShellWord(file)), " ")
+	if !ctx.IsSet("output") {
+		return suggest.Example("check %s %s", words, file)
+	}
+	return suggest.Command("check %s %s", words, file)
 }

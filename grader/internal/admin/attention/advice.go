@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/lists"
+	"isrgrade/internal/suggest"
 )
 
 // DecideCommand returns an "isrgrade decide" command line with the given flags, for the students with the given ids in
@@ -15,15 +16,14 @@ func DecideCommand(out, flags string, ids ...string) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	words, hasDash := "", false
-	for _, word := range slices.Concat([]string{out}, ids) {
-		words += " " + wording.ShellWord(wording.Visible(word))
-		hasDash = hasDash || strings.HasPrefix(word, "-")
+	if out == "" { // the results were copied out of their folder
+		return wording.Visible(suggest.Example("decide OUTPUT_FOLDER %s %s", ids, suggest.Quoted(flags)))
 	}
-	if hasDash {
-		return "isrgrade decide " + flags + " --" + words
+	words := slices.Concat([]string{out}, ids)
+	if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, "-") }) {
+		return wording.Visible(suggest.Command("decide %s -- %s", suggest.Quoted(flags), words))
 	}
-	return "isrgrade decide" + words + " " + flags
+	return wording.Visible(suggest.Command("decide %s %s", words, suggest.Quoted(flags)))
 }
 
 // Commands returns two shell commands for the output folder out. The first accepts the concern's entries, which removes them

@@ -67,6 +67,8 @@ type SheetGaps struct {
 	// settle them, which is not possible for a plain string.
 	Entries []decision.Entry
 	Earlier bool // whether Statuses and Entries are already in the class's Notices, and must not be added again
+	// IsFilling is set by "grades fill", which has said what to do about each row, and must not advise running it again.
+	IsFilling bool
 }
 
 // NeedsAttention returns what the instructor should check in a class. To include a grade sheet that is not yet stored
@@ -80,7 +82,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		return append(entriesOfKind(kind, class.Notices.Sheets.SheetEntries), textEntries(texts)...)
 	}
 	sections := slices.Concat([]section{
-		{UploadTitle, textEntries(class.StaleSheets())},
+		{UploadTitle, textEntries(class.staleSheets(sheet.IsFilling))},
 		{"submissions that are newer in Moodle than the graded files", class.resubmissionEntries()},
 		{"settings to check", textEntries(class.Notices.Settings)},
 		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // An entry is a candidate line of the list "Needs your attention". It is shown unless a decision has settled it. Its key
@@ -163,7 +164,7 @@ func doubtEntries(class []Summary) []entry {
 			text := doubt.Text
 			// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
 			if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
-				text += "; to grade that one instead, decide with --program " + wording.ShellWord(wording.Visible(doubt.Program))
+				text += "; to grade that one instead, decide with --program " + suggest.ShellWord(wording.Visible(doubt.Program))
 			}
 			entries = append(entries, entry{s.ID, "doubt" + decision.KeyDetail + doubt.Text, s.label(text)})
 		}

@@ -34,7 +34,9 @@ func (class Index) Scores() []uploaded.Score {
 // StaleSheets returns the reminder to upload grades, as a slice of at most one line. The line names everyone whose final score
 // differs from the grade that "grades fill" last wrote or "grades verify" last saw, or who has no such grade. StaleSheets
 // returns nil until one of these commands has been run.
-func (class Index) StaleSheets() []string {
+func (class Index) StaleSheets() []string { return class.staleSheets(false) }
+
+func (class Index) staleSheets(onlyWithoutRow bool) []string {
 	sheets := class.Notices.Sheets
 	if !sheets.Rows.HasGrades() {
 		return nil
@@ -45,7 +47,13 @@ func (class Index) StaleSheets() []string {
 	}
 	var labels []string
 	advice := "download the sheet again, and run isrgrade grades fill"
+	if onlyWithoutRow {
+		advice = "that needs a sheet with their rows"
+	}
 	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
+		if onlyWithoutRow && !isLacking[person.ID] {
+			continue
+		}
 		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {
 			continue
 		}

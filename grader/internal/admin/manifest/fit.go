@@ -40,8 +40,10 @@ type OtherClassError struct {
 }
 
 func (e *OtherClassError) Error() string {
-	return fmt.Sprintf("%s holds the results of %d submissions from %s, and none of them is in %s; give another output folder, or remove %s if its results are not needed",
-		e.Out, e.Count, e.Has, e.Wants, e.Out)
+	return fmt.Sprintf("%s holds the results of %d submissions from %s, and none of them is in %s; "+
+		"to add late work, put it with the other submissions or download them all again, and grade the whole class; "+
+		"for another class, give another output folder",
+		e.Out, e.Count, e.Has, e.Wants)
 }
 
 // CheckClass prevents the results in the output folder out from being replaced by those of another class. The receiver

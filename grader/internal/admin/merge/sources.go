@@ -102,7 +102,8 @@ func Group(sources []*Source) ([]Class, error) {
 			return nil, err
 		}
 		if _, err := first.Run.CheckClass(first.Path, f.Path, first.Journal, f.Submissions()); err != nil || ourTrack != theirTrack {
-			return nil, mergeError("give copies of one output folder", "%s and %s have no submission in common, or hold different exercises", first.Path, f.Path)
+			return nil, mergeError("give copies of one output folder; to add late work, put it with the other submissions, and run batch",
+				"%s and %s have no submission in common, or hold different exercises", first.Path, f.Path)
 		}
 		classes = append(classes, Class{f})
 	}

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 )
 
 // WriteSARIF writes a result as SARIF 2.1.0, the format that code scanning tools read. Each problem of
@@ -182,7 +183,7 @@ func verdictRule(verdict result.Verdict) sarifRule {
 			"Run isrgrade check on the program to see the compiler's output.")
 	}
 	return newSARIFRule(string(verdict), short, "A case failed: "+short+".",
-		"Run isrgrade check --case NAME on the program to see the trace and the expected output.")
+		"Run "+suggest.Example("check --case NAME")+" on the program to see the trace and the expected output.")
 }
 
 func sarifFaults(result result.Result) []sarifNotification {

@@ -100,7 +100,7 @@ func (p *printer) explained(e *findings.Example) []int {
 // howToRun writes a command with which the student can repeat the example's run. If possible, that is an "isrgrade check" of
 // the example's case. Otherwise it is a shell command that feeds the input to the program.
 func (p *printer) howToRun(e *findings.Example) {
-	if e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != "" {
+	if e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != "" && len(p.result.Cases) > 1 {
 		p.line("  %s", faint.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(p.result, e.Case.Evidence))))
 	} else if paste := wording.PasteCommand(p.result, e.Input); paste != "" {
 		p.line("  try it yourself\n    %s", wording.Visible(paste))

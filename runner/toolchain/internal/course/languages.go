@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"isrgrade/internal/suggest"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -58,9 +59,10 @@ func (c Course) unsupported() error {
 	known, found := commands[c.Language]
 	if !found {
 		return &failure.UsageError{What: fmt.Sprintf("%s names the language %.40q, which isrgrade does not know", ManifestName, c.Language),
-			Remedy: "build the program if it needs that, and give the command that runs it: isrgrade check -- COMMAND"}
+			Remedy: "build the program if it needs that, and give the command that runs it: " +
+				suggest.Example("check -- COMMAND")}
 	}
-	line := "isrgrade check -- " + known.run
+	line := suggest.Example("check -- %s", suggest.Quoted(known.run))
 	if known.build != "" {
 		line = known.build + " && " + line
 	}

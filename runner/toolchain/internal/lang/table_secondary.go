@@ -1,6 +1,9 @@
 package lang
 
-import "isrgrade/runner/toolchain/internal/installed"
+import (
+	"isrgrade/internal/suggest"
+	"isrgrade/runner/toolchain/internal/installed"
+)
 
 // Secondary returns the languages whose files often accompany a program in another language, as
 // scripts or type declarations. Their files are taken as the program only if the folder has no other
@@ -112,7 +115,8 @@ func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.
 func monoNeed() installed.Need {
 	return installed.Need{
 		Role: "mono", Candidates: []string{"mono"}, ConfigFiles: monoSettings(), Install: "Mono", Version: []string{"--version"},
-		Alternative: "with .NET, publish the project (dotnet publish -o out), then: isrgrade check -- dotnet out/NAME.dll",
+		Alternative: "with .NET, publish the project (dotnet publish -o out), then: " +
+			suggest.Example("check -- dotnet out/NAME.dll"),
 	}
 }
 
