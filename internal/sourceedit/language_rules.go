@@ -24,7 +24,7 @@ const characterClass = `\[(?:\\.|[^\]\\\n])*\]` // such as `[a-z/]`
 // shadowing returns the rule that fixes an accidentally shadowed variable, by turning a declaration such as "int hw =
 // 0" into an assignment. The argument is a pattern for the type or keyword that precedes the variable's name.
 func shadowing(declaration string) Rule {
-	return Rule{Find: `(\n[ \t]+|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
+	return Rule{Find: `(\n +|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
 }
 
 // missingBreak returns the rule that fixes an accidental fall-through in a switch, by adding a break before the next
@@ -67,7 +67,7 @@ func JavaScript() *Syntax {
 			// `if (isr.indexOf(id))` becomes `if (isr.indexOf(id) >= 0)`.
 			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},
 			// `isr.filter(f)` becomes `isr = isr.filter(f)`.
-			{Find: `(\n[ \t]*)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}},
+			{Find: `(\n *)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}},
 			// Drop a cast to 32 bits: `n | 0` becomes `n`.
 			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},
 			// `2 ** 31 - 1` becomes `Infinity`.
@@ -109,8 +109,8 @@ func Java() *Syntax {
 	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Switch: javaSwitch(), Rules: []Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// Remove static from a field. The fields of the main class are usually static on purpose, so the first rule,
-		// which is tried earlier, matches only the more deeply indented fields of nested classes.
-		{Find: `(\n(?: {5,}|\t\t+)(?:\w+ +)?)static +([^\n(=;]+[=;])`, With: []string{"$1$2"}},
+		// which is tried earlier, matches only the fields of nested classes.
+		{Find: `\bstatic +([^\n(=;]+[=;])`, With: []string{"$1"}, minDepth: 2},
 		// `static long leo;` becomes `long leo;`.
 		{Find: `\bstatic +([^\n(=;]+[=;])`, With: []string{"$1"}, Rank: 2},
 		// Compare objects with equals. `a == b` becomes `java.util.Objects.equals(a, b)`.
@@ -120,7 +120,7 @@ func Java() *Syntax {
 		// Remove by value, not by index: `isr.remove(id)` becomes `isr.remove(Integer.valueOf(id))`.
 		{Find: `\.remove\((OPERAND)\)`, With: []string{".remove(Integer.valueOf($1))", ".remove(Long.valueOf($1))"}},
 		// `x = x;` becomes `this.x = x;`.
-		{Find: `(\n[ \t]*)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},
+		{Find: `(\n *)(\w+)( *= *\w+;)`, With: []string{"${1}this.$2$3"}, Rank: 3},
 		// Copy a list before iterating over it or assigning it, instead of sharing it.
 		// `isr = ids;` becomes `isr = new java.util.ArrayList<>(ids);`.
 		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)([);])`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
@@ -145,13 +145,13 @@ func Java() *Syntax {
 func Go() *Syntax {
 	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Switch: goSwitch(), EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
 		// `{ hw := low` becomes `{ hw = low`.
-		{Find: `(\n[ \t]+|\{ +)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
+		{Find: `(\n +|\{ +)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
 		// `func (l leader)` becomes `func (l *leader)`.
 		{Find: `(\nfunc \(\w+ +)(\w+\))`, With: []string{"$1*$2"}},
 		// Refer to an element instead of copying it. `f := *p` becomes `f := p`.
 		{Find: `(:= *)\*(\w)`, With: []string{"$1$2"}},
 		// `f := all[i]` becomes `f := &all[i]`.
-		{Find: `(\n[ \t]+\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
+		{Find: `(\n +\w+ *:= *)([\w.]+\[[^\]:\n]+\]\s*\n)`, With: []string{"$1&$2"}},
 		// `for _, f := range all {` becomes `for index := range all { f := &all[index];`.
 		{Find: `\bfor +_, *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for index := range $2 { $1 := &$2[index];"}},
 		// `for i, f := range all {` becomes `for i := range all { f := &all[i];`.
@@ -177,7 +177,7 @@ func cEdits(extra ...Rule) *Syntax {
 	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Switch: cSwitch(), Rules: append(extra, []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
 		// Drop static from a local variable: `static int n;` becomes `int n;`.
-		{Find: `(\n[ \t]+)static +`, With: []string{"$1"}},
+		{Find: `(\n +)static +`, With: []string{"$1"}},
 		// Use wider, signed types. `int16_t` becomes `long long`.
 		{Find: `\b(?:unsigned +)?(?:short|float|u?int(?:8|16)_t)\b`, With: []string{"long long"}},
 		// `size_t n;` becomes `long long n;`.
@@ -194,7 +194,7 @@ func cEdits(extra ...Rule) *Syntax {
 func CXX() *Syntax {
 	return cEdits(
 		// Declare a reference instead of a copy. `for (auto f : all)` becomes `for (auto& f : all)`.
-		Rule{Find: `((?:\n[ \t]+|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
+		Rule{Find: `((?:\n +|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
 		// `numeric_limits<int>` becomes `numeric_limits<long long>`.
 		Rule{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
 		// Pass by reference. `void f(State s)` becomes `void f(State& s)`.
@@ -208,7 +208,7 @@ func CXX() *Syntax {
 func Rust() *Syntax {
 	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Switch: rustSwitch(), HasBareHeads: true, Rules: []Rule{
 		// `{ let hw = low;` becomes `{ hw = low;`.
-		{Find: `(\n[ \t]+|\{ +)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
+		{Find: `(\n +|\{ +)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
 		// Change an element, not a copy of it. `let mut f = all[i].clone();` becomes `let f = &mut all[i];`.
 		{Find: `\blet +mut +(\w+ *= *)([\w.]+\[[^\]\n]+\])(?:\.clone\(\))?;`, With: []string{"let $1&mut $2;"}},
 		// `let mut f = all[&id];` becomes `let f = all.get_mut(&id).unwrap();`.

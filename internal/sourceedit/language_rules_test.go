@@ -14,8 +14,8 @@ func syntaxes() map[string]*Syntax {
 
 // editedTexts returns every edited form of a source, with its white space normalized.
 func editedTexts(language, source string) (texts []string) {
-	source += "\n"
 	syntax := syntaxes()[language]
+	source = syntax.Normalize(source)
 	file := syntax.Parse(source)
 	for _, rule := range syntax.AllRules() {
 		for edit := range file.Edits(context.Background(), rule) {
@@ -67,6 +67,8 @@ func TestEditsFixCommonMistakes(t *testing.T) {
 		{"C++", "for (auto f : all) {", "for (auto& f : all) {"},
 		{"C++", "  Follower f = all[id];", "Follower& f = all[id];"},
 		{"C++", "void f(std::set<int> isr) {", "void f(std::set<int>& isr) {"},
+		{"Go", "func m() {\n  if a {\n  }\n  if b {\n  }\n}", "func m() { if a { } else if b { } }"},
+		{"JavaScript", "n = words[2]\r\nf()", "n = Number(words[2]) f()"},
 		{"Go", "func (p leader) f() {", "func (p *leader) f() {"},
 		{"Go", "\tf := all[i]\n\tf.x++", "f := &all[i] f.x++"},
 		{"Go", "for _, f := range p.all {", "for index := range p.all { f := &p.all[index];"},

@@ -15,8 +15,6 @@ const (
 	owner = `(?:\w+(?:\.|->))*`
 	// watermark matches a name that probably means the high watermark, such as hw or highWatermark.
 	watermark = `\w*(?i:hw|water)\w*`
-	// offsetSearchBytes is the number of bytes before an edit in which withNames looks for the variable that holds the offset.
-	offsetSearchBytes = 800
 )
 
 // withNames fills in the placeholders <offset> and <hw> of a replacement template, for an edit at position at in code.
@@ -27,7 +25,7 @@ func withNames(template, code string, at int) []string {
 		return []string{template}
 	}
 	// The pattern matches code such as `(offset` or `, fetch_off`.
-	offsets := regexp.MustCompile(`[^\w.>]((?i:(?:fetch_?)?off(?:set)?))\b`).FindAllStringSubmatch(code[max(0, at-offsetSearchBytes):at], -1)
+	offsets := regexp.MustCompile(`[^\w.>]((?i:(?:fetch_?)?off(?:set)?))\b`).FindAllStringSubmatch(code[:at], -1)
 	// The pattern matches code such as `this.hw = low`.
 	assigned := regexp.MustCompile(`(` + owner + `)(` + watermark + `) *= *[A-Za-z]`).FindStringSubmatch(code)
 	if assigned == nil || offsets == nil && strings.Contains(template, "<offset>") {

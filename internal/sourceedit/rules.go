@@ -21,11 +21,11 @@ func sharedRules() []Rule {
 	return slices.Concat(conditionRules(), operatorRules(), []Rule{
 		// Exchange break, continue and return. Only a break under an if or else becomes continue, since
 		// most others end a case of a switch. `if (a) break;` becomes `if (a) continue;`.
-		{Rank: RankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n[ \t]*)?)\bbreak\b`, With: []string{"${1}continue"}},
+		{Rank: RankLikely, Find: `(\b(?:if|else)\b[^\n{}]*(?:\{[^{}]*|\n *)?)\bbreak\b`, With: []string{"${1}continue"}},
 		// `return;` becomes `continue;`.
-		{Rank: RankLikely, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"continue$1"}},
+		{Rank: RankLikely, Find: `\breturn(;| *\n)`, With: []string{"continue$1"}},
 		// `return;` becomes `break;`.
-		{Rank: RankPossible, Find: `\breturn(;|[ \t]*\r?\n)`, With: []string{"break$1"}},
+		{Rank: RankPossible, Find: `\breturn(;| *\n)`, With: []string{"break$1"}},
 		{Rank: RankPossible, Find: `\bcontinue\b`, With: []string{"break"}},
 		{Rank: RankUnlikely, Find: `\b(?:continue|break)\b`, With: []string{"return"}},
 		// Exchange min and max. `min(a, b)` becomes `max(a, b)`.
@@ -37,17 +37,17 @@ func sharedRules() []Rule {
 		// Change = to == in a condition, and == to = in a statement. `if (a = b)` becomes `if (a == b)`.
 		{Rank: RankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
 		// `a == b;` becomes `a = b;`.
-		{Rank: RankTypical, Find: `(\n[ \t]*OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
+		{Rank: RankTypical, Find: `(\n *OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
 		// Remove the semicolon in "if (x);".
 		{Rank: RankTypical, Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
 		// Swap the first two arguments of a call, or the second and the third. `f(a, b)` becomes `f(b, a)`.
-		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n[ \t]*\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n *\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
 		// `f(a, b, c)` becomes `f(a, c, b)`.
 		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND\??), *(OPERAND\??)([,)])`, With: []string{"$1$3, $2$4"}},
 		// The same for a pair: `p = (a, b)` becomes `p = (b, a)`.
 		{Rank: RankPossible, Find: `(= *[(\[{])(OPERAND), *(OPERAND)([)\]}])`, With: []string{"$1$3, $2$4"}},
 		// Let a comparison only set a flag, or only clear it. `late = a > b;` becomes `late = late || (a > b);`.
-		{Rank: RankPossible, Find: `([\n;{)][ \t]*)(OPERAND) = ([^\n;{}?=]*[^-=\n][<>][^\n\r;{}?]*)([;\r\n])`, With: []string{"$1$2 = $2 || ($3)$4", "$1$2 = $2 && ($3)$4"}},
+		{Rank: RankPossible, Find: `([\n;{)] *)(OPERAND) = ([^\n;{}?=]*[^-=\n][<>][^\n;{}?]*)([;\n])`, With: []string{"$1$2 = $2 || ($3)$4", "$1$2 = $2 && ($3)$4"}},
 		// Exchange true and false.
 		{Rank: RankPossible, Find: `\btrue\b`, With: []string{"false"}},
 		{Rank: RankPossible, Find: `\bfalse\b`, With: []string{"true"}},
@@ -77,14 +77,14 @@ func (s Syntax) elseRules() []Rule {
 			// `} else if` becomes `}; if`.
 			{Rank: RankPossible, Find: `\} *else +if\b`, With: []string{"}; if"}},
 			// `if a {}\nif b {}` becomes `if a {} else if b {}`.
-			{Rank: RankPossible, Find: `\}\s*\n[ \t]*if\b`, With: []string{"} else if"}},
+			{Rank: RankPossible, Find: `\}\s*\n *if\b`, With: []string{"} else if"}},
 		}
 	}
 	return []Rule{
 		// `else if` becomes `if`.
 		{Rank: RankPossible, Find: `\belse +if\b`, With: []string{"if"}},
 		// `if (a) {} if (b) {}` becomes `if (a) {} else if (b) {}`.
-		{Rank: RankPossible, Find: `(\}\s*|\bif\b[^\n{]*;\s*\n[ \t]*)if\b`, With: []string{"${1}else if"}},
+		{Rank: RankPossible, Find: `(\}\s*|\bif\b[^\n{]*;\s*\n *)if\b`, With: []string{"${1}else if"}},
 	}
 }
 
@@ -92,15 +92,15 @@ func (s Syntax) elseRules() []Rule {
 func conditionRules() []Rule {
 	const (
 		assign = `(OPERAND *= *OPERAND;?)`                       // such as `leo = offset;`
-		before = `([\n;{)][ \t]*)`                               // the "; " before a statement
-		after  = `(?:;|([ \t\r]*\n))`                            // the ";" or the line break after a statement
+		before = `([\n;{)] *)`                                   // the "; " before a statement
+		after  = `(?:;|( *\n))`                                  // the ";" or the line break after a statement
 		isr    = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?` // such as `p->in_sync[i]`
 		// joins matches code such as `inSync = true` or `isr.add(id)`.
 		joins = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
 	)
 	return []Rule{
 		// `hw = low;` becomes `if (low > hw) { hw = low; }`.
-		{Rank: RankUnlikely, Fixes: "hw-decreases|hw-never-falls", Find: before + `(` + owner + watermark + `) *= *([A-Za-z][^;{}\r\n]*)` + after,
+		{Rank: RankUnlikely, Fixes: "hw-decreases|hw-never-falls", Find: before + `(` + owner + watermark + `) *= *([A-Za-z][^;{}\n]*)` + after,
 			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
 		// `isr.add(id);` becomes `if (offset >= hw) { isr.add(id); }`.
 		{Rank: RankUnlikely, Fixes: "early-rejoin|no-early-join", Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
@@ -146,7 +146,7 @@ func operatorRules() []Rule {
 		operator(RankPossible, `[-+]=`, "="),
 		operator(RankPossible, `(?:-=|=\+)`, "+="),
 		// `leo = n` becomes `leo += n`.
-		{Rank: RankUnlikely, Find: `(\n[ \t]*OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
+		{Rank: RankUnlikely, Find: `(\n *OPERAND *)=( *[\w(])`, With: []string{"$1+=$2"}},
 		// Remove or add a negation. `if (!a)` becomes `if (a)`.
 		{Rank: RankPossible, Find: `([ (])!([\w(])`, With: []string{"$1$2"}},
 		// `if (a)` becomes `if (!a)`.

@@ -98,7 +98,7 @@ func (f File) Schema(edits []Edit, first int) Schema {
 	w.units = slices.SortedFunc(maps.Keys(w.byUnit), func(a, b span) int { return cmp.Or(a.start-b.start, b.end-a.end) })
 	inFile := strings.NewReplacer("FILE", strconv.Itoa(first))
 	w.number = inFile.Replace(f.syntax.Switch.Number)
-	start := len(f.source) - len(strings.TrimPrefix(f.source[1:], "\ufeff"))
+	start := 1 // after the \n that Parse added
 	if after := regexp.MustCompile(f.syntax.Switch.After).FindStringIndex(f.source[start:]); after != nil && (len(w.units) == 0 || start+after[1] <= w.units[0].start) {
 		start += after[1]
 	}

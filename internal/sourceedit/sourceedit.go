@@ -19,9 +19,9 @@ import (
 // A Rule describes one kind of edit.
 type Rule struct {
 	// Find is a regular expression for the code to edit. It is matched against a masked copy of the source, in which
-	// each byte of a comment is a space, each byte of a string literal is "#", and the angle brackets of type arguments
-	// are "@". It may use the abbreviations in [expand]. To match the start of a line, use \n; the first line is
-	// preceded by one too.
+	// each tab and each byte of a comment is a space, each byte of a string literal is "#", and the angle brackets of
+	// type arguments are "@". It may use the abbreviations in [expand]. To match the start of a line, use \n; the first
+	// line is preceded by one too.
 	Find string
 	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames] and [withWords].
 	With []string
@@ -42,6 +42,8 @@ type Rule struct {
 	// IsBroad is set if the rule makes so many edits that some of them remove one symptom of a fault by chance.
 	IsBroad bool
 
+	// minDepth is the number of braces that must be open at the start of a match.
+	minDepth int
 	// edit, if not nil, replaces Find and With. It returns the edits of one statement.
 	edit func(File, *statement) []Edit
 }
@@ -91,7 +93,7 @@ type File struct {
 	quantities   map[string]string // what each name seems to hold: "time", "offset", "brokers" or ""
 }
 
-// Parse prepares the text of a source file for [File.Edits]. The text must end with \n.
+// Parse prepares the text of a source file for [File.Edits]. The text must come from [Syntax.Normalize].
 func (s Syntax) Parse(source string) File {
 	f := File{source: "\n" + source, code: s.mask("\n" + source), syntax: s}
 	whole := &block{isCode: s.Switch == Switch{}}
@@ -139,6 +141,9 @@ func (f File) patternEdits(ctx context.Context, rule Rule) iter.Seq[Edit] {
 			if rule.Shadows && !inScope(f.code[:match[0]+1], group(f.code, match, 2)) {
 				continue
 			}
+			if before := f.code[:match[0]]; rule.minDepth > 0 && strings.Count(before, "{")-strings.Count(before, "}") < rule.minDepth {
+				continue
+			}
 			var templates []string
 			for _, template := range rule.With {
 				for _, template := range withWords(template, f.source, f.source[match[0]:match[1]]) {
@@ -162,7 +167,8 @@ func (f File) keepsSyntax(e Edit) bool {
 	if strings.TrimSpace(e.Text) != "else" {
 		return true
 	}
-	s := f.statementAt(e.To + 1)
+	following := strings.TrimLeft(f.code[e.To+1:], " ")
+	s := f.statementAt(len(f.code) - len(following))
 	if s == nil || s.neighbor(-1) == nil {
 		return false
 	}
@@ -174,7 +180,7 @@ func (f File) keepsSyntax(e Edit) bool {
 // of each match. It thus also finds matches inside an earlier one, such as a nested call.
 func overlappingMatches(ctx context.Context, pattern *regexp.Regexp, code string) iter.Seq[[]int] {
 	return func(yield func([]int) bool) {
-		token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+|.)`) // such as `p->leo`, `<=` or `(`
+		token := regexp.MustCompile(`^(?s:[\w.]+(?:->[\w.]+)*|[-+<>=!&|]+| +|.)`) // such as `p->leo`, `<=` or `(`
 		for from := 0; from < len(code) && ctx.Err() == nil; {
 			match := pattern.FindStringSubmatchIndex(code[from:])
 			for i := range match {
@@ -217,14 +223,15 @@ func (f File) difference(from, to int, text string) Edit {
 	return Edit{From: max(0, from-1), To: max(0, to-1), Text: text, Line: max(1, f.lineOf(from))} // subtract 1 for the \n that Parse added at the start of f.source
 }
 
-// mask returns the copy of source that [Rule.Find] is matched against. It blanks out comments, imports and similar
+// mask returns the copy of source that [Rule.Find] is matched against. It blanks out tabs, comments, imports and similar
 // directives, replaces strings with "#", and replaces the angle brackets of type arguments with "@". Every byte keeps
 // its position, so a match in the copy is also a range of the source.
 func (s Syntax) mask(source string) string {
 	// directive matches code such as `#include <set>` or `import java.util.*;`.
 	const directive = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
 	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`) // such as `List<Long>`
-	return typeArguments.ReplaceAllStringFunc(s.hide(source, directive), strings.NewReplacer("<", "@", ">", "@").Replace)
+	code := s.hide(strings.ReplaceAll(source, "\t", " "), directive)
+	return typeArguments.ReplaceAllStringFunc(code, strings.NewReplacer("<", "@", ">", "@").Replace)
 }
 
 // hide returns source with each byte of a string literal replaced by "#". Comments, and the matches of the regular

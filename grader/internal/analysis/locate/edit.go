@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/sourceedit"
 	"isrgrade/internal/sourceline"
 )
 
@@ -24,7 +25,7 @@ type edit struct {
 	isBroad bool
 }
 
-// sources maps the name of each of a program's files to its text, which always ends with a newline.
+// sources maps the name of each of a program's files to its [sourceedit.UnixText].
 type sources map[string]string
 
 // read returns the text of a file in the program's folder, and caches it in s. It returns "" if the program has no such file.
@@ -32,9 +33,9 @@ func (s sources) read(folder, name string) string {
 	if _, known := s[name]; known {
 		return s[name]
 	}
-	text := strings.TrimRight(strings.Join(sourceline.ReadLines(folder, name), ""), "\n")
+	text := sourceedit.UnixText(strings.Join(sourceline.ReadLines(folder, name), ""))
 	if text != "" {
-		s[name] = text + "\n"
+		s[name] = text
 	}
 	return s[name]
 }
@@ -80,7 +81,7 @@ func (s sources) location(e edit) result.Location {
 	for line := range strings.Lines(text[start:e.From] + e.Text + text[e.To:end]) {
 		patch.Insert = append(patch.Insert, strings.TrimRight(line, "\r\n"))
 	}
-	source := trial.Shortened(strings.TrimRight(strings.Split(text, "\n")[e.Line-1], "\r"))
+	source := trial.Shortened(strings.Split(text, "\n")[e.Line-1])
 	location := result.Location{File: e.File, Line: e.Line, Evidence: result.EvidenceEdit, Change: e.Change, Source: source, Patch: patch}
 	if e.Change == "" {
 		location.Subject = subjectOf(text[start:end], strings.Join(patch.Insert, "\n"))

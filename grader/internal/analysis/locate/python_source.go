@@ -99,7 +99,7 @@ func (p *pythonSource) validate(e *edit) error {
 		return errors.New("the driver's edit is on no line of the program")
 	case !slices.Contains([]string{"", result.ChangeMove, result.ChangeRemove, result.ChangeIndent, result.ChangeGlobal, result.ChangeUnwrap}, e.Change):
 		return errors.New("the driver's edit has an unknown kind of change")
-	case hasControl(strings.NewReplacer("\r\n", "", "\n", "").Replace(e.Text)) || e.Note != "" && isUnprintable(e.Note):
+	case hasControl(strings.ReplaceAll(e.Text, "\n", "")) || e.Note != "" && isUnprintable(e.Note):
 		return errors.New("the driver's edit has text that cannot be shown")
 	}
 	return nil

@@ -87,7 +87,10 @@ func (t *textSource) readFiles() bool {
 		if size += len(text); size > maxTextSource {
 			return false
 		}
-		t.parsed = append(t.parsed, textFile{name, syntax.Parse(text)})
+		if text != "" {
+			t.files[name] = syntax.Normalize(text)
+			t.parsed = append(t.parsed, textFile{name, syntax.Parse(t.files[name])})
+		}
 	}
 	return true
 }

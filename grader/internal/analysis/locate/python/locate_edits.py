@@ -34,7 +34,7 @@ METHODS = [
     [b"add", b"append", b"extend", b"update", b"union", b"discard", b"remove", b"pop"],
     [b"keys", b"values", b"items"],
 ]
-JOINS = rb"(?i)(isr|sync).*(\.(add|append)\(|= *True)"
+JOINS = rb"(?i)(isr|sync).*(\.(add|append)\(|=\s*True)"
 WORD = rb"""(["'])\w+\1"""
 KEY = rb"(?<=\[)" + WORD + rb"(?=\])"
 VARIABLES = (ast.Name, ast.Attribute, ast.Subscript)
@@ -53,6 +53,12 @@ class Edit(NamedTuple):
     text: bytes
     change: str  # see the Change constants in grader/result/location.go
     note: str = ""  # describes a change that is not on the reported line
+
+
+def unix_text(source: bytes) -> bytes:
+    """Does what sourceedit.UnixText does, since the grader applies the edits to that text."""
+    source = re.sub(rb"^\xef\xbb\xbf", b"", source)
+    return source.replace(b"\r\n", b"\n").rstrip(b"\n") + b"\n"
 
 
 def apply(source: bytes, edits: list[Edit]) -> bytes:
@@ -127,6 +133,8 @@ class Editor:
         self.tree = ast.parse(source)
         self.lines = source.splitlines(keepends=True)
         self.starts = [0, *itertools.accumulate(map(len, self.lines))]
+        statements = (node for node in ast.walk(self.tree) if isinstance(node, ast.stmt))
+        self.has_tabs = any(self.lines[node.lineno - 1].startswith(b"\t") for node in statements)
         self.executed = set(executed)
         for node in ast.walk(self.tree):
             if isinstance(node, ast.stmt) and not hasattr(node, "body"):
@@ -234,8 +242,8 @@ class Editor:
         parts = operands(node)
         for left, right in zip(parts, parts[1:]):
             start, end = self.span(left)[1], self.span(right)[0]
-            gap = self.source[start:end]
-            old = gap.strip(b"() \t\r\n\\")
+            gap = self.source[start:end].replace(b"\t", b" ")
+            old = gap.strip(b"() \n\\")
             texts = [gap.replace(old, new) for new in alternatives(OPERATORS, old)]
             yield from self.splice(start, end, texts)
 
@@ -362,7 +370,7 @@ class Editor:
 
     def keys(self) -> Iterator[Edit]:
         keys = list(re.finditer(KEY, self.source))
-        declared = re.findall(rb"""["']\w+["'](?=: )""", self.source)
+        declared = re.findall(rb"""["']\w+["'](?=:[ \t]+\S)""", self.source)
         names = sorted({key.group() for key in keys}.union(declared))
         for key in keys:
             yield from self.splice(*key.span(), names)
@@ -397,8 +405,11 @@ class Editor:
                 )
                 yield self.indent(node, inner[-1].col_offset)
             if i == len(block) - 1:
-                before = self.lines[: node.lineno]
-                columns = {len(line) - len(line.lstrip()) for line in before[-30:]}
+                before = self.lines[: node.lineno][-30:]
+                columns = {len(line) - len(line.lstrip()) for line in before if line.strip()}
+                if not self.has_tabs and any(map(bytes.isspace, before)):
+                    # This edit rarely compiles, but a seed's sample of mutants depends on it.
+                    columns.add(1)
                 for column in sorted(columns, reverse=True):
                     if column < node.col_offset:
                         yield self.indent(node, column)
@@ -412,7 +423,7 @@ class Editor:
 
     def indent(self, node: ast.stmt, column: int) -> Edit:
         first, last, lines = node.lineno - 1, node.end_lineno or 0, self.lines
-        blank = b"\t" if b"\n\t" in self.source else b" "
+        blank = b"\t" if self.has_tabs else b" "
         shifted = [
             blank * column + line[node.col_offset :] if line.strip() else line
             for line in lines[first:last]

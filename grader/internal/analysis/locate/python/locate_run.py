@@ -17,6 +17,7 @@ from importlib.machinery import SourceFileLoader
 from typing import Any, Callable, NamedTuple, Tuple
 
 from isrgrade_launch import run_as_main
+from locate_edits import unix_text
 from locate_guard import Guard
 from locate_timer import new_timer
 
@@ -136,7 +137,7 @@ class Program:
 
     def source(self, path: str) -> bytes:
         with open(path, "rb") as file:
-            return file.read().rstrip(b"\n") + b"\n"
+            return unix_text(file.read())
 
     def all_sources(self) -> list[bytes]:
         """Returns the text of the Python files in the folder."""
