@@ -63,13 +63,8 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 // Clang may be installed without its sanitizers' runtime.
 func TestIntegrationADebugBuildLinksWithClang(t *testing.T) {
 	tier.Integration(t)
-	clang, err := exec.LookPath("clang")
-	if err != nil || runtime.GOOS != "linux" {
-		t.Skip("needs clang on Linux")
-	}
 	needTools(t, "addr2line")
-	tools := writeTempFile(t, "gcc", "#!/bin/sh\nexec "+clang+" \"$@\"\n")
-	r, options := openRunner(t), toolchain.Options{Tools: toolchain.NewTools(tools + ":" + os.Getenv("PATH"))}
+	r, options := openRunner(t), toolchain.Options{Tools: clangAsGCC(t)}
 	source := "#include <assert.h>\nint main(int n, char **v) {\n#ifdef __clang__\n  assert(n == 9);\n#endif\n}\n"
 	prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "a.c", source), options)
 	if err != nil {
@@ -96,6 +91,19 @@ func TestIntegrationAGoLoopIsLocated(t *testing.T) {
 	if got := (Grader{}).crashLocations(t.Context(), openRunner(t), prepared, failedOnce(result.TimeLimitExceeded)); len(got) != 1 || got[0].Line != 7 {
 		t.Errorf("got %+v, want line 7", got)
 	}
+}
+
+// clangAsGCC returns tools among which gcc and g++ are clang, as on macOS.
+func clangAsGCC(t *testing.T) *toolchain.Tools {
+	searchPath := os.Getenv("PATH")
+	for alias, name := range map[string]string{"gcc": "clang", "g++": "clang++"} {
+		clang, err := exec.LookPath(name)
+		if err != nil || runtime.GOOS != "linux" {
+			t.Skip("needs clang on Linux")
+		}
+		searchPath = writeTempFile(t, alias, "#!/bin/sh\nexec "+clang+" \"$@\"\n") + ":" + searchPath
+	}
+	return toolchain.NewTools(searchPath)
 }
 
 func needTools(t *testing.T, names ...string) {

@@ -2,6 +2,7 @@ package submission
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path"
@@ -74,6 +75,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 	for _, test := range []struct{ name, tool, right, wrong string }{
 		{"leader.c", "cc", "size >= min_isr", "size > min_isr"},
 		{"leader.cpp", "c++", ">= min_isr_", "> min_isr_"},
+		{"leader.c", "clang", "size >= min_isr", "size > min_isr"},
 		{"leader.go", "go", "< p.minISR", "<= p.minISR"},
 		{"leader.js", "node", ">= Number(minIsr)", "> Number(minIsr)"},
 		{"leader.rs", "rustc", ">= self.min_isr", "> self.min_isr"},
@@ -87,6 +89,9 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 				if err := toolchaintest.CopyGoLibrary(t.Context(), options.CacheRoot); err != nil {
 					t.Fatal(err)
 				}
+			}
+			if test.tool == "clang" {
+				options.Tools = clangAsGCC(t)
 			}
 			right := readSubmission(t, path.Join("isr/accepted", test.name))
 			source, line := plant(t, right, test.right, test.wrong)
@@ -108,6 +113,27 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 				t.Errorf("got %+v and the note %q, want line %d to become %q", got, graded.SearchNote, line, want)
 			}
 		})
+	}
+}
+
+func TestIntegrationAQuickBuildWithClangReportsEveryError(t *testing.T) {
+	tier.Integration(t)
+	r, options := openRunner(t), toolchain.Options{Tools: clangAsGCC(t)}
+	for _, name := range []string{"a.c", "a.cpp"} {
+		prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, name, "int main() { return __clang__; }\n"), options)
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer prepared.Close()
+		copied, err := prepared.Copy(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer copied.Close()
+		err = copied.Build(t.Context(), r, map[string]string{name: "int main() {" + strings.Repeat("1 = 2;\n", 50) + "}\n"}, true)
+		if rejection, ok := errors.AsType[*toolchain.CompileError](err); !ok || !strings.Contains(string(rejection.Output), name+":50:") {
+			t.Errorf("%s: got %v, want an error on line 50", name, err)
+		}
 	}
 }
 

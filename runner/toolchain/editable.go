@@ -132,6 +132,7 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 	}
 	if quick {
 		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.QuickBuildReplacements...).Replace(b.recipe.Language.Build)
+		b.recipe.Language.BuildEnv = slices.Concat(b.recipe.Language.BuildEnv, b.recipe.Language.Diagnostics.QuickBuildEnv)
 	}
 	_, err = b.preparer.Compile(ctx, b.dir, b.recipe, b.tools)
 	return publicError(err)

@@ -20,6 +20,9 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 		QuickBuildReplacements: []string{" -O2 ", " -O0 -w "}, // a quick build replaces the first string with the second
 		ParseStack:             sourceline.NativeStack,
 		FindLoop:               sourceline.NativeLoop,
+		// A build of a mutant schema must report all errors, but clang stops after 20. It may be installed as gcc, and the
+		// real gcc rejects these flags, so they go into a variable that only clang reads: + adds a flag, and # does so silently.
+		QuickBuildEnv: []string{"CCC_OVERRIDE_OPTIONS=#+-ferror-limit=0 +-fno-caret-diagnostics +-fno-spell-checking"},
 		// With -fsanitize-undefined-trap-on-error, a failed check executes a trap instruction. The sanitizers then need
 		// neither a runtime library nor shadow memory.
 		DebugBuild: []string{compiler + compileSupport,

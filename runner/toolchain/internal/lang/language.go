@@ -160,6 +160,8 @@ type Diagnostics struct {
 	// and its replacement, as for strings.NewReplacer.
 	EditSyntax             *sourceedit.Syntax
 	QuickBuildReplacements []string
+	// QuickBuildEnv is added to Language.BuildEnv in those rebuilds.
+	QuickBuildEnv []string
 	// DebugBuild lists the commands that compile {program} with line tables and link in
 	// {out}/support.c, a file that holds the C code in [sourceline.NativeSupport].
 	DebugBuild []string
