@@ -112,6 +112,13 @@ func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 	}
 }
 
+func TestAStackOverflowIsExplained(t *testing.T) {
+	r := withLocations()
+	r.Locations[0].Evidence, r.Locations[0].Message = result.EvidenceCrash, result.StackOverflow
+	shown := render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) })
+	wantParts(t, shown, "The stack overflowed", "large local array", "recursion", "in the function at line 2")
+}
+
 func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	result := withLocations()
 	lines := func(w *strings.Builder) error { return report.WriteLines(w, result) }

@@ -13,8 +13,8 @@ type Location struct {
 	// is not stored in JSON, so an HTML report takes the line from the source file that it displays.
 	Source string `json:"-"`
 	Fix    string `json:"fix,omitempty"`
-	// Message is the compiler's warning, or the message of a run-time check that fails only in a debug
-	// build.
+	// Message is the compiler's warning, the message of a run-time check that fails only in a debug
+	// build, or [StackOverflow].
 	Message string `json:"message,omitempty"`
 	// NotRun reports that the line assigns the variable in [Result.Divergence] but was not executed for the
 	// command after which that variable is wrong.
@@ -38,6 +38,9 @@ type Location struct {
 	Fixed  int `json:"fixed,omitempty"`
 	Failed int `json:"failed,omitempty"`
 }
+
+// StackOverflow is the Message of a crash in which the stack overflowed. The line then only identifies the function.
+const StackOverflow = "stack overflow"
 
 // IsEdit reports whether the line was found by editing it: the edited program was run, and did better than the original.
 func (l Location) IsEdit() bool { return l.Evidence == EvidenceEdit || l.Evidence == EvidencePartial }

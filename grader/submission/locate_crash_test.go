@@ -38,6 +38,9 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 	}{
 		{"abort.c", "cc", crash, "#include <assert.h>\nint main(int n, char **v) {\n  assert(n == 9); // HERE\n  return 0;\n}\n"},
 		{"divide.c", "cc", crash, "int main(int n, char **v) {\n  n--;\n  return 77 / n; // HERE\n}\n"},
+		{"null.c", "cc", crash, "int main(int n, char **v) {\n  return *v[n]; // HERE\n}\n"},
+		{"stack-array.c", "cc", crash, "int main(int n, char **v) { // HERE\n  n--;\n  volatile char a[1 << 30];\n  return a[n];\n}\n"},
+		{"stack-calls.cpp", "c++", crash, "int f(volatile int n) { return f(n) + n; } // HERE\nint main() {\n  return f(1);\n}\n"},
 		{"throw.cpp", "c++", crash, "#include <array>\nint main(int n, char **) {\n  std::array<int, 1> a{};\n  return a.at(n); // HERE\n}\n"},
 		{"loop.c", "cc", loop, "int step(int n) {" + step + "int main() {\n  int n = 0;" + endless + "}\n"},
 		{"loop.js", "node", loop, "function step(n) {" + strings.Replace(step, "int", "let", 1) + "let n = 0;" + endless},
@@ -54,7 +57,10 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 			defer prepared.Close()
 			got := Grader{}.crashLocations(t.Context(), r, prepared, failedOnce(test.verdict))
 			if len(got) != 1 || !strings.Contains(got[0].Source, "HERE") {
-				t.Errorf("got %+v", got)
+				t.Fatalf("got %+v", got)
+			}
+			if (got[0].Message == result.StackOverflow) != strings.HasPrefix(test.name, "stack") {
+				t.Errorf("got the message %q", got[0].Message)
 			}
 		})
 	}

@@ -32,6 +32,11 @@ func NativeStack(stderr string) []Frame {
 	return frames
 }
 
+// IsStackOverflow reports whether the output of [NativeSupport] says that the program's stack overflowed.
+func IsStackOverflow(stderr string) bool {
+	return strings.Contains(stderr, "\nisrgrade: stack overflow\n")
+}
+
 // NativeLoop is the [LoopFinder] for compiled languages whose programs can be built with
 // [NativeSupport].
 func NativeLoop(p Program) []Frame {

@@ -88,6 +88,9 @@ func LocationText(r result.Result, location result.Location, example string) str
 		return changeText(r, location) + fmt.Sprintf(" fixes %d of the %d failing cases, so the fault may be there", location.Fixed, location.Failed)
 	case location.Evidence == result.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
+	case location.Evidence == result.EvidenceCrash && location.Message == result.StackOverflow:
+		return "The stack overflowed. The usual causes are a large local array (make it static, or put it on the heap)" +
+			" and endless recursion. It happened in the function at " + line
 	case location.Evidence == result.EvidenceCrash && location.Message != "":
 		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
 	// EvidenceCrash stands for both a crash and an endless loop. The verdicts of the visible runs tell which of the two it

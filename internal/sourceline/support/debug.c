@@ -8,12 +8,24 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/time.h>
 #include <unistd.h>
 
 enum { MAX_ADDRESSES = 100, TRACED_BLOCKS = 100000, TICK_MICROSECONDS = 300000 };
 
 static volatile sig_atomic_t tracing;
+
+/* About the lowest address to which the main thread's stack can grow, or 0 if it has no limit. */
+static unsigned long stack_end;
+
+/* The program is compiled to touch each page of a large frame in turn, so an overflow faults at the
+ * end of the stack. The margin allows for the environment, which uses a part of the limit. */
+static int is_stack_overflow(int number, const siginfo_t *info) {
+    const long margin = 256 << 10;
+    unsigned long address = (unsigned long)info->si_addr;
+    return number == SIGSEGV && stack_end && stack_end - margin < address && address < stack_end + margin;
+}
 
 /* Replaces the process with addr2line. */
 static void print_lines(const char *heading, void **addresses, int count) {
@@ -33,7 +45,8 @@ static void print_lines(const char *heading, void **addresses, int count) {
 
 /* The first tick of the timer starts tracing. A second one means that the loop runs too few
  * of the program's own blocks, so the stack is all there is to tell. */
-static void on_signal(int number) {
+static void on_signal(int number, siginfo_t *info, void *context) {
+    (void)context;
     if (number == SIGPROF && !tracing) {
         tracing = 1;
         return;
@@ -44,7 +57,8 @@ static void on_signal(int number) {
     int count = backtrace(frames, MAX_ADDRESSES);
     for (int i = 3; i < count; i++)
         frames[i] = (char *)frames[i] - 1;
-    print_lines("\nisrgrade: stack\n", frames + 2, count - 2);
+    const char *heading = is_stack_overflow(number, info) ? "\nisrgrade: stack overflow\n" : "\nisrgrade: stack\n";
+    print_lines(heading, frames + 2, count - 2);
 }
 
 /* Collects the blocks of the outermost function that still runs, which has the loop. */
@@ -71,7 +85,7 @@ void __sanitizer_cov_trace_pc(void) {
 __attribute__((constructor(101))) static void install(void) {
     static char memory[1 << 17]; /* the handler must run after a stack overflow */
     stack_t stack = {.ss_sp = memory, .ss_size = sizeof memory};
-    struct sigaction action = {.sa_handler = on_signal, .sa_flags = SA_ONSTACK | SA_RESTART};
+    struct sigaction action = {.sa_sigaction = on_signal, .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_RESTART};
     void *frame;
     backtrace(&frame, 1); /* the first call allocates, and the heap may be corrupt later */
     sigaltstack(&stack, NULL);
@@ -81,6 +95,9 @@ __attribute__((constructor(101))) static void install(void) {
         setitimer(ITIMER_PROF, &timer, NULL);
         return;
     }
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_STACK, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
+        stack_end = (unsigned long)&frame - limit.rlim_cur;
     const int fatal[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP, SIGABRT};
     for (size_t i = 0; i < sizeof fatal / sizeof *fatal; i++)
         sigaction(fatal[i], &action, NULL);

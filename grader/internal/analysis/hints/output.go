@@ -112,7 +112,7 @@ func rightButNotExact(r *trial.Run) (string, bool) {
 
 func crashed(r *trial.Run) (string, bool) {
 	meanings := map[string]string{
-		"SIGSEGV": "an invalid memory access",
+		"SIGSEGV": "an invalid memory access, or a stack overflow from a large local array or endless recursion",
 		"SIGBUS":  "an invalid memory access",
 		"SIGFPE":  "an arithmetic error",
 		"SIGABRT": "it aborted",

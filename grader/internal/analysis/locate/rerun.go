@@ -46,10 +46,15 @@ func (r Rerun) CrashIn(stderr string) (result.Location, bool) {
 func (r Rerun) DebugCrash(ctx context.Context) (location result.Location, found bool) {
 	r.inScratch(ctx, "debug build", func(scratch string) error {
 		spec, err := r.Program.DebugBuild(ctx, r.Runner, scratch)
-		if err == nil {
-			location, found = r.firstOwnFrame(result.EvidenceCrash, sourceline.NativeStack(string(r.run(ctx, spec).Stderr))...)
+		if err != nil {
+			return err
 		}
-		return err
+		stderr := string(r.run(ctx, spec).Stderr)
+		location, found = r.firstOwnFrame(result.EvidenceCrash, sourceline.NativeStack(stderr)...)
+		if sourceline.IsStackOverflow(stderr) {
+			location.Message = result.StackOverflow
+		}
+		return nil
 	})
 	return location, found
 }

@@ -24,9 +24,10 @@ func cDiagnostics(compiler, compile string, edits *sourceedit.Syntax) Diagnostic
 		// real gcc rejects these flags, so they go into a variable that only clang reads: + adds a flag, and # does so silently.
 		QuickBuildEnv: []string{"CCC_OVERRIDE_OPTIONS=#+-ferror-limit=0 +-fno-caret-diagnostics +-fno-spell-checking"},
 		// With -fsanitize-undefined-trap-on-error, a failed check executes a trap instruction. The sanitizers then need
-		// neither a runtime library nor shadow memory.
+		// neither a runtime library nor shadow memory. With -fstack-clash-protection, support.c can recognize a stack overflow.
 		DebugBuild: []string{compiler + compileSupport,
-			compile + " -O0 -g -fsanitize-coverage=trace-pc -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
+			compile + " -O0 -g -fstack-clash-protection -fsanitize-coverage=trace-pc" +
+				" -fsanitize=bounds,return -fsanitize-undefined-trap-on-error {out}/support.o"},
 		// The flag -O2 is needed because gcc warns of uninitialized variables and of array bounds only when it optimizes.
 		// The macro __USE_MINGW_ANSI_STDIO keeps an old MinGW from warning of the format %lld.
 		WarningBuild: compile + " -O2 -Wall -Wextra -D__USE_MINGW_ANSI_STDIO=1",
