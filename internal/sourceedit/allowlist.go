@@ -11,8 +11,9 @@ import (
 // the network. Without a sandbox, only such programs are edited and run, because an edit could make any other program
 // do damage. The check prevents accidents; a hostile program can get past it.
 //
-// All fields are lists of regular expressions. They are matched against the source with each byte of a comment replaced
-// by a space. Except for Allowed, they also see each byte of a string literal as "#".
+// The exported fields are lists of regular expressions, which may use the abbreviations in [expand] and [expandLists].
+// They are matched against the source with each byte of a comment replaced by a space. Except for Allowed, they also
+// see each byte of a string literal as "#".
 type Allowlist struct {
 	// Guarded matches the code through which a program could access files, processes or the network: imports, built-in
 	// names, and uses of modules such as os, even if the module also has harmless members. A program is refused if it
@@ -28,6 +29,17 @@ type Allowlist struct {
 	// Allowed matches the harmless uses of guarded code, such as os.Stdin. A match of Guarded or Names is accepted only
 	// if it lies entirely inside a match of Allowed.
 	Allowed []string
+
+	// library, if not empty, names one of the [lists]. The names in it are exempt from Names.
+	library string
+	// exempter is nil if the language needs none.
+	exempter exempter
+}
+
+// An exempter finds the harmless uses of guarded code that one regular expression cannot recognize.
+type exempter interface {
+	// exempt takes the text of a file as [Allowlist.Guarded] sees it. Its results count as matches of [Allowlist.Allowed].
+	exempt(code string) []span
 }
 
 // A Use is a place in a program's source that the [Allowlist] refuses, because the code there (Word) could access
@@ -42,26 +54,32 @@ type Use struct {
 type Guard struct {
 	syntax                               Syntax
 	guarded, names, definitions, allowed []*regexp.Regexp
+	library                              map[string]bool
 }
 
 // Guard compiles the patterns of s.Allowlist, and returns the Guard that checks programs against them.
 func (s Syntax) Guard() Guard {
 	compile := func(patterns []string) (compiled []*regexp.Regexp) {
 		for _, pattern := range patterns {
-			compiled = append(compiled, regexp.MustCompile(expand(pattern)))
+			compiled = append(compiled, regexp.MustCompile(expandLists(expand(pattern))))
 		}
 		return compiled
 	}
-	a := s.Allowlist
-	return Guard{s, compile(a.Guarded), compile(a.Names), compile(a.Definitions), compile(a.Allowed)}
+	a, library := s.Allowlist, map[string]bool{}
+	if a.library != "" {
+		for _, name := range listed(a.library) {
+			library[name] = true
+		}
+	}
+	return Guard{s, compile(a.Guarded), compile(a.Names), compile(a.Definitions), compile(a.Allowed), library}
 }
 
 // FirstUse returns the first place in a program that the allowlist refuses, or false if it accepts the whole program.
 // The argument sources maps the name of each file to its text.
 func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
-	codes, defined := map[string]string{}, map[string]bool{}
+	codes, defined := map[string]string{}, maps.Clone(g.library)
 	// declarator matches code such as `leo(n, 0)`, `leo{}` or `leo = other`.
-	declarator := regexp.MustCompile(expand(`(\w+)\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?`))
+	declarator := regexp.MustCompile(expand(`(\w+)` + initializer))
 	for name, source := range sources {
 		codes[name] = g.code(source)
 		for _, at := range spans(g.definitions, codes[name], 1) {
@@ -74,7 +92,10 @@ func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 		source, code := sources[name], codes[name]
 		names := slices.DeleteFunc(spans(g.names, code, 1), func(at span) bool { return defined[code[at.start:at.end]] })
 		allowed := spans(g.allowed, withStrings(code, source), 0)
-		refused := slices.DeleteFunc(append(spans(g.guarded, code, 0), names...), func(at span) bool { return slices.ContainsFunc(allowed, at.isInside) })
+		refused := outside(append(spans(g.guarded, code, 0), names...), allowed)
+		if e := g.syntax.Allowlist.exempter; e != nil && len(refused) > 0 {
+			refused = outside(refused, e.exempt(code))
+		}
 		if len(refused) == 0 {
 			continue
 		}
@@ -115,6 +136,11 @@ func withStrings(code, source string) string {
 type span struct{ start, end int }
 
 func (s span) isInside(other span) bool { return other.start <= s.start && s.end <= other.end }
+
+// outside removes from uses those that lie inside one of the allowed spans, and returns the rest.
+func outside(uses, allowed []span) []span {
+	return slices.DeleteFunc(uses, func(at span) bool { return slices.ContainsFunc(allowed, at.isInside) })
+}
 
 // spans returns the position of the given capture group in every match of the patterns in text; group 0 is the whole
 // match. For any other group, the next search starts at the end of the group and not of the match. The context that a

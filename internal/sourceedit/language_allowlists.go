@@ -15,23 +15,31 @@ func words(list string) string { return `\b` + oneOf(list) + `\b` }
 
 func javaScriptAllowlist() Allowlist {
 	quoted := func(pattern string) string { return "[\"'`]" + pattern + "[\"'`]" }
+	required := func(module string) string { return `\brequire\s*\(\s*` + module + `\s*\)` }
+	const endOfValue = `\s*(?:[;\r\n]|,\s*\w+\s*=)`
 	var (
 		fs      = quoted(`(?:node:)?fs`)
 		ownFile = `\.\.?/(?:\.\./)*[\w/-]+(?:\.[cm]?js|\.json)?`
 		// For example, "node:readline" or "../lib/isr.js".
-		module = quoted(oneOf(`(?:node:)?` + oneOf(`readline readline/promises util assert assert/strict events string_decoder`) + ` ` + ownFile))
+		module = quoted(oneOf(`(?:node:)?LIST(javascript-modules) ` + ownFile))
 		stdin  = oneOf(`0 process\.stdin\.fd ` + quoted(`/dev/stdin`))
 		// For example, `readFileSync(0,`.
-		fsCall = oneOf(`(?:readFileSync|readSync)\(\s*`+stdin+` (?:writeFileSync|writeSync)\(\s*(?:1|2|process\.std(?:out|err)\.fd)`) + `\s*[,)]`
+		fsCall = oneOf(`(?:readFileSync|readSync|readFile|createReadStream)\s*\(\s*`+stdin+` (?:writeFileSync|writeSync)\(\s*(?:1|2|process\.std(?:out|err)\.fd)`) + `\s*[,)]`
 		// For example, `{ readFileSync, writeSync }`.
 		fsNames  = `\{(?:\s*` + oneOf(`readFileSync readSync writeFileSync writeSync`) + `\s*,?)+\s*\}`
-		ioMember = oneOf(`stdin stdout stderr exit exitCode argv env nextTick hrtime on once`)
+		ioMember = oneOf(`stdin stdout stderr openStdin exit exitCode argv env nextTick on once off emitWarning
+			hrtime uptime cpuUsage memoryUsage platform arch versions?`)
+		// For example, `{ stdin: input, stdout }` or `{ EOL }`.
+		ioNames = `\{(?:\s*(?:EOL|` + ioMember + `)\b(?:\s*(?::|as\s)\s*\w+)?\s*,?)+\s*\}`
+		process = quoted(`(?:node:)?process`)
+		os      = quoted(`(?:node:)?os`)
 	)
 	return Allowlist{
 		Guarded: []string{
 			// For example, `require("net")`, `import a from "net"` or `fs.unlink`.
 			`\brequire\b(?:\s*\(\s*#+\s*\))?`, `\bimport\b(?:[^;#()]*#+)?`, `\bfrom\s*#+`, `\b(?:fs|process|module)\b(?:\.\w+)?`,
-			words(`readFileSync readSync writeFileSync writeSync eval Function globalThis global Reflect WebAssembly WebSocket EventSource localStorage`),
+			words(`readFileSync readSync writeFileSync writeSync eval Function globalThis global Reflect WebAssembly WebSocket EventSource localStorage
+				setEngine`),
 			`\.\s*constructor\b`, `\\u`, // such as `f.constructor` or `\u0065val`
 		},
 		Names: []string{`(?:^|[^\w.$])(fetch)\b`}, // such as `await fetch`
@@ -39,14 +47,19 @@ func javaScriptAllowlist() Allowlist {
 		Definitions: []string{`\b(?:function|const|let|var)\s+(?:\{[^{}]*?)?\b(fetch)\b`, `\bimport\s*\{[^{}]*?\b(fetch)\b`},
 		Allowed: []string{
 			// For example, `require("readline")` or `import { a } from "./isr"`.
-			`\brequire\(\s*` + module + `\s*\)`, `\b(?:import\b[\w\s{},*]*?\b)?from\s*` + module,
+			required(module), `\b(?:import\b[\w\s{},*]*?\b)?from\s*` + module,
 			// For example, `fs = require("fs");`.
-			`\b(?:fs|` + `const\s*` + fsNames + `)\s*=\s*require\(\s*` + fs + `\s*\)\s*(?:[;\r\n]|,\s*\w+\s*=)`,
+			`\b(?:fs|(?:const|let|var)\s*` + fsNames + `)\s*=\s*` + required(fs) + endOfValue,
 			// For example, `import * as fs from "fs"`.
 			`\bimport\s*` + oneOf(`fs \*\s*as\s+fs `+fsNames) + `\s*from\s*` + fs,
-			`\b(?:fs\s*\.|require\(\s*` + fs + `\s*\)\s*\.)?` + fsCall, // such as `fs.readFileSync(0,`
+			`\b(?:(?:fs|` + required(fs) + `)\s*\.\s*)?` + fsCall, // such as `fs.readFileSync(0,`
 			// For example, `process.stdin` or `require.main === module`.
 			`\bprocess\.` + ioMember + `\b`, `\bmodule\.exports\b`, `\brequire\.main\s*===?\s*module\b`,
+			// For example, `{ stdin } = process;` or `import { EOL } from "os"`.
+			ioNames + `\s*=\s*(?:process|` + required(oneOf(process+" "+os)) + `)` + endOfValue,
+			`\bimport\s*` + ioNames + `\s*from\s*` + oneOf(process+" "+os), required(os) + `\.EOL\b`,
+			// Under its usual name, the module process is guarded like the global variable.
+			`\bprocess\s*=\s*` + required(process) + endOfValue, `\bimport\s+(?:\*\s*as\s+)?process\s+from\s*` + process,
 			// fetch as the key of an object or the name of a method: `fetch:` or `fetch(id) {`.
 			`\bfetch\s*(?::|\([\w\s,]*\)\s*\{)`,
 			// A member or function named process; Node's process object cannot be called: `leader.process` or `process(`.
@@ -56,34 +69,37 @@ func javaScriptAllowlist() Allowlist {
 }
 
 func javaAllowlist() Allowlist {
-	// The constructors of these classes open a file if their argument is a string.
-	const opensFiles = `(?:PrintWriter|PrintStream|Formatter)`
+	const fileStream = `File(?:InputStream|OutputStream|Reader|Writer)`
 	return Allowlist{
 		Guarded: []string{
 			// For example, `java.nio.file` or `System.load`.
 			`\b(?:java|javax|sun|jdk)(?:\s*\.\s*[a-z]\w*)+`, `\bSystem\b(?:\s*\.\s*\w+)?`,
 			// For example, `new PrintWriter` or `PrintWriter::new`.
-			`\b(?:new|extends)\s+(?:\w+\s*\.\s*)*` + opensFiles + `\b`, `\b` + opensFiles + `\s*::\s*new\b`,
-			words(`File\w* RandomAccessFile ObjectInputStream IO Runtime Process Process(?:Builder|Handle) \w*ClassLoader ServiceLoader ResourceBundle
-				Module(?:Layer)? native forName getMethods? getDeclared\w+ getConstructors? getFields? newInstance getResource\w*`),
+			`\b(?:new|extends)\s+(?:\w+\s*\.\s*)*` + javaPrinter + `\b`, `\b` + javaPrinter + `\s*::\s*new\b`,
+			words(`File\w* RandomAccessFile ObjectInputStream Runtime Process(?:Builder|Handle) \w*ClassLoader ServiceLoader ResourceBundle
+				ModuleLayer native forName getMethods? getDeclared\w+ getConstructors? getFields? newInstance getResource\w*`),
 			`\\u`,
 		},
+		// These classes of java.lang have names that a student may also choose.
+		Names:       []string{`\b(IO|Process|Module)\b`},
+		Definitions: []string{`\b(?:class|record|enum|interface)\s+(\w+)`}, // such as `class IO`
 		Allowed: []string{
-			// For example, `java.util.stream`.
-			`\bjava\.` + oneOf(`util\.(?:function|stream|regex|concurrent\.atomic|concurrent) util io math text lang nio\.charset`) + `\b`,
-			`\bSystem\.` + words(`in out err exit lineSeparator arraycopy currentTimeMillis nanoTime getenv setOut`),
-			// For example, `new PrintWriter(System.out)`.
-			`\bnew\s+(?:java\.\w+\.)?` + opensFiles + `\(\s*` + oneOf(`System\.(?:out|err)\s*[,)] new\s+(?:java\.io\.)?(?:Buffered\w+|\w*OutputStream(?:Writer)?|String\w+er)\(`),
+			// For example, `java.util.stream`, `java.awt.Point` or `package main.java.isr;`.
+			`\bLIST(java-packages)\b`, `\bLIST(java-classes)\b`, `\bpackage\s+[\w.]+;`,
+			`\bSystem\s*\.\s*` + words(`in out err setIn setOut setErr exit lineSeparator arraycopy identityHashCode gc
+				currentTimeMillis nanoTime getenv getProperty`),
+			`\bRuntime\.getRuntime\(\)\.` + words(`availableProcessors freeMemory maxMemory totalMemory gc exit halt`),
 			// For example, `new FileInputStream(FileDescriptor.in)` or `import java.io.FileDescriptor;`.
-			`\bnew\s+File(?:In|Out)putStream\(\s*FileDescriptor\.(?:in|out|err)\s*\)`, `\bimport\s+java\.io\.File(?:Descriptor|InputStream|OutputStream);`,
-			`\bIO\.(?:print|println|readln)\b`,
+			`\bnew\s+(?:java\.io\.)?` + fileStream + `\(\s*(?:java\.io\.)?FileDescriptor\.(?:in|out|err)\s*\)`,
+			`\bimport\s+java\.io\.(?:FileDescriptor|` + fileStream + `);`,
+			`\bIO\.(?:print|println|readln)\b`, words(`FileNotFoundException Array\.newInstance`),
 		},
+		exempter: javaExempter{},
 	}
 }
 
 func goAllowlist() Allowlist {
-	packages := `"` + oneOf(`bufio bytes cmp container/\w+ errors fmt io io/ioutil iter log maps math math/\w+ os regexp slices sort strconv strings
-		sync sync/atomic time unicode unicode/utf8`) + `"`
+	const packages = `"LIST(go-packages)"`
 	const endOfImport = `[ \t\r]*(?:;|$)`
 	return Allowlist{
 		Guarded: []string{
@@ -112,8 +128,7 @@ func rustAllowlist() Allowlist {
 		},
 		Allowed: []string{
 			// For example, `std::collections` or `std::{`.
-			`\bstd::(?:\{|` + words(`array borrow boxed cell char clone cmp collections convert default error fmt hash [iuf]\d+ [iu]size io iter marker mem num ops
-				option rc result slice str string sync thread time vec`) + `)`,
+			`\bstd::(?:\{|LIST(rust-modules)\b)`,
 			// For example, `process::exit` or `use std::env;`.
 			`\b(?:std::)?` + oneOf(`process::(?:exit|ExitCode) env::(?:args|var)`) + `\b`, `\buse\s+std::(?:process|env);`,
 		},
@@ -122,28 +137,15 @@ func rustAllowlist() Allowlist {
 
 // cAllowlist returns the allowlist of C and C++. Checking the #include lines is not enough, because a C program can
 // call a library function without its header. So every called function must be either defined by the program or listed
-// here as harmless.
+// in allowlists/c-functions.txt.
 func cAllowlist() Allowlist {
 	const (
-		cHeaders   = `assert ctype errno float inttypes limits math stdarg stdbool stddef stdint stdio stdlib string time`
-		cxxHeaders = `algorithm array bitset charconv chrono compare concepts deque exception format functional initializer_list iomanip ios iosfwd iostream
-			istream iterator limits list map memory numeric optional ostream print queue ranges regex set span sstream stack stdexcept string string_view
-			tuple type_traits unordered_map unordered_set utility variant vector bits/stdc\+\+\.h strings\.h sys/types\.h unistd\.h`
-		keywords = `if for while switch return sizeof else do case catch throw new delete operator decltype noexcept constexpr defined static_assert
-			_Static_assert alignof alignas typeof mutable const and or not void bool char short int long unsigned signed float double auto \w+_t`
 		// declarator matches a variable's name and its optional initializer, as in leo(n, 0), leo{} or leo = other.
-		declarator = `\w+\s*(?:\(BALANCED\)|\{[^{}]*\}|=ARGUMENT)?\s*`
+		declarator = `\w+` + initializer
 		// declaration matches the start of a declaration whose variables may look like calls, as in vector<int> leo(n).
 		// After a type that is not a template, it also consumes the first declarator, which therefore does not count as
 		// defined: int name(...) could be the prototype of a library function.
 		declaration = `(?:(?:const|static)\s+)*(?:[\w:]+\s*<[\w:,<>*+ \t]*>\s*|(?:std::)?(?:\w*string\w*|(?:(?:long|int|ll|bool|\w+_t) *)+)\s+` + declarator + `,\s*)`
-		cFunctions  = `v?(?:s|sn|f)?printf [sf]?scanf f?gets f?puts f?getc f?putc getchar putchar ungetc getline getdelim fread fwrite fflush feof ferror
-			setvbuf setbuf perror str[a-z]+ strtok_[rs] mem[a-z]+ ato(?:i|l|ll|f) [mc]alloc realloc free exit _Exit abort assert qsort bsearch l*abs
-			is[a-z]+ to(?:lower|upper) f(?:min|max|abs) floor ceil pow sqrt va_[a-z]+ offsetof U?INT\d+_C getenv time clock rand srand sleep usleep alarm`
-		cxxFunctions = `min max minmax (?:min|max)_element clamp swap move forward tie get make_\w+ sort stable_sort reverse find find_if find_if_not
-			count count_if (?:all|any|none)_of for_each transform copy copy_if remove_if erase erase_if fill iota accumulate unique (?:lower|upper)_bound
-			binary_search distance next prev begin end size back_inserter sto(?:i|l|ll|ul|ull|d) to_string from_chars string string_view
-			[io]?stringstream pair tuple vector \w+_error invalid_argument out_of_range visit format print println setw exchange`
 	)
 	return Allowlist{
 		Guarded: []string{
@@ -155,25 +157,31 @@ func cAllowlist() Allowlist {
 		Names: []string{`(?:^|\n|[^\w.>\s]|[^-]>|\b(?:return|else|do|case))\s*\b([A-Za-z_]\w*)\s*\(`, `#[ \t]*define[^\n]*[\w)][ \t]+([A-Za-z_]\w*)[ \t]*\(`},
 		Definitions: []string{
 			// The definition of a function: `int size() const {`.
-			`\b(\w+)\s*\(BALANCED\)\s*(?:const|noexcept|override|\s)*(?:\{|:\s*\w+\s*[({]|->[^;{}()]*\{|=\s*(?:0|default)\s*;)`,
+			`\b(\w+)\s*\(BALANCED\)\s*(?:const|noexcept|override|\s)*(?:\{|->[^;{}()]*\{|=\s*(?:0|default)\s*;)`,
 			`\b(?:define|struct|class|using)\s+(\w+)`, // such as `struct Follower`
 			// The declaration of a variable or parameter: `long *leo;`.
-			`(?:[\w>][ \t]+|[\w>][ \t]*[*&]+[ \t]*|\(\*|\}\s*)([A-Za-z_]\w*)\s*[=;,){\[]`,
+			`(?:[\w>][ \t]+|<[\w:,<> ]+>|[\w>][ \t]*[*&]+[ \t]*|\(\*|\}\s*)([A-Za-z_]\w*)\s*[=;,){\[]`,
 			// A later variable in the same declaration: `long leo = 0, hw;`.
 			`[\w>][ \t]+(?:\w+[ \t]*(?:=[^,;\n]*)?,[ \t]*)+([A-Za-z_]\w*)\s*[=;,]`,
+			// An object of <random>, which is called like a function: `mt19937 random(seed)`.
+			`\b(?:mt19937(?:_64)?|minstd_rand0?|default_random_engine|\w+_distribution)[ \t]+(\w+)`,
 			// For example, `vector<int> leo(n), time(n);`.
 			`(?:^|[;{}\n])\s*` + declaration + `((?:` + declarator + `,\s*)*` + declarator + `);`,
 		},
 		Allowed: []string{
 			// For example, `#include <stdio.h>` or `#include "isr.h"`.
-			`#[ \t]*include[ \t]*(?:<` + oneOf(oneOf(cHeaders)+`\.h c`+oneOf(cHeaders)+` `+cxxHeaders) + `>|"[\w./-]+\.(?:h|hpp|hh|hxx|c|cpp|cc|inc)")`,
-			`#[ \t]*pragma[ \t]+(?:once|GCC|region|endregion)\b`,
-			// For example, `printf(`, `ios::sync_with_stdio(` or `numeric_limits<int>::max(`.
-			words(keywords+" "+cFunctions+" "+cxxFunctions) + `\s*\(`, `\bios(?:_base)?::sync_with_stdio\(`, `>::(?:min|max|lowest)\(`,
+			`#[ \t]*include[ \t]*(?:[<"]LIST(c-headers)[>"]|"[\w./-]+\.(?:h|hpp|hh|hxx|c|cpp|cc|inc)")`,
+			`#[ \t]*pragma[ \t]+` + words(`once GCC clang STDC region endregion mark message optimize pack warning`),
+			`#[ \t]*pragma[ \t]+comment[ \t]*\([ \t]*linker,[ \t]*"/(?i:stack):[\d,]+"\)`, // sets the size of the stack
+			// For example, `int64_t(`. Without std::, bind could be the function for sockets.
+			`\b(?:\w+_t|std::bind)\s*\(`,
 			// For example, `read(0,` or `write(STDOUT_FILENO,`.
 			`\b(?:read\(\s*(?:0|STDIN_FILENO)|write\(\s*(?:1|2|STD(?:OUT|ERR)_FILENO))\s*,`,
 			// This is remove on a container, as opposed to the C function that deletes a file.
 			`(?:\.|->)remove\(|\bremove\(\s*[\w.>-]*\bbegin\(`, // such as `isr.remove(` or `remove(isr.begin(`
+			`\branges::remove\(`,
 		},
+		library:  "c-functions",
+		exempter: cExempter{},
 	}
 }
