@@ -105,7 +105,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
 			g.addEdits(debuglog.NewContext(ctx, &log), r, prepared, &graded)
-			if text := log.String(); !strings.Contains(text, "shared build") || regexp.MustCompile(`(?i)fallback.*shared build|screener error="the`).MatchString(text) {
+			if text := log.String(); !strings.Contains(text, "shared build") || regexp.MustCompile(`(?i)fallback.*shared build|from=screener`).MatchString(text) {
 				t.Errorf("the edits did not share a build and a runtime:\n%s", text)
 			}
 			want := strings.Split(right, "\n")[line-1]
@@ -173,5 +173,34 @@ func TestANewSaveEndsTheSearch(t *testing.T) {
 	err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !strings.Contains(result.SearchNote, "the program has changed") {
 		t.Errorf("the note is %q, and the error %v", result.SearchNote, err)
+	}
+}
+
+func TestIntegrationWithoutAScreenerAFixRunsEachCaseOnce(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "javac")
+	g, _ := newGrader(t)
+	r := openAtLimits(t)
+	source, line := plant(t, readSubmission(t, "isr/accepted/Leader.java"), "> partition.lagMax", ">= partition.lagMax")
+	// The driver refuses a class that has this word.
+	source = strings.Replace(source, "println(", `println("setDefault".substring(10) + `, 1)
+	prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "Leader.java", source), toolchain.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer prepared.Close()
+	graded := result.Result{Track: "isr"}
+	var log strings.Builder
+	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
+	defer cancel()
+	g.addEdits(debuglog.NewContext(ctx, &log), r, prepared, &graded)
+	if len(graded.Locations) != 1 || graded.Locations[0].Line != line || !strings.Contains(log.String(), "from=screener") {
+		t.Fatalf("got %+v, want line %d without a screener:\n%s", graded.Locations, line, &log)
+	}
+	// Each edit is screened with one run. The fix is then built, and run on each case.
+	_, search, _ := strings.Cut(log.String(), `name="shared build"`)
+	edits, _ := strconv.Atoi(regexp.MustCompile(`edits=(\d+) builds=`).FindStringSubmatch(search)[1])
+	if runs := strings.Count(search, " Leader]"); runs < g.Suite.Len() || runs-edits >= 2*g.Suite.Len() {
+		t.Errorf("%d runs for %d edits and %d cases", runs, edits, g.Suite.Len())
 	}
 }

@@ -203,7 +203,7 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 			before, after, _ := strings.Cut(right, test.right)
 			w.write(t, test.file, before+test.wrong+after)
 			output := w.isrgrade(t, oneCase+"--debug "+test.file, 1, fmt.Sprintf("Where it is wrong: %s:%d", test.file, 1+strings.Count(before, "\n")))
-			if regexp.MustCompile(`from="shared build"|screener error="the|screener ended="exited, exit code 1`).MatchString(output) {
+			if regexp.MustCompile(`from="shared build"|from=screener|screener ended="exited, exit code 1`).MatchString(output) {
 				t.Errorf("the edits did not share a build and a runtime:\n%s", output)
 			}
 			if !strings.Contains(output, "at the limit (shrink-at-limit)") {

@@ -1,9 +1,11 @@
 package warm
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
+	"runtime"
 	"slices"
 	"time"
 
@@ -45,8 +47,15 @@ func StartScreener(ctx context.Context, host runner.Runner, launch driver.Launch
 
 // Run runs the program on an input. After an error, the Screener must be closed.
 func (s *Screener) Run(edit int, input []byte) (runner.Outcome, error) {
+	if edit == 0 { // the unedited program does not loop, so a busy machine must not fail it
+		s.server.timeout = startTimeout
+	}
 	outcome, err := s.server.run(fmt.Appendf(nil, "%d\n%s", edit, input))
 	s.server.timeout = screenTimeout
+	// On Windows a runner converts the line ends of a fresh process, and the caller compares the two outputs.
+	if runtime.GOOS == "windows" {
+		outcome.Stdout = bytes.ReplaceAll(outcome.Stdout, []byte("\r\n"), []byte("\n"))
+	}
 	return outcome, err
 }
 

@@ -161,3 +161,5 @@ func (p *pythonSource) judgeRuns(allowed []int, accept func(run) bool) ([]byte, 
 		}
 	}
 }
+
+func (p *pythonSource) hasQuickRuns() bool { return true }

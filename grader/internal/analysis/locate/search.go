@@ -42,6 +42,8 @@ type editSource interface {
 	// firstRejected runs an edited program on traces until a run is not accepted, and returns that trace or noTrace.
 	// A program that does not compile is rejected at once. Calls of accept do not overlap.
 	firstRejected(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error)
+	// hasQuickRuns reports whether quick runs of many traces cost less than exact ones.
+	hasQuickRuns() bool
 }
 
 const noTrace = -1
@@ -261,8 +263,9 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 // better than the best fix so far. Before that, it confirms the result of quick runs with exact runs.
 func (s *search) try(ctx context.Context, edits []edit, target int, counts func(candidate) bool) (candidate, error) {
 	isBetter := func(c candidate) bool { return counts(c) && compare(c, s.best) > 0 }
-	c, err := s.assess(ctx, edits, target, quickRun)
-	if err == nil && isBetter(c) {
+	exact := !s.source.hasQuickRuns()
+	c, err := s.assess(ctx, edits, target, exact)
+	if err == nil && isBetter(c) && !exact {
 		c, err = s.assess(ctx, edits, target, exactRun)
 	}
 	if c = s.demoteDeletion(c); err == nil && isBetter(c) {

@@ -199,3 +199,5 @@ func TestALineOfTheStarterIsTheLastChoice(t *testing.T) {
 		}
 	}
 }
+
+func (f fakeSource) hasQuickRuns() bool { return true }

@@ -89,6 +89,9 @@ func (t *textSource) share(ctx context.Context, base, edits []edit) error {
 	if err == nil && base == nil {
 		err = t.checkUnedited(ctx, b)
 	}
+	if err == nil && t.shared.noScreener && !t.hasSchema() {
+		err = sharingError{errors.New("there is neither a build nor a runtime to share")}
+	}
 	if errors.As(err, new(sharingError)) {
 		debuglog.Fallback(ctx, "shared build", err.Error())
 		t.shared.isOff = true
@@ -114,7 +117,7 @@ func (t *textSource) checkUnedited(ctx context.Context, b *sharedBuild) error {
 		}
 		// The screener may have caused the difference, so start over without one.
 		t.stopScreener(ctx)
-		t.shared.noScreener = true
+		t.giveUpScreener(ctx, errors.New("the unedited program behaves differently"))
 		return t.checkUnedited(ctx, b)
 	}
 	return nil
@@ -241,7 +244,9 @@ func (t *textSource) runShared(ctx context.Context, b *sharedBuild, e edit, trac
 			return outcome, nil
 		}
 		t.stopScreener(ctx)
-		t.shared.noScreener = e == edit{}
+		if e == (edit{}) {
+			t.giveUpScreener(ctx, err)
+		}
 	}
 	spec, err := b.WithVariable(sourceedit.SwitchVariable, strconv.Itoa(b.numbers[e]))
 	if err != nil {
@@ -258,12 +263,24 @@ func (t *textSource) startScreener(ctx context.Context, b *sharedBuild) bool {
 	t.stopScreener(ctx)
 	screener, err := warm.StartScreener(ctx, t.runners[0], b.Launch, b.Spec, t.limits(false))
 	if err != nil {
-		debuglog.Log(ctx, "screener", "error", err)
-		t.shared.noScreener = true
+		t.giveUpScreener(ctx, err)
 		return false
 	}
 	t.shared.screener, t.shared.screened = screener, b
 	return true
+}
+
+func (t *textSource) giveUpScreener(ctx context.Context, why error) {
+	t.shared.noScreener = true
+	if !errors.Is(why, errors.ErrUnsupported) {
+		debuglog.Fallback(ctx, "screener", why)
+	}
+}
+
+// hasQuickRuns reports false for Java and JavaScript without a screener. Each quick run would then start a runtime, one
+// after the other, whereas exact runs use all runners and may be warm.
+func (t *textSource) hasQuickRuns() bool {
+	return t.Program.Launch.Warm == nil || !t.shared.noScreener && !t.shared.isOff
 }
 
 // stopScreener frees the first runner for other work.

@@ -129,6 +129,7 @@ func (t *textSource) firstRejected(ctx context.Context, edits []edit, exact bool
 			return isAccepted
 		})
 	}
+	exact = exact || !t.hasQuickRuns() && len(traces) >= minWarmRuns
 	last := len(edits) - 1
 	if exact || t.shared.buildWith(edits[:last], edits[last]) == nil {
 		return t.firstRejectedAlone(ctx, edits, exact, traces, accept)
