@@ -41,16 +41,20 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 }
 
 // stopReason explains why some cases were not run. Reports print the text after the word "because".
-func (o Options) stopReason(err error) string {
+func (o Options) stopReason(runs []trial.Run, err error) string {
+	limit := "the time limit"
+	if slices.ContainsFunc(runs, printedTooMuch) {
+		limit = "the limit on output or time"
+	}
 	switch {
 	case err != nil:
 		return "it was interrupted"
 	case o.FailFast:
 		return "of the first failure (--fail-fast)"
 	case o.MostTimeouts > 0:
-		return fmt.Sprintf("%d cases ran into the time limit; --all runs everything", o.MostTimeouts)
+		return fmt.Sprintf("%d cases ran into %s; --all runs everything", o.MostTimeouts, limit)
 	default:
-		return fmt.Sprintf("each of the first %d cases ran into the time limit", o.HopelessAfter)
+		return fmt.Sprintf("each of the first %d cases ran into %s", o.HopelessAfter, limit)
 	}
 }
 

@@ -53,5 +53,5 @@ func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Pr
 	if fault := trial.FirstJudgeError(runs); fault != nil {
 		return result.Result{}, fault
 	}
-	return s.score(program, runs, options.stopReason(err), options), err
+	return s.score(program, runs, options.stopReason(runs, err), options), err
 }

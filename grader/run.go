@@ -49,7 +49,7 @@ type Options struct {
 	// Scored, if not nil, receives the result as soon as the points are known, before the diagnosis. [Suite.Grade]
 	// calls it only for a failing program.
 	Scored func(result.Result) `json:"-"`
-	// HopelessAfter stops grading if this many cases have run and all timed out; 0 means no limit.
+	// HopelessAfter stops grading if this many cases have run and all reached the limit on time or on output; 0 means never.
 	HopelessAfter int
 	// UntilTimeout stops at the first case that reaches the time limit.
 	UntilTimeout bool `json:"-"`

@@ -19,7 +19,7 @@ const maxFailedStages = 2
 func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) ([]trial.Run, string, error) {
 	if !options.StageByStage {
 		runs, err := runAll(ctx, runners, program, s.cases, options, progress)
-		return runs, options.stopReason(err), err
+		return runs, options.stopReason(runs, err), err
 	}
 	var runs []trial.Run
 	tally := newTally(options)
@@ -32,7 +32,7 @@ func (s *Suite) runSuite(ctx context.Context, runners []runner.Runner, program P
 		more, err := runWithTally(ctx, runners, program, s.casesOf(stage.id), tally, progress)
 		runs = append(runs, more...)
 		if err != nil || tally.shouldStop() {
-			return runs, options.stopReason(err), err
+			return runs, options.stopReason(runs, err), err
 		}
 		// Ignore debug prints: they fail a case, but do not mean that its stage is unimplemented.
 		clean, _ := trial.WithoutDebugPrints(runs)

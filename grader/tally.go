@@ -15,6 +15,7 @@ type tally struct {
 	mutex                      sync.Mutex
 	ended                      sync.Cond // signaled whenever a run ends
 	finished, failed, timeouts int
+	endless                    int // the runs that reached the limit on time or on output
 	running                    int
 }
 
@@ -54,6 +55,9 @@ func (t *tally) count(run trial.Run) {
 	if run.Verdict == result.TimeLimitExceeded {
 		t.timeouts++
 	}
+	if trial.TimedOut(run) || printedTooMuch(run) {
+		t.endless++
+	}
 	t.ended.Broadcast()
 }
 
@@ -64,7 +68,10 @@ func (t *tally) shouldStop() bool {
 }
 
 func (t *tally) shouldStopLocked() bool {
-	onlyTimeouts := t.options.HopelessAfter > 0 && t.timeouts >= t.options.HopelessAfter && t.timeouts == t.finished
+	first := cmp.Or(t.options.HopelessAfter, t.options.MostTimeouts)
+	allEndless := first > 0 && t.endless >= first && t.endless == t.finished
 	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
-	return onlyTimeouts || enoughTimeouts || t.options.FailFast && t.failed > 0
+	return allEndless || enoughTimeouts || t.options.FailFast && t.failed > 0
 }
+
+func printedTooMuch(run trial.Run) bool { return run.Verdict == result.OutputLimitExceeded }

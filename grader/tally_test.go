@@ -17,6 +17,9 @@ func TestTallyStopsAtTheLimits(t *testing.T) {
 	}{
 		{"no limit is set", Options{}, []result.Verdict{slow, wrong, slow}, false},
 		{"every run timed out", Options{HopelessAfter: 2}, []result.Verdict{slow, slow}, true},
+		{"endless output", Options{HopelessAfter: 2}, []result.Verdict{result.OutputLimitExceeded, slow}, true},
+		{"endless output in a check", Options{MostTimeouts: 1}, []result.Verdict{result.OutputLimitExceeded}, true},
+		{"endless output after a pass", Options{MostTimeouts: 1}, []result.Verdict{right, result.OutputLimitExceeded}, false},
 		{"one is too few", Options{HopelessAfter: 2}, []result.Verdict{slow}, false},
 		{"enough timeouts, but one run finished", Options{HopelessAfter: 2}, []result.Verdict{right, slow, slow}, false},
 		{"a wrong answer counts as finished", Options{HopelessAfter: 2}, []result.Verdict{slow, wrong, slow}, false},

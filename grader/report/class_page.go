@@ -27,7 +27,8 @@ func WriteIndex(w io.Writer, index Index) error {
 type indexView struct {
 	html.Frame
 	Exercise         string // the track's id; "" for an empty class
-	Count, Hidden    int    // the numbers of submissions and of hidden cases
+	Count            int    // the number of submissions
+	Hidden           string // see [wording.HiddenCount]
 	Confinement      string // the sandbox levels that were used
 	Median, MaxScore result.Points
 	Verdicts         []countView
@@ -205,14 +206,16 @@ func href(path string) string {
 	return (&url.URL{Path: path}).String()
 }
 
-func totals(class []Summary) (median, highest result.Points, hidden int) {
+func totals(class []Summary) (median, highest result.Points, hiddenText string) {
+	var hidden, unscored int
 	scores := make([]result.Points, len(class))
 	for i, submission := range class {
 		scores[i] = submission.Score
 		highest = max(highest, submission.MaxScore)
 		hidden = max(hidden, submission.HiddenCases)
+		unscored = max(unscored, submission.UnscoredHidden)
 	}
-	return Median(scores), highest, hidden
+	return Median(scores), highest, wording.HiddenCount(hidden, unscored)
 }
 
 func confinements(class []Summary) []string {
@@ -310,12 +313,8 @@ func stageCells(submission Summary, stages []distributionView) []stageCell {
 
 func faultIDs(s Summary) []string {
 	var ids []string
-	for _, mistake := range s.Mistakes {
+	for _, mistake := range faultsOf(s) {
 		ids = append(ids, wording.MistakeID(mistake.ID, mistake.Certain))
-	}
-	ids = append(ids, wording.BehaviorRules(s.Behavior)...)
-	for _, rule := range s.BrokenRules {
-		ids = append(ids, rule.ID)
 	}
 	return ids
 }

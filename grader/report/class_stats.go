@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
@@ -55,14 +56,12 @@ func byVerdict(class []Summary) []group {
 func byMistake(class []Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
-		for _, b := range submission.Behavior {
-			groups.add(b.Does, b.Rule, "behaves as if "+b.Does, i, true)
-		}
-		for _, rule := range submission.BrokenRules {
-			groups.add(rule.Key(), rule.ID, "misses the rule: "+rule.Text, i, true)
-		}
-		for _, mistake := range submission.Mistakes {
-			groups.add(mistake.ID, mistake.ID, mistake.Title, i, mistake.Certain)
+		for _, fault := range faultsOf(submission) {
+			id := fault.ID
+			if strings.Contains(id, " ") { // the tag of a behavior would only repeat its title
+				id = ""
+			}
+			groups.add(fault.ID, id, fault.Title, i, fault.Certain)
 		}
 	}
 	return byFrequency(groups)

@@ -168,11 +168,14 @@ func TestADescribedCauseComesBeforeItsRule(t *testing.T) {
 	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "(hw-waits)")
 }
 
-func TestAClassCountsTheRulesOfProgramsWithoutANamedMistake(t *testing.T) {
+func TestAClassCountsTheFaultsThatTheStudentsSee(t *testing.T) {
 	named, nameless := withBrokenRules(), withBrokenRules()
 	nameless.Mistakes = nil
-	if page := indexOf(t, named); strings.Contains(page, "hw-waits") {
-		t.Error("a rule is counted beside a named mistake")
+	for _, name := range []string{"hw-waits", "stays-at-limit", named.Mistakes[0].ID} {
+		isShown := strings.Contains(textOf(t, named, report.TextOptions{}), "("+name)
+		if strings.Contains(indexOf(t, named), name) != isShown {
+			t.Errorf("%s: the student sees it: %t, unlike the class page", name, isShown)
+		}
 	}
 	wantParts(t, indexOf(t, nameless), "misses the rule: the HW waits", "stays-at-limit")
 }

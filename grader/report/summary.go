@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/result"
 )
 
@@ -23,6 +24,7 @@ func Summarize(r result.Result) Summary {
 		Behavior: r.Behavior, Cause: causeOfZero(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
 		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
 	}
+	summary.UnscoredHidden, summary.Faults = wording.UnscoredHidden(r), shownFaults(r)
 	for _, stage := range r.Stages {
 		summary.Stages = append(summary.Stages, StageScore{ID: stage.ID, Title: stage.Title, Score: stage.Score, MaxScore: stage.MaxScore})
 	}
@@ -35,6 +37,25 @@ func Summarize(r result.Result) Summary {
 		}
 	}
 	return summary
+}
+
+// shownFaults returns one tag for each finding about the rules on a student's page. It never returns nil.
+func shownFaults(r result.Result) []ClaimedMistake {
+	faults := []ClaimedMistake{}
+	for _, f := range findings.Of(r, false /* detailed */).Findings {
+		if f.Tag != "" {
+			faults = append(faults, ClaimedMistake{ID: f.Tag, Title: f.TagTitle, Certain: !f.Likely})
+		}
+	}
+	return faults
+}
+
+// faultsOf also serves a summary that does not come from [Summarize].
+func faultsOf(s Summary) []ClaimedMistake {
+	if s.Faults == nil {
+		return s.Mistakes
+	}
+	return s.Faults
 }
 
 // Median returns the middle value, or the mean of the middle two rounded up, or 0 for no

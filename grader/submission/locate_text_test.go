@@ -181,7 +181,7 @@ func TestIntegrationWithoutAScreenerAFixRunsEachCaseOnce(t *testing.T) {
 	needTools(t, "javac")
 	g, _ := newGrader(t)
 	r := openAtLimits(t)
-	source, line := plant(t, readSubmission(t, "isr/accepted/Leader.java"), "> partition.lagMax", ">= partition.lagMax")
+	source, line := plant(t, readSubmission(t, "isr/accepted/Leader.java"), "size >= minIsr", "size > minIsr")
 	// The driver refuses a class that has this word.
 	source = strings.Replace(source, "println(", `println("setDefault".substring(10) + `, 1)
 	prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "Leader.java", source), toolchain.Options{})

@@ -74,10 +74,32 @@ func StageName(stage result.StageResult) string {
 
 // HiddenText states the number of hidden cases, or returns "" if there are none.
 func HiddenText(result result.Result) string {
-	if result.HiddenCases == 0 {
+	if result.HiddenCases > 0 && (result.NotRun > 0 || IsAbsent(result)) { // only a case that was run has its points
+		return "the assignment has " + Plural(result.HiddenCases, "hidden case", "hidden cases")
+	}
+	return HiddenCount(result.HiddenCases, UnscoredHidden(result))
+}
+
+// HiddenCount is like [HiddenText], for a number of hidden cases of which some are worth no points.
+func HiddenCount(all, unscored int) string {
+	if all == 0 {
 		return ""
 	}
-	return Plural(result.HiddenCases, "hidden case is graded and counted", "hidden cases are graded and counted")
+	text := Plural(all-unscored, "hidden case is graded and counted", "hidden cases are graded and counted")
+	if unscored > 0 {
+		text += "; " + Plural(unscored, "other gives no points", "others give no points")
+	}
+	return text
+}
+
+// UnscoredHidden returns the number of hidden cases that were run and are worth no points.
+func UnscoredHidden(r result.Result) (count int) {
+	for _, c := range r.Cases {
+		if c.Hidden && c.MaxScore == 0 {
+			count++
+		}
+	}
+	return count
 }
 
 // ConfinementText states the level of the sandbox, or returns "" if the program was not run.

@@ -77,7 +77,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	}
 	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)
 	if summary.Hidden > 0 {
-		fmt.Fprintf(w, "; %d hidden cases count", summary.Hidden)
+		fmt.Fprintf(w, "; %d hidden cases count", summary.Hidden-summary.UnscoredHidden)
 	} else {
 		fmt.Fprint(w, "; no hidden cases count")
 	}

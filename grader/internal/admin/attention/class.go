@@ -17,6 +17,7 @@ type Summary struct {
 	Mistakes                    []ClaimedMistake
 	BrokenRules                 []result.Rule     // rules that the program breaks, without traces; set only if no mistake is named
 	Behavior                    []result.Behavior // faults that are described but have no name
+	Faults                      []ClaimedMistake  // the mistakes, rules and behaviors that the student's page shows
 	Fingerprint                 string            // hash of the program's output
 	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
 	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
@@ -30,6 +31,7 @@ type Summary struct {
 	CPUMS                 int64  // total CPU time of the cases, in milliseconds
 	PeakRSSKB             int64  // highest peak memory of any case, in KiB
 	HiddenCases           int
+	UnscoredHidden        int    // the hidden cases that were run and are worth no points
 	HiddenGap             string // a warning that the hidden cases score unlike the visible ones; see [HiddenGap]
 	EditedCases           string // a warning that the program fails slightly edited cases; see [wording.EditedCasesText]
 	Confinement           string // the sandbox level

@@ -11,13 +11,14 @@ import (
 
 // Summary holds the statistics of a class.
 type Summary struct {
-	Count    int
-	Verdicts map[result.Verdict]int
-	MaxScore result.Points
-	Mean     result.Points // rounded to a hundredth
-	Median   result.Points // the lower middle value if Count is even
-	Mistakes []MistakeCount
-	Hidden   int // the number of hidden cases
+	Count          int
+	Verdicts       map[result.Verdict]int
+	MaxScore       result.Points
+	Mean           result.Points // rounded to a hundredth
+	Median         result.Points // the lower middle value if Count is even
+	Mistakes       []MistakeCount
+	Hidden         int // the number of hidden cases
+	UnscoredHidden int `json:",omitempty"` // those of them that are worth no points
 	// Dialect is the input and output format in which the class was graded. OtherDialect lists the ids
 	// of the submissions that seem to use a different format.
 	Dialect       string
@@ -54,6 +55,7 @@ func summarize(class report.Index) Summary {
 		}
 		summary.MaxScore = max(summary.MaxScore, student.MaxScore)
 		summary.Hidden = max(summary.Hidden, student.HiddenCases)
+		summary.UnscoredHidden = max(summary.UnscoredHidden, student.UnscoredHidden)
 		scores = append(scores, student.Score)
 		summary.Dialect = student.Dialect
 		if student.HasOtherSettings {

@@ -20,6 +20,8 @@ type Finding struct {
 	Title string
 	// Name is the id of a named mistake or of a broken rule.
 	Name string
+	// Tag and TagTitle name and describe a fault in the rules on the class page, in the same words for every program.
+	Tag, TagTitle string
 	// Likely is set if the diagnosis calls the mistake in Name only "likely", and not "certain".
 	Likely bool
 	// Alarm is set for a failed build, a failure of the grader and flaky output, which a format should highlight.

@@ -61,6 +61,7 @@ func (b builder) causesFirst(causes []Finding) []Finding {
 func (b builder) rule(rule result.Rule) Finding {
 	finding := Finding{Title: strings.TrimSuffix(rule.Observed, "."), Name: rule.ID, Text: []string{"Rule: " + rule.Text + "."}}
 	finding.keys, finding.stage = []string{rule.Key()}, rule.Stage
+	finding.Tag, finding.TagTitle = rule.ID, "misses the rule: "+rule.Text
 	if trace := cmp.Or(rule.Example, rule.Counterexample); trace != nil {
 		finding.Example = exampleOfTrace(trace, wording.NonEmpty(trace.Field)...)
 	}
@@ -75,6 +76,7 @@ func (b builder) rule(rule result.Rule) Finding {
 func (b builder) mistake(claim result.Claim) Finding {
 	finding := Finding{Title: claim.Title, Name: claim.ID, Likely: !claim.Certain, keys: []string{claim.ID}, stage: claim.Stage}
 	finding.Example = b.trace(claim.ID, wording.NonEmpty(strings.Split(claim.Fields, ",")...)...)
+	finding.Tag, finding.TagTitle = claim.ID, claim.Title
 	// If the real fault is a misuse of the language, the program only behaves like one with this mistake. Say so, and omit
 	// the mistake's hint, which would send the student to code that is correct.
 	if rest, found := strings.CutPrefix(claim.Title, "the program "); found && b.isLanguageMisuse() && !b.detailed {
@@ -102,6 +104,8 @@ func (b builder) behaviors() (all []Finding) {
 		key := result.BehaviorKey(i)
 		finding := Finding{Title: "your program behaves as if " + behavior.Does, keys: []string{key}}
 		finding.Example, finding.Text = b.trace(key), []string{behavior.Should}
+		finding.Tag, _, _ = strings.Cut(strings.TrimPrefix(behavior.Does, "it "), ", as ")
+		finding.TagTitle = "behaves as if " + behavior.Does
 		// Other possible causes are not worth listing once a source line is confirmed.
 		if len(behavior.Causes) > 0 && (b.detailed || !slices.ContainsFunc(b.Locations, wording.IsConfirmed)) {
 			finding.Text = append(finding.Text, wording.OtherCausesIntro)
