@@ -49,7 +49,7 @@ func JavaScript() *Syntax {
 		// For example, 'text', `text` and /a+/.
 		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
 		Rules: []Rule{
-			shadowing(`(?:let|const|var)`), missingBreak(),
+			shadowing(`(?:let|const|var)`), missingBreak(), missingZero(RankTypical), missingZero(RankLastResort),
 			// `for (const id in isr)` becomes `for (const id of isr)`.
 			{Find: `(\bfor *\((?:\w+ +)?\w+ +)in\b`, With: []string{"${1}of"}},
 			// `id in isr` becomes `isr.includes(id)`.
@@ -176,6 +176,7 @@ func C() *Syntax { return cEdits() }
 func cEdits(extra ...Rule) *Syntax {
 	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Switch: cSwitch(), Rules: append(extra, []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
+		missingZero(RankTypical), missingZero(RankLastResort),
 		// Drop static from a local variable: `static int n;` becomes `int n;`.
 		{Find: `(\n +)static +`, With: []string{"$1"}},
 		// Use wider, signed types. `int16_t` becomes `long long`.

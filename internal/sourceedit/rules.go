@@ -11,6 +11,7 @@ const (
 	RankLikely
 	RankPossible
 	RankUnlikely
+	RankLastResort // the edit is tried only if all others have led to no line
 )
 
 // comparedValue matches the right side of a comparison or of +=, and what follows it, as in `a < b)`.

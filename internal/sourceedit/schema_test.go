@@ -69,7 +69,7 @@ func checkEditsOfAnyText(t rapid.TB, syntax *Syntax, source string) {
 	source += "\n"
 	file := syntax.Parse(source)
 	var shared []Edit
-	for _, rule := range statementRules() {
+	for _, rule := range append(statementRules(), missingZero(RankLastResort)) {
 		for e := range file.Edits(context.Background(), rule) {
 			if e.From < 0 || e.From > e.To || e.To > len(source) || e.Line < 1 || e.Line > strings.Count(source, "\n") {
 				t.Fatalf("%+v is outside of %q", e, source)

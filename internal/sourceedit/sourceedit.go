@@ -25,7 +25,7 @@ type Rule struct {
 	Find string
 	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames] and [withWords].
 	With []string
-	// Rank says how likely the edit is to help, from 0 for an error typical of the language to 3 for unlikely.
+	// Rank says how likely the edit is to help, from [RankTypical] to [RankLastResort].
 	Rank int
 	// Fixes, if not empty, is a regular expression for the ids of the mistakes and rules that this edit typically
 	// fixes. If one of the program's findings has such an id, the edit is tried first.

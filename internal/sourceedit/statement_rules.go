@@ -22,6 +22,7 @@ func statementRules() []Rule {
 		{Rank: RankPossible, Change: "unwrap", edit: File.unwrap},
 		{Rank: RankPossible, Change: "move", edit: File.swapBranches},
 		variables(RankLikely), variables(RankPossible), variables(RankUnlikely),
+		{Rank: RankLastResort, edit: File.variablesForConstants},
 	}
 }
 

@@ -17,6 +17,8 @@ const (
 	// rounds is the number of groups into which the edits are divided. The likeliest edits are in round 0, which is tried
 	// first.
 	rounds = 4
+	// lastResortRound follows these rounds and all pairs, if they have led to no line.
+	lastResortRound = rounds
 	// wideRounds is the number of rounds whose edits are tried on all targets. The later rounds have so many edits that they
 	// are tried only on the first target.
 	wideRounds = 2
@@ -107,6 +109,9 @@ func (s *search) find(ctx context.Context) ([]result.Location, error) {
 		return nil, err
 	}
 	err = s.run(ctx)
+	if err == nil && s.locations() == nil {
+		err = s.tryLastResort(ctx)
+	}
 	found := s.locations()
 	if s.onlyDebugPrints {
 		for i := range found {
@@ -139,6 +144,20 @@ func (s *search) run(ctx context.Context) error {
 		}
 	}
 	return s.completeFix(ctx)
+}
+
+// tryLastResort tries edits that are many and rarely right. One counts only if it makes the stages in progress pass.
+func (s *search) tryLastResort(ctx context.Context) error {
+	counts := func(c candidate) bool { return c.level >= passesStages }
+	for e, err := range s.fixingEdits(ctx, lastResortRound, nil, s.targetCases()[:1], s.removesFinding) {
+		if err != nil {
+			return err
+		}
+		if _, err := s.try(ctx, []edit{e}, 0, counts); err != nil || s.best.edits != nil {
+			return err
+		}
+	}
+	return ctx.Err()
 }
 
 // tryAlternatives looks for a fix in the student's own lines, if the best one is on a line of the starter.

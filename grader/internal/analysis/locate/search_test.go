@@ -17,7 +17,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// fakeSource has one round of edits. An edit's id is its line, and a program is named by its ids, as "[1 2]".
+// fakeSource has one round of edits, except that edit 6 is a last resort. An edit's id is its line, and a program is named by its ids, as "[1 2]".
 type fakeSource struct {
 	edits   []edit
 	failing map[string][]int // the programs that are not listed fail every trace
@@ -40,7 +40,7 @@ func (f fakeSource) fixingEdits(ctx context.Context, round int, base []edit, tar
 				rejected, _ := f.firstRejected(ctx, append(slices.Clone(base), e), quickRun, []int{target}, accept)
 				return rejected == noTrace
 			}
-			if round == 0 && slices.ContainsFunc(targets, fixes) && !yield(e, nil) {
+			if round == map[int]int{6: lastResortRound}[e.ID] && slices.ContainsFunc(targets, fixes) && !yield(e, nil) {
 				return
 			}
 		}
@@ -66,7 +66,7 @@ func TestSearch(t *testing.T) {
 		t.Fatal(err)
 	}
 	var edits []edit
-	for line := 1; line <= 5; line++ {
+	for line := 1; line <= 6; line++ {
 		edits = append(edits, edit{ID: line, File: "a", Line: line, From: 2 * (line - 1), To: 2 * line})
 	}
 	edits[3].To, edits[3].Change = 10, result.ChangeRemove
@@ -80,6 +80,9 @@ func TestSearch(t *testing.T) {
 		{"the first fix", map[string][]int{"[2]": nil, "[3]": nil}, "", "[2]", nil},
 		{"a fix must be confirmed", map[string][]int{"[2]": nil}, "[2]", "", nil},
 		{"a pair", map[string][]int{"[3]": {1}, "[3 1]": nil}, "", "[3 1]", nil},
+		{"the last resort", map[string][]int{"[6]": nil}, "", "[6]", nil},
+		{"the last resort replaces no other line", map[string][]int{"[3]": {1}, "[6]": nil}, "", "[3]", []int{0, 3}},
+		{"the last resort must fix every case", map[string][]int{"[6]": {1}}, "", "", []int{0, 3}},
 		{"half a fix", map[string][]int{"[3]": {1}}, "", "", nil},
 		{"an edit that breaks a trace is dropped", map[string][]int{"[3]": {2}, "[3 1]": nil}, "", "", nil},
 		{"a removal hides what disables the statement", map[string][]int{"[4]": nil, "[5]": nil}, "", "[4]", nil},
@@ -89,7 +92,7 @@ func TestSearch(t *testing.T) {
 		{"an edit of another fault does not count", map[string][]int{"[3]": {0}}, "", "", []int{3}},
 	} {
 		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 4), Faults: []string{"first"}, Passed: []int{2}, Targets: []Target{{Unaffected: test.unaffected}}}
-		s := &search{Goal: goal, source: fakeSource{edits, test.failing, test.refuted, trace.Output()}, files: sources{"a": "1\n2\n3\n4\n5\n"}}
+		s := &search{Goal: goal, source: fakeSource{edits, test.failing, test.refuted, trace.Output()}, files: sources{"a": "1\n2\n3\n4\n5\n6\n"}}
 		locations, err := s.find(t.Context())
 		got := ""
 		if s.best.edits != nil {

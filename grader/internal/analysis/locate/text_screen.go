@@ -52,11 +52,13 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 type roundPlan struct{ firstShared, lastShared, lastAlone int }
 
 func (s *screening) plan() roundPlan {
-	return [rounds]roundPlan{
+	return [...]roundPlan{
 		0: {firstShared: sourceedit.RankTypical, lastShared: sourceedit.RankTypical, lastAlone: sourceedit.RankTypical},
 		1: {firstShared: sourceedit.RankLikely, lastShared: sourceedit.RankPossible, lastAlone: sourceedit.RankTypical},
 		2: {firstShared: sourceedit.RankUnlikely, lastShared: sourceedit.RankUnlikely, lastAlone: sourceedit.RankLikely},
 		3: {lastShared: -1, lastAlone: sourceedit.RankUnlikely}, // no shared edits are left
+
+		lastResortRound: {firstShared: sourceedit.RankLastResort, lastShared: sourceedit.RankLastResort, lastAlone: sourceedit.RankUnlikely},
 	}[s.round]
 }
 

@@ -1,0 +1,87 @@
+package sourceedit
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+)
+
+// This file has the edits that supply a value: a variable in place of a constant, and a missing initial value.
+
+// numberType matches the start of a declaration of numbers, such as `long` or `std::size_t`.
+const numberType = `(?:let|var|unsigned|int|long|short|double|bool|ll|(?:std::)?\w+_t)\b`
+
+var (
+	// integerPattern matches code such as `= -1` or `(0L`. Its group is the constant.
+	integerPattern           = lazy(`[-+=<>(\[,:?] *(-?\d+[nL]*)\b`)
+	numberDeclarationPattern = lazy(`^` + numberType)
+	argumentPattern          = lazy(`ARGUMENT`)
+	// bareDeclaratorPattern matches code such as `int size` or ` seen[9];`. Its groups are the name and the dimensions.
+	bareDeclaratorPattern = lazy(`^[\w: ]*\b(\w+)((?:` + index + `)*) *;?$`)
+)
+
+// variablesForConstants replaces each integer constant of a statement by each number that is in scope.
+func (f File) variablesForConstants(s *statement) (edits []Edit) {
+	for _, match := range integerPattern().FindAllStringSubmatchIndex(f.codeOf(s.span), -1) {
+		from, to := s.start+match[2], s.start+match[3]
+		if codeStatement(f.statementAt(from)) != s {
+			continue
+		}
+		for _, text := range f.numbersInScope(s) {
+			edits = append(edits, f.difference(from, to, text))
+		}
+	}
+	return edits
+}
+
+// numbersInScope returns the variables, fields and elements that may be numbers, and that s may use.
+func (f File) numbersInScope(s *statement) (texts []string) {
+	scope := f.namesInScope(s)
+	isUnknown := func(name string) bool { return !slices.Contains(scope, name) }
+	for _, r := range f.references {
+		text := r.text()
+		// The constant may stand in the only place that would show how the variable is used.
+		mayBeNumber := f.usageOf(r) == 0 || f.usageOf(r)&usedAsNumber != 0
+		if !mayBeNumber || slices.Contains(texts, text) || strings.Contains(text, "#") {
+			continue
+		}
+		if !slices.ContainsFunc(variablesOf(text), isUnknown) {
+			texts = append(texts, text)
+		}
+	}
+	return texts
+}
+
+// missingZero returns the rule that initializes a local variable: `int n;` becomes `int n = 0;`. Such an edit has
+// RankTypical if the variable is next incremented or compared, and otherwise RankLastResort. The rule makes those of one rank.
+func missingZero(rank int) Rule {
+	return Rule{Rank: rank, edit: func(f File, s *statement) (edits []Edit) {
+		code := f.codeOf(s.span)
+		if len(s.blocks) > 0 || !numberDeclarationPattern().MatchString(code) {
+			return nil
+		}
+		for _, part := range argumentPattern().FindAllStringIndex(code, -1) {
+			declarator := code[part[0]:part[1]]
+			match := bareDeclaratorPattern().FindStringSubmatch(declarator)
+			if match == nil || isReadFirst(match[1], f.code[s.end:s.parent.end]) != (rank == RankTypical) {
+				continue
+			}
+			at, text := s.start+part[0]+len(strings.TrimRight(declarator, " ;")), " = 0"
+			if match[2] != "" {
+				text = " = {0}"
+			}
+			edits = append(edits, f.difference(at, at, text))
+		}
+		return edits
+	}}
+}
+
+// isReadFirst reports whether the first mention of a variable in code increments, decrements or compares it.
+func isReadFirst(name, code string) bool {
+	const (
+		before = `(?:(\+\+|--|[^-<>][<>]=?) *|>>|[^\w.>])`          // such as `a < `
+		after  = `(?:` + index + `)* *(\+\+|--|[-+=!]=|[<>][^<>])?` // such as `[i] +=`
+	)
+	match := regexp.MustCompile(before + name + `\b` + after).FindStringSubmatch(code)
+	return match != nil && match[1]+match[2] != ""
+}
