@@ -35,6 +35,8 @@ type Machine[C, S, R any] struct {
 	// Explain returns the reasoning for a command under the correct rules, one line per
 	// rule that decided something. s is the state before the command; it is not modified.
 	Explain func(c *C, s *S, command *Command) []string
+	// Notes, which is optional, is like Explain, but also says which branch of a rule each line belongs to.
+	Notes func(c *C, s *S, command *Command) []Note
 	// Laws checks the invariants. It returns an error if the step from before to after violates one.
 	Laws func(c *C, before, after *S, command *Command) error
 }

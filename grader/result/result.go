@@ -122,6 +122,8 @@ type Result struct {
 	Likeness []string `json:"likeness,omitempty"`
 	// Explained is set only if the named mistakes do not reproduce the output of every run.
 	Explained *Explained `json:"explained,omitempty"`
+	// Crash is set if further runs have examined a crash.
+	Crash *Crash `json:"crash,omitempty"`
 	// FailsWhen is a condition that holds for every trace on which the program was seen to fail. Failures
 	// that the named mistakes explain do not count.
 	FailsWhen *Condition `json:"fails_when,omitempty"`
@@ -311,6 +313,26 @@ type Counterexample struct {
 	// change the ISR, the leader, the epoch or the high watermark, that leave a request waiting, or that are about one broker.
 	// The field of the same name in [Evidence] omits the last kind.
 	Changes []int `json:"changes,omitempty"`
+	// Suspect is set only for a trace that derives from no hidden case, and whose fault has no name or description.
+	Suspect *SuspectStep `json:"suspect,omitempty"`
+}
+
+// A SuspectStep is the step in the reasoning of a [Counterexample] that goes best with the failed visible cases.
+type SuspectStep struct {
+	Step    int    `json:"step"`    // the position of its command, from 1
+	Keyword string `json:"keyword"` // the keyword of that command
+	Note    string `json:"note"`
+	Failed  int    `json:"failed"` // how many of the visible cases with such a step the program fails
+	Of      int    `json:"of"`
+}
+
+// Crash describes the first visible case on which the program crashes.
+type Crash struct {
+	Case string `json:"case"`
+	// AfterWrongReply is set if the program prints a wrong reply when the case ends before the crashing command.
+	AfterWrongReply bool `json:"after_wrong_reply,omitempty"`
+	// Counterexample is a reduced trace with the same crash, or nil.
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
 // The values of Counterexample.Minimal, which say how small a counterexample is known to be.

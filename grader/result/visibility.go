@@ -47,6 +47,9 @@ const hiddenCaseError = "the grader failed in a hidden case"
 // them if any hidden case failed, since they might be based on that case, unless result.DiagnosedVisibleOnly is set.
 // The traces in result.Step, result.Mistakes, result.Findings and result.Behavior never derive from a hidden case.
 func Conceal(result Result, show Show) Result {
+	if show == ShowNone {
+		result = withoutSuspects(result)
+	}
 	if show == ShowFull || result.HiddenCases == 0 {
 		return result
 	}
@@ -66,8 +69,8 @@ func Conceal(result Result, show Show) Result {
 	if !failed || result.DiagnosedVisibleOnly {
 		return result
 	}
-	// A counterexample may derive from a hidden case, unless it is the example of a named mistake.
-	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" || show == ShowNone) {
+	// A counterexample may derive from a hidden case, unless it is the example of a named mistake or has a suspect step.
+	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" && c.Suspect == nil || show == ShowNone) {
 		result.Counterexample = nil
 		if result.Remaining != nil && result.Remaining.Counterexample == nil {
 			residual := *result.Remaining
@@ -79,7 +82,7 @@ func Conceal(result Result, show Show) Result {
 		result.Step, result.Rules, result.Findings, result.TooLarge = nil, nil, nil, nil
 		concealFaultKeys(&result)
 		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
-		result.NotBegun, result.PrintsTheSame, result.Likeness = nil, nil, nil
+		result.NotBegun, result.PrintsTheSame, result.Likeness, result.Crash = nil, nil, nil, nil
 		result.Explained, result.Remaining, result.Behavior, result.FailsWhen = nil, nil, nil, nil
 		if result.Chosen != "" { // this hint only says which file was graded
 			result.Hints = []string{result.Chosen}
@@ -194,4 +197,20 @@ func concealFlaky(result Result, show Show) *Flaky {
 	default:
 		return nil
 	}
+}
+
+func withoutSuspects(r Result) Result {
+	without := func(c *Counterexample) *Counterexample {
+		if c != nil {
+			c = new(*c)
+			c.Suspect = nil
+		}
+		return c
+	}
+	r.Counterexample = without(r.Counterexample)
+	if r.Remaining != nil {
+		r.Remaining = new(*r.Remaining)
+		r.Remaining.Counterexample = without(r.Remaining.Counterexample)
+	}
+	return r
 }

@@ -1,7 +1,6 @@
 package failover
 
 import (
-	"fmt"
 	"strconv"
 	"strings"
 
@@ -12,6 +11,10 @@ import (
 // the values that the rules compare. The state s is the one before the command, and is not modified.
 // The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
+	return reference.LinesOf(notes(c, s, command))
+}
+
+func notes(c *Config, s *State, command Command) []reference.Note {
 	rules, after := CorrectRules(), s.preview()
 	var reply reference.Reply
 	rules.Step(c, &after, command, &reply)
@@ -25,11 +28,11 @@ type explainer struct {
 	config        *Config
 	before, after *State
 	command       Command
-	lines         []string
+	lines         []reference.Note
 }
 
 func (x *explainer) addLine(format string, values ...any) {
-	x.lines = append(x.lines, fmt.Sprintf(format, values...))
+	x.lines = append(x.lines, reference.Notef(format, values...))
 }
 
 func (x *explainer) explain() {
@@ -61,9 +64,9 @@ func (x *explainer) explainProduce() {
 	case size < x.config.MinISR:
 		x.addLine("ISR size %d < MIN_ISR %d: %s is refused", size, x.config.MinISR, record)
 	default:
-		offset, waits := x.before.Brokers[x.before.Leader].LEO(), ""
+		offset, waits := x.before.Brokers[x.before.Leader].LEO(), reference.Note{}
 		if x.after.Brokers[x.after.Leader].HW <= offset {
-			waits = "; the request waits"
+			waits = reference.Notef("; the request waits")
 		}
 		x.addLine("leader %d appends %s at offset %d, in epoch %d%s", x.leaderID(), record, offset, x.before.Epoch, waits)
 		x.explainHW()

@@ -1,6 +1,10 @@
 package failover
 
-import "fmt"
+import (
+	"fmt"
+
+	"isrgrade/reference"
+)
 
 // This file continues explain.go. It explains to a student what crashes, starts and elections do to the high watermark
 // (HW), the ISR and the eligible leader replicas (ELR), which have left the ISR but are still safe to elect. In all
@@ -140,12 +144,12 @@ func (x *explainer) wasEligible(leader int) bool {
 }
 
 func (x *explainer) explainNoLeader() {
-	reason := "no member of the ISR is up"
+	reason := reference.Notef("no member of the ISR is up")
 	switch {
 	case x.after.ISRSize() == 0 && x.after.ELRSize() == 0:
-		reason = "ISR and ELR are empty, and LAST is down"
+		reason = reference.Notef("ISR and ELR are empty, and LAST is down")
 	case x.after.ISRSize() == 0:
-		reason = fmt.Sprintf("the ISR is empty and all of the ELR (%s) is down", x.members(x.after, inELR))
+		reason = reference.Notef("the ISR is empty and all of the ELR (%s) is down", x.members(x.after, inELR))
 	}
 	if !x.before.HasLeader() {
 		x.addLine("%s: still no leader", reason)

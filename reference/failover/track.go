@@ -24,6 +24,9 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Explain: func(c *Config, s *State, command *reference.Command) []string {
 			return Explain(c, s, fromGeneric(command))
 		},
+		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
+			return notes(c, s, fromGeneric(command))
+		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
 			return CheckInvariants(c, before, after, fromGeneric(command))
 		},

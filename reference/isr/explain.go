@@ -3,6 +3,8 @@ package isr
 import (
 	"fmt"
 	"slices"
+
+	"isrgrade/reference"
 )
 
 // Explain returns an explanation of what a correct leader does for one command. It lists each rule
@@ -10,7 +12,12 @@ import (
 // command; it is not modified. Lines have no newline and fit in 78 columns unless their numbers are
 // long.
 func Explain(c *Config, s *State, command Command) []string {
-	var lines []string
+	return reference.LinesOf(Notes(c, s, command))
+}
+
+// Notes is like [Explain], but keeps the kind of each line.
+func Notes(c *Config, s *State, command Command) []reference.Note {
+	var lines []reference.Note
 	rules, state := CorrectRules(), s.Clone()
 	for _, action := range rules.stepsOf(command.Kind) {
 		before := state.Clone()
@@ -28,7 +35,7 @@ type transition struct {
 	command       Command
 }
 
-func explainAction(action Action, tr transition) []string {
+func explainAction(action Action, tr transition) []reference.Note {
 	switch action {
 	case GrowLog:
 		return tr.explainLEO()
@@ -47,33 +54,33 @@ func explainAction(action Action, tr transition) []string {
 	}
 }
 
-func (tr transition) explainLEO() []string {
-	return []string{fmt.Sprintf("leader LEO = %d", tr.after.LeaderLEO())}
+func (tr transition) explainLEO() []reference.Note {
+	return notef("leader LEO = %d", tr.after.LeaderLEO())
 }
 
-func (tr transition) explainCaughtUp() []string {
+func (tr transition) explainCaughtUp() []reference.Note {
 	follower := tr.command.Follower
 	return FetchReason{
 		Broker: tr.config.Replicas[follower], Offset: tr.command.Offset, LEO: tr.before.LeaderLEO(),
 		Previous: tr.before.Replicas[follower].LastFetchLeaderLEO, CaughtUp: tr.after.Replicas[follower].LastCaughtUpTime,
 		First: !tr.before.Replicas[follower].Fetched, PreviousTime: tr.before.Replicas[follower].LastFetchTime,
-	}.Lines()
+	}.Notes()
 }
 
-func (tr transition) explainJoin() []string {
+func (tr transition) explainJoin() []reference.Note {
 	follower := tr.command.Follower
 	if tr.before.Replicas[follower].InISR {
 		return nil
 	}
 	id, leo, hw := tr.config.Replicas[follower], tr.before.Replicas[follower].LEO, tr.before.HW
 	if tr.after.Replicas[follower].InISR {
-		return []string{fmt.Sprintf("broker %d: LEO %d >= HW %d, it rejoins the ISR", id, leo, hw)}
+		return notef("broker %d: LEO %d >= HW %d, it rejoins the ISR", id, leo, hw)
 	}
-	return []string{fmt.Sprintf("broker %d: LEO %d < HW %d, it stays out of the ISR", id, leo, hw)}
+	return notef("broker %d: LEO %d < HW %d, it stays out of the ISR", id, leo, hw)
 }
 
-func (tr transition) explainShrink() []string {
-	var lines []string
+func (tr transition) explainShrink() []reference.Note {
+	var lines []reference.Note
 	for i := Leader + 1; i < len(tr.before.Replicas); i++ {
 		if tr.before.Replicas[i].InISR {
 			lines = append(lines, tr.explainLeavesOrStays(i))
@@ -82,18 +89,18 @@ func (tr transition) explainShrink() []string {
 	return lines
 }
 
-func (tr transition) explainLeavesOrStays(follower int) string {
+func (tr transition) explainLeavesOrStays(follower int) reference.Note {
 	id, now, limit := tr.config.Replicas[follower], tr.command.Time, tr.config.LagMax
 	caughtUp := tr.before.Replicas[follower].LastCaughtUpTime
 	if tr.after.Replicas[follower].InISR {
-		return fmt.Sprintf("broker %d: %d - %d = %d <= %d, it stays", id, now, caughtUp, now-caughtUp, limit)
+		return reference.Notef("broker %d: %d - %d = %d <= %d, it stays", id, now, caughtUp, now-caughtUp, limit)
 	}
-	return fmt.Sprintf("%d - %d = %d > %d: broker %d leaves the ISR", now, caughtUp, now-caughtUp, limit, id)
+	return reference.Notef("%d - %d = %d > %d: broker %d leaves the ISR", now, caughtUp, now-caughtUp, limit, id)
 }
 
 // explainHW explains how the HW was computed. At APPEND and FETCH it returns nothing, unless the HW rose or is above
 // the smallest LEO in the ISR.
-func (tr transition) explainHW() []string {
+func (tr transition) explainHW() []reference.Note {
 	leos := tr.mapISR(func(i int) int64 { return tr.after.Replicas[i].LEO })
 	smallest := slices.Min(leos)
 	minimum := fmt.Sprintf("min(%s) = %d", joinNumbers(leos), smallest)
@@ -104,11 +111,11 @@ func (tr transition) explainHW() []string {
 	}
 	switch {
 	case smallest < tr.after.HW:
-		return []string{fmt.Sprintf("%s (%s), but the HW never decreases: it stays %d", minimum, whose, tr.after.HW)}
+		return notef("%s (%s), but the HW never decreases: it stays %d", minimum, whose, tr.after.HW)
 	case tr.after.HW > tr.before.HW:
-		return []string{fmt.Sprintf("HW = %s (%s), was %d", minimum, whose, tr.before.HW)}
+		return notef("HW = %s (%s), was %d", minimum, whose, tr.before.HW)
 	case tr.command.Kind == Status:
-		return []string{fmt.Sprintf("HW = %s (%s)", minimum, whose)}
+		return notef("HW = %s (%s)", minimum, whose)
 	default:
 		return nil
 	}
@@ -125,13 +132,17 @@ func (tr transition) mapISR(number func(replica int) int64) []int64 {
 	return numbers
 }
 
-func (tr transition) explainWrites() []string {
+func (tr transition) explainWrites() []reference.Note {
 	size, minISR := tr.after.ISRSize(), tr.config.MinISR
 	if size >= minISR {
-		return []string{fmt.Sprintf("%d in sync >= MIN_ISR %d: writes are accepted", size, minISR)}
+		return notef("%d in sync >= MIN_ISR %d: writes are accepted", size, minISR)
 	}
-	return []string{fmt.Sprintf("%d in sync < MIN_ISR %d: writes are refused", size, minISR)}
+	return notef("%d in sync < MIN_ISR %d: writes are refused", size, minISR)
 }
 
 // joinNumbers formats numbers as a comma-separated list.
 func joinNumbers(numbers []int64) string { return string(appendIDs(nil, numbers)) }
+
+func notef(format string, values ...any) []reference.Note {
+	return []reference.Note{reference.Notef(format, values...)}
+}

@@ -19,20 +19,25 @@ type FetchReason struct {
 
 // Lines returns the explanation of the fetch: which branch of the caught-up rule applies, if any, and the resulting
 // lastCaughtUpTime. The text calls the fetch offset the follower's LEO, because the fetch sets the LEO to it.
-func (r FetchReason) Lines() []string {
+func (r FetchReason) Lines() []string { return reference.LinesOf(r.Notes()) }
+
+// Notes is like [FetchReason.Lines], but keeps the kind of the explanation.
+func (r FetchReason) Notes() []reference.Note {
 	if r.Offset >= r.LEO {
-		return []string{fmt.Sprintf("broker %d: LEO %d >= leader's %d, caught up at t=%d", r.Broker, r.Offset, r.LEO, r.CaughtUp)}
+		return notef("broker %d: LEO %d >= leader's %d, caught up at t=%d", r.Broker, r.Offset, r.LEO, r.CaughtUp)
 	}
-	behind := fmt.Sprintf("broker %d: LEO %d < leader LEO %d, ", r.Broker, r.Offset, r.LEO)
+	behind := func(previous, effect string, values ...any) []reference.Note {
+		reason := reference.Notef("broker %d: LEO %d < leader LEO %d, %s", r.Broker, r.Offset, r.LEO, previous)
+		return []reference.Note{reason.Then(reference.Notef(effect, values...))}
+	}
 	switch {
 	case r.Offset < r.Previous:
-		return reference.Fold(behind+"and "+r.origin(),
-			fmt.Sprintf("%d < %d, not caught up, so lastCaughtUpTime stays %d", r.Offset, r.Previous, r.CaughtUp))
+		return behind("and "+r.origin(), "%d < %d, not caught up, so lastCaughtUpTime stays %d", r.Offset, r.Previous, r.CaughtUp)
 	case r.First:
-		return reference.Fold(behind+"no previous fetch", fmt.Sprintf("lastCaughtUpTime = %d", r.CaughtUp))
+		return behind("no previous fetch", "lastCaughtUpTime = %d", r.CaughtUp)
 	default:
-		return reference.Fold(behind+"but "+r.origin(),
-			fmt.Sprintf("%d >= %d, caught up at t=%d, so lastCaughtUpTime = %d", r.Offset, r.Previous, r.PreviousTime, r.CaughtUp))
+		return behind("but "+r.origin(), "%d >= %d, caught up at t=%d, so lastCaughtUpTime = %d",
+			r.Offset, r.Previous, r.PreviousTime, r.CaughtUp)
 	}
 }
 

@@ -23,6 +23,9 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Explain: func(c *Config, s *State, command *reference.Command) []string {
 			return Explain(c, s, FromGeneric(command))
 		},
+		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
+			return Notes(c, s, FromGeneric(command))
+		},
 		Laws: func(c *Config, before, after *State, command *reference.Command) error {
 			return CheckInvariants(c, before, after, FromGeneric(command))
 		},

@@ -3,7 +3,6 @@ package kafka
 import (
 	"fmt"
 	"strconv"
-	"strings"
 
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
@@ -13,10 +12,14 @@ import (
 // the values that the rules compare. The state s is the one before the command, and is not modified.
 // The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
+	return reference.LinesOf(notes(c, s, command))
+}
+
+func notes(c *Config, s *State, command Command) []reference.Note {
 	rules, state := CorrectRules(), s.Clone()
 	var reply Reply
 	e := rules.newExecution(c, &state, command, &reply)
-	var lines []string
+	var lines []reference.Note
 	for _, action := range rules.stepsOf(command.Kind) {
 		before := state.Clone()
 		proceed := e.perform(action)
@@ -41,7 +44,7 @@ type explainer struct {
 
 // explanations maps an action to the function that explains it. Actions that need no explanation have no
 // entry.
-var explanations = map[Action]func(explainer) []string{
+var explanations = map[Action]func(explainer) []reference.Note{
 	IgnoreOldVersion: explainer.explainIgnored,
 	CancelChange:     explainer.explainCancelled,
 	BeginEpoch:       explainer.explainEpoch,
@@ -59,14 +62,14 @@ var explanations = map[Action]func(explainer) []string{
 	Print:            explainer.explainWrites,
 }
 
-func (x explainer) explainIgnored() []string {
+func (x explainer) explainIgnored() []reference.Note {
 	if version := x.command.Version; version < x.before.Version {
 		return linef("version %d < the known version %d: this LEADER is ignored", version, x.before.Version)
 	}
 	return nil
 }
 
-func (x explainer) explainCancelled() []string {
+func (x explainer) explainCancelled() []reference.Note {
 	if x.before.Pending.Kind == NoChange {
 		return nil
 	}
@@ -74,25 +77,25 @@ func (x explainer) explainCancelled() []string {
 }
 
 // pendingText names the change that was pending before the action, such as "adding 7" or "removing 6,7".
-func (x explainer) pendingText() string {
+func (x explainer) pendingText() reference.Note {
 	if x.before.Pending.Kind == Expand {
-		return "adding " + x.before.Pending.Brokers.Text(x.config)
+		return reference.Notef("adding %s", x.before.Pending.Brokers.Text(x.config))
 	}
-	return "removing " + x.before.Pending.Brokers.Text(x.config)
+	return reference.Notef("removing %s", x.before.Pending.Brokers.Text(x.config))
 }
 
-func (x explainer) explainEpoch() []string {
+func (x explainer) explainEpoch() []reference.Note {
 	members := fmt.Sprintf("ISR = %s, version %d", x.after.ISR.Text(x.config), x.command.Version)
 	if x.after.Epoch == x.command.Epoch {
 		return linef("%s; still leader epoch %d, so no times are reset", members, x.command.Epoch)
 	}
 	lines := linef("the new leader epoch %d begins at offset %d; %s", x.command.Epoch, x.after.Start, members)
 	for follower := range x.after.Replicas.followers() {
-		status := "not in the ISR, lastCaughtUpTime 0 (never)"
+		status := reference.Notef("not in the ISR, lastCaughtUpTime 0 (never)")
 		if x.after.ISR.Has(follower) {
-			status = fmt.Sprintf("in the ISR, lastCaughtUpTime %d", x.command.Time)
+			status = reference.Notef("in the ISR, lastCaughtUpTime %d", x.command.Time)
 		}
-		lines = append(lines, fmt.Sprintf("broker %d: %s, LEO %s", x.id(follower), status, leoText(x.after.Followers[follower].LEO)))
+		lines = append(lines, reference.Notef("broker %d: %s, LEO %s", x.id(follower), status, leoText(x.after.Followers[follower].LEO)))
 	}
 	return lines
 }
@@ -104,12 +107,12 @@ func leoText(leo int64) string {
 	return strconv.FormatInt(leo, 10)
 }
 
-func (x explainer) explainBroker() []string {
+func (x explainer) explainBroker() []reference.Note {
 	metadata := x.after.Metadata[x.command.Broker]
 	return linef("broker %d is now %s, broker epoch %d; ISR and HW do not change", metadata.ID, metadata.Health, metadata.Epoch)
 }
 
-func (x explainer) explainRefused() []string {
+func (x explainer) explainRefused() []reference.Note {
 	// No action has acknowledged an append yet, so an answer in the reply can only be this APPEND's refusal.
 	if len(x.execution.reply.Appended) == 0 {
 		return nil
@@ -119,21 +122,23 @@ func (x explainer) explainRefused() []string {
 
 // minISRText returns a text such as "ISR size 1 < MIN_ISR 2". If the number of replicas is smaller than MIN_ISR, the
 // text compares the size of the ISR with that number instead.
-func (x explainer) minISRText() string {
+func (x explainer) minISRText() reference.Note {
 	size, needed := x.after.ISR.Size(), effectiveMinISR(x.config, x.after)
-	relation := ">="
+	relation := reference.Notef(">=")
 	if size < needed {
-		relation = "<"
+		relation = reference.Notef("<")
 	}
 	if needed < x.config.MinISR {
-		return fmt.Sprintf("ISR size %d %s %d, the number of replicas", size, relation, needed)
+		return reference.Notef("ISR size %d %s %d, the number of replicas", size, relation, needed)
 	}
-	return fmt.Sprintf("ISR size %d %s MIN_ISR %d", size, relation, needed)
+	return reference.Notef("ISR size %d %s MIN_ISR %d", size, relation, needed)
 }
 
-func (x explainer) explainLEO() []string { return linef("the leader's LEO is now %d", x.after.LEO) }
+func (x explainer) explainLEO() []reference.Note {
+	return linef("the leader's LEO is now %d", x.after.LEO)
+}
 
-func (x explainer) explainFetchError() []string {
+func (x explainer) explainFetchError() []reference.Note {
 	s, fetch := x.before, x.command
 	switch x.execution.fetchErr {
 	case FencedEpoch:
@@ -158,16 +163,16 @@ func (x explainer) explainFetchError() []string {
 	}
 }
 
-func (x explainer) explainCaughtUp() []string {
+func (x explainer) explainCaughtUp() []reference.Note {
 	follower := x.command.Broker
 	return isr.FetchReason{
 		Broker: x.id(follower), Offset: x.command.Offset, LEO: x.before.LEO,
 		Previous: x.before.Followers[follower].LastFetchLeaderLEO, CaughtUp: x.after.Followers[follower].LastCaughtUpTime,
 		First: x.before.Followers[follower].LEO == Unknown, PreviousTime: x.before.Followers[follower].LastFetchTime,
-	}.Lines()
+	}.Notes()
 }
 
-func (x explainer) explainJoin() []string {
+func (x explainer) explainJoin() []reference.Note {
 	follower, s := x.command.Broker, x.before
 	if s.ISR.Has(follower) {
 		return nil
@@ -191,42 +196,42 @@ func (x explainer) explainJoin() []string {
 	}
 }
 
-func (x explainer) explainShrink() []string {
+func (x explainer) explainShrink() []reference.Note {
 	s := x.before
 	if s.Pending.Kind != NoChange {
 		return linef("%s is pending: no other change is proposed", x.pendingText())
 	}
-	var lines []string
+	var lines []reference.Note
 	late := false
 	for follower := range s.ISR.followers() {
 		late = late || !isCaughtUp(x.config, s, follower, x.command.Time)
 		lines = append(lines, x.explainLag(follower))
 	}
 	if late && hasCancelledRequest(s) {
-		lines = append(lines, "an older request to the controller is unanswered: no new one is sent")
+		lines = append(lines, reference.Notef("an older request to the controller is unanswered: no new one is sent"))
 	} else if late {
-		lines = append(lines, "a broker whose removal is pending still counts for the HW")
+		lines = append(lines, reference.Notef("a broker whose removal is pending still counts for the HW"))
 	}
 	return lines
 }
 
-func (x explainer) explainLag(follower int) string {
+func (x explainer) explainLag(follower int) reference.Note {
 	f, id, limit := x.before.Followers[follower], x.id(follower), x.config.LagMax
 	age := x.command.Time - f.LastCaughtUpTime
 	lag := fmt.Sprintf("caught up at t=%d, %d ms ago", f.LastCaughtUpTime, age)
 	switch {
 	case f.LEO == x.before.LEO:
-		return fmt.Sprintf("broker %d stays: its LEO %d equals the leader's", id, f.LEO)
+		return reference.Notef("broker %d stays: its LEO %d equals the leader's", id, f.LEO)
 	case age <= limit:
-		return fmt.Sprintf("broker %d stays: %s <= LAG_MAX %d", id, lag, limit)
+		return reference.Notef("broker %d stays: %s <= LAG_MAX %d", id, lag, limit)
 	case f.LEO == Unknown:
-		return fmt.Sprintf("%d must leave: LEO unknown; %s > LAG_MAX %d", id, lag, limit)
+		return reference.Notef("%d must leave: LEO unknown; %s > LAG_MAX %d", id, lag, limit)
 	default:
-		return fmt.Sprintf("%d must leave: it is behind; %s > LAG_MAX %d", id, lag, limit)
+		return reference.Notef("%d must leave: it is behind; %s > LAG_MAX %d", id, lag, limit)
 	}
 }
 
-func (x explainer) explainAnswer() []string {
+func (x explainer) explainAnswer() []reference.Note {
 	pending := x.pendingText()
 	if !x.before.Request.Current { // a LEADER command has cancelled the requested change
 		return linef("a LEADER came between the request and this answer: the answer is ignored")
@@ -246,7 +251,7 @@ func (x explainer) explainAnswer() []string {
 // explainHW explains why the high watermark (HW) has risen. If the HW has not moved, it explains that only in two
 // situations that may surprise a student. One is that the ISR is smaller than MIN_ISR. The other is that the HW also
 // waits for a follower that is outside the ISR, or whose removal from the ISR is pending.
-func (x explainer) explainHW() []string {
+func (x explainer) explainHW() []reference.Note {
 	s := x.after
 	if x.after.HW == x.before.HW && belowMinISR(x.execution.rules, x.config, s) {
 		return linef("HW stays %d: %s", s.HW, x.minISRText())
@@ -263,26 +268,30 @@ func (x explainer) explainHW() []string {
 	case smallest > s.HW:
 		return linef("HW stays %d: this fetch does not change the follower's LEO", s.HW)
 	default:
-		return reference.Fold(fmt.Sprintf("HW stays %d (LEOs: %s)", s.HW, leos), strings.Join(notes, ", "))
+		why := notes[0]
+		for _, note := range notes[1:] {
+			why = reference.Notef("%s, %s", why, note)
+		}
+		return []reference.Note{reference.Notef("HW stays %d (LEOs: %s)", s.HW, leos).Then(why)}
 	}
 }
 
 // limitingLEOs returns, as leos, a text that lists the log end offsets (LEOs) that limit the HW, such as "leader 5 has
 // 4, 6 has 2". Some followers limit the HW although they are outside the ISR or their removal is pending. For each of
 // these followers, notes has a phrase that says why it counts.
-func (x explainer) limitingLEOs() (leos string, notes []string) {
+func (x explainer) limitingLEOs() (leos string, notes []reference.Note) {
 	s, rules := x.after, x.execution.rules
 	maximal := maximalISR(s) // the ISR and any follower whose joining is pending
 	leos = fmt.Sprintf("leader %d has %d", x.id(Leader), s.LEO)
 	for follower := range s.Replicas.followers() {
 		switch {
 		case s.Pending.Kind == Shrink && s.Pending.Brokers.Has(follower):
-			notes = append(notes, fmt.Sprintf("%d counts until it is removed", x.id(follower)))
+			notes = append(notes, reference.Notef("%d counts until it is removed", x.id(follower)))
 		case s.ISR.Has(follower):
 		case maximal.Has(follower):
-			notes = append(notes, fmt.Sprintf("adding %d is pending", x.id(follower)))
+			notes = append(notes, reference.Notef("adding %d is pending", x.id(follower)))
 		case isCaughtUpAndEligible(rules, x.config, s, follower, x.command.Time):
-			notes = append(notes, fmt.Sprintf("%d is caught up and may join", x.id(follower)))
+			notes = append(notes, reference.Notef("%d is caught up and may join", x.id(follower)))
 		default:
 			continue
 		}
@@ -295,7 +304,7 @@ func (x explainer) limitingLEOs() (leos string, notes []string) {
 	return leos, notes
 }
 
-func (x explainer) explainAnswered() []string {
+func (x explainer) explainAnswered() []reference.Note {
 	if x.command.Kind != Append || len(x.after.Waiting) == 0 {
 		return nil
 	}
@@ -303,7 +312,7 @@ func (x explainer) explainAnswered() []string {
 	return linef("acks all: the APPEND of offsets %d-%d waits until the HW is above %d", newest.First, newest.Last, newest.Last)
 }
 
-func (x explainer) explainWrites() []string {
+func (x explainer) explainWrites() []reference.Note {
 	if belowMinISR(x.execution.rules, x.config, x.after) {
 		return linef("%s: acks all is refused", x.minISRText())
 	}
@@ -313,4 +322,6 @@ func (x explainer) explainWrites() []string {
 func (x explainer) id(broker int) int64 { return x.config.Brokers[broker].ID }
 
 // linef formats an explanation that has a single line.
-func linef(format string, values ...any) []string { return []string{fmt.Sprintf(format, values...)} }
+func linef(format string, values ...any) []reference.Note {
+	return []reference.Note{reference.Notef(format, values...)}
+}

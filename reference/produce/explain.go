@@ -14,6 +14,10 @@ import (
 // has to wait. s is the state before the command; it is not modified. Lines have no newline and fit
 // in 78 columns unless their numbers are long.
 func Explain(c *Config, s *State, command Command) []string {
+	return reference.LinesOf(notes(c, s, command))
+}
+
+func notes(c *Config, s *State, command Command) []reference.Note {
 	rules, state := CorrectRules(), s.Clone()
 	var reply reference.Reply
 	e := execution{config: c, state: &state, command: command, reply: &reply}
@@ -32,27 +36,27 @@ func Explain(c *Config, s *State, command Command) []string {
 // explainer collects the lines that explain a command, one action (step of the command) at a time.
 type explainer struct {
 	*execution
-	before       State    // the state before the current action
-	firstNewLine int      // the number of lines in the reply before the current action
-	isrLines     []string // the lines that isr.Explain returns for the command
-	lines        []string
+	before       State            // the state before the current action
+	firstNewLine int              // the number of lines in the reply before the current action
+	isrLines     []reference.Note // the lines that isr.Explain returns for the command
+	lines        []reference.Note
 }
 
 func (x *explainer) add(format string, args ...any) {
-	x.lines = append(x.lines, fmt.Sprintf(format, args...))
+	x.lines = append(x.lines, reference.Notef(format, args...))
 }
 
 // explainISR explains the command's effect on the log, the ISR and the HW.
-func explainISR(c *Config, s *State, command Command) []string {
+func explainISR(c *Config, s *State, command Command) []reference.Note {
 	switch command.Kind {
 	case Append, Produce:
-		return isr.Explain(c, &s.State, isr.Command{Kind: isr.Append, Time: command.Time, Records: command.Records})
+		return isr.Notes(c, &s.State, isr.Command{Kind: isr.Append, Time: command.Time, Records: command.Records})
 	case Fetch:
-		return isr.Explain(c, &s.State, isr.Command{
+		return isr.Notes(c, &s.State, isr.Command{
 			Kind: isr.Fetch, Time: command.Time, Follower: command.Follower, Offset: command.Offset,
 		})
 	case Status:
-		return isr.Explain(c, &s.State, isr.Command{Kind: isr.Status, Time: command.Time})
+		return isr.Notes(c, &s.State, isr.Command{Kind: isr.Status, Time: command.Time})
 	default:
 		return nil
 	}
@@ -73,7 +77,9 @@ func (x *explainer) explain(action Action) {
 	case ShrinkISR: // the last of isrLines explains WRITES, and is left to the case Print below
 		x.lines = append(x.lines, x.isrLines[:len(x.isrLines)-1]...)
 	case Print:
-		x.add("%s", strings.Replace(x.isrLines[len(x.isrLines)-1], "writes are refused", "only acks all is refused", 1))
+		writes := x.isrLines[len(x.isrLines)-1]
+		writes.Lines[0] = strings.Replace(writes.Lines[0], "writes are refused", "only acks all is refused", 1)
+		x.lines = append(x.lines, writes)
 	case AnswerOrQueueProducer:
 		x.explainProduce()
 	case AnswerOrQueueConsumer:
@@ -131,18 +137,18 @@ func (x *explainer) explainProduce() {
 
 func (x *explainer) explainConsume() {
 	command := x.command
-	otherwise := fmt.Sprintf("it waits until t=%d", command.Time+command.Timeout)
+	otherwise := reference.Notef("it waits until t=%d", command.Time+command.Timeout)
 	if command.Timeout == 0 {
-		otherwise = "wait 0, so answer now"
+		otherwise = reference.Notef("wait 0, so answer now")
 	}
 	x.explainMin(Consumer{ID: command.ID, Offset: command.Offset, Min: command.Min}, otherwise)
 }
 
 // explainMin adds a line that compares the number of records that a consumer can read with the minimum that it asked
 // for. The argument otherwise is the text that says what happens if there are too few.
-func (x *explainer) explainMin(consumer Consumer, otherwise string) {
+func (x *explainer) explainMin(consumer Consumer, otherwise reference.Note) {
 	available := x.state.HW - consumer.Offset
-	relation, effect := ">=", "it is answered"
+	relation, effect := ">=", reference.Notef("it is answered")
 	if available < consumer.Min {
 		relation, effect = "<", otherwise
 	}
@@ -157,7 +163,7 @@ func (x *explainer) explainWaitingConsumers() {
 		return
 	}
 	for _, consumer := range x.before.Consumers {
-		x.explainMin(consumer, "it keeps waiting")
+		x.explainMin(consumer, reference.Notef("it keeps waiting"))
 	}
 }
 
@@ -172,7 +178,8 @@ func (x *explainer) explainWaitingProducers() {
 			x.add("PRODUCE %d needs HW %d, but the HW is %d: it keeps waiting", p.ID, p.Need, hw)
 		case size < minISR:
 			x.add("PRODUCE %d needs HW %d, the HW is %d, but %d in sync < MIN_ISR %d:", p.ID, p.Need, hw, size, minISR)
-			x.add("    it gets an error, and its records stay in the log")
+			last := &x.lines[len(x.lines)-1]
+			last.Lines = append(last.Lines, "    it gets an error, and its records stay in the log")
 		default:
 			x.add("PRODUCE %d needs HW %d, the HW is %d, %d in sync >= MIN_ISR %d: it gets NONE", p.ID, p.Need, hw, size, minISR)
 		}

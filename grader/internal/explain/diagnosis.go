@@ -24,6 +24,7 @@ type Diagnosis struct {
 	Remaining         *result.Residual
 	Step              *result.Step
 	Counterexample    *result.Counterexample
+	Crash             *result.Crash
 	Flaky             *result.Flaky
 	EndedByClock      bool
 	Error             string // an error that ended the diagnosis; the score is valid all the same
@@ -40,6 +41,7 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
 	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
 	r.Findings, r.TooLarge, r.LastFindingIsGone = d.Findings, d.TooLarge, d.LastFindingIsGone
+	r.Crash = d.Crash
 	if d.Error != "" {
 		r.Error = d.Error
 	}

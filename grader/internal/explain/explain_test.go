@@ -62,7 +62,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	want := map[string]string{
 		"right":    "unscored traces",
 		"mistaken": "debug prints, probes, absent header, certain mistakes, exact hints, other default, traces of faults, next stage, distinct numbers",
-		"crashing": "debug prints, absent header, varying output, size limits, next stage, smallest trace, condition, distinct numbers",
+		"crashing": "debug prints, absent header, varying output, size limits, next stage, smallest trace, condition, crash, distinct numbers, spectrum",
 		"chatty":   "debug prints, smallest trace, distinct numbers",
 		"flaky":    "debug prints, probes, absent header, certain mistakes, varying output",
 	}

@@ -20,6 +20,7 @@ type findings struct {
 	step              *result.Step
 	residual          *result.Residual
 	counterexample    *result.Counterexample // a failing trace that belongs to no named fault
+	crash             *result.Crash
 	condition         *result.Condition
 	lastFindingIsGone bool
 }
@@ -32,7 +33,7 @@ func (f *findings) diagnosis() Diagnosis {
 		Mistakes: f.claims, Behavior: f.behaviors, NotBegun: f.notBegun, PrintsTheSame: f.printsTheSame,
 		Likeness: f.likeness, Explained: f.reproduced, Findings: f.general(), TooLarge: f.size.failedCases,
 		Rules: f.rules, Step: f.step, Remaining: f.residual, Counterexample: f.counterexample, FailsWhen: f.condition,
-		Flaky: f.flaky, LastFindingIsGone: f.lastFindingIsGone,
+		Flaky: f.flaky, Crash: f.crash, LastFindingIsGone: f.lastFindingIsGone,
 		hints: f.hints, absentHeader: f.absentHeader, runRisks: f.risks,
 	}
 	if f.coverage == bySize {
@@ -46,4 +47,16 @@ func (f *findings) examples() []result.Example {
 	r := f.diagnosis().AddTo(result.Result{})
 	r.Rules, r.Findings = nil, nil
 	return r.Examples()
+}
+
+// symptomExample returns the example of the failures that have no name, description or broken rule, or nil.
+func (f *findings) symptomExample() *result.Counterexample {
+	switch {
+	case f.step != nil || f.condition != nil || f.absentHeader != nil || f.coverage.endsSearch() || anyBroken(f.rules):
+		return nil
+	case f.residual != nil && f.residual.Counterexample != nil:
+		return f.residual.Counterexample
+	default:
+		return f.counterexample
+	}
 }

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
 
@@ -30,11 +31,12 @@ func (s *subject) diagnose(ctx context.Context, f *findings) error {
 	if err := s.nameFaults(ctx, search, f); err != nil {
 		return err
 	}
-	// 3. Describe what is left: the stage to write next, the unexplained failures, and what their inputs share.
+	// 3. Describe what is left: the stage to write next, the unexplained failures, what their inputs share, and a crash.
 	if err := s.describeUnexplained(ctx, f); err != nil {
 		return err
 	}
-	// 4. Make the traces easy to read, and rerun that of the previous check. Coming last, these runs affect no search.
+	// 4. Make the traces easy to read, mark a suspect step, and rerun the trace of the previous check. Coming last, these
+	// runs affect no search.
 	return s.finishExamples(ctx, f)
 }
 
@@ -135,6 +137,14 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 		return err
 	}
 	f.condition, err = s.findCondition(ctx, f.explanation, slices.Concat(s.runs, s.probeRuns), f.size, f.general())
+	if err != nil {
+		return err
+	}
+	var wrongReply *trial.Run
+	f.crash, wrongReply, err = s.describeCrash(ctx, runs, f.counterexample)
+	if wrongReply != nil && f.counterexample != nil && f.counterexample.Verdict == result.RunTimeError {
+		f.counterexample, err = s.reduce(ctx, wrongReply, s.exercise.Open.Fair, nil)
+	}
 	return err
 }
 
@@ -149,6 +159,9 @@ func (s *subject) finishExamples(ctx context.Context, f *findings) (err error) {
 	}
 	if f.rules, err = s.withRuleExamples(ctx, f.rules); err != nil {
 		return err
+	}
+	if example := f.symptomExample(); example != nil {
+		example.Suspect = s.findSuspectStep(ctx, example, s.shownFaults(f.explanation))
 	}
 	f.lastFindingIsGone, err = s.recheckLastFinding(ctx)
 	return err

@@ -29,6 +29,8 @@ type Example struct {
 	Stderr []string
 	// Case is the case that was run. It is nil if the example is a small trace.
 	Case *result.CaseResult
+
+	suspect *result.SuspectStep
 }
 
 // Sentence returns the capitalized sentence that says how the output differs from the expected one, or "" if the example's
@@ -71,8 +73,19 @@ func exampleOfTrace(c *result.Counterexample, fields ...string) *Example {
 	// an earlier wrong reply, the program's state differs from the one that the explanations describe.
 	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
 		e.setReasons(c.Reasoning, len(e.Input)-1, header, c.Changes)
+		if e.suspect = c.Suspect; e.suspect != nil {
+			e.Important = append(e.Important, header+e.suspect.Step-1)
+		}
 		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool { return !slices.Contains(e.Important, i) && slices.Contains(answered, i) })
 	}
+	return e
+}
+
+// exampleOfCrash converts a trace on which the program crashes. It compares no lines, since the crash may have lost some.
+func exampleOfCrash(c *result.Counterexample) *Example {
+	input := exampleOfTrace(c).Input
+	e := &Example{Input: input, Wrong: len(input) - 1, Stderr: c.Stderr}
+	e.setReasons(c.Reasoning, e.Wrong, len(input)-c.Commands, c.Changes)
 	return e
 }
 

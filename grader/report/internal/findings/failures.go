@@ -118,7 +118,16 @@ func (b builder) crash() []Finding {
 	case result.TimeLimitExceeded:
 		title = "the program does not end in time"
 	}
-	return []Finding{{Title: title, Example: ExampleOfCase(c), keys: []string{result.FaultCrash}, stage: c.Stage}}
+	finding := Finding{Title: title, Example: ExampleOfCase(c), keys: []string{result.FaultCrash}, stage: c.Stage}
+	switch {
+	case b.Crash == nil || b.Crash.Case != c.Name:
+	case b.Crash.AfterWrongReply:
+		finding.Title, finding.isConsequence, finding.stage = title+" after a wrong reply", true, ""
+	case b.Crash.Counterexample != nil:
+		finding.Example = exampleOfCrash(b.Crash.Counterexample)
+		finding.Text = []string{"The case " + c.Name + ": " + wording.VerdictText(c.Verdict) + "; " + c.Reason + "."}
+	}
+	return []Finding{finding}
 }
 
 // otherHints returns a finding for each of the result's Hints that the report does not already show elsewhere, for example as

@@ -44,6 +44,8 @@ type Finding struct {
 	// isNext is set if the finding tells the author of an unfinished program which stage to write next, instead of describing
 	// a fault.
 	isNext bool
+	// isConsequence is set for a crash after a wrong reply. Its line may well be right, so it comes after the wrong replies.
+	isConsequence bool
 	// keys lists the keys (see [result.Fault.Key]) of the faults that the finding covers. A suspected source line is shown
 	// under the finding whose keys include the line's [result.Location.Fault].
 	keys []string
@@ -105,11 +107,15 @@ func Of(r result.Result, detailed bool) Report {
 	if r.Build != nil {
 		return Report{[]Finding{buildFailure(*r.Build)}, b.remarks()}
 	}
-	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), b.crash(), b.otherHints(), b.wrongRules(), b.analysisFindings(false))
+	crash, lateCrash := b.crash(), []Finding(nil)
+	if len(crash) > 0 && crash[0].isConsequence {
+		crash, lateCrash = nil, crash
+	}
+	all := slices.Concat(b.judgeError(), b.ioError(), b.flaky(), b.nextStage(), crash, b.otherHints(), b.wrongRules(), b.analysisFindings(false))
 	if !b.failsOnlyBySize() {
 		all = b.withCondition(b.withUnexplained(all))
 	}
-	all = append(all, b.analysisFindings(true)...)
+	all = slices.Concat(all, lateCrash, b.analysisFindings(true))
 	if !detailed {
 		all = b.withoutSymptoms(b.withoutLaterStages(all))
 	}

@@ -170,5 +170,5 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	if b.Remaining != nil && (b.detailed || finding.Example == nil) {
 		finding.Text = []string{strings.Join(b.Remaining.Words(), "; ") + "."}
 	}
-	return append(others, finding)
+	return append(others, b.withSuspectStep(finding))
 }

@@ -85,7 +85,7 @@ func summaryName(f Finding) string {
 // finding to fix first, they are reworded as "Fix later: ...". Their usual heading, such as "Where it is wrong", would seem
 // to refer to the summary's sentence about the first finding.
 func firstPlaces(all []Finding) []string {
-	at := slices.IndexFunc(all, func(f Finding) bool { return len(f.Places) > 0 })
+	at := slices.IndexFunc(all, func(f Finding) bool { return len(f.Places) > 0 && !f.isConsequence })
 	if at <= 0 {
 		return all[0].Places
 	}

@@ -1,0 +1,60 @@
+package reference
+
+import (
+	"fmt"
+	"strings"
+)
+
+// A Note explains one step of a command, and shows which branch of a rule the reference took.
+type Note struct {
+	Kind  string // equal for the notes of one branch, whatever their values
+	Lines []string
+}
+
+// Notef formats a note of one line, whose kind is the format. A value that is itself a Note adds its kind, so a phrase
+// that depends on a branch should be one.
+func Notef(format string, values ...any) Note {
+	note := Note{Kind: format, Lines: []string{fmt.Sprintf(format, values...)}}
+	for _, value := range values {
+		if phrase, isNote := value.(Note); isNote {
+			note.Kind += "|" + phrase.Kind
+		}
+	}
+	return note
+}
+
+// Then returns the note followed by its effect, as [Fold] does.
+func (n Note) Then(effect Note) Note {
+	return Note{Kind: n.Kind + "|" + effect.Kind, Lines: Fold(n.String(), effect.String())}
+}
+
+// String returns the note on one line.
+func (n Note) String() string {
+	if len(n.Lines) == 1 {
+		return n.Lines[0]
+	}
+	return strings.Join(strings.Fields(strings.Join(n.Lines, " ")), " ")
+}
+
+// LinesOf returns the lines of all notes.
+func LinesOf(notes []Note) (lines []string) {
+	for _, note := range notes {
+		lines = append(lines, note.Lines...)
+	}
+	return lines
+}
+
+// NotesOf is like the simulator's method Explain, but returns notes. It returns nil for a track without Machine.Notes.
+func NotesOf(s Simulator, command *Command) []Note {
+	if s, hasNotes := s.(interface{ notes(*Command) []Note }); hasNotes {
+		return s.notes(command)
+	}
+	return nil
+}
+
+func (p *simulator[C, S, R]) notes(command *Command) []Note {
+	if p.machine.Notes == nil {
+		return nil
+	}
+	return p.machine.Notes(&p.config, &p.state, command)
+}
