@@ -23,8 +23,14 @@ func submissionsFolder(c *console.Console, ctx *cli.Context) (string, error) {
 	if folder, isWhole := cmdflag.WholeFolder(args); isWhole && folder != "." { // as in "batch submissions/*"
 		args = []string{folder}
 	}
+	for _, arg := range args {
+		if _, err := os.Stat(arg); err != nil && len(args) > 1 {
+			return "", usage.Errorf("unexpected %q: there is no such folder; "+
+				"put quotes around a name with spaces, and repeat a flag such as --only for each value", arg)
+		}
+	}
 	if len(args) != 1 {
-		return "", usage.Errorf("%d folders given; put all submissions into one folder, and give that, as in: %s",
+		return "", usage.Errorf("%d paths given; give one folder with all submissions, as in: %s",
 			len(args), suggest.Example("batch submissions -o graded"))
 	}
 	folder := args[0]

@@ -3,6 +3,7 @@ package checkcmd
 import (
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -35,6 +36,8 @@ func programToCheck(c *console.Console, ctx *cli.Context) (toolchain.Submission,
 		programArgs = programArgs[1:]
 	} else if err := program.CheckArgs(c.Args[1:len(c.Args)-ctx.NArg()], path, programArgs); err != nil {
 		return toolchain.Submission{}, err
+	} else if len(programArgs) > 0 {
+		c.PrintNotes([]string{"the program gets these words as its arguments: " + strings.Join(programArgs, " ")})
 	}
 	path, err := program.ResolveLesson(path)
 	return toolchain.Submission{Path: program.WithMainMethod(path), Args: programArgs}, err

@@ -130,6 +130,9 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 			return found, &course.Track, usage.Wrap(err)
 		}
 	}
+	if malformed && track.Dialect == nil {
+		err = SuggestTrack(err, readRegularFile(syntaxErr.File), track.ID)
+	}
 	return found, track, usage.Wrap(err)
 }
 

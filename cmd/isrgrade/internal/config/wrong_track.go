@@ -59,3 +59,17 @@ func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherD
 		return other, err
 	})
 }
+
+// SuggestTrack adds advice to the syntax errors of a trace that is valid only in another track.
+func SuggestTrack(err error, text []byte, track string) error {
+	var valid []string
+	for _, other := range tracks.All() {
+		if _, invalid := other.Parse("", text); invalid == nil {
+			valid = append(valid, other.ID)
+		}
+	}
+	if len(valid) == 0 || slices.Contains(valid, track) {
+		return err
+	}
+	return fmt.Errorf("%w\nif this is a trace of the track %s, give --track %[2]s", err, valid[0])
+}

@@ -101,7 +101,8 @@ func chooseOutput(c *console.Console, ctx *cli.Context) error {
 		return ctx.Set("output", name)
 	default:
 		return usage.Errorf("gen takes no argument, but %q is given; name the new folder with -o, the cases to vary with "+
-			"--cases, the exercise with --track, and a number with --count or --seed", name)
+			"--cases, the exercise with --track, and a number with --count or --seed; "+
+			"a name with spaces needs quotes", name)
 	}
 }
 

@@ -46,18 +46,24 @@ func isTrace(path string) bool {
 // error if they suggest a slip: a second file, or an interpreter in the place of the program, as in "isrgrade check
 // python3 leader.py". The advice repeats typed, which is the command's name with its flags.
 func CheckArgs(typed []string, program string, args []string) error {
-	if _, err := os.Stat(program); err != nil && len(args) > 0 {
-		if _, err := exec.LookPath(program); err == nil {
-			return usage.Errorf("there is no file %s here; to run it as a command, put -- before it: %s",
-				program, suggest.Command("%s -- %s %s", typed, program, args))
+	_, missing := os.Stat(program)
+	if _, err := exec.LookPath(program); err == nil && missing != nil && len(args) > 0 {
+		if len(args) == 1 && slices.Contains([]string{"gcc", "g++", "cc", "clang", "clang++", "javac", "rustc"}, program) {
+			return usage.Errorf("isrgrade compiles the program itself: %s", suggest.Command("%s %s", typed, args))
 		}
+		return usage.Errorf("there is no file %s here; to run it as a command, put -- before it: %s",
+			program, suggest.Command("%s -- %s %s", typed, program, args))
 	}
 	for _, word := range args {
 		_, err := os.Stat(word)
 		if err != nil && (filepath.Ext(word) != filepath.Ext(program) || filepath.Ext(word) == "") {
 			continue
 		}
-		advice := "check takes one program, and batch a folder of them; a program's arguments go after --, as in: " +
+		if missing != nil {
+			return usage.Errorf("%s: there is no such file; put quotes around a name with spaces", program)
+		}
+		advice := "check takes one program, so check each by itself, or grade their folder with batch; " +
+			"only if that is an argument for the program, run: " +
 			suggest.Command("%s %s -- %s", typed, program, word)
 		if isTrace(word) {
 			advice = "if that is a trace, run: " + suggest.Command("%s --cases %s %s", typed, word, program)

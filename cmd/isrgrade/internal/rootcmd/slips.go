@@ -3,6 +3,7 @@ package rootcmd
 import (
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -17,6 +18,20 @@ import (
 	"isrgrade/internal/suggest"
 	"isrgrade/reference"
 )
+
+// joinSplitPaths undoes the forgotten quotes around a path with spaces, if the path exists and its first and last word do not.
+func joinSplitPaths(args []string) []string {
+	const firstArg, maxWords = 2, 5
+	exists := func(path string) bool { _, err := os.Lstat(path); return err == nil }
+	for at := firstArg; at < len(args) && args[at] != "--"; at++ {
+		for end := at + 2; end <= min(at+maxWords, len(args)) && !exists(args[at]); end++ {
+			if path := strings.Join(args[at:end], " "); exists(path) && !exists(args[end-1]) {
+				args = slices.Concat(args[:at], []string{path}, args[end:])
+			}
+		}
+	}
+	return args
+}
 
 // joinCaseFiles undoes a wildcard after a flag that takes a folder of cases: "--cases tests/*" means "--cases tests".
 // It returns an error if several cases follow the flag, but not a whole folder.
@@ -50,6 +65,8 @@ func withListing(action cli.ActionFunc) cli.ActionFunc {
 		switch {
 		case errors.As(err, new(reference.UnknownMistakeError)):
 			return fmt.Errorf("%w; `%s` lists all", err, suggest.Command("mistakes %s", flags))
+		case errors.Is(err, config.ErrNoCase) && slices.ContainsFunc(ctx.StringSlice("case"), osfile.IsFile):
+			return fmt.Errorf("%w; give a file with --cases, not --case", err)
 		case errors.Is(err, config.ErrNoCase) && !ctx.IsSet("config"):
 			return fmt.Errorf("%w; `%s` lists all", err, suggest.Command("cases %s %s", flags, cmdflag.Given(ctx, "cases")))
 		default:

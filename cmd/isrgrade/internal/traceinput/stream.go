@@ -7,11 +7,9 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -54,7 +52,7 @@ func streamTrace(c *console.Console, cfg config.Config, name string, text io.Rea
 	start = bytes.Clone(start) // start points into the reader's buffer, which further reading overwrites
 	err = stream.read(consume)
 	if errors.As(err, new(*cases.SyntaxError)) && len(start) < sniffLength {
-		err = suggestTrack(err, start, track.ID)
+		err = config.SuggestTrack(err, start, track.ID)
 	}
 	if errors.As(err, new(*os.PathError)) {
 		return usage.CannotRead("trace", err)
@@ -64,20 +62,6 @@ func streamTrace(c *console.Console, cfg config.Config, name string, text io.Rea
 		fmt.Fprintf(c.Stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
 	}
 	return err
-}
-
-// suggestTrack adds advice to the syntax errors of a trace that is valid only in another track.
-func suggestTrack(err error, text []byte, track string) error {
-	var valid []string
-	for _, other := range tracks.All() {
-		if _, invalid := other.Parse("", text); invalid == nil {
-			valid = append(valid, other.ID)
-		}
-	}
-	if len(valid) == 0 || slices.Contains(valid, track) {
-		return err
-	}
-	return fmt.Errorf("%w\nif this is a trace of the track %s, give --track %[2]s", err, valid[0])
 }
 
 // read reads the header and lets consume read the rest.
