@@ -48,6 +48,8 @@ type Decided struct {
 	// StaleSheets is the warning that some grades still need to be uploaded to the learning platform, or "". It concerns the
 	// whole class, so it is set only for the last student of a request.
 	StaleSheets string
+	// ChangedPages is [Report.ChangedPages]. It too is set only for the last student.
+	ChangedPages int
 }
 
 // RequestError reports why a decision is refused.
@@ -81,6 +83,7 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	}
 	if len(decided) > 0 {
 		decided[len(decided)-1].StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
+		decided[len(decided)-1].ChangedPages = done.ChangedPages
 	}
 	return decided, err
 }

@@ -18,7 +18,7 @@ import (
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
 	options.Resubmission = resubmissionFunc(b.facts.Rows, b.Notices.Decisions)
-	options.Known = b.facts.Rows
+	options.Known, options.LateWarnings = b.facts.Rows, b.facts.LateWarnings
 	options.FindID = func(name string) (string, error) {
 		student, err := b.find(name)
 		return student.ID, err

@@ -240,6 +240,15 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 			if at := slices.IndexFunc(decision.seen, func(seen visibleFacts) bool { return seen.files == now.files }); at >= 0 && m.choseProgram[id] {
 				decision.seen = append(decision.seen, visibleFacts{now.files, now.score, decision.seen[at].status})
 			}
+			// "A deduction or an acceptance of late work carries over" to the score that new settings give.
+			isOwnChange := m.lastSuite != m.inForce.suite && !m.droppedHidden && last.files == now.files
+			isLateInSheet := slices.ContainsFunc(decision.statuses, func(s report.Status) bool { return s.Late != "" })
+			for _, seen := range decision.seen {
+				carries := (seen.status.Late != "" || isLateInSheet) && decision.Points == nil && decision.Program == ""
+				if isOwnChange && carries && seen.files == last.files && seen.score == last.score {
+					decision.seen = append(decision.seen, visibleFacts{now.files, now.score, seen.status})
+				}
+			}
 			all[id] = decision
 		}
 	}

@@ -200,12 +200,21 @@ func TestASkippedCorrectionOfAReopenedAttemptNeverVerifies(t *testing.T) {
 	}
 }
 
-func TestADeductionForLateWorkIsNamedAlthoughTheCellAgrees(t *testing.T) {
-	term := newMoodleTerm(t, map[string]result.Points{"46": 9000, "48": 7909, "49": 10000})
-	term.book.Results[0].GradedScore = new(result.Points(10000))
-	for _, got := range []gradebook.Filling{term.fill(recorded(t, "penalty/1-empty"), gradebook.Options{}), term.verify(recorded(t, "penalty/2-uploaded"))} {
+func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
+	for _, fills := range []bool{true, false} {
+		term := newMoodleTerm(t, map[string]result.Points{"46": 9000, "48": 7909, "49": 10000})
+		term.book.Results[0].GradedScore = new(result.Points(10000))
+		var got gradebook.Filling
+		if fills {
+			got = term.fill(recorded(t, "penalty/1-empty"), gradebook.Options{})
+		} else {
+			got = term.verify(recorded(t, "penalty/2-uploaded"))
+		}
 		if len(got.LateDeductions) != 1 || got.LateDeductions[0].ID != "46" || got.LateDeductions[0].LateDeduction != 1000 {
 			t.Errorf("got %+v, want the 10 points of participant 46", got.LateDeductions)
+		}
+		if again := term.verify(recorded(t, "penalty/2-uploaded")).LateDeductions; again != nil {
+			t.Errorf("named again: %+v", again)
 		}
 	}
 }

@@ -49,12 +49,18 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 			return Report{}, err
 		}
 	}
+	oldPages := pages.FeedbackChecksums(s.plan.Out)
 	noFeedback, err := pages.WriteFeedback(s.plan.Out, s.plan.Feedback, m, s.isGraded)
 	if err != nil {
 		return Report{}, err
 	}
 	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnNewCases(), NoFeedback: noFeedback}
 	done.Feedback = s.plan.Feedback
+	for name, checksum := range pages.FeedbackChecksums(s.plan.Out) {
+		if oldPages != nil && oldPages[name] != checksum {
+			done.ChangedPages++
+		}
+	}
 	if done.Feedback == "" {
 		done.RemovedFeedback = hadFeedback
 	}
@@ -138,6 +144,7 @@ func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, e
 	return s.facts.After(decision.Run{
 		Stamp: s.stamp, Overrides: m.Overrides, File: m.Config.Path, Programs: m.Programs,
 		Facts: shown, Ungraded: m.Ungraded, FormerID: formerID, InShards: s.inShards, Arrived: s.arrived,
+		Rescored: s.rescored,
 	}), err
 }
 

@@ -72,6 +72,24 @@ func isSetting(part journal.Part) bool {
 	return part == journal.Suite || part == journal.Options || part == journal.Weights
 }
 
+// acceptOwnChanges keeps the reports of the run m from asking about what the instructor has done on purpose. Decisions
+// about late work carry over to the new scores, and a score that only an edited weight has moved needs no confirmation.
+func (u *update) acceptOwnChanges(m manifest.Run) {
+	s := u.session
+	if len(m.Dropped) > 0 {
+		return
+	}
+	// An interrupted run may have had further changes, and a merge may bring the weights of an outdated copy.
+	isEdit := m.EditsWeights(s.previous) && !u.lastRunInterrupted && s.inShards == nil
+	s.rescored = map[string]string{}
+	for id, earlier := range u.earlierScores {
+		s.rescored[id] = earlier.Score.String()
+		if isEdit && slices.Equal(earlier.Changed, journal.PartNames([]journal.Part{journal.Weights})) {
+			delete(u.earlierScores, id)
+		}
+	}
+}
+
 // rescoredStudents returns the submissions whose score differs from the one that they had with other settings.
 func (u *update) rescoredStudents() ([]result.Person, error) {
 	s := u.session
@@ -86,9 +104,17 @@ func (u *update) rescoredStudents() ([]result.Person, error) {
 			return nil, err
 		}
 		if r.Score != earlier.Score {
-			note := fmt.Sprintf("%s -> %s (other %s)", earlier.Score, r.Score, strings.Join(earlier.Changed, ", "))
+			before, after := u.finalScores(entry, result.Result{Score: earlier.Score}, r)
+			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
 			people = append(people, result.Person{ID: entry.ID, Name: entry.Name, Note: note})
 		}
 	}
 	return people, nil
+}
+
+// finalScores applies the student's decision to a result of the last run, and to one of this run.
+func (u *update) finalScores(entry Entry, old, next result.Result) (before, after result.Points) {
+	s := u.session
+	last := s.facts.Commands[entry.ID].CombinedWith(s.previous.Overrides[entry.ID])
+	return last.Apply(old).Score, s.overrideOf(entry).Apply(next).Score
 }

@@ -51,6 +51,9 @@ func (r *Roster) listed() *students.Roster {
 	return r.list
 }
 
+// IsWorksheet reports whether the roster is Moodle's grading worksheet. The receiver may be nil.
+func (r *Roster) IsWorksheet() bool { return r != nil && r.list.IsWorksheet() }
+
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.

@@ -80,13 +80,15 @@ type Watch struct {
 // Change describes a submission that was graded again.
 type Change struct {
 	ID, Name      string
-	Before, After result.Points
+	Before, After result.Points // the measured scores
 	OldVerdict    result.Verdict
 	NewVerdict    result.Verdict
 	// Why names the inputs that changed, such as "program" or "cases". It is empty if nothing changed and
 	// [Plan.Regrade] forced the new grading.
 	Why         []string
 	OnlyWeights bool // the stored result was rescored, and no program ran
+	// FinalBefore and FinalAfter are the scores with the instructor's decision.
+	FinalBefore, FinalAfter result.Points
 }
 
 // Moved reports whether the grade changed.
@@ -106,6 +108,8 @@ type Report struct {
 	OtherCases []string
 	// Feedback is the platform for which FeedbackFile was written, or "".
 	Feedback Platform
+	// ChangedPages counts the pages in FeedbackFile that its last version lacked, or had with other content.
+	ChangedPages int
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
 	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".

@@ -38,6 +38,8 @@ type session struct {
 	// is a merge.
 	inShards map[string]decision.OverrideWithFacts
 	arrived  decision.Arrivals // when each student's files were downloaded, where that is known
+
+	rescored map[string]string // see [decision.Run.Rescored]
 }
 
 func newSession(plan Plan, results *journal.Journal) *session {

@@ -77,8 +77,10 @@ func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
 			return s.journal.Add(entry.ID, key, r)
 		}
 		changed := u.diffKeys(key, oldKey)
+		finalBefore, finalAfter := u.finalScores(entry, old, r)
 		u.changes = append(u.changes, Change{
 			ID: entry.ID, Name: entry.Name, Before: old.Score, After: r.Score,
+			FinalBefore: finalBefore, FinalAfter: finalAfter,
 			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: journal.PartNames(changed),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})
@@ -129,6 +131,7 @@ func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
 // with the settings, and which submissions have no result. It stores m and writes the reports.
 func (u *update) finish(m manifest.Run) (_ Report, err error) {
 	s := u.session
+	u.acceptOwnChanges(m)
 	if m.Rescored, err = u.rescoredStudents(); err != nil {
 		return Report{}, err
 	}

@@ -2,6 +2,7 @@ package gradebook
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/admin/uploaded"
@@ -35,6 +36,12 @@ type Difference struct {
 	// than the resulting score. The platform's late policy may then have punished the lateness a second time. It is 0 for any
 	// other student.
 	LateDeduction result.Points
+
+	// The last two fields are set only in Filling.Accepted. IsNewlyAccepted is set if Options.Accept names the student.
+	IsNewlyAccepted bool
+	// AgreeingScore is the final score with which the student's page would agree with the cell. It is nil if the two
+	// agree, or if the student has no page of their own.
+	AgreeingScore *result.Points
 }
 
 // compare compares a student's cell, as it is after filling, with the final score. It records the row, and adds a [Difference]
@@ -67,6 +74,7 @@ func (f *filler) compare(r *row) error {
 	defer f.noteForMoodle(r, &d) // it needs the advice that is put into d below
 	switch {
 	case r.isAccepted:
+		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
 		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
 		return nil
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
@@ -108,7 +116,7 @@ func (f *filler) noteForMoodle(r *row, d *Difference) {
 	if r.written != "" && r.Reopened {
 		f.filling.FilledAttempts = append(f.filling.FilledAttempts, *d)
 	}
-	if deduction := f.deductionIfLate(r); deduction > 0 && d.LateDeduction == 0 {
+	if deduction := f.deductionIfLate(r); deduction > f.LateWarnings[d.ID] && d.LateDeduction == 0 {
 		f.filling.LateDeductions = append(f.filling.LateDeductions, Difference{Student: d.Student, ID: d.ID, LateDeduction: deduction})
 	}
 }
@@ -123,4 +131,17 @@ func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
 	if !agrees || hasUngradedFiles {
 		f.filling.Accepted = append(f.filling.Accepted, d)
 	}
+}
+
+// agreeingScore returns the value of [Difference.AgreeingScore].
+func (f *filler) agreeingScore(r *row, cell uploaded.Grade) *result.Points {
+	scored := r.scored()
+	if len(scored) != 1 || cell.Points == nil || *cell.Points < 0 || cell.Agrees(scored[0].Score, scored[0].MaxScore) {
+		return nil
+	}
+	authors := f.rowsWhere(func(at int) bool { return slices.Contains(f.ids[at], scored[0].ID) })
+	if len(authors) > 1 || len(scored[0].Members) > 1 {
+		return nil
+	}
+	return new(uploaded.Scale(*cell.Points, cell.Max, scored[0].MaxScore))
 }

@@ -204,6 +204,13 @@ func (f *filler) listMissing(r *row, person result.Person) {
 	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
+	if isBlank(r.cell) && f.whyNoZero(at, student) == "" {
+		if !f.ZeroMissing {
+			f.filling.WithoutZero = append(f.filling.WithoutZero, Difference{Student: r.label(), ID: id})
+		} else if student.NoSubmission {
+			return // the instructor has asked for the zero, and the worksheet confirms that nothing was handed in
+		}
+	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
 	if f.isNotDownloaded(at, student) {
 		entry.Text, entry.Stays = entry.Text+"; "+uploaded.DownloadAgain, true

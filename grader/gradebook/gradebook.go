@@ -142,6 +142,8 @@ type Filling struct {
 	// LateDeductions lists the late submissions in Moodle's worksheet from which the instructor has deducted points. The
 	// worksheet does not show whether Moodle takes a penalty too.
 	LateDeductions []Difference
+	// WithoutZero lists the students whose cell stays empty, and would get 0 with Options.ZeroMissing.
+	WithoutZero []Difference
 }
 
 // Options control how a sheet is filled.
@@ -174,6 +176,8 @@ type Options struct {
 	// fails and FindID is not nil, FindID is asked for the id of the submission with that name.
 	Accept, Replace []string
 	FindID          func(name string) (string, error)
+	// LateWarnings holds, by id, the deductions that Filling.LateDeductions has listed. Only a larger one is listed again.
+	LateWarnings map[string]result.Points
 }
 
 // Fill calls [Sheet.FillWith] with only the Column and Scale options set.

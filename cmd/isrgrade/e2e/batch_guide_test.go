@@ -29,8 +29,8 @@ func commandsOf(text string) iter.Seq[string] {
 	}
 }
 
-// runCommand runs a shell command in dir, with isrgrade on PATH.
-func runCommand(t *testing.T, dir, line string) {
+// runCommand runs a shell command in dir, with isrgrade on PATH, and returns its output.
+func runCommand(t *testing.T, dir, line string) string {
 	t.Helper()
 	command := exec.Command("bash", "-c", line)
 	command.Dir = dir
@@ -39,6 +39,7 @@ func runCommand(t *testing.T, dir, line string) {
 	if status := command.ProcessState.ExitCode(); status != exit.Passed && status != exit.Failed {
 		t.Errorf("%s ends with status %d\n%s", strings.TrimSpace(line), status, out)
 	}
+	return string(out)
 }
 
 // followGuide runs the commands of a page under docs, line by line.

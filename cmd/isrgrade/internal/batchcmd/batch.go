@@ -96,7 +96,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	err = c.Print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
-		display.NextStep(out, plan, submissions.Layout)
+		display.NextStep(out, plan, submissions.Layout, ctx.String("roster"), result.Summary.Attention)
 	})
 	return cmp.Or(err, exit.ClassVerdict(result))
 }

@@ -71,7 +71,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return exit.ClassError(err)
 	}
-	return c.Print(func(w io.Writer) { display.Decided(w, decided) })
+	return c.Print(func(w io.Writer) { display.Decided(w, out, decided) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.

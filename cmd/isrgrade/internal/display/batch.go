@@ -105,6 +105,14 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if r.Feedback != "" {
 		writeFeedback(w, outDir, r.Feedback, r.NoFeedback)
 	}
+	writeChangedPages(w, outDir, r.ChangedPages)
+}
+
+func writeChangedPages(w io.Writer, outDir string, count int) {
+	if count > 0 {
+		fmt.Fprintf(w, "%s changed; if you have uploaded %s, upload it again\n",
+			report.Plural(count, "page has", "pages have"), report.Visible(filepath.Join(outDir, class.FeedbackFile)))
+	}
 }
 
 // writeMerge writes the outcome of "isrgrade merge". It lists the decisions that the merge has changed, and the results and
@@ -152,16 +160,26 @@ func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted 
 
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
 // only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
-func NextStep(w io.Writer, plan class.Plan, layout string) {
+// The argument roster is the value of --roster.
+func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.Attention) {
 	fill := func(sheet string) string {
 		return suggest.Example("grades fill --results %s --sheet %s --write-changes", report.Visible(plan.Out), sheet)
 	}
 	switch {
-	case plan.Shard.Count > 1 || len(plan.Only) > 0:
+	case plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle":
+		return
 	case layout == "Canvas":
 		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("grades.csv"))
-	case layout == "Moodle":
-		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s\n", fill("worksheet.csv"))
+	case roster != "" && plan.Students.IsWorksheet():
+		fmt.Fprintf(w, "Next, fill in the grading worksheet:\n  %s\n", fill(report.Visible(roster)))
+	default:
+		if !plan.Students.IsWorksheet() {
+			fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
+		}
+		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s\n", fill("Grades-COURSE-ASSIGNMENT-2.csv"))
+	}
+	if open.HasMissing() {
+		writeZeroAdvice(w, "those who handed in nothing")
 	}
 }
 
@@ -199,7 +217,7 @@ func writeChanges(w io.Writer, changes []class.Change) {
 		if change.Name != "" {
 			label = change.Name + " (" + change.ID + ")"
 		}
-		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(label), change.Before, change.After, changeNotes(change))
+		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(label), change.FinalBefore, change.FinalAfter, changeNotes(change))
 	}
 	if unchanged > 0 {
 		fmt.Fprintf(w, "  %s kept the score and the verdict\n", report.Plural(unchanged, "other", "others"))
@@ -213,6 +231,9 @@ func changeNotes(change class.Change) string {
 	}
 	if len(change.Why) > 0 {
 		notes = append(notes, "changed: "+strings.Join(change.Why, ", "))
+	}
+	if change.FinalBefore != change.Before || change.FinalAfter != change.After {
+		notes = append(notes, fmt.Sprintf("without your decision: %s -> %s", change.Before, change.After))
 	}
 	if len(notes) == 0 {
 		return ""

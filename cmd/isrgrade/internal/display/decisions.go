@@ -59,7 +59,7 @@ func History(w io.Writer, student result.Person, lines []string) {
 }
 
 // Decided writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
-func Decided(w io.Writer, all []class.Decided) {
+func Decided(w io.Writer, outDir string, all []class.Decided) {
 	for _, decided := range all {
 		notes := []string{cmp.Or(decided.Does, "undone")}
 		if decided.IsGroup {
@@ -88,6 +88,7 @@ func Decided(w io.Writer, all []class.Decided) {
 		for stale := range strings.Lines(decided.StaleSheets) {
 			fmt.Fprintln(w, report.Visible(strings.TrimSuffix(stale, "\n")))
 		}
+		writeChangedPages(w, outDir, decided.ChangedPages)
 	}
 }
 

@@ -61,6 +61,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	}
 	list := report.NeedsAttention(book.Index(), unstored)
 	writeAttention(out, list, book.Folder())
+	offerZeros(out, filling, book)
 }
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
@@ -163,8 +164,41 @@ func howToRemoveDeduction(book class.Gradebook, id string) string {
 func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebook) {
 	for _, d := range all {
 		fmt.Fprintf(out, "Accepted: %s.\n", report.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
-		warnOfTwoDeductions(out, d, book)
+		if d.IsNewlyAccepted {
+			warnOfTwoDeductions(out, d, book)
+		}
+		if d.AgreeingScore != nil {
+			fmt.Fprintf(out, "    to show that grade on the student's page too: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
+		}
 	}
+}
+
+func howToSetPoints(book class.Gradebook, id string, points result.Points) string {
+	if book.HasOverride(id) {
+		return fmt.Sprintf("make the override in your settings file {points: %s}, and run batch with --config", points)
+	}
+	flags := "--points " + points.String()
+	if points > book.Results[0].MaxScore {
+		flags += " --bonus"
+	}
+	return report.DecideCommand(book.Folder(), id, flags)
+}
+
+// offerZeros names the students who could get a zero, unless the instructor has already decided about them.
+func offerZeros(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
+	var labels []string
+	for _, d := range filling.WithoutZero {
+		if _, isDecided := book.Notices.Decisions[d.ID]; !isDecided {
+			labels = append(labels, d.Student)
+		}
+	}
+	if labels != nil {
+		writeZeroAdvice(out, report.Visible(strings.Join(labels, ", ")))
+	}
+}
+
+func writeZeroAdvice(out io.Writer, students string) {
+	fmt.Fprintf(out, "An empty grade may be left out of the course total. Add --zero-missing to give 0 to %s.\n", students)
 }
 
 // writeChoice handles the rows for which only the instructor can know whether the platform's grade or the final score is

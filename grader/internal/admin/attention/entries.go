@@ -110,10 +110,17 @@ func studentSections(class Index) []section {
 		{"overrides of students without a submission", personEntries(keyNoEffect+decision.KeyDetail+"no submission", class.Notices.UnusedOverrides)},
 		{"late work; lateness itself costs no points", where(decision.KeyLate, func(s Summary) (string, bool) { return s.Late, s.Late != "" })},
 		{"submissions that are not in the roster", personEntries("not in the roster", roster.Unknown)},
-		{"students without a submission", missingEntries(roster.Missing)},
+		{missingTitle, missingEntries(roster.Missing)},
 		{"students with several submissions; remove those that do not count", severalSubmissionsEntries(roster.Several, class.Notices.InSeveralSections)},
 		{"submissions without a current result", personEntries("" /* no key: only another batch removes the entry */, class.Notices.Ungraded)},
 	}
+}
+
+const missingTitle = "students without a submission"
+
+// HasMissing reports whether the list has students of the roster who have no submission.
+func (a Attention) HasMissing() bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool { return concern.Title == missingTitle })
 }
 
 func missingEntries(people []result.Person) []entry {

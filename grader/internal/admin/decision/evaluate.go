@@ -199,6 +199,18 @@ func (f Facts) WithProgram(now Facts) Facts {
 	return f
 }
 
+// withNewSettings updates the facts of a decision about late work, after new settings have moved the score from earlier
+// to that in now. A deduction or an acceptance suits any score, unlike fixed points or a choice of program. Only the
+// lateness stays settled, because the student's other entries may matter more with the new score.
+func (f Facts) withNewSettings(decided Override, earlier string, now Facts) Facts {
+	isLate := f.Late != "" || f.InSheet != nil && f.InSheet.Late != ""
+	hasMoved := f.Files == now.Files && f.Score == earlier && now.Score != earlier
+	if isLate && hasMoved && now.Score != string(result.JudgeError) && decided.Points == nil && decided.Program == "" {
+		f.Score, f.Entries, f.SheetEntries = now.Score, nil, nil
+	}
+	return f
+}
+
 // InSheet returns the decision with its current status (late or draft) replaced by the given status from a grade sheet. The
 // sheet takes precedence because it is newer than the run.
 func (d Decision) InSheet(status Status) Decision {

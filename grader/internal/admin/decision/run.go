@@ -26,6 +26,8 @@ type Run struct {
 	// Arrived holds the download times that a merge takes from the folders. Any other student whose files have changed gets the
 	// time in Stamp.
 	Arrived Arrivals
+	// Rescored holds, by id, the score that a submission had before the instructor changed the settings.
+	Rescored map[string]string
 }
 
 // After returns the store that the output folder should hold once the reports of a run are written. That store has the run's
@@ -80,6 +82,7 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 			c.Facts, c.Pending = c.Facts.WithProgram(now), false
 		}
 		c.Facts = c.Facts.WithKnownStatus(now.Status)
+		c.Facts = c.Facts.withNewSettings(c.CombinedWith(run.Overrides[id]), run.Rescored[id], now)
 		if encoded(c) != encoded(s.Commands[id]) {
 			records = append(records, c.factsRecord(run.Stamp))
 		}
@@ -101,6 +104,7 @@ func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 			continue
 		}
 		formerID, written := run.FormerID(id), s.withInferredFacts(run, id, now)
+		written.Facts = written.Facts.withNewSettings(s.Commands[id].CombinedWith(written.Override), run.Rescored[id], now)
 		kept[formerID] = true
 		r := written.record(Overridden, id, run.Stamp)
 		if r.File = run.File; formerID != id {

@@ -17,6 +17,8 @@ type Sheets struct {
 	Rows         uploaded.Rows     `json:"sheet_students,omitempty"`
 	Downloads    []string          `json:"filled_downloads,omitempty"` // the digests of the downloaded sheets that were filled in
 	Outputs      []string          `json:"written_sheets,omitempty"`   // the digests of the files that "grades fill" wrote
+	// LateWarnings holds, by id, the deduction for which the instructor was warned that Moodle may add its own penalty.
+	LateWarnings map[string]result.Points `json:"late_warnings,omitempty"`
 }
 
 // A Sheet holds what was learned from reading one grade sheet: the status of each submission, the entries for the list "Needs
@@ -31,6 +33,8 @@ type Sheet struct {
 	// Download and Output are the digests of the sheet before and after it was filled in. NamedOutput is the digest of the
 	// filled file's name together with its content. All three are "" unless the filled sheet was written to a file.
 	Download, Output, NamedOutput string
+
+	LateWarnings map[string]result.Points // the additions to [Sheets.LateWarnings]
 }
 
 // With returns s updated with a newly read sheet. The information about people who are not in that sheet is kept. The argument
@@ -40,6 +44,9 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next.Statuses = map[string]Status{}
 	maps.Copy(next.Statuses, s.Statuses)
 	maps.Copy(next.Statuses, sheet.Statuses)
+	next.LateWarnings = map[string]result.Points{}
+	maps.Copy(next.LateWarnings, s.LateWarnings)
+	maps.Copy(next.LateWarnings, sheet.LateWarnings)
 	next.Rows = s.Rows.With(sheet.Rows)
 	next.SheetEntries = s.remainingEntries(sheet, next.Rows)
 	for _, entry := range sheet.Entries {

@@ -65,6 +65,17 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 	return dropped
 }
 
+// EditsWeights reports whether the instructor has written a new weight into the configuration file of the last run,
+// and no setting is dropped. Another file does not count, because it may have been given by mistake.
+func (m Run) EditsWeights(last Run) bool {
+	if len(m.Dropped) > 0 || last.Config.Path != "" && last.Config.Path != m.Config.Path {
+		return false
+	}
+	return slices.ContainsFunc(m.Named, func(path string) bool {
+		return strings.HasPrefix(path, "weights.") && m.Values[path] != last.Values[path]
+	})
+}
+
 // SettingsToCheck returns a warning for each dropped setting (see [DroppedSettings]), and for a configuration file whose
 // current content the run did not use.
 func (m Run) SettingsToCheck() []string {

@@ -131,6 +131,20 @@ func StoredFeedback(out string) Platform {
 	return Canvas
 }
 
+// FeedbackChecksums returns the checksum of each page in the FeedbackFile in out, or nil if there is no such file.
+func FeedbackChecksums(out string) map[string]uint32 {
+	zipped, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
+	if err != nil {
+		return nil
+	}
+	defer zipped.Close()
+	checksums := map[string]uint32{}
+	for _, page := range zipped.File {
+		checksums[page.Name] = page.CRC32
+	}
+	return checksums
+}
+
 func addPage(zipped *zip.Writer, name, page string) error {
 	info, err := os.Stat(page)
 	if err != nil {

@@ -14,6 +14,9 @@ import (
 // A Roster is the parsed list of the students who are enrolled in a course.
 type Roster struct{ list *gradesheet.List }
 
+// IsWorksheet reports whether the roster is Moodle's grading worksheet.
+func (r *Roster) IsWorksheet() bool { return r.list.IsWorksheet() }
+
 // RosterError describes a mistake in a roster and how to correct it.
 type RosterError struct {
 	File string
