@@ -161,6 +161,9 @@ func counterexamples(r result.Result) []*result.Counterexample {
 	if r.Step != nil {
 		all = append(all, r.Step.Counterexample)
 	}
+	if r.Crash != nil {
+		all = append(all, r.Crash.Counterexample)
+	}
 	if r.Remaining != nil {
 		all = append(all, r.Remaining.Counterexample)
 	}

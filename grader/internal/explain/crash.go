@@ -2,11 +2,11 @@ package explain
 
 import (
 	"context"
+	"regexp"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/analysis/hints"
-	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -27,7 +27,8 @@ func (s *subject) describeCrash(ctx context.Context, runs []trial.Run, example *
 	if crash.AfterWrongReply {
 		return crash, &before, nil
 	}
-	outline := func(stderr []string) string { return reduce.WithoutNumbers(strings.Join(stderr, "\n")) }
+	number := regexp.MustCompile(`0x[0-9a-f]+|\d+`) // values and addresses differ between runs with the same crash
+	outline := func(stderr []string) string { return number.ReplaceAllString(strings.Join(stderr, "\n"), "") }
 	want := outline(hints.StderrTail(runs[at].Outcome.Stderr, maxStderrLines))
 	isSame := func(r *trial.Run) bool { return outline(hints.StderrTail(r.Outcome.Stderr, maxStderrLines)) == want }
 	if example != nil && example.Verdict == result.RunTimeError && outline(example.Stderr) == want && !s.Scored.FailedHiddenCase() {

@@ -125,7 +125,7 @@ func (b builder) crash() []Finding {
 		finding.Title, finding.isConsequence, finding.stage = title+" after a wrong reply", true, ""
 	case b.Crash.Counterexample != nil:
 		finding.Example = exampleOfCrash(b.Crash.Counterexample)
-		finding.Text = []string{"The case " + c.Name + ": " + wording.VerdictText(c.Verdict) + "; " + c.Reason + "."}
+		finding.Text = []string{"First seen in " + c.Name + ": " + wording.VerdictText(c.Verdict) + "; " + c.Reason + "."}
 	}
 	return []Finding{finding}
 }
