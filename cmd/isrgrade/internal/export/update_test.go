@@ -141,3 +141,7 @@ func TestAnUpdatedZipKeepsAnEditedStarterUnderAnotherName(t *testing.T) {
 		t.Errorf("got %v and %v, want both starters and an error", contentOf(t, path), err)
 	}
 }
+
+func writeFile(name string, file File) error {
+	return errors.Join(os.MkdirAll(filepath.Dir(name), 0o755), os.WriteFile(name, file.Data, file.Mode))
+}
