@@ -26,6 +26,7 @@ import (
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
 // and with hidden variations were made, and exports.txtar how the exports were.
+// Remove /tmp/course after writing an archive, because the folders remember that path and would read its files.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for
@@ -38,15 +39,16 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, release := range releases {
-		t.Run(release, func(t *testing.T) {
-			archive, err := txtar.ParseFile(filepath.Join("testdata", "upgrade", release+".txtar"))
+	releases := earlierReleases(t)
+	for i, release := range releases {
+		t.Run(release.commit, func(t *testing.T) {
+			archive, err := txtar.ParseFile(filepath.Join("testdata", "upgrade", release.commit+".txtar"))
 			if err != nil {
 				t.Fatal(err)
 			}
 			testscript.Run(t, testscript.Params{
 				Dir:       filepath.Join("testdata", "upgrade", "scripts"),
-				Condition: func(name string) (bool, error) { return name == release, nil },
+				Condition: releaseCondition(releases, i),
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+tools)
 					env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))

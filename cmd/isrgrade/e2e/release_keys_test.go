@@ -15,9 +15,6 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// releases are the commits of the earlier releases; docs/contributing.md has their versions.
-var releases = []string{"3f9fb77", "eb5b630", "643317a", "b450593", "2af547dd", "1115b083", "7b71d0ed", "315de13b", "4d142de6", "356cd346", "668a0656", "126169e4"}
-
 // A keySample is a program whose result has keys that other results omit.
 type keySample struct {
 	name, file, source string
@@ -54,8 +51,8 @@ func keySamples(t *testing.T) []keySample {
 
 // supersededKeys returns the optional keys that releases up to 1.1.0 write for a sample only because they explain it less well.
 // Other programs still get these keys, except "remaining.from", which no release has written since.
-func supersededKeys(commit, sample string) []string {
-	if slices.Index(releases, commit) > slices.Index(releases, "643317a") {
+func supersededKeys(version, sample string) []string {
+	if !strings.HasPrefix(version, "1.0.0") && version != "1.1.0" {
 		return nil
 	}
 	return map[string][]string{
@@ -70,19 +67,19 @@ func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 	tier.Eval(t)
 	needsReleaseTools(t)
 	earlier := map[string]string{}
-	for _, commit := range releases {
-		earlier[commit] = buildRelease(t, commit)
+	for _, release := range earlierReleases(t) {
+		earlier[release.version] = buildRelease(t, release.commit)
 	}
 	for _, sample := range keySamples(t) {
 		t.Run(sample.name, func(t *testing.T) {
 			t.Parallel()
 			now := sample.keys(t, binary)
 			var released []string
-			for commit, isrgrade := range earlier {
+			for version, isrgrade := range earlier {
 				before := sample.keys(t, isrgrade)
 				released = append(released, before...)
-				if lost := withoutKeys(before, slices.Concat(now, supersededKeys(commit, sample.name))); len(lost) > 0 {
-					t.Errorf("release %s writes %q, and this one does not", commit, lost)
+				if lost := withoutKeys(before, slices.Concat(now, supersededKeys(version, sample.name))); len(lost) > 0 {
+					t.Errorf("release %s writes %q, and this one does not", version, lost)
 				}
 			}
 			if unseen := withoutKeys(sample.shows, released); len(unseen) > 0 {
