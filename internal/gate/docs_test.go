@@ -61,10 +61,41 @@ func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
 	has(c["claims/fresh/explained"])
 }
 
-func TestTheReadmeHasTheRecordedCounts(t *testing.T) {
-	c, has := recorded(t), pageHas(t, "README.md")
-	killed, tracks, isr := c["mutants/all/killed"], c["locations/tracks/found"], c["locations/tracks/isr"]
-	has(c["claims/fresh/explained"])
-	has(count{good: killed.bad(), all: killed.all})
-	has(fmt.Sprintf("%v in isr, in seven languages; %d of %d in the other tracks, in Python", c["locations/languages/found"], tracks.good-isr.good, tracks.all-isr.all))
+// The README repeats a few figures of counts.txt and performance.md. Its section must have these numbers and no others.
+func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
+	c, page := recorded(t), readFile(t, "docs/performance.md")
+	measured := func(pattern string) string {
+		found := regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1)
+		if len(found) != 1 {
+			t.Fatalf("performance.md has %d matches of %s, want 1", len(found), pattern)
+		}
+		return found[0][1]
+	}
+	check := func(file string) string { return measured("accepted/" + file + "` \\| (\\S+ s) ") }
+	class := func(language string) string { return measured(language + ` \| (\S+ minutes) `) }
+	killed := c["mutants/all/killed"]
+	want := []string{
+		c["claims/fresh/explained"].String(),
+		measured(`a false claim.* \| (\d+ of \d+) `),
+		count{good: killed.bad(), all: killed.all}.String(),
+		check("leader.js") + " in JavaScript",
+		check("leader.py") + " in Python",
+		check("Leader.java") + " in Java",
+		"a class of " + measured(`grades (\d+) submissions`),
+		class("Python") + " in Python",
+		class("Java") + " in Java",
+	}
+
+	_, section, _ := strings.Cut(readFile(t, "README.md"), "\n## Figures\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	section = strings.ReplaceAll(section, ",", "")
+	for _, figure := range want {
+		if !strings.Contains(section, " "+figure+" ") {
+			t.Errorf("README.md does not have the figure %q", figure)
+		}
+		section = strings.Replace(section, " "+figure+" ", " ", 1)
+	}
+	if others := regexp.MustCompile(`\d[\d.]*`).FindAllString(section, -1); len(others) > 0 {
+		t.Errorf("README.md has the numbers %q, which match no measurement", others)
+	}
 }
