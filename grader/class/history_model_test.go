@@ -71,7 +71,7 @@ func (d termDecision) isAbout(now visibleFacts) bool {
 }
 
 // historyModel is a model of an instructor's output folder over a term. It stores only what a person would
-// know, and takes its scores from fresh runs of one submission. Its rules are the sentences of instructor.md and grading.md;
+// know, and takes its scores from fresh runs of one submission. Its rules are the sentences of decisions.md and grading.md;
 // where those are silent, it allows either outcome.
 type historyModel struct {
 	// listOfMerge is set during a run that follows a merge, and so confirms the settings that the merge has listed.

@@ -69,7 +69,7 @@ func TestIntegrationEveryCommandOfTheInstructorsGuidesWorks(t *testing.T) {
 		}
 	}
 	dir := guidesFolder(t)
-	for _, page := range []string{"instructor.md", "output-folder.md", "submissions.md", "grading.md"} {
+	for _, page := range []string{"instructor.md", "decisions.md", "output-folder.md", "submissions.md", "grading.md"} {
 		followGuide(t, dir, page)
 	}
 	for _, file := range []string{"graded/index.html", "graded/students/ada.html", "graded/results.xml", "graded-merged/results.csv"} {
