@@ -164,7 +164,7 @@ screenshot: build # grade some example programs, and save the class page for doc
 	$(BIN) batch out/screenshot/class -o out/screenshot/graded --title Replication; test $$? -eq 1
 	$(CHROMIUM) --headless $$(test $$(id -u) -ne 0 || echo --no-sandbox) --disable-gpu --disable-quic --no-first-run --disable-sync \
 		--disable-background-networking --disable-component-update --user-data-dir=out/screenshot/profile --hide-scrollbars --log-level=3 \
-		--window-size=1200,1400 --screenshot=docs/pictures/class-page.png out/screenshot/graded/index.html
+		--window-size=1200,1750 --screenshot=docs/pictures/class-page.png out/screenshot/graded/index.html
 
 clean: ## remove what was built
 	rm -rf bin out dist $(PLAYGROUND) $(PLAYGROUND).tmp

@@ -22,7 +22,7 @@ func TestTheSuspectStepIsQuotedMarkedAndCounted(t *testing.T) {
 	r := withSuspectStep()
 	r.HiddenCases, r.Cases = 1, []result.CaseResult{{Hidden: true, Verdict: result.WrongAnswer}}
 	text := textOf(t, result.Conceal(r, result.ShowHint), report.TextOptions{})
-	wantParts(t, text, "=> leader LEO = 4", "fails 7 of the 8 cases", `step of APPEND: "leader LEO = 4"`)
+	wantParts(t, text, "=> leader LEO = 4", "fails 7 of the 8 cases", `step during APPEND: "leader LEO = 4"`)
 	for _, r := range []result.Result{r, withSuspectStep()} {
 		if text := textOf(t, result.Conceal(r, result.ShowNone), report.TextOptions{}); strings.Contains(text, "step") {
 			t.Errorf("--show none shows the step:\n%s", text)

@@ -77,7 +77,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if osfile.IsFile(folder) { // an archive; findSubmissions has checked a folder
 		inputs = append(inputs, folder)
 	}
-	if err := inputs.CheckFolder(ctx.String("output")); err != nil {
+	if err := cmp.Or(inputs.CheckFolder(ctx.String("output")), checkNotEmpty(folder, submissions)); err != nil {
 		return err
 	}
 	plan, err := batchPlan(c, ctx, cfg, memory, folder, submissions)
@@ -106,9 +106,6 @@ func run(c *console.Console, ctx *cli.Context) error {
 func batchPlan(
 	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class,
 ) (class.Plan, error) {
-	if err := checkNotEmpty(folder, found); err != nil {
-		return class.Plan{}, err
-	}
 	students, err := matchStudents(ctx, cfg, memory, found)
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)

@@ -19,7 +19,7 @@ func (b builder) withSuspectStep(f Finding) Finding {
 		return f
 	}
 	e.Reasons[command][at] = "=> " + e.Reasons[command][at]
-	f.short = fmt.Sprintf(`%s; look at this step of %s: "%s"`, f.Title, e.suspect.Keyword, e.suspect.Note)
+	f.short = fmt.Sprintf(`%s; look at this step during %s: "%s"`, f.Title, e.suspect.Keyword, e.suspect.Note)
 	count := fmt.Sprintf("The program fails %d of the %d cases with such a step", e.suspect.Failed, e.suspect.Of)
 	if b.HiddenCases > 0 {
 		count += ", not counting hidden ones"
