@@ -180,10 +180,24 @@ func (f fixture) write(t *testing.T, content []byte) {
 	}
 }
 
+func (f fixture) isUpToDate(t *testing.T) bool {
+	t.Helper()
+	var stored []string
+	for _, trace := range f.answered(t) {
+		stored = append(stored, withoutReplies(trace))
+	}
+	return slices.Equal(stored, f.traces(t))
+}
+
+func (f fixture) manifestLine(t *testing.T) string {
+	t.Helper()
+	return "sha256 " + hashOfBytes(f.content(t)) + " " + f.name
+}
+
 const manifestPath = "testdata/MANIFEST"
 
-// TestUpdateAsksKafka is the only writer of testdata: with -update it replays all
-// traces on Kafka's classes and stores what comes back.
+// TestUpdateAsksKafka is the only writer of testdata: with -update it replays the traces on Kafka's classes and stores
+// what comes back. That takes minutes, so it keeps a fixture whose traces the same jars and Oracle.java have answered.
 func TestUpdateAsksKafka(t *testing.T) {
 	if !*update {
 		t.Skip("-update asks Kafka again")
@@ -195,7 +209,13 @@ func TestUpdateAsksKafka(t *testing.T) {
 		t.Fatal(err)
 	}
 	lines = append(lines, hashes...)
+	manifest, _ := os.ReadFile(manifestPath) // Without it, all fixtures are recorded again.
+	sameOracle := bytes.HasPrefix(manifest, []byte(strings.Join(lines, "\n")))
 	for _, f := range fixtures {
+		if sameOracle && f.isUpToDate(t) && bytes.Contains(manifest, []byte(f.manifestLine(t))) {
+			lines = append(lines, f.manifestLine(t))
+			continue
+		}
 		var content bytes.Buffer
 		answered, err := realKafka.replay(t.Context(), f.traces(t))
 		if err != nil {
@@ -205,7 +225,7 @@ func TestUpdateAsksKafka(t *testing.T) {
 			content.WriteString(trace + endOfTrace)
 		}
 		f.write(t, content.Bytes())
-		lines = append(lines, "sha256 "+hashOfBytes(content.Bytes())+" "+f.name)
+		lines = append(lines, f.manifestLine(t))
 	}
 	if err := os.WriteFile(manifestPath, []byte(strings.Join(lines, "\n")+"\n"), 0o644); err != nil {
 		t.Fatal(err)
@@ -229,7 +249,7 @@ func TestNoFixtureCameFromOurRules(t *testing.T) {
 		t.Error("Oracle.java changed since the fixtures were recorded; ask Kafka again with -update")
 	}
 	for _, f := range fixtures {
-		if !hasLine("sha256 " + hashOfBytes(f.content(t)) + " " + f.name) {
+		if !hasLine(f.manifestLine(t)) {
 			t.Errorf("%s was changed after Kafka answered", f.name)
 		}
 	}
@@ -237,11 +257,7 @@ func TestNoFixtureCameFromOurRules(t *testing.T) {
 
 func TestFixturesAreUpToDate(t *testing.T) {
 	for _, f := range fixtures {
-		var stored []string
-		for _, trace := range f.answered(t) {
-			stored = append(stored, withoutReplies(trace))
-		}
-		if !slices.Equal(stored, f.traces(t)) {
+		if !f.isUpToDate(t) {
 			t.Errorf("%s is out of date; ask Kafka again with -update", f.name)
 		}
 	}

@@ -50,7 +50,7 @@ func main() {
 	track := flag.String("track", "", "measure only this track")
 	path := flag.String("program", "", "mutate this trusted program, and not ours; needs -track")
 	tuning := flag.Bool("tuning", false, "mutate the programs with which the cases were tuned, and not the held-out ones")
-	flag.IntVar(&o.sample, "sample", defaultSample, "try at most this many edits from each of a program's four rounds of edits")
+	flag.IntVar(&o.sample, "sample", defaultSample, "try at most this many edits from each of a program's five rounds of edits")
 	flag.IntVar(&o.traces, "traces", defaultTraces, "the number of random traces")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample and of the random traces")
 	flag.Parse()

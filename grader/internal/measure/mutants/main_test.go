@@ -80,6 +80,78 @@ func TestIntegrationWeakCasesLeaveSurvivors(t *testing.T) {
 	}
 }
 
+func TestIntegrationEveryKindOfSlipIsTried(t *testing.T) {
+	needPython(t)
+	const source = "def f():\n    print(0)\n    for i in 1, 2:\n        print(i)\n    print(3)\n    print(4)\nf()\n"
+	printing := func(digits string) *test { return &test{Output: strings.Join(strings.Split(digits, ""), "\n")} }
+	process, err := startPython(root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer process.stop()
+	none := []test{}
+	loaded, err := process.ask(map[string]any{
+		"source": source, "cases": none, "variations": none, "random": none, "edited": none, "maxEdited": 0,
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	round := len(loaded.Rounds) - 1
+	for slip, output := range map[string]string{
+		"the next statement in the loop":      "013234",
+		"the next two statements in the loop": "0134234",
+		"the previous statement in the loop":  "010234",
+		"a repeated statement":                "012334",
+		"an early return":                     "012",
+		"an early break":                      "0134",
+	} {
+		found := false
+		for edit := range loaded.Rounds[round] {
+			a, err := process.ask(mutant{Round: round, Edit: edit, Trace: printing(output)})
+			if err != nil {
+				t.Fatal(err)
+			}
+			found = found || a.Verdict == equivalent
+		}
+		if !found {
+			t.Errorf("no mutant has %s, and so prints %s", slip, output)
+		}
+	}
+}
+
+// Each of these programs passed all cases of 1.11.0.
+func TestIntegrationTheCasesExposeWrongNesting(t *testing.T) {
+	needPython(t)
+	for _, slip := range []struct{ track, file, old, new string }{
+		{"produce", "leader.py", "follower.in_sync = False", "follower.in_sync = False; self.raise_hw(); self.wake(now)"},
+		{"kafka", "plain-functions.py", "known.pop(gone, None)", "known.pop(gone, None)\n        break"},
+		{"failover", "epoch-cache.py", `p.role[eligible] = "OUT"`, `p.role[eligible] = "OUT"; break`},
+	} {
+		source, err := os.ReadFile(filepath.Join(root, "submissions", slip.track, "accepted", slip.file))
+		if err != nil {
+			t.Fatal(err)
+		}
+		exercise, _ := tracks.Find(slip.track)
+		suite, err := exercise.BuiltIn()
+		if err != nil {
+			t.Fatal(err)
+		}
+		process, err := startPython(root)
+		if err != nil {
+			t.Fatal(err)
+		}
+		none := []test{}
+		a, err := process.ask(map[string]any{
+			"source": strings.Replace(string(source), slip.old, slip.new, 1), "cases": testsOf(&exercise.Track, suite),
+			"variations": none, "random": none, "edited": none, "maxEdited": 0,
+		})
+		process.stop()
+		if err != nil || a.Verdict != wrong {
+			t.Errorf("%s: got the verdict %q and the error %v, want %q", slip.track, a.Verdict, err, wrong)
+		}
+	}
+}
+
 func TestIntegrationAWrongProgramIsRefused(t *testing.T) {
 	needPython(t)
 	exercise, _ := tracks.Find("isr")

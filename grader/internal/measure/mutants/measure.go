@@ -146,8 +146,8 @@ func load(process *python, p program, o options) ([]int, error) {
 }
 
 // sample chooses the mutants to try, at random. The possible edits come in groups, called rounds, and rounds holds the size
-// of each. sample takes at most o.sample edits from each round. A single sample of all edits would consist mostly of the last
-// round, which has by far the most edits, and the crudest.
+// of each. sample takes at most o.sample edits from each round. A single sample of all edits would consist mostly of the
+// round that replaces variables, which has by far the most edits, and the crudest.
 func sample(rounds []int, o options) []mutant {
 	var chosen []mutant
 	random := gen.NewRand(o.seed, 0)

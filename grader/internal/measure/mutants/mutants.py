@@ -1,7 +1,7 @@
 """Runs mutants of one right program in this process, on behalf of python.go.
 
 The first line of input is the program and the traces. Each further line is a question, which gets
-one line of answer. The edits are those of the search for the faulty line.
+one line of answer. The edits are those of the search for the faulty line, and those of slips.py.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from types import CodeType
 from typing import Any
 
 from locate_edits import Edit, Editor, apply
+from slips import slips
 
 MAX_MEMORY = 2 << 30
 MAX_SECONDS = 0.25  # of CPU time for a run; a right program needs a hundredth of it
@@ -88,7 +89,7 @@ class Program:
         self.random: list[Trace] = request["random"]
         every_line = set(range(self.source.count(b"\n") + 2))
         editor = Editor("main.py", {"main.py": self.source}, every_line)
-        self.rounds = [list(dict.fromkeys(edits)) for edits in editor.rounds()]
+        self.rounds = [list(dict.fromkeys(edits)) for edits in [*editor.rounds(), slips(editor)]]
 
     def judge(self, edits: list[Edit], trace: Trace | None, score: bool) -> dict[str, object]:
         """Runs the edited program on the given trace, or else on all traces."""
