@@ -200,7 +200,8 @@ func TestIntegrationWithoutAScreenerAFixRunsEachCaseOnce(t *testing.T) {
 	// Each edit is screened with one run. The fix is then built, and run on each case.
 	_, search, _ := strings.Cut(log.String(), `name="shared build"`)
 	edits, _ := strconv.Atoi(regexp.MustCompile(`edits=(\d+) builds=`).FindStringSubmatch(search)[1])
-	if runs := strings.Count(search, " Leader]"); runs < g.Suite.Len() || runs-edits >= 2*g.Suite.Len() {
-		t.Errorf("%d runs for %d edits and %d cases", runs, edits, g.Suite.Len())
+	goal, _ := g.editGoal(ctx, result.Result{Track: "isr"})
+	if runs := strings.Count(search, " Leader]"); runs < len(goal.Cases) || runs-edits >= 2*len(goal.Cases) {
+		t.Errorf("%d runs for %d edits and %d cases", runs, edits, len(goal.Cases))
 	}
 }
