@@ -62,12 +62,13 @@ func (c Course) unsupported() error {
 			Remedy: "build the program if it needs that, and give the command that runs it: " +
 				suggest.Example("check -- COMMAND")}
 	}
-	line := suggest.Example("check -- %s", suggest.Quoted(known.run))
+	withFile := strings.NewReplacer("FILE", fileinfo.ShellQuoted(fileinfo.AsArgument(c.Entrypoint))).Replace
+	line := suggest.Example("check -- %s", suggest.Quoted(withFile(known.run)))
 	if known.build != "" {
-		line = known.build + " && " + line
+		line = withFile(known.build) + " && " + line
 	}
 	// The missing language is a limitation of isrgrade. Machine is set so that it does not cost the
 	// student points when a class is graded.
 	return &failure.UsageError{What: "isrgrade does not build " + c.Language + " programs itself", Machine: true,
-		Remedy: "in the course folder, run: " + strings.ReplaceAll(line, "FILE", fileinfo.ShellQuoted(fileinfo.AsArgument(c.Entrypoint)))}
+		Remedy: "in the course folder, run: " + line}
 }
