@@ -39,9 +39,9 @@ func wideClass() []report.Summary {
 			class[i].Name, class[i].ID = wideNames[i], strings.Repeat("participant-", i)+class[i].ID
 		}
 	}
-	class[0].Mistakes, class[0].Verdict = nil, result.WrongAnswer
+	class[0].Faults, class[0].Verdict = nil, result.WrongAnswer
 	for _, mistake := range mistakes.All()[:12] {
-		class[0].Mistakes = append(class[0].Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+		class[0].Faults = append(class[0].Faults, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
 	class[1].Verdict, class[1].Score, class[1].CPUMS = result.MemoryLimitExceeded, 9999, 1_234_567
 	class[2].Name, class[2].ID = "", strings.Repeat("אב", 40)
@@ -120,9 +120,9 @@ const crowded = `[...document.querySelectorAll("td.mistakes span + span, td[data
 func withStagesOf(track cases.Track) []report.Summary {
 	class := wideClass()[:20]
 	class[6].Name, class[7].Name = "Venkatanarasimha Subramanian", "Maximiliane Schwarzenberger-Oppenheimer"
-	class[8].Mistakes = nil
+	class[8].Faults = nil
 	for _, mistake := range track.Catalogue {
-		class[8].Mistakes = append(class[8].Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+		class[8].Faults = append(class[8].Faults, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
 	for i := range class {
 		first := class[i].Stages[0]
@@ -174,7 +174,7 @@ func studentsHaveOneLine(t *testing.T, b browsertest.Tab) {
 		model.Name, model.Verdict, model.Late, model.GradedFile = "Katherine Lindqvist", result.MemoryLimitExceeded, "2 days", "src/leader.py"
 		var class []report.Summary
 		for i, mistake := range track.Catalogue {
-			model.ID, model.Mistakes = fmt.Sprint(i), []report.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
+			model.ID, model.Faults = fmt.Sprint(i), []report.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
 			class = append(class, model)
 		}
 		openAtWidth(t, b, indexPage(t, class), 1200)
