@@ -102,7 +102,7 @@ type rowView struct {
 	Adjusted string // a remark below a score that the instructor changed; see adjustment
 	IsLate   bool
 	Cells    []stageCell
-	Mistakes []string
+	Mistakes []tag
 	Note     string
 }
 
@@ -311,10 +311,15 @@ func stageCells(submission Summary, stages []distributionView) []stageCell {
 	return cells
 }
 
-func faultIDs(s Summary) []string {
-	var ids []string
+// A tag names a fault in the table, by an id or by a phrase. Only a phrase may be wrapped.
+type tag string
+
+func (t tag) IsPhrase() bool { return strings.Contains(string(t), " ") }
+
+func faultIDs(s Summary) []tag {
+	var ids []tag
 	for _, mistake := range faultsOf(s) {
-		ids = append(ids, wording.MistakeID(mistake.ID, mistake.Certain))
+		ids = append(ids, tag(wording.MistakeID(mistake.ID, mistake.Certain)))
 	}
 	return ids
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
@@ -58,7 +57,7 @@ func byMistake(class []Summary) []group {
 	for i, submission := range class {
 		for _, fault := range faultsOf(submission) {
 			id := fault.ID
-			if strings.Contains(id, " ") { // the tag of a behavior would only repeat its title
+			if tag(id).IsPhrase() { // the tag of a behavior would only repeat its title
 				id = ""
 			}
 			groups.add(fault.ID, id, fault.Title, i, fault.Certain)
