@@ -272,10 +272,30 @@ func (s *search) trySeconds(ctx context.Context, first candidate, round int) (fo
 			return false, err
 		}
 		if len(s.best.edits) > 1 {
-			return true, s.findSecondFault(ctx, &s.best)
+			return true, s.confirmPair(ctx, first)
 		}
 	}
 	return false, ctx.Err()
+}
+
+// confirmPair drops the second edit of s.best if the first does as well alone. On a busy machine, a run of the first edit
+// may have failed by chance, and then any second edit seems to help.
+func (s *search) confirmPair(ctx context.Context, first candidate) error {
+	failing, err := s.source.firstRejected(ctx, first.edits, quickRun, []int{first.failing}, s.passes)
+	if err != nil {
+		return err
+	}
+	if failing == noTrace {
+		alone, err := s.assess(ctx, first.edits, first.target, exactRun)
+		if err != nil {
+			return err
+		}
+		if alone.level >= s.best.level {
+			s.best = alone
+			return nil
+		}
+	}
+	return s.findSecondFault(ctx, &s.best)
 }
 
 // try assesses the program with the given edits. It stores them in s.best if the function counts accepts them and they are

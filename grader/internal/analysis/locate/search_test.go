@@ -204,3 +204,28 @@ func TestALineOfTheStarterIsTheLastChoice(t *testing.T) {
 }
 
 func (f fakeSource) hasQuickRuns() bool { return true }
+
+// unsteadySource fails trace 1 with edit 3 until the search for a second edit begins.
+type unsteadySource struct{ fakeSource }
+
+func (u unsteadySource) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
+	if base != nil {
+		u.failing["[3]"] = nil
+	}
+	return u.fakeSource.fixingEdits(ctx, round, base, targets, accept)
+}
+
+func TestARunThatFailsByChanceAddsNoSecondLine(t *testing.T) {
+	exercise := isr.Exercise()
+	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	edits := []edit{{ID: 1, File: "a", Line: 1, To: 2}, {ID: 3, File: "a", Line: 3, From: 4, To: 6}}
+	source := unsteadySource{fakeSource{edits, map[string][]int{"[3]": {1}, "[3 1]": nil}, "", trace.Output()}}
+	goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 2), Targets: []Target{{}}}
+	found, err := (&search{Goal: goal, source: source, files: sources{"a": "1\n2\n3\n"}}).find(t.Context())
+	if err != nil || len(found) != 1 || found[0].Line != 3 {
+		t.Errorf("got %+v, %v; want only line 3", found, err)
+	}
+}
