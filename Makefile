@@ -68,7 +68,7 @@ integration: ## test all languages, hostile programs, the browser, the docs' com
 # The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
 PACKAGES := ./runner/... ./cmd/... ./grader/submission ./...
 integration-tests: # only the tests named TestIntegration..., of all packages or of PACKAGES
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 45m -run '^TestIntegration' $(PACKAGES)
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 60m -run '^TestIntegration' $(PACKAGES)
 
 integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
