@@ -34,7 +34,7 @@ func (c *Recompiler) compile(ctx context.Context, spec runner.Spec, limits runne
 	if c.server == nil {
 		serverSpec, err := driver.JavacServer(ctx, c.Runner, c.Java, spec)
 		if err == nil {
-			c.server, err = startServer(ctx, c.Runner, serverSpec, limits)
+			c.server, err = startServer(ctx, c.Runner, serverSpec, limits, searchStartTimeout)
 		}
 		if err != nil {
 			return runner.Outcome{}, err

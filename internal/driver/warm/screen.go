@@ -16,6 +16,10 @@ import (
 // screenTimeout ends a run that probably loops. It is short, because the caller repeats such a run in a fresh process.
 const screenTimeout = 300 * time.Millisecond
 
+// searchStartTimeout is long, because the search has a deadline of its own, and needs its servers most where a runtime is
+// slow to start.
+const searchStartTimeout = time.Minute
+
 // A Screener is a server that runs edited forms of one program, for the search for the faulty line. Its results only select
 // edits, so it goes on after a crash whose stack trace it cannot reproduce, and it also works on Windows. Node.js reads the
 // sources again for each run. Java's driver takes the number of an edit in a mutant schema.
@@ -37,18 +41,18 @@ func StartScreener(ctx context.Context, host runner.Runner, launch driver.Launch
 		return nil, err
 	}
 	serverSpec.Env = append(slices.Clip(serverSpec.Env), "ISRGRADE_SCREEN=1")
-	s, err := startServer(ctx, host, serverSpec, limits)
+	s, err := startServer(ctx, host, serverSpec, limits, searchStartTimeout)
 	if err != nil {
 		return nil, err
 	}
-	s.timeout = startTimeout // the first run loads most of the runtime
+	s.timeout = searchStartTimeout // the first run loads most of the runtime
 	return &Screener{s}, nil
 }
 
 // Run runs the program on an input. After an error, the Screener must be closed.
 func (s *Screener) Run(edit int, input []byte) (runner.Outcome, error) {
 	if edit == 0 { // the unedited program does not loop, so a busy machine must not fail it
-		s.server.timeout = startTimeout
+		s.server.timeout = searchStartTimeout
 	}
 	outcome, err := s.server.run(fmt.Appendf(nil, "%d\n%s", edit, input))
 	s.server.timeout = screenTimeout

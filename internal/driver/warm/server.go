@@ -36,7 +36,9 @@ type server struct {
 	exitStatus string        // how the driver ended, with its standard error; set when exited is closed
 }
 
-func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits) (*server, error) {
+func startServer(
+	ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits, patience time.Duration,
+) (*server, error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
 		return nil, err
@@ -52,7 +54,7 @@ func startServer(ctx context.Context, host runner.Runner, spec runner.Spec, limi
 		defer theirs.Close()
 		s.exitStatus = describeExit(host.Run(ctx, spec, nil, limits))
 	}()
-	defer s.limitTime(startTimeout)()
+	defer s.limitTime(patience)()
 	if line, _ := s.answers.ReadSlice('\n'); string(line) != "ready\n" {
 		return nil, fmt.Errorf("the driver did not start: %s", s.stop())
 	}

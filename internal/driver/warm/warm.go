@@ -62,7 +62,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 				return nil, err
 			}
 			serverSpec.Secret = secret
-			return startServer(ctx, host, serverSpec, limits)
+			return startServer(ctx, host, serverSpec, limits, startTimeout)
 		})
 	}
 	return session
