@@ -1,21 +1,26 @@
 package lang
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
-	"reflect"
+	"regexp"
 	"testing"
 
 	"isrgrade/internal/sourceedit"
 )
 
 func TestEachLanguageHasItsOwnEdits(t *testing.T) {
+	// Some rules are functions, which reflect.DeepEqual never finds equal.
+	describe := func(s *sourceedit.Syntax) string {
+		return regexp.MustCompile(`0x[0-9a-f]+`).ReplaceAllString(fmt.Sprintf("%+v", *s), "func")
+	}
 	for name, want := range map[string]*sourceedit.Syntax{
 		"C": sourceedit.C(), "C++": sourceedit.CXX(), "Go": sourceedit.Go(),
 		"Java": sourceedit.Java(), "JavaScript": sourceedit.JavaScript(), "Rust": sourceedit.Rust(),
 	} {
-		if !reflect.DeepEqual(Named(name).Diagnostics.EditSyntax, want) {
+		if describe(Named(name).Diagnostics.EditSyntax) != describe(want) {
 			t.Errorf("the row of %s does not have that language's edits", name)
 		}
 	}
