@@ -8,6 +8,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -133,6 +134,18 @@ func TestWarningsOfAGoodBuildAreKept(t *testing.T) {
 	p := prepare(t, r, toolchain.Submission{Path: root})
 	if p.Build.Steps != 1 || !strings.Contains(string(p.Build.Output), "mind this") {
 		t.Errorf("build: %+v", p.Build)
+	}
+}
+
+func TestIntegrationMakefileUsesTheSharedGoLibrary(t *testing.T) {
+	tier.Integration(t)
+	needs(t, "make", "go")
+	// With -v, the go command names each package that it compiles.
+	files := map[string]string{"Makefile": "leader:\n\tgo build -v -o leader main.go\n", "main.go": doublers[goRow].source}
+	p := prepare(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Path: folder(t, files)})
+	compiled := strings.Fields(string(p.Build.Output))
+	if !slices.Contains(compiled, "command-line-arguments") || slices.Contains(compiled, "runtime") {
+		t.Errorf("want only the program to be compiled, and not the standard library:\n%s", p.Build.Output)
 	}
 }
 

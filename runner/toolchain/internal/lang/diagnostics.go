@@ -78,7 +78,7 @@ func goDiagnostics() Diagnostics {
 		QuickBuildReplacements: []string{" build ", " build -gcflags=-e -ldflags=-s "}, // -e reports all errors of a mutant schema
 		ParseStack:             sourceline.GoStack,
 		FindLoop:               sourceline.GoLoop,
-		WarningBuild:           "{go} vet -trimpath -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
+		WarningBuild:           "{go} vet -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
 		Warnings:               sourceline.Warnings{Read: sourceline.VetWarnings, Codes: "assign bools unreachable unusedresult stringintconv nilfunc shift"},
 	}
 }

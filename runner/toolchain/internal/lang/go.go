@@ -15,8 +15,9 @@ func GoBuildEnv() []string {
 	return []string{
 		"CGO_ENABLED=0", "GOCACHE={cache}", "GOPATH={out}/gopath", "GOENV=off", "GOWORK=off",
 		"GOPROXY=off", "GOSUMDB=off", "GOTOOLCHAIN=local", "GOTELEMETRY=off",
-		// Leave out the DWARF debug information, which Go does not need for stack traces.
-		"GOFLAGS=-buildvcs=false -gcflags=all=-dwarf=false -ldflags=-w",
+		// Leave out the DWARF debug information, which Go does not need for stack traces. These flags are in the
+		// environment so that a Makefile's go command has them too; with other flags, it would miss the shared cache.
+		"GOFLAGS=-trimpath -buildvcs=false -gcflags=all=-dwarf=false -ldflags=-w",
 	}
 }
 

@@ -177,7 +177,7 @@ func goLanguage() Language {
 		Extensions: []string{".go"},
 		Comments:   cComments(),
 		Needs:      []installed.Need{goNeed()},
-		Build:      "{go} build -trimpath -o {program} {sources}",
+		Build:      "{go} build -o {program} {sources}",
 		// Turn modules off for sources that have no go.mod. Otherwise the go command would look for a go.mod in every
 		// parent folder.
 		BuildEnv:          append(GoBuildEnv(), "GO111MODULE=off"),
