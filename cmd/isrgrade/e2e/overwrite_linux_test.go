@@ -68,7 +68,7 @@ func TestNoCommandLosesAUsersFile(t *testing.T) {
 	targets := []string{
 		"class/ada/leader.sh", "cases/../settings", "soft-link", "hard-link", "linked-folder/one", "sheet.csv", "grading.yaml",
 		"other/leader.c", "other/CMakeLists.txt", "other/README.md", "other/trace.txt", "other/1.out", "download.zip",
-		"other", "course", "pages",
+		"course/index.html", "graded/index.html", "other", "course", "pages",
 	}
 	dir := usersFolder(t)
 	before := snapshot(t, dir)
@@ -101,11 +101,12 @@ func TestAReportReplacesWhatIsNoWork(t *testing.T) {
 	for _, test := range []struct{ command, target, file string }{
 		{"autograde", "class/ada/results.json", ""}, {"autograde", "build.log", ""}, {"check", "build.log", ""},
 		{"check", "empty.py", ""}, {"check", "report.md", ""}, {"check", "report.md", ""},
+		{"check", "report.html --format html", ""}, {"check", "report.html --format html", ""},
 		{"batch", "graded", "results.csv"}, {"batch", ".", "results.csv"},
 	} {
 		line := test.command + " " + strings.ReplaceAll(writingArgs[test.command][0], "@", test.target)
 		status, output := runInFolder(t, dir, line)
-		if text := snapshot(t, dir)[filepath.Join(test.target, test.file)]; status != 0 || !strings.Contains(text, "100") {
+		if text := snapshot(t, dir)[filepath.Join(strings.Fields(test.target)[0], test.file)]; status != 0 || !strings.Contains(text, "100") {
 			t.Errorf("%s: status %d, and the file has %q:\n%s", line, status, text, output)
 		}
 	}
@@ -136,6 +137,14 @@ func TestAnInputInAnOutputFolderStays(t *testing.T) {
 	t.Parallel()
 	status, output := runInFolder(t, usersFolder(t), "batch --roster graded/results.csv class -o graded")
 	if status != 2 || !strings.Contains(output, "results.csv is an input") {
+		t.Errorf("status %d:\n%s", status, output)
+	}
+}
+
+func TestAReportDoesNotReplaceTheResultsOfAClass(t *testing.T) {
+	t.Parallel()
+	status, output := runInFolder(t, usersFolder(t), "check --config settings class/ada --format json -o graded/results.json")
+	if status != 2 || !strings.Contains(output, "results.json is a file of an output folder") {
 		t.Errorf("status %d:\n%s", status, output)
 	}
 }

@@ -52,7 +52,7 @@ func kindByName(name string) string {
 		return "a settings file"
 	case slices.Contains([]string{".trace", ".in", ".ans"}, extension), extension == ".out" && noInput == nil:
 		return "a case"
-	case slices.Contains([]string{".csv", ".tsv", ".md", ".tex", ".pdf"}, extension):
+	case slices.Contains([]string{".csv", ".tsv", ".md", ".tex", ".pdf", ".html", ".htm"}, extension):
 		return "a document"
 	default:
 		return ""
@@ -84,6 +84,7 @@ func isReport(name string) bool {
 	starts := []string{
 		`[^#\n]* \(.*exercise \w+.*\)\r?\n`, // leader.py (Python, exercise isr, 6 cases)
 		`\{\s*"schema": "isrgrade/`, `TAP version \d`, `::stop-commands::`,
+		`<!DOCTYPE html>(?s:.{1,100})"Content-Security-Policy" content="default-src &#39;none&#39;`,
 	}
 	isSource := toolchain.IsSource(name) // its first comment may quote a report
 	return !isSource && regexp.MustCompile(`\A(`+strings.Join(starts, "|")+`)`).Match(head(name))
