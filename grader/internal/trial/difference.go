@@ -40,7 +40,7 @@ func (r *Run) DifferenceAt(expected, printed int, field string) *result.Differen
 	case result.DifferenceExtra:
 		what, command = "there is an extra line", r.commandOfExtra(expected, got[0])
 		if got[0].reply != nil {
-			what = format.describeExtra(want, got)
+			what = format.describeExtra(r.NormalizedLines[:printed], want, got)
 		}
 		want, got = nil, got[:1]
 	case result.DifferenceOrder:
@@ -154,9 +154,13 @@ func ordinal(n int) string {
 	return strconv.Itoa(n) + suffix
 }
 
-// describeExtra says what is wrong with the first printed line, a reply that is not expected at its place.
-func (f replyFormat) describeExtra(want, got []outputLine) string {
+// describeExtra says what is wrong with the first printed line, a reply that is not expected at its place. The argument
+// earlier has the normalized lines that the program printed before it.
+func (f replyFormat) describeExtra(earlier []string, want, got []outputLine) string {
 	line := got[0]
+	if slices.Contains(earlier, line.text) {
+		return f.nameOf(line) + " is repeated"
+	}
 	if line.id != "" && countLines(want, line.hasSubjectOf) == 1 && countLines(got, line.hasSubjectOf) == 1 && len(got) < maxAligned {
 		if due := want[slices.IndexFunc(want, line.hasSubjectOf)].time(); due > line.time() {
 			return fmt.Sprintf("%s should not be printed yet; it is due at t=%d", f.nameOf(line), due)
