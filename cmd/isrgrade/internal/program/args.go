@@ -62,6 +62,10 @@ func CheckArgs(typed []string, program string, args []string) error {
 		if missing != nil {
 			return usage.Errorf("%s: there is no such file; put quotes around a name with spaces", program)
 		}
+		if isTrace(program) && !isTrace(word) {
+			return usage.Errorf("%s stands in the place of the program; if that is a trace, run: %s",
+				program, suggest.Command("%s --cases %s %s", typed, program, word))
+		}
 		advice := "check takes one program, so check each by itself, or grade their folder with batch; " +
 			"only if that is an argument for the program, run: " +
 			suggest.Command("%s %s -- %s", typed, program, word)
