@@ -123,6 +123,7 @@ func TestIntegrationEveryKindOfSlipIsTried(t *testing.T) {
 func TestIntegrationTheCasesExposeWrongNesting(t *testing.T) {
 	needPython(t)
 	for _, slip := range []struct{ track, file, old, new string }{
+		{"isr", "leader.py", "follower.last_fetch_leader_leo = ", "if offset >= self.hw: follower.last_fetch_leader_leo = "},
 		{"produce", "leader.py", "follower.in_sync = False", "follower.in_sync = False; self.raise_hw(); self.wake(now)"},
 		{"kafka", "plain-functions.py", "known.pop(gone, None)", "known.pop(gone, None)\n        break"},
 		{"failover", "epoch-cache.py", `p.role[eligible] = "OUT"`, `p.role[eligible] = "OUT"; break`},
