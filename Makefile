@@ -7,6 +7,9 @@ VERSION = $(shell sed -n 's/^const Version = "\(.*\)"$$/\1/p' cmd/isrgrade/inter
 COMMIT = $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null)
 GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.15.1)
 
+# The compiler, the linters and the tests all take less CPU time with this setting, which isrgrade itself uses too.
+export GOGC ?= 400
+
 .PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
 .PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine all-seeds race fuzz
 .PHONY: image-check consumers lint lint-python lint-support verify
@@ -55,9 +58,8 @@ export RAPID_SEED ?= 1
 QUICK := -vet=off -skip '^Test(Integration|Eval)'
 SAMPLED = $(sort $(dir $(shell grep -rlE 'tier\.(Rounds|Sample)' --include='*_test.go' .)))
 
-# The tests keep every core busy, so only less CPU time makes them faster. GOGC is the setting that isrgrade itself uses.
 test: ## run the quick tests; they need only Go
-	GOGC=400 CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
+	CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
 	@echo 'Not run: the slower tests of `make integration` and `make eval`.'
 
 integration: ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
@@ -66,9 +68,9 @@ integration: ## test all languages, hostile programs, the browser, the docs' com
 	$(MAKE) integration-oracle
 
 # The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
-PACKAGES := ./runner/... ./cmd/... ./grader/submission ./...
+PACKAGES := ./cmd/... ./grader/submission ./runner/... ./grader/report/... ./...
 integration-tests: # only the tests named TestIntegration..., of all packages or of PACKAGES
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 60m -run '^TestIntegration' $(PACKAGES)
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 60m -run '^TestIntegration' $(PACKAGES)
 
 integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
@@ -79,7 +81,7 @@ all-seeds: # repeat the quick tests that take a sample, with all their seeds and
 
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./runner/toolchain
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./runner/toolchain
 
 integration-wine: # check programs with the Windows builds of their tools under Wine; needs micromamba
 	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"

@@ -18,7 +18,7 @@ eval-accuracy: ## precision and recall of the diagnosis, with the budgets of bat
 accuracy: ## the rows of eval-accuracy for isr and seed 1, which must not get worse
 	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./grader/internal/measure/eval
 
-EVAL = GOGC=400 CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
+EVAL = CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
 DIAGNOSIS := ./grader/internal/explain ./grader/diagnosis
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
 	$(EVAL) $(DIAGNOSIS)
@@ -59,6 +59,7 @@ ORACLE ?= 2000
 oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs a JDK 17 and Maven
 	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
 
-audit: ## eval with SCALE=20, and 100,000 traces on Kafka's own classes; takes many hours
+audit: ## eval with SCALE=20, the Go API of every release, and 100,000 traces on Kafka's own classes; takes many hours
+	.ci/api-check all
 	$(MAKE) eval SCALE=20
 	$(MAKE) oracle ORACLE=100000

@@ -21,6 +21,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/result"
+	"isrgrade/internal/systempython"
 	"isrgrade/runner"
 )
 
@@ -62,7 +63,7 @@ func runTests(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	if err := preferSystemPython(filepath.Join(dir, "python")); err != nil {
+	if err := systempython.Prefer(filepath.Join(dir, "python")); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
@@ -75,22 +76,6 @@ func runTests(m *testing.M) int {
 		return 1
 	}
 	return m.Run()
-}
-
-// preferSystemPython puts the distribution's Python first on PATH, through a link in the new
-// folder dir. These tests start Python thousands of times, and one that pyenv built can take
-// three times as long to start. A PATH without Python stays without it.
-func preferSystemPython(dir string) error {
-	const system = "/usr/bin/python3"
-	_, errPath := exec.LookPath("python3")
-	_, errSystem := exec.LookPath(system)
-	if runtime.GOOS != "linux" || errPath != nil || errSystem != nil {
-		return nil
-	}
-	return errors.Join(
-		os.Mkdir(dir, 0o755),
-		os.Symlink(system, filepath.Join(dir, "python3")),
-		os.Setenv("PATH", dir+string(os.PathListSeparator)+os.Getenv("PATH")))
 }
 
 // raiseParallelism lets more tests than there are processors run at the same time, since

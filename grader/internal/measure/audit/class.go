@@ -18,11 +18,20 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/systempython"
 )
 
 // benchmarkClasses grades a class in each language, with the settings of `isrgrade init`, and prints the times. If o.base is
 // set, it grades the same class with that build too, and requires the same scores. The classes stay in out/, for profiling.
 func benchmarkClasses(o options) error {
+	temp, err := os.MkdirTemp("", "isrgrade-audit")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(temp)
+	if err := systempython.Prefer(filepath.Join(temp, "python")); err != nil {
+		return err
+	}
 	for _, extension := range []string{".py", ".java"} {
 		dir := filepath.Join("out", ".class"+extension)
 		if err := writeClass(dir, extension, cmp.Or(o.sample, 200), o.seed); err != nil {
