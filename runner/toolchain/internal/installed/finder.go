@@ -22,8 +22,8 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// probeTimeout limits one run of a tool. A first start from a cold disk may take seconds.
-const probeTimeout = 20 * time.Second
+// probeTimeout limits one run of a tool. On a busy machine, the first start of a JVM may take over 20 seconds.
+const probeTimeout = time.Minute
 
 // Finder finds tools on a search path and caches the results. It probes a tool, that is, runs it to
 // ask where it is installed. A Finder is safe for concurrent use.
@@ -259,6 +259,9 @@ func RunUnconfined(ctx context.Context, dir, path string, args []string, env ...
 	command.Stdout, command.Stderr = &out, &errs
 	// The tool has succeeded even if a helper process keeps its output open.
 	if err := command.Run(); err != nil && !errors.Is(err, exec.ErrWaitDelay) {
+		if errors.Is(ctx.Err(), context.DeadlineExceeded) { // On Windows, a killed process seems to exit with status 1.
+			return nil, nil, fmt.Errorf("%s did not answer in time", path)
+		}
 		return nil, nil, fmt.Errorf("%s ended with %w and said %q", path, err, failure.OneLine(errs.Bytes()))
 	}
 	return out.Bytes(), errs.Bytes(), nil
