@@ -64,9 +64,10 @@ func (x *explainer) explainProduce() {
 	case size < x.config.MinISR:
 		x.addLine("ISR size %d < MIN_ISR %d: %s is refused", size, x.config.MinISR, record)
 	default:
-		offset, waits := x.before.Brokers[x.before.Leader].LEO(), reference.Note{}
+		// Waiting is no kind of note. A reader takes every append for the same step, and the next note has the branch.
+		offset, waits := x.before.Brokers[x.before.Leader].LEO(), ""
 		if x.after.Brokers[x.after.Leader].HW <= offset {
-			waits = reference.Notef("; the request waits")
+			waits = "; the request waits"
 		}
 		x.addLine("leader %d appends %s at offset %d, in epoch %d%s", x.leaderID(), record, offset, x.before.Epoch, waits)
 		x.explainHW()
