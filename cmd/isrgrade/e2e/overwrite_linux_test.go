@@ -52,6 +52,8 @@ var usersFiles = map[string]string{
 	"sheet.csv":               "Student,ID,SIS User ID,SIS Login ID,Section,ISR (7)\nPoints Possible,,,,,100\nAda,1,s1,ada,A,\n",
 	"grading.yaml":            "strict: true\n",
 	"other/leader.c":          "// My leader (for the exercise isr)\n",
+	"other/Main.hs":           "main = interact id\n",
+	"other/leader.py.bak":     "print(1)\n",
 	"other/CMakeLists.txt":    "project(leader)\n",
 	"other/README.md":         "# Notes (on the exercise isr)\n",
 	"other/trace.txt":         "\ufeff# My trace\r\n" + oneStatus,
@@ -68,7 +70,7 @@ func TestNoCommandLosesAUsersFile(t *testing.T) {
 	targets := []string{
 		"class/ada/leader.sh", "cases/../settings", "soft-link", "hard-link", "linked-folder/one", "sheet.csv", "grading.yaml",
 		"other/leader.c", "other/CMakeLists.txt", "other/README.md", "other/trace.txt", "other/1.out", "download.zip",
-		"course/index.html", "graded/index.html", "other", "course", "pages",
+		"other/Main.hs", "other/leader.py.bak", "course/index.html", "graded/index.html", "other", "course", "pages",
 	}
 	dir := usersFolder(t)
 	before := snapshot(t, dir)

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/sourcename"
 	"isrgrade/runner/toolchain"
 )
 
@@ -84,8 +85,7 @@ func (p Part) filesWhere(match func(file string) bool) []string {
 // isUnsupportedSource reports whether a file is named like a program in a well-known language that is not
 // in the table of languages.
 func isUnsupportedSource(file string) bool {
-	const wellKnown = ".ipynb .jar .hs .ml .ex .exs .erl .scala .swift .clj .lisp .rkt .r .jl .dart .zig .nim .fs .f90 .pas .groovy .m .ps1"
-	return slices.Contains(strings.Fields(wellKnown), strings.ToLower(filepath.Ext(file))) && !toolchain.IsSource(file)
+	return sourcename.IsOtherLanguage(file) && !toolchain.IsSource(file)
 }
 
 // isSourceWithoutExtension reports whether a file without an extension, or with only .txt, looks like source code. It returns

@@ -13,6 +13,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/sourcename"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -40,11 +41,13 @@ func kindByName(name string) string {
 	extension := filepath.Ext(base)
 	projectFiles := []string{
 		"makefile", "gnumakefile", "cmakelists.txt", "go.mod", "go.sum", "pom.xml", "package.json", "tsconfig.json",
-		"requirements.txt", ".gitignore", ".isrgrade-export.json", toolchain.CourseManifest,
+		"requirements.txt", "dockerfile", ".gitignore", ".isrgrade-export.json", toolchain.CourseManifest,
 	}
 	_, noInput := os.Stat(strings.TrimSuffix(name, filepath.Ext(name)) + ".in")
 	switch {
-	case toolchain.IsSource(name), toolchain.IsSource(base), extension == ".ipynb":
+	case extension == ".bak", extension == ".orig":
+		return "a backup"
+	case toolchain.IsSource(name), toolchain.IsSource(base), sourcename.IsOtherLanguage(base):
 		return "a source file"
 	case slices.Contains(projectFiles, base):
 		return "a file of a project"
