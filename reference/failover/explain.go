@@ -64,7 +64,7 @@ func (x *explainer) explainProduce() {
 	case size < x.config.MinISR:
 		x.addLine("ISR size %d < MIN_ISR %d: %s is refused", size, x.config.MinISR, record)
 	default:
-		// Waiting is no kind of note. A reader takes every append for the same step, and the next note has the branch.
+		// The suffix is a string and not a Note, so that a report counts all appends as the same kind of step.
 		offset, waits := x.before.Brokers[x.before.Leader].LEO(), ""
 		if x.after.Brokers[x.after.Leader].HW <= offset {
 			waits = "; the request waits"

@@ -108,7 +108,8 @@ func TestAReportReplacesWhatIsNoWork(t *testing.T) {
 	} {
 		line := test.command + " " + strings.ReplaceAll(writingArgs[test.command][0], "@", test.target)
 		status, output := runInFolder(t, dir, line)
-		if text := snapshot(t, dir)[filepath.Join(strings.Fields(test.target)[0], test.file)]; status != 0 || !strings.Contains(text, "100") {
+		written := filepath.Join(strings.Fields(test.target)[0], test.file)
+		if text := snapshot(t, dir)[written]; status != 0 || !strings.Contains(text, "100") {
 			t.Errorf("%s: status %d, and the file has %q:\n%s", line, status, text, output)
 		}
 	}

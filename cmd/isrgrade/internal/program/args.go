@@ -63,7 +63,7 @@ func CheckArgs(typed []string, program string, args []string) error {
 			return usage.Errorf("%s: there is no such file; put quotes around a name with spaces", program)
 		}
 		if isTrace(program) && !isTrace(word) {
-			return usage.Errorf("%s stands in the place of the program; if that is a trace, run: %s",
+			return usage.Errorf("%s is not a program; if that is a trace, run: %s",
 				program, suggest.Command("%s --cases %s %s", typed, program, word))
 		}
 		advice := "check takes one program, so check each by itself, or grade their folder with batch; " +
