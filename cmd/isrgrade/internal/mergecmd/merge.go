@@ -4,6 +4,8 @@ package mergecmd
 import (
 	"cmp"
 	"io"
+	"path/filepath"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -12,9 +14,11 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
 
@@ -50,8 +54,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 			return usage.Errorf("--show: %w", err)
 		}
 	}
-	// class.Merge itself refuses to write into a folder that it reads.
-	if err := (outfile.Inputs{}).CheckFolder(ctx.String("output")); err != nil {
+	if err := checkOutput(ctx.String("output"), ctx.Args().Slice()); err != nil {
 		return err
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
@@ -61,4 +64,29 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	err = c.Print(func(out io.Writer) { display.BatchSummary(out, ctx.String("output"), result) })
 	return cmp.Or(err, exit.ClassVerdict(result))
+}
+
+// checkOutput refuses a folder that would lose a file, and one whose reports the next batch would read as submissions
+// or cases. class.Merge itself refuses to write into one of the results.
+func checkOutput(out string, results []string) error {
+	isOut := func(input string) bool { return osfile.SameFile(input, out) }
+	for _, path := range results {
+		if slices.ContainsFunc(batchInputs(path), isOut) {
+			return usage.Errorf("%s is an input of the batch that wrote %s; give another output folder", out, path)
+		}
+	}
+	return outfile.Inputs{}.CheckFolder(out)
+}
+
+// batchInputs returns the paths that were read by the batch that wrote an output folder, or a report in it.
+func batchInputs(path string) []string {
+	if osfile.IsFile(path) {
+		path = filepath.Dir(path)
+	}
+	memory := class.Recall(path)
+	cfg, err := setup.LastConfig(path, memory)
+	if err != nil { // An old folder has no settings, and merging does not need them.
+		return []string{memory.Submissions()}
+	}
+	return append(cfg.Files(), memory.Submissions())
 }
