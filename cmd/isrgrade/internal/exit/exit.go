@@ -96,8 +96,11 @@ func ClassVerdict(done class.Report) error {
 		advice = "remove the cause, repeat the batch that wrote " + strings.Join(done.FailedIn, " and ") + ", and merge again"
 	}
 	if failed := summary.Verdicts[result.JudgeError]; failed > 0 {
-		return fmt.Errorf("the grader failed on %d of %s and graded the others; %s",
-			failed, report.Plural(summary.Count, "submission", "submissions"), advice)
+		share := fmt.Sprintf("%d of %s", failed, report.Plural(summary.Count, "submission", "submissions"))
+		if failed < summary.Count {
+			share += " and graded the others"
+		}
+		return fmt.Errorf("the grader failed on %s; %s", share, advice)
 	}
 	if summary.Verdicts[result.Accepted] < summary.Count {
 		return ErrNotPassed
