@@ -16,12 +16,13 @@ import (
 )
 
 // everyKey gives each key another value than its default. A seed has either count or vary, so there are two files.
+// The counts suffice to expose every mistake; with fewer traces, each export would search for seconds.
 const everyKey = `track: TRACK
 weights: {random: 7}
 suites:
   cases: cases
   extra: extra
-  random: {count: 1, seed: 5}
+  random: {count: 30, seed: 5}
   hidden: {dir: hidden, seed: 987654321, HIDDEN}
 strict: true
 limits: {wall: 9s, cpu: 3s, memory: 300MiB, stdout: 2MiB, stderr: 3MiB, scratch: 5MiB, processes: 33}
@@ -66,7 +67,7 @@ func TestEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 	}
 	defaults, _ := config.Load("", "")
 	isSet := map[string]bool{}
-	for track, values := range map[string][2]string{"isr": {"course", "vary: true"}, "produce": {"handout", "count: 1"}} {
+	for track, values := range map[string][2]string{"isr": {"course", "vary: true"}, "produce": {"handout", "count: 40"}} {
 		dir := t.TempDir()
 		exercise, _ := config.FindTrack(track)
 		builtIn, _ := exercise.BuiltIn()
