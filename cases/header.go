@@ -12,7 +12,7 @@ func (r *Reader) readHeader(line []byte) {
 	want := &r.model.Grammar.Header[r.headersRead]
 	word, rest, _ := bytes.Cut(line, []byte(" "))
 	if !isKeyword(word, want.Name) {
-		r.fail(r.headerAdvice(), "found %q where the header line %s belongs", line, want.Name)
+		r.fail(r.headerAdvice(), "found %q where the header line %s belongs", excerpt(line), want.Name)
 		r.headersRead, r.stopped = len(r.model.Grammar.Header), true
 		return
 	}

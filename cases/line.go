@@ -118,3 +118,12 @@ func (r *Reader) takeComments() []string {
 	r.comments = nil
 	return comments
 }
+
+// excerpt returns the beginning of a line, for an error to quote. A file that is no trace can have very long lines.
+func excerpt(line []byte) string {
+	const maxQuoted = 120
+	if len(line) <= maxQuoted {
+		return string(line)
+	}
+	return string(line[:maxQuoted]) + "..."
+}

@@ -236,3 +236,13 @@ func TestAnOverlongLineIsRejected(t *testing.T) {
 		t.Error("a line of two million bytes was read")
 	}
 }
+
+func TestAnErrorQuotesOnlyTheBeginningOfALongLine(t *testing.T) {
+	long := strings.Repeat("x", 50_000) + "\n"
+	for _, text := range []string{long, testHeader + long, testHeader + "t=0 " + long} {
+		_, err := track().Parse("long.trace", []byte(text))
+		if err == nil || len(err.Error()) > 1000 || !strings.Contains(err.Error(), `xxx..."`) {
+			t.Errorf("the error is %.300v, want a short one that marks the cut", err)
+		}
+	}
+}
