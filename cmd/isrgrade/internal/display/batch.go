@@ -75,13 +75,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if summary.Absent > 0 {
 		fmt.Fprintf(w, "  %6d no submission\n", summary.Absent)
 	}
-	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)
-	if summary.Hidden > 0 {
-		fmt.Fprintf(w, "; %d hidden cases count", summary.Hidden-summary.UnscoredHidden)
-	} else {
-		fmt.Fprint(w, "; no hidden cases count")
-	}
-	fmt.Fprintln(w)
+	writeScores(w, summary)
 	if summary.Dialect != "" {
 		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
 	}
@@ -239,4 +233,17 @@ func changeNotes(change class.Change) string {
 		return ""
 	}
 	return " (" + strings.Join(notes, "; ") + ")"
+}
+
+// writeScores writes the mean and the median, and how many hidden cases count. An empty shard has none of these.
+func writeScores(w io.Writer, summary class.Summary) {
+	if summary.Count == 0 {
+		return
+	}
+	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)
+	if summary.Hidden > 0 {
+		fmt.Fprintf(w, "; %d hidden cases count\n", summary.Hidden-summary.UnscoredHidden)
+	} else {
+		fmt.Fprint(w, "; no hidden cases count\n")
+	}
 }
