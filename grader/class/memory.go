@@ -64,9 +64,6 @@ func (m *Memory) Title() string {
 	return m.previous.Title
 }
 
-// Submissions returns the path of the folder or archive that the last run graded, or "".
-func (m *Memory) Submissions() string { return m.previous.Folder }
-
 // RosterFile returns the file that the stored roster was read from, or "".
 func (m *Memory) RosterFile() string { return m.roster.File }
 

@@ -36,6 +36,9 @@ func Merge(folders []string, out string, show result.Show, tracks report.Tracks)
 	if err != nil {
 		return Report{}, err
 	}
+	if err := checkMergePlace(out, classes[0][0].Submissions()); err != nil {
+		return Report{}, err
+	}
 	err = folder.Folder(out).Change(func(w *folder.Writer) error {
 		u, merged, err := mergeInto(w, classes, tracks)
 		if err != nil {

@@ -2,11 +2,13 @@ package class
 
 import (
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 )
@@ -50,6 +52,42 @@ func (c Class) submissionAround(path string) (string, bool) {
 	return top, slices.ContainsFunc(c.Entries, func(entry Entry) bool {
 		return slices.ContainsFunc(entry.Files, func(file File) bool { return osfile.Within(file.Path, top) })
 	})
+}
+
+// checkMergePlace is like [Class.CheckPlace], for a merge. The class may have been graded on another machine, so any
+// folder that holds most of the submissions' paths counts as their folder.
+func checkMergePlace(out string, submissions []students.Student) error {
+	if _, isOutput := OutputFiles(out); isOutput {
+		return nil
+	}
+	submissions = slices.DeleteFunc(slices.Clone(submissions), students.Student.IsAbsent)
+	path := osfile.RealPath(out)
+	for dir := path; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		found := existingPrograms(dir, submissions)
+		if 2*len(found) <= len(submissions) {
+			continue
+		}
+		if dir == path {
+			return &PlaceError{out, "is the folder of the submissions"}
+		}
+		isAround := func(program string) bool { return osfile.Within(path, program) && !osfile.IsFile(program) }
+		if at := slices.IndexFunc(found, isAround); at >= 0 {
+			return &PlaceError{out, "is inside a submission, " + report.Visible(found[at])}
+		}
+	}
+	return nil
+}
+
+// existingPrograms returns the paths of those submissions that exist in dir.
+func existingPrograms(dir string, submissions []students.Student) []string {
+	var found []string
+	for _, submission := range submissions {
+		path := filepath.Join(dir, submission.Program)
+		if _, err := os.Lstat(path); err == nil && path != dir {
+			found = append(found, path)
+		}
+	}
+	return found
 }
 
 // OutputFiles lists the existing files that a run with the output folder out may replace or remove, and reports whether

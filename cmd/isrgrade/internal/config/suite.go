@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/internal/dialect"
@@ -120,6 +121,12 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 	}
 	found, err := track.Load(dir)
 	syntaxErr, malformed := errors.AsType[*cases.SyntaxError](err)
+	if malformed {
+		if out := outfile.OutputFolderOf(syntaxErr.File); out != "" {
+			return nil, track, usage.Errorf("%s has the reports of a class, which are not cases; give a folder with only cases, "+
+				"or move index.html, results.*, state, students and any feedback.zip from there to a folder outside %s", out, dir)
+		}
+	}
 	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {
 		handout, _ := FindTrack(track.ID) // the track in its default dialect
 		course, _ := InOtherDialect(track.ID, handout.Model)

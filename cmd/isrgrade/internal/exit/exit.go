@@ -81,7 +81,8 @@ func ClassError(err error) error {
 	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
 		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),
 		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err),
-		is[*class.RequestError](err), is[*class.ConflictError](err), is[*class.NewerError](err):
+		is[*class.RequestError](err), is[*class.ConflictError](err), is[*class.NewerError](err),
+		is[*class.PlaceError](err):
 		return usage.Wrap(err)
 	default:
 		return err

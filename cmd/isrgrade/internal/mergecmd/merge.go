@@ -66,8 +66,8 @@ func run(c *console.Console, ctx *cli.Context) error {
 	return cmp.Or(err, exit.ClassVerdict(result))
 }
 
-// checkOutput refuses a folder that would lose a file, and one whose reports the next batch would read as submissions
-// or cases. class.Merge itself refuses to write into one of the results.
+// checkOutput refuses a folder that would lose a file, and one from which a result took its cases. class.Merge itself
+// refuses to write into one of the results, or among the submissions.
 func checkOutput(out string, results []string) error {
 	isOut := func(input string) bool { return osfile.SameFile(input, out) }
 	for _, path := range results {
@@ -78,15 +78,14 @@ func checkOutput(out string, results []string) error {
 	return outfile.Inputs{}.CheckFolder(out)
 }
 
-// batchInputs returns the paths that were read by the batch that wrote an output folder, or a report in it.
+// batchInputs returns the paths in the settings of an output folder. The argument may also be a report in that folder.
 func batchInputs(path string) []string {
 	if osfile.IsFile(path) {
 		path = filepath.Dir(path)
 	}
-	memory := class.Recall(path)
-	cfg, err := setup.LastConfig(path, memory)
+	cfg, err := setup.LastConfig(path, class.Recall(path))
 	if err != nil { // An old folder has no settings, and merging does not need them.
-		return []string{memory.Submissions()}
+		return nil
 	}
-	return append(cfg.Files(), memory.Submissions())
+	return cfg.Files()
 }

@@ -27,10 +27,14 @@ func (in Inputs) CheckFolder(out string) error {
 	return in.Check(files...)
 }
 
-func isInOutputFolder(name string) bool {
+// OutputFolderOf returns the output folder to whose reports or state the named file belongs, or "".
+func OutputFolderOf(name string) string {
 	path := osfile.RealPath(name)
-	return slices.ContainsFunc([]string{"..", "../.."}, func(up string) bool {
-		files, isOutput := class.OutputFiles(filepath.Join(path, up))
-		return isOutput && slices.Contains(files, path)
-	})
+	for _, up := range []string{"..", "../.."} {
+		out := filepath.Join(path, up)
+		if files, isOutput := class.OutputFiles(out); isOutput && slices.Contains(files, path) {
+			return out
+		}
+	}
+	return ""
 }

@@ -29,7 +29,7 @@ func kindOfWork(name string) string {
 		return "a folder"
 	case err != nil || info.Size() == 0:
 		return ""
-	case isInOutputFolder(name):
+	case OutputFolderOf(name) != "":
 		return "a file of an output folder"
 	default:
 		return cmp.Or(kindByName(name), kindByName(osfile.RealPath(name)), kindByContent(head(name)))

@@ -24,7 +24,7 @@ func (in Inputs) Report(flag, name string) (*Report, error) {
 	if err := checkParent(flag, name); err != nil {
 		return nil, err
 	}
-	if isReport(name) && !isInOutputFolder(name) { // even in a folder of inputs, since it is no case or source
+	if isReport(name) && OutputFolderOf(name) == "" { // even in a folder of inputs, since it is no case or source
 		return &Report{name: name}, nil
 	}
 	if err := in.Check(name); err != nil {
