@@ -89,11 +89,11 @@ func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 	}
 }
 
-// The releases explain this program differently, so only one key can be compared.
+// This program resembles shrink-at-limit, and 1.11.0 says so. Its other keys depend on how a release explains it.
 func TestEvalReleaseKeepsTheKeyLikeness(t *testing.T) {
 	tier.Eval(t)
 	needsReleaseTools(t)
-	source := strings.Replace(sourceOf(t, "submissions/isr/accepted/leader.c"), "> lag_max)", "> lag_max * 3 + 7)", 1)
+	source := strings.Replace(sourceOf(t, "submissions/isr/accepted/leader.c"), "> lag_max)", "> lag_max - 3 * i)", 1)
 	keys := keySample{file: "leader.c", source: source}.keys(t, binary)
 	if !slices.Contains(keys, "likeness") {
 		t.Errorf("got the keys %q, want likeness among them", keys)
