@@ -1,0 +1,53 @@
+package result
+
+import "slices"
+
+// Claim attributes wrong answers to a mistake in the catalogue.
+type Claim struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	// Certain reports that the named mistakes reproduce the program's output on every case and experiment,
+	// and that Rivalled is false. If Certain and Rivalled are both false, the claim is only likely:
+	// experiments support this mistake, but something else is wrong too.
+	Certain bool `json:"certain"`
+	// Rivalled reports that the named mistakes reproduce the output exactly, but so does another set of
+	// mistakes in Result.PrintsTheSame that is no larger and does not include this one. Only reading the
+	// program's source can decide between the two sets.
+	Rivalled bool `json:"rivalled,omitempty"`
+	// Shown reports that on some trace the program's reply is wrong in just the way that this mistake
+	// alone makes it wrong. Counterexample is then that trace. See [Claim.IsShown].
+	Shown          *bool           `json:"shown,omitempty"`
+	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	// Explains counts the failed cases that trigger the mistake. The field Of counts all failed cases.
+	Explains int `json:"explains"`
+	Of       int `json:"of"`
+	// Costs is the sum of the points of the failed cases that trigger the mistake.
+	Costs Points `json:"costs"`
+	// Stage is the stage whose rule the mistake breaks. Fields names the fields of the reply that are wrong on the mistake's
+	// shortest trace, separated by commas.
+	Stage  string `json:"stage,omitempty"`
+	Fields string `json:"fields,omitempty"`
+	// Way is the variant of the mistake, counting from 0.
+	Way int `json:"way,omitempty"`
+	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.
+	NotBegun string `json:"not_begun,omitempty"`
+
+	Does       string `json:"does,omitempty"`        // what a program with the mistake does
+	LessonSays string `json:"lesson_says,omitempty"` // the correct rule, as the lesson states it
+	Hint       string `json:"hint,omitempty"`
+}
+
+// Exact reports whether the named mistakes together reproduce the program's output exactly.
+func (c Claim) Exact() bool { return c.Certain || c.Rivalled }
+
+// StandsFor reports whether the claim only means that one of the given stages is not begun. It reports false
+// if just one stage is not begun, because that stage's missing rule is then shown as an ordinary mistake.
+func (c *Claim) StandsFor(notBegun []string) bool {
+	return len(notBegun) > 1 && slices.Contains(notBegun, c.NotBegun)
+}
+
+// Explained counts the cases whose whole output the named mistakes reproduce.
+type Explained struct {
+	Cases int `json:"cases"`
+	Of    int `json:"of"` // the number of all cases that were run
+}
