@@ -123,8 +123,9 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 	syntaxErr, malformed := errors.AsType[*cases.SyntaxError](err)
 	if malformed {
 		if out := outfile.OutputFolderOf(syntaxErr.File); out != "" {
-			return nil, track, usage.Errorf("%s has the reports of a class, which are not cases; give a folder with only cases, "+
-				"or move index.html, results.*, state, students and any feedback.zip from there to a folder outside %s", out, dir)
+			const reports = "index.html, results.*, state, students and any feedback.zip"
+			return nil, track, usage.Errorf("%s has the reports of a class, which are not cases; "+
+				"give a folder with only cases, or move %s from there to a folder outside %s", out, reports, dir)
 		}
 	}
 	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {

@@ -97,11 +97,12 @@ func ClassVerdict(done class.Report) error {
 		advice = "remove the cause, repeat the batch that wrote " + strings.Join(done.FailedIn, " and ") + ", and merge again"
 	}
 	if failed := summary.Verdicts[result.JudgeError]; failed > 0 {
-		share := fmt.Sprintf("%d of %s", failed, report.Plural(summary.Count, "submission", "submissions"))
+		others := ""
 		if failed < summary.Count {
-			share += " and graded the others"
+			others = " and graded the others"
 		}
-		return fmt.Errorf("the grader failed on %s; %s", share, advice)
+		return fmt.Errorf("the grader failed on %d of %s%s; %s",
+			failed, report.Plural(summary.Count, "submission", "submissions"), others, advice)
 	}
 	if summary.Verdicts[result.Accepted] < summary.Count {
 		return ErrNotPassed
