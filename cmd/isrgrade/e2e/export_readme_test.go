@@ -63,7 +63,7 @@ func followReadme(t *testing.T, track, language string) {
 		if !strings.HasPrefix(line, "isrgrade check") {
 			runCommand(t, dir, line+" || exit 2") // only a check may report failures
 		} else if !isDone[line] {
-			runCommand(t, dir, "ISRGRADE_LOCATE_TIME=10ms "+line)
+			runCommand(t, dir, line)
 		}
 		isDone[line] = true
 	}

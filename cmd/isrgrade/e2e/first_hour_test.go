@@ -36,7 +36,7 @@ func TestIntegrationAFindingHasOneCauseAndItsOwnEvidence(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			args := slices.Concat([]string{"check"}, test.flags, []string{editedLeader(t, t.TempDir(), test.edits...)})
-			out := callInEnv(t, []string{"ISRGRADE_LOCATE_TIME=10ms"}, "", args...).out
+			out := call(t, args...).out
 			if !regexp.MustCompile(test.want).MatchString(out) || regexp.MustCompile(test.unwanted).MatchString(out) {
 				t.Errorf("want %q and not %q in\n%s", test.want, test.unwanted, out)
 			}

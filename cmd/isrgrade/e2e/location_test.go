@@ -23,7 +23,7 @@ func TestIntegrationLoneCourseFileIsLocatedInTheCoursesDialect(t *testing.T) {
 	if err != nil || !found {
 		t.Fatalf("%s has no such line: %v", file, err)
 	}
-	done := call(t, "check", "--show-fix", writeFile(t, t.TempDir(), "main.py", before+"if offset > hw:"+after))
+	done := callWithSearch(t, "check", "--show-fix", writeFile(t, t.TempDir(), "main.py", before+"if offset > hw:"+after))
 	report, section, _ := strings.Cut(done.out, "(rejoin-above-hw)")
 	line := fmt.Sprintf("Changing a comparison on line %d makes every case pass", strings.Count(before, "\n")+1)
 	if done.status != 1 || strings.Count(done.out, "dialect course)") != 1 || !strings.Contains(report, "total") || !strings.Contains(section, "Summary") ||
@@ -45,7 +45,7 @@ func TestIntegrationTheSummaryHasEveryLineOfTheFirstFinding(t *testing.T) {
 		files = slices.DeleteFunc(files, func(file string) bool { return strings.Contains(file, "/course/") })
 		for _, file := range tier.EveryNth(16, files) {
 			needTools(t, file)
-			out := call(t, "check", "--track", strings.Split(file, "/")[4], strings.TrimPrefix(file, "../../../")).out
+			out := callWithSearch(t, "check", "--track", strings.Split(file, "/")[4], strings.TrimPrefix(file, "../../../")).out
 			body, summary, _ := strings.Cut(out, "\nSummary\n")
 			for _, match := range sourceLine.FindAllStringSubmatch(body, -1) {
 				if lines++; !strings.Contains(summary, ":"+match[1]) {
@@ -78,7 +78,7 @@ func TestIntegrationTheLineIsFoundInEveryTrack(t *testing.T) {
 		if err != nil || !found {
 			t.Fatalf("%s has no such line: %v", file, err)
 		}
-		done := call(t, "check", "--track", slip.track, writeFile(t, t.TempDir(), slip.file, before+slip.wrong+after))
+		done := callWithSearch(t, "check", "--track", slip.track, writeFile(t, t.TempDir(), slip.file, before+slip.wrong+after))
 		if want := fmt.Sprintf("Where it is wrong: %s:%d\n", slip.file, strings.Count(before, "\n")+1); !strings.Contains(done.out, want) || strings.Contains(done.out, "search for the line") {
 			t.Errorf("want %q, and no note on the search:\n%s", want, done.out)
 		}

@@ -59,6 +59,11 @@ func runTests(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
+	// The search for the faulty line triples the cost of a check. A test that looks at the line uses withSearch.
+	if err := os.Setenv(config.LocateTimeVariable, "1ms"); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		return 1
+	}
 	if err := raiseParallelism(); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
@@ -111,6 +116,14 @@ func call(t testing.TB, args ...string) outcome {
 	return callWith(t, "", args...)
 }
 
+// withSearch is the entry of the environment that gives the search for the faulty line its default time again.
+const withSearch = config.LocateTimeVariable + "="
+
+func callWithSearch(t testing.TB, args ...string) outcome {
+	t.Helper()
+	return callInEnv(t, []string{withSearch}, "", args...)
+}
+
 func callWith(t testing.TB, input string, args ...string) outcome {
 	t.Helper()
 	return callInEnv(t, nil, input, args...)
@@ -131,11 +144,10 @@ func callInEnv(t testing.TB, env []string, input string, args ...string) outcome
 	return outcome{command.ProcessState.ExitCode(), out.String(), errOut.String()}
 }
 
-// checkJSON returns the result of `check --format json`. It gives the search for the line no time: that search has
-// its own tests, and takes minutes for a program that no edit fixes.
+// checkJSON returns the result of `check --format json`.
 func checkJSON(t testing.TB, args ...string) (result.Result, outcome) {
 	t.Helper()
-	done := callInEnv(t, []string{config.LocateTimeVariable + "=1ms"}, "", append([]string{"check", "--format", "json"}, args...)...)
+	done := call(t, append([]string{"check", "--format", "json"}, args...)...)
 	var result result.Result
 	if err := json.Unmarshal([]byte(done.out), &result); err != nil {
 		t.Fatalf("isrgrade check %s: status %d, no JSON result: %v\n%s", strings.Join(args, " "), done.status, err, done.errOut)

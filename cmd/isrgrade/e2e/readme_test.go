@@ -87,7 +87,7 @@ func withCurrentOutput(t *testing.T, text string) string {
 		if !found {
 			t.Fatalf("the block of isrgrade %s has no end", line)
 		}
-		printed := call(t, strings.Fields(line)...).out
+		printed := callWithSearch(t, strings.Fields(line)...).out
 		if excerpt := strings.ReplaceAll(shown, "...\n", ""); excerpt != shown && strings.Contains(printed, excerpt) {
 			continue
 		}

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/tier"
 )
@@ -109,8 +108,8 @@ func (s keySample) keys(t *testing.T, isrgrade string) []string {
 	command.Dir = dir
 	command.Env = append(os.Environ(), "XDG_CACHE_HOME="+filepath.Join(dir, "cache")) // the releases must not share a history
 	// In C, the search for the line compiles every edit, and finds no further keys.
-	if filepath.Ext(s.file) == ".c" {
-		command.Env = append(command.Env, config.LocateTimeVariable+"=1ms")
+	if filepath.Ext(s.file) != ".c" {
+		command.Env = append(command.Env, withSearch)
 	}
 	out, status := command.Output()
 	if isrgrade != binary && command.ProcessState.ExitCode() == exit.Usage && len(s.flags) > 0 {

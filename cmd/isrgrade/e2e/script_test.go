@@ -62,6 +62,7 @@ func runScripts(t *testing.T, advice *follower, dirs ...string) {
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
 			env.Setenv("NO_COLOR", "1")
 			env.Setenv(config.LocateWaitVariable, os.Getenv(config.LocateWaitVariable))
+			env.Setenv(config.LocateTimeVariable, os.Getenv(config.LocateTimeVariable))
 			env.Setenv("SUBMISSIONS", config.Absolute("../../../submissions"))
 			env.Setenv("TESTDATA", config.Absolute("testdata"))
 			return nil

@@ -179,7 +179,7 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 	if err := errors.Join(os.Symlink(tools, filepath.Join(w.prefix, "drive_c/tools")), os.MkdirAll(filepath.Join(w.prefix, "drive_c", temp), 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	w.env = append(slices.Clip(w.env), `WINEPATH=C:\tools;C:\tools\Library\lib\jvm\bin;C:\tools\Library\mingw-w64\bin`, "LC_ALL=C.UTF-8", "ISRGRADE_LOCATE_WAIT=15m")
+	w.env = append(slices.Clip(w.env), `WINEPATH=C:\tools;C:\tools\Library\lib\jvm\bin;C:\tools\Library\mingw-w64\bin`, "LC_ALL=C.UTF-8", "ISRGRADE_LOCATE_WAIT=15m", withSearch)
 	for _, name := range []string{"TEMP", "TMP"} {
 		w.must(t, "wine", "reg", "add", `HKCU\Environment`, "/f", "/v", name, "/d", `C:\`+strings.ReplaceAll(temp, "/", `\`))
 	}
