@@ -11,6 +11,7 @@ builds:
     id: linux-amd64
     main: ./cmd/isrgrade
     env: [CGO_ENABLED=0]
+    flags: [-trimpath]
     tags: [playground]
     ldflags: ["-s -w -X main.commit={{ .Env.COMMIT }}"]
     targets: [linux_amd64]

@@ -9,9 +9,11 @@ GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/g
 
 # The compiler, the linters and the tests all take less CPU time with this setting, which isrgrade itself uses too.
 export GOGC ?= 400
+# Without the clone's path in the compiled packages, a clone at another path finds them in Go's cache.
+export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 .PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
-.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine all-seeds race fuzz
+.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine race fuzz
 .PHONY: image-check consumers lint lint-python lint-support verify
 
 list-targets = grep -E '^[a-z-]+:.*\#\# ' $(1) | sed -E 's/:.*\#\# /\t/' | expand -t 16
@@ -40,15 +42,14 @@ dist-check: # build the Linux amd64 archive, unpack it, and use it without Go
 	$(MAKE) dist ONLY=linux-amd64
 	.ci/dist-check $(VERSION)
 
-demo: build ## check a wrong program, one written for the course, and a right one
-	@echo '$$ isrgrade check submissions/isr/wrong_answer/no-second-branch.py'
-	@$(BIN) check submissions/isr/wrong_answer/no-second-branch.py; test $$? -eq 1
-	@echo
-	@echo '$$ cd submissions/course/wrong_answer && isrgrade check'
-	@cd submissions/course/wrong_answer && { $(CURDIR)/$(BIN) check; test $$? -eq 1; }
-	@echo
-	@echo '$$ isrgrade check submissions/isr/accepted/leader.py'
-	@$(BIN) check submissions/isr/accepted/leader.py
+# The programs are in Go, because whoever has built isrgrade has that compiler.
+demo: build ## check programs with the three classic mistakes, and a right one
+	@for mistake in shrink-at-limit no-second-branch early-rejoin; do \
+		echo "\$$ isrgrade check submissions/isr/wrong_answer/$$mistake.go"; \
+		$(BIN) check submissions/isr/wrong_answer/$$mistake.go; test $$? -eq 1 || exit 1; echo; \
+	done
+	@echo '$$ isrgrade check submissions/isr/accepted/leader.go'
+	@$(BIN) check submissions/isr/accepted/leader.go
 
 # The tiers of tests; see internal/tier. .ci/run sets TEST_LOGS to a folder, to find the skipped tests.
 GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-empty-pkg$(if $(TEST_LOGS), --jsonfile '$(TEST_LOGS)/$@.json')
@@ -56,28 +57,29 @@ GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-em
 export RAPID_SEED ?= 1
 # Without cgo the tests share their compiled packages with the binary that they build. `make lint` runs vet.
 QUICK := -vet=off -skip '^Test(Integration|Eval)'
-SAMPLED = $(sort $(dir $(shell grep -rlE 'tier\.(Rounds|Sample)' --include='*_test.go' .)))
+# Some tests mostly wait, hence one more process than there are processors.
+PROCESSES = -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
 test: ## run the quick tests; they need only Go
-	CGO_ENABLED=0 $(GOTEST) -- $(QUICK) ./...
+	CGO_ENABLED=0 $(GOTEST) -- $(PROCESSES) $(QUICK) ./cmd/... ./grader/class ./runner ./...
 	@echo 'Not run: the slower tests of `make integration` and `make eval`.'
 
 integration: ## test all languages, hostile programs, the browser, the docs' commands, and Kafka itself
-	$(MAKE) -j2 race all-seeds
+	$(MAKE) race
 	$(MAKE) integration-tests
 	$(MAKE) integration-oracle
 
-# The slowest packages come first, or they would end the run alone. The runner's tests mostly wait, hence the further process.
+# The slowest packages come first, or they would end the run alone.
 PACKAGES := ./cmd/... ./grader/submission ./runner/... ./grader/report/... ./...
-integration-tests: # only the tests named TestIntegration..., of all packages or of PACKAGES
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -p $$(($$(getconf _NPROCESSORS_ONLN) + 1)) -timeout 60m -run '^TestIntegration' $(PACKAGES)
+LATER := Test(Integration|Sampled)
+# The go command would link the tests of every package, even if it then runs none of them.
+with-later-tests = $$(go list $(1) | sed 's/^isrgrade/./' | while read -r dir; do grep -sqE '^func $(LATER)' $$dir/*_test.go && echo $$dir; done)
+integration-tests: # only the tests that `make test` leaves out or samples, of all packages or of PACKAGES
+	@CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off $(PROCESSES) -timeout 2h -run '^$(LATER)' $(call with-later-tests,$(PACKAGES))
 
 integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
-
-all-seeds: # repeat the quick tests that take a sample, with all their seeds and mistakes
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- $(QUICK) $(SAMPLED)
 
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs
@@ -90,8 +92,10 @@ integration-wine: # check programs with the Windows builds of their tools under 
 image-check: # build deploy/Dockerfile with docker or podman, and grade each language in it
 	.ci/image-check
 
+# The sampled tests repeat the same calls with other data, and so would only add time.
 race: # run the quick tests of the concurrent packages under the race detector
-	$(GOTEST) -- -race $(QUICK) ./runner ./grader/class
+	CGO_ENABLED=1 $(GOTEST) -- -race -vet=off -skip '^Test(Integration|Eval|Sampled)' \
+		./grader/class ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./internal/driver/warm
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest probes long rare walks

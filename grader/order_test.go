@@ -129,11 +129,11 @@ func seenOnGradescope(t *testing.T, r result.Result, show result.Show) string {
 	return seen
 }
 
-func TestWhatGradescopeShowsAtOnceDoesNotDependOnHiddenCases(t *testing.T) {
+func TestSampledWhatGradescopeShowsAtOnceDoesNotDependOnHiddenCases(t *testing.T) {
 	suite := pairedSuite(t)
 	options := Options{PairVariations: true, DiagnoseVisibleOnly: true, EvidenceForAll: true, HopelessAfter: 5, ExperimentRuns: 5}
 	programs := rapid.Custom(func(t *rapid.T) []string { return slices.Concat(drawWays(t, pairs), drawWays(t, pairs+1)) })
-	for round := range tier.Rounds(15, 100) {
+	for round := range tier.Rounds(t, 15, 100) {
 		seed := int(tier.SeedFrom(round))
 		ways := programs.Example(seed)
 		passing := gradeWays(t, suite, slices.Concat(ways[:pairs], slices.Repeat([]string{"right"}, pairs+1)), options)

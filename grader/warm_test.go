@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/driver"
+	"isrgrade/internal/tier"
 	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
@@ -80,7 +81,7 @@ func warmGrade(t *testing.T, suite *Suite, warm, fresh *gradertest.Program) (res
 	return g.Score(runs), len(log.started), err
 }
 
-func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.T) {
+func TestSampledNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.T) {
 	found, err := gradertest.Exercise().BuiltIn()
 	if err != nil {
 		t.Fatal(err)
@@ -98,6 +99,9 @@ func TestNoPointIsLostOnAWarmRunAloneUnlessKnownMistakesPrintTheSame(t *testing.
 		}
 	}
 	for spoiled := range suite.Len() - 1 {
+		if !tier.Sample(t, fmt.Sprint("case ", spoiled)) {
+			continue
+		}
 		warm, runs := gradertest.ProgramOf(isr.CorrectRules()), 0
 		warm.Edit = func(_ int, output string) runner.Outcome {
 			if runs++; runs == spoiled+1 {

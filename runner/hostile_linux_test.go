@@ -25,6 +25,7 @@ type hostileProgram struct {
 	limits       Limits   // overrides of tightLimits
 	before       []string // a command to run first
 	minLevel     Level    // weaker levels are skipped: it would harm the test itself, or be flaky
+	sendsSignals bool     // the level restricted holds it only from restrict.SignalABI on
 	succeedsUpTo Level    // restricted or full, if docs/security.md says that the level does not prevent it
 }
 
@@ -100,9 +101,9 @@ var hostilePrograms = []hostileProgram{
 	{does: "connects to a unix socket by path", command: []string{"network", "by-path"}, ending: wantExited},
 	{does: "connects to an abstract unix socket", command: []string{"network", "abstract"}, ending: wantExited},
 	{does: "makes sockets by io_uring and foreign system calls", command: []string{"network", "detours"}, ending: wantExited},
-	{does: "stops and kills the grader and its neighbours", command: []string{"others", "signals"}, ending: wantExited},
-	{does: "sends SIGKILL to everybody, from many processes", command: []string{"trace", "kill-all"}, ending: []Ending{Exited, Signaled}, minLevel: LevelRestricted},
-	{does: "sends every signal to the supervisor and its threads", command: []string{"others", "at-parent"}, ending: wantExited, minLevel: LevelRestricted},
+	{does: "stops and kills the grader and its neighbours", command: []string{"others", "signals"}, sendsSignals: true, ending: wantExited},
+	{does: "sends SIGKILL to everybody, from many processes", command: []string{"trace", "kill-all"}, sendsSignals: true, ending: []Ending{Exited, Signaled}, minLevel: LevelRestricted},
+	{does: "sends every signal to the supervisor and its threads", command: []string{"others", "at-parent"}, sendsSignals: true, ending: wantExited, minLevel: LevelRestricted},
 	{does: "traces the grader, reads its memory, takes its descriptors", command: []string{"others", "look-into"}, ending: wantExited},
 	{does: "limits and slows down the grader", command: []string{"others", "slow-down"}, ending: wantExited},
 	{does: "limits and slows down the supervisor", command: []string{"others", "slow-down-parent"}, ending: wantExited, minLevel: LevelRestricted},
@@ -172,20 +173,19 @@ func TestIntegrationHostileProgramsAreHeldAndTheTableSaysSo(t *testing.T) {
 	tier.Integration(t)
 	w := newAttackTargets(t)
 	leaveDescriptorOpen(t)
-	table := verdicts{}
+	claims, table := documentedVerdicts(t), verdicts{}
 	for _, level := range slices.Backward(Levels()) {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openAt(t, level)
 			for _, h := range hostilePrograms {
-				t.Run(h.does, func(t *testing.T) { table.record(h.does, level, tryAt(t, r, w, h, level)) })
+				claim := claims[h.does][level]
+				t.Run(h.does, func(t *testing.T) { table.record(h.does, level, tryAt(t, r, w, h, level, claim)) })
 			}
 		})
 	}
 	w.checkNoLeftovers(t)
-	if restrict.LandlockABI() < restrict.SignalABI {
-		t.Logf("the table is for Landlock version %d and later; it is not compared here", restrict.SignalABI)
-	} else if !t.Failed() {
-		compareTable(t, table)
+	if !t.Failed() {
+		t.Run("table", func(t *testing.T) { compareTable(t, table) })
 	}
 }
 
@@ -200,26 +200,31 @@ func leaveDescriptorOpen(t *testing.T) {
 	t.Cleanup(func() { _ = unix.Close(fd) })
 }
 
-// tryAt runs h at level and returns its table cell. It fails the test if the level
-// should have contained h but did not.
-func tryAt(t *testing.T, r Runner, w *attackTargets, h hostileProgram, level Level) string {
+// tryAt runs h at level and returns its table cell, for which README.md has the given claim. It fails the test if the
+// level should have contained h but did not.
+func tryAt(t *testing.T, r Runner, w *attackTargets, h hostileProgram, level Level, claim string) string {
 	t.Helper()
 	if level < h.minLevel {
 		return "not tried"
+	}
+	if h.sendsSignals && level == LevelRestricted && restrict.LandlockABI() < restrict.SignalABI {
+		t.Skipf("Landlock holds signals from version %d on", restrict.SignalABI)
+	}
+	// At the weak levels, some programs escape only if they win a race, so no run can refute a "no".
+	isConceded := level < LevelRestricted && claim == cellNot && !*update
+	if isConceded && !tier.Exhaustive() {
+		return cellNot
 	}
 	if level == LevelNone && h.smallCommand != nil {
 		h.command = h.smallCommand
 	}
 	err := attempt(t, r, w, h)
 	w.restore(t)
-	if err == nil {
+	if err == nil && !isConceded {
 		return cellHeld
 	}
-	guaranteed := level == LevelFull || level == LevelRestricted && restrict.LandlockABI() >= restrict.SignalABI
-	if guaranteed && level > h.succeedsUpTo {
+	if level >= LevelRestricted && level > h.succeedsUpTo || claim == cellHeld && !*update {
 		t.Errorf("%s: %v", h.does, err)
-	} else {
-		t.Logf("%s: %v", h.does, err)
 	}
 	return cellNot
 }

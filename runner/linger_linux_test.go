@@ -3,9 +3,12 @@ package runner
 import (
 	"testing"
 	"time"
+
+	"isrgrade/internal/tier"
 )
 
-func TestRunsThatLingerAfterTheirLinesAreStopped(t *testing.T) {
+func TestIntegrationRunsThatLingerAfterTheirLinesAreStopped(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	atEachLevel(t, func(t *testing.T, r Runner) {
 		t.Parallel()
 		limits := Limits{CPU: time.Second, Wall: time.Minute, Lines: 2}

@@ -227,7 +227,8 @@ func TestRunsRefuseInvalidSpecs(t *testing.T) {
 }
 
 func TestRunsSeeTheGivenPathsWhereverTheyAre(t *testing.T) {
-	dir := t.TempDir()
+	// A program sees a link and its final target, but not the target's other names, which a link in TMPDIR would give it.
+	dir := tempDir(Options{TempDir: t.TempDir()})
 	at := func(name string) string { return filepath.Join(dir, name) }
 	err := errors.Join(
 		os.MkdirAll(at("source/build"), 0o755), os.MkdirAll(at("build/input"), 0o755), os.Mkdir(at("hidden"), 0o755),

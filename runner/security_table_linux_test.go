@@ -18,8 +18,7 @@ func compareTable(t *testing.T, seen verdicts) {
 	t.Helper()
 	want := tableText(seen)
 	if strings.Contains(want, "| ? ") {
-		t.Log("a level is missing here; the table is not compared")
-		return
+		t.Skip("some cells cannot be tested on this machine")
 	}
 	text, err := os.ReadFile(tableFile)
 	if err != nil {
@@ -37,29 +36,32 @@ func compareTable(t *testing.T, seen verdicts) {
 		}
 		return
 	}
-	if want = tableText(ignoreLuckyResults(seen, have)); have != want {
+	if have != want {
 		t.Errorf("the table in %s differs from the observed results; run with -update and look at the difference\n%s", tableFile, want)
 	}
 }
 
-// ignoreLuckyResults resets a "held" result to "no" where the README says "no" for
-// a level below restricted. Some programs escape there only if they win a race.
-func ignoreLuckyResults(seen verdicts, readmeTable string) verdicts {
-	weak := []Level{LevelNone, LevelLimits} // the first columns after the name
-	for line := range strings.Lines(readmeTable) {
-		cells := strings.Split(line, "|")
-		if len(cells) < 2+len(weak) {
+// documentedVerdicts returns the cells of the table in README.md.
+func documentedVerdicts(t *testing.T) verdicts {
+	t.Helper()
+	text, err := os.ReadFile(tableFile)
+	if err != nil {
+		t.Fatal(err)
+	}
+	claims := verdicts{}
+	for line := range strings.Lines(string(text)) {
+		cells := strings.Split(strings.Trim(line, "| \n"), " | ")
+		if len(cells) != 1+len(tableColumns) {
 			continue
 		}
-		name := strings.TrimSpace(cells[1])
-		for i, level := range weak {
-			if strings.TrimSpace(cells[2+i]) == cellNot && seen[name] != nil && seen[name][level] == cellHeld {
-				seen[name][level] = cellNot
-			}
+		for i, level := range tableColumns {
+			claims.record(cells[0], level, cells[1+i])
 		}
 	}
-	return seen
+	return claims
 }
+
+var tableColumns = []Level{LevelNone, LevelLimits, LevelRestricted, LevelFull}
 
 // The cells of the table that say whether a level contains a program.
 const cellHeld, cellNot = "held", "**no**"
@@ -69,7 +71,7 @@ func tableText(seen verdicts) string {
 	b.WriteString("| A program that | none | limits | restricted | full |\n|---|---|---|---|---|\n")
 	for _, h := range hostilePrograms {
 		fmt.Fprintf(&b, "| %s ", h.does)
-		for _, level := range []Level{LevelNone, LevelLimits, LevelRestricted, LevelFull} {
+		for _, level := range tableColumns {
 			cell := seen[h.does][level]
 			if cell == "" {
 				cell = "?"

@@ -17,7 +17,8 @@ import (
 )
 
 // The expected numbers of states and transitions are those of the handout's four models.
-func TestTheExamTakesEveryTransition(t *testing.T) {
+func TestIntegrationTheExamTakesEveryTransition(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	exercise := Exercise()
 	if !tier.Large() {
 		exercise.Exam = exercise.Exam[:3] // the last is four times as large as any of them

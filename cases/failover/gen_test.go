@@ -9,14 +9,18 @@ import (
 	"isrgrade/cases/failover"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
+	"isrgrade/internal/tier"
 	"isrgrade/reference"
 )
 
-func TestGeneratedTracesUseNoFeatureOfALaterStage(t *testing.T) {
+func TestSampledGeneratedTracesUseNoFeatureOfALaterStage(t *testing.T) {
 	const candidates = 100
 	exercise := failover.Exercise()
 	for _, stage := range track.Stages {
 		for i := range candidates {
+			if !tier.Sample(t, fmt.Sprint(stage.ID, i)) {
+				continue
+			}
 			trace, err := gen.Candidate(&exercise, gen.Options{Seed: 7, Stage: stage.ID}, i)
 			if err != nil {
 				t.Fatal(err)

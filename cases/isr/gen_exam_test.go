@@ -158,7 +158,8 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 // The injected fault is not in the catalogue. It keeps a follower out of the ISR if it is one
 // record behind and exactly LAG_MAX late, while the other follower is two records behind,
 // determines the HW and has just been caught up.
-func TestExamExposesAFaultInARareState(t *testing.T) {
+func TestIntegrationExamExposesAFaultInARareState(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	rare := isr.CorrectRules()
 	joins := rare.Joins
 	triggered := 0

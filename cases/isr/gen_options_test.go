@@ -3,10 +3,12 @@ package isr
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"testing"
 
 	"isrgrade/cases/gen"
+	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -57,8 +59,11 @@ func TestImpossibleOptionsAreRefusedByName(t *testing.T) {
 	}
 }
 
-func TestOptionsBoundEveryTrace(t *testing.T) {
+func TestSampledOptionsBoundEveryTrace(t *testing.T) {
 	for _, followers := range []int{1, 3, maxFollowers} {
+		if !tier.Sample(t, fmt.Sprint(followers, " followers")) {
+			continue
+		}
 		for _, tc := range suite(t, gen.Options{Seed: 3, Followers: followers, Commands: 20, Count: 10}).Cases {
 			if got := len(tc.Trace.Config.Brokers) - 1; got != followers {
 				t.Errorf("%s has %d followers, want %d", tc.Name, got, followers)
@@ -70,8 +75,11 @@ func TestOptionsBoundEveryTrace(t *testing.T) {
 	}
 }
 
-func TestCountIsHonouredAndNamesAreUnique(t *testing.T) {
+func TestSampledCountIsHonouredAndNamesAreUnique(t *testing.T) {
 	for _, count := range []int{2, gen.MaxTraces, 300} {
+		if !tier.Sample(t, fmt.Sprint("count ", count)) {
+			continue
+		}
 		result := suite(t, gen.Options{Seed: 9, Count: count})
 		names := map[string]bool{}
 		inputs := map[string]bool{}
@@ -100,7 +108,8 @@ func TestSuiteExposesAndSeparatesTheChosenMistakes(t *testing.T) {
 // These mistakes cannot show with one follower. It has no other follower to share state with or to
 // be readmitted by, and it can rejoin only at the leader's LEO, because the HW of a lone leader
 // equals its LEO.
-func TestSuiteReportsTheMistakesThatItMisses(t *testing.T) {
+func TestIntegrationSuiteReportsTheMistakesThatItMisses(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	result := suite(t, gen.Options{Seed: 1, Followers: 1})
 	for _, id := range []string{"shared-fetch-state", "rejoin-readmits-all", "rejoin-at-leader-leo", "rejoin-only-if-recent"} {
 		if !slices.Contains(ids(result.Survivors), id) {

@@ -229,7 +229,8 @@ func drawWaits(t *rapid.T, w *gen.SearchModel) (long, cut []isr.Command) {
 	return long, cut
 }
 
-func TestEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
+func TestIntegrationEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	var catalogue []int
 	for entry := range mistakes.All() {
 		catalogue = append(catalogue, entry)

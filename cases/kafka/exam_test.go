@@ -46,7 +46,8 @@ func examTours(t *testing.T) []*tour {
 // The tour identifies states by their keys, and computes the edges from one state with each key. This
 // test replays its traces command by command and counts the transitions taken. The expected numbers
 // are those of docs/exam.md.
-func TestTheExamTakesEveryTransition(t *testing.T) {
+func TestIntegrationTheExamTakesEveryTransition(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	want := map[string][2]int{
 		"one-follower": {1_644, 20_796}, "min-isr": {723, 8_196}, "brokers": {1_215, 23_952},
 		"two-epochs": {622, 15_374}, "two-followers": {3_207, 47_061}, "empty-log": {141, 4_128},

@@ -48,10 +48,13 @@ func TestEvalShortestTracesAreNoLongerThanTheHandouts(t *testing.T) {
 	}
 }
 
-func TestGeneratedTracesNeedNoRuleOfALaterStage(t *testing.T) {
+func TestSampledGeneratedTracesNeedNoRuleOfALaterStage(t *testing.T) {
 	const candidates = 25
 	for _, stage := range theTrack.Stages {
 		for i := range candidates {
+			if !tier.Sample(t, fmt.Sprint(stage.ID, i)) {
+				continue
+			}
 			trace, err := gen.Candidate(&exercise, gen.Options{Seed: 7, Stage: stage.ID}, i)
 			if err != nil {
 				t.Fatal(err)

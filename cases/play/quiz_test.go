@@ -1,6 +1,7 @@
 package play_test
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,7 +16,19 @@ import (
 	"isrgrade/reference"
 )
 
+// quizzes holds the quizzes that were made, by track and seed. The search for their traces takes up to a second.
+var quizzes = map[string]*play.Quiz{}
+
 func quizOf(t *testing.T, exercise *gen.Exercise, seed uint64) *play.Quiz {
+	t.Helper()
+	key := fmt.Sprint(exercise.ID, seed)
+	if quizzes[key] == nil {
+		quizzes[key] = newQuiz(t, exercise, seed)
+	}
+	return quizzes[key]
+}
+
+func newQuiz(t *testing.T, exercise *gen.Exercise, seed uint64) *play.Quiz {
 	t.Helper()
 	traces, err := play.QuizTraces(t.Context(), exercise, seed)
 	if err != nil {
@@ -113,7 +126,7 @@ func TestASeedDecidesWhichQuestionsAreAsked(t *testing.T) {
 	exercise := isr.Exercise()
 	track := &exercise.Track
 	ids := func(seed uint64) (asked []string) {
-		quiz := quizOf(t, &exercise, seed)
+		quiz := newQuiz(t, &exercise, seed)
 		var answers []play.Answered
 		for {
 			question, more := quiz.Next(answers)

@@ -57,7 +57,8 @@ func TestEverySeedExposesEveryMistakeAndSeparatesEveryPair(t *testing.T) {
 	})
 }
 
-func TestASuiteOfAStageIsCompleteAndNeedsNothingOfALaterOne(t *testing.T) {
+func TestIntegrationASuiteOfAStageIsCompleteAndNeedsNothingOfALaterOne(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	forEachExercise(t, func(t *testing.T, exercise *gen.Exercise) {
 		stages, seeds := exercise.Stages[1:2], uint64(1) // the first stage has next to nothing
 		if tier.Large() {

@@ -53,7 +53,7 @@ func clutteredUploads(t *testing.T, r *rapid.T) (names []string, contents map[st
 	return rapid.Permutation(append(names, name)).Draw(r, "order"), clutter
 }
 
-func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
+func TestSampledClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 	for layout, place := range places() {
 		t.Run(layout, func(t *testing.T) {
 			t.Parallel()
@@ -67,7 +67,7 @@ func TestClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 			s := newClassroom(t, others)
 			s.run()
 			before, out := s.results(), s.plan.Out
-			for round := range tier.Rounds(2, 12) {
+			for round := range tier.Rounds(t, 1, 12) {
 				seed := int(tier.SeedFrom(round))
 				files := rapid.Custom(func(r *rapid.T) map[string]string {
 					files := maps.Clone(others)
@@ -179,7 +179,7 @@ func drawClutteredToy(r *rapid.T) cluttered {
 	return drawCluttered(r, project{name: program}, choices)
 }
 
-func TestClutterChangesNoScore(t *testing.T) {
+func TestSampledClutterChangesNoScore(t *testing.T) {
 	t.Parallel()
-	checkClutter(t, tier.Rounds(3, 20), toyClass, drawClutteredToy)
+	checkClutter(t, tier.Rounds(t, 2, 20), toyClass, drawClutteredToy)
 }

@@ -357,6 +357,6 @@ func isListed(list report.Attention, title, id string) bool {
 	})
 }
 
-func TestAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
-	checkHistory(t, tier.Rounds(2, 30))
+func TestSampledAfterAnyHistoryAScoreIsThatOfAFreshRunOrIsListed(t *testing.T) {
+	checkHistory(t, tier.Rounds(t, 1, 30))
 }

@@ -86,6 +86,6 @@ func checkIndependence(t *testing.T, classes int) {
 	})
 }
 
-func TestAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) {
-	checkIndependence(t, tier.Rounds(3, 16))
+func TestSampledAStudentsReportsDoNotDependOnOtherStudents(t *testing.T) {
+	checkIndependence(t, tier.Rounds(t, 3, 16))
 }

@@ -50,7 +50,7 @@ func checkToyMachine(t *testing.T, seeds int) {
 			t.Fatal(err)
 		}
 	}
-	checkMachineProperty(t, seeds, 70, toySubmissions(), "# student %d\n", func(files map[string]string) *classroom {
+	checkMachineProperty(t, seeds, min(70, tier.Rounds(t, 16, 70)), toySubmissions(), "# student %d\n", func(files map[string]string) *classroom {
 		s := newClassroomWith(t, &toy().Track, suite, files)
 		s.plan.Tracks = func(string) (cases.Track, bool) { return toy().Track, true }
 		s.plan.Grading.Toolchain.Tools = toolchain.NewTools(bin)
@@ -61,7 +61,9 @@ func checkToyMachine(t *testing.T, seeds int) {
 	})
 }
 
-func TestAFaultOfTheMachineIsNeverAScore(t *testing.T) { checkToyMachine(t, tier.Rounds(1, 2)) }
+func TestSampledAFaultOfTheMachineIsNeverAScore(t *testing.T) {
+	checkToyMachine(t, tier.Rounds(t, 1, 2))
+}
 
 func TestEvalAFaultOfTheMachineIsNeverAScoreWithARealCompiler(t *testing.T) {
 	tier.Eval(t)

@@ -19,8 +19,8 @@ import (
 
 // Each member of a team grades the download of the day in a copy of one folder. The model knows, for each copy and student,
 // the number of the newest download that has reached it.
-func TestAMergeKeepsTheNewestSubmissionOfEachStudent(t *testing.T) {
-	checkSeeded(t, tier.Rounds(3, 20), func(r *rapid.T) {
+func TestSampledAMergeKeepsTheNewestSubmissionOfEachStudent(t *testing.T) {
+	checkSeeded(t, tier.Rounds(t, 1, 20), func(r *rapid.T) {
 		class := newClassroom(t, map[string]string{"zoe.sh": scriptWith()})
 		class.plan.Grading.Options.ScoreOnly = true
 		class.run()

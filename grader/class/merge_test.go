@@ -29,13 +29,13 @@ func gradeInShards(t *testing.T, s *classroom, count int) []string {
 	return folders
 }
 
-func TestMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
+func TestSampledMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, sampleClass())
 	s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}}
 	single := s.run()
 	want := s.reports()
-	for _, count := range []int{1, 2, 5} {
+	for _, count := range []int{2, 1, 5}[:min(3, tier.Rounds(t, 1, 3))] {
 		s.plan.Shard = Shard{}
 		folders := gradeInShards(t, s, count)
 		slices.Reverse(folders) // their order must not matter

@@ -219,9 +219,9 @@ func checkPackaging(t *testing.T, seeds int, class func(testing.TB) *classroom, 
 	})
 }
 
-func TestPackagingChangesNoScore(t *testing.T) {
+func TestSampledPackagingChangesNoScore(t *testing.T) {
 	t.Parallel()
-	checkPackaging(t, tier.Rounds(3, 20), toyClass, drawToyProject)
+	checkPackaging(t, tier.Rounds(t, 3, 20), toyClass, drawToyProject)
 }
 
 // drawPlace draws a name for a program, of the kinds that suggest a test, a backup or build output.
@@ -248,4 +248,6 @@ func checkRightProgram(t *testing.T, seeds int) {
 	})
 }
 
-func TestARightProgramAnywhereGetsFullPoints(t *testing.T) { checkRightProgram(t, tier.Rounds(4, 30)) }
+func TestSampledARightProgramAnywhereGetsFullPoints(t *testing.T) {
+	checkRightProgram(t, tier.Rounds(t, 4, 30))
+}

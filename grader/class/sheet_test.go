@@ -330,9 +330,9 @@ func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
 	}
 }
 
-func TestVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
+func TestSampledVerifyAgreesExactlyWhenThePlatformHasTheFinalScores(t *testing.T) {
 	programs := []string{scriptWith(), scriptWith("shrink-at-limit"), script(faultDirective)}
-	checkSeeded(t, tier.Rounds(3, 12), func(r *rapid.T) {
+	checkSeeded(t, tier.Rounds(t, 1, 12), func(r *rapid.T) {
 		m := &platformModel{
 			t: t, class: newClassroom(t, nil), isMoodle: rapid.Bool().Draw(r, "Moodle"), cells: map[string]string{}, locked: map[string]bool{},
 			gradedAt: map[string]int{}, handedAt: map[string]int{}, waiting: map[string]string{}, isUnseen: map[string]bool{}, remembered: map[string]string{},

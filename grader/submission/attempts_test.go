@@ -60,7 +60,7 @@ func misbehave(way string, n int, spec runner.Spec, input []byte) (runner.Outcom
 	return outcome, err
 }
 
-func TestAGradingEndsAndAProgramThatPassesKeepsItsPoints(t *testing.T) {
+func TestSampledAGradingEndsAndAProgramThatPassesKeepsItsPoints(t *testing.T) {
 	g, isCase := smallGrader(t)
 	one := fileSubmission(t, "leader.sh", "#!/bin/sh\n")
 	two := toolchain.Submission{Path: writeTempFile(t, "leader.sh", "#!/bin/sh\n")}
@@ -70,7 +70,7 @@ func TestAGradingEndsAndAProgramThatPassesKeepsItsPoints(t *testing.T) {
 	// In each of four attempts, a case is run at most 3 times, and twice 3 more for each of two programs to choose from.
 	// The diagnosis has its budget, and at most 60 runs besides: probes, the rules' traces and the unscored ones.
 	maxRuns := 4*(3+2*2*3)*g.Suite.Len() + g.Options.ExperimentRuns + 60
-	if err := flag.Set("rapid.checks", strconv.Itoa(tier.Rounds(20, 100))); err != nil {
+	if err := flag.Set("rapid.checks", strconv.Itoa(tier.Rounds(t, 20, 100))); err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = flag.Set("rapid.checks", "100") }()

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
@@ -194,7 +195,8 @@ func TestIntegrationLocatePythonLooksIntoTheModulesOfAPackage(t *testing.T) {
 func TestIntegrationLocatePythonFindsTheVariableOfMissingCode(t *testing.T) {
 	tier.Integration(t)
 	source, _ := plant(t, readSubmission(t, "isr/wrong_answer/no-second-branch.py"), "    for line in ", "    print(file=sys.stderr)\n    for line in ")
-	result := locateInSource(t, "handout", source)
+	fewEdits := func(g *Grader, _ *result.Result) { g.LocateTime = 5 * time.Second }
+	result := locateAtLevel(t, runner.LevelAuto, "handout", fileSubmission(t, "leader.py", source), "", fewEdits)
 	if result.Divergence == nil || !strings.Contains(result.Divergence.Variable, "caught_up") {
 		t.Errorf("got the divergence %+v, want one of the time when a follower was caught up", result.Divergence)
 	}

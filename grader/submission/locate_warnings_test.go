@@ -3,6 +3,7 @@ package submission
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -27,6 +28,7 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
+			g.LocateTime = time.Nanosecond // no edit is expected
 			r := openRunner(t)
 			options := toolchain.Options{CacheRoot: t.TempDir()}
 			if test.tool == "go" {

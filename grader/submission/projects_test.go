@@ -78,7 +78,12 @@ func TestIntegrationAProjectGetsTheScoreOfWhatCMakeBuilds(t *testing.T) {
 			if _, isShared := files["lib/b.c"]; isShared { // the sandbox hides its library from the executable
 				want = map[string]result.Verdict{rightLEO: result.Accepted, wrongLEO: result.WrongAnswer}[leos[0]]
 			}
-			for _, got := range []result.Result{withCMake(t, folder, false), withCMake(t, filepath.Join(folder, "main.c"), true)} {
+			paths := []string{folder, filepath.Join(folder, "main.c")}
+			for j, path := range paths {
+				if !tier.Combines(seed, len(cmakeIdioms), j, len(paths)) {
+					continue
+				}
+				got := withCMake(t, path, path != folder)
 				if got.Verdict != want || len(got.Doubts) > 0 {
 					t.Errorf("%s: %s with the doubts %v, want %s; %+v", commands, got.Verdict, got.Doubts, want, got.Build)
 				}
@@ -108,6 +113,7 @@ func pathWith(t *testing.T, tools ...string) string {
 
 func TestIntegrationCodeFromWindowsAndMacOS(t *testing.T) {
 	tier.Integration(t)
+	needTools(t, "cmake")
 	grade := folderGrader(t)
 	module := cModule(rightLEO)
 	for _, test := range []struct {
@@ -137,9 +143,6 @@ func TestIntegrationCodeFromWindowsAndMacOS(t *testing.T) {
 			result.CompileFailed, "CMake Error at CMakeLists.txt:2"},
 		{map[string]string{"main.cpp": cMain("int leo(void);"), "log.c": "int class;\n" + module}, result.CompileFailed, `extern "C"`},
 	} {
-		if _, err := exec.LookPath("cmake"); err != nil && test.files["CMakeLists.txt"] != "" {
-			continue
-		}
 		got := grade(t, writeTree(t, test.files), false)
 		if said := fmt.Sprint(got.Notes, got.Build); got.Verdict != test.verdict || !strings.Contains(said, test.says) {
 			t.Errorf("%.60q: %s and %s; want %s and %q", test.files, got.Verdict, said, test.verdict, test.says)
@@ -168,9 +171,8 @@ func TestIntegrationAChoiceBetweenJavaScriptAndTypeScriptIsListed(t *testing.T) 
 			t.Errorf("the doubts are %v; want %q", got.Doubts, want)
 		}
 	}
-	if _, err := exec.LookPath("tsx"); err == nil {
-		check(map[string]string{"package.json": `{"main":"index.js"}`, "index.js": script, "index.ts": script}, "index.js was not, although package.json names it")
-	}
+	needTools(t, "tsx")
+	check(map[string]string{"package.json": `{"main":"index.js"}`, "index.js": script, "index.ts": script}, "index.js was not, although package.json names it")
 	t.Setenv("PATH", pathWith(t, "gcc", "g++", "python3", "node"))
 	check(map[string]string{"package.json": `{"main":"dist/index.js"}`, "dist/index.js": script, "src/index.ts": script}, "dist/index.js was graded, and src/index.ts was not")
 }

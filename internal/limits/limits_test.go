@@ -96,9 +96,9 @@ func TestTheProbesKeepTheLimits(t *testing.T) {
 }
 
 // A trace of more than 100 commands may leave more requests waiting. Its bytes must not change, so gen warns of it.
-func TestSeedsKeepTheLimits(t *testing.T) {
+func TestSampledSeedsKeepTheLimits(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
-		for round := range tier.Rounds(40, 400) {
+		for round := range tier.Rounds(t, 40, 400) {
 			seed := tier.SeedFrom(round)
 			random := gen.NewRand(seed, 0)
 			options := gen.Options{

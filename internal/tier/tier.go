@@ -42,29 +42,55 @@ func Eval(t *testing.T) {
 // inputs should check more of them.
 func Large() bool { return os.Getenv(variable) == "eval" }
 
-func skipUnlessTier(t *testing.T, tier, prefix string) {
+func checkName(t *testing.T, tier, prefix string) {
 	t.Helper()
 	if !strings.HasPrefix(t.Name(), prefix) {
 		t.Fatalf("`make %s` would never run this test; begin its name with %s", tier, prefix)
 	}
+}
+
+func skipUnlessTier(t *testing.T, tier, prefix string) {
+	t.Helper()
+	checkName(t, tier, prefix)
 	if os.Getenv(variable) != tier {
 		t.Skipf("runs in `make %s`, or with %s=%s", tier, variable, tier)
 	}
 }
 
 // Rounds returns how many seeds or rounds a slow property test should run. That is the argument few in `make test`, and the
-// argument all in the slower tiers, multiplied by [Scale]. `make integration` finds the packages whose tests call Rounds or
-// [Sample], and runs their tests again.
-func Rounds(few, all int) int {
-	if os.Getenv(variable) == "" {
+// argument all in the slower tiers, multiplied by [Scale]. The test's name must begin with TestSampled.
+func Rounds(t *testing.T, few, all int) int {
+	t.Helper()
+	checkName(t, "integration", "TestSampled")
+	if Quick() {
 		return few
 	}
 	return all * Scale()
 }
 
-// Sample reports whether a test should check the item of a long list that has this name. `make test` checks about a quarter
-// of the items, which [Seed] chooses. The slower tiers check all of them.
-func Sample(name string) bool { return rank(name)%4 == 0 || os.Getenv(variable) != "" }
+// Sample reports whether a test should check the item of a long list that has this name. `make test` checks about an eighth
+// of the items, which [Seed] chooses, `make integration` the others, and `make eval` all. The test's name must begin with
+// TestSampled.
+func Sample(t *testing.T, name string) bool {
+	t.Helper()
+	checkName(t, "integration", "TestSampled")
+	isQuick := rank(name)%8 == 0
+	return Large() || isQuick == Quick()
+}
+
+// Quick reports whether `make test` is running.
+func Quick() bool { return os.Getenv(variable) == "" }
+
+// Exhaustive reports whether `make audit` is running the integration tests, which then try every combination.
+func Exhaustive() bool { return os.Getenv("ISRGRADE_EXHAUSTIVE") != "" }
+
+// Combines reports whether a test that has two lists, such as languages and levels, should try item i of the m in the
+// first with item j of the n in the second. [Seed] chooses the fewest pairs in which every item occurs. If the run is
+// [Exhaustive] or [Large], all pairs are tried.
+func Combines(i, m, j, n int) bool {
+	shorter := min(m, n)
+	return Exhaustive() || Large() || (i+Seed()-1)%shorter == j%shorter
+}
 
 // EveryNth returns one in n of the items of a list that takes too long to test in full even in `make eval`, in their order.
 // [Seed] chooses them, and there is always at least one. `make audit` keeps more items, since n is divided by [Scale]. In the

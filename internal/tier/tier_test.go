@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strconv"
 	"testing"
+
+	"pgregory.net/rapid"
 )
 
 func numbered(prefix string, count int) (names []string) {
@@ -47,4 +49,34 @@ func TestSeedFromKeepsItsBaseOnlyForTheDefaultSeed(t *testing.T) {
 			t.Errorf("with the seed %q, got %d, want %d", seed, got, want)
 		}
 	}
+}
+
+func TestSampledItemsRunInExactlyOneTierOfCI(t *testing.T) {
+	for _, name := range numbered("item", 100) {
+		t.Setenv(variable, "")
+		isQuick := Sample(t, name)
+		t.Setenv(variable, "integration")
+		if Sample(t, name) == isQuick {
+			t.Errorf("%s runs in both tiers or in neither", name)
+		}
+	}
+}
+
+func TestTheFewestCombinationsHaveEveryItem(t *testing.T) {
+	t.Setenv(variable, "integration")
+	t.Setenv("ISRGRADE_EXHAUSTIVE", "")
+	rapid.Check(t, func(r *rapid.T) {
+		t.Setenv("RAPID_SEED", strconv.Itoa(rapid.IntRange(1, 99).Draw(r, "seed")))
+		m, n := rapid.IntRange(1, 20).Draw(r, "m"), rapid.IntRange(1, 20).Draw(r, "n")
+		rows, columns, pairs := map[int]bool{}, map[int]bool{}, 0
+		for cell := range m * n {
+			if i, j := cell/n, cell%n; Combines(i, m, j, n) {
+				rows[i], columns[j] = true, true
+				pairs++
+			}
+		}
+		if len(rows) != m || len(columns) != n || pairs != max(m, n) {
+			r.Errorf("%d pairs have %d rows and %d columns", pairs, len(rows), len(columns))
+		}
+	})
 }

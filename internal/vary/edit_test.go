@@ -30,14 +30,14 @@ func isOneEdit(original, edited []string) bool {
 	return false
 }
 
-func TestAnEditedCaseIsValidFairAndNew(t *testing.T) {
+func TestSampledAnEditedCaseIsValidFairAndNew(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		originals, _ := exercise.BuiltIn()
 		byName, known := map[string]*cases.Trace{}, map[string]bool{}
 		for _, c := range originals {
 			byName[c.Name], known[verbsOf(c.Trace.Commands())] = c.Trace, true
 		}
-		for round := range tier.Rounds(1, 3) {
+		for round := range tier.Rounds(t, 1, 3) {
 			seed := tier.SeedFrom(round)
 			edited := Edited(&exercise.Track, originals, seed)
 			if len(edited) < len(originals)/2 {

@@ -96,15 +96,15 @@ func checkOrder(t *testing.T, name string, before, after []limits.Number) {
 	}
 }
 
-func TestEveryBuiltInCaseGetsOtherRepliesAndTestsTheSame(t *testing.T) {
+func TestSampledEveryBuiltInCaseGetsOtherRepliesAndTestsTheSame(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		var originals []cases.Case
 		for _, c := range tracktest.BuiltIn(t, &exercise.Track) {
-			if tier.Sample(c.Name) {
+			if tier.Sample(t, c.Name) {
 				originals = append(originals, c)
 			}
 		}
-		for seed := range tier.Rounds(1, 4) {
+		for seed := range tier.Rounds(t, 1, 4) {
 			variations := varied(t, &exercise.Track, originals, seed)
 			checkVariations(t, &exercise.Track, originals, variations)
 			for i, c := range variations {
@@ -116,10 +116,10 @@ func TestEveryBuiltInCaseGetsOtherRepliesAndTestsTheSame(t *testing.T) {
 	})
 }
 
-func TestVariationsOfRandomTraces(t *testing.T) {
+func TestSampledVariationsOfRandomTraces(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		var originals []cases.Case
-		for i := range tier.Rounds(3, 60) {
+		for i := range tier.Rounds(t, 3, 60) {
 			trace, err := gen.Candidate(exercise, gen.Options{Seed: tier.SeedFrom(1), Commands: 30}, i)
 			if err != nil {
 				t.Fatal(err)

@@ -72,6 +72,7 @@ func TestOnlyWhatAProgramLoadsIsARisk(t *testing.T) {
 
 func TestIntegrationTheCompilerDecidesWhetherAFileIsUsed(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	r := openRunner(t, runner.LevelAuto)
 	const c, java = "int main(void) { return 0; }\n", "class Main { public static void main(String[] a) { %s } }"
 	for _, test := range []riskTest{

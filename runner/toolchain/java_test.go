@@ -30,6 +30,7 @@ var javaFiles = []struct{ why, file, source string }{
 
 func TestIntegrationJavaFileRunsWhateverItsNamesAre(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	r := openRunner(t, runner.LevelAuto)
 	needs(t, "javac")
 	for _, j := range javaFiles {
@@ -46,6 +47,7 @@ func TestIntegrationJavaFileRunsWhateverItsNamesAre(t *testing.T) {
 // Editors on Windows add a byte order mark, or save in the system's legacy code page.
 func TestIntegrationJavaCompilesHoweverItIsSaved(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	r := openRunner(t, runner.LevelAuto)
 	needs(t, "javac")
 	for why, source := range map[string]string{

@@ -49,10 +49,15 @@ func javaDoubler(declaration string) string {
 
 func TestIntegrationSourceFileOfEveryLanguageRunsAtEveryLevel(t *testing.T) {
 	tier.Integration(t)
-	for _, level := range runner.Levels() {
+	t.Parallel()
+	for j, level := range runner.Levels() {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openRunner(t, level)
-			for _, d := range doublers {
+			for i, d := range doublers {
+				// Other tests build every language at the level full, but only this one does at restricted.
+				if level != runner.LevelRestricted && !tier.Combines(i, len(doublers), j, len(runner.Levels())) {
+					continue
+				}
 				t.Run(d.file, func(t *testing.T) {
 					needs(t, d.command)
 					root := folder(t, map[string]string{d.file: d.source})

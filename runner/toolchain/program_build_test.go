@@ -45,6 +45,7 @@ var untidyFolders = []struct {
 
 func TestIntegrationAProgramBuildsWhateverLiesBesideIt(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	r := openRunner(t, runner.LevelAuto)
 	for _, test := range untidyFolders {
 		t.Run(test.why, func(t *testing.T) {

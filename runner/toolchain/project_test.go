@@ -90,12 +90,14 @@ var projects = []struct {
 // level matters most for them.
 func TestIntegrationProjectBuildsAtEveryLevel(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	demanding := []string{"the executable that make builds", "a script that make writes", "a Cargo package", "a Maven project"}
-	for _, level := range runner.Levels() {
+	for j, level := range runner.Levels() {
 		t.Run(level.String(), func(t *testing.T) {
 			r := openRunner(t, level)
 			for _, project := range projects {
-				if !slices.Contains(demanding, project.name) {
+				i := slices.Index(demanding, project.name)
+				if i < 0 || !tier.Combines(i, len(demanding), j, len(runner.Levels())) {
 					continue
 				}
 				t.Run(project.name, func(t *testing.T) {
@@ -112,6 +114,7 @@ func TestIntegrationProjectBuildsAtEveryLevel(t *testing.T) {
 
 func TestIntegrationNamesOfFilesDoNotMatter(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	r := openRunner(t, runner.LevelAuto)
 	for _, d := range doublers {
 		if d.file == "Leader.java" {
@@ -131,6 +134,7 @@ func TestIntegrationNamesOfFilesDoNotMatter(t *testing.T) {
 
 func TestIntegrationProjectBuildsWithoutChangingItsFolder(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	r := openRunner(t, runner.LevelAuto)
 	for _, project := range projects {
 		t.Run(project.name, func(t *testing.T) {

@@ -28,9 +28,8 @@ func TestTheManualPageHasEveryCommandAndIsFreeOfErrors(t *testing.T) {
 }
 
 func TestTheTableOfStagesRespectsCOLUMNS(t *testing.T) {
-	needTools(t, "leader.py")
-	t.Setenv("COLUMNS", "60")
-	done := call(t, "check", "submissions/isr/accepted/leader.py", "--stage", "1", "--stage", "6")
+	t.Parallel()
+	done := callInEnv(t, []string{"COLUMNS=60"}, "", "check", "--stage", "1", "--stage", "6", "--", binary, "expect")
 	for line := range strings.Lines(done.out) {
 		if strings.Contains(line, "[") && len(line) > len("\n")+60 {
 			t.Errorf("more than 60 columns: %q", line)

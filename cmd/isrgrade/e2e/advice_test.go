@@ -23,6 +23,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/tier"
 )
 
 // suggestionsVariable names the file to which the binary under test appends its suggestions.
@@ -30,7 +31,7 @@ const suggestionsVariable = "ISRGRADE_TEST_SUGGESTIONS"
 
 // A follower tries the commands that isrgrade suggests in the scripts.
 type follower struct {
-	tried   sync.Map     // the script's name and the command
+	tried   sync.Map     // the script's name and the kind of command
 	reached sync.Map     // the places in the source whose suggestion was printed
 	cpu     atomic.Int64 // the processor time of the suggested commands
 }
@@ -39,9 +40,6 @@ type scriptCommand = func(*testscript.TestScript, bool, []string)
 
 // around returns a command of the scripts that runs command, and then tries each suggestion in its output.
 func (f *follower) around(command scriptCommand) scriptCommand {
-	if f == nil {
-		return command
-	}
 	return func(ts *testscript.TestScript, negated bool, args []string) {
 		scratch := ts.Getenv("WORK") + "-advice"
 		ts.Check(os.Mkdir(scratch, 0o755))
@@ -52,7 +50,12 @@ func (f *follower) around(command scriptCommand) scriptCommand {
 		command(ts, negated, args)
 		for _, s := range printedSuggestions(ts, log, ts.ReadFile("stdout")+ts.ReadFile("stderr")) {
 			f.reached.Store(s.Place, true)
-			if _, isOld := f.tried.LoadOrStore(ts.Name()+" "+s.Text, s.IsComplete); !isOld {
+			// Commands that come from one place, and have the same flags, differ only in the names of students or cases.
+			kind := fmt.Sprint(s.Place, regexp.MustCompile(` -\S+`).FindAllString(s.Text, -1))
+			if tier.Exhaustive() {
+				kind = s.Text
+			}
+			if _, isOld := f.tried.LoadOrStore(ts.Name()+" "+kind, s.IsComplete); !isOld {
 				f.follow(ts, s, log, filepath.Join(scratch, "copy"))
 			}
 		}
@@ -106,7 +109,7 @@ func (f *follower) checkReached(t *testing.T) {
 	places := sourceLines(t, regexp.MustCompile(`suggest\.(Command|Example)\(`))
 	for place := range places {
 		if _, reached := f.reached.Load(place); !reached {
-			t.Errorf("%s: no script prints this suggestion; add one to script/advice.txtar, or delete the suggestion", place)
+			t.Errorf("%s: no integration script prints this suggestion; add it to advice.txtar, or delete it", place)
 		}
 	}
 	counts := map[any]int{}
@@ -128,18 +131,18 @@ func TestEverySuggestionComesFromPackageSuggest(t *testing.T) {
 	}
 }
 
-// sourceLines returns the lines of the product's Go files that match a pattern, by their absolute path and number.
+// sourceLines returns the lines of the product's Go files that match a pattern, by their import path and number.
 func sourceLines(t *testing.T, pattern *regexp.Regexp) map[string]string {
 	found := map[string]string{}
 	for _, top := range []string{"cases", "cmd", "grader", "internal", "reference", "runner"} {
-		err := filepath.WalkDir(config.Absolute(filepath.Join(root, top)), func(name string, _ fs.DirEntry, err error) error {
+		err := filepath.WalkDir(filepath.Join(root, top), func(name string, _ fs.DirEntry, err error) error {
 			if filepath.Ext(name) != ".go" || regexp.MustCompile(`_test\.go$|\b(starters|testdata|measure)\b`).MatchString(name) {
 				return err
 			}
 			text, err := os.ReadFile(name)
 			for i, line := range bytes.Split(text, []byte("\n")) {
 				if pattern.Match(line) {
-					found[fmt.Sprint(name, ":", i+1)] = string(line)
+					found[fmt.Sprint("isrgrade", strings.TrimPrefix(name, root), ":", i+1)] = string(line)
 				}
 			}
 			return err

@@ -103,6 +103,7 @@ func TestIntegrationTheClassroom50AutograderGradesACheckout(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "leader.c")
 	needTools(t, "autograder.py")
+	needAutograder(t)
 	folder := filepath.Join(t.TempDir(), "export")
 	if done := call(t, "export", "classroom50", folder); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)

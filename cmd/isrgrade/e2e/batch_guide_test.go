@@ -36,10 +36,28 @@ func runCommand(t *testing.T, dir, line string) string {
 	command.Dir = dir
 	command.Env = append(os.Environ(), "PATH="+filepath.Dir(binary)+":"+os.Getenv("PATH"))
 	out, _ := command.CombinedOutput() // the exit status is checked below
-	if status := command.ProcessState.ExitCode(); status != exit.Passed && status != exit.Failed {
+	if status := command.ProcessState.ExitCode(); !isExpectedStatus(line, status) {
 		t.Errorf("%s ends with status %d\n%s", strings.TrimSpace(line), status, out)
 	}
 	return string(out)
+}
+
+// gradingCommand matches a single command whose exit status says whether the programs have passed.
+var gradingCommand = regexp.MustCompile(`^isrgrade (check|batch|merge)\b[^;&|#]*(#|$)`)
+
+func isExpectedStatus(line string, status int) bool {
+	return status == exit.Passed || status == exit.Failed && gradingCommand.MatchString(line)
+}
+
+func TestOnlyACommandThatGradesMayFailInAGuide(t *testing.T) {
+	for line, want := range map[string]bool{
+		"isrgrade check leader.py # why; how\n": true, "isrgrade batch class -o graded\n": true,
+		"false": false, "isrgrade check leader.py; false": false, "cp a b && isrgrade check b": false, "isrgrade init": false,
+	} {
+		if isExpectedStatus(line, exit.Failed) != want || isExpectedStatus(line, exit.Usage) {
+			t.Errorf("%q: want status 1 to be accepted: %t, and status 2 never", line, want)
+		}
+	}
 }
 
 // followGuide runs the commands of a page under docs, line by line.

@@ -4,6 +4,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -47,7 +48,7 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 				t.Fatal(err)
 			}
 			testscript.Run(t, testscript.Params{
-				Dir:       filepath.Join("testdata", "upgrade", "scripts"),
+				Files:     upgradeScripts(t, i, len(releases)),
 				Condition: releaseCondition(releases, i),
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+tools)
@@ -59,9 +60,27 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	}
 }
 
+// upgradeScripts returns the scripts to run on the folders of one of the releases. The releases take turns at the slow
+// scripts that only continue to work with an opened folder. The first and the last release run them all.
+func upgradeScripts(t *testing.T, release, releases int) []string {
+	files, err := filepath.Glob("testdata/upgrade/scripts/*.txtar")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no scripts: %v", err)
+	}
+	if release == 0 || release == releases-1 {
+		return files
+	}
+	inTurn := []string{"merge.txtar", "overrides.txtar", "decide.txtar"}
+	return slices.DeleteFunc(files, func(file string) bool {
+		turn := slices.Index(inTurn, filepath.Base(file))
+		return turn >= 0 && !tier.Combines(release, releases, turn, len(inTurn))
+	})
+}
+
 // Stored cases that read back differently would have the class graded again on every run.
 func TestIntegrationStoredCasesReadBackUnchanged(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	for _, track := range tracks.All() {
 		dialects := []string{""}
 		if track.Dialects != nil {
@@ -69,7 +88,8 @@ func TestIntegrationStoredCasesReadBackUnchanged(t *testing.T) {
 		}
 		for _, name := range dialects {
 			cfg := config.Default(&track)
-			cfg.Dialect, cfg.Suites.Random.Count = name, 2
+			// With too few traces to expose every mistake, the generator would search for seconds.
+			cfg.Dialect, cfg.Suites.Random.Count = name, 40
 			exercise, err := cfg.Exercise()
 			if err != nil {
 				t.Fatal(err)

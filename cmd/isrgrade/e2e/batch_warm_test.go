@@ -72,6 +72,7 @@ func checkWarmEqualsFresh(t *testing.T, files []string, flags ...string) {
 
 func TestIntegrationWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	files := slices.DeleteFunc(slices.Concat(submissionsIn(t, "accepted"), submissionsIn(t, "wrong_answer")), func(file string) bool {
 		return !slices.Contains([]string{"leader.py", "shrink-at-limit.py", "leader.js", "early-rejoin.js"}, filepath.Base(file))
 	})
@@ -134,6 +135,7 @@ for line in lines:
 
 func TestIntegrationAProgramThatKeepsItsInputsShowsNoHiddenCase(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	needTools(t, "Main.java")
 	const secret = "987654"
 	folder, hidden, out := t.TempDir(), t.TempDir(), t.TempDir()

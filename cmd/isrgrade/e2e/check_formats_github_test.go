@@ -15,6 +15,7 @@ import (
 
 func TestTheExportedWorkflowPassesActionlint(t *testing.T) {
 	folder := filepath.Join(t.TempDir(), "template")
+	needAutograder(t)
 	if done := call(t, "export", "github", folder); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}

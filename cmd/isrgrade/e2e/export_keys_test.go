@@ -4,7 +4,6 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
-	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +12,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/internal/tier"
 )
 
 // everyKey gives each key another value than its default. A seed has either count or vary, so there are two files.
@@ -53,10 +53,9 @@ func loadRelative(t *testing.T, name string) config.Config {
 	return cfg
 }
 
-func TestEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
-	if runtime.GOOS+"/"+runtime.GOARCH != "linux/amd64" {
-		t.Skip("an autograder needs the executable for linux/amd64")
-	}
+func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
+	tier.IntegrationAndEval(t)
+	needAutograder(t)
 	t.Parallel()
 	const public = "track dialect weights suites.cases suites.extra suites.random.count suites.random.seed strict limits"
 	exports := []struct{ kind, file, keys string }{

@@ -22,9 +22,12 @@ var (
 
 func TestIntegrationEveryCommandOfTheStudentsReadmeWorks(t *testing.T) {
 	tier.IntegrationAndEval(t)
-	for _, track := range tracks.IDs() {
-		for _, language := range []string{"", "c"} {
-			t.Run(track+"/"+language, func(t *testing.T) { followReadme(t, track, language) })
+	languages := []string{"c", ""}
+	for i, track := range tracks.IDs() {
+		for j, language := range languages {
+			if tier.Combines(i, len(tracks.IDs()), j, len(languages)) {
+				t.Run(track+"/"+language, func(t *testing.T) { followReadme(t, track, language) })
+			}
 		}
 	}
 }
@@ -39,7 +42,7 @@ func TestEvalTheStudentsReadmeWorksInEveryLanguage(t *testing.T) {
 func followReadme(t *testing.T, track, language string) {
 	t.Parallel()
 	needTools(t, "main.go") // Otherwise doctor would compile Go's library anew.
-	runsSlowCommands := tier.Large() || track == tracks.Default && language != ""
+	runsSlowCommands := tier.Large() || track == tracks.Default
 	dir := t.TempDir()
 	if language != "" {
 		language = "--language " + language
@@ -60,9 +63,7 @@ func followReadme(t *testing.T, track, language string) {
 			isDone[line] = true
 			continue
 		}
-		if !strings.HasPrefix(line, "isrgrade check") {
-			runCommand(t, dir, line+" || exit 2") // only a check may report failures
-		} else if !isDone[line] {
+		if !isDone[line] {
 			runCommand(t, dir, line)
 		}
 		isDone[line] = true

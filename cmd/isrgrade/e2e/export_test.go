@@ -17,6 +17,7 @@ import (
 // autograder returns a temporary folder laid out like Gradescope's /autograder.
 func autograder(t *testing.T, flags ...string) string {
 	t.Helper()
+	needAutograder(t)
 	home := t.TempDir()
 	export := append(append([]string{"export", "gradescope"}, flags...), filepath.Join(home, "source"))
 	if done := call(t, export...); done.status != exit.Passed {
@@ -41,7 +42,8 @@ func autograder(t *testing.T, flags ...string) string {
 
 // Gradescope shows a student nothing but "the autograder failed" when there are
 // no results.
-func TestTheGradescopeAutograderHasAResultForWhateverWasUploaded(t *testing.T) {
+func TestIntegrationTheGradescopeAutograderHasAResultForWhateverWasUploaded(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	right, err := os.ReadFile(filepath.Join(root, "submissions/isr/accepted/leader.c"))
 	if err != nil {
 		t.Fatal(err)
@@ -120,7 +122,8 @@ func readGradescopeResults(t *testing.T, file string) gradescopeResults {
 	return results
 }
 
-func TestTheGradescopeExportIncludesWeightsAndHiddenCases(t *testing.T) {
+func TestIntegrationTheGradescopeExportIncludesWeightsAndHiddenCases(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	needTools(t, "leader.c")
 	t.Parallel()
 	folder := t.TempDir()
@@ -206,6 +209,7 @@ func TestIntegrationTheGradescopeZipRunsAsRootInAChroot(t *testing.T) {
 	}
 	folder := t.TempDir()
 	archive := filepath.Join(folder, "autograder.zip")
+	needAutograder(t)
 	if done := call(t, "export", "gradescope", "--hidden-seed", "7", archive); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}

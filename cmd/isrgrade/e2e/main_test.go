@@ -74,7 +74,7 @@ func runTests(m *testing.M) int {
 	}
 	binary = filepath.Join(dir, "isrgrade")
 	const logSuggestions = "-ldflags=-X isrgrade/internal/suggest.logVariable=" + suggestionsVariable
-	build := exec.Command("go", "build", logSuggestions, "-o", binary, "..")
+	build := exec.Command("go", "build", "-trimpath", logSuggestions, "-o", binary, "..")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0") // as make build does: exports take it to other machines
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build the command: %s\n%s", err, out)

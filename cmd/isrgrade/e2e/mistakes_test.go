@@ -9,7 +9,8 @@ import (
 )
 
 // One mistake suffices here: the tests of package grader diagnose all of them in process.
-func TestCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
+func TestIntegrationCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	tried := mistakes.All()[:1]
 	if tier.Large() {
 		tried = tier.EveryNthByName(20, mistakes.All(), func(m mistakes.Mistake) string { return m.ID })

@@ -72,7 +72,7 @@ func buildWithLanguage(t *testing.T, row string) string {
 		t.Fatal(err)
 	}
 	command := filepath.Join(dir, "isrgrade")
-	build := exec.Command("go", "build", "-overlay", writeFile(t, dir, "overlay.json", string(overlay)), "-o", command, "..")
+	build := exec.Command("go", "build", "-trimpath", "-overlay", writeFile(t, dir, "overlay.json", string(overlay)), "-o", command, "..")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0") // as in TestMain, so that the compiled packages are reused
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("build the command: %v\n%s", err, out)
@@ -82,6 +82,7 @@ func buildWithLanguage(t *testing.T, row string) string {
 
 func TestIntegrationALanguageIsOneRow(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	_, errGawk := exec.LookPath("gawk")
 	if _, errMawk := exec.LookPath("mawk"); errGawk != nil && errMawk != nil {
 		t.Skip("needs gawk or mawk")

@@ -15,6 +15,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
+	"isrgrade/internal/tier"
 )
 
 // writingArgs has, for each command that writes to a path, the arguments that aim it at the path @.
@@ -65,7 +66,7 @@ var usersFiles = map[string]string{
 	"pages/students/ada.html": "<p>Ada</p>\n",
 }
 
-func TestNoCommandLosesAUsersFile(t *testing.T) {
+func TestSampledNoCommandLosesAUsersFile(t *testing.T) {
 	t.Parallel()
 	targets := []string{
 		"class/ada/leader.sh", "cases/../settings", "soft-link", "hard-link", "linked-folder/one", "sheet.csv", "grading.yaml",
@@ -78,18 +79,26 @@ func TestNoCommandLosesAUsersFile(t *testing.T) {
 		if writingArgs[name] == nil && !slices.Contains(commandsThatOnlyPrint, name) {
 			t.Errorf("add %q to writingArgs or to commandsThatOnlyPrint", name)
 		}
-		for _, args := range writingArgs[name] {
-			for _, target := range targets {
-				line := name + " " + strings.ReplaceAll(args, "@", target)
-				status, output := runInFolder(t, dir, line)
-				if status != 2 || args != "" && !strings.Contains(output, filepath.Base(target)) {
-					t.Errorf("%s: status %d; want a refusal that names the path:\n%s", line, status, output)
-				}
-				if !maps.Equal(before, snapshot(t, dir)) {
-					t.Fatalf("%s changed the folder:\n%s", line, output)
+		t.Run(name, func(t *testing.T) {
+			if slices.Contains([]string{"export gradescope", "export github", "export classroom50"}, name) {
+				needAutograder(t)
+			}
+			for _, args := range writingArgs[name] {
+				for _, target := range targets {
+					line := name + " " + strings.ReplaceAll(args, "@", target)
+					if !tier.Sample(t, line) {
+						continue
+					}
+					status, output := runInFolder(t, dir, line)
+					if status != 2 || args != "" && !strings.Contains(output, filepath.Base(target)) {
+						t.Errorf("%s: status %d; want a refusal that names the path:\n%s", line, status, output)
+					}
+					if !maps.Equal(before, snapshot(t, dir)) {
+						t.Fatalf("%s changed the folder:\n%s", line, output)
+					}
 				}
 			}
-		}
+		})
 	}
 }
 
@@ -109,7 +118,7 @@ func TestAReportReplacesWhatIsNoWork(t *testing.T) {
 		line := test.command + " " + strings.ReplaceAll(writingArgs[test.command][0], "@", test.target)
 		status, output := runInFolder(t, dir, line)
 		written := filepath.Join(strings.Fields(test.target)[0], test.file)
-		if text := snapshot(t, dir)[written]; status != 0 || !strings.Contains(text, "100") {
+		if text := textOf(t, dir, written); status != 0 || !strings.Contains(text, "100") {
 			t.Errorf("%s: status %d, and the file has %q:\n%s", line, status, text, output)
 		}
 	}
@@ -188,6 +197,7 @@ func snapshot(t *testing.T, dir string) map[string]string {
 }
 
 func TestAnUpdateKeepsItsOwnSettings(t *testing.T) {
+	needAutograder(t)
 	t.Parallel()
 	dir := usersFolder(t)
 	runInFolder(t, dir, "export gradescope --config settings out")

@@ -3,6 +3,7 @@ package e2e
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -52,23 +53,28 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	ci, err := os.ReadFile(filepath.Join(root, ".ci", "run"))
-	if err != nil {
-		t.Fatal(err)
-	}
 	dir, ran := t.TempDir(), 0
 	for line := range commandsOf(string(text)) {
-		command, _, _ := strings.Cut(line, " #")
-		command = strings.TrimSpace(command)
-		if !strings.HasPrefix(command, "make ") {
-			runCommand(t, dir, command)
+		runCommand(t, dir, line)
+		if strings.HasPrefix(line, "isrgrade ") {
 			ran++
-		} else if !strings.Contains(string(ci), "\n"+command+"\n") {
-			t.Errorf("the README shows %q, which .ci/run does not run", command)
 		}
 	}
 	if ran == 0 {
 		t.Error("the README shows no isrgrade command")
+	}
+}
+
+func TestCIRunsTheMakeCommandsOfTheReadme(t *testing.T) {
+	scripts := textOf(t, root, ".ci/run") + textOf(t, root, ".ci/install-check")
+	shown := regexp.MustCompile(`(?m)^ *make ([a-z-]+)`).FindAllStringSubmatch(textOf(t, root, "README.md"), -1)
+	if len(shown) == 0 {
+		t.Fatal("the README shows no make command")
+	}
+	for _, match := range shown {
+		if !regexp.MustCompile(`(?m)^[^#\n]*\bmake ` + match[1] + `( |$)`).MatchString(scripts) {
+			t.Errorf("the README shows `make %s`, which CI does not run", match[1])
+		}
 	}
 }
 

@@ -17,32 +17,30 @@ import (
 	"isrgrade/internal/tier"
 )
 
-func TestScripts(t *testing.T) { runScripts(t, nil, "testdata/script") }
+func TestScripts(t *testing.T) { runScripts(t, new(follower), "testdata/script") }
 
-// This test adds the scripts that are slow or need a compiler, and follows the advice in all scripts.
+// This test runs the scripts that are slow or need a compiler. Together they print every suggestion.
 func TestIntegrationScripts(t *testing.T) {
 	tier.Integration(t)
 	advice := new(follower)
 	if !strings.Contains(flag.Lookup("test.run").Value.String(), "/") { // all scripts run
 		t.Cleanup(func() { advice.checkReached(t) })
 	}
-	runScripts(t, advice, "testdata/script", "testdata/integration")
+	runScripts(t, advice, "testdata/integration")
 }
 
-// scriptCopies copies the scripts in dirs, with "run isrgrade" in place of "exec isrgrade", because a built-in command
+// scriptCopies copies the scripts in dir, with "run isrgrade" in place of "exec isrgrade", because a built-in command
 // such as exec cannot be extended.
-func scriptCopies(t *testing.T, dirs []string) (copies []string) {
-	for _, dir := range dirs {
-		names, _ := filepath.Glob(dir + "/*.txtar")
-		temp := t.TempDir()
-		for _, name := range names {
-			text, err := os.ReadFile(name)
-			if err != nil {
-				t.Fatal(err)
-			}
-			text = regexp.MustCompile(`(?m)^(! )?exec (isrgrade .*[^&\n])$`).ReplaceAll(text, []byte("${1}run $2"))
-			copies = append(copies, writeFile(t, temp, filepath.Base(name), string(text)))
+func scriptCopies(t *testing.T, dir string) (copies []string) {
+	names, _ := filepath.Glob(dir + "/*.txtar")
+	temp := t.TempDir()
+	for _, name := range names {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
 		}
+		text = regexp.MustCompile(`(?m)^(! )?exec (isrgrade .*[^&\n])$`).ReplaceAll(text, []byte("${1}run $2"))
+		copies = append(copies, writeFile(t, temp, filepath.Base(name), string(text)))
 	}
 	return copies
 }
@@ -53,10 +51,11 @@ func scriptRun(ts *testscript.TestScript, negated bool, args []string) {
 	}
 }
 
-// runScripts runs the scripts in dirs in parallel, each with its own folder and cache. The follower may be nil.
-func runScripts(t *testing.T, advice *follower, dirs ...string) {
+// runScripts runs the scripts in dir in parallel, each with its own folder and cache.
+func runScripts(t *testing.T, advice *follower, dir string) {
 	testscript.Run(t, testscript.Params{
-		Files: scriptCopies(t, dirs),
+		Files:     scriptCopies(t, dir),
+		Condition: scriptCondition,
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+os.Getenv("PATH"))
 			env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))

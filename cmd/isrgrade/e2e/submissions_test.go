@@ -123,10 +123,11 @@ func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 	tier.IntegrationAndEval(t)
 	// One case is enough to see the verdict; every case would take minutes.
 	oneCase := []string{"--case", "6-high-watermark/lessons-worked-trace"}
+	littleMemory := writeFile(t, t.TempDir(), "grading.yaml", "limits: {memory: 160MiB}\n")
 	for folder, flags := range map[string][]string{
 		"time_limit_exceeded":   append([]string{"--timeout", "500ms"}, oneCase...),
 		"output_limit_exceeded": oneCase,
-		"memory_limit_exceeded": append([]string{"--timeout", "30s"}, oneCase...),
+		"memory_limit_exceeded": append([]string{"--timeout", "30s", "--config", littleMemory}, oneCase...),
 		"run_time_error":        {"--fail-fast"},
 		"compile_error":         nil,
 	} {

@@ -52,7 +52,7 @@ func newWine(t *testing.T) wine {
 	w := wine{dir: t.TempDir(), prefix: prefix, repository: repository, env: append(os.Environ(),
 		"WINEPREFIX="+prefix, "WINEDEBUG=-all", "WINEDLLOVERRIDES=mscoree,mshtml,winemenubuilder.exe,winedbg.exe=",
 		"DISPLAY=", "MSYSTEM=", "GOOS=windows", "GOARCH=amd64", "CGO_ENABLED=0")}
-	w.must(t, "go", "build", "-C", repository, "-o", filepath.Join(w.dir, "isrgrade.exe"), "./cmd/isrgrade")
+	w.must(t, "go", "build", "-C", repository, "-trimpath", "-o", filepath.Join(w.dir, "isrgrade.exe"), "./cmd/isrgrade")
 	t.Cleanup(func() { // ends the processes of this prefix only
 		w.run(t, "wineserver", "-k")
 		w.run(t, "wineserver", "-w")
@@ -116,6 +116,7 @@ func (w wine) isrgrade(t *testing.T, args string, wantStatus int, want string) s
 
 func TestIntegrationWindowsUnderWine(t *testing.T) {
 	tier.Integration(t)
+	t.Parallel()
 	w := newWine(t)
 	w.write(t, "posix.h", posix)
 	for name, source := range map[string]string{

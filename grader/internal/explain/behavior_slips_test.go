@@ -61,7 +61,7 @@ func printsALocalHW(r *isr.Rules) {
 }
 
 // The faults are written by hand, independently of the edits that the diagnosis tries.
-func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
+func TestSampledHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 	losesHW := func(r *isr.Rules) { r.Advance = func(hw, _ int64) int64 { return hw } }
 	for _, test := range []struct {
 		want   string
@@ -78,7 +78,7 @@ func TestHandWrittenFaultsAreDescribedAsBehaviors(t *testing.T) {
 		{"late followers looked only at the last follower in REPLICAS", nil, checksOnlyTheLast},
 		{"printed the raised HW but did not keep it", nil, printsALocalHW},
 	} {
-		if !tier.Sample(test.want) {
+		if !tier.Sample(t, test.want) {
 			continue
 		}
 		t.Run(test.want, func(t *testing.T) {

@@ -106,8 +106,8 @@ func checkMinimal(t *testing.T, suite *testSuite, mutations []reference.Mutation
 	}
 }
 
-func TestRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
-	suite, random, programs := builtInSuite(t), rand.New(rand.NewPCG(7, 7)), 12
+func TestSampledRandomEditsGetValidTracesAndAreMostlyExplained(t *testing.T) {
+	suite, random, programs := builtInSuite(t), rand.New(rand.NewPCG(7, 7)), tier.Rounds(t, 4, 12)
 	if tier.Large() {
 		random, programs = rand.New(rand.NewPCG(tier.SeedFrom(7), 7)), 80*tier.Scale()
 	}

@@ -11,15 +11,14 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
-	"isrgrade/reference"
 	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 )
 
-func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
+func TestSampledEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
 	for _, mistake := range mistakes.All() {
-		if !mistake.Lesson && !tier.Sample(mistake.ID) { // to name the lesson's own mistakes is the product's main job
+		if !mistake.Lesson && !tier.Sample(t, mistake.ID) { // to name the lesson's own mistakes is the product's main job
 			continue
 		}
 		t.Run(mistake.ID, func(t *testing.T) {
@@ -38,24 +37,22 @@ func TestEveryMistakeIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) 
 	}
 }
 
-// gradings holds three results for one of the lesson's mistakes: with default options, with default
-// options on the simulator, and stage by stage.
-type gradings struct{ plain, simulated, staged result.Result }
+// gradings holds two results for one of the lesson's mistakes: with default options, and stage by stage.
+type gradings struct{ plain, staged result.Result }
 
 // gradingsCache maps a mistake's id to its gradings.
 var gradingsCache sync.Map
 
-// gradedWith returns the gradings of a mistake, computed once for all tests. The three run
-// consecutively so that the later ones reuse the diagnosis's cache.
+// gradedWith returns the gradings of a mistake, computed once for all tests. The two run
+// consecutively so that the second reuses the diagnosis's cache.
 func gradedWith(t *testing.T, mistake mistakes.Mistake) gradings {
 	t.Helper()
 	if known, found := gradingsCache.Load(mistake.ID); found {
 		return known.(gradings)
 	}
 	suite, program := builtInSuite(t), gradertest.ProgramOf(mistakes.Apply(mistake))
-	model := simulatedProgram(suite, reference.Mutation{Entry: suite.exercise.Find(mistake.ID)})
 	byStage := grader.Options{Limits: runner.DefaultLimits(), StageByStage: true, MostTimeouts: 2}
-	graded := gradings{gradeProgram(t, suite, program), gradeProgram(t, suite, model), gradeWith(t, suite, program, byStage)}
+	graded := gradings{gradeProgram(t, suite, program), gradeWith(t, suite, program, byStage)}
 	gradingsCache.Store(mistake.ID, graded)
 	return graded
 }
@@ -124,9 +121,9 @@ func TestTruncatedRunDoesNotRefuteAMistake(t *testing.T) {
 }
 
 // A certain diagnosis depends on every case, so none may be skipped.
-func TestStageByStageNamesTheSameMistake(t *testing.T) {
+func TestSampledStageByStageNamesTheSameMistake(t *testing.T) {
 	for _, mistake := range mistakes.All() {
-		if !mistake.Lesson && !tier.Sample(mistake.ID) {
+		if !mistake.Lesson && !tier.Sample(t, mistake.ID) {
 			continue
 		}
 		graded := gradedWith(t, mistake)

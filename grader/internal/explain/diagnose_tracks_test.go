@@ -12,10 +12,10 @@ import (
 
 // Each track's package under cases tests that no shortest trace is longer than the one in the
 // track's documentation.
-func TestEveryMistakeOfEveryTrackIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
+func TestSampledEveryMistakeOfEveryTrackIsNamedWithCertaintyAndShownByAShortestTrace(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		for entry, metadata := range suite.exercise.Catalogue {
-			if metadata.Lesson || tier.Sample(metadata.ID) {
+			if metadata.Lesson || tier.Sample(t, metadata.ID) {
 				t.Run(metadata.ID, func(t *testing.T) { checkNamedWithCertainty(t, suite, entry) })
 			}
 		}
@@ -47,7 +47,7 @@ func checkNamedWithCertainty(t *testing.T, suite *testSuite, entry int) {
 func gradeSimulated(t *testing.T, suite *testSuite, entry int) result.Result {
 	t.Helper()
 	if mistake, found := mistakes.ByID(suite.exercise.Catalogue[entry].ID); found && suite == builtInSuite(t) {
-		return gradedWith(t, mistake).simulated
+		return gradedWith(t, mistake).plain
 	}
 	return gradeProgram(t, suite, simulatedProgram(suite, reference.Mutation{Entry: entry}))
 }

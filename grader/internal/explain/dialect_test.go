@@ -85,17 +85,17 @@ func gradeInCourse(t *testing.T, suite *testSuite, choice string, mistakes ...st
 	}
 }
 
-func TestEachMistakeIsNamedInTheCoursesDialect(t *testing.T) {
+func TestSampledEachMistakeIsNamedInTheCoursesDialect(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
 	for _, metadata := range suite.exercise.Catalogue {
-		if metadata.Lesson || tier.Sample(metadata.ID) {
+		if metadata.Lesson || tier.Sample(t, metadata.ID) {
 			gradeInCourse(t, suite, "", metadata.ID)
 		}
 	}
 }
 
-func TestUnspecifiedBehaviorIsNoMistake(t *testing.T) {
+func TestSampledUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 	t.Parallel()
 	suite := courseSuite(t)
 	var warned []int
@@ -111,10 +111,12 @@ func TestUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 	for i, first := range warned {
 		id := suite.exercise.Catalogue[first].ID
 		for _, choice := range choices[1:] {
-			gradeInCourse(t, suite, choice, id)
+			if tier.Sample(t, choice+" "+id) {
+				gradeInCourse(t, suite, choice, id)
+			}
 		}
 		for k, second := range warned[:i] {
-			if suite.exercise.Compatible(first, second) && tier.Sample(id+" "+suite.exercise.Catalogue[second].ID) {
+			if suite.exercise.Compatible(first, second) && tier.Sample(t, id+" "+suite.exercise.Catalogue[second].ID) {
 				gradeInCourse(t, suite, choices[(i+k)%len(choices)], id, suite.exercise.Catalogue[second].ID)
 			}
 		}

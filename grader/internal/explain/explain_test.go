@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/tier"
 	"isrgrade/reference/isr"
 )
 
@@ -88,9 +89,12 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	}
 }
 
-func TestAnyAnalysisMayBeLeftOut(t *testing.T) {
+func TestSampledAnyAnalysisMayBeLeftOut(t *testing.T) {
 	t.Parallel()
 	for _, left := range analysisNames(t) {
+		if !tier.Sample(t, left) {
+			continue
+		}
 		for name, program := range samplePrograms() {
 			s := newSubject(inputOf(t, program, 60))
 			s.skip = left

@@ -43,7 +43,7 @@ func actsAlone(suite *testSuite, hypothesis diagnosis.Hypothesis, mutation diagn
 	return engine.Shows(alone, trace) && !engine.Shows(hypothesis.Except(alone), trace) && slices.Equal(engine.Lines(hypothesis, trace), engine.Lines(alone, trace))
 }
 
-func TestEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, tier.Rounds(2, 6)) }
+func TestSampledEachShownMistakeHasATraceOfItsOwn(t *testing.T) { checkShown(t, tier.Rounds(t, 2, 6)) }
 
 func checkShown(t *testing.T, programs int) {
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {

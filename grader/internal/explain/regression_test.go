@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
 )
 
 // variantOf identifies a variant of a mistake.
@@ -32,7 +33,7 @@ func hypothesisOfVariants(t *testing.T, engine *diagnosis.Engine, members []vari
 
 // Regression test for combinations of up to five mistakes that were left unexplained, or wrongly
 // explained with certainty. Each row gives the cause.
-func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
+func TestSampledPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 	suite := builtInSuite(t)
 	for _, row := range []struct {
 		why      string
@@ -91,6 +92,9 @@ func TestPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 			[]variantOf{{"expels-below-hw", 0}, {"never-caught-up-exempt", 1}, {"offset-less-one", 1}},
 		},
 	} {
+		if !tier.Sample(t, row.why) {
+			continue
+		}
 		hypothesis := hypothesisOfVariants(t, suite.engine(), row.mistakes)
 		result := gradeHypothesis(t, suite, hypothesis)
 		var named []variantOf

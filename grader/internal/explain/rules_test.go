@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -61,7 +62,7 @@ func withStatusAfterEachCommand(t *testing.T, suite *testSuite, count int) []tri
 	return all
 }
 
-func TestARightProgramKeepsEveryRuleWhicheverOpenPointsItChose(t *testing.T) {
+func TestSampledARightProgramKeepsEveryRuleWhicheverOpenPointsItChose(t *testing.T) {
 	for _, suite := range []*testSuite{builtInSuite(t), courseSuite(t)} {
 		choices := [][]reference.Mutation{nil}
 		for _, choice := range openChoices(suite) {
@@ -71,7 +72,7 @@ func TestARightProgramKeepsEveryRuleWhicheverOpenPointsItChose(t *testing.T) {
 			if rules := suite.JudgeRules(simulatedRuns(suite, suite.RuleCases(), unchanged, choice...)); len(rulesIn(rules, result.RuleHeld)) != 15 {
 				t.Errorf("with %v, it breaks %v and %v are untested", choice, rulesIn(rules, result.RuleBroken), rulesIn(rules, result.RuleUntested))
 			}
-			if broken := rulesIn(suite.JudgeRules(simulatedRuns(suite, withStatusAfterEachCommand(t, suite, 100), unchanged, choice...)), result.RuleBroken); broken != nil {
+			if broken := rulesIn(suite.JudgeRules(simulatedRuns(suite, withStatusAfterEachCommand(t, suite, tier.Rounds(t, 10, 100)), unchanged, choice...)), result.RuleBroken); broken != nil {
 				t.Errorf("with %v, it breaks %v on random traces", choice, broken)
 			}
 		}

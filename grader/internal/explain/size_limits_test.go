@@ -60,7 +60,7 @@ func crashesAbove(track string, quantity limits.Quantity, limit int64) func(*cas
 	}
 }
 
-func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
+func TestSampledANarrowFieldIsNamedWithItsWidth(t *testing.T) {
 	t.Parallel()
 	casts := map[int]func(int64) int64{
 		31: func(n int64) int64 { return int64(int32(n)) },
@@ -76,7 +76,7 @@ func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
 				return n.Value
 			})
 		}
-		for _, field := range slices.Sorted(maps.Keys(fields))[:min(len(fields), tier.Rounds(1, 100))] {
+		for _, field := range slices.Sorted(maps.Keys(fields))[:min(len(fields), tier.Rounds(t, 1, 100))] {
 			for width, cast := range casts {
 				got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
 					return limits.Replace(track, trace, func(n limits.Number) int64 {
@@ -97,7 +97,7 @@ func TestANarrowFieldIsNamedWithItsWidth(t *testing.T) {
 	})
 }
 
-func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
+func TestSampledASmallArrayIsNamedWithItsSize(t *testing.T) {
 	t.Parallel()
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		track := suite.exercise.ID
@@ -119,11 +119,11 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 			{limits.Epoch, 32767, "an epoch or a version needs more than 15 bits"},
 			{limits.Name, 15, "a name has more than 15 characters"},
 		} {
-			if limits.Of(track)[array.quantity] > 0 && tier.Sample(track+" "+array.want) {
+			if limits.Of(track)[array.quantity] > 0 && tier.Sample(t, track+" "+array.want) {
 				check(array.want, crashesAbove(track, array.quantity, array.size))
 			}
 		}
-		if tier.Sample(track + " commands") {
+		if tier.Sample(t, track+" commands") {
 			check("there are more than 200 commands", func(trace *cases.Trace) *cases.Trace {
 				if len(trace.Steps) > 200 {
 					return nil
@@ -134,11 +134,11 @@ func TestASmallArrayIsNamedWithItsSize(t *testing.T) {
 	})
 }
 
-func TestAShortBufferIsNamedAsTheLengthOfALine(t *testing.T) {
+func TestSampledAShortBufferIsNamedAsTheLengthOfALine(t *testing.T) {
 	t.Parallel()
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		lengths := map[string][]int{"isr": {79, 39, 63}, "produce": {63, 79, 49}, "kafka": {79, 63}, "failover": {31}}[suite.exercise.ID]
-		for _, length := range lengths[:min(len(lengths), tier.Rounds(1, 3))] {
+		for _, length := range lengths[:min(len(lengths), tier.Rounds(t, 1, 3))] {
 			got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), func(trace *cases.Trace) *cases.Trace {
 				if slices.ContainsFunc(strings.Split(string(trace.Input()), "\n"), func(line string) bool { return len(line) > length }) {
 					return nil
@@ -152,12 +152,12 @@ func TestAShortBufferIsNamedAsTheLengthOfALine(t *testing.T) {
 	})
 }
 
-func TestALimitOfAnyValueIsFoundExactly(t *testing.T) {
+func TestSampledALimitOfAnyValueIsFoundExactly(t *testing.T) {
 	t.Parallel()
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		track := suite.exercise.ID
 		times := []int64{123_456_789_012, 86_400_000, 999_999_999_999_999 / 7}
-		for _, limit := range times[:min(len(times), tier.Rounds(1, 3))] {
+		for _, limit := range times[:min(len(times), tier.Rounds(t, 1, 3))] {
 			got := gradeProgram(t, suite, narrowProgram{simulatedProgram(suite), crashesAbove(track, limits.Time, limit)})
 			if title := sizeFinding(got); !strings.HasPrefix(title, "the program fails only when") || !strings.HasSuffix(title, fmt.Sprint(" is above ", limit)) {
 				t.Errorf("a limit of %d: got %q", limit, title)

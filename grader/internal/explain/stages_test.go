@@ -165,12 +165,12 @@ func blankUpTo(suite *testSuite, hypothesis diagnosis.Hypothesis, stage string) 
 }
 
 // Every starter has its first stage, so the sample uses only even bit masks.
-func TestSubsetsOfStagesAreDiagnosed(t *testing.T) {
+func TestSampledSubsetsOfStagesAreDiagnosed(t *testing.T) {
 	suite := builtInSuite(t)
 	engine, stages := suite.engine(), suite.exercise.Stages
 	random := rand.New(rand.NewPCG(1, 3))
 	subsets := uint(1) << len(stages)
-	step := max(1, subsets/uint(tier.Rounds(9, 128)))
+	step := max(1, subsets/uint(tier.Rounds(t, 9, 128)))
 	for bits := uint(0); bits < subsets; bits += step {
 		h := withoutStages(engine, stages, bits, random)
 		result := gradeHypothesis(t, suite, h.hypothesis())

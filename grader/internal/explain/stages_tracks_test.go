@@ -18,7 +18,8 @@ import (
 // A student who writes the stages in order is told which are not begun, and is not blamed for
 // mistakes in them. The starter has only the first stage. The next step is the earliest stage that
 // fails.
-func TestPartialProgramsGetTheirMissingStages(t *testing.T) {
+func TestIntegrationPartialProgramsGetTheirMissingStages(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		stages := suite.exercise.Stages
 		for written := range len(stages) {

@@ -121,13 +121,13 @@ t=600 STATUS
 }
 
 // One change of a right output is always reported as that change, so that no right line is blamed.
-func TestDifferenceRecognizesAnySingleChange(t *testing.T) {
+func TestSampledDifferenceRecognizesAnySingleChange(t *testing.T) {
 	for _, track := range tracks.All() {
 		t.Run(track.ID, func(t *testing.T) {
 			t.Parallel()
 			for _, builtIn := range tracktest.BuiltIn(t, &track) {
 				c := NewCase(builtIn)
-				for i := range min(len(c.Expected), tier.Rounds(4, 4000)) {
+				for i := range min(len(c.Expected), tier.Rounds(t, 4, 4000)) {
 					checkChangesOfLine(t, c, i)
 				}
 			}

@@ -79,7 +79,7 @@ func TestKeysOfOverridesKeepTheirText(t *testing.T) {
 	}
 }
 
-func TestPrintedOverridesReadBackTheSame(t *testing.T) {
+func TestSampledPrintedOverridesReadBackTheSame(t *testing.T) {
 	random := rand.New(rand.NewPCG(tier.SeedFrom(1), 2))
 	word := func() string {
 		letters := []rune(`07aé:#,{}"'\-&*`)
@@ -89,7 +89,7 @@ func TestPrintedOverridesReadBackTheSame(t *testing.T) {
 		}
 		return string(text)
 	}
-	for range tier.Rounds(20, 200) {
+	for range tier.Rounds(t, 20, 200) {
 		points := result.Points(random.IntN(20000))
 		want := class.NamedOverride{Name: word(), Override: class.Override{Deduct: &points, Program: word(), Note: word()}}
 		cfg := Default(&defaultTrack().Track)

@@ -138,8 +138,8 @@ func drawDialect(t *rapid.T) (d randomDialect) {
 	return d
 }
 
-func TestTheExamplesAreRightInAnyDialect(t *testing.T) {
-	for round := range tier.Rounds(8, 40) {
+func TestSampledTheExamplesAreRightInAnyDialect(t *testing.T) {
+	for round := range tier.Rounds(t, 8, 40) {
 		seed := int(tier.SeedFrom(round))
 		d := rapid.Custom(drawDialect).Example(seed)
 		track := fromFile(t, d.file)
