@@ -60,7 +60,7 @@ jobs:
       matrix:
         os: [macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 15
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
@@ -72,3 +72,5 @@ jobs:
           python-version: "3.13"
       - run: .ci/student
         shell: bash
+      - run: make test
+        if: runner.os == 'macOS'

@@ -39,6 +39,23 @@ jobs:
           sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" \
             .ci/run --keep-going ${{ matrix.parts }} "SEED=$seed" SCALE=${{ matrix.scale }}
 
+  fuzz:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-go@v6
+        with:
+          go-version: 1.26.x
+          check-latest: true
+      - run: make fuzz FUZZTIME=2m
+      - name: Keep the failing input
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: fuzz-inputs
+          path: "**/testdata/fuzz"
+
   image:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
