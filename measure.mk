@@ -1,7 +1,7 @@
 # The measurements of docs/performance.md. The Makefile includes this file; see `make help-measure`.
 
 EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
-.PHONY: eval $(EVAL_PARTS) accuracy bench bench-class bench-peers oracle audit
+.PHONY: eval $(EVAL_PARTS) accuracy bench bench-check bench-class bench-peers oracle audit
 
 # SEED chooses the samples, and SCALE multiplies their sizes.
 SEED ?= 1
@@ -48,6 +48,10 @@ bench: ## ns a command, a suite, a run at each level against plain exec
 
 bench-class: build ## batch on classes of 200; BASE=PATH compares with another build
 	go run ./grader/internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' class
+
+PROGRAMS ?= 30
+bench-check: build ## wall time and lines of check on PROGRAMS wrong programs, against the build BASE=PATH
+	go run ./grader/internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' -seed $(SEED) -sample $(PROGRAMS) speed
 
 ROUNDS ?= 3
 bench-peers: build ## CPU time against check50 and problemtools on the same cases

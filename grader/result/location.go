@@ -37,6 +37,9 @@ type Location struct {
 	// many of them pass after the edit.
 	Fixed  int `json:"fixed,omitempty"`
 	Failed int `json:"failed,omitempty"`
+	// Unconfirmed is set for EvidencePartial if the search ended while it was testing the edit. Fixed then counts only the
+	// cases that were run.
+	Unconfirmed bool `json:"unconfirmed,omitempty"`
 }
 
 // StackOverflow is the Message of a crash in which the stack overflowed. The line then only identifies the function.

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/intake"
@@ -63,7 +64,7 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		found.note = "" // the search was interrupted, so do not report that it failed
 	case errors.Is(budget.Err(), context.Canceled):
 		found.note = "The search for the line was ended early, because the program has changed."
-	case slices.ContainsFunc(found.locations, result.Location.IsEdit):
+	case slices.ContainsFunc(found.locations, func(l result.Location) bool { return l.IsEdit() && !l.Unconfirmed }):
 	case search.OutOfTime || budget.Err() != nil:
 		found.note = locate.OutOfTime(wait)
 	// The default budget is short on purpose if the report already names a fault, so running out of it needs no note then.
@@ -76,21 +77,41 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 // findLines collects the suspect source lines from three sources: where the program crashes or loops, where the compiler
 // warns, and where a small edit makes cases pass. For a program that was written for another exercise it uses only the first.
 func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, other otherExercise) locate.Findings {
-	r.Locations = g.crashLocations(ctx, runners[0], prepared, r)
 	if other != "" {
-		return locate.Findings{Locations: r.Locations}
+		return locate.Findings{Locations: g.crashLocations(ctx, runners[0], prepared, r)}
 	}
-	r.Locations = append(r.Locations, g.warningLocations(ctx, runners[0], prepared, r)...)
+	var suspects []result.Location
+	wait := g.inBackground(runners, func(on runner.Runner) {
+		suspects = append(g.crashLocations(ctx, on, prepared, r), g.warningLocations(ctx, on, prepared, r)...)
+	})
 	found := g.editLocations(ctx, runners, prepared, r)
+	wait()
 	// If an edit makes every visible case pass, drop the compiler's warnings, which would only distract. Keep a warning that
 	// is on the line directly after such an edit.
 	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l result.Location) bool { return !l.FixesAll() })
-	others := slices.DeleteFunc(r.Locations, func(location result.Location) bool {
+	others := slices.DeleteFunc(suspects, func(location result.Location) bool {
 		isOnLineBefore := func(edit result.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
 		return location.Evidence == result.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
 	found.Locations = append(others, found.Locations...)
 	return found
+}
+
+// inBackground starts work on a runner of its own, and returns a function that waits for its end. If there is only one
+// processor to use, or no further runner, it does the work at once.
+func (g Grader) inBackground(runners []runner.Runner, work func(runner.Runner)) (wait func()) {
+	var running sync.WaitGroup
+	if len(runners) > 1 && g.Options.OpenWarm != nil {
+		if own, err := g.Options.OpenWarm(); err == nil {
+			running.Go(func() {
+				defer own.Close()
+				work(own)
+			})
+			return running.Wait
+		}
+	}
+	work(runners[0])
+	return running.Wait
 }
 
 // namesFault reports whether the report names a mistake, a rule or a fault of input and output, so that the student has a lead without the line.

@@ -83,6 +83,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 	goal := locate.Goal{
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(r),
 		Cases: append(traces, visible...), Stages: stagesInProgress(r, g.Suite.Len() < suite.Len()), Starter: g.Starter,
+		Brief: g.LocateWait != 0 && g.LocateTime == 0,
 	}
 	for i, c := range goal.Cases {
 		at := slices.IndexFunc(r.Cases, func(other result.CaseResult) bool { return !other.Hidden && other.Name == c.Name })

@@ -61,7 +61,8 @@ type Grader struct {
 	// means 20 seconds, or five if the report already names a fault.
 	LocateTime time.Duration
 	// LocateWait limits the wall time of the search for the faulty lines, for a user who is waiting. Zero means a very
-	// generous limit, so that the lines that are found do not depend on the load of the machine.
+	// generous limit, so that the lines that are found do not depend on the load of the machine. If only LocateWait is set, and
+	// not LocateTime, the search skips costly edits that rarely help.
 	LocateWait time.Duration
 	// EndSearch, if not nil, ends the search for the faulty lines when it is closed. Close it when the program's source has
 	// changed.

@@ -52,7 +52,7 @@ public final class Driver {
         "toUnmodifiableSet", "(Ljava/util/Map;)Ljava/util/Map;", "(Ljava/util/Collection;)Ljava/util/Set;",
     };
 
-    /** Whether the driver screens edits, as screen.go describes. Each input then begins with a line that selects one. */
+    /** Whether the driver screens edits, as screen.go describes. Each input then begins with two lines of numbers. */
     private static final boolean SCREENS = System.getenv("ISRGRADE_SCREEN") != null;
 
     /** The classes that were read and accepted, by name. */
@@ -146,6 +146,7 @@ public final class Driver {
             System.setErr(new PrintStream(new BufferedOutputStream(stderr), true));
             if (SCREENS) {
                 System.setProperty("ISRGRADE_EDIT", Integer.toString(readNumber(System.in)));
+                System.setProperty("ISRGRADE_ITERATIONS", Integer.toString(readNumber(System.in)));
             }
             long started = System.nanoTime();
             runThreads();
@@ -183,7 +184,10 @@ public final class Driver {
             } catch (InvocationTargetException wrapped) {
                 crash(wrapped.getCause());
             } catch (ReflectiveOperationException | RuntimeException | Error other) {
-                giveUp("cannot call main: " + other);
+                if (!SCREENS || !(other instanceof Error)) { // an edit can make a static initializer fail
+                    giveUp("cannot call main: " + other);
+                }
+                crash(other);
             }
             if (SCREENS) {
                 cpuMicros = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() / 1000;

@@ -75,7 +75,8 @@ function sourceOf(file) {
 
 // A Run is the state of the program on one input.
 class Run {
-  constructor(input) {
+  constructor({ input, iterations }) {
+    this.iterations = iterations || Infinity; // how many the loops have left
     this.input = fs.openSync("stream", "wx+", 0o600); // a regular file, as the runner gives to a fresh process
     fs.unlinkSync("stream");
     fs.writeSync(this.input, input, 0, input.length, 0);
@@ -89,7 +90,7 @@ class Run {
 
   print(descriptor, data) {
     const bytes = Buffer.from(data);
-    if ((this.size += bytes.length) > MAX_OUTPUT_BYTES) refuse("printed too much");
+    if ((this.size += bytes.length) > MAX_OUTPUT_BYTES) SCREENS ? this.exit(1) : refuse("printed too much");
     if (!this.exited) this.output[descriptor].push(bytes);
     return bytes.length;
   }
@@ -102,7 +103,7 @@ class Run {
 
   // descriptorOf returns the descriptor of the input, if the program means that. Opening /dev/stdin starts over on some systems.
   descriptorOf(file) {
-    const byName = file === "/dev/stdin";
+    const byName = file === "/dev/stdin" && process.platform !== "win32";
     if (file !== 0 && file !== this.input && !byName) refuse(`reads ${file}`);
     if (this.readByName || (byName && this.read)) refuse("reads /dev/stdin after or before other reads");
     Object.assign(this, { read: true, readByName: byName });
@@ -149,6 +150,7 @@ class Run {
     const console = new Console({ stdout: this.process.stdout, stderr: this.process.stderr, colorMode: false });
     Object.assign(inner, { global: inner, process: this.process, console, Buffer, queueMicrotask: (f) => queueMicrotask(f) });
     if (SCREENS) inner.structuredClone = structuredClone; // one kind of edit calls it
+    if (SCREENS) inner.isrgradeLoop = () => --this.iterations < 0 && this.process.exit(1);
     for (const kind of ["Timeout", "Interval", "Immediate"]) {
       inner["clear" + kind] = (timer) => globalThis["clear" + kind](timer);
       inner["set" + kind] = (...a) => {
@@ -221,7 +223,9 @@ function receive() {
   let header = "";
   while (!header.endsWith("\n")) header += readExactly(1);
   const input = readExactly(Number(header));
-  return SCREENS ? input.subarray(input.indexOf("\n") + 1) : input; // only Java needs the number of the edit
+  if (!SCREENS) return { input };
+  const [edit, iterations] = input.toString().split("\n", 2); // only Java needs the number of the edit
+  return { input: input.subarray(`${edit}\n${iterations}\n`.length), iterations: Number(iterations) };
 }
 
 function send(data) {

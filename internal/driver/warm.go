@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -34,12 +35,12 @@ type WarmStart func(Launch, runner.Spec) ServerCommand
 // writable folders that each run of the program must leave unchanged, so that no run sees the files of an earlier one.
 type ServerCommand func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error)
 
-// PythonWarm is the [WarmStart] for Python scripts. Its server forks a child process for each run.
+// PythonWarm is the [WarmStart] for Python scripts. Its server forks a child process for each run, which Windows cannot do.
 func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 	args, ok := l.PythonArgs()
 	// Forked children inherit the server's hash seed. They behave like fresh processes only if the
 	// environment fixes that seed.
-	if !ok || len(l.Flags) > 0 || !slices.Contains(spec.Env, "PYTHONHASHSEED=0") {
+	if !ok || runtime.GOOS == "windows" || len(l.Flags) > 0 || !slices.Contains(spec.Env, "PYTHONHASHSEED=0") {
 		return nil
 	}
 	return func(_ context.Context, _ runner.Runner, folders string) (runner.Spec, error) {

@@ -46,6 +46,7 @@ func JavaScript() *Syntax {
 	return &Syntax{
 		Allowlist:     javaScriptAllowlist(),
 		EndsAtNewline: true,
+		LoopCheck:     `typeof isrgradeLoop === "function" && isrgradeLoop()`,
 		// For example, 'text', `text` and /a+/.
 		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
 		Rules: []Rule{
@@ -106,7 +107,7 @@ func JavaScript() *Syntax {
 
 // Java returns the edits and the allowlist of Java.
 func Java() *Syntax {
-	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Switch: javaSwitch(), Rules: []Rule{
+	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Switch: javaSwitch(), BuildCost: 400, LoopCheck: "IsrgradeFILE.loop()", Rules: []Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// Remove static from a field. The fields of the main class are usually static on purpose, so the first rule,
 		// which is tried earlier, matches only the fields of nested classes.
@@ -143,7 +144,7 @@ func Java() *Syntax {
 
 // Go returns the edits and the allowlist of Go.
 func Go() *Syntax {
-	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Switch: goSwitch(), EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
+	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Switch: goSwitch(), BuildCost: 150, EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
 		// `{ hw := low` becomes `{ hw = low`.
 		{Find: `(\n +|\{ +)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
 		// `func (l leader)` becomes `func (l *leader)`.
@@ -174,7 +175,7 @@ func C() *Syntax { return cEdits() }
 
 // cEdits returns the edits and the allowlist that C and C++ share, with the given extra rules added.
 func cEdits(extra ...Rule) *Syntax {
-	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Switch: cSwitch(), Rules: append(extra, []Rule{
+	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Switch: cSwitch(), BuildCost: 50, Rules: append(extra, []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
 		missingZero(RankTypical), missingZero(RankLastResort),
 		// Drop static from a local variable: `static int n;` becomes `int n;`.
@@ -193,7 +194,7 @@ func cEdits(extra ...Rule) *Syntax {
 
 // CXX returns the edits and the allowlist of C++.
 func CXX() *Syntax {
-	return cEdits(
+	syntax := cEdits(
 		// Declare a reference instead of a copy. `for (auto f : all)` becomes `for (auto& f : all)`.
 		Rule{Find: `((?:\n +|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
 		// `numeric_limits<int>` becomes `numeric_limits<long long>`.
@@ -203,11 +204,13 @@ func CXX() *Syntax {
 		// `void f(long hw)` becomes `void f(long& hw)`.
 		Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
 	)
+	syntax.BuildCost, syntax.HasSlowErrors = 800, true
+	return syntax
 }
 
 // Rust returns the edits and the allowlist of Rust.
 func Rust() *Syntax {
-	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Switch: rustSwitch(), HasBareHeads: true, Rules: []Rule{
+	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Switch: rustSwitch(), BuildCost: 250, HasBareHeads: true, Rules: []Rule{
 		// `{ let hw = low;` becomes `{ hw = low;`.
 		{Find: `(\n +|\{ +)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
 		// Change an element, not a copy of it. `let mut f = all[i].clone();` becomes `let f = &mut all[i];`.

@@ -6,6 +6,12 @@ package sourceedit
 func javaSwitch() Switch {
 	return Switch{Number: "IsrgradeFILE.n", Tail: `final class IsrgradeFILE {
   static final int n = Integer.parseInt(System.getProperty("` + SwitchVariable + `", System.getenv("` + SwitchVariable + `")));
+  static final int limit = Integer.getInteger("ISRGRADE_ITERATIONS", 0);
+  static int iterations;
+  static boolean loop() {
+    if (limit > 0 && ++iterations > limit) throw new java.lang.Error();
+    return false;
+  }
 }
 `}
 }

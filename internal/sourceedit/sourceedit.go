@@ -61,6 +61,13 @@ type Syntax struct {
 	// Switch selects an edit of a [Schema]. It is unset if the language needs no schema, because it has no compiler. Such a
 	// language also has statements outside of functions.
 	Switch Switch
+	// BuildCost is about how many runs of a schema take as long as one build.
+	BuildCost int
+	// HasSlowErrors is set if the compiler takes seconds to reject the senseless edits of a large schema.
+	HasSlowErrors bool
+	// LoopCheck is a call that throws an error if a screener's limit on iterations is reached, and otherwise returns false.
+	// It is empty if the language has no screener. FILE has the same meaning as in a [Switch].
+	LoopCheck string
 	// EndsAtNewline is set if a statement needs no semicolon. HasBareHeads is set if the head of an if or a loop needs no
 	// parentheses, and its body needs braces.
 	EndsAtNewline, HasBareHeads bool

@@ -84,6 +84,12 @@ func LocationText(r result.Result, location result.Location, example string) str
 	switch {
 	case location.Evidence == result.EvidenceEdit:
 		return editText(r, location, example)
+	case location.Unconfirmed:
+		seen := " helped on one failing trace"
+		if location.Fixed > 0 {
+			seen = fmt.Sprintf(" fixed %d of the %d failing cases in a first test", location.Fixed, location.Failed)
+		}
+		return changeText(r, location) + seen + ", but the search ended before it could confirm that"
 	case location.Evidence == result.EvidencePartial:
 		return changeText(r, location) + fmt.Sprintf(" fixes %d of the %d failing cases, so the fault may be there", location.Fixed, location.Failed)
 	case location.Evidence == result.EvidenceWarning:

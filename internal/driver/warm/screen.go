@@ -1,11 +1,9 @@
 package warm
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
-	"runtime"
 	"slices"
 	"time"
 
@@ -14,14 +12,14 @@ import (
 )
 
 // screenTimeout ends a run that probably loops. It is short, because the caller repeats such a run in a fresh process.
-const screenTimeout = 300 * time.Millisecond
+const screenTimeout = 500 * time.Millisecond
 
 // searchStartTimeout is long, because the search has a deadline of its own, and needs its servers most where a runtime is
 // slow to start.
 const searchStartTimeout = time.Minute
 
 // A Screener is a server that runs edited forms of one program, for the search for the faulty line. Its results only select
-// edits, so it goes on after a crash whose stack trace it cannot reproduce, and it also works on Windows. Node.js reads the
+// edits, so it goes on after a crash whose stack trace it cannot reproduce. Node.js reads the
 // sources again for each run. Java's driver takes the number of an edit in a mutant schema.
 type Screener struct {
 	server *server
@@ -45,21 +43,18 @@ func StartScreener(ctx context.Context, host runner.Runner, launch driver.Launch
 	if err != nil {
 		return nil, err
 	}
-	s.timeout = searchStartTimeout // the first run loads most of the runtime
+	s.timeout = startTimeout // the first run loads most of the runtime
 	return &Screener{s}, nil
 }
 
-// Run runs the program on an input. After an error, the Screener must be closed.
-func (s *Screener) Run(edit int, input []byte) (runner.Outcome, error) {
+// Run runs the program on an input. Unless iterations is 0, the run fails if its loops need more iterations than
+// that; see sourceedit.Syntax.WithLoopLimit. After an error, the Screener must be closed.
+func (s *Screener) Run(edit, iterations int, input []byte) (runner.Outcome, error) {
 	if edit == 0 { // the unedited program does not loop, so a busy machine must not fail it
 		s.server.timeout = searchStartTimeout
 	}
-	outcome, err := s.server.run(fmt.Appendf(nil, "%d\n%s", edit, input))
+	outcome, err := s.server.run(fmt.Appendf(nil, "%d\n%d\n%s", edit, iterations, input))
 	s.server.timeout = screenTimeout
-	// On Windows a runner converts the line ends of a fresh process, and the caller compares the two outputs.
-	if runtime.GOOS == "windows" {
-		outcome.Stdout = bytes.ReplaceAll(outcome.Stdout, []byte("\r\n"), []byte("\n"))
-	}
 	return outcome, err
 }
 

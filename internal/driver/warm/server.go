@@ -2,10 +2,12 @@ package warm
 
 import (
 	"bufio"
+	"bytes"
 	"context"
 	"fmt"
 	"io"
 	"os"
+	"runtime"
 	"time"
 
 	"isrgrade/internal/driver"
@@ -85,6 +87,11 @@ func (s *server) run(input []byte) (runner.Outcome, error) {
 	// Measure the time here, because the program runs inside the driver and could forge the time that the driver
 	// reports.
 	outcome.Wall = time.Since(began)
+	if runtime.GOOS == "windows" { // a runner converts the line ends of a fresh process too
+		outcome.Stdout = bytes.ReplaceAll(outcome.Stdout, []byte("\r\n"), []byte("\n"))
+		outcome.Stderr = bytes.ReplaceAll(outcome.Stderr, []byte("\r\n"), []byte("\n"))
+		outcome.StdoutBytes, outcome.StderrBytes = int64(len(outcome.Stdout)), int64(len(outcome.Stderr))
+	}
 	return outcome, err
 }
 

@@ -15,7 +15,6 @@ import (
 	"context"
 	"errors"
 	"reflect"
-	"runtime"
 	"sync"
 
 	"isrgrade/internal/debuglog"
@@ -46,11 +45,11 @@ type Session struct {
 // run warm. The caller closes the session.
 func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec runner.Spec, limits runner.Limits) *Session {
 	var command driver.ServerCommand
-	if launch.Warm != nil && runtime.GOOS != "windows" && !spec.Secret {
+	if launch.Warm != nil && !spec.Secret {
 		command = launch.Warm(launch, spec)
 	}
 	if command == nil {
-		debuglog.Fallback(ctx, "warm runs", "they need `python FILE`, `node FILE` or `java -cp FOLDER CLASS`, on Linux or macOS")
+		debuglog.Fallback(ctx, "warm runs", "they need `node FILE`, `java -cp FOLDER CLASS` or, except on Windows, `python FILE`")
 		return nil
 	}
 	session := &Session{spec: spec, limits: limits, ranWarm: map[string]bool{}}

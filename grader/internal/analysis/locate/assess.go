@@ -71,9 +71,9 @@ func (s *search) assess(ctx context.Context, edits []edit, target int, exact boo
 		c.level = min(c.level, fixesTrace)
 	}
 	if a.err != nil {
-		return candidate{}, a.err
+		c.level = useless
 	}
-	return c, nil
+	return c, a.err
 }
 
 func (a *assessment) candidate(ctx context.Context, target Target) candidate {

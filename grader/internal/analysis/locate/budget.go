@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync/atomic"
@@ -21,9 +22,21 @@ const (
 	// runner, as when a class is graded, thus tries as many edits as it would on a student's laptop.
 	minProcessors = 2
 
+	// maxLateCost limits the late work of a brief search; see [Goal.Brief]. It is a number of runs, and not a time, so that
+	// every machine finds the same line. In the same unit, startCost is the least that an edit with a build of its own costs.
+	maxLateCost = 600
+	startCost   = 20
+
 	tooLargeNote = "Small edits were not tried: the program is larger than 64 KiB."
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )
+
+// isLate reports whether edits belong to the part of the search that rarely finds a line: the later rounds, and pairs.
+func isLate(round int, base []edit) bool { return round >= wideRounds || base != nil }
+
+// lateBudget returns the cost of the late work that a brief search may do. Like the CPU time, it is lower if the report
+// already names a fault.
+func (g Goal) lateBudget() int { return int(maxLateCost * cmp.Or(g.CPU, Budget) / Budget) }
 
 // WallLimit returns the limit on wall time for a search with the given CPU budget. The limit ends a search that hardly uses its
 // CPU time, for example because the edited programs sleep.

@@ -65,7 +65,7 @@ func TestTheShortBudgetCountsCPUTimeAndEndsOnlyTheScreening(t *testing.T) {
 	for source.runners = []runner.Runner{r}; !source.isOutOfCPU() && runs < 100; runs++ {
 		_, _ = r.Run(t.Context(), runner.Spec{}, nil, runner.Limits{})
 	}
-	if _, err := (&screening{textSource: source}).fixing(t.Context(), []edit{{}}); !errors.Is(err, errOutOfCPU) {
+	if _, err := (&screening{textSource: source}).firstFixing(t.Context(), []edit{{}}); !errors.Is(err, errOutOfCPU) {
 		t.Errorf("a further edit was screened: %v", err)
 	}
 	source.all = make([]trial.Case, 1)
@@ -86,8 +86,9 @@ func (loopingRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (r
 func TestAnEditThatLoopsIsNotSelectedWhateverItPrints(t *testing.T) {
 	e := edit{Line: 1}
 	source := &textSource{runners: []runner.Runner{loopingRunner{}}, all: make([]trial.Case, 1), copies: []*textCopy{{Copy: &toolchain.Copy{}, edits: []edit{e}}}}
+	source.slots, source.screened = make([]screenerSlot, 1), map[[2]edit]bool{}
 	s := &screening{textSource: source, targets: []int{0}, accept: func(run) bool { return true }}
-	if selected, err := s.fixing(t.Context(), []edit{e}); selected != nil || err != nil {
+	if selected, err := s.firstFixing(t.Context(), []edit{e}); selected == e || err != nil {
 		t.Errorf("got %v and %v", selected, err)
 	}
 }

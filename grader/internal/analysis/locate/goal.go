@@ -16,6 +16,8 @@ type Goal struct {
 	Limits runner.Limits
 	Strict bool          // require the exact output format
 	CPU    time.Duration // the CPU time for trying edits, per processor; 0 means no limit
+	// Brief is set if a user waits for the search, which then does its late work (see [isLate]) only while that is cheap.
+	Brief bool
 	// AllowEdits is set by check --allow-edits. Edits are normally not tried on a program that fails a safety check (the
 	// guard), for example because it starts a process. With AllowEdits they are tried anyway. A program that passes the check
 	// is still guarded.

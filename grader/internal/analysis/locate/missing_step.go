@@ -2,11 +2,13 @@ package locate
 
 import (
 	"context"
+	"fmt"
 	"iter"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/debuglog"
 )
 
 // This file filters out one kind of misleading fix. Suppose that a program omits a step at one command, such as updating the
@@ -17,6 +19,7 @@ import (
 // that is missing in the code of another command.
 func (s *search) fixingEdits(ctx context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
 	return func(yield func(edit, error) bool) {
+		defer debuglog.Phase(ctx, fmt.Sprintf("round %d of edit %d", round, 1+len(base)))()
 		for e, err := range s.source.fixingEdits(ctx, round, base, targets, accept) {
 			hides := err == nil && s.onlyDebugPrints && e.Change != result.ChangeRemove // another edit would only keep the print from running
 			if err == nil && !hides && e.Change == result.ChangeMove {

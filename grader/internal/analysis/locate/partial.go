@@ -91,13 +91,34 @@ func (s *search) countFailures(ctx context.Context, c candidate, exact bool, tra
 	return failed, err
 }
 
+// keepUnconfirmed remembers an edit whose last assessment was cut short, unless something already speaks against it. The
+// first assessment is the same one, or else a complete one with quick runs.
+func (s *search) keepUnconfirmed(first, last candidate) {
+	isComplete, e := first.level != useless, first.edits[0]
+	for trace, passed := range last.passed {
+		if !passed && (!isComplete || first.passed[trace]) {
+			return
+		}
+	}
+	oftenMisleads := e.isBroad || e.Change == result.ChangeRemove || first.isStarters
+	if len(first.edits) == 1 && (first.level == passesAll || !oftenMisleads) {
+		s.unconfirmed = first
+	}
+}
+
 func (s *search) partialLocations() []result.Location {
 	best := s.partial.best
+	isUnconfirmed := best.edits == nil || s.unconfirmed.level != useless
+	if isUnconfirmed {
+		isFailing := func(trace int) bool { return !s.unconfirmed.passed[trace] }
+		best = tally{s.unconfirmed, len(slices.DeleteFunc(slices.Clone(s.Failed), isFailing))}
+	}
 	if best.edits == nil {
 		return nil
 	}
 	location := s.files.location(best.edits[0])
 	location.Evidence, location.Fault = result.EvidencePartial, s.faultOf(s.Targets[best.target].Case)
 	location.Fixed, location.Failed = best.fixed, len(s.Failed)
+	location.Unconfirmed = isUnconfirmed
 	return []result.Location{location}
 }

@@ -119,7 +119,7 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 // pythonModules returns the modules of the driver, each after those that it imports.
 func pythonModules() []driver.Module {
 	var modules []driver.Module
-	for _, name := range []string{"version", "guard", "timer", "edits", "run", "snapshot", "fixes", "match", "origin", "watch", "state", "main"} {
+	for _, name := range []string{"version", "guard", "timer", "edits", "run", "snapshot", "patch", "fixes", "match", "origin", "watch", "state", "main"} {
 		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // cannot fail, since the files are embedded
 		modules = append(modules, driver.Module{Name: "locate_" + name, Source: string(text)})
 	}

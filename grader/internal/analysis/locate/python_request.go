@@ -12,6 +12,8 @@ const (
 	// maxPythonRuns limits how many times the driver, the Python script that searches for the fault, may run
 	// the program for one round of edits.
 	maxPythonRuns = 5000
+	// pythonSpeedup is how many edits of a Python program cost as much as one run of a schema, since they need no process.
+	pythonSpeedup = 4
 	// maxStateCommands is the length of the longest trace for which the reference's states are sent to the
 	// driver.
 	maxStateCommands = 100
@@ -29,6 +31,8 @@ type pythonRequest struct {
 	Seconds float64 `json:"seconds"`
 	// CPU limits the CPU time, in seconds, that the driver may use for trying edits; 0 means no limit.
 	CPU float64 `json:"cpu"`
+	// LateEdits limits the late work of the search (see [isLate]), as a number of edits; 0 means no limit.
+	LateEdits int `json:"late_edits"`
 	// Writable lists the folders that an edited program may change.
 	Writable   []string `json:"writable"`
 	AllowEdits bool     `json:"allow_edits"` // set by check --allow-edits; see [Goal.AllowEdits]
@@ -47,6 +51,9 @@ func (p Python) request(level runner.Level, seconds float64) pythonRequest {
 	args, _ := p.Launch.PythonArgs()
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: seconds, Writable: []string{"."}}
 	request.Cases, request.CPU, request.AllowEdits = len(p.Cases), p.CPU.Seconds(), p.AllowEdits
+	if p.Brief {
+		request.LateEdits = pythonSpeedup * p.lateBudget()
+	}
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
 	}

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/debuglog"
 )
 
 // This file implements generate-and-validate program repair, limited to two edits. It tries each small edit of the source on
@@ -69,6 +70,8 @@ type search struct {
 	deletions []candidate
 	searched  map[pairSearch]bool
 	partial   partialFixes
+	// unconfirmed is an edit that had failed no test when the search ended; see [search.keepUnconfirmed].
+	unconfirmed candidate
 }
 
 type pairSearch struct {
@@ -304,13 +307,19 @@ func (s *search) try(ctx context.Context, edits []edit, target int, counts func(
 	isBetter := func(c candidate) bool { return counts(c) && compare(c, s.best) > 0 }
 	exact := !s.source.hasQuickRuns()
 	c, err := s.assess(ctx, edits, target, exact)
+	first := c
 	if err == nil && isBetter(c) && !exact {
 		c, err = s.assess(ctx, edits, target, exactRun)
 	}
-	if c = s.demoteDeletion(c); err == nil && isBetter(c) {
-		s.best = c
+	if err != nil {
+		s.keepUnconfirmed(first, c)
+		return candidate{}, err
 	}
-	return c, err
+	if c = s.demoteDeletion(c); isBetter(c) {
+		s.best = c
+		debuglog.Log(ctx, "best edit", "line", edits[0].Line, "edits", len(edits), "level", c.level)
+	}
+	return c, nil
 }
 
 // demoteDeletion lowers the level of a candidate that deletes a statement to fixesTrace, so that it does not count, unless

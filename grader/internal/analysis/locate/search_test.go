@@ -229,3 +229,34 @@ func TestARunThatFailsByChanceAddsNoSecondLine(t *testing.T) {
 		t.Errorf("got %+v, %v; want only line 3", found, err)
 	}
 }
+
+// slowSource runs out of time after the first exact run of an edited program.
+type slowSource struct{ fakeSource }
+
+func (f slowSource) firstRejected(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error) {
+	if !exact || edits == nil {
+		return f.fakeSource.firstRejected(ctx, edits, exact, traces, accept)
+	}
+	rejected, _ := f.fakeSource.firstRejected(ctx, edits, exact, traces[:1], accept)
+	return rejected, context.DeadlineExceeded
+}
+
+func TestAnEditThatIsNotConfirmedInTimeIsOnlyAPlaceToLook(t *testing.T) {
+	exercise := isr.Exercise()
+	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	find := func(refuted string) []result.Location {
+		goal := Goal{Cases: slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 3), Failed: []int{0, 1, 2}}
+		source := fakeSource{[]edit{{ID: 1, File: "a", Line: 1, To: 1}}, map[string][]int{"[1]": nil}, refuted, trace.Output()}
+		found, _ := (&search{Goal: goal, source: slowSource{source}, files: sources{"a": "1\n"}}).find(t.Context())
+		return found
+	}
+	if got := find(""); len(got) != 1 || got[0].Evidence != result.EvidencePartial || !got[0].Unconfirmed || got[0].Fixed != 3 {
+		t.Errorf("got %+v, want an unconfirmed line that fixes 3 cases", got)
+	}
+	if got := find("[1]"); got != nil {
+		t.Errorf("got %+v, although an exact run has failed", got)
+	}
+}

@@ -39,9 +39,11 @@ func (ids FaultIDs) matches(pattern string) bool {
 func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Findings {
 	defer debuglog.Phase(ctx, "search for an edit")()
 	source := &textSource{TextSearch: t, all: t.traces(), files: sources{}, unusable: map[edit]bool{}}
+	source.screened = map[[2]edit]bool{}
 	source.shared = sharing{alone: map[edit]bool{}, nextAlone: map[edit]int{}}
 	for _, r := range runners {
 		source.runners = append(source.runners, meteredRunner{r, &source.used})
+		source.slots = append(source.slots, screenerSlot{host: r})
 	}
 	if t.Hosts.Open != nil {
 		source.Hosts.Open = func() (runner.Runner, error) {
@@ -64,7 +66,7 @@ func (t TextSearch) Search(ctx context.Context, runners []runner.Runner) Finding
 	if err == nil {
 		found.Locations, err = (&search{Goal: t.Goal, source: source, files: source.files}).find(ctx)
 	}
-	debuglog.Log(ctx, "search for an edit", "edits", source.screened, "builds", source.builds.Load(), "error", err)
+	debuglog.Log(ctx, "search for an edit", "edits", len(source.screened), "builds", source.builds.Load(), "error", err)
 	found.OutOfCPU = errors.Is(err, errOutOfCPU)
 	if err != nil && !found.OutOfCPU && ctx.Err() == nil && found.Locations == nil {
 		found.Note = failedNote

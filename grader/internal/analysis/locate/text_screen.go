@@ -26,24 +26,48 @@ func (t *textSource) fixingEdits(ctx context.Context, round int, base []edit, ta
 	s := &screening{textSource: t, round: round, base: base, targets: targets, accept: accept}
 	return func(yield func(edit, error) bool) {
 		for batch, err := range s.batches(ctx) {
-			if err == nil {
-				batch, err = s.fixing(ctx, batch)
-			}
-			// Round 0 skips the comparison with removals, because its edits are the likeliest to be real fixes.
-			if err == nil && len(batch) > 0 && round > 0 {
-				batch, err = s.withRemovals(ctx, batch)
-			}
-			for _, e := range batch {
-				if !yield(e, nil) {
-					return
-				}
-			}
 			if err != nil {
 				yield(edit{}, err)
 				return
 			}
+			if !s.yieldFixing(ctx, batch, yield) {
+				return
+			}
 		}
 	}
+}
+
+// yieldFixing yields those of the edits that fix a target and were not tried before. It reports whether to go on.
+//
+// If removing an edited statement altogether fixes a target too, that removal is yielded first. The search can then recognize
+// an edit that merely disables its statement; see [search.demoteDeletion].
+func (s *screening) yieldFixing(ctx context.Context, edits []edit, yield func(edit, error) bool) bool {
+	for {
+		e, err := s.firstFixing(ctx, edits)
+		if err != nil {
+			yield(edit{}, err)
+			return false
+		}
+		if e == (edit{}) {
+			return true
+		}
+		if !s.yieldFixing(ctx, s.removalsOf(e), yield) || !yield(e, nil) {
+			return false
+		}
+	}
+}
+
+// affords reports whether the search may do some work, whose cost is counted in runs, and if so, records that cost.
+// Only the late work of a brief search is limited; see [Goal.Brief].
+func (s *screening) affords(cost int) bool {
+	if !s.Brief || !isLate(s.round, s.base) {
+		return true
+	}
+	if s.lateCost+cost > s.lateBudget() {
+		return false
+	}
+	s.lateCost += cost
+	return true
 }
 
 // A roundPlan says which edits a round tries, by their [sourceedit.Rule.Rank]. An edit that no shared build can hold
@@ -62,16 +86,27 @@ func (s *screening) plan() roundPlan {
 	}[s.round]
 }
 
-// batches yields the edits of the round: one at a time if they are in a shared build, and then the others, one for each runner.
+// batches yields the edits of the round: first those of each shared build, and then those that are built alone.
 func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 	return func(yield func([]edit, error) bool) {
 		plan := s.plan()
-		for _, e := range s.editsOf(plan.firstShared, plan.lastShared, s.base, s.targets) {
-			if err := s.shareIfNeeded(ctx, e); err != nil {
+		pending := s.editsOf(plan.firstShared, plan.lastShared, s.base, s.targets)
+		for len(pending) > 0 && !s.shared.isOff {
+			// A schema is usually built twice, because the compiler rejects some of its edits.
+			if !s.isSettled(pending[0]) && !s.affords(2*s.syntax.BuildCost) {
+				break
+			}
+			if err := s.shareIfNeeded(ctx, pending[0]); err != nil {
 				yield(nil, err)
 				return
 			}
-			if s.isShared(e) && !yield([]edit{e}, nil) {
+			var batch []edit
+			for ; len(pending) > 0 && s.isSettled(pending[0]); pending = pending[1:] {
+				if s.isShared(pending[0]) && s.affords(1) {
+					batch = append(batch, pending[0])
+				}
+			}
+			if !yield(batch, nil) {
 				return
 			}
 		}
@@ -81,20 +116,21 @@ func (s *screening) batches(ctx context.Context) iter.Seq2[[]edit, error] {
 		baseEdit := cmp.Or(s.base...)
 		edits := s.editsOf(s.shared.nextAlone[baseEdit], plan.lastAlone, s.base, s.targets)
 		s.shared.nextAlone[baseEdit] = plan.lastAlone + 1
-		for batch := range slices.Chunk(slices.DeleteFunc(edits, s.isShared), len(s.runners)) {
-			if !yield(batch, nil) {
-				return
-			}
-		}
+		isSkipped := func(e edit) bool { return s.isShared(e) || !s.affords(max(startCost, s.syntax.BuildCost)) }
+		yield(slices.DeleteFunc(edits, isSkipped), nil)
 	}
 }
 
 func (s *screening) isShared(e edit) bool { return s.shared.buildWith(s.base, e) != nil }
 
-// shareIfNeeded makes a shared build for e and the edits after it, unless e has one or can have none.
+// isSettled reports whether an edit has a shared build, or can have none.
+func (s *screening) isSettled(e edit) bool {
+	return s.isShared(e) || s.shared.alone[e] || s.unusable[e]
+}
+
+// shareIfNeeded makes a shared build for e and the edits after it, unless e is settled.
 func (s *screening) shareIfNeeded(ctx context.Context, e edit) error {
-	isSettled := func(e edit) bool { return s.isShared(e) || s.shared.alone[e] || s.unusable[e] }
-	if s.shared.isOff || isSettled(e) {
+	if s.isSettled(e) {
 		return nil
 	}
 	if s.isOutOfCPU() {
@@ -102,53 +138,50 @@ func (s *screening) shareIfNeeded(ctx context.Context, e edit) error {
 	}
 	// Most searches end before the unlikely edits, which outnumber all others.
 	plan := s.plan()
-	return s.share(ctx, s.base, slices.DeleteFunc(s.editsOf(plan.firstShared, max(plan.lastShared, sourceedit.RankPossible), s.base, s.targets), isSettled))
-}
-
-// withRemovals takes edits that fix a target, and tests whether removing the edited statement altogether fixes a target too. It
-// returns such removals, followed by the given edits. The search thus sees each removal first, and can recognize an edit that
-// merely disables its statement; see [search.demoteDeletion].
-func (s *screening) withRemovals(ctx context.Context, accepted []edit) ([]edit, error) {
-	removals := slices.DeleteFunc(s.editsOf(sourceedit.RankTypical, sourceedit.RankUnlikely, s.base, s.targets), func(removal edit) bool {
-		disables := func(e edit) bool { return e.Change == "" && s.files.overlap(e, removal) }
-		return removal.Change != result.ChangeRemove || !slices.ContainsFunc(accepted, disables)
-	})
-	removals, err := s.fixing(ctx, removals)
-	return append(removals, accepted...), err
-}
-
-// fixing returns the edits that fix a target. It builds those that are in no shared build, one on each runner at a time.
-func (s *screening) fixing(ctx context.Context, edits []edit) (accepted []edit, _ error) {
-	for len(edits) > 0 {
-		if s.isOutOfCPU() {
-			return accepted, errOutOfCPU
-		}
-		batch := edits[:min(len(edits), len(s.runners))]
-		if slices.ContainsFunc(batch, s.isShared) {
-			batch = batch[:1]
-		}
-		if !s.isShared(batch[0]) {
-			s.stopScreener(ctx)
-		}
-		edits = edits[len(batch):]
-		s.screened += len(batch)
-		fixes, errs := make([]bool, len(batch)), make([]error, len(batch))
-		inParallel(len(batch), func(i int) { fixes[i], errs[i] = s.fixes(ctx, i, batch[i]) })
-		if err := cmp.Or(errs...); err != nil {
-			return nil, err
-		}
-		for i, e := range batch {
-			if fixes[i] {
-				accepted = append(accepted, e)
-			}
-		}
+	edits := s.editsOf(plan.firstShared, max(plan.lastShared, sourceedit.RankPossible), s.base, s.targets)
+	edits = slices.DeleteFunc(edits, s.isSettled)
+	// The edits before the first broad one are few, fix most slips, and nearly always compile.
+	broad := slices.IndexFunc(edits, func(e edit) bool { return e.isBroad })
+	if s.syntax.HasSlowErrors && s.shared.builds == nil && broad > 0 {
+		isOther := func(e edit) bool { return e.Change != result.ChangeRemove }
+		edits = slices.Concat(edits[:broad], slices.DeleteFunc(edits[broad:], isOther))
 	}
-	return accepted, nil
+	return s.share(ctx, s.base, edits)
+}
+
+// removalsOf returns the edits that remove a statement that e changes. In round 0 it returns none, because the edits of
+// that round are the likeliest to be real fixes.
+func (s *screening) removalsOf(e edit) []edit {
+	if s.round == 0 || e.Change != "" {
+		return nil
+	}
+	return slices.DeleteFunc(s.editsOf(sourceedit.RankTypical, sourceedit.RankUnlikely, s.base, s.targets), func(removal edit) bool {
+		return removal.Change != result.ChangeRemove || !s.files.overlap(e, removal)
+	})
+}
+
+// firstFixing returns the first of the untried edits that fixes a target, or the zero edit. It uses all runners.
+func (s *screening) firstFixing(ctx context.Context, edits []edit) (found edit, _ error) {
+	keyOf := func(e edit) [2]edit { return [2]edit{cmp.Or(s.base...), e} }
+	edits = slices.DeleteFunc(slices.Clone(edits), func(e edit) bool { return s.screened[keyOf(e)] })
+	work := func(worker, i int) (bool, error) { return s.fixes(ctx, worker, edits[i]) }
+	err := inOrder(len(s.runners), len(edits), work, func(i int, fixes bool) bool {
+		s.screened[keyOf(edits[i])] = true
+		if fixes {
+			found = edits[i]
+		}
+		return !fixes
+	})
+	return found, err
 }
 
 func (s *screening) fixes(ctx context.Context, worker int, e edit) (bool, error) {
+	if s.isOutOfCPU() {
+		return false, errOutOfCPU
+	}
 	b := s.shared.buildWith(s.base, e)
 	if b == nil {
+		s.slots[worker].stop(ctx)
 		if compiles, err := s.build(ctx, worker, append(slices.Clone(s.base), e), quickRun); !compiles {
 			return false, err
 		}
@@ -157,7 +190,7 @@ func (s *screening) fixes(ctx context.Context, worker int, e edit) (bool, error)
 		var outcome runner.Outcome
 		var err error
 		if b != nil {
-			outcome, err = s.runShared(ctx, b, e, target, s.limits(true))
+			outcome, err = s.runShared(ctx, worker, b, e, target, true)
 		} else {
 			outcome, err = s.runners[worker].Run(ctx, s.copies[worker].Spec, s.all[target].Input, s.limits(true))
 		}

@@ -5,12 +5,11 @@ import (
 	"testing"
 
 	"isrgrade/internal/sourceedit"
-	"isrgrade/runner"
 )
 
 func TestEachEditIsTriedOnceWheneverSharingTurnsOff(t *testing.T) {
 	for offInRound := range rounds + 1 {
-		source := &textSource{files: sources{"a": "1\n", "b": "1\n"}, runners: make([]runner.Runner, 1)}
+		source := &textSource{files: sources{"a": "1\n", "b": "1\n"}, syntax: sourceedit.C()}
 		source.shared = sharing{alone: map[edit]bool{}, nextAlone: map[edit]int{}}
 		var want []int
 		for rank := range sourceedit.RankUnlikely + 1 {
@@ -29,12 +28,31 @@ func TestEachEditIsTriedOnceWheneverSharingTurnsOff(t *testing.T) {
 					if err != nil {
 						t.Fatal(err)
 					}
-					tried[i] = append(tried[i], batch[0].ID)
+					for _, e := range batch {
+						tried[i] = append(tried[i], e.ID)
+					}
 				}
 			}
 		}
 		if slices.ContainsFunc(tried, func(got []int) bool { return !slices.Equal(got, want) }) {
 			t.Errorf("sharing turns off in round %d: tried the ranks %v, want %v for each base", offInRound, tried, want)
+		}
+	}
+}
+
+func TestABriefSearchSkipsOnlyCostlyLateEdits(t *testing.T) {
+	for _, test := range []struct {
+		isBrief                bool
+		round, buildCost, want int
+	}{{true, 1, maxLateCost + 1, 3}, {true, 2, maxLateCost + 1, 0}, {true, 2, maxLateCost / 2, 2}, {false, 2, maxLateCost + 1, 3}} {
+		source := &textSource{syntax: &sourceedit.Syntax{BuildCost: test.buildCost}, edits: make([]rankedEdit, 3)}
+		source.Brief, source.shared = test.isBrief, sharing{isOff: true, nextAlone: map[edit]int{}}
+		got := 0
+		for batch := range (&screening{textSource: source, round: test.round}).batches(t.Context()) {
+			got += len(batch)
+		}
+		if got != test.want {
+			t.Errorf("%+v: %d edits are tried", test, got)
 		}
 	}
 }

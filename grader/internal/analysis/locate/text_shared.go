@@ -1,7 +1,6 @@
 package locate
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -10,12 +9,12 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"time"
+	"strings"
+	"sync/atomic"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver/warm"
 	"isrgrade/internal/sourceedit"
-	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
@@ -35,9 +34,9 @@ const (
 
 // A sharedBuild is a copy of the program that can run any of several edits.
 type sharedBuild struct {
-	*toolchain.Copy
-	base    []edit       // the edits that are always applied: none, or the first of a pair
-	numbers map[edit]int // the value of the switch for each edit
+	*toolchain.Copy              // nil without a schema, since each runner then edits its own copy
+	base            []edit       // the edits that are always applied: none, or the first of a pair
+	numbers         map[edit]int // the value of the switch for each edit
 }
 
 // sharing is the state of the shared builds of a [textSource].
@@ -49,11 +48,21 @@ type sharing struct {
 	// zero edit in the search for single edits.
 	nextAlone map[edit]int
 
-	screener    *warm.Screener // runs screened, in the first runner; nil if it is not running
-	screened    *sharedBuild
-	screenerCPU time.Duration // what was added to the CPU time of the search for the runs of screener
-	noScreener  bool          // a screener does not start, or changes what the program does, so each run gets a process
+	// noScreener is set if a screener does not start, or changes what the program does, so that each run gets a process.
+	noScreener atomic.Bool
+	// noLoopLimit is set if the unedited program does not run within maxIterations.
+	noLoopLimit bool
+	headers     headerState
 }
+
+// A headerState says whether quick builds may use [sourceedit.ReduceHeaders].
+type headerState int
+
+const (
+	fewerHeadersUntried headerState = iota
+	fewerHeadersWork
+	allHeadersNeeded
+)
 
 // buildWith returns the shared build that has base and e, or nil.
 func (s *sharing) buildWith(base []edit, e edit) *sharedBuild {
@@ -70,14 +79,9 @@ type sharingError struct{ error }
 
 // share makes a shared build with base and the first of the edits, and with as many of the others as fit. If that build
 // is of no use, it turns sharing off.
-func (t *textSource) share(ctx context.Context, base, edits []edit) error {
+func (t *textSource) share(ctx context.Context, base, edits []edit) (err error) {
 	defer debuglog.Phase(ctx, "shared build")()
-	t.stopScreener(ctx)
-	copied, err := t.Program.Copy(ctx)
-	if err != nil {
-		return err
-	}
-	b := &sharedBuild{Copy: copied, base: base, numbers: map[edit]int{}}
+	b := &sharedBuild{base: base, numbers: map[edit]int{}}
 	t.shared.builds = append(t.shared.builds, b)
 	if t.hasSchema() {
 		err = t.buildSchema(ctx, b, edits)
@@ -89,7 +93,7 @@ func (t *textSource) share(ctx context.Context, base, edits []edit) error {
 	if err == nil && base == nil {
 		err = t.checkUnedited(ctx, b)
 	}
-	if err == nil && t.shared.noScreener && !t.hasSchema() {
+	if err == nil && t.shared.noScreener.Load() && !t.hasSchema() {
 		err = sharingError{errors.New("there is neither a build nor a runtime to share")}
 	}
 	if errors.As(err, new(sharingError)) {
@@ -103,26 +107,6 @@ func (t *textSource) share(ctx context.Context, base, edits []edit) error {
 
 func (t *textSource) hasSchema() bool { return t.syntax.Switch != sourceedit.Switch{} }
 
-// checkUnedited returns a [sharingError] unless b, without an edit, repeats what the graded build did on the targets.
-func (t *textSource) checkUnedited(ctx context.Context, b *sharedBuild) error {
-	for _, want := range t.unedited {
-		outcome, err := t.runShared(ctx, b, edit{}, want.trace, t.limits(false))
-		switch got := runOf(want.trace, outcome); {
-		case err != nil:
-			return err
-		case got.endedWell == want.endedWell && bytes.Equal(got.output, want.output):
-			continue
-		case t.shared.noScreener:
-			return sharingError{errors.New("the unedited program behaves differently")}
-		}
-		// The screener may have caused the difference, so start over without one.
-		t.stopScreener(ctx)
-		t.giveUpScreener(ctx, errors.New("the unedited program behaves differently"))
-		return t.checkUnedited(ctx, b)
-	}
-	return nil
-}
-
 // inSource converts e to an edit of the source to which base is already applied.
 func inSource(base []edit, e edit) sourceedit.Edit {
 	shift := 0
@@ -135,7 +119,11 @@ func inSource(base []edit, e edit) sourceedit.Edit {
 }
 
 // buildSchema builds b with those edits that fit and compile. It returns a [sharingError] if no schema compiles.
-func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []edit) error {
+func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []edit) (err error) {
+	t.stopScreeners(ctx)
+	if b.Copy, err = t.Program.Copy(ctx); err != nil {
+		return err
+	}
 	parsed := map[string]sourceedit.File{}
 	for name, text := range t.files.with(b.base) {
 		parsed[name] = t.syntax.Parse(text)
@@ -157,14 +145,23 @@ func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []ed
 		files := b.schemaFiles(parsed, chosen)
 		texts := map[string]string{}
 		for _, f := range files {
-			texts[f.name] = f.Text
+			texts[f.name] = t.syntax.WithLoopLimit(f.Text, f.first)
 		}
+		hasFewerHeaders := t.shared.headers != allHeadersNeeded && sourceedit.ReduceHeaders(texts)
 		t.builds.Add(1)
 		err := b.Build(ctx, compiler, texts, true)
 		rejection, isRejected := errors.AsType[*toolchain.CompileError](err)
 		debuglog.Log(ctx, "schema", "edits", len(chosen), "compiles", err == nil)
+		if err == nil && hasFewerHeaders {
+			t.shared.headers = fewerHeadersWork
+		}
 		if !isRejected || ctx.Err() != nil {
 			return cmp.Or(ctx.Err(), err)
+		}
+		if hasFewerHeaders && t.shared.headers == fewerHeadersUntried && failsOutsideEdits(files, string(rejection.Output)) {
+			debuglog.Fallback(ctx, "fewer headers", string(rejection.Output))
+			t.shared.headers = allHeadersNeeded
+			continue
 		}
 		t.blame(files, string(rejection.Output))
 		count := len(chosen)
@@ -179,6 +176,7 @@ func (t *textSource) buildSchema(ctx context.Context, b *sharedBuild, edits []ed
 type schemaFile struct {
 	sourceedit.Schema
 	name  string
+	first int // the number of its first edit
 	edits []edit
 }
 
@@ -186,7 +184,7 @@ type schemaFile struct {
 func (b *sharedBuild) schemaFiles(parsed map[string]sourceedit.File, edits []edit) (files []schemaFile) {
 	clear(b.numbers)
 	for _, name := range slices.Sorted(maps.Keys(parsed)) {
-		f := schemaFile{name: name}
+		f := schemaFile{name: name, first: 1 + len(files) + len(b.numbers)}
 		var own []sourceedit.Edit
 		for _, e := range edits {
 			if e.File == name {
@@ -194,7 +192,7 @@ func (b *sharedBuild) schemaFiles(parsed map[string]sourceedit.File, edits []edi
 				own = append(own, inSource(b.base, e))
 			}
 		}
-		f.Schema = parsed[name].Schema(own, 1+len(files)+len(b.numbers))
+		f.Schema = parsed[name].Schema(own, f.first)
 		for i, e := range f.edits {
 			b.numbers[e] = f.Numbers[i]
 		}
@@ -203,13 +201,31 @@ func (b *sharedBuild) schemaFiles(parsed map[string]sourceedit.File, edits []edi
 	return files
 }
 
+// messagesIn returns a compiler's messages about the file. Group 1 of each is the line number, and group 2 the rest.
+func (f schemaFile) messagesIn(output string) [][]string {
+	position := regexp.MustCompile(`(?m)(?:^|[\s/\\])` + regexp.QuoteMeta(path.Base(f.name)) + `:(\d+)(.*)`)
+	return position.FindAllStringSubmatch(output, -1)
+}
+
+// failsOutsideEdits reports whether a compiler has found an error in the unedited code of a schema.
+func failsOutsideEdits(files []schemaFile, output string) bool {
+	for _, f := range files {
+		for _, match := range f.messagesIn(output) {
+			line, _ := strconv.Atoi(match[1])
+			if _, isEdit := f.EditOn(line); !isEdit && strings.Contains(match[2], "error") {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // blame reads a compiler's errors, and takes the edits that have caused them out of the shared builds.
 func (t *textSource) blame(files []schemaFile, output string) {
 	var suspects []edit
 	isCertain := false
 	for _, f := range files {
-		position := regexp.MustCompile(`(?m)(?:^|[\s/\\])` + regexp.QuoteMeta(path.Base(f.name)) + `:(\d+)(.*)`)
-		matches := position.FindAllStringSubmatch(output, -1)
+		matches := f.messagesIn(output)
 		for _, match := range matches {
 			line, _ := strconv.Atoi(match[1])
 			if at, found := f.EditOn(line); found {
@@ -227,70 +243,4 @@ func (t *textSource) blame(files []schemaFile, output string) {
 	for _, e := range suspects {
 		t.shared.alone[e] = !isCertain
 	}
-}
-
-// runShared runs one edit of a shared build on a trace. The zero edit selects none.
-func (t *textSource) runShared(ctx context.Context, b *sharedBuild, e edit, trace int, limits runner.Limits) (runner.Outcome, error) {
-	if !t.hasSchema() {
-		if err := b.Build(ctx, t.runners[0], t.files.with(append(slices.Clip(b.base), e)), true); err != nil {
-			return runner.Outcome{}, err
-		}
-	}
-	if t.startScreener(ctx, b) {
-		outcome, err := t.shared.screener.Run(b.numbers[e], t.all[trace].Input)
-		if err == nil {
-			t.shared.screenerCPU += outcome.CPU
-			t.used.Add(int64(outcome.CPU))
-			return outcome, nil
-		}
-		t.stopScreener(ctx)
-		if e == (edit{}) {
-			t.giveUpScreener(ctx, err)
-		}
-	}
-	spec, err := b.WithVariable(sourceedit.SwitchVariable, strconv.Itoa(b.numbers[e]))
-	if err != nil {
-		return runner.Outcome{}, err
-	}
-	return t.runners[0].Run(ctx, spec, t.all[trace].Input, limits)
-}
-
-// startScreener makes sure that a screener runs b, and reports whether that is possible.
-func (t *textSource) startScreener(ctx context.Context, b *sharedBuild) bool {
-	if t.shared.screened == b || t.shared.noScreener {
-		return !t.shared.noScreener
-	}
-	t.stopScreener(ctx)
-	screener, err := warm.StartScreener(ctx, t.runners[0], b.Launch, b.Spec, t.limits(false))
-	if err != nil {
-		t.giveUpScreener(ctx, err)
-		return false
-	}
-	t.shared.screener, t.shared.screened = screener, b
-	return true
-}
-
-func (t *textSource) giveUpScreener(ctx context.Context, why error) {
-	t.shared.noScreener = true
-	if !errors.Is(why, errors.ErrUnsupported) {
-		debuglog.Fallback(ctx, "screener", why)
-	}
-}
-
-// hasQuickRuns reports false for Java and JavaScript without a screener. Each quick run would then start a runtime, one
-// after the other, whereas exact runs use all runners and may be warm.
-func (t *textSource) hasQuickRuns() bool {
-	return t.Program.Launch.Warm == nil || !t.shared.noScreener && !t.shared.isOff
-}
-
-// stopScreener frees the first runner for other work.
-func (t *textSource) stopScreener(ctx context.Context) {
-	if t.shared.screener == nil {
-		return
-	}
-	before := t.used.Load()
-	debuglog.Log(ctx, "screener", "ended", t.shared.screener.Close())
-	// The runner has now counted the whole process, unless it was killed, and that includes the runs.
-	t.used.Add(-min(int64(t.shared.screenerCPU), t.used.Load()-before))
-	t.shared.screener, t.shared.screened, t.shared.screenerCPU = nil, nil, 0
 }

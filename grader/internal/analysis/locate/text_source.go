@@ -1,11 +1,9 @@
 package locate
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
-	"sync"
 	"sync/atomic"
 	"time"
 
@@ -35,12 +33,14 @@ type textSource struct {
 	unusable map[edit]bool // the edits that do not compile, or that isAllowed refuses
 	unedited []run         // some runs of the graded build
 	shared   sharing
-	screened int // the number of edits that were tried
+	screened map[[2]edit]bool // the edits that were tried, each after the first edit of its pair or the zero edit
+	lateCost int              // see [screening.affords]
 	// isAllowed, if not nil, reports whether an edited program may be run.
 	isAllowed func(files map[string]string) bool
 
 	runners []runner.Runner
-	copies  []*textCopy // one for each runner
+	copies  []*textCopy    // one for each runner
+	slots   []screenerSlot // likewise
 	builds  atomic.Int64
 	used    atomic.Int64  // CPU time in nanoseconds
 	slowest time.Duration // the most CPU time that a run took without reaching a limit
@@ -67,9 +67,11 @@ func (t *textSource) open(ctx context.Context) error {
 }
 
 func (t *textSource) close(ctx context.Context) {
-	t.stopScreener(ctx)
+	t.stopScreeners(ctx)
 	for _, b := range t.shared.builds {
-		_ = b.Close()
+		if b.Copy != nil {
+			_ = b.Close()
+		}
 	}
 	for _, c := range t.copies {
 		_ = c.Close() // if this fails, a later build removes the leftover files
@@ -77,7 +79,11 @@ func (t *textSource) close(ctx context.Context) {
 }
 
 func (t *textSource) isOutOfCPU() bool {
-	return t.CPU > 0 && time.Duration(t.used.Load()) > t.CPU*time.Duration(max(len(t.runners), minProcessors))
+	processors := max(len(t.runners), minProcessors)
+	if t.Brief {
+		processors = minProcessors // further processors make the search faster, and not longer
+	}
+	return t.CPU > 0 && time.Duration(t.used.Load()) > t.CPU*time.Duration(processors)
 }
 
 // build builds the edited program in the given worker's copy, and reports whether it compiles. It reuses the copy's latest
@@ -88,6 +94,9 @@ func (t *textSource) build(ctx context.Context, worker int, edits []edit, exact 
 		files := t.files.with(edits)
 		if t.isAllowed != nil && !t.isAllowed(files) {
 			return false, ctx.Err()
+		}
+		if !exact && t.shared.headers == fewerHeadersWork {
+			sourceedit.ReduceHeaders(files)
 		}
 		t.builds.Add(1)
 		c.edits, c.exact = edits, exact
@@ -135,18 +144,17 @@ func (t *textSource) firstRejected(ctx context.Context, edits []edit, exact bool
 		return t.firstRejectedAlone(ctx, edits, exact, traces, accept)
 	}
 	b := t.shared.buildWith(edits[:last], edits[last])
-	for _, trace := range traces {
-		outcome, err := t.runShared(ctx, b, edits[last], trace, t.limits(false))
-		if err != nil || !accept(runOf(trace, outcome)) || reachedLimit(outcome) {
-			return trace, err
-		}
+	work := func(worker, trace int) (runner.Outcome, error) {
+		return t.runShared(ctx, worker, b, edits[last], trace, false)
 	}
-	return noTrace, nil
+	return t.runOnAll(traces, work, func(trace int, outcome runner.Outcome) bool {
+		return accept(runOf(trace, outcome)) && !reachedLimit(outcome)
+	})
 }
 
 // firstRejectedAlone is like firstRejected, but gives the edits a build of their own.
 func (t *textSource) firstRejectedAlone(ctx context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error) {
-	t.stopScreener(ctx)
+	t.stopScreeners(ctx)
 	spec, launch := t.Program.Spec, t.Program.Launch
 	if edits != nil {
 		worker := max(0, slices.IndexFunc(t.copies, func(c *textCopy) bool { return slices.Equal(c.edits, edits) }))
@@ -161,43 +169,29 @@ func (t *textSource) firstRejectedAlone(ctx context.Context, edits []edit, exact
 		defer session.Close()
 		runners = session.Wrap(runners)
 	}
-	return t.runOnAll(ctx, runners, spec, traces, accept)
-}
-
-// runOnAll runs a program on the traces, using all runners at once, until accept rejects a run. It returns that run's trace, or
-// noTrace. If several runs are rejected, it returns the earliest in traces, so that the result does not depend on timing.
-func (t *textSource) runOnAll(ctx context.Context, runners []runner.Runner, spec runner.Spec, traces []int, accept func(run) bool) (int, error) {
-	var lock sync.Mutex
-	var firstErr error
-	next, rejected, limits := 0, len(traces), t.limits(false)
-	inParallel(len(runners), func(worker int) {
-		lock.Lock()
-		defer lock.Unlock()
-		for next < rejected && firstErr == nil {
-			i := next
-			next++
-			lock.Unlock()
-			outcome, err := runners[worker].Run(ctx, spec, t.all[traces[i]].Input, limits)
-			lock.Lock()
-			firstErr = cmp.Or(firstErr, err)
-			if err == nil && !accept(runOf(traces[i], outcome)) {
-				rejected = min(rejected, i)
-			}
-			if !reachedLimit(outcome) {
-				t.slowest = max(t.slowest, outcome.CPU)
-			}
+	limits := t.limits(false)
+	work := func(worker, trace int) (runner.Outcome, error) {
+		return runners[worker].Run(ctx, spec, t.all[trace].Input, limits)
+	}
+	return t.runOnAll(traces, work, func(trace int, outcome runner.Outcome) bool {
+		if !reachedLimit(outcome) {
+			t.slowest = max(t.slowest, outcome.CPU)
 		}
+		return accept(runOf(trace, outcome))
 	})
-	if rejected == len(traces) {
-		return noTrace, firstErr
-	}
-	return traces[rejected], firstErr
 }
 
-func inParallel(workers int, work func(worker int)) {
-	var running sync.WaitGroup
-	for worker := range workers {
-		running.Go(func() { work(worker) })
-	}
-	running.Wait()
+// runOnAll runs the traces on all runners at once, and returns the first one that accept rejects, or noTrace.
+func (t *textSource) runOnAll(
+	traces []int, work func(worker, trace int) (runner.Outcome, error), accept func(int, runner.Outcome) bool,
+) (int, error) {
+	rejected := noTrace
+	byIndex := func(worker, i int) (runner.Outcome, error) { return work(worker, traces[i]) }
+	err := inOrder(len(t.runners), len(traces), byIndex, func(i int, outcome runner.Outcome) bool {
+		if !accept(traces[i], outcome) {
+			rejected = traces[i]
+		}
+		return rejected == noTrace
+	})
+	return rejected, err
 }

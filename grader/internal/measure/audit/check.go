@@ -21,6 +21,7 @@ type report struct {
 	program
 	result result.Result
 	cpu    time.Duration // the CPU time of the check
+	wall   time.Duration
 }
 
 // hasFaultyLine reports whether the text report shows one of the program's faulty lines.
@@ -69,7 +70,9 @@ func check(ctx context.Context, binary string, p program, tempDir string) (repor
 	}
 	cmd := exec.CommandContext(ctx, binary, "check", "--format", "json", "--show-fix", "--track", p.track, "--dialect", p.dialect, p.files.submission(dir))
 	cmd.Stderr = os.Stderr
+	began := time.Now()
 	out, err := cmd.Output()
+	r.wall = time.Since(began)
 	if err != nil && cmd.ProcessState.ExitCode() != exitCaseFailed {
 		return r, fmt.Errorf("%s check: %w", binary, err)
 	}

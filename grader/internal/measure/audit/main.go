@@ -11,6 +11,8 @@
 // variable are right, on the set languages or the one that -set names. It exits with 1 if a correct program fails or
 // gets a location, or if a faulty one passes. Both commands also exit with 1 if a count is below its floor; see package gate.
 //
+// The command "speed" compares the wall time and the lines of whole reports with those of the build that -base names.
+//
 // The command "class" measures `isrgrade batch` on a class in Python and one in Java. -sample sets their size.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
@@ -40,7 +42,7 @@ func main() {
 	var o options
 	flag.StringVar(&o.binary, "isrgrade", "bin/isrgrade", "the program to audit")
 	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, fresh, far or heldout, for claims also narrow, and for locations also languages, tracks or tuning")
-	flag.StringVar(&o.base, "base", "", "for class: another build of isrgrade to compare with")
+	flag.StringVar(&o.base, "base", "", "for class and speed: another build of isrgrade to compare with")
 	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
 	flag.StringVar(&o.pattern, "run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.IntVar(&o.sample, "sample", 0, "use only this many programs, and not all")
@@ -68,8 +70,12 @@ func run(o options, args []string) error {
 		"claims":    {audit: auditClaims, applies: hasClaims, sets: []string{"early", "fresh", "far", "narrow", "heldout"}, defaultSets: []string{"early", "fresh", "far", "narrow", "heldout"}},
 		"locations": {audit: auditLocations, sets: []string{"languages", "heldout", "tracks", "tuning", "early", "fresh", "far"}, defaultSets: []string{"languages"}},
 	}
+	commands["speed"] = command{
+		audit: o.compareSpeed, applies: func(p program) bool { return !p.isCorrect() },
+		sets: commands["locations"].sets, defaultSets: []string{"languages", "tracks"},
+	}
 	if len(args) != 1 || commands[args[0]].audit == nil {
-		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations|class")
+		return errors.New("usage: audit [-isrgrade PATH] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations|speed|class")
 	}
 	cmd := commands[args[0]]
 	sets := cmd.defaultSets

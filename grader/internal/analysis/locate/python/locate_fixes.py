@@ -7,6 +7,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from locate_edits import Edit, Editor, apply
+from locate_patch import Patcher
 from locate_run import Edited, Runner, Trace, compiled, exact_runner
 from locate_snapshot import observe
 
@@ -15,9 +16,13 @@ class EditSource:
     """Answers the questions of the search. An edit's id is its index in `edits`."""
 
     def __init__(
-        self, runner: Runner, sources: dict[str, bytes], traces: list[Trace], runs: int
+        self, runner: Runner, sources: dict[str, bytes], traces: list[Trace], request: Any
     ) -> None:
-        self.runner, self.sources, self.traces, self.runs = runner, sources, traces, runs
+        self.runner, self.sources, self.traces = runner, sources, traces
+        self.runs: int = request["runs"]
+        self.late_edits: float = request["late_edits"] or float("inf")  # what is left of them
+        self.is_late = False
+        self.patchers = {path: Patcher(text, runner.program.code(path)) for path, text in sources.items()}
         self.confirmer = exact_runner(runner.program)
         self.edits: list[Edit] = []
         self.listed: dict[object, list[Iterator[Edit]]] = {}
@@ -27,6 +32,9 @@ class EditSource:
         base = [self.edits[i] for i in question["edits"]]
         traces = [self.traces[i] for i in question["traces"]]
         if question["ask"] == "next":
+            self.is_late = question["late"]
+            if self.is_late and self.late_edits < 0:
+                return {"edit": None}
             return {"edit": self.next_fix(question["round"], base, traces)}
         code = self.compile(base)
         runner = self.confirmer if question["exact"] else self.runner
@@ -60,9 +68,12 @@ class EditSource:
         verdicts: dict[int, bool] = {}  # most edits print what an earlier one printed
         spent = 0
         for edit in edits:
-            if spent >= self.runs * len(targets):
+            if self.is_late:
+                self.late_edits -= 1
+            if spent >= self.runs * len(targets) or (self.is_late and self.late_edits < 0):
                 return
-            code = self.compile([*base, edit])
+            patched = None if base else self.patchers[edit.path].apply(edit)
+            code = (patched,) if patched else self.compile([*base, edit])
             if code is None:
                 continue
             for target in targets:

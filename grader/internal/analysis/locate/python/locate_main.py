@@ -123,7 +123,7 @@ class Search:
         if not sources:
             return
         runner = choose_runner(program, b"".join(sources.values()))
-        source = EditSource(runner, sources, traces, request["runs"])
+        source = EditSource(runner, sources, traces, request)
         program.deadline = started + EDITS_SHARE * seconds
         program.cpu_limit = request["cpu"] or float("inf")
         with self.phase("trying edits"):
