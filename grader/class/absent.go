@@ -27,10 +27,10 @@ func (p Plan) currentStudents() []students.Student {
 	return toStored(append(submissions, p.Students.missingEntries(p.Roster)...))
 }
 
-// entriesWithAbsent returns the plan's entries, and a placeholder entry for each student who has no submission but whose
+// entriesWithAbsent returns the given entries, and a placeholder entry for each student who has no submission but whose
 // points the instructor has set. The points come from an override, or from one of the given "isrgrade decide" commands.
-func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
-	entries := slices.Clip(p.Entries)
+func (p Plan) entriesWithAbsent(given []Entry, commands map[string]decision.Command) []Entry {
+	entries := slices.Clip(given)
 	add := func(entry Entry, points *result.Points) {
 		if points != nil && indexOfID(entries, entry.ID) < 0 {
 			entries = append(entries, entry)
@@ -46,7 +46,7 @@ func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 			add(entryOf(c.Student), c.Override.Points)
 		}
 	}
-	if order := intake.IDOrder(); len(entries) > len(p.Entries) {
+	if order := intake.IDOrder(); len(entries) > len(given) {
 		slices.SortStableFunc(entries, func(a, b Entry) int { return order(a.ID, b.ID) })
 	}
 	return entries
@@ -56,9 +56,8 @@ func (p Plan) entriesWithAbsent(commands map[string]decision.Command) []Entry {
 // student without a submission has such an entry, and thus a row in the reports, exactly while the instructor has set points
 // for that student. syncAbsentEntries records a result for each new placeholder, and returns m with the updated entries.
 func (s *session) syncAbsentEntries(m manifest.Run) (manifest.Run, error) {
-	s.plan.Entries = slices.DeleteFunc(slices.Clone(s.plan.Entries), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
-	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
-	s.selectShard()
+	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
+	s.setClass(s.plan.entriesWithAbsent(kept, s.facts.Commands))
 	for _, entry := range s.entries {
 		if !entry.isAbsent() || s.hasResult(entry.ID) || slices.Contains(m.Ungraded, entry.ID) {
 			continue
@@ -75,7 +74,7 @@ func (s *session) syncAbsentEntries(m manifest.Run) (manifest.Run, error) {
 			return m, err
 		}
 	}
-	m.Entries = toStored(s.plan.Entries)
+	m.Entries = toStored(s.class)
 	return m, nil
 }
 

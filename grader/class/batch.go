@@ -2,7 +2,6 @@ package class
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -37,29 +36,6 @@ type batch struct {
 	otherStagesID    string         // the id of a kept result whose stages are not this run's
 }
 
-// runBatch grades the plan's shard into a locked output folder.
-func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) {
-	opened, err := openUpdate(w, plan)
-	if err != nil {
-		return Report{}, err
-	}
-	b := &batch{session: opened.session, update: opened, rollbacks: map[string]manifest.Rollback{}}
-	defer b.close()
-	if err := b.begin(ctx); err != nil {
-		return Report{}, err
-	}
-	if err := b.grade(ctx); err != nil {
-		return Report{}, err
-	}
-	if err := b.storeSources(ctx); err != nil {
-		return Report{}, b.wrapInterrupt(ctx, err)
-	}
-	opened.session.facts.Rows = opened.session.facts.Rows.WithDownload()
-	done, err := opened.finish(b.manifest())
-	done.Graded, done.Kept, done.Uncleaned = b.graded, Kept{b.keptCount, journal.PartNames(b.keptSettingsDiff)}, errors.Join(b.cleanupErrors...)
-	return done, err
-}
-
 // selectedIDs resolves the names in Plan.Only to the ids of submissions. A student can be named in the same ways as for
 // [Decide], for example by id, name or email address.
 func (p Plan) selectedIDs() ([]string, error) {
@@ -84,12 +60,7 @@ func (p Plan) selectedIDs() ([]string, error) {
 // key (the digests) of this run's settings. It refuses a run with Plan.Only that would drop the results of other submissions.
 func (b *batch) begin(ctx context.Context) error {
 	s := b.session
-	if err := b.update.adoptCommands(); err != nil {
-		return err
-	}
-	b.choosePrograms()
-	s.plan.Entries = s.plan.entriesWithAbsent(s.facts.Commands)
-	s.selectShard()
+	s.setClass(s.plan.entriesWithAbsent(b.withChosenPrograms(), s.facts.Commands))
 	if damaged := doubtedLines(s.journal); len(damaged) > 0 && s.plan.Watch.Doubted != nil {
 		s.plan.Watch.Doubted(damaged)
 	}
@@ -144,7 +115,7 @@ func (b *batch) manifest() manifest.Run {
 	}
 	return manifest.Run{
 		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
-		Shard: s.plan.Shard, Entries: toStored(s.plan.Entries), Roster: s.plan.Roster, Gone: b.update.gone, Rollbacks: b.rollbacks,
+		Shard: s.plan.Shard, Entries: toStored(s.class), Roster: s.plan.Roster, Gone: b.update.gone, Rollbacks: b.rollbacks,
 		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: b.update.earlierScores,
 		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: b.caseWarnings(),
 		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),
@@ -164,6 +135,9 @@ func (b *batch) close() {
 // grade brings the journal up to date: it reuses stored results where it can, and grades the rest.
 func (b *batch) grade(ctx context.Context) error {
 	s := b.session
+	if err := b.begin(ctx); err != nil {
+		return err
+	}
 	jobs, reused, err := b.planJobs(ctx)
 	if err != nil {
 		return b.wrapInterrupt(ctx, err)
@@ -189,7 +163,11 @@ func (b *batch) grade(ctx context.Context) error {
 			return err
 		}
 	}
-	return b.wrapInterrupt(ctx, b.runWorkers(ctx, jobs))
+	if err := b.runWorkers(ctx, jobs); err != nil {
+		return b.wrapInterrupt(ctx, err)
+	}
+	s.facts.ObserveDownload()
+	return b.wrapInterrupt(ctx, b.storeSources(ctx))
 }
 
 // wrapInterrupt converts err to an *InterruptedError if ctx was canceled.
@@ -241,14 +219,15 @@ func (b *batch) reuse(j job, stored journal.Position) error {
 	return b.update.record(j.entries[0], j.key, result)
 }
 
-// choosePrograms sets [Entry.Choice] for each submission whose program the instructor has chosen with "isrgrade decide". It
+// withChosenPrograms returns the submissions, with [Entry.Choice] set for each whose program the instructor has chosen with "isrgrade decide". It
 // ignores the choice of a program that is no longer in the submission, so that the class is still graded.
-func (b *batch) choosePrograms() {
-	s := b.session
-	s.plan.Entries = slices.Clone(s.plan.Entries)
-	for i, entry := range s.plan.Entries {
-		if entry.Choice = s.facts.Commands[entry.ID].Override.Program; entry.Choice != "" && entry.CheckChoice() == nil {
-			s.plan.Entries[i] = entry
+func (b *batch) withChosenPrograms() []Entry {
+	entries := slices.Clone(b.session.class)
+	for i, entry := range entries {
+		entry.Choice = b.session.facts.Commands[entry.ID].Override.Program
+		if entry.Choice != "" && entry.CheckChoice() == nil {
+			entries[i] = entry
 		}
 	}
+	return entries
 }

@@ -38,7 +38,9 @@ type Decided struct {
 	Was, Does     string         // the earlier and the new decision in words; "" for none
 	// Replaced is "points" if the request has replaced earlier points with a deduction, and "deduction" in the opposite
 	// case.
-	Replaced      string
+	Replaced string
+	// LostDeduction is set if the request has undone points that had replaced a deduction.
+	LostDeduction *result.Points
 	IsGroup       bool
 	Pending       bool // the decision chooses a program that only the next run will grade
 	KeepsOldFiles bool // the student has handed in again, and the request has accepted the score of the old files
@@ -67,6 +69,9 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	var decided []Decided
 	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		found, err := findStudents(request.IDs, m, s.facts, s.plan)
+		if unknown, ok := errors.AsType[*UnknownIDError](err); ok && unknown.Near == nil && s.plan.Students == nil && s.facts.Rows == nil {
+			return m, fmt.Errorf("%w; a student without a submission is known after grades fill, or batch with --roster", err)
+		}
 		if err != nil {
 			return m, err
 		}
@@ -136,6 +141,9 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 		return requestError("give --points instead", "%s has no score to deduct from", who)
 	case wanted.Program != "" && !isSubmission:
 		return requestError("give --points instead", "%s has no submission", who)
+	case wanted.Program != "" && s.isOnlyFileAndNoProgram(student, wanted.Program):
+		return requestError("if it is source code, give it its language's extension and run batch; otherwise give --points or --accept",
+			"%s: %s is the only file, and is not a program that isrgrade can run", who, wanted.Program)
 	case wanted.Program != "":
 		return checkProgram(m.Folder, student, wanted.Program)
 	case wanted.Points == nil || request.Bonus:
@@ -146,6 +154,14 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 		return requestError("add --bonus if you mean that", "%s points are more than the maximum of %s", wanted.Points, example.MaxScore)
 	}
 	return err
+}
+
+// isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no program.
+func (s *session) isOnlyFileAndNoProgram(student students.Student, name string) bool {
+	entry := entryOf(student)
+	entry.Choice = name
+	r, err := s.measuredResult(entry)
+	return err == nil && entry.choice() == "" && r.Verdict == result.CompileFailed && r.Language == ""
 }
 
 // checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument in is
@@ -175,27 +191,16 @@ func checkProgram(in string, student students.Student, program string) error {
 
 // addCommands adds a record of the request to the decision log for each student in found. It returns what changed, and m with
 // a placeholder entry for each student who now has points but no submission. Each record includes the facts (files, score,
-// warnings) that the reports show of the student once the decision applies. To find those facts, addCommands first applies the
-// request to a copy of the log.
+// warnings) that the reports show of the student once the decision applies.
 func (s *session) addCommands(request Request, found []students.Student, m manifest.Run) ([]Decided, manifest.Run, error) {
-	before := s.facts
-	s.facts = before.Clone()
-	for _, student := range found {
-		s.facts.Add(s.recordOf(request, student, m, before.Commands[student.ID].Facts))
-	}
-	m, err := s.syncAbsentEntries(m)
+	before := s.facts.Clone()
+	preview, err := s.preview(request, found, m)
 	if err != nil {
 		return nil, m, err
 	}
-	affected := slices.DeleteFunc(slices.Clone(s.entries), func(e Entry) bool { return students.Index(found, e.ID) < 0 })
-	preview, err := s.factsAfter(m, affected)
-	if err != nil {
-		return nil, m, err
-	}
-	s.facts = before.Clone()
 	var decided []Decided
 	for _, student := range found {
-		s.facts.Add(s.recordOf(request, student, m, before.CommandFacts(student.ID, preview.Shown[student.ID], request.Override.Reviewed)))
+		s.facts.Add(s.recordOf(request, student, m, before.CommandFacts(student.ID, preview.Shown[student.ID], request.Override)))
 		shown := before.Shown[student.ID]
 		if slices.Contains(m.Ungraded, student.ID) {
 			shown = report.Facts{}
@@ -205,9 +210,26 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		if example, err := s.anyResult(); err == nil && change.After != nil && request.Override.ChangesGrade() {
 			change.Scaled = s.facts.Rows.DescribeScaled(*change.After, example.MaxScore)
 		}
+		if request.Undo {
+			change.LostDeduction = before.LostDeduction(student.ID)
+		}
 		decided = append(decided, change)
 	}
-	return decided, m, nil
+	m, err = s.syncAbsentEntries(m)
+	return decided, m, err
+}
+
+// preview returns the facts that the reports would show of some students after a request. It works on a copy of the session.
+func (s session) preview(request Request, found []students.Student, m manifest.Run) (decision.Store, error) {
+	s.facts = s.facts.Clone()
+	for _, student := range found {
+		s.facts.Add(s.recordOf(request, student, m, s.facts.Commands[student.ID].Facts))
+	}
+	m, err := s.syncAbsentEntries(m)
+	if err != nil {
+		return decision.Store{}, err
+	}
+	return s.factsAfter(m, slices.DeleteFunc(s.entries, func(e Entry) bool { return students.Index(found, e.ID) < 0 }))
 }
 
 func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {

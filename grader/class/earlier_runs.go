@@ -3,7 +3,6 @@ package class
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -36,10 +35,9 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 	if len(before.Files) == 0 || before.Truncated {
 		return nil
 	}
-	_, others, _ := strings.Cut(r.Chosen, result.AlsoThere)
 	for _, file := range s.folder.Sources().Read(content).Files {
 		wasThere := slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Text == file.Text })
-		if wasThere || !slices.Contains(strings.Split(others, ", "), file.Name) {
+		if wasThere || !r.HasOtherProgram(file.Name) {
 			continue
 		}
 		what := "is new"

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/gradebook"
+	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
@@ -17,13 +18,23 @@ import (
 // have no result, what earlier sheets have shown, and how to look up a student by name.
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
-	options.Resubmission = resubmissionFunc(b.facts.Rows, b.Notices.Decisions)
+	options.Conclude = b.conclude
 	options.Known, options.LateWarnings = b.facts.Rows, b.facts.LateWarnings
 	options.FindID = func(name string) (string, error) {
 		student, err := b.find(name)
 		return student.ID, err
 	}
 	return options
+}
+
+// conclude returns the conclusion about each student, by id, given the rows of a new sheet.
+func (b Gradebook) conclude(sheet []report.SheetRow) map[string]report.Conclusion {
+	index, all := b.Index(), map[string]report.Conclusion{}
+	index.Notices.Sheets.Rows = b.facts.Rows.With(sheet)
+	for _, r := range attention.Records(index) {
+		all[r.ID] = attention.Conclude(*r)
+	}
+	return all
 }
 
 // RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
@@ -43,19 +54,26 @@ func (b *Gradebook) RememberFilled(download []byte, filling gradebook.Filling, t
 // RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
 // and checked with [gradebook.Sheet.Verify].
 func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
+	// Once the scores are on the platform, the notice that new settings have changed them has served its purpose.
+	if !slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return !d.NoRow }) {
+		b.Notices.Rescored = nil
+	}
 	return b.remember(verifiedSheet(verified), tracks)
 }
 
 func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	scores := b.Index().Scores()
-	b.facts.Sheets = b.facts.With(sheet, scores)
+	b.facts.Observe(sheet, scores)
 	b.Notices.Sheets = b.facts.Sheets
 	if b.out == "" {
 		return nil
 	}
 	_, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.
-		s.facts.Sheets = s.facts.With(sheet, scores)
+		s.facts.Observe(sheet, scores)
+		if b.Notices.Rescored == nil && m.Time.Equal(b.run.Time) {
+			m.Rescored, m.EarlierScores = nil, nil
+		}
 		return m, nil
 	})
 	return err

@@ -72,7 +72,7 @@ func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error)
 func (b *batch) hashClass(ctx context.Context) (own []job, err error) {
 	s := b.session
 	b.contents = map[string]string{}
-	for _, entry := range s.plan.Entries {
+	for _, entry := range s.class {
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}

@@ -63,7 +63,7 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	u, err := openUpdate(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Entries: fromStored(first.Submissions()), Track: track, Tracks: tracks})
+	u, err := load(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Entries: fromStored(first.Submissions()), Track: track, Tracks: tracks})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -74,20 +74,28 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 			return nil, nil, err
 		}
 	}
+	u.session = u.session.afterMerge(merged)
 	return u, merged, nil
+}
+
+// afterMerge returns a session for the same output folder, with the merged students, settings and decisions.
+func (s *session) afterMerge(merged *merge.Merger) *session {
+	m := merged.Run
+	plan := s.plan.ofRun(m)
+	plan.Students, plan.SettingsKept = Recall(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
+	plan.Feedback = cmp.Or(Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
+	next := newSession(plan, s.journal, s.previous, merged.Facts)
+	next.writer, next.stamp, next.inShards, next.arrived = s.writer, s.stamp, merged.InShards, merged.Arrived
+	next.key, next.firstReleaseSuite = m.Key, m.FirstSuite
+	return next
 }
 
 // commitMerge copies the chosen results and the stored files into the output folder, and writes the reports.
 func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	s := u.session
 	m := merged.Run
-	s.facts, s.inShards, s.arrived = merged.Facts, merged.InShards, merged.Arrived
-	s.plan.Entries, s.plan.Roster, s.plan.Students = fromStored(m.Entries), m.Roster, Recall(merged.Settings.Path).storedRoster()
-	s.plan.Overrides, s.plan.SettingsKept, s.key, s.firstReleaseSuite = m.Overrides, merged.Settings.Path == s.plan.Out, m.Key, m.FirstSuite
-	s.plan.Feedback = cmp.Or(Platform(m.Feedback), pages.RememberedFeedback(s.plan.Out, s.previous))
 	m.Feedback = string(s.plan.Feedback)
-	s.selectShard()
-	if err := u.adoptCommands(); err != nil {
+	if err := u.observe(); err != nil {
 		return Report{}, err
 	}
 	if err := errors.Join(s.writer.Set(folder.Deciding), s.writer.Set(folder.Unfinished)); err != nil {
@@ -108,14 +116,17 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 			return Report{}, err
 		}
 	}
-	m.Ungraded = nil // u.finish recomputes this list
+	m.Ungraded = nil // u.conclude recomputes this list
 	if m, err = s.syncAbsentEntries(m); err != nil {
 		return Report{}, err
 	}
 	if err := s.writer.WriteDecisions(s.facts); err != nil {
 		return Report{}, err
 	}
-	done, err = u.finish(m)
+	if m, err = u.conclude(m); err != nil {
+		return Report{}, err
+	}
+	done, err = u.write(m)
 	done.KeptByMerge, done.TakenByMerge = merged.Kept, merged.Taken
 	for _, entry := range s.entries {
 		if s.journal.ByID[entry.ID].IsJudgeError {

@@ -8,21 +8,30 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 )
 
-// checkOutput reads the last run into the session, and checks that the output folder does not
-// belong to another shard (part of a class), track or class, whose reports this run would overwrite. It also
-// finds the submissions that are gone: graded earlier, but no longer in the class's folder.
-func (u *update) checkOutput() (err error) {
+// load reads the last run and the facts of the plan's output folder, and starts an update of it.
+func load(w *folder.Writer, plan Plan) (*update, error) {
+	previous, err := w.Manifest()
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return nil, err
+	}
+	if err == nil && previous.Shard.String() != plan.Shard.String() {
+		return nil, &ShardError{Out: plan.Out, Has: previous.Shard, Wants: plan.Shard}
+	}
+	facts, err := readFacts(w.Folder, previous, w.Journal)
+	if err != nil {
+		return nil, err
+	}
+	s := newSession(plan, w.Journal, previous, facts)
+	s.writer = w
+	u := &update{session: s, earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
+	return u, u.checkOutput()
+}
+
+// checkOutput checks that the output folder does not belong to another track or class, whose reports this run would
+// overwrite. It also finds the submissions that are gone: graded earlier, but no longer in the class's folder.
+func (u *update) checkOutput() error {
 	s := u.session
 	out := s.plan.Out
-	if s.previous, err = folder.Folder(out).Manifest(); err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	if err == nil && s.previous.Shard.String() != s.plan.Shard.String() {
-		return &ShardError{Out: out, Has: s.previous.Shard, Wants: s.plan.Shard}
-	}
-	if s.facts, err = readFacts(s.folder, s.previous, s.journal); err != nil {
-		return err
-	}
 	track, err := s.journal.Track()
 	if err != nil {
 		return err
@@ -30,7 +39,7 @@ func (u *update) checkOutput() (err error) {
 	if track != "" && s.plan.Track != "" && track != s.plan.Track {
 		return &OtherTrackError{Out: out, Has: track, Wants: s.plan.Track}
 	}
-	entries := toStored(s.plan.Entries)
+	entries := toStored(s.class)
 	gone, err := s.previous.CheckClass(out, s.plan.Folder, s.journal, entries)
 	u.gone = manifest.MergeGone(entries, s.previous.Gone, gone)
 	var labels []string

@@ -173,7 +173,7 @@ func (s *session) currentFacts(m manifest.Run, entries []Entry) (map[string]repo
 		}
 	}
 	for id := range s.facts.Combined(m.Overrides) {
-		if indexOfID(s.plan.Entries, id) < 0 {
+		if indexOfID(s.class, id) < 0 {
 			all[id] = report.Facts{}
 		}
 	}

@@ -17,9 +17,16 @@ import (
 	"isrgrade/internal/suggest"
 )
 
+// ofRun returns the plan with the students and the overrides of a stored run.
+func (p Plan) ofRun(m manifest.Run) Plan {
+	p.Entries, p.Roster, p.Shard, p.Overrides = fromStored(m.Entries), m.Roster, m.Shard, m.Overrides
+	return p
+}
+
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
-func storedSession(out folder.Folder, m manifest.Run, results *journal.Journal) *session {
-	s := newSession(Plan{Out: string(out), Entries: fromStored(m.Entries), Roster: m.Roster, Shard: m.Shard, Overrides: m.Overrides}, results)
+// The plan needs only what m does not say.
+func storedSession(plan Plan, m manifest.Run, results *journal.Journal, facts decision.Store) *session {
+	s := newSession(plan.ofRun(m), results, m, facts)
 	s.key, s.firstReleaseSuite = m.Key, m.FirstSuite
 	for _, entry := range s.entries {
 		if at, found := results.ByID[entry.ID]; found && !slices.Contains(m.Ungraded, entry.ID) {
@@ -37,12 +44,13 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, err
 	if err != nil {
 		return nil, m, err
 	}
-	s := storedSession(w.Folder, m, w.Journal)
-	s.writer, s.plan.Tracks, s.plan.Feedback, s.previous = w, tracks, pages.RememberedFeedback(out, m), m
-	s.plan.Students = Recall(out).storedRoster()
-	if s.facts, err = readFacts(s.folder, m, w.Journal); err != nil {
+	facts, err := readFacts(w.Folder, m, w.Journal)
+	if err != nil {
 		return nil, m, err
 	}
+	plan := Plan{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m), Students: Recall(out).storedRoster()}
+	s := storedSession(plan, m, w.Journal, facts)
+	s.writer = w
 	m, err = s.syncAbsentEntries(m)
 	return s, m, err
 }
@@ -129,8 +137,7 @@ func readFacts(out folder.Folder, m manifest.Run, results *journal.Journal) (dec
 	if err != nil || store.Shown != nil {
 		return store, err
 	}
-	last := storedSession(out, m, results)
-	last.facts = decision.Store{}.Clone()
+	last := storedSession(Plan{Out: string(out)}, m, results, decision.Store{}.Clone())
 	first, err := last.factsAfter(m, last.entries)
 	return folder.UpgradeFacts(store, m, first), err
 }

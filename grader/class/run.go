@@ -2,9 +2,12 @@ package class
 
 import (
 	"context"
+	"errors"
 	"fmt"
 
 	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
@@ -120,8 +123,10 @@ type Report struct {
 	// SameShards is set by [Merge] if no shard has run since the last merge, as happens if their job was canceled.
 	SameShards bool
 	// FailedIn, which only [Merge] sets, lists the folders from which the results with a judge error come.
-	FailedIn  []string
-	Uncleaned error // cleanup errors, which affect no result
+	FailedIn []string
+	// OlderRoster is set if the roster is an older worksheet than one that was read before, and says what shows that.
+	OlderRoster string
+	Uncleaned   error // cleanup errors, which affect no result
 }
 
 // InterruptedError reports that a run was stopped. The finished results are in the journal.
@@ -146,7 +151,7 @@ func Run(ctx context.Context, plan Plan) (done Report, err error) {
 		return Report{}, err
 	}
 	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Entries))
-	plan.Entries = plan.entriesWithAbsent(nil) // adds students who have points from an override, but no files
+	plan.Entries = plan.entriesWithAbsent(plan.Entries, nil) // adds students who have points from an override, but no files
 	if plan.Only, err = plan.selectedIDs(); err != nil {
 		return Report{}, err
 	}
@@ -154,5 +159,29 @@ func Run(ctx context.Context, plan Plan) (done Report, err error) {
 		done, err = runBatch(ctx, plan, w)
 		return err
 	})
+	return done, err
+}
+
+// runBatch grades the plan's shard into a locked output folder.
+func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) {
+	u, err := load(w, plan)
+	if err != nil {
+		return Report{}, err
+	}
+	if err := u.observe(); err != nil {
+		return Report{}, err
+	}
+	b := &batch{session: u.session, update: u, rollbacks: map[string]manifest.Rollback{}}
+	defer b.close()
+	if err := b.grade(ctx); err != nil {
+		return Report{}, err
+	}
+	m, err := u.conclude(b.manifest())
+	if err != nil {
+		return Report{}, err
+	}
+	done, err := u.write(m)
+	done.Graded, done.Kept = b.graded, Kept{b.keptCount, journal.PartNames(b.keptSettingsDiff)}
+	done.Uncleaned = errors.Join(b.cleanupErrors...)
 	return done, err
 }

@@ -22,7 +22,7 @@ import (
 // Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The result is
 // up to date while that key equals the submission's key in the field keys.
 type session struct {
-	plan     Plan
+	plan     Plan // it never changes
 	folder   folder.Folder
 	writer   *folder.Writer   // nil if the session only reads
 	journal  *journal.Journal // the stored results
@@ -30,6 +30,7 @@ type session struct {
 	facts    decision.Store   // the instructor's decisions, and what the last reports showed of each student
 	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
 
+	class             []Entry                // the submissions of all shards; see [session.setClass]
 	entries           []Entry                // the submissions of the plan's shard
 	key               journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
 	keys              map[string]journal.Key // the key that each submission's result must have to be current, by id
@@ -42,19 +43,24 @@ type session struct {
 	rescored map[string]string // see [decision.Run.Rescored]
 }
 
-func newSession(plan Plan, results *journal.Journal) *session {
-	s := &session{plan: plan, folder: folder.Folder(plan.Out), journal: results, keys: map[string]journal.Key{}, arrived: decision.Arrivals{}}
+func newSession(plan Plan, results *journal.Journal, previous manifest.Run, facts decision.Store) *session {
+	s := &session{
+		plan: plan, folder: folder.Folder(plan.Out), journal: results, previous: previous, facts: facts,
+		keys: map[string]journal.Key{}, arrived: decision.Arrivals{},
+	}
 	s.stamp = decision.Stamp{Time: time.Now().UTC(), User: cmp.Or(os.Getenv("USER"), os.Getenv("USERNAME"))}
 	if current, err := user.Current(); err == nil {
 		s.stamp.User = current.Username
 	}
-	s.selectShard()
+	s.setClass(plan.Entries)
 	return s
 }
 
-// selectShard sets s.entries from the plan.
-func (s *session) selectShard() {
-	s.entries = slices.DeleteFunc(slices.Clone(s.plan.Entries), func(e Entry) bool { return !s.plan.Shard.Has(e.ID) })
+// setClass sets the submissions. They differ from the plan's by the instructor's commands, which can choose a program, or
+// give points to a student without a submission.
+func (s *session) setClass(class []Entry) {
+	s.class = class
+	s.entries = slices.DeleteFunc(slices.Clone(class), func(e Entry) bool { return !s.plan.Shard.Has(e.ID) })
 }
 
 // hasResult reports whether a submission of this run has an up-to-date result in the journal (the file of

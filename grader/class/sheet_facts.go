@@ -8,26 +8,11 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 )
 
 // This file converts between what an output folder stores about grade sheets and the types of package gradebook. It builds the
 // callbacks of [gradebook.Options], and turns a [gradebook.Filling] into the data to store. It does no I/O.
-
-// resubmissionFunc returns the function for [gradebook.Options.Resubmission], given the rows of earlier grade sheets. That
-// function returns a warning if the platform has a newer submission than the graded one, unless the instructor has accepted
-// the score of the old files.
-func resubmissionFunc(rows uploaded.Rows, decisions map[string]decision.Decision) func(uploaded.Row) string {
-	update := rows.Updater()
-	return func(row uploaded.Row) string {
-		row = update(row)
-		if !row.Submission.IsNewer || slices.Contains(decisions[row.ID].Evaluate().Settled, decision.ResubmissionKey(row)) {
-			return ""
-		}
-		return row.Submission.Describe()
-	}
-}
 
 // absentIDFunc returns the function for [gradebook.Options.AbsentID], given the entries of a run and the students of the
 // roster who have no submission.

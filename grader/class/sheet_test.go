@@ -315,7 +315,7 @@ func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
 		r.Fatalf("the step shows %v, and decide %v", list, stored)
 	}
 	page, scores := m.class.file(IndexFile), m.scores(r)
-	if entries := strings.Count(page[:strings.Index(page, "</section>")], "<h3>"); entries != len(list) || !strings.Contains(page, reminderOf(list)) {
+	if entries := strings.Count(page[:strings.Index(page, "</section>")], "<h3>"); entries != len(list.ByStudent()) || !strings.Contains(page, reminderOf(list)) {
 		r.Fatalf("the class page has %d titles, and the list is %v", entries, list)
 	}
 	for id := range platformStudents {

@@ -1,12 +1,14 @@
 package class
 
 import (
+	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 
+	"isrgrade/grader/gradebook"
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
@@ -22,15 +24,8 @@ type update struct {
 	lastRunInterrupted bool
 	earlierScores      map[string]manifest.EarlierScore // the score before the settings changed, by id
 	gone               []students.Student               // submissions that were graded earlier and have left the class's folder
+	olderRoster        string                           // see [Report.OlderRoster]
 	changes            []Change                         // submissions that were graded again
-}
-
-// openUpdate starts an update of the plan's output folder. It reads the folder's last run, and checks that this was for the
-// same class, shard and track as the plan.
-func openUpdate(w *folder.Writer, plan Plan) (*update, error) {
-	u := &update{session: newSession(plan, w.Journal), earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
-	u.session.writer = w
-	return u, u.checkOutput()
 }
 
 // ConflictError reports that an override in the configuration file would change a grade that the instructor has already
@@ -46,19 +41,43 @@ func (e *ConflictError) Error() string {
 		e.Key, report.Visible(e.Decision), report.DecideCommand(e.Out, e.ID, "--undo"))
 }
 
-// adoptCommands moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
-// run. An id changes when, for example, a student from the roster first hands something in. adoptCommands returns a
+// observe moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
+// run. An id changes when, for example, a student from the roster first hands something in. It then reads the roster. It returns a
 // *ConflictError if a command and an override both change one student's grade.
-func (u *update) adoptCommands() error {
+func (u *update) observe() error {
 	s := u.session
-	present := s.plan.currentStudents()
-	s.facts.UpdateIDs(present, s.stamp)
-	s.facts.Rows = s.facts.Rows.Follow(s.previous.Entries, present)
+	s.facts.Follow(s.previous.Entries, s.plan.currentStudents(), s.stamp)
 	for _, id := range decision.IDs(s.plan.Overrides) {
 		if override, c := s.plan.Overrides[id], s.facts.Commands[id]; override.ChangesGrade() && c.Override.ChangesGrade() {
 			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}
 		}
 	}
+	return u.observeRoster()
+}
+
+// observeRoster adds to the facts what the roster shows, if it is Moodle's worksheet. It must come before grading, because
+// the worksheet was downloaded before the submissions.
+func (u *update) observeRoster() error {
+	s, roster := u.session, u.session.plan.Students
+	if !roster.IsWorksheet() {
+		return nil
+	}
+	var submissions []result.Result
+	for _, entry := range s.class {
+		submissions = append(submissions, entry.withIdentity(result.Result{}))
+	}
+	absentID := absentIDFunc(toStored(s.class), toStored(roster.missingEntries(s.plan.Roster)))
+	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, submissions, gradebook.Options{Known: s.facts.Rows, AbsentID: absentID})
+	// An older worksheet still names the students, so the run goes on without its dates.
+	if older, ok := errors.AsType[*gradebook.Error](err); ok {
+		u.olderRoster = older.Error()
+		return nil
+	}
+	last := Recall(s.plan.Out).storedRoster().stored()
+	if err != nil || last != nil && bytes.Equal(last.Content, roster.source.Content) && s.facts.Rows != nil {
+		return err
+	}
+	s.facts.Observe(decision.Sheet{Rows: seen, IsRoster: true}, nil)
 	return nil
 }
 
@@ -127,19 +146,24 @@ func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
 	return err == nil && before == digest
 }
 
-// finish completes m, the description of the run, with what is known only after grading: which scores changed
-// with the settings, and which submissions have no result. It stores m and writes the reports.
-func (u *update) finish(m manifest.Run) (_ Report, err error) {
+// conclude completes m, the description of the run, with what is known only after grading: which scores changed
+// with the settings, and which submissions have no result.
+func (u *update) conclude(m manifest.Run) (_ manifest.Run, err error) {
 	s := u.session
 	u.acceptOwnChanges(m)
-	if m.Rescored, err = u.rescoredStudents(); err != nil {
-		return Report{}, err
-	}
+	m.Rescored, err = u.rescoredStudents()
 	m.EarlierScores, m.Ungraded = u.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	return m, err
+}
+
+// write stores m, and writes the reports.
+func (u *update) write(m manifest.Run) (Report, error) {
+	s := u.session
 	done, err := s.publish(m)
 	if err != nil {
 		return Report{}, &ReportsError{s.plan.Out, "the results are", "run the same command again", err}
 	}
+	done.OlderRoster = u.olderRoster
 	order := intake.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })
 	return done, nil

@@ -194,8 +194,14 @@ func (e Entry) warnOfReplacedUploads(r *result.Result) {
 // withFileName replaces the neutral file name in a stored result with the name that the student gave the file. It changes only
 // the result of a file that was handed in alone.
 func (e Entry) withFileName(r result.Result) result.Result {
-	if single := e.singleFileName(); single != "" && r.GradedFile != "" {
-		return report.RenameFile(r, r.GradedFile, single)
+	single := e.singleFileName()
+	switch {
+	case single == "":
+	case r.GradedFile != "":
+		r = report.RenameFile(r, r.GradedFile, single)
+	case r.Build != nil: // the file is no program
+		r = report.RenameFile(r, "program"+filepath.Ext(single), single)
+		r.GradedFile = ""
 	}
 	return r
 }

@@ -37,9 +37,9 @@ type Difference struct {
 	// other student.
 	LateDeduction result.Points
 
-	// The last two fields are set only in Filling.Accepted. IsNewlyAccepted is set if Options.Accept names the student.
+	// IsNewlyAccepted is set in Filling.Accepted if Options.Accept names the student.
 	IsNewlyAccepted bool
-	// AgreeingScore is the final score with which the student's page would agree with the cell. It is nil if the two
+	// AgreeingScore is the final score with which the student's page would agree with a changed or accepted cell. It is nil if the two
 	// agree, or if the student has no page of their own.
 	AgreeingScore *result.Points
 }
@@ -75,7 +75,7 @@ func (f *filler) compare(r *row) error {
 	switch {
 	case r.isAccepted:
 		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
-		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
+		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
 		return nil
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
 		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
@@ -97,8 +97,12 @@ func (f *filler) compare(r *row) error {
 		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
 		return nil
+	case r.why == heldBack:
 	default:
 		f.advise(&d, r)
+		if d.IsChanged && !d.WasAccepted {
+			d.AgreeingScore = f.agreeingScore(r, grade)
+		}
 	}
 	f.filling.Differences = append(f.filling.Differences, d)
 	return nil

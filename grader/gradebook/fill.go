@@ -19,6 +19,8 @@ type filler struct {
 	verifies           bool // set for Sheet.Verify, which changes no cell
 	sheet              *Sheet
 	people             uploaded.Rows                   // what the sheet says about each student, apart from the grade
+	observed           uploaded.Rows                   // the same, once for each id that a student has
+	conclusions        map[string]report.Conclusion    // by id
 	ids                map[int][]string                // the ids that each student has in the results
 	column             int                             // the index of the column to fill
 	columnID           string                          // the platform's id of that column, or ""
@@ -142,15 +144,15 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		}
 		change.New = f.formatPoints(score)
 		if !f.hasPoints(student.Row, change.New) {
-			why = f.whySkipped(student, score)
+			why = cmp.Or(f.whySkipped(student, score), f.whyHeld(r))
 		}
 	}
 	if why != "" {
 		change.New = ""
 		f.filling.Unsure = append(f.filling.Unsure, Unsure{person.Label(), why})
 	}
-	// A failure of the grader needs no warning from here, because the class's reports already list it.
-	if why != "" && why != graderFailed && !r.isAccepted {
+	// The class's reports already list a failure of the grader, and replaced files.
+	if why != "" && why != heldBack && why != graderFailed && !r.isAccepted {
 		text := person.Label() + ": " + why
 		f.addEntry(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text})
 	}
@@ -204,14 +206,15 @@ func (f *filler) listMissing(r *row, person result.Person) {
 	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
+	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
 	if isBlank(r.cell) && f.whyNoZero(at, student) == "" {
 		if !f.ZeroMissing {
+			entry.CanZero = true
 			f.filling.WithoutZero = append(f.filling.WithoutZero, Difference{Student: r.label(), ID: id})
 		} else if student.NoSubmission {
 			return // the instructor has asked for the zero, and the worksheet confirms that nothing was handed in
 		}
 	}
-	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
 	if f.isNotDownloaded(at, student) {
 		entry.Text, entry.Stays = entry.Text+"; "+uploaded.DownloadAgain, true
 	}
@@ -236,6 +239,7 @@ const noSubmission = "there is no submission"
 // These are reasons for leaving a cell unchanged. Unlike the other reasons, their texts also tell the user what to do.
 const (
 	graderFailed    = "the grader failed, not the program: grade it again"
+	heldBack        = "that score is held back, because it comes from files that were replaced"
 	noCurrentResult = "the submission has no current result; run batch"
 )
 
@@ -253,6 +257,13 @@ func (f *filler) whyNotFilled(r *row) string {
 		return graderFailed
 	case f.grade(r.cell).Text != "" && !r.isReplaced:
 		return fmt.Sprintf("the sheet says %q", r.cell)
+	}
+	return ""
+}
+
+func (f *filler) whyHeld(r *row) string {
+	if f.conclusions[r.results[0].ID].IsHeld {
+		return heldBack
 	}
 	return ""
 }

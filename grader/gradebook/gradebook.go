@@ -8,6 +8,7 @@
 //     match. A name alone suffices only for a Moodle group and for Brightspace.
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
+//   - A score that is known to come from replaced files is held back.
 //   - A grade that was changed on the platform is replaced only on request.
 //   - A worksheet whose dates show that it is older than one in Options.Known is refused.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
@@ -166,7 +167,11 @@ type Options struct {
 	AbsentID func(result.Result) string
 	// Resubmission returns a warning if a row shows that the student's submission has changed on the platform since it was
 	// graded, and otherwise "". It may be nil.
+	//
+	// Deprecated: Use Conclude.
 	Resubmission func(report.SheetRow) string
+	// Conclude returns what follows for each student, by id, once the given rows of this sheet are known. It may be nil.
+	Conclude func([]report.SheetRow) map[string]report.Conclusion
 	// Known holds the rows remembered from earlier sheets. They show which cells have since been changed on the platform.
 	Known []report.SheetRow
 	// WasFilled is set if a sheet with exactly this content was filled before, so that it may be an outdated download.
@@ -218,29 +223,20 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if err != nil {
 		return Filling{}, err
 	}
-	f := filler{Options: options, verifies: verifies, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
-		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
-	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
-	f.columnID = columnID(f.filling.Column)
-	f.known = uploaded.Rows(options.Known).Updater()
-	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
-	decimals, isUniform := s.decimals(at, sheetMax)
-	f.filling.HasExportedNumbers = isUniform
-	if f.filling.IsMoodle {
-		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // the precision of the sheet's grades, in hundredths of a point
-	}
+	f := s.newFiller(at, sheetMax, options)
+	f.verifies = verifies
 	f.filling.AllowsOnlyChanges = f.allowsPartial()
 	if options.OnlyChanges && !f.filling.AllowsOnlyChanges {
 		return Filling{}, &Error{s.file, 0, "--write-changes is for the grades in Moodle's worksheet or Canvas's export", "for this sheet, give --write"}
 	}
-	f.assign(results)
+	if err := f.observe(results); err != nil {
+		return Filling{}, err
+	}
 	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
 		return Filling{}, s.needWorksheet()
 	}
-	f.people = uploaded.Rows(options.Known).MarkRewrittenDates(f.readPeople())
-	f.addSnapshots()
-	if err := f.checkAge(); err != nil {
-		return Filling{}, err
+	if options.Conclude != nil {
+		f.conclusions = options.Conclude(f.observed)
 	}
 	if f.accepted, err = f.rowsNamed("--accept", options.Accept); err != nil {
 		return Filling{}, err
@@ -255,4 +251,20 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 func (s *Sheet) needWorksheet() error {
 	return &Error{s.file, 0, "this is an export of Moodle's gradebook, and not the assignment's grading worksheet",
 		`open the assignment, and choose "Submissions", "Actions", "Download grading worksheet"`}
+}
+
+// newFiller returns a filler for the column with the index at.
+func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
+	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
+		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
+	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
+	f.columnID = columnID(f.filling.Column)
+	f.known = uploaded.Rows(options.Known).Updater()
+	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
+	decimals, isUniform := s.decimals(at, sheetMax)
+	f.filling.HasExportedNumbers = isUniform
+	if f.filling.IsMoodle {
+		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // the precision of the sheet's grades, in hundredths of a point
+	}
+	return f
 }

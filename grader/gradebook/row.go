@@ -89,6 +89,7 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	}
 	for _, person.ID = range f.ids[r.at] {
 		f.filling.Rows = append(f.filling.Rows, person)
+		resubmission = cmp.Or(resubmission, f.conclusions[person.ID].Stale)
 		if f.Resubmission != nil && resubmission == "" {
 			resubmission = f.Resubmission(person)
 		}

@@ -29,6 +29,8 @@ type (
 	AttentionEntry = attention.AttentionEntry
 	// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
 	SheetGaps = attention.SheetGaps
+	// A Conclusion holds a student's final score, whether it may be uploaded, and the open questions.
+	Conclusion = attention.Conclusion
 	// A SheetRow is one person in a grade sheet.
 	SheetRow = uploaded.Row
 	// Status is what a learning platform says about a submission.

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
@@ -44,6 +45,7 @@ type indexView struct {
 	MinSampleSize    int
 	Attention        []concernView
 	HasCommands      bool
+	Missing          []missingView
 	Overrides        []overrideView
 }
 
@@ -56,14 +58,15 @@ type person struct {
 
 // concernView is one thing that the instructor should check, with the students that it affects.
 type concernView struct {
-	Command, Undo string
-	Count         int
-	Title         string
-	Entries       []entryView
+	Choices []attention.Choice
+	Count   int
+	Title   string
+	Entries []entryView
 }
 
 type entryView struct {
 	Text, Href string
+	Also       []string
 }
 
 // overrideView is a score that the instructor has changed by hand.
@@ -134,7 +137,8 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise = class[0].Track
 	}
-	attention := NeedsAttention(index, SheetGaps{})
+	view.Missing = missingViews(index)
+	attention := NeedsAttention(index, SheetGaps{}).ByStudent()
 	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
 	view.HasCommands = slices.ContainsFunc(attention, func(c Concern) bool {
 		return slices.ContainsFunc(c.Entries, func(entry AttentionEntry) bool { return !entry.Stays })
@@ -158,9 +162,9 @@ func concernViews(attention Attention, people []person) []concernView {
 		views[i].Count = len(concern.Entries)
 		// The commands call the output folder ".", and the page says to run them there. They therefore stay valid if the
 		// folder is moved, and the page does not depend on the folder into which results were merged.
-		views[i].Command, views[i].Undo = concern.Commands(".")
+		views[i].Choices = concern.Choices(".")
 		for _, entry := range concern.Lines() {
-			views[i].Entries = append(views[i].Entries, entryView{entry.Text, pages[entry.ID]})
+			views[i].Entries = append(views[i].Entries, entryView{entry.Text, pages[entry.ID], slices.Collect(strings.Lines(entry.Also))})
 		}
 	}
 	return views

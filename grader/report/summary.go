@@ -21,7 +21,7 @@ func Summarize(r result.Result) Summary {
 		Confinement: r.Confinement, Note: wording.Note(r),
 		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
 		OtherTrack: r.ForOtherTrack(), HasOtherSettings: r.FolderSettings != nil && r.FolderSettings.Differs != nil,
-		Behavior: r.Behavior, Cause: causeOfZero(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
+		Behavior: r.Behavior, Cause: causeOfZero(r), Crashes: frequentCrashes(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
 		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
 	}
 	summary.UnscoredHidden, summary.Faults = wording.UnscoredHidden(r), shownFaults(r)

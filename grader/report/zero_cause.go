@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,4 +67,18 @@ func quotedOr(line, absent string) string {
 		return absent
 	}
 	return `"` + wording.ClipLine(line) + `"`
+}
+
+// frequentCrashes returns a warning if a program has some points, but crashes in most cases. One slip may then have cost it
+// the points for much that is right.
+func frequentCrashes(r result.Result) string {
+	crashed := slices.DeleteFunc(slices.Clone(r.Cases), func(c result.CaseResult) bool { return c.Verdict != result.RunTimeError })
+	if wording.GradedScore(r) == 0 || 2*len(crashed) <= len(r.Cases) {
+		return ""
+	}
+	text := fmt.Sprintf("it crashes in %d of %d cases, and earns %s points", len(crashed), len(r.Cases), wording.GradedScore(r))
+	if !crashed[0].Hidden {
+		text += " (" + wording.Clip(caseCause(crashed[0], r), maxCause) + ")"
+	}
+	return text
 }

@@ -1,5 +1,10 @@
 package result
 
+import (
+	"slices"
+	"strings"
+)
+
 // A Doubt is an open question about a grade, such as which of a student's files should count. The
 // instructor decides.
 type Doubt struct {
@@ -25,3 +30,12 @@ const (
 // AlsoThere is the text in [Result.Chosen] between the name of the graded program and the comma-separated names of the other
 // programs in the submission.
 const AlsoThere = "; also there: "
+
+// HasOtherProgram reports whether the submission has a program of that name besides the graded one.
+func (r Result) HasOtherProgram(name string) bool {
+	if r.OtherPrograms == nil { // releases up to 1.12.0 stored only the sentence
+		_, others, _ := strings.Cut(r.Chosen, AlsoThere)
+		return strings.Contains(", "+others+", ", ", "+name+", ")
+	}
+	return slices.Contains(r.OtherPrograms, name)
+}

@@ -50,6 +50,8 @@ type Result struct {
 	Late string `json:"late,omitempty"`
 	// Chosen explains which file was graded if there were several candidates. It is also the first hint.
 	Chosen string `json:"chosen,omitempty"`
+	// OtherPrograms names the candidates that were not graded; see [Result.HasOtherProgram].
+	OtherPrograms []string `json:"other_programs,omitempty"`
 	// GradedFile is the main file or project that was graded, by the student's name for it, as
 	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
 	GradedFile string `json:"graded_file,omitempty"`

@@ -92,7 +92,8 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	}
 	const maxNamed = 8
 	r.Sources = []string{path.Clean(choice.Name)}
-	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(others[:min(len(others), maxNamed)], ", ")
+	r.OtherPrograms = others[:min(len(others), maxNamed)]
+	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(r.OtherPrograms, ", ")
 	r.Hints = slices.Concat([]string{r.Chosen}, r.Hints)
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})

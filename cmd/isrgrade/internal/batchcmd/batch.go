@@ -94,9 +94,14 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return exit.ClassError(err)
 	}
+	roster := ctx.String("roster")
+	if roster != "" && result.OlderRoster != "" {
+		c.PrintNotes([]string{result.OlderRoster})
+		roster = "" // "grades fill" would refuse it
+	}
 	err = c.Print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
-		display.NextStep(out, plan, submissions.Layout, ctx.String("roster"), result.Summary.Attention)
+		display.NextStep(out, plan, submissions.Layout, roster, result.Summary.Attention)
 	})
 	return cmp.Or(err, exit.ClassVerdict(result))
 }

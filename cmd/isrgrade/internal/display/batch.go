@@ -152,6 +152,9 @@ func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted 
 	}
 }
 
+// NextDownload is the next step while scores are held back.
+const NextDownload = "Next, download the submissions again and run batch, or accept the replaced files above; until then, their scores are held back."
+
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
 // only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
 // The argument roster is the value of --roster.
@@ -162,6 +165,8 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.A
 	switch {
 	case plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle":
 		return
+	case open.NeedsDownload():
+		fmt.Fprintln(w, NextDownload)
 	case layout == "Canvas":
 		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("grades.csv"))
 	case roster != "" && plan.Students.IsWorksheet():
@@ -171,9 +176,6 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.A
 			fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
 		}
 		fmt.Fprintf(w, "Next, download the grading worksheet and fill it in:\n  %s\n", fill("Grades-COURSE-ASSIGNMENT-2.csv"))
-	}
-	if open.HasMissing() {
-		writeZeroAdvice(w, "those who handed in nothing")
 	}
 }
 

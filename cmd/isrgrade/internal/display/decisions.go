@@ -17,17 +17,16 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 		return
 	}
 	fmt.Fprintln(w, "\nNeeds your attention")
-	for _, concern := range attention {
+	for _, concern := range attention.ByStudent() {
 		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
 		for _, entry := range concern.Lines() {
 			fmt.Fprintf(w, "  %s\n", entry.Text)
+			for line := range strings.Lines(entry.Also) {
+				fmt.Fprint(w, "    ", line)
+			}
 		}
-		accept, undo := concern.Commands(out)
-		if accept != "" {
-			fmt.Fprintf(w, "    %s\n", accept)
-		}
-		if undo != "" {
-			fmt.Fprintf(w, "    or, to remove the decision: %s\n", undo)
+		for _, choice := range concern.Choices(out) {
+			fmt.Fprintln(w, "   ", strings.TrimSpace(choice.Text+" "+choice.Command))
 		}
 	}
 }
@@ -70,6 +69,9 @@ func Decided(w io.Writer, outDir string, all []class.Decided) {
 		}
 		if decided.Was != "" && decided.Was != decided.Does {
 			notes = append(notes, "it was: "+decided.Was)
+		}
+		if lost := decided.LostDeduction; lost != nil && *lost > 0 {
+			notes = append(notes, fmt.Sprintf("the earlier deduction of %s does not come back, so give --deduct %[1]s if it still applies", lost))
 		}
 		if decided.Scaled != "" {
 			notes = append(notes, decided.Scaled)

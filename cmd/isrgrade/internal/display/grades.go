@@ -51,7 +51,7 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeDifferences(out, differences, book, command)
 	writeAccepted(out, filling.Accepted, book)
 	writeWithoutRow(out, withoutRow)
-	writeChoice(out, differences, command)
+	writeChoice(out, differences, filling.IsMoodle, command)
 	writeMoodleNotes(out, filling, book)
 	unstored := report.SheetGaps{IsFilling: true}
 	// Pass on all submissions that have no result. If the output folder is that of a shard, its stored list lacks the
@@ -61,7 +61,6 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	}
 	list := report.NeedsAttention(book.Index(), unstored)
 	writeAttention(out, list, book.Folder())
-	offerZeros(out, filling, book)
 }
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
@@ -108,7 +107,9 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 		fmt.Fprintln(out, "Changed on both sides, so the platform's grade does not come from the final score:")
 		ids, _ := writeGroup(out, conflicts, book)
 		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", ids)))
-		fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
+		if slices.ContainsFunc(conflicts, func(d gradebook.Difference) bool { return d.AgreeingScore == nil }) {
+			fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
+		}
 	}
 	if acceptedBefore != nil {
 		fmt.Fprintln(out, "Accepted before, but the final score has changed since:")
@@ -142,6 +143,9 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 	fmt.Fprintf(out, "  %s\n", report.Visible(line))
 	if d.CanAccept {
 		fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(book.Folder(), d.ID, "--accept"))
+	}
+	if d.AgreeingScore != nil {
+		fmt.Fprintf(out, "    if that grade is right, make it the final score: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
 	}
 	warnOfTwoDeductions(out, d, book)
 }
@@ -184,34 +188,19 @@ func howToSetPoints(book class.Gradebook, id string, points result.Points) strin
 	return report.DecideCommand(book.Folder(), id, flags)
 }
 
-// offerZeros names the students who could get a zero, unless the instructor has already decided about them.
-func offerZeros(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
-	var labels []string
-	for _, d := range filling.WithoutZero {
-		if _, isDecided := book.Notices.Decisions[d.ID]; !isDecided {
-			labels = append(labels, d.Student)
-		}
-	}
-	if labels != nil {
-		writeZeroAdvice(out, report.Visible(strings.Join(labels, ", ")))
-	}
-}
-
-func writeZeroAdvice(out io.Writer, students string) {
-	fmt.Fprintf(out, "An empty grade may be left out of the course total. Add --zero-missing to give 0 to %s.\n", students)
-}
-
 // writeChoice handles the rows for which only the instructor can know whether the platform's grade or the final score is
 // right. It writes two commands to choose from: one accepts the platform's grades, and the other replaces them with the
 // final scores.
-func writeChoice(out io.Writer, differences []gradebook.Difference, command SheetCommand) {
+func writeChoice(out io.Writer, differences []gradebook.Difference, isMoodle bool, command SheetCommand) {
 	var toAccept, toReplace []string
 	hasGrade := false
 	for _, d := range differences {
 		if d.WasAccepted { // writeDifferences has already printed the commands for this row
 			continue
 		}
-		if d.PlatformMayBeRight {
+		// Moodle's worksheet shows no penalty, so somebody has typed such a grade, and it has a command of its own.
+		isTyped := isMoodle && d.AgreeingScore != nil
+		if d.PlatformMayBeRight && !isTyped {
 			toAccept, hasGrade = append(toAccept, d.SheetID), hasGrade || d.IsChanged || d.Score == "" && d.Cell != ""
 		}
 		if d.CanReplace && !d.IsConflict {
@@ -249,7 +238,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	}
 	writeAccepted(out, verified.Accepted, book)
 	writeWithoutRow(out, withoutRow)
-	writeChoice(out, differences, command)
+	writeChoice(out, differences, verified.IsMoodle, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
 		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", report.Visible(command("fill")))
 		fmt.Fprintln(out, "Then upload the file that it writes, download the sheet again, and verify that.")

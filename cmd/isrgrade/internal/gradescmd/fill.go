@@ -67,7 +67,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if !writes {
 		fmt.Fprintf(c.Stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
 	} else {
-		adviseUpload(c, ctx, filling)
+		adviseUpload(c, ctx, filling, report.NeedsAttention(book.Index(), report.SheetGaps{}))
 	}
 	return nil
 }
@@ -81,7 +81,7 @@ func writeFlag(filling gradebook.Filling) string {
 }
 
 // adviseUpload says what "grades fill" has written, and what to do next.
-func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Filling) {
+func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Filling, open report.Attention) {
 	if filling.Risks != nil {
 		remedy := "Fill a fresh download, and upload it at once"
 		if filling.AllowsOnlyChanges {
@@ -98,6 +98,8 @@ func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Fillin
 	switch {
 	case len(filling.Changes) > 0:
 		fmt.Fprintf(c.Stderr, "%s\nNext, upload it, download the sheet again, and check that download with:\n  %s\n", done, verify)
+	case open.NeedsDownload():
+		fmt.Fprintf(c.Stderr, "%s\n%s\n", done, display.NextDownload)
 	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }):
 		fmt.Fprintf(c.Stderr, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n", done)
 	default:

@@ -66,3 +66,59 @@ func (c Concern) Lines() []AttentionEntry {
 	}
 	return slices.Concat(groups...)
 }
+
+// ByStudent returns the list with one entry for each student, because one decision answers all of a student's questions.
+// That entry stands under the most urgent title, and has the others in its field Also.
+func (a Attention) ByStudent() Attention {
+	var list Attention
+	first := map[string]*AttentionEntry{}
+	for _, concern := range a {
+		entries := make([]AttentionEntry, 0, len(concern.Entries)) // it never grows, so the pointers stay valid
+		for _, e := range concern.Entries {
+			main := first[e.ID]
+			if main == nil || e.ID == "" {
+				entries = append(entries, e)
+				first[e.ID] = &entries[len(entries)-1]
+				continue
+			}
+			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
+			main.Stays = main.Stays && e.Stays
+			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
+		}
+		if len(entries) > 0 {
+			list = append(list, Concern{concern.Title, entries})
+		}
+	}
+	return list
+}
+
+// A Choice is one way to answer the entries of a concern: some words, a command, or both.
+type Choice struct{ Text, Command string }
+
+// Choices returns what the instructor can do about the concern's entries, in the output folder out.
+func (c Concern) Choices(out string) (all []Choice) {
+	var late, missing []string
+	for _, e := range c.Entries {
+		if e.CanZero {
+			missing = append(missing, e.ID)
+		}
+		if e.CanDeduct {
+			late = append(late, e.ID)
+		}
+	}
+	accept, undo := c.Commands(out)
+	if accept != "" {
+		all = append(all, Choice{"", accept})
+	}
+	if late != nil {
+		all = append(all, Choice{"or, to deduct for example 10 points:", DecideCommand(out, "--deduct 10", late...)})
+	}
+	if missing != nil {
+		const why = "an empty grade may be left out of the course total"
+		all = append(all, Choice{Text: "or add --zero-missing to grades fill, to give 0 to " + strings.Join(missing, ", ") + "; " + why})
+	}
+	if undo != "" {
+		all = append(all, Choice{"or, to remove the decision:", undo})
+	}
+	return all
+}

@@ -1,10 +1,13 @@
 // Package attention computes the list "Needs your attention", which tells an instructor what to check before releasing
 // grades. Most entries are about one student, such as a zero or late work. A decision about that student "settles" the
 // entries that were on the list when it was made, which removes them. The package does no I/O.
+//
+// [Records] gathers the facts about each student, and [Conclude] says what follows from them. The terminal, the class page,
+// "grades fill" and "grades verify" present those conclusions.
 package attention
 
 import (
-	"maps"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -35,6 +38,11 @@ type AttentionEntry struct {
 	Override string
 	Stays    bool // whether the entry stays on the list whatever the instructor decides
 	CanUndo  bool // whether the entry warns about a decision that "decide --undo" can remove
+	// CanDeduct is set for late work without a deduction, and CanZero for a student without a submission or a grade.
+	CanDeduct, CanZero bool
+	IsHeld             bool   // see [Conclusion]
+	Reason             string // Text without the student
+	Also               string // the student's further entries, one on each line; see [Attention.ByStudent]
 }
 
 // Command returns the shell command that settles the entry, which removes it from the list of the output folder out. It returns
@@ -75,106 +83,58 @@ type SheetGaps struct {
 // in class.Notices, pass it as sheet; otherwise pass the zero value.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	class = class.withSheet(sheet)
-	decisions := class.decisions()
-	class = class.asInSheets()
-	outcomes, aboutDecisions := class.evaluate(decisions)
-	fromSheet := func(kind decision.EntryKind, texts []string) []entry {
-		return append(entriesOfKind(kind, class.Notices.Sheets.SheetEntries), textEntries(texts)...)
+	byTitle := map[string][]AttentionEntry{}
+	var notInSheet []AttentionEntry
+	for _, r := range Records(class) {
+		for _, q := range Conclude(*r).Questions {
+			if q.key == decision.KeyNotInSheet {
+				notInSheet = append(notInSheet, q.AttentionEntry)
+			} else {
+				byTitle[q.title] = append(byTitle[q.title], q.AttentionEntry)
+			}
+		}
 	}
-	sections := slices.Concat([]section{
-		{UploadTitle, textEntries(class.staleSheets(sheet.IsFilling))},
-		{"submissions that are newer in Moodle than the graded files", class.resubmissionEntries()},
-		{"settings to check", textEntries(class.Notices.Settings)},
-		{"the settings changed, and with them scores; to confirm, run batch again with these settings", combinedEntry(class.Notices.Rescored)},
-		{"problems with the cases", textEntries(class.Notices.Warnings)},
-		{"decisions and overrides that are older than the submission, its score or its status; they still apply", entriesOfKind(decision.KindOutdated, aboutDecisions)},
-		{"overrides that predate this output folder, and may be of another assignment; they apply", entriesOfKind(decision.KindFromFirstRun, aboutDecisions)},
-		{"overrides that were removed, and had changed a score", entriesOfKind(decision.KindRemovedOverride, class.Notices.Entries)},
-		{"overrides that name one member and change the whole group", entriesOfKind(decision.KindOneMember, aboutDecisions)},
-		{"choices of a program that wait for the next batch", entriesOfKind(decision.KindPendingProgram, class.Notices.Entries)},
-	}, studentSections(class), []section{
-		{"cells left unchanged", fromSheet(decision.KindUnfilled, sheet.Unfilled)},
-		{"submissions that are not in the sheet", append(class.notInSheetEntries(), textEntries(sheet.Unknown)...)},
-		{"students of the sheet without a submission", fromSheet(decision.KindNoSubmission, sheet.Missing)},
-		{"matches to check", fromSheet(decision.KindMatch, sheet.Matches)},
-	})
-	return wording.MapStrings(unsettled(sections, decisions, outcomes), wording.Visible)
-}
-
-// unsettled builds the final list from the sections. It leaves out the entries that a decision has settled, and the sections
-// that are then empty. If a student has several entries with the same key, only the first is kept.
-func unsettled(sections []section, decisions map[string]decision.Decision, outcomes map[string]decision.Outcome) Attention {
+	byTitle[notInSheetTitle] = append(byTitle[notInSheetTitle], class.joinNotInSheet(notInSheet)...)
+	ofClass := classEntries(class, sheet)
 	var list Attention
-	listed := map[[2]string]bool{}
-	for _, section := range sections {
-		concern := Concern{Title: section.title}
-		for _, entry := range section.entries {
-			outcome, decided := outcomes[entry.id]
-			identity := [2]string{entry.id, entry.key}
-			if entry.key != "" && (listed[identity] || slices.Contains(outcome.Settled, entry.key)) {
-				continue
-			}
-			listed[identity] = true
-			shown := AttentionEntry{ID: entry.id, Text: entry.text, Stays: entry.key == ""}
-			shown.CanUndo = decisions[entry.id].CanUndo && isAboutDecision(entry.key)
-			if !decided && !shown.Stays {
-				shown.Override = wording.YAMLString(entry.id) + ": {reviewed: true}"
-			}
-			concern.Entries = append(concern.Entries, shown)
+	for _, t := range allTopics() {
+		entries := byTitle[t.title]
+		for _, text := range ofClass[t.title] {
+			entries = append(entries, AttentionEntry{Text: text, Stays: true})
 		}
-		if len(concern.Entries) > 0 {
-			list = append(list, concern)
+		if len(entries) > 0 {
+			list = append(list, Concern{t.title, entries})
 		}
 	}
-	return list
+	return wording.MapStrings(list, wording.Visible)
 }
 
-// isAboutDecision reports whether the entry with the given key warns that a decision may no longer be right.
-func isAboutDecision(key string) bool {
-	kind, _, _ := strings.Cut(key, decision.KeyDetail)
-	return kind == string(decision.KindOutdated) || kind == string(decision.KindMissingProgram) || kind == keyNoEffect
+// classEntries returns, by title, the entries that are not about a single student.
+func classEntries(class Index, sheet SheetGaps) map[string][]string {
+	var rescored []string
+	for _, person := range class.Notices.Rescored {
+		rescored = append(rescored, person.Label())
+	}
+	if len(rescored) > 1 {
+		rescored = []string{fmt.Sprintf("%d submissions: %s", len(rescored), strings.Join(rescored, "; "))}
+	}
+	return map[string][]string{
+		UploadTitle: class.staleSheets(sheet.IsFilling), settingsTitle: class.Notices.Settings,
+		rescoredTitle: rescored, casesTitle: class.Notices.Warnings,
+		unfilledTitle: sheet.Unfilled, notInSheetTitle: sheet.Unknown, emptyRowTitle: sheet.Missing, matchTitle: sheet.Matches,
+	}
 }
 
-// evaluate returns the outcome of each decision by student id. It also returns the entries that warn about the
-// decisions themselves, in the order of the class.
-func (class Index) evaluate(decisions map[string]decision.Decision) (map[string]decision.Outcome, []decision.Entry) {
-	outcomes := map[string]decision.Outcome{}
-	var entries []decision.Entry
-	for _, person := range class.people(decisions) {
-		if decided, found := decisions[person.ID]; found {
-			outcomes[person.ID] = decided.Evaluate()
-		}
-		if person.Note != "" {
-			entries = append(entries, decision.Entry{Kind: decision.KindOutdated, ID: person.ID, Text: person.Label()})
-		}
-		for _, entry := range outcomes[person.ID].Listed {
-			person.Note = entry.Text
-			entry.ID, entry.Text = person.ID, person.Label()
-			entries = append(entries, entry)
-		}
-	}
-	return outcomes, entries
+// HasMissing reports whether the list has students of the roster who have no submission.
+func (a Attention) HasMissing() bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool { return concern.Title == missingTitle })
 }
 
-// people returns the students who have a result or a decision. If a result says that its override is outdated and the
-// caller passed no decision for that student, the person's Note holds that warning.
-func (class Index) people(decisions map[string]decision.Decision) []result.Person {
-	var people []result.Person
-	hasResult := map[string]bool{}
-	for _, s := range class.Summaries {
-		person := result.Person{ID: s.ID, Name: s.Name}
-		_, known := class.Notices.Decisions[s.ID]
-		if at := slices.IndexFunc(s.Doubts, isAboutOverride); at >= 0 && !known {
-			person.Note = s.Doubts[at].Text
-		}
-		people, hasResult[s.ID] = append(people, person), true
-	}
-	for _, id := range slices.Sorted(maps.Keys(decisions)) {
-		if !hasResult[id] {
-			people = append(people, result.Person{ID: id, Name: decisions[id].Name})
-		}
-	}
-	return people
+// NeedsDownload reports whether some graded files have been replaced, so that the submissions should be downloaded again.
+func (a Attention) NeedsDownload() bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool {
+		return slices.ContainsFunc(concern.Entries, func(e AttentionEntry) bool { return e.IsHeld })
+	})
 }
 
 // HasOverrides reports whether any entry has a line for grading.yaml.
@@ -184,32 +144,4 @@ func (a Attention) HasOverrides() bool {
 	return slices.ContainsFunc(a, func(concern Concern) bool {
 		return slices.ContainsFunc(concern.Entries, func(entry AttentionEntry) bool { return entry.Override != "" })
 	})
-}
-
-// decisions returns the decisions of a class by student id. They normally come from class.Notices.Decisions. A caller of the Go
-// API may instead pass only results, which show that a student has an override but not which facts it was written for. Such an
-// override is assumed to be up to date.
-func (class Index) decisions() map[string]decision.Decision {
-	all, keys := map[string]decision.Decision{}, EntryKeys(class)
-	for _, id := range class.Notices.Reviewed {
-		all[id] = decision.Decision{Seen: decision.Facts{Entries: keys[id]}, Now: decision.Facts{Entries: keys[id]}}
-	}
-	for _, s := range class.Summaries {
-		facts := decision.Facts{Status: decision.Status{Late: s.Late, Draft: slices.Contains(keys[s.ID], decision.KeyDraft)}}
-		if s.PointsSet || s.Reviewed {
-			facts.Entries = keys[s.ID]
-		}
-		if s.Reviewed || s.GradedScore != nil {
-			all[s.ID] = decision.Decision{Seen: facts, Now: facts, Does: "it has an override", Confirmed: s.Reviewed}
-		}
-	}
-	for id, decided := range class.Notices.Decisions {
-		all[id] = decided
-	}
-	for id, status := range class.Notices.Sheets.Statuses {
-		if decided, found := all[id]; found {
-			all[id] = decided.InSheet(status)
-		}
-	}
-	return all
 }

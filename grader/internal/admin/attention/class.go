@@ -37,6 +37,7 @@ type Summary struct {
 	Confinement           string // the sandbox level
 	Note                  string // remarks for the column "note" of the results
 	Cause                 string // why the program scored zero; "" if it did not
+	Crashes               string // a warning that a program with some points crashes in most cases
 	GradedFile            string
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
 	GradedScore           *result.Points // the score before the instructor's override; nil without one
@@ -101,12 +102,15 @@ type Notices struct {
 // IsAbsent reports whether the student has no submission, and is in the results only because the instructor set points.
 func (s Summary) IsAbsent() bool { return s.Program == "" && s.PointsSet }
 
+// hasScore reports false if the grader has failed, and the instructor has set no points.
+func (s Summary) hasScore() bool { return s.Verdict != result.JudgeError || s.PointsSet }
+
 // FinalScores returns two maps by student id: the final score, and whether the instructor set it. They omit a student
 // on whose submission the grader failed, unless the instructor set points.
 func (class Index) FinalScores() (scores map[string]string, pointsSet map[string]bool) {
 	scores, pointsSet = map[string]string{}, map[string]bool{}
 	for _, s := range class.Summaries {
-		if s.Verdict != result.JudgeError || s.PointsSet {
+		if s.hasScore() {
 			scores[s.ID], pointsSet[s.ID] = s.Score.String(), s.PointsSet
 		}
 	}

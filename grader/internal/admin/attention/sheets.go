@@ -8,7 +8,6 @@ import (
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/uploaded"
-	"isrgrade/grader/result"
 )
 
 // This file computes the entries that come from the grade sheets of a learning platform.
@@ -22,7 +21,7 @@ func (class Index) Scores() []uploaded.Score {
 	for _, s := range class.Summaries {
 		scores = append(scores, uploaded.Score{
 			ID: s.ID, Name: s.Name, Members: class.Notices.Members[s.ID], Points: s.Score, Max: s.MaxScore,
-			IsSet: s.PointsSet, IsUnknown: s.Verdict == result.JudgeError && !s.PointsSet,
+			IsSet: s.PointsSet, IsUnknown: !s.hasScore(),
 		})
 	}
 	for _, id := range class.Notices.WithoutResult {
@@ -45,13 +44,17 @@ func (class Index) staleSheets(onlyWithoutRow bool) []string {
 	for _, e := range sheets.SheetEntries {
 		isLacking[e.ID] = isLacking[e.ID] || e.Kind == decision.KindNotInSheet
 	}
+	isHeld := map[string]bool{}
+	for _, r := range Records(class) {
+		isHeld[r.ID] = Conclude(*r).IsHeld
+	}
 	var labels []string
 	advice := "download the sheet again, and run isrgrade grades fill"
 	if onlyWithoutRow {
 		advice = "that needs a sheet with their rows"
 	}
 	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
-		if onlyWithoutRow && !isLacking[person.ID] {
+		if isHeld[person.ID] || onlyWithoutRow && !isLacking[person.ID] {
 			continue
 		}
 		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {
@@ -88,54 +91,52 @@ func countAndName(labels []string) string {
 	return fmt.Sprintf("%d students: %s", len(labels), strings.Join(labels, ", "))
 }
 
-// notInSheetEntries lists the submissions that have no row in the last sheet, and no grade from an earlier one. If several
-// are missing for no known reason, they probably belong to another section of the course, so they share one line. That line
-// is omitted once a sheet has been filled in, because [Index.StaleSheets] then names the same students.
-func (class Index) notInSheetEntries() []entry {
-	sheets, hasGrade := class.Notices.Sheets, map[string]bool{}
-	for _, row := range sheets.Rows {
-		hasGrade[row.ID] = hasGrade[row.ID] || row.Grade != nil
-	}
-	var entries, missing []entry
-	for _, e := range entriesOfKind(decision.KindNotInSheet, sheets.SheetEntries) {
-		if e.key != decision.KeyNotInSheet { // the key has a detail, which says why the submission has no row
-			entries = append(entries, e)
-		} else if !hasGrade[e.id] && !class.isSettled(e.id, e.key) {
-			missing = append(missing, e)
-		}
-	}
-	if len(missing) <= 1 {
-		return append(entries, missing...)
-	}
-	if sheets.Rows.HasGrades() {
-		return entries
-	}
-	var labels []string
-	for _, e := range missing {
-		labels = append(labels, e.text)
-	}
-	return append(entries, entry{text: countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft})
+// askNotInSheet asks about a submission that has no row in the last sheet, unless it has a grade from an earlier one and
+// the sheet gives no reason.
+func askNotInSheet(r Record) []Question {
+	hasGrade := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Grade != nil })
+	return slices.DeleteFunc(ofKind(decision.KindNotInSheet)(r), func(q Question) bool { return hasGrade && q.key == decision.KeyNotInSheet })
 }
 
-// resubmissionEntries lists the submissions that are newer in Moodle than the files that were graded.
-func (class Index) resubmissionEntries() []entry {
-	graded := map[string]Summary{}
-	for _, s := range class.Summaries {
-		graded[s.ID] = s
+// joinNotInSheet takes the entries of the submissions that a sheet lacks for no known reason. If there are several, they
+// probably belong to another section of the course, so they share one line. That line is omitted once a sheet has been
+// filled in, because [Index.StaleSheets] then names the same students.
+func (class Index) joinNotInSheet(entries []AttentionEntry) []AttentionEntry {
+	if len(entries) <= 1 {
+		return entries
 	}
-	var entries []entry
-	for _, row := range class.Notices.Sheets.Rows {
-		s, found := graded[row.ID]
-		if found && !s.IsAbsent() && row.Submission.IsNewer && row.Accepted == nil && !class.isSettled(row.ID, decision.ResubmissionKey(row)) {
-			text := row.Submission.Describe()
-			if !row.Submission.HadSameFiles {
-				text += acceptKeeps
-			}
-			entries = append(entries, entry{row.ID, decision.ResubmissionKey(row), s.label(text)})
-			delete(graded, row.ID) // a group has a row for each member, but is listed only once
+	if class.Notices.Sheets.Rows.HasGrades() {
+		return nil
+	}
+	var labels []string
+	for _, e := range entries {
+		labels = append(labels, e.Text)
+	}
+	return []AttentionEntry{{Text: countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft, Stays: true}}
+}
+
+// askNewer asks about a submission that is newer in Moodle than the files that were graded.
+func askNewer(r Record) []Question {
+	for _, row := range r.Rows {
+		key := decision.ResubmissionKey(row)
+		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Settled, key) {
+			continue
 		}
+		text := row.Submission.Describe()
+		if !row.Submission.HadSameFiles {
+			text += acceptKeeps
+		}
+		return r.askIf(true, key, text) // a group has a row for each member, but is asked about only once
 	}
-	return entries
+	return nil
+}
+
+// askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.
+func askUndated(r Record) []Question {
+	isUndated := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsUndated && row.Accepted == nil })
+	isDecided := r.Decision != nil && r.Decision.Seen.Files == r.Decision.Now.Files
+	const why = "the files or the worksheet may be from an old download; accept the score if these files count, and otherwise "
+	return r.askIf(isUndated && !isDecided && !r.isRolledBack(), "undated", why+uploaded.DownloadAgain)
 }
 
 // withSheet returns a copy of the class to which the statuses and entries of the given grade sheet are added. It serves callers
@@ -152,41 +153,5 @@ func (class Index) withSheet(sheet SheetGaps) Index {
 	maps.Copy(statuses, stored.Statuses)
 	maps.Copy(statuses, sheet.Statuses)
 	stored.Statuses, stored.SheetEntries = statuses, slices.Concat(stored.SheetEntries, sheet.Entries)
-	return class
-}
-
-// asInSheets returns a copy of the class in which names, lateness and drafts come from the grade sheets, since those
-// are usually newer than the download and the roster.
-func (class Index) asInSheets() Index {
-	sheets, roster := class.Notices.Sheets, class.roster()
-	rows := map[string]uploaded.Rows{}
-	for _, row := range sheets.Rows {
-		rows[row.ID] = append(rows[row.ID], row)
-	}
-	roster.Drafts = slices.DeleteFunc(slices.Clone(roster.Drafts), func(p result.Person) bool {
-		_, inSheet := sheets.Statuses[p.ID]
-		return inSheet
-	})
-	// Remove a student from the roster's list of missing submissions if the sheet's entries already report that student as
-	// missing. Also remove the student if the sheet has a zero or the instructor has accepted the row, since either shows that
-	// the instructor already knows.
-	roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), func(p result.Person) bool {
-		isListed := slices.ContainsFunc(sheets.SheetEntries, func(e decision.Entry) bool { return e.ID == p.ID && e.Kind == decision.KindNoSubmission })
-		hasZero := len(rows[p.ID]) == 1 && (rows[p.ID][0].Grade.IsZero() || rows[p.ID][0].Accepted != nil)
-		return (isListed || hasZero) && p.Note == "" && !slices.ContainsFunc(class.Summaries, func(s Summary) bool { return s.ID == p.ID })
-	})
-	class.Roster, class.Summaries = &roster, slices.Clone(class.Summaries)
-	for i, s := range class.Summaries {
-		status, inSheet := sheets.Statuses[s.ID]
-		if inSheet {
-			class.Summaries[i].Late = status.Late
-		}
-		if status.Draft {
-			roster.Drafts = append(roster.Drafts, result.Person{ID: s.ID})
-		}
-		if own := rows[s.ID]; len(own) == 1 && own[0].Name != "" && len(class.Notices.Members[s.ID]) == 0 {
-			class.Summaries[i].Name = own[0].Name // Canvas's file names omit the spaces in a name
-		}
-	}
 	return class
 }

@@ -9,6 +9,10 @@ type Entry struct {
 	Text   string    `json:"text"`
 	Detail string    `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
 	Stays  bool      `json:"stays,omitempty"`  // whether the entry stays on the list whatever the instructor decides
+	// CanZero is set for a student without a submission to whom --zero-missing would give 0.
+	CanZero bool `json:"can_zero,omitempty"`
+	// IsReverted is set for a return to replaced files that a merge has undone.
+	IsReverted bool `json:"-"`
 }
 
 // An EntryKind selects the title under which an [Entry] is listed.
@@ -43,6 +47,7 @@ func (e Entry) Key() string {
 // These are the keys (see [Entry.Key]) of the entries for which decisions have special rules. Output folders store keys, so
 // they must not change.
 const (
+	KeyZero         = "zero"
 	KeyLate         = "late"
 	KeyDraft        = "draft"
 	KeyAboveMaximum = "above the maximum"

@@ -9,7 +9,7 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// Sheets holds what an output folder remembers from all grade sheets that "grades fill" and "grades verify" have read. The list
+// Sheets holds what an output folder remembers from all grade sheets that any command has read. The list
 // "Needs your attention" shows this information, so it becomes part of the [Facts] of any later decision.
 type Sheets struct {
 	Statuses     map[string]Status `json:"sheet,omitempty"` // by the id of a submission
@@ -30,6 +30,8 @@ type Sheet struct {
 	// IsPreview is set if the sheet was filled in only as a preview. The grades in Rows are then neither on the platform nor in
 	// a file to upload, so they are not remembered.
 	IsPreview bool
+	// IsRoster is set if "batch" has read the sheet. It then has only Rows, without grades; the run itself has the statuses.
+	IsRoster bool
 	// Download and Output are the digests of the sheet before and after it was filled in. NamedOutput is the digest of the
 	// filled file's name together with its content. All three are "" unless the filled sheet was written to a file.
 	Download, Output, NamedOutput string
@@ -41,13 +43,16 @@ type Sheet struct {
 // scores holds the final scores of the class, and is used to find the people whom the sheet is missing.
 func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next := s
+	next.Rows = s.Rows.With(sheet.Rows)
+	if sheet.IsRoster {
+		return next
+	}
 	next.Statuses = map[string]Status{}
 	maps.Copy(next.Statuses, s.Statuses)
 	maps.Copy(next.Statuses, sheet.Statuses)
 	next.LateWarnings = map[string]result.Points{}
 	maps.Copy(next.LateWarnings, s.LateWarnings)
 	maps.Copy(next.LateWarnings, sheet.LateWarnings)
-	next.Rows = s.Rows.With(sheet.Rows)
 	next.SheetEntries = s.remainingEntries(sheet, next.Rows)
 	for _, entry := range sheet.Entries {
 		// Skip the plain "not in the sheet" entries, because the person may have got a grade from the sheet of another course
@@ -140,7 +145,7 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	s.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
 		return now[entry.ID].Files != last[entry.ID].Files || now[entry.ID].Score != last[entry.ID].Score
 	})
-	s.Rows = s.Rows.WithNewFiles(func(id string) bool { return now[id].Files != last[id].Files })
+	s.Rows = s.Rows.WithNewFiles(func(id string) (string, string) { return last[id].Files, now[id].Files })
 	return s
 }
 

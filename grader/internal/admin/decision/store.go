@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -41,6 +43,31 @@ func (s *Store) Add(r Record) {
 	s.apply(r)
 }
 
+// Observe adds what a sheet has shown; see [Sheets.With].
+func (s *Store) Observe(sheet Sheet, scores []uploaded.Score) { s.Sheets = s.With(sheet, scores) }
+
+// ObserveDownload records that a run has read the downloaded submissions.
+func (s *Store) ObserveDownload() { s.Rows = s.Rows.WithDownload() }
+
+// Follow moves the commands and the rows of sheets from the students of the last run to those of the present one.
+func (s *Store) Follow(last, present []students.Student, stamp Stamp) {
+	s.UpdateIDs(present, stamp)
+	s.Rows = s.Rows.Follow(last, present)
+}
+
+// LostDeduction returns the deduction that a student's present points have replaced, or nil.
+func (s Store) LostDeduction(id string) *result.Points {
+	for _, r := range slices.Backward(recordsOf(s.History[id], Commanded, Undone)) {
+		if r.Kind == Undone || s.Commands[id].Override.Points == nil {
+			break
+		}
+		if r.Set.Deduct != nil {
+			return r.Set.Deduct
+		}
+	}
+	return nil
+}
+
 // Students returns the students who have a command, followed by those who have a row in a grade sheet.
 func (s Store) Students() []students.Student {
 	var all []students.Student
@@ -66,14 +93,19 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // CommandFacts returns the facts to store with a new "decide" command. Facts are a snapshot of a student's situation, which
 // includes the student's entries under "Needs your attention". The command settles the entries in its snapshot, which removes
 // them from that list. The snapshot combines the parameter shown, the facts in the current reports, with what the grade sheets
-// have said. The parameter accepts is true if the command has --accept.
+// have said. The parameter set is what the command sets.
 //
 // Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
 // student has handed in again, and that the student is not in the last grade sheet. "Not in the sheet" is settled only if it is
 // the student's only open entry. Otherwise, accepting the late work of a student from another course section would also end the
 // reminder to upload that student's grade.
-func (s Store) CommandFacts(id string, shown Facts, accepts bool) Facts {
-	old, facts := s.Commands[id].Facts, s.WithSheet(id, shown)
+func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
+	old, facts, accepts := s.Commands[id].Facts, s.WithSheet(id, shown), set.Reviewed
+	// If a program still has no points after a deduction or a choice of program, that decision had no effect.
+	wasSettled := old.Files == facts.Files && slices.Contains(old.Entries, KeyZero)
+	if !accepts && set.Points == nil && !wasSettled {
+		facts.Entries = withoutKey(facts.Entries, KeyZero)
+	}
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}

@@ -23,7 +23,7 @@ type Rollback struct {
 }
 
 func (r Rollback) entry(id string) decision.Entry {
-	return decision.Entry{Kind: decision.KindRollback, ID: id, Detail: r.Time.Format(time.RFC3339Nano)}
+	return decision.Entry{Kind: decision.KindRollback, ID: id, Detail: r.Time.Format(time.RFC3339Nano), IsReverted: r.Reverted}
 }
 
 func (m Run) rollbackEntries() []decision.Entry {

@@ -64,3 +64,6 @@ func rosterText(file string, text []byte) ([]byte, error) {
 	}
 	return text, nil
 }
+
+// List returns the roster's table.
+func (r *Roster) List() *gradesheet.List { return r.list }

@@ -19,6 +19,7 @@ type Snapshot struct {
 	Graded      string `json:"graded,omitempty"`    // "Last modified (grade)"
 	Cell        Grade  `json:"cell"`
 	IsReopened  bool   `json:"reopened,omitempty"`
+	IsEmpty     bool   `json:"-"` // the status is "No submission", which a later attempt never has
 }
 
 // An OlderDate is a date that shows that a sheet is older than one that was read before.
@@ -121,8 +122,9 @@ func (c rowChange) directions(zones zoneDifference) (submitted, graded direction
 	submitted, graded = zones.direction(c.submitted), zones.direction(c.graded)
 	hasNoSubmission := c.old.Submitted == NoDate && c.now.Submitted == NoDate
 	isSameAttempt := (submitted == unmoved || hasNoSubmission) && c.old.IsReopened == c.now.IsReopened
+	isBeforeFirstAttempt := c.now.Submitted == NoDate && c.now.IsEmpty && c.old.Group == c.now.Group
 	switch {
-	case isSameAttempt && isDate(c.old.Graded) && c.now.Graded == NoDate:
+	case (isSameAttempt || isBeforeFirstAttempt) && isDate(c.old.Graded) && c.now.Graded == NoDate:
 		graded = back
 	case isSameAttempt && c.old.Graded == NoDate && isDate(c.now.Graded):
 		graded = forward

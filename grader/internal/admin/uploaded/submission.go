@@ -3,11 +3,14 @@ package uploaded
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 )
 
 // NoDate is what Moodle writes in place of a date if there is no submission.
 const NoDate = "-"
+
+const undated = -1
 
 // A Submission is what Moodle's worksheets have said about a person's submission.
 type Submission struct {
@@ -19,6 +22,11 @@ type Submission struct {
 	// new files that no sheet has shown yet, so that a new date in the next sheet does not set IsNewer.
 	IsNewer    bool `json:"newer,omitempty"`
 	IsExpected bool `json:"expected,omitempty"`
+	// IsUndated is set if the graded files have changed, and no new date accounts for that.
+	IsUndated bool `json:"undated,omitempty"`
+	// Files holds, by their digest, each version of the files that was graded and then replaced by another. Its value is the
+	// value of Changes to which that version belongs, or undated.
+	Files map[string]int `json:"files,omitempty"`
 	// HadSameFiles is set if a run has found no new files since IsNewer was set, as after a draft was submitted unchanged.
 	HadSameFiles bool `json:"same_files,omitempty"`
 	// IsReopened is set if a sheet has shown a new, empty attempt since the person's files were graded.
@@ -42,6 +50,7 @@ func (s Submission) Version() string {
 
 // next returns s updated with seen, which is the submission as a new sheet shows it.
 func (s Submission) next(seen Submission) Submission {
+	wasDated := isDate(s.Date())
 	changed := seen.FollowUp && !s.FollowUp
 	switch date := seen.Date(); {
 	case seen.IsReopened && date == "" && len(s.Dates) == 0:
@@ -58,22 +67,54 @@ func (s Submission) next(seen Submission) Submission {
 	s.IsReopened = s.IsReopened || seen.IsReopened
 	if changed {
 		s.Changes++
-		s.IsNewer, s.HadSameFiles = !s.IsExpected, false
+		s.IsNewer, s.HadSameFiles, s.IsUndated = !s.IsExpected, false, false
+	} else if s.IsExpected && wasDated && isDate(seen.Date()) {
+		s.IsUndated = true
 	}
 	s.FollowUp, s.IsExpected = seen.FollowUp, false
 	return s
 }
 
-// WithNewFiles returns the rows updated after a run. hasNewFiles reports whether that run graded new files for an id.
-func (rows Rows) WithNewFiles(hasNewFiles func(id string) bool) Rows {
+// WithNewFiles returns the rows updated after a run. The function digests returns those of the files that an id had in
+// the last run and has in this one; "" stands for no files.
+func (rows Rows) WithNewFiles(digests func(id string) (last, now string)) Rows {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
-		if hasNewFiles(row.ID) {
-			rows[i].Submission.IsExpected, rows[i].Submission.IsNewer = !row.Submission.IsNewer, false
-			rows[i].Submission.IsReopened = false
+		if last, now := digests(row.ID); last != now {
+			rows[i].Submission = row.Submission.withFiles(last, now)
 		}
 	}
 	return rows
+}
+
+// withFiles returns s after a run has graded other files. A download does not say when they were handed in. Files that
+// were never graded are taken to belong to the newest date, or to the next one if that already has its files.
+func (s Submission) withFiles(last, now string) Submission {
+	files := map[string]int{}
+	maps.Copy(files, s.Files)
+	switch {
+	case last == "":
+	case s.IsNewer:
+		files[last] = s.Changes - 1
+	case s.IsExpected || s.IsUndated:
+		files[last] = undated
+	default:
+		files[last] = s.Changes
+	}
+	version, isKnown := files[now]
+	isTaken := s.Date() == NoDate || s.IsExpected || slices.Contains(slices.Collect(maps.Values(files)), s.Changes)
+	isExtra := now != "" && !isKnown && isTaken
+	// If the sheets have shown a version that was never graded, extra files may be that one instead of the next.
+	shown := s.Changes + 1
+	if slices.Contains(s.Dates, NoDate) {
+		shown--
+	}
+	mayBeSkipped := isDate(s.Date()) && len(files) < shown
+	s.IsExpected = isExtra && !mayBeSkipped
+	s.IsUndated = isExtra && mayBeSkipped || isKnown && version == undated && len(s.Dates) > 0
+	s.IsNewer = isKnown && version != undated && version < s.Changes
+	s.Files, s.IsReopened, s.HadSameFiles = files, s.IsReopened && last == "", false
+	return s
 }
 
 // WithDownload returns the rows updated after a run has read the downloaded submissions. It sets HadSameFiles for each

@@ -70,29 +70,35 @@ func namesOf(people []result.Person) string {
 	return strings.Join(names, " ")
 }
 
-// An event is a sheet with a date, to which + adds the status of a follow-up, or a run that grades new files.
+// An event is a sheet with a date, to which + adds the status of a follow-up, or a run that grades new files,
+// the first ones again, or none.
 func TestWhenASubmissionIsNewerThanItsFiles(t *testing.T) {
 	for events, want := range map[string]bool{
-		"mon mon":               false,
-		"mon tue":               true,
-		"mon mon+":              true,
-		"mon+":                  true,
-		"mon tue+ tue":          true, // an upload has reset the status
-		"mon tue+ files tue+":   false,
-		"mon files tue+ tue+":   false,
-		"mon files tue+ wed+":   true,
-		"mon files mon tue":     true,
-		"mon tue files wed":     true,  // the files may be those of Tuesday
-		"mon tue files tue mon": false, // an old download
-		"mon de:mon de:tue":     true,
-		"mon de:Montag":         false,
-		"- files mon":           false,
-		"+ files + + files +":   false, // the sheet has no dates
+		"mon mon":                   false,
+		"mon tue":                   true,
+		"mon mon+":                  true,
+		"mon+":                      true,
+		"mon tue+ tue":              true, // an upload has reset the status
+		"mon tue+ files tue+":       false,
+		"mon files tue+ tue+":       false,
+		"mon files tue+ wed+":       true,
+		"mon files mon tue":         true,
+		"mon tue files wed":         true,  // the files may be those of Tuesday
+		"mon tue files tue mon":     false, // an old download
+		"mon tue files first":       true,
+		"mon tue none first":        true,
+		"mon tue files first files": false,
+		"mon de:mon de:tue":         true,
+		"mon de:Montag":             false,
+		"- files mon":               false,
+		"+ files + + files +":       false, // the sheet has no dates
 	} {
 		var rows Rows
+		last := "1"
 		for event := range strings.FieldsSeq(events) {
-			if event == "files" {
-				rows = rows.WithNewFiles(func(string) bool { return true })
+			if now, isRun := map[string]string{"files": last + "'", "first": "1", "none": ""}[event]; isRun {
+				rows = rows.WithNewFiles(func(string) (string, string) { return last, now })
+				last = now
 				continue
 			}
 			seen := row("ada", "1", 0)

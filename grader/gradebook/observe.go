@@ -5,9 +5,40 @@ import (
 	"fmt"
 	"strings"
 
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
+
+// Observe reads a roster that is Moodle's worksheet, and returns what it says about the given submissions, of which only
+// the authors matter. The rows have no grades. If the worksheet is an older one, the error is an *Error.
+func Observe(file string, content []byte, submissions []result.Result, options Options) ([]report.SheetRow, error) {
+	roster, err := students.ParseRoster(file, content)
+	if err != nil {
+		return nil, err
+	}
+	sheet := &Sheet{file, content, roster.List()}
+	column := sheet.list.Worksheet.GradeColumn
+	sheetMax, _ := sheet.findMaximum(column) // it only helps to compare cells
+	f := sheet.newFiller(column, sheetMax, options)
+	err = f.observe(submissions)
+	return f.observed, err
+}
+
+// observe is where every sheet enters. It finds the students of each submission, reads their status and dates, and
+// refuses an older worksheet.
+func (f *filler) observe(results []result.Result) error {
+	f.assign(results)
+	f.people = uploaded.Rows(f.Known).MarkRewrittenDates(f.readPeople())
+	f.addSnapshots()
+	for at, person := range f.people {
+		for _, person.ID = range f.idsOf(at) {
+			f.observed = append(f.observed, person)
+		}
+	}
+	return f.checkAge()
+}
 
 // addSnapshots records in f.people the cells that show the age of Moodle's worksheet. No other sheet has dates.
 func (f *filler) addSnapshots() {
@@ -19,7 +50,7 @@ func (f *filler) addSnapshots() {
 		}
 		f.people[at].Snapshot = uploaded.Snapshot{
 			Sheet: digest, Participant: student.ParticipantNumber(), Group: strings.Join(list.GroupCells(student), ""),
-			Submitted: student.Modified, Graded: student.GradeDate, IsReopened: student.Reopened,
+			Submitted: student.Modified, Graded: student.GradeDate, IsReopened: student.Reopened, IsEmpty: student.NoSubmission,
 			Cell: f.grade(student.Row.Text(list.Worksheet.GradeColumn)),
 		}
 	}

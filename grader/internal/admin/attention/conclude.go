@@ -1,0 +1,89 @@
+package attention
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// A Conclusion is what follows from a [Record].
+type Conclusion struct {
+	Score *result.Points // the final score; nil if there is none
+	// Stale says why the graded files may not be the student's newest, or is "". IsHeld is set if they are known not to be,
+	// and the score comes from them. It must then not be uploaded.
+	Stale  string
+	IsHeld bool
+	// Questions are those that no decision has settled, the most urgent first.
+	Questions []Question
+}
+
+// A Question is something that the instructor should check about one student.
+type Question struct {
+	AttentionEntry
+	title string
+	// key distinguishes the question from the student's others, and a decision records the keys that it settles. No
+	// decision can settle an empty key. Output folders store keys, so their text must not change.
+	key string
+}
+
+// Conclude returns a student's final score, whether it may be uploaded, and the open questions.
+func Conclude(r Record) Conclusion {
+	var c Conclusion
+	if r.Result != nil && r.Result.hasScore() {
+		c.Score = new(r.Result.Score)
+	}
+	closed := r.outcome().Settled
+	for _, q := range ask(r, allTopics()) {
+		if q.key != "" && slices.Contains(closed, q.key) {
+			continue
+		}
+		closed = append(closed, q.key) // the members of a group, or a roster and a sheet, may raise the same question
+		q = r.withChoices(q)
+		isReplaced := q.title == newerTitle || q.title == rollbackTitle && r.isRolledBack()
+		if isReplaced || q.title == undatedTitle {
+			c.Stale = cmp.Or(c.Stale, q.Reason)
+		}
+		q.IsHeld = isReplaced && c.Score != nil && !r.Result.PointsSet
+		c.IsHeld = c.IsHeld || q.IsHeld
+		c.Questions = append(c.Questions, q)
+	}
+	return c
+}
+
+func (r Record) outcome() decision.Outcome {
+	if r.Decision == nil {
+		return decision.Outcome{}
+	}
+	return r.Decision.Evaluate()
+}
+
+func (r Record) isRolledBack() bool {
+	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool { return e.Kind == decision.KindRollback && !e.IsReverted })
+}
+
+// withChoices adds to a question what the instructor can do about it.
+func (r Record) withChoices(q Question) Question {
+	kind, _, _ := strings.Cut(q.key, decision.KeyDetail)
+	isAboutDecision := kind == string(decision.KindOutdated) || kind == string(decision.KindMissingProgram) || kind == keyNoEffect
+	q.ID, q.Stays = r.ID, q.key == ""
+	q.Reason = strings.TrimPrefix(strings.TrimPrefix(q.Text, r.label("")), ": ")
+	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
+	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
+	q.CanZero = q.CanZero || q.title == missingTitle && r.Missing.Note == "" && r.Result == nil && r.GradeOnPlatform() == nil
+	if r.Decision == nil && !q.Stays {
+		q.Override = wording.YAMLString(r.ID) + ": {reviewed: true}"
+	}
+	return q
+}
+
+// GradeOnPlatform returns the points that were last written or seen in the cell of a single student, or nil.
+func (r Record) GradeOnPlatform() *result.Points {
+	if len(r.Rows) != 1 || r.Rows[0].Grade == nil {
+		return nil
+	}
+	return r.Rows[0].Grade.Points
+}

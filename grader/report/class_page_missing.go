@@ -1,0 +1,26 @@
+package report
+
+import (
+	"slices"
+
+	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// A missingView is a student who has neither a submission nor a row in the results.
+type missingView struct {
+	Name  string
+	Grade *result.Points // in the last sheet that was filled or verified; nil for none
+}
+
+func missingViews(index Index) (views []missingView) {
+	for _, r := range attention.Records(index) {
+		isMissing := r.Missing != nil || r.GradeOnPlatform() != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
+		if r.Result == nil && isMissing {
+			name := result.Person{ID: r.ID, Name: r.Name}.Label()
+			views = append(views, missingView{wording.Visible(name), r.GradeOnPlatform()})
+		}
+	}
+	return views
+}
