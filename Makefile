@@ -124,11 +124,11 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $$(go list ./... | grep -v /starters/)
 
 lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
-	gcc -Wall -Wextra -Werror -fsyntax-only internal/sourceline/support/debug.c
-	node --check internal/sourceline/support/loop.cjs
+	gcc -Wall -Wextra -Werror -fsyntax-only internal/source/sourceline/support/debug.c
+	node --check internal/source/sourceline/support/loop.cjs
 	node --check internal/driver/driver.cjs
 	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java internal/driver/Driver.java
-	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java internal/sourceline/support/IsrgradeLoop.java
+	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java internal/source/sourceline/support/IsrgradeLoop.java
 
 PYTHON = $(shell git ls-files 'grader/internal/*.py' 'internal/*.py' 'cmd/isrgrade/internal/export/*.py')
 # The dot keeps the go command out of the environment.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )

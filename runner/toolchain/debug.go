@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"

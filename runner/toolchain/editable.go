@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/driver"
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/lists"
-	"isrgrade/internal/portability"
+	"isrgrade/internal/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"

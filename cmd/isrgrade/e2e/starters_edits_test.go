@@ -12,7 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 	"isrgrade/internal/tier"
 )
 

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourcename"
+	"isrgrade/internal/source/sourcename"
 	"isrgrade/runner/toolchain"
 )
 

@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/sourcename"
+	"isrgrade/internal/source/sourcename"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )

@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 )
 
 // nodeFrames matches Node's internal stack frames and its closing version line. Node prints them after

@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceedit"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceedit"
+	"isrgrade/internal/source/sourceline"
 )
 
 // An edit replaces the bytes of a file from From up to To with Text.

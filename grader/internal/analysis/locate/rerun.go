@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

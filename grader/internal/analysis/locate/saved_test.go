@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 	"isrgrade/internal/tier"
 )
 

@@ -8,7 +8,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
 )
 

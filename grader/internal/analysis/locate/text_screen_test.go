@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 )
 
 func TestEachEditIsTriedOnceWheneverSharingTurnsOff(t *testing.T) {

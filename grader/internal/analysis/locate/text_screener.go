@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver/warm"
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

@@ -14,7 +14,7 @@ import (
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver/warm"
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner/toolchain"
 )
 

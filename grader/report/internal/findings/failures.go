@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 )
 
 // This file builds the findings that come before any wrong rule: a failed build, a failure of the grader, an I/O error

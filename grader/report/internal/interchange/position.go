@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceline"
 )
 
 // position is a line of the program's source.

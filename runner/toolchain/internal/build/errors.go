@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/internal/portability"
+	"isrgrade/internal/source/portability"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/lang"

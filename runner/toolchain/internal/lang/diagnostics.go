@@ -1,8 +1,8 @@
 package lang
 
 import (
-	"isrgrade/internal/sourceedit"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceedit"
+	"isrgrade/internal/source/sourceline"
 )
 
 // This file has the commands and parsers that help to find a faulty line in each compiled language. The

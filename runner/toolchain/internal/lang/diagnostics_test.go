@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"testing"
 
-	"isrgrade/internal/sourceedit"
+	"isrgrade/internal/source/sourceedit"
 )
 
 func TestEachLanguageHasItsOwnEdits(t *testing.T) {

@@ -4,8 +4,8 @@ package lang
 
 import (
 	"isrgrade/internal/driver"
-	"isrgrade/internal/sourceedit"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceedit"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/workspace"
 )

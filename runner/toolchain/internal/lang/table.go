@@ -6,8 +6,8 @@ import (
 	"sync"
 
 	"isrgrade/internal/driver"
-	"isrgrade/internal/sourceedit"
-	"isrgrade/internal/sourceline"
+	"isrgrade/internal/source/sourceedit"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
 )
 

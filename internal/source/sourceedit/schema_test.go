@@ -45,7 +45,7 @@ func sharableEdits(syntax *Syntax, file File) (edits []Edit) {
 
 func TestEachNumberOfASchemaSelectsExactlyItsEdit(t *testing.T) {
 	for language, name := range map[string]string{"C": "leader.c", "C++": "leader.cpp", "Go": "leader.go", "Java": "Leader.java", "Rust": "leader.rs"} {
-		data, err := os.ReadFile("../../submissions/isr/accepted/" + name)
+		data, err := os.ReadFile("../../../submissions/isr/accepted/" + name)
 		if err != nil {
 			t.Fatal(err)
 		}
