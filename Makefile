@@ -81,9 +81,9 @@ integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
 	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
 
-KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
+KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|HarmlessChanges|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs
-	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./runner/toolchain
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./grader/class ./runner/toolchain
 
 integration-wine: # check programs with the Windows builds of their tools under Wine; needs micromamba
 	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/internal/source/scan"
 	"isrgrade/runner/toolchain"
 )
 
@@ -64,44 +65,18 @@ func sourceDigest(paths ...string) string {
 	return journal.HexDigest(strings.Join(digests, " "))
 }
 
-// stripSource removes comments, white space and a byte order mark. It leaves quoted strings unchanged. A
-// string is taken to end at the end of its line at the latest, because an apostrophe does not always
-// start a string.
+// stripSource removes comments, white space and a byte order mark. It leaves quoted strings unchanged. Whatever the language,
+// it knows only plain strings, because stored digests were computed that way.
 func stripSource(source string, comments toolchain.Comments) string {
-	var code strings.Builder
-	source = strings.TrimPrefix(source, "\ufeff")
-	startsWith := func(marker string) bool { return marker != "" && strings.HasPrefix(source, marker) }
-	for source != "" {
-		switch {
-		case startsWith(comments.BlockStart):
-			_, source, _ = strings.Cut(source[len(comments.BlockStart):], comments.BlockEnd)
-		case slices.ContainsFunc(comments.Line, startsWith):
-			_, source, _ = strings.Cut(source, "\n")
-		case source[0] == '"' || source[0] == '\'':
-			length := quotedLength(source)
-			code.WriteString(source[:length])
-			source = source[length:]
-		default:
-			if !strings.ContainsRune(" \t\r\n\v\f", rune(source[0])) {
-				code.WriteByte(source[0])
-			}
-			source = source[1:]
+	withoutSpace := strings.NewReplacer(" ", "", "\t", "", "\r", "", "\n", "", "\v", "", "\f", "")
+	syntax := scan.Syntax{Comments: scan.Comments(comments), Literals: scan.Plain}
+	return syntax.Map(strings.TrimPrefix(source, "\ufeff"), func(kind scan.Kind, text string) string {
+		switch kind {
+		case scan.Comment:
+			return ""
+		case scan.Code:
+			return withoutSpace.Replace(text)
 		}
-	}
-	return code.String()
-}
-
-// quotedLength returns the length of the quoted string at the start of source.
-func quotedLength(source string) int {
-	for i := 1; i < len(source); i++ {
-		switch source[i] {
-		case '\\':
-			i++
-		case '\n':
-			return i
-		case source[0]:
-			return i + 1
-		}
-	}
-	return len(source)
+		return text
+	})
 }

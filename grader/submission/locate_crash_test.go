@@ -39,6 +39,7 @@ func TestIntegrationCrashesAndLoopsAreLocated(t *testing.T) {
 		{"abort.c", "cc", crash, "#include <assert.h>\nint main(int n, char **v) {\n  assert(n == 9); // HERE\n  return 0;\n}\n"},
 		{"divide.c", "cc", crash, "int main(int n, char **v) {\n  n--;\n  return 77 / n; // HERE\n}\n"},
 		{"null.c", "cc", crash, "int main(int n, char **v) {\n  return *v[n]; // HERE\n}\n"},
+		{"runaway-index.c", "cc", crash, "int main() {\n  volatile long a[4], i = 0;\n  while (a[i] != 77777) i -= 64; // HERE\n}\n"},
 		{"stack-array.c", "cc", crash, "int main(int n, char **v) { // HERE\n  n--;\n  volatile char a[1 << 30];\n  return a[n];\n}\n"},
 		{"stack-calls.cpp", "c++", crash, "int f(volatile int n) { return f(n) + n; } // HERE\nint main() {\n  return f(1);\n}\n"},
 		{"throw.cpp", "c++", crash, "#include <array>\nint main(int n, char **) {\n  std::array<int, 1> a{};\n  return a.at(n); // HERE\n}\n"},

@@ -8,6 +8,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"runtime"
 	"strconv"
 	"strings"
 	"testing"
@@ -94,6 +95,9 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 				options.Tools = clangAsGCC(t)
 			}
 			right := readSubmission(t, path.Join("isr/accepted", test.name))
+			if runtime.GOOS == "linux" { // the header is GCC's
+				right = strings.Replace(right, "<iostream>", "<bits/stdc++.h>", 1)
+			}
 			source, line := plant(t, right, test.right, test.wrong)
 			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, test.name, source), options)
 			if err != nil {

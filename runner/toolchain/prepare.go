@@ -217,6 +217,8 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if err := r.ResetTimes(w); err != nil {
 		return err
 	}
+	encoding := r.EncodingNote(w)
+	notes = append(notes, encoding...)
 	c.common = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
 	if len(r.UnusedSources) > 0 {
 		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources
@@ -229,6 +231,9 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 			r, c.common.Notes = r.WithHeaders(&w), append(notes, corrected...)
 			c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common)
 		}
+	}
+	if rejected := build.Rejection(err); rejected != nil && encoding != nil {
+		rejected.Remark = encoding[0]
 	}
 	if doubt != "" {
 		c.common.addDoubt(doubt, advice)

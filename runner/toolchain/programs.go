@@ -91,3 +91,9 @@ func CommentsOf(extension string) (Comments, bool) {
 	})
 	return Comments(l.Comments), known
 }
+
+// CodeOf returns the text of the named source without its comments, and without strings that could be taken for code.
+func CodeOf(name, text string) string {
+	l, _ := lang.OfFile(name)
+	return l.Code(text)
+}

@@ -13,6 +13,7 @@ import (
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/programs"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -103,6 +104,7 @@ func buildWithFewerSources(try func(programs.SourceChoice) Compiled, main string
 type buildInputs struct {
 	folder          string   // the compiler's working directory, relative to the submission
 	sources, flags  []string // the sources and the flags for include folders; their paths are relative to folder
+	included        []string // the files that the sources include, likewise
 	isListedByCMake bool     // set if the sources are those that CMakeLists.txt names
 }
 
@@ -111,11 +113,15 @@ func (a buildInputs) equals(b buildInputs) bool {
 	return a.folder == b.folder && slices.Equal(a.flags, b.flags) && slices.Equal(sorted(a.sources), sorted(b.sources))
 }
 
+func (a buildInputs) uses(name string) bool {
+	return slices.Contains(a.sources, name) || slices.Contains(a.included, name)
+}
+
 // notesAfter returns a note for the student that names the sources which the failed build had, and which the successful
 // build with the inputs a left out. It returns nil if none was left out.
 func (a buildInputs) notesAfter(failed buildInputs) []string {
 	leftOut := slices.DeleteFunc(slices.Clone(failed.sources), func(name string) bool {
-		return slices.Contains(a.sources, fileinfo.Relative(a.folder, path.Join(failed.folder, name)))
+		return a.uses(fileinfo.Relative(a.folder, path.Join(failed.folder, name)))
 	})
 	if len(leftOut) == 0 {
 		return nil
@@ -134,7 +140,11 @@ func inputsOf(w workspace.Dir, r recipe.Recipe) *buildInputs {
 	if r.IsCourseEntryPoint {
 		return nil
 	}
-	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags("."), r.IsListedByCMake}
+	var included []string
+	for _, file := range refs.Included(w.Src, r.SourcePaths(w)) {
+		included = append(included, fileinfo.Relative(w.ProgramDir, file))
+	}
+	return &buildInputs{fileinfo.Relative(w.Src, w.ProgramDir), r.Sources, r.IncludeFlags("."), included, r.IsListedByCMake}
 }
 
 // buildUnlessTried is like copyAndBuild, but does not run the compiler if one of the earlier builds had the same sources
@@ -164,6 +174,6 @@ func (c Compiled) recordUnusedSources(folder string) {
 	}
 	problem.Unused = slices.DeleteFunc(programs.AllSources(folder), func(name string) bool {
 		l, _ := lang.OfFile(name)
-		return !l.HasHeaders() || slices.Contains(c.inputs.sources, fileinfo.Relative(c.inputs.folder, name))
+		return !l.HasHeaders() || c.inputs.uses(fileinfo.Relative(c.inputs.folder, name))
 	})
 }

@@ -57,6 +57,8 @@ var usersFiles = map[string]string{
 	"other/leader.py.bak":     "print(1)\n",
 	"other/CMakeLists.txt":    "project(leader)\n",
 	"other/README.md":         "# Notes (on the exercise isr)\n",
+	"other/NOTES.md":          "leader.py (Python, exercise isr, 6 cases)\nI do not understand this line.\n",
+	"other/marks.csv":         "Name,Kafka (exercise 3)\nAda,90\n",
 	"other/trace.txt":         "\ufeff# My trace\r\n" + oneStatus,
 	"other/1.in":              oneStatus,
 	"other/1.out":             "t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK\n",
@@ -72,6 +74,7 @@ func TestSampledNoCommandLosesAUsersFile(t *testing.T) {
 		"class/ada/leader.sh", "cases/../settings", "soft-link", "hard-link", "linked-folder/one", "sheet.csv", "grading.yaml",
 		"other/leader.c", "other/CMakeLists.txt", "other/README.md", "other/trace.txt", "other/1.out", "download.zip",
 		"other/Main.hs", "other/leader.py.bak", "course/index.html", "graded/index.html", "other", "course", "pages",
+		"other/NOTES.md", "other/marks.csv",
 	}
 	dir := usersFolder(t)
 	before := snapshot(t, dir)

@@ -212,6 +212,7 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 			}
 		})
 	}
+	t.Run("warm runs", func(t *testing.T) { checkWarmRuns(t, w) }) // before the parallel tests start their processes
 	t.Run("dormant Python", func(t *testing.T) {
 		w.write(t, "dormant.py", "import sys\nfor line in sys.stdin:\n    if 1 > 1:\n        open('C:/victim', 'w')\nprint('t=0 LEO=0 HW=0 ISR=1 WRITES=OK')\n")
 		w.isrgrade(t, oneCase+"--debug dormant.py", 1, "trying edits took")
@@ -219,4 +220,38 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 			t.Error("an edited program has written the file")
 		}
 	})
+}
+
+// checkWarmRuns checks that warm and fresh runs give the same points, that an endless loop is stopped, and that no process is left.
+func checkWarmRuns(t *testing.T, w wine) {
+	w.env = append(slices.Clip(w.env), "ISRGRADE_LOCATE_WAIT=1ms")
+	w.must(t, "mkdir", "few")
+	for leader := range 5 {
+		w.write(t, fmt.Sprintf("few/%d.trace", leader), fmt.Sprintf("LAG_MAX 1\nMIN_ISR 1\nREPLICAS %d\nt=0 STATUS\n", leader+1))
+	}
+	const answer = `"t=0 LEO=0 HW=0 ISR=1 WRITES=OK"`
+	t.Run("each language", func(t *testing.T) {
+		for file, source := range map[string]string{
+			"One.java": "class One { public static void main(String[] a) { System.out.println(" + answer + "); LOOP } }",
+			"one.js":   "console.log(" + answer + "); LOOP",
+		} {
+			t.Run(file, func(t *testing.T) {
+				t.Parallel()
+				const check = "check --cases few --format json "
+				w.write(t, file, strings.Replace(source, "LOOP", "", 1))
+				w.isrgrade(t, check+"--fresh "+file, 1, `"score": 20,`)
+				log := w.isrgrade(t, check+"--debug "+file, 1, `"score": 20,`)
+				if !strings.Contains(log, "start warm driver") || strings.Contains(log, `from="warm run`) {
+					t.Errorf("the runs were not warm:\n%s", log)
+				}
+				w.write(t, file, strings.Replace(source, "LOOP", "while (true) {}", 1))
+				w.isrgrade(t, check+"--case 0 "+file, 1, "time_limit_exceeded")
+			})
+		}
+	})
+	running := w.must(t, "wine", "wmic", "process", "get", "name")
+	running = strings.ReplaceAll(running, "\x00", "") // it is in UTF-16
+	if !strings.Contains(running, "wmic.exe") || strings.Contains(running, "java.exe") || strings.Contains(running, "node.exe") {
+		t.Errorf("want no program among these processes:\n%s", running)
+	}
 }

@@ -15,8 +15,9 @@ import (
 // if the platform is one that adds version numbers, whether or not this name has one.
 
 // versionNumber matches the number in names like leader-1.py and leader (1).py. Canvas adds such a
-// number when a file is uploaded again, and browsers add one when a file is downloaded again.
-var versionNumber = regexp.MustCompile(`(?:-\d+| ?\(\d+\))+((?:\.tar)?\.[^.]*)?$`)
+// number when a file is uploaded again, and browsers add one when a file is downloaded again. After the
+// number 7, Canvas adds a UUID instead.
+var versionNumber = regexp.MustCompile(`(?:-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|-\d+| ?\(\d+\))+((?:\.tar)?\.[^.]*)?$`)
 
 func withoutVersion(name string) string { return versionNumber.ReplaceAllString(name, "$1") }
 
@@ -107,7 +108,7 @@ func inOtherSources(uploads []Upload, original string, match func([]byte) bool) 
 			return false
 		}
 		text, err := readFileStart(other.Path)
-		return err == nil && bytes.IndexByte(text, 0) < 0 && match(text)
+		return err == nil && bytes.IndexByte(text, 0) < 0 && match([]byte(toolchain.CodeOf(withoutTxt(other.As), string(text))))
 	})
 }
 

@@ -25,25 +25,34 @@ const checkedFunction = "['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?
 	"memcpy|memmove|qsort)_s['’\"]"
 
 // CAdvice returns advice if the output of a failed C or C++ build misses a header, function or type that only Windows
-// has. Otherwise it returns "".
-func CAdvice(output string) string {
+// has. Otherwise it returns "". The argument code is that of the program, without comments and literals.
+func CAdvice(output, code string) string {
 	if match := regexp.MustCompile(missingHeader).FindStringSubmatch(output); match != nil {
 		if regexp.MustCompile(`^` + windowsHeader + ` |<(?:io|process)\.h>`).MatchString(match[1] + " " + match[2]) {
 			return "Only Windows has the header " + match[1] + ": remove its #include, and the calls that need it."
 		}
 	}
-	if match := regexp.MustCompile(checkedFunction).FindStringSubmatch(output); match != nil {
+	if match := regexp.MustCompile(checkedFunction).FindStringSubmatch(output); match != nil && !defines(code, match[1]+"_s") {
 		name := match[1]
+		if name == "strtok" {
+			return "Only Microsoft's C library has strtok_s: use strtok_r instead, which takes the same arguments."
+		}
 		standard := cmp.Or(map[string]string{"gets": "fgets", "sprintf": "snprintf", "vsprintf": "vsnprintf"}[name], name)
 		return fmt.Sprintf("Only Microsoft's C library has %s_s: use %s instead, which takes its standard arguments.", name, standard)
 	}
 	for _, match := range regexp.MustCompile(missingName).FindAllStringSubmatch(output, -1) {
 		name := match[1] + match[2]
-		if remedy := remedyFor(name); remedy != "" {
+		if remedy := remedyFor(name); remedy != "" && !defines(code, name) {
 			return "Only Windows has " + name + ": " + remedy + "."
 		}
 	}
 	return ""
+}
+
+// defines reports whether code defines a function or a macro with that name. The compiler may still miss it, for
+// example because it comes after its use.
+func defines(code, name string) bool {
+	return regexp.MustCompile(`\b` + name + `\s*\([^()]*\)\s*(?:const\s*)?\{|\bdefine\s+` + name + `\b`).MatchString(code)
 }
 
 // remedyFor says how to do without a function or type of Windows. It returns "" for other names.

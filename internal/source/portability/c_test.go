@@ -20,8 +20,18 @@ func TestCAdviceNamesOnlyWhatBelongsToWindows(t *testing.T) {
 		{"error: implicit declaration of function 'strdup'", ""},
 		{"In function 'itoa':\nerror: 'n' undeclared", ""},
 	} {
-		if got := CAdvice(test.output); !strings.Contains(got, test.want) || test.want == "" && got != "" {
+		if got := CAdvice(test.output, ""); !strings.Contains(got, test.want) || test.want == "" && got != "" {
 			t.Errorf("%q: got %q, want %q", test.output, got, test.want)
 		}
+	}
+}
+
+func TestCAdviceFitsTheProgram(t *testing.T) {
+	const missing = "error: 'itoa' was not declared in this scope"
+	if CAdvice(missing, "if (itoa(1, s)) { f(); }") == "" || CAdvice(missing, "void itoa(int n, char *s) {}") != "" {
+		t.Error("want advice only if the program does not define itoa")
+	}
+	if got := CAdvice("undefined reference to `strtok_s'", ""); !strings.Contains(got, "use strtok_r") {
+		t.Errorf("got %q, want strtok_r, which also keeps its place in nested loops", got)
 	}
 }

@@ -23,12 +23,17 @@ type Allowlist struct {
 	// defines them itself. An example is fetch, which is a network function of JavaScript but also a likely name for a
 	// student's function.
 	Names []string
-	// Definitions finds the names that the program defines itself, which are exempt from Names. Its first group matches
+	// Definitions finds the names that the program defines itself. Its first group matches
 	// either one name, or a list of variables that may have initializers.
 	Definitions []string
 	// Allowed matches the harmless uses of guarded code, such as os.Stdin. A match of Guarded or Names is accepted only
 	// if it lies entirely inside a match of Allowed.
 	Allowed []string
+
+	// isOwn reports whether a match of Names in a file surely refers to one of the program's definitions.
+	isOwn func(own ownNames, file string, at span) bool
+	// implicitNames, if not nil, finds further matches of Names: those of what a file imports without saying so.
+	implicitNames func(code string) []span
 
 	// library, if not empty, names one of the [lists]. The names in it are exempt from Names.
 	library string
@@ -77,20 +82,16 @@ func (s Syntax) Guard() Guard {
 // FirstUse returns the first place in a program that the allowlist refuses, or false if it accepts the whole program.
 // The argument sources maps the name of each file to its text.
 func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
-	codes, defined := map[string]string{}, maps.Clone(g.library)
-	// declarator matches code such as `leo(n, 0)`, `leo{}` or `leo = other`.
-	declarator := regexp.MustCompile(expand(`(\w+)` + initializer))
-	for name, source := range sources {
-		codes[name] = g.code(source)
-		for _, at := range spans(g.definitions, codes[name], 1) {
-			for _, match := range declarator.FindAllStringSubmatch(codes[name][at.start:at.end], -1) {
-				defined[match[1]] = true
-			}
-		}
-	}
+	own := g.ownNames(sources)
 	for _, name := range slices.Sorted(maps.Keys(sources)) {
-		source, code := sources[name], codes[name]
-		names := slices.DeleteFunc(spans(g.names, code, 1), func(at span) bool { return defined[code[at.start:at.end]] })
+		source, code := sources[name], own.codes[name]
+		names := spans(g.names, code, 1)
+		if implicit := g.syntax.Allowlist.implicitNames; implicit != nil {
+			names = append(names, implicit(code)...)
+		}
+		names = slices.DeleteFunc(names, func(at span) bool {
+			return g.library[code[at.start:at.end]] || g.syntax.Allowlist.isOwn(own, name, at)
+		})
 		allowed := spans(g.allowed, withStrings(code, source), 0)
 		refused := outside(append(spans(g.guarded, code, 0), names...), allowed)
 		if e := g.syntax.Allowlist.exempter; e != nil && len(refused) > 0 {
@@ -106,22 +107,7 @@ func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 	return Use{}, false
 }
 
-// code returns the source with its comments replaced by spaces and its strings by "#", which is the form that the
-// allowlist's patterns are matched against. A JavaScript template literal can hold code in ${...}. If that code has
-// braces or backquotes of its own, its end cannot be found, so the rest of its line is left visible to be checked.
-func (g Guard) code(source string) string {
-	const shebang = `\A#!/.*` // such as `#!/usr/bin/env node`
-	code := []byte(g.syntax.hide(source, shebang))
-	// The pattern matches code such as ${f({a: 1})}.
-	for _, at := range regexp.MustCompile("\\$\\{[^{}`]*[{`].*").FindAllStringIndex(source, -1) {
-		if code[at[0]] == '#' {
-			copy(code[at[0]:], source[at[0]:at[1]])
-		}
-	}
-	return string(code)
-}
-
-// withStrings takes the result of [Guard.code], and puts back the text of the string literals from the original source.
+// withStrings takes the result of [Syntax.hide], and puts back the text of the string literals from the original source.
 // The comments stay blank.
 func withStrings(code, source string) string {
 	text := []byte(code)

@@ -104,3 +104,21 @@ func throughFirstBlock(code string) string {
 	}
 	return code
 }
+
+var (
+	javaMain      = regexp.MustCompile(`\bmain\s*\(`)
+	javaClassName = regexp.MustCompile(`(?:^|[^\w.])([A-Z]\w*)`)
+)
+
+// javaBaseClasses finds the classes of allowlists/java-base.txt in a compact source file, which is one whose main method is
+// in no class.
+func javaBaseClasses(code string) []span {
+	isTopLevel := func(at []int) bool { return strings.Count(code[:at[0]], "{") == strings.Count(code[:at[0]], "}") }
+	if !slices.ContainsFunc(javaMain.FindAllStringIndex(code, -1), isTopLevel) {
+		return nil
+	}
+	classes := listed("java-base")
+	return slices.DeleteFunc(spans([]*regexp.Regexp{javaClassName}, code, 1), func(at span) bool {
+		return !slices.Contains(classes, code[at.start:at.end])
+	})
+}

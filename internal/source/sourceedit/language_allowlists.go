@@ -43,6 +43,7 @@ func javaScriptAllowlist() Allowlist {
 			`\.\s*constructor\b`, `\\u`, // such as `f.constructor` or `\u0065val`
 		},
 		Names: []string{`(?:^|[^\w.$])(fetch)\b`}, // such as `await fetch`
+		isOwn: isInScope,
 		// For example, `function fetch` or `import { fetch`.
 		Definitions: []string{`\b(?:function|const|let|var)\s+(?:\{[^{}]*?)?\b(fetch)\b`, `\bimport\s*\{[^{}]*?\b(fetch)\b`},
 		Allowed: []string{
@@ -94,7 +95,7 @@ func javaAllowlist() Allowlist {
 			`\bimport\s+java\.io\.(?:FileDescriptor|` + fileStream + `);`,
 			`\bIO\.(?:print|println|readln)\b`, words(`FileNotFoundException Array\.newInstance`),
 		},
-		exempter: javaExempter{},
+		exempter: javaExempter{}, isOwn: isInScope, implicitNames: javaBaseClasses,
 	}
 }
 
@@ -183,5 +184,6 @@ func cAllowlist() Allowlist {
 		},
 		library:  "c-functions",
 		exempter: cExempter{},
+		isOwn:    isOwnInC,
 	}
 }

@@ -1,25 +1,9 @@
 package sourceedit
 
+import "isrgrade/internal/source/scan"
+
 // This file lists the small edits that fix each language's common slips. To find the faulty line of a wrong program,
 // the grader tries them one by one, those with a lower Rank first. [Rule.Find] explains the notation of the patterns.
-
-// charLiteral matches a character literal, but not a lifetime of Rust.
-const charLiteral = `'(?:\\[^\n][^'\n]*|[^'\\\n])'` // such as `'a'` or `'\n'`
-
-// These patterns match the raw string literals of C++ and Rust. Such a literal ends with the delimiter that opened it,
-// which Go's regular expressions cannot express because they lack backreferences. The C++ pattern therefore accepts any
-// closing delimiter, and the Rust pattern has one alternative for each number of # signs, up to three.
-const (
-	// cxxRawString matches code such as `R"x(text)x"`.
-	cxxRawString  = `\b(?:u8|[uUL])?R"(?s:\(.*?\)|[^\s()\\]{1,16}\(.*?\)[^\s()\\"]{1,16})"`
-	rustRawString = `\b[bc]?r(?s:"[^"]*"|#".*?"#|##".*?"##|###".*?"###)` // such as `r#"text"#`
-)
-
-// regexpLiteral matches a regular expression literal of JavaScript, such as /a[/]b/. As in that example, a slash inside
-// a character class does not end the literal.
-const regexpLiteral = `(?:\b(?:return|case|typeof|else)\s*|\B)/(?:\\.|` + characterClass + `|[^\s/*\\\[])(?:\\.|` + characterClass + `|[^/\\\n\[])*/`
-
-const characterClass = `\[(?:\\.|[^\]\\\n])*\]` // such as `[a-z/]`
 
 // shadowing returns the rule that fixes an accidentally shadowed variable, by turning a declaration such as "int hw =
 // 0" into an assignment. The argument is a pattern for the type or keyword that precedes the variable's name.
@@ -47,8 +31,7 @@ func JavaScript() *Syntax {
 		Allowlist:     javaScriptAllowlist(),
 		EndsAtNewline: true,
 		LoopCheck:     `typeof isrgradeLoop === "function" && isrgradeLoop()`,
-		// For example, 'text', `text` and /a+/.
-		Literals: `'(?:\\.|[^'\\\n])*'|(?s:` + "`(?:\\\\.|[^`\\\\])*`" + `)|` + regexpLiteral,
+		Literals:      scan.JavaScript,
 		Rules: []Rule{
 			shadowing(`(?:let|const|var)`), missingBreak(), missingZero(RankTypical), missingZero(RankLastResort),
 			// `for (const id in isr)` becomes `for (const id of isr)`.
@@ -107,7 +90,7 @@ func JavaScript() *Syntax {
 
 // Java returns the edits and the allowlist of Java.
 func Java() *Syntax {
-	return &Syntax{Literals: charLiteral, Allowlist: javaAllowlist(), Switch: javaSwitch(), BuildCost: 400, LoopCheck: "IsrgradeFILE.loop()", Rules: []Rule{
+	return &Syntax{Literals: scan.Java, Allowlist: javaAllowlist(), Switch: javaSwitch(), BuildCost: 400, LoopCheck: "IsrgradeFILE.loop()", Rules: []Rule{
 		shadowing(`(?:int|long|boolean|var|[A-Z]\w*(?:@[^\n=]*@)?)`), missingBreak(),
 		// Remove static from a field. The fields of the main class are usually static on purpose, so the first rule,
 		// which is tried earlier, matches only the fields of nested classes.
@@ -144,7 +127,7 @@ func Java() *Syntax {
 
 // Go returns the edits and the allowlist of Go.
 func Go() *Syntax {
-	return &Syntax{Literals: charLiteral + "|`[^`]*`", Allowlist: goAllowlist(), Switch: goSwitch(), BuildCost: 150, EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
+	return &Syntax{Literals: scan.Go, Allowlist: goAllowlist(), Switch: goSwitch(), BuildCost: 150, EndsAtNewline: true, HasBareHeads: true, Rules: []Rule{
 		// `{ hw := low` becomes `{ hw = low`.
 		{Find: `(\n +|\{ +)(\w+(?:, *\w+)*) *:=`, With: []string{"$1$2 ="}, Shadows: true},
 		// `func (l leader)` becomes `func (l *leader)`.
@@ -175,7 +158,7 @@ func C() *Syntax { return cEdits() }
 
 // cEdits returns the edits and the allowlist that C and C++ share, with the given extra rules added.
 func cEdits(extra ...Rule) *Syntax {
-	return &Syntax{Literals: charLiteral + "|" + cxxRawString, Allowlist: cAllowlist(), Switch: cSwitch(), BuildCost: 50, Rules: append(extra, []Rule{
+	return &Syntax{Literals: scan.C, Allowlist: cAllowlist(), Switch: cSwitch(), BuildCost: 50, Rules: append(extra, []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
 		missingZero(RankTypical), missingZero(RankLastResort),
 		// Drop static from a local variable: `static int n;` becomes `int n;`.
@@ -210,7 +193,7 @@ func CXX() *Syntax {
 
 // Rust returns the edits and the allowlist of Rust.
 func Rust() *Syntax {
-	return &Syntax{Literals: charLiteral + "|" + rustRawString, Allowlist: rustAllowlist(), Switch: rustSwitch(), BuildCost: 250, HasBareHeads: true, Rules: []Rule{
+	return &Syntax{Literals: scan.Rust, Allowlist: rustAllowlist(), Switch: rustSwitch(), BuildCost: 250, HasBareHeads: true, Rules: []Rule{
 		// `{ let hw = low;` becomes `{ hw = low;`.
 		{Find: `(\n +|\{ +)let +(?:mut +)?(\w+)(?:: *\w+)?( *=[^=])`, With: []string{"$1$2$3"}, Shadows: true},
 		// Change an element, not a copy of it. `let mut f = all[i].clone();` becomes `let f = &mut all[i];`.

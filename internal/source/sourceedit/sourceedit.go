@@ -14,6 +14,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"isrgrade/internal/source/scan"
 )
 
 // A Rule describes one kind of edit.
@@ -50,10 +52,7 @@ type Rule struct {
 
 // Syntax holds what this package needs to know about one programming language.
 type Syntax struct {
-	// Literals is a regular expression for the language's literals whose content must not be edited, such as character
-	// literals and raw strings. It need not match ordinary strings in double quotes, which are recognized in all
-	// languages.
-	Literals string
+	Literals scan.Literals
 	// Rules lists the language's own edits. Those that all languages share are added to them.
 	Rules []Rule
 	// Allowlist says which programs can be edited and run without a sandbox.
@@ -234,46 +233,18 @@ func (f File) difference(from, to int, text string) Edit {
 // directives, replaces strings with "#", and replaces the angle brackets of type arguments with "@". Every byte keeps
 // its position, so a match in the copy is also a range of the source.
 func (s Syntax) mask(source string) string {
-	// directive matches code such as `#include <set>` or `import java.util.*;`.
-	const directive = `(?m:^[ \t]*(?:#[ \t]*(?:include|pragma|!?\[)|#!|(?:import|package|using|use) ).*)`
-	typeArguments := regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`) // such as `List<Long>`
-	code := s.hide(strings.ReplaceAll(source, "\t", " "), directive)
+	code := s.hide(strings.ReplaceAll(source, "\t", " "))
+	code = directive.ReplaceAllStringFunc(code, func(line string) string { return strings.Repeat(" ", len(line)) })
 	return typeArguments.ReplaceAllStringFunc(code, strings.NewReplacer("<", "@", ">", "@").Replace)
 }
 
-// hide returns source with each byte of a string literal replaced by "#". Comments, and the matches of the regular
-// expression directive, are replaced by spaces. Line breaks are kept.
-func (s Syntax) hide(source, directive string) string {
-	const (
-		comment      = `//.*|(?s:/\*.*?\*/)`              // such as `// text` or `/* text */`
-		doubleQuoted = `(?s:""".*?"""|"(?:\\.|[^"\\])*")` // such as `"a \" b"` or `"""text"""`
-		// division matches a slash that follows an operand. It is matched only to be skipped, so that the slash is not
-		// mistaken for the start of a JavaScript regular expression literal.
-		division = `(?:[\w)\]]|\+\+|--)(?:\s*/\s*[^\s/*"'\x60]\w*)+` // such as `a / b`
-	)
-	hidden := regexp.MustCompile(comment + "|" + directive + "|" + s.Literals + "|" + doubleQuoted + "|" + division)
-	isDivision := regexp.MustCompile("^" + division)
-	isString := regexp.MustCompile("^\\w*#*[\"'`]")         // such as `"text"` or `r#"text"#`
-	interpolation := regexp.MustCompile("\\$\\{[^{}`]*\\}") // such as `${hw + 1}`
-	return hidden.ReplaceAllStringFunc(source, func(text string) string {
-		if isDivision.MatchString(text) {
-			return text
-		}
-		masked, fill := []byte(text), byte(' ')
-		if isString.MatchString(text) {
-			fill = '#'
-		}
-		for i := range masked {
-			if masked[i] != '\n' && masked[i] != '\r' {
-				masked[i] = fill
-			}
-		}
-		if text[0] == '`' { // a template literal of JavaScript holds code in ${...}
-			for _, at := range interpolation.FindAllStringIndex(text, -1) {
-				start, end := at[0]+len("${"), at[1]-len("}")
-				copy(masked[start:], s.hide(text[start:end], directive))
-			}
-		}
-		return string(masked)
-	})
+// hide returns the source with its comments and literals masked; see [scan.Syntax.Mask].
+func (s Syntax) hide(source string) string {
+	return scan.Syntax{Comments: scan.CComments(), Literals: s.Literals}.Mask(source)
 }
+
+var (
+	// directive matches code such as `#include <set>` or `import java.util.*;`.
+	directive     = regexp.MustCompile(`(?m)^ *(?:# *(?:include|pragma|!?\[)|#!|(?:import|package|using|use) )[^\r\n]*`)
+	typeArguments = regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`) // such as `List<Long>`
+)

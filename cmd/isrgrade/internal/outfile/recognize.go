@@ -85,7 +85,9 @@ func kindByContent(text []byte) string {
 // name of a document, or among the inputs. The others count as logs.
 func isReport(name string) bool {
 	starts := []string{
-		`[^#\n]* \(.*exercise \w+.*\)\r?\n`, // leader.py (Python, exercise isr, 6 cases)
+		// The text report begins like "leader.py (Python, exercise isr, 6 cases)", and goes on with points or its summary.
+		`[^#\n]* \((?:[^,\n]+, )?exercise (?:` + strings.Join(tracks.IDs(), "|") + `), \d+ cases?(?:, .+)?\)\r?\n` +
+			`(?ms:.*^(?:  total +[\d.]+ of [\d.]+|Summary\r?\n  ))`,
 		`\{\s*"schema": "isrgrade/`, `TAP version \d`, `::stop-commands::`,
 		`<!DOCTYPE html>(?s:.{1,100})"Content-Security-Policy" content="default-src &#39;none&#39;`,
 	}

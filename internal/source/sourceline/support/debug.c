@@ -10,6 +10,7 @@
 #include <string.h>
 #include <sys/resource.h>
 #include <sys/time.h>
+#include <ucontext.h>
 #include <unistd.h>
 
 enum { MAX_ADDRESSES = 100, TRACED_BLOCKS = 100000, TICK_MICROSECONDS = 300000 };
@@ -20,10 +21,20 @@ static volatile sig_atomic_t tracing;
 static unsigned long stack_end;
 
 /* The program is compiled to touch each page of a large frame in turn, so an overflow faults at the
- * end of the stack. The margin allows for the environment, which uses a part of the limit. */
-static int is_stack_overflow(int number, const siginfo_t *info) {
+ * end of the stack. The margin allows for the environment, which uses a part of the limit. A runaway
+ * index faults there too, but leaves the stack pointer where it was. */
+static int is_stack_overflow(int number, const siginfo_t *info, const ucontext_t *context) {
     const long margin = 256 << 10;
     unsigned long address = (unsigned long)info->si_addr;
+#if defined(__x86_64__)
+    unsigned long pointer = context->uc_mcontext.gregs[REG_RSP];
+#elif defined(__aarch64__)
+    unsigned long pointer = context->uc_mcontext.sp;
+#else
+    unsigned long pointer = -1; /* unknown, so claim nothing */
+#endif
+    if (pointer > stack_end + margin)
+        return 0;
     return number == SIGSEGV && stack_end && stack_end - margin < address && address < stack_end + margin;
 }
 
@@ -46,7 +57,6 @@ static void print_lines(const char *heading, void **addresses, int count) {
 /* The first tick of the timer starts tracing. A second one means that the loop runs too few
  * of the program's own blocks, so the stack is all there is to tell. */
 static void on_signal(int number, siginfo_t *info, void *context) {
-    (void)context;
     if (number == SIGPROF && !tracing) {
         tracing = 1;
         return;
@@ -57,7 +67,7 @@ static void on_signal(int number, siginfo_t *info, void *context) {
     int count = backtrace(frames, MAX_ADDRESSES);
     for (int i = 3; i < count; i++)
         frames[i] = (char *)frames[i] - 1;
-    const char *heading = is_stack_overflow(number, info) ? "\nisrgrade: stack overflow\n" : "\nisrgrade: stack\n";
+    const char *heading = is_stack_overflow(number, info, context) ? "\nisrgrade: stack overflow\n" : "\nisrgrade: stack\n";
     print_lines(heading, frames + 2, count - 2);
 }
 

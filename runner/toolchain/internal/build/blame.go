@@ -56,7 +56,7 @@ var clash = regexp.MustCompile(`multiple definition|redeclared|already declared|
 // if blamed is empty, or if main refers to the header or class of a blamed source. It is always false for errors such as a
 // duplicate or missing definition, which a different set of sources may cure.
 func IsInMainOrItsModule(e *CompileError, blamed []string, main string) bool {
-	text := fileinfo.TextOf(main)
+	text := lang.CodeOf(main)
 	isNamed := func(source string) bool {
 		stem := fileinfo.Stem(source)
 		isClassName := stem != strings.ToLower(stem)

@@ -239,7 +239,7 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 		if r.Language.Name == recipe.CMakeName {
 			outcome.Stderr = withoutGeneratedPaths(outcome.Stderr, w)
 		}
-		return Stats{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits}
+		return Stats{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits, code: cCode(w)}
 	}
 	return Stats{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
 }

@@ -10,7 +10,9 @@ import (
 	"isrgrade/internal/source/portability"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
@@ -24,6 +26,8 @@ type CompileError struct {
 	Version  string        // the compiler's version; may be empty
 	Unused   []string      // if linking failed, the C and C++ sources that were not part of the build
 	Remark   string        // a further hint, if any
+
+	code string // of a program in C or C++; see [lang.CodeOf]
 }
 
 // offlineNote is shown with a failed build whose output mentions the network.
@@ -50,7 +54,7 @@ var networkPhrases = []string{
 func (e *CompileError) Note() string { return strings.TrimSpace(e.cause() + " " + e.Remark) }
 
 func (e *CompileError) cause() string {
-	if advice := portability.CAdvice(string(e.Output)); advice != "" {
+	if advice := portability.CAdvice(string(e.Output), e.code); advice != "" {
 		return advice
 	}
 	if len(e.Unused) > 0 {
@@ -119,4 +123,15 @@ func (e *CompileError) limit() string {
 		return fmt.Sprintf("%d MiB of files", e.Limits.Scratch>>20)
 	}
 	return e.Outcome.Ending.String()
+}
+
+// cCode returns the code of the first sources and headers of C and C++ in a build folder.
+func cCode(w workspace.Dir) string {
+	var code strings.Builder
+	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, func(name string) bool { return lang.OfSource(name).HasHeaders() }) {
+		if code.Len() < fileinfo.MaxSourceText {
+			code.WriteString(lang.CodeOf(file))
+		}
+	}
+	return code.String()
 }

@@ -9,6 +9,8 @@ import (
 	"path"
 	"path/filepath"
 	"strings"
+
+	"isrgrade/internal/inputfile"
 )
 
 // These limits on the size of a submission are far above what a real program needs.
@@ -38,7 +40,7 @@ func IsFolder(path string) bool {
 	return err == nil && info.IsDir()
 }
 
-// TextOf returns up to MaxSourceText bytes of a regular file, or "".
+// TextOf returns up to MaxSourceText bytes of a regular file, or "". It decodes UTF-16.
 func TextOf(file string) string {
 	if !IsFile(file) {
 		return ""
@@ -50,6 +52,9 @@ func TextOf(file string) string {
 	defer f.Close()
 	// A read error is ignored here, because the compiler later reports any file that it cannot read.
 	text, _ := io.ReadAll(io.LimitReader(f, MaxSourceText))
+	if IsUTF16(text) {
+		text = inputfile.Decode(text)
+	}
 	return string(text)
 }
 

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
+	"isrgrade/internal/source/scan"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -32,12 +33,6 @@ func javaToUTF8(source []byte) []byte {
 // maxJavaSource is the size in bytes above which javaToUTF8 does not convert a source from Latin-1.
 const maxJavaSource = 4 << 20
 
-// javaCommentOrLiteral matches Java's comments, text blocks, strings and character literals. They are removed before a
-// source is searched for declarations, because they may contain text that looks like one.
-var javaCommentOrLiteral = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?s)//[^\n]*|/\*.*?\*/|""".*?"""|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`)
-})
-
 // javaPublicType matches the declaration of a public type.
 var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(
@@ -47,7 +42,7 @@ var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
 // javaFileName returns the file name that javac requires for source, which is the name of its public
 // top-level type. Students may not know this rule, because "java FILE" does not enforce it.
 func javaFileName(name string, source []byte) string {
-	plain := javaCommentOrLiteral().ReplaceAllString(string(source), " ")
+	plain := scan.Syntax{Comments: scan.CComments(), Literals: scan.Java}.Mask(string(source))
 	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {
 		before := plain[:match[0]]
 		if strings.Count(before, "{") == strings.Count(before, "}") { // at the top level

@@ -4,6 +4,7 @@ package lang
 
 import (
 	"isrgrade/internal/driver"
+	"isrgrade/internal/source/scan"
 	"isrgrade/internal/source/sourceedit"
 	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
@@ -40,6 +41,8 @@ type Language struct {
 	// Comments is the comment syntax. Without it, programs that differ only in their comments are not
 	// recognized as copies.
 	Comments Comments
+	// Literals is set if the language has other strings than those in quotes on one line.
+	Literals scan.Literals
 	Headers  []string // extensions of header files, which count as source code but cannot be a program
 
 	// Building and running.
@@ -54,6 +57,8 @@ type Language struct {
 	Standards              Standards // the versions of the language to try
 	FailsIfRestricted      bool      // set if the runtime cannot run at runner.LevelRestricted
 	VendoringAdvice        string    // advice on including libraries, shown if a build needs the network
+	// KeepsByteOrderMark is set if the interpreter takes a byte order mark for part of the program.
+	KeepsByteOrderMark bool
 	// ConvertEncoding converts a source to the encoding that the compiler expects.
 	ConvertEncoding func(source []byte) []byte
 	// RequiredFileName returns the name that a source must have to compile. It applies to a single file
@@ -106,16 +111,6 @@ type Language struct {
 	// Diagnostics holds the techniques for finding the line at which a program is wrong.
 	Diagnostics Diagnostics
 }
-
-// Comments is the comment syntax of a language. Each field is empty if the language has no such comment.
-type Comments struct {
-	Line                 []string // the markers that start a comment up to the end of the line
-	BlockStart, BlockEnd string
-}
-
-func cComments() Comments { return Comments{Line: []string{"//"}, BlockStart: "/*", BlockEnd: "*/"} }
-
-func hashComments() Comments { return Comments{Line: []string{"#"}} }
 
 // Standards describes the versions of a language, such as C++17 and C++20. Defaults, ScriptFlags and
 // HostedFlags hold compiler flags that replace the placeholder {standard}.

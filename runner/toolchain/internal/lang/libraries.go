@@ -42,7 +42,7 @@ func (l Language) Libraries(code string) []string {
 	var names []string
 	switch l.CourseID {
 	case "python":
-		names = withoutWords(pythonModules(code), pythonStandardModules)
+		names = withoutWords(pythonModules(l.masked(code)), pythonStandardModules)
 	case "javascript", "typescript":
 		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "") // drop imports of types
 		const statement = `(?m)(?:(?:^|[^.\w'"])(?:require|import)\s*\(|(?:^|;)\s*(?:import|(?:import|export)\b[\w\s{},*$]*\bfrom))`
@@ -51,7 +51,7 @@ func (l Language) Libraries(code string) []string {
 		imports := strings.Join(firstGroups(`(?m)^import\s*(\([^)]*\)|.*)`, code), "\n")
 		names = firstGroups(`"([\w-]+\.[^"]+)"`, imports)
 	case "rust":
-		code = regexp.MustCompile(rustLiteral).ReplaceAllString(code, `""`)
+		code = l.masked(code)
 		declared := firstGroups(`(?:\bmod\s|\bas\s|::|[{,])\s*(\w+)`, code)
 		used := firstGroups(`\b(?:use|extern\s+crate)\s+([a-z]\w*)\s*(?:::|;)`, code)
 		names = withoutWords(used, "std core alloc crate self super "+strings.Join(declared, " "))
@@ -65,65 +65,23 @@ func (l Language) Libraries(code string) []string {
 // pythonModules returns the top-level modules that Python code imports, apart from private ones.
 func pythonModules(code string) []string {
 	var names []string
-	for _, match := range pythonImport().FindAllStringSubmatch(regexp.MustCompile(stringLiteral).ReplaceAllString(code, `""`), -1) {
+	for _, match := range pythonImport().FindAllStringSubmatch(code, -1) {
 		modules := cmp.Or(match[1], match[2])
 		names = append(names, firstGroups(`(?:^|,)[\s\\]*(\p{L}[\p{L}\p{N}_]*)`, modules)...)
 	}
 	return names
 }
 
-// stringLiteral matches a string on one line.
-const stringLiteral = `"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'`
-
-// backquotedLiteral matches a template of JavaScript or a raw string of Go. Both may have several lines.
-const backquotedLiteral = "`(?s:\\\\.|[^`\\\\])*`"
-
-// rustLiteral matches a character, a raw string or a string of Rust. The strings may have several lines.
-const rustLiteral = `'\\?.'|(?s:r#+".*?"#+|"(?:\\.|[^"\\])*")`
-
 // optionalPythonImport matches Python imports that need not succeed at run time: those in a try statement, and those under
 // "if TYPE_CHECKING", which only type checkers read.
 const optionalPythonImport = `\b(?:try|if [\w.]*TYPE_CHECKING):(?:\s*(?:import|from) .*\n[ \t]+)*\s*(?:import|from) .*`
 
-// WithoutComments returns a source without its comments, so that it can be searched for imports. In Python it also drops
-// docstrings and imports that need not succeed. In JavaScript, TypeScript and Go it also empties the string literals that
-// contain quotation marks, because their text may look like an import.
+// WithoutComments is like [Language.Code], but also drops the imports of Python that need not succeed.
 func (l Language) WithoutComments(source string) string {
-	if l.References.IsShellScript { // in a shell script, # often starts no comment, as in $#
-		return source
-	}
-	var patterns []string
-	if c := l.Comments; c.BlockStart != "" {
-		patterns = append(patterns, `(?s:`+regexp.QuoteMeta(c.BlockStart)+`.*?`+regexp.QuoteMeta(c.BlockEnd)+`)`)
-	}
-	for _, marker := range l.Comments.Line {
-		patterns = append(patterns, regexp.QuoteMeta(marker)+`.*`)
-	}
 	if l.CourseID == "python" {
-		patterns = append(patterns, `(?s:""".*?"""|'''.*?''')`, optionalPythonImport)
+		return regexp.MustCompile(optionalPythonImport).ReplaceAllString(l.Code(source), "")
 	}
-	literal := stringLiteral
-	quotesImports := slices.Contains([]string{"javascript", "typescript", "go"}, l.CourseID)
-	if quotesImports {
-		literal += "|" + backquotedLiteral
-	}
-	// Strings are matched too, and kept, because they may hold what looks like a comment.
-	patterns = append(patterns, `(`+literal+`)`)
-	code := regexp.MustCompile(strings.Join(patterns, "|")).ReplaceAllString(strings.TrimPrefix(source, "\ufeff"), "$1")
-	if !quotesImports {
-		return code
-	}
-	return regexp.MustCompile(literal).ReplaceAllStringFunc(code, emptiedIfItQuotes)
-}
-
-// emptiedIfItQuotes returns an empty string literal in place of a literal that has quotation marks inside, and returns
-// other literals unchanged. This removes text that only looks like an import, such as "require('x')", and keeps the module
-// names of real imports, which contain no quotation marks.
-func emptiedIfItQuotes(literal string) string {
-	if strings.ContainsAny(literal[1:len(literal)-1], `"'`) {
-		return `""`
-	}
-	return literal
+	return l.Code(source)
 }
 
 // firstGroups returns the first group of each match of pattern.

@@ -2,6 +2,8 @@ package lang
 
 import (
 	"cmp"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -14,7 +16,7 @@ import (
 )
 
 // pythonPackageRoot returns the folder that contains the top-level package of a Python file. It also reports
-// whether the file imports from that package, and so must be run with python -m.
+// whether the file imports from that package or from one beside it, and so must be run with python -m.
 func pythonPackageRoot(file, text string) (string, bool) {
 	if !strings.HasSuffix(file, ".py") {
 		return "", false
@@ -24,7 +26,13 @@ func pythonPackageRoot(file, text string) (string, bool) {
 	for fileinfo.IsFile(filepath.Join(filepath.Dir(top), "__init__.py")) && filepath.Dir(top) != top {
 		top = filepath.Dir(top)
 	}
-	return filepath.Dir(top), importsOwnPackage(text, dir, filepath.Base(top))
+	root := filepath.Dir(top)
+	isBesideTop := func(name string) bool {
+		modules, _ := fs.Glob(os.DirFS(root), name+"/*.py")
+		return (modules != nil || fileinfo.IsFile(filepath.Join(root, name+".py"))) && importsOwnPackage(text, dir, name)
+	}
+	imported := withoutWords(pythonModules(text), pythonStandardModules)
+	return root, importsOwnPackage(text, dir, filepath.Base(top)) || slices.ContainsFunc(imported, isBesideTop)
 }
 
 // importsOwnPackage reports whether the text of a file in dir has a relative import, or imports the package
@@ -41,7 +49,7 @@ func importsOwnPackage(text, dir, name string) bool {
 // The build folder w holds a copy of the folder origin.
 func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Language, error) {
 	main := filepath.Join(w.ProgramDir, source)
-	text := fileinfo.TextOf(main)
+	text := l.Code(fileinfo.TextOf(main))
 	root, needed := pythonPackageRoot(main, text)
 	// If the package's root is outside the copy, the copied folder is itself the package. Copying has dropped the folder's
 	// name, so move the files into a subfolder that has it.

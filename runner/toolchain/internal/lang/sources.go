@@ -50,16 +50,17 @@ func MoveMainFirst(names []string, stemOf func(string) string) bool {
 // programs need no main function.
 func (l Language) HasMain(text string) bool {
 	main := cmp.Or(l.UniqueMainPattern, l.RepeatableMainPattern)
-	return main == "" || MatchesMain(regexp.MustCompile(main), text)
+	return main == "" || MatchesMain(regexp.MustCompile(main), l.Code(text))
 }
 
-// WithIncludedFiles returns the text of a source, followed by that of the first few files that it includes
+// WithIncludedFiles returns the [Language.Code] of a source, followed by that of the first few files that it includes
 // from its own folder or below. In C and C++, the main function may be in one of those.
 func WithIncludedFiles(file, text string) string {
 	const maxIncluded = 8
+	text = OfSource(file).Code(text)
 	for _, match := range localInclude.FindAllStringSubmatch(text, maxIncluded) {
 		if filepath.IsLocal(match[1]) && len(text) < fileinfo.MaxSourceText {
-			text += "\n" + fileinfo.TextOf(filepath.Join(filepath.Dir(file), match[1]))
+			text += "\n" + CodeOf(filepath.Join(filepath.Dir(file), match[1]))
 		}
 	}
 	return text
@@ -67,11 +68,11 @@ func WithIncludedFiles(file, text string) string {
 
 var localInclude = regexp.MustCompile(`(?m)^#\s*include\s*"([^"\n]+)"`)
 
-// MatchesMain reports whether a source has a line that matches pattern. It ignores comments and code
+// MatchesMain reports whether the [Language.Code] of a source has a line that matches pattern. It ignores code
 // between #if and #endif, which is often a module's self-test.
-func MatchesMain(pattern *regexp.Regexp, text string) bool {
+func MatchesMain(pattern *regexp.Regexp, code string) bool {
 	depth := 0
-	for line := range strings.Lines(CComment.ReplaceAllString(text, "")) {
+	for line := range strings.Lines(code) {
 		line = strings.TrimRight(line, "\r\n")
 		switch directive := strings.ReplaceAll(line, " ", ""); {
 		case strings.HasPrefix(directive, "#if"):
@@ -84,9 +85,6 @@ func MatchesMain(pattern *regexp.Regexp, text string) bool {
 	}
 	return false
 }
-
-// CComment matches a comment in C and languages like it.
-var CComment = regexp.MustCompile(`(?s)/\*.*?\*/|//[^\n]*`)
 
 var testFramework = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?m)^\s*(?:import\s+(?:static\s+)?(?:org\.junit|junit\.framework|org\.testng|kotlin\.test)\b` +

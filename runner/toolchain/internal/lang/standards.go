@@ -2,8 +2,6 @@ package lang
 
 import (
 	"regexp"
-
-	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
 // This file lists the compiler flags that select a version of each language; see [Standards]. Defaults are
@@ -47,6 +45,6 @@ func rustStandards() Standards {
 // the course's online grader. That is possible if the compiler printed any output, which may come from CompatWarnings, or
 // if the file uses a name in NewKeywords. For most programs neither holds, and so they are compiled only once.
 func (s Standards) MayFailWithNewer(output []byte, file string) bool {
-	code := CComment.ReplaceAllString(fileinfo.TextOf(file), "")
+	code := CodeOf(file)
 	return s.HostedStandardName != "" && (len(output) > 0 || s.NewKeywords != "" && regexp.MustCompile(s.NewKeywords).MatchString(code))
 }

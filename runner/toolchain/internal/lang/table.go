@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"isrgrade/internal/driver"
+	"isrgrade/internal/source/scan"
 	"isrgrade/internal/source/sourceedit"
 	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
@@ -39,6 +40,7 @@ func interpretedLanguages() []Language {
 			Name:       "Python",
 			Extensions: []string{".py"},
 			Comments:   hashComments(),
+			Literals:   scan.Python,
 			Needs:      []installed.Need{pythonNeed()},
 			// Check the syntax first, so that an error is reported once and not for each case. The
 			// flag -I keeps Python from importing a student's own py_compile.py.
@@ -60,7 +62,8 @@ func interpretedLanguages() []Language {
 			// No syntax check: in some releases, node --check rejects valid modules.
 			Name:             "JavaScript",
 			Extensions:       []string{".js", ".mjs", ".cjs"},
-			Comments:         cComments(),
+			Comments:         scan.CComments(),
+			Literals:         scan.JavaScript,
 			Needs:            []installed.Need{nodeNeed()},
 			Run:              "{node} {main}",
 			MainStems:        []string{"index"},
@@ -96,7 +99,8 @@ func nativeLanguages() []Language {
 			Name:              "C",
 			Extensions:        []string{".c"},
 			Headers:           []string{".h", ".hpp"},
-			Comments:          cComments(),
+			Comments:          scan.CComments(),
+			Literals:          scan.C,
 			Needs:             []installed.Need{CCNeed()},
 			Build:             "{cc} -O2 -pthread -o {program} {sources} {standard}",
 			Standards:         cStandards(),
@@ -115,7 +119,8 @@ func nativeLanguages() []Language {
 			Name:              "C++",
 			Extensions:        []string{".cpp", ".cc", ".cxx"},
 			Headers:           []string{".h", ".hpp"},
-			Comments:          cComments(),
+			Comments:          scan.CComments(),
+			Literals:          scan.C,
 			Needs:             []installed.Need{simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
 			Build:             "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:         cxxStandards(),
@@ -155,7 +160,8 @@ func rustLanguage() Language {
 	return Language{
 		Name:                  "Rust",
 		Extensions:            []string{".rs"},
-		Comments:              cComments(),
+		Comments:              scan.CComments(),
+		Literals:              scan.Rust,
 		Needs:                 needs,
 		Build:                 "{rustc} {standard} --crate-name program -O" + linker + " -o {program} {main}",
 		Standards:             rustStandards(),
@@ -175,7 +181,8 @@ func goLanguage() Language {
 	return Language{
 		Name:       "Go",
 		Extensions: []string{".go"},
-		Comments:   cComments(),
+		Comments:   scan.CComments(),
+		Literals:   scan.Go,
 		Needs:      []installed.Need{goNeed()},
 		Build:      "{go} build -o {program} {sources}",
 		// Turn modules off for sources that have no go.mod. Otherwise the go command would look for a go.mod in every
@@ -212,7 +219,8 @@ func jvmLanguages() []Language {
 		{
 			Name:                  "Java",
 			Extensions:            []string{".java"},
-			Comments:              cComments(),
+			Comments:              scan.CComments(),
+			Literals:              scan.Java,
 			Needs:                 []installed.Need{javaNeed(), javacNeed()},
 			Build:                 javac + " -d {out} {sources}",
 			Run:                   "{java}" + jvmFlags + "-cp {out} {product}",
@@ -238,7 +246,8 @@ func jvmLanguages() []Language {
 		{
 			Name:       "Kotlin",
 			Extensions: []string{".kt"},
-			Comments:   cComments(),
+			Comments:   scan.CComments(),
+			Literals:   scan.Kotlin,
 			Needs: []installed.Need{
 				javaNeed(),
 				{Role: "kotlinc", Candidates: []string{"kotlinc"}, Install: "the Kotlin compiler", Version: []string{"-version"}},

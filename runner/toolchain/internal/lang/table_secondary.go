@@ -1,6 +1,7 @@
 package lang
 
 import (
+	"isrgrade/internal/source/scan"
 	"isrgrade/internal/suggest"
 	"isrgrade/runner/toolchain/internal/installed"
 )
@@ -54,6 +55,8 @@ func Secondary() []Language {
 			Sample:     "read -r line\necho \"$line\"",
 			CourseID:   "bash",
 			References: References{IsShellScript: true},
+
+			KeepsByteOrderMark: true,
 		},
 	}
 	for i := range rows {
@@ -66,7 +69,8 @@ func csharpLanguage() Language {
 	return Language{
 		Name:              "C#",
 		Extensions:        []string{".cs"},
-		Comments:          cComments(),
+		Comments:          scan.CComments(),
+		Literals:          scan.CSharp,
 		Needs:             []installed.Need{monoNeed(), mcsNeed()},
 		Build:             "{mcs} -out:{out}/program.exe {sources}",
 		BuildEnv:          MonoEnv(),
@@ -97,6 +101,8 @@ func phpLanguage() Language {
 		CourseID:         "php",
 		InterpreterNames: []string{"php"},
 		References:       References{LoadsFromWorkDir: true},
+
+		KeepsByteOrderMark: true,
 	}
 }
 

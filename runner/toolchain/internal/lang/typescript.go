@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 
+	"isrgrade/internal/source/scan"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -23,7 +24,8 @@ func TypeScript() Language {
 	return Language{
 		Name:       "TypeScript",
 		Extensions: []string{".ts"},
-		Comments:   cComments(),
+		Comments:   scan.CComments(),
+		Literals:   scan.JavaScript,
 		Needs:      []installed.Need{nodeNeed(), esbuildNeed()},
 		Build: "{esbuild} {main} --bundle --platform=node --target=es2022 --sourcemap --format=cjs --outfile={out}/program.cjs" +
 			" --banner:js=" + asSourceFile + commonJSNames,

@@ -208,7 +208,7 @@ func (s *programSearch) addSources() {
 		l, _ := lang.OfFile(name)
 		text, read := s.texts[name]
 		if !read && s.textLeft > 0 {
-			text = fileinfo.TextOf(filepath.Join(s.root, name))
+			text = lang.CodeOf(filepath.Join(s.root, name))
 			s.textLeft -= len(text)
 		}
 		if !fileinfo.HasContent(filepath.Join(s.root, name)) {
@@ -276,7 +276,7 @@ func (s *programSearch) addDefault() {
 		return
 	}
 	mentionsMain := func(name string) bool {
-		return lang.Mentions(fileinfo.TextOf(filepath.Join(w.ProgramDir, name)), "main")
+		return lang.Mentions(lang.CodeOf(filepath.Join(w.ProgramDir, name)), "main")
 	}
 	hasProgram := slices.ContainsFunc(s.programs, func(p Program) bool { return !p.Minor && !fileinfo.IsTestBackupOrOutput(p.Name) })
 	// C or C++ sources that never mention main are only modules of a program that has already been found.

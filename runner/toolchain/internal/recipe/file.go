@@ -161,7 +161,7 @@ func (r Recipe) SourceOfClass(w workspace.Dir, class string) string {
 			return strings.HasSuffix(filepath.ToSlash(source), "/"+strings.ReplaceAll(class, ".", "/")+filepath.Ext(source))
 		},
 		func(source string) bool { return strings.EqualFold(fileinfo.Stem(filepath.ToSlash(source)), name) },
-		func(source string) bool { return strings.Contains(fileinfo.TextOf(source), "class "+name+" ") },
+		func(source string) bool { return strings.Contains(lang.CodeOf(source), "class "+name+" ") },
 	} {
 		if at := slices.IndexFunc(sources, has); at >= 0 {
 			return fileinfo.Relative(w.Src, sources[at])

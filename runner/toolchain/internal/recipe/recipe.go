@@ -184,7 +184,7 @@ func innerFolder(folder string) (string, bool) {
 
 // withoutTests drops the sources that use a test framework, unless all do.
 func withoutTests(folder string, sources []string) []string {
-	kept := slices.DeleteFunc(slices.Clone(sources), func(name string) bool { return lang.IsTest(fileinfo.TextOf(filepath.Join(folder, name))) })
+	kept := slices.DeleteFunc(slices.Clone(sources), func(name string) bool { return lang.IsTest(lang.CodeOf(filepath.Join(folder, name))) })
 	if len(kept) == 0 {
 		return sources
 	}

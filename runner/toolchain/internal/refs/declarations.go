@@ -32,7 +32,7 @@ func UsedSources(root, file string, l lang.Language) []string {
 	isUsed := func(source string) bool { return slices.Contains(sources, source) }
 	declaredInFile, identifier := declaredNames(declaration, file), regexp.MustCompile(`\w+`)
 	for i := 0; i < len(sources); i++ {
-		for _, name := range identifier.FindAllString(withoutComments(sources[i]), -1) {
+		for _, name := range identifier.FindAllString(lang.CodeOf(sources[i]), -1) {
 			if found := declares[name]; len(found) > 0 && !slices.Contains(declaredInFile, name) && !slices.ContainsFunc(found, isUsed) {
 				// Prefer the source that is named after the identifier.
 				at := slices.IndexFunc(found, func(source string) bool { return fileinfo.Stem(filepath.ToSlash(source)) == name })
@@ -101,7 +101,7 @@ func byLikelihood(root, main string, files []string) []string {
 // packageRoot returns the root of the file's package tree or, in a language without one, the file's folder.
 func packageRoot(file string, l lang.Language) string {
 	root := filepath.Dir(file)
-	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(fileinfo.TextOf(file)); match != nil && l.SourcesInSubfolders {
+	if match := regexp.MustCompile(`(?m)^\s*package\s+([\w.]+)`).FindStringSubmatch(lang.CodeOf(file)); match != nil && l.SourcesInSubfolders {
 		root = strings.TrimSuffix(root, filepath.FromSlash("/"+strings.ReplaceAll(match[1], ".", "/")))
 	}
 	return root
@@ -117,7 +117,7 @@ func sourcesAround(root, file string, l lang.Language) []string {
 	depth := func(source string) int { return strings.Count(source, string(filepath.Separator)) }
 	slices.SortStableFunc(all, func(a, b string) int { return depth(a) - depth(b) })
 	return slices.DeleteFunc(fileinfo.WithoutNumberedCopies(all[:min(len(all), maxReferenced)]), func(source string) bool {
-		text := fileinfo.TextOf(source)
+		text := lang.CodeOf(source)
 		return slices.Contains(included, source) || text == "" || lang.IsTest(text) || l.UniqueMainPattern != "" && l.HasMain(lang.WithIncludedFiles(source, text))
 	})
 }
@@ -130,7 +130,7 @@ func Duplicates(root string, used []string, l lang.Language) [][2]string {
 	declaration, modules := regexp.MustCompile(l.References.DeclarationPattern), map[qualifiedName]string{}
 	users, identifier := map[string]int{}, regexp.MustCompile(`\w+`) // users counts the used sources that mention each name
 	for _, source := range used {
-		for _, name := range slices.Compact(slices.Sorted(slices.Values(identifier.FindAllString(withoutComments(source), -1)))) {
+		for _, name := range slices.Compact(slices.Sorted(slices.Values(identifier.FindAllString(lang.CodeOf(source), -1)))) {
 			users[name]++
 		}
 	}
@@ -161,7 +161,7 @@ type qualifiedName struct{ class, name string }
 var classPrefix = regexp.MustCompile(`(\w+)(?:<[^<>]*>)?::$`)
 
 func qualifiedNames(declaration *regexp.Regexp, source string) (names []qualifiedName) {
-	text := withoutComments(source)
+	text := lang.CodeOf(source)
 	for _, at := range declaration.FindAllStringSubmatchIndex(text, -1) {
 		defined := qualifiedName{name: text[at[2]:at[3]]}
 		if match := classPrefix.FindStringSubmatch(text[at[0]:at[2]]); match != nil {
@@ -173,12 +173,8 @@ func qualifiedNames(declaration *regexp.Regexp, source string) (names []qualifie
 }
 
 func declaredNames(declaration *regexp.Regexp, source string) (names []string) {
-	for _, match := range declaration.FindAllStringSubmatch(withoutComments(source), -1) {
+	for _, match := range declaration.FindAllStringSubmatch(lang.CodeOf(source), -1) {
 		names = append(names, strings.Join(match[1:], ""))
 	}
 	return names
-}
-
-func withoutComments(source string) string {
-	return lang.CComment.ReplaceAllString(fileinfo.TextOf(source), "")
 }

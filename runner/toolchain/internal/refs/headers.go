@@ -67,7 +67,7 @@ func includes(root string, sources []string) (found []include) {
 	all := byLikelihood(root, sources[0], fileinfo.FilesBelow(root, fileinfo.Recursive, lang.IsHeader))
 	files := slices.Clone(sources)
 	for i := 0; i < min(len(files), maxReferenced) && len(found) < maxReferenced; i++ {
-		for _, match := range includeLine.FindAllStringSubmatch(fileinfo.TextOf(files[i]), maxReferenced) {
+		for _, match := range includeLine.FindAllStringSubmatch(lang.CodeOf(files[i]), maxReferenced) {
 			if include, ok := resolveInclude(root, files[i], match[1], match[2], all); ok {
 				found, files = lists.AppendNew(found, include), lists.AppendNew(files, include.header)
 			}
@@ -135,4 +135,14 @@ func WithPortableIncludes(root, file string, all []string) (text string, changes
 		return strings.TrimSuffix(line, name) + path.Join(elements...)
 	})
 	return text, changes
+}
+
+// Included returns the files below root that the sources of a C or C++ program include, directly or indirectly.
+func Included(root string, sources []string) (files []string) {
+	for _, source := range sources {
+		if lang.OfSource(source).HasHeaders() {
+			files = lists.AppendNew(files, Referenced(source, root).WithoutMain()...)
+		}
+	}
+	return files
 }

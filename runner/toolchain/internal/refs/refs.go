@@ -28,7 +28,7 @@ type referencePatterns struct {
 
 var patterns = sync.OnceValue(func() referencePatterns {
 	return referencePatterns{
-		literal:            regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{1,200})["'` + "`" + `]`),
+		literal:            regexp.MustCompile(`["'` + "`" + `]([^"'` + "`" + `\n]{0,200})["'` + "`" + `]`),
 		loading:            regexp.MustCompile(`\b(?:import|from|require|include|load|dofile|lib\b|sys\.path|LOAD_PATH)|__import__`),
 		loadingFromWorkDir: regexp.MustCompile(`\b(?:require(?:_once)?|include(?:_once)?|load)[ (]*["']\./|\b(?:dofile|use lib|sys\.path\.\w+)[ (0-9,]*["']`),
 	}
@@ -74,7 +74,7 @@ func LoadedBy(main, code, boundary string) []string {
 func newSearch(main, boundary string, folders []string) *Search {
 	s := &Search{boundary: boundary, folders: append([]string{filepath.Dir(main)}, folders...), Paths: []string{main}}
 	if rootOf := lang.OfSource(main).References.ImportRoot; rootOf != nil {
-		if root, ok := rootOf(main, fileinfo.TextOf(main)); ok {
+		if root, ok := rootOf(main, lang.CodeOf(main)); ok {
 			s.folders = append(s.folders, root)
 		}
 	}
@@ -130,9 +130,10 @@ func (s *Search) scan(file, text string) {
 		s.scanCommands(dir, text)
 		return
 	}
+	text = l.Code(text)
 	for line := range strings.Lines(text) {
 		for _, literal := range patterns().literal.FindAllStringSubmatch(line, -1) {
-			if name := literal[1]; patterns().loading.MatchString(line) {
+			if name := literal[1]; name != "" && patterns().loading.MatchString(line) {
 				s.addLoaded(dir, name, l)
 			} else if filepath.Ext(name) != "" {
 				s.add(dir, name)
@@ -147,6 +148,9 @@ func (s *Search) scan(file, text string) {
 // addLoaded adds the files that name may refer to, where name is a string literal on a line that loads
 // code. The string may name a file, a module or a folder of modules.
 func (s *Search) addLoaded(dir, name string, l lang.Language) {
+	if _, rest, ok := strings.Cut(name, "/"); ok && name[0] == '$' { // a variable holds the folder, as in "$Bin/rules.pl"
+		name = rest
+	}
 	if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !slices.Contains(s.folders, folder) {
 		s.folders = append(s.folders, folder)
 	}

@@ -1,0 +1,43 @@
+package lang
+
+import (
+	"regexp"
+	"strings"
+
+	"isrgrade/internal/source/scan"
+	"isrgrade/runner/toolchain/internal/fileinfo"
+)
+
+// Comments is the comment syntax of a language.
+type Comments = scan.Comments
+
+func hashComments() Comments { return Comments{Line: []string{"#"}} }
+
+// nameLiteral matches a string that may name a file, a module or a class: one word, a relative path, or text with an extension.
+var nameLiteral = regexp.MustCompile("^.(?:[^\\s\"'`(]*|\\.\\.?/[^\\n\"'`]*|[^\\n\"'`]*\\.\\w+).$")
+
+// Code returns a source as it is searched for imports and declarations. It has no comments, and all strings are empty
+// except those that may be names.
+func (l Language) Code(source string) string {
+	if l.Name == "" || l.References.IsShellScript { // in a shell script, # often starts no comment, as in $#
+		return source
+	}
+	syntax := scan.Syntax{Comments: l.Comments, Literals: l.Literals}
+	return syntax.Map(strings.TrimPrefix(source, "\ufeff"), func(kind scan.Kind, text string) string {
+		switch {
+		case kind == scan.Code, kind == scan.String && nameLiteral.MatchString(text):
+			return text
+		case kind == scan.Comment:
+			return " "
+		}
+		return `""`
+	})
+}
+
+// CodeOf reads a source or header, and returns its [Language.Code].
+func CodeOf(file string) string { return OfSource(file).Code(fileinfo.TextOf(file)) }
+
+// masked returns a source in which all comments and literals are hidden; see [scan.Syntax.Mask].
+func (l Language) masked(source string) string {
+	return scan.Syntax{Comments: l.Comments, Literals: l.Literals}.Mask(source)
+}
