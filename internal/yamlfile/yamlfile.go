@@ -27,14 +27,15 @@ type File struct {
 	help string // a hint for error messages that says where the valid keys are documented
 }
 
-// New returns the File with the given name and text. It checks that the text is UTF-8 and removes any
+// New returns the File with the given name and text. The text must be UTF-8, or UTF-16 with a
 // byte order mark. The help string is appended to error messages, and should say where the valid keys
 // are documented.
 func New(name string, text []byte, help string) (File, error) {
+	text = inputfile.Decode(text)
 	if at := inputfile.IndexNonText(text); at >= 0 {
 		return File{}, fmt.Errorf("%s:%d: this is not UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
 	}
-	text = bytes.ReplaceAll(bytes.TrimPrefix(text, []byte("\ufeff")), []byte("\r\n"), []byte("\n"))
+	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 	if countEntries(text) > maxEntries {
 		return File{}, fmt.Errorf("%s: it has more than %d keys, lists and items; %s", name, maxEntries, help)
 	}

@@ -102,7 +102,7 @@ func gradeOnPlatform(
 		job.Grader.Options.OpenWarm = console.WarmOpener(deadlineCtx, settings.Confine)
 	}
 	if cfg.HasHidden() {
-		job.Secrets = slices.DeleteFunc([]string{ctx.String("config"), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
+		job.Secrets = slices.DeleteFunc([]string{cfg.GivenFile(), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)

@@ -58,10 +58,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	cfg.MakePathsAbsolute()
 	if ctx.Bool("print-config") {
-		if out := ctx.String("output"); out != "" && memory.Settings() == nil && !setup.HasGradingFlags(ctx) {
+		if out := ctx.String("output"); out != "" && memory.Settings() == nil && !cfg.StartsOver() {
 			c.PrintNotes([]string{out + " has no stored settings, so these are the defaults"})
 		}
-		return printConfig(ctx, cfg, memory, c.Stdout)
+		cfg.Roster = config.Absolute(cfg.Roster)
+		return cfg.Print(c.Stdout)
 	}
 	folder, err := submissionsFolder(c, ctx)
 	if err != nil {
@@ -111,7 +112,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 func batchPlan(
 	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class,
 ) (class.Plan, error) {
-	students, err := matchStudents(ctx, cfg, memory, found)
+	students, err := matchStudents(cfg, memory, found)
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
 	}
@@ -144,17 +145,13 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
-	notes, err := settingsNotes(ctx, cfg, memory, stated)
-	if err != nil {
-		return class.Plan{}, err
+	notes := settingsNotes(ctx.String("output"), cfg, memory, stated)
+	if stated.Unread == "" { // otherwise a note already has the cause
+		memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	}
-	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.Stderr, folder, found)
 	fmt.Fprintf(c.Stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
 	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
-	if !ctx.IsSet("title") {
-		cfg.Title = cmp.Or(cfg.Title, memory.Title())
-	}
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,
@@ -165,7 +162,7 @@ func batchPlan(
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.
 		Open: console.NewClassOpener(settings.Confine, c.Stderr), ToolsMemory: config.CacheFile("tools.json"),
 		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
-		Settings: stored, SettingsKept: !setup.HasGradingFlags(ctx), Stated: stated,
+		Settings: stored, SettingsKept: !cfg.StartsOver(), Stated: stated,
 	}, nil
 }
 

@@ -3,7 +3,6 @@ package batchcmd
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"maps"
 	"path/filepath"
 	"slices"
@@ -16,7 +15,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -25,46 +23,39 @@ import (
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
-// settingsNotes returns the notes that batch prints about its settings before it grades. They say which settings are kept
-// from the last run, that the hidden seed has changed, or that the current folder has a grading.yaml that this run does not
-// read.
-func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated class.Stated) ([]string, error) {
+// settingsNotes returns the notes that batch prints about its settings before it grades. They compare the settings with
+// the defaults, with those of the last run, and with a grading.yaml that this run does not read.
+func settingsNotes(out string, cfg config.Config, memory *class.Memory, stated class.Stated) []string {
 	var notes []string
-	out := report.ShellWord(ctx.String("output"))
-	kept, err := keptSettings(ctx, cfg)
-	if len(kept) > 0 && setup.KeepsLastSettings(ctx, memory) {
+	if kept := keptSettings(cfg, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); %s shows them",
-			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", ctx.String("output"))))
+			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", out)))
 	}
-	if osfile.IsFile(filepath.Join(ctx.String("output"), export.RecordName)) {
-		notes = append(notes, out+" is an export; it will also hold the grades and hidden cases, so do not hand it out")
+	if osfile.IsFile(filepath.Join(out, export.RecordName)) {
+		notes = append(notes, suggest.ShellWord(out)+" is an export; it will also hold the grades and hidden cases, so do not hand it out")
 	}
 	if stated.ChangesSeed() {
-		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change", out))
+		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change",
+			suggest.ShellWord(out)))
 	}
-	if unread := unreadByBatch(ctx, cfg, memory); unread != "" {
+	if unread := cmp.Or(stated.Unread, unreadByBatch(cfg, memory)); unread != "" {
 		notes = append(notes, unread)
 	}
-	return notes, err
+	return notes
 }
 
-// unreadByBatch is like [setup.UnreadConfig]: it returns a warning about a grading.yaml in the current folder that the run does
-// not read, or "". It also takes into account that batch may reuse the settings and overrides that are stored in the output
-// folder.
-func unreadByBatch(ctx *cli.Context, cfg config.Config, memory *class.Memory) string {
-	if setup.KeepsLastSettings(ctx, memory) && osfile.SameFile(memory.ConfigFile().Path, setup.ConfigName) {
-		// The stored settings came from this very file. If it has been edited since, the reports say so separately.
+// unreadByBatch is like [setup.UnreadConfig], but is silent if the kept settings came from that very file. If it has been
+// edited since, the reports say so separately.
+func unreadByBatch(cfg config.Config, memory *class.Memory) string {
+	if cfg.KeepsLastRun() && osfile.SameFile(memory.ConfigFile().Path, setup.ConfigName) {
 		return ""
 	}
-	if ctx.String("config") == "" {
-		cfg.Overrides = memory.Overrides()
-	}
-	return setup.UnreadConfig(ctx, cfg)
+	return setup.UnreadConfig(cfg)
 }
 
 // keptSettings lists the settings of cfg that differ from the defaults although no flag gives them. In a run that reuses the
 // stored settings, these are the ones that it keeps from the last run. Each is listed by its dotted key.
-func keptSettings(ctx *cli.Context, cfg config.Config) ([]string, error) {
+func keptSettings(cfg config.Config, values map[string]string) []string {
 	defaults, _ := config.Load("", "") // it cannot fail without a file
 	defaultValues, _ := defaults.Values()
 	// For another track than the default one, list the track itself, but compare the other settings with that track's
@@ -74,44 +65,17 @@ func keptSettings(ctx *cli.Context, cfg config.Config) ([]string, error) {
 		defaultValues, _ = ofTrack.Values()
 		delete(defaultValues, "track")
 	}
-	values, err := cfg.Values()
 	var kept []string
 	for _, path := range slices.Sorted(maps.Keys(values)) {
 		switch {
-		case values[path] == defaultValues[path] || slices.Contains(namedByFlags(ctx), path):
+		case values[path] == defaultValues[path] || cfg.Origin(path) == config.FromFlag:
 		case path == "allow-read": // show the paths too, because they weaken the sandbox
 			kept = append(kept, path+" "+values[path])
 		default: // show only the key, because the value may be a secret seed
 			kept = append(kept, path)
 		}
 	}
-	return kept, err
-}
-
-func namedByFlags(ctx *cli.Context) []string {
-	var paths []string
-	for _, key := range config.Keys() {
-		if key.Has(config.Stored) && key.Flag != "" && ctx.IsSet(key.Flag) {
-			paths = append(paths, key.FlagPaths()...)
-		}
-	}
-	return paths
-}
-
-// printConfig implements --print-config. It prints the settings that a run would use, including the title, the roster and
-// the overrides that the run would take from the output folder.
-func printConfig(ctx *cli.Context, cfg config.Config, memory *class.Memory, w io.Writer) error {
-	if !ctx.IsSet("title") {
-		cfg.Title = cmp.Or(cfg.Title, memory.Title())
-	}
-	if !ctx.IsSet("roster") {
-		cfg.Roster = cmp.Or(cfg.Roster, memory.RosterFile())
-	}
-	cfg.Roster = config.Absolute(cfg.Roster)
-	if ctx.String("config") == "" {
-		cfg.Overrides = memory.Overrides()
-	}
-	return cfg.Print(w)
+	return kept
 }
 
 // feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
@@ -125,9 +89,9 @@ func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class)
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
 // flag or in the file of --config. Package class compares them, to warn of settings that this run has dropped by accident.
 func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (class.Stated, error) {
-	stated := class.Stated{Named: namedByFlags(ctx), File: config.Recheck(memory.ConfigFile())}
-	if ctx.String("config") != "" {
-		stated.Named, stated.File = append(stated.Named, cfg.Named()...), cfg.File()
+	stated := class.Stated{Named: cfg.Explicit(), File: config.Recheck(memory.ConfigFile())}
+	if cfg.GivenFile() != "" {
+		stated.File = cfg.File()
 	}
 	if slices.Contains(stated.Named, "suites.extra") { // this key changes the default of that weight
 		stated.Named = append(stated.Named, "weights."+cases.OwnStage)
@@ -136,9 +100,9 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	// chose a settings file deliberately, either now with --config or in the run whose settings are reused. The note that
 	// settingsNotes returns is enough then.
 	lastFile := memory.ConfigFile().Path
-	keepsOtherFile := setup.KeepsLastSettings(ctx, memory) && lastFile != "" && filepath.Base(lastFile) != setup.ConfigName
-	if ctx.String("config") == "" && !keepsOtherFile {
-		stated.Unread = unreadByBatch(ctx, cfg, memory)
+	keepsOtherFile := cfg.KeepsLastRun() && lastFile != "" && filepath.Base(lastFile) != setup.ConfigName
+	if cfg.GivenFile() == "" && !keepsOtherFile {
+		stated.Unread = unreadByBatch(cfg, memory)
 	}
 	// With --only, --show applies just to the pages of the selected submissions. The setting for the class stays as it was.
 	if ctx.IsSet("only") {
@@ -150,6 +114,9 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	}
 	var err error
 	stated.Values, err = cfg.Values()
+	if stated.Unread == "" && cfg.GivenFile() == "" && cfg.StartsOver() && osfile.IsFile(lastFile) && stated.DropsSettings() {
+		stated.Unread = "the settings file of an earlier run is not used; to use it, give --config " + suggest.ShellWord(lastFile)
+	}
 	return stated, err
 }
 
@@ -163,10 +130,13 @@ type studentRecords struct {
 // matchStudents matches the submissions with the roster and the overrides. Without a roster or without
 // --config, it reuses the roster or the overrides of the last run. The flag --roster "" discards that
 // roster.
-func matchStudents(ctx *cli.Context, cfg config.Config, memory *class.Memory, found class.Class) (s studentRecords, err error) {
-	if cfg.Roster != "" || !ctx.IsSet("roster") {
+func matchStudents(cfg config.Config, memory *class.Memory, found class.Class) (s studentRecords, err error) {
+	if cfg.Origin("roster") == config.FromLastRun {
+		cfg.Roster = "" // selects the stored copy
+	}
+	if cfg.Roster != "" || cfg.Origin("roster") != config.FromFlag {
 		if s.roster, err = memory.Roster(cfg.Roster); err != nil {
-			if !ctx.IsSet("roster") && cfg.Roster != "" {
+			if cfg.Origin("roster") == config.FromFile {
 				err = fmt.Errorf("%s: %w", cfg.Where("roster"), err)
 			}
 			return s, err
@@ -181,7 +151,7 @@ func matchStudents(ctx *cli.Context, cfg config.Config, memory *class.Memory, fo
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
 	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)
-	if ctx.String("config") == "" {
+	if cfg.Origin("overrides") == config.FromLastRun {
 		s.overrides, err = memory.KeepOverrides(found.Entries)
 		return s, err
 	}

@@ -39,7 +39,7 @@ func (s *checkSettings) gradeAsBatch(ctx *cli.Context, log io.Writer) error {
 	s.open, s.jobs = console.NewClassOpener(settings.Confine, log), settings.Jobs
 	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
 	if len(s.config.Overrides) > 0 {
-		s.cases.notes = append(s.cases.notes, fmt.Sprintf("The overrides in %s are not applied here: this is the score before any override.", ctx.String("config")))
+		s.cases.notes = append(s.cases.notes, fmt.Sprintf("The overrides in %s are not applied here: this is the score before any override.", s.config.GivenFile()))
 	}
 	track, _ := config.FindTrack(s.config.Track)
 	s.cases.suite, err = narrowSuite(ctx, s.config, settings.Suite, &track, settings.Parts)

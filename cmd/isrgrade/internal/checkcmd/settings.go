@@ -46,7 +46,7 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 	if err != nil {
 		return checkSettings{}, err
 	}
-	s := checkSettings{program: program, asBatch: ctx.String("config") != "", format: flags.format, output: ctx.String("output")}
+	s := checkSettings{program: program, format: flags.format, output: ctx.String("output")}
 	if s.config, err = setup.ReadConfig(ctx, setup.Sources{Near: cmp.Or(program.Path, ".")}); err != nil {
 		return s, err
 	}
@@ -56,6 +56,7 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 			return s, err
 		}
 	}
+	s.asBatch = s.config.GivenFile() != ""
 	if s.asBatch {
 		err = s.gradeAsBatch(ctx, c.Stderr)
 	} else {
@@ -127,7 +128,7 @@ func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) subm
 	}
 	// With OtherCommands, a program whose source has commands of another track is tried on that track even if it passes
 	// cases here. That is not wanted if the track was chosen explicitly.
-	if setup.NamesTrack(ctx, s.config) {
+	if s.config.Origin("track") != config.FromDefault {
 		g.OtherCommands, g.TrackIsChosen = nil, true
 	}
 	return g

@@ -49,6 +49,11 @@ type Config struct {
 
 	file     yamlfile.File
 	isPublic bool // whether file is the isrgrade.yaml of a students' folder
+
+	// [Resolve] sets the rest.
+	base       Origin // of the settings to which the flags were applied
+	origins    map[string]Origin
+	startsOver bool
 }
 
 // weight is the relative weight of a part of the suite, kept as the text that the file contains.

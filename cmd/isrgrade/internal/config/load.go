@@ -3,6 +3,7 @@ package config
 import (
 	"cmp"
 	"path/filepath"
+	"strconv"
 
 	"github.com/goccy/go-yaml"
 
@@ -67,6 +68,7 @@ func (c *Config) parse(file yamlfile.File) error {
 	if err := file.Decode(c); err != nil {
 		return usage.Wrap(err)
 	}
+	c.readSeeds()
 	if c.Weights == nil {
 		c.Weights = map[string]weight{}
 	}
@@ -86,6 +88,17 @@ func (c *Config) parse(file yamlfile.File) error {
 		c.Dialect = c.resolve(c.Dialect)
 	}
 	return c.readClassKeys()
+}
+
+// readSeeds reads the seeds again from their text, because the YAML library rounds a quoted number to a float64.
+func (c *Config) readSeeds() {
+	seeds := map[string]*uint64{"suites.random.seed": &c.Suites.Random.Seed, "suites.hidden.seed": c.Suites.Hidden.Seed}
+	walk(c.file.Root(), "", func(path string, value yamlfile.Value) {
+		exact, err := strconv.ParseUint(value.Text, 10, 64)
+		if seed := seeds[path]; seed != nil && err == nil && float64(exact) == float64(*seed) {
+			*seed = exact
+		}
+	})
 }
 
 // resolve makes a path absolute, relative to the folder of the configuration file.

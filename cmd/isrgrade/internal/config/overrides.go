@@ -1,6 +1,7 @@
 package config
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -32,7 +33,7 @@ func (o Overrides) MarshalYAML() ([]byte, error) {
 // Where returns the file and the line of the override with the given key.
 func (o Overrides) Where(key string) string {
 	if at := slices.IndexFunc(o, func(override class.NamedOverride) bool { return override.Name == key }); at >= 0 {
-		return o[at].Where
+		return cmp.Or(o[at].Where, "overrides") // those of the last run have no line
 	}
 	return "overrides"
 }

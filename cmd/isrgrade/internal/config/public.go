@@ -166,8 +166,8 @@ func (c *Config) PublicFile() string {
 	return c.file.Name
 }
 
-// DropAddedCases removes the assignment's extra and random cases, for a student who tries cases of their own.
-func (c *Config) DropAddedCases() {
+// dropAddedCases removes the assignment's extra and random cases, for a student who tries cases of their own.
+func (c *Config) dropAddedCases() {
 	c.Suites.Extra, c.Suites.Random.Count = "", 0
 	defaults, _ := Load("", c.Track) // it cannot fail without a file
 	c.Weights[cases.OwnStage] = cmp.Or(c.Weights[cases.OwnStage], defaults.Weights[cases.OwnStage])

@@ -98,7 +98,7 @@ func explainName(ctx *cli.Context, out io.Writer, cfg config.Config, track *gen.
 		}
 	}
 	switch {
-	case len(others) == 1 && !setup.NamesTrack(ctx, cfg) && cfg.Dialect == "":
+	case len(others) == 1 && cfg.Origin("track") == config.FromDefault && cfg.Dialect == "":
 		return write(out)
 	case len(others) > 0:
 		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: %s",

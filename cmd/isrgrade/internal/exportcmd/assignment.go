@@ -17,7 +17,7 @@ func readAssignment(ctx *cli.Context) (export.Assignment, error) {
 		return export.Assignment{}, err
 	}
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
-	if unread := setup.UnreadConfig(ctx, cfg); unread != "" {
+	if unread := setup.UnreadConfig(cfg); unread != "" {
 		assignment.Notes = append(assignment.Notes, unread)
 	}
 	return assignment, err

@@ -73,12 +73,12 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 		}
 	}
 	isHidden := func(key string) bool { return strings.HasPrefix(key, "suites.hidden.") }
-	cfg, _ := setup.ReadConfigFile(ctx, setup.Sources{}) // forgottenFlags has reported any error
-	if filepath.Base(ctx.String("config")) == config.PublicName && !cfg.HasHidden() && slices.ContainsFunc(lost, isHidden) {
+	in, _ := setup.ReadInputs(ctx, setup.Sources{}) // forgottenFlags has reported any error
+	if filepath.Base(config.Resolve(in).GivenFile()) == config.PublicName && !in.File.HasHidden() && slices.ContainsFunc(lost, isHidden) {
 		return usage.Errorf("%s has hidden cases, which the students' file %s lacks; give your own settings, as in: %s",
 			d.Path, config.PublicName, updateCommand(ctx, d, []string{"config"}))
 	}
-	if len(lost) == 0 || ctx.String("config") != "" {
+	if len(lost) == 0 || in.File != nil {
 		return nil
 	}
 	return usage.Errorf("%s has settings that this update would lose (%s); give the flags or the file that they came from, as in: %s",
@@ -87,19 +87,19 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 
 // forgottenFlags returns the recorded flags that an update needs and lacks.
 func forgottenFlags(ctx *cli.Context, d export.Destination) (forgotten []string, err error) {
-	cfg, err := setup.ReadConfigFile(ctx, setup.Sources{})
+	in, err := setup.ReadInputs(ctx, setup.Sources{})
 	if err != nil {
 		return nil, err
 	}
-	if _, had := d.LastFlags()["config"]; had && ctx.String("config") == "" {
+	if _, had := d.LastFlags()["config"]; had && in.File == nil {
 		forgotten = append(forgotten, "config")
 	}
+	cfg := config.Resolve(in)
 	settings, areKnown := d.LastSettings()
 	for _, key := range config.Keys() {
 		_, had := d.LastFlags()[key.Flag]
 		wasDefault := areKnown && !slices.ContainsFunc(settings, func(other config.Key) bool { return other.Name == key.Name })
-		isInFile := slices.Contains(cfg.Named(), key.FlagPaths()[0])
-		if had && !ctx.IsSet(key.Flag) && !wasDefault && !isInFile {
+		if had && !wasDefault && cfg.Origin(key.FlagPaths()[0]) < config.FromFile {
 			forgotten = append(forgotten, key.Flag)
 		}
 	}

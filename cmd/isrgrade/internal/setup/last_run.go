@@ -9,8 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/urfave/cli/v2"
-
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
@@ -25,17 +23,6 @@ type storedSettings struct {
 	AllowRead []string `json:"allow_read,omitempty"`
 }
 
-// IsGradingFlag reports whether a flag says how to grade, as --track does.
-func IsGradingFlag(name string) bool {
-	return slices.ContainsFunc(config.Keys(), func(key config.Key) bool { return key.Flag == name && key.Has(config.AffectsGrades) })
-}
-
-// HasGradingFlags reports whether the command line has --config or a flag that says how to grade. Such a run of batch does
-// not reuse the settings that the last run stored in the output folder.
-func HasGradingFlags(ctx *cli.Context) bool {
-	return ctx.String("config") != "" || slices.ContainsFunc(ctx.LocalFlagNames(), IsGradingFlag)
-}
-
 // LastConfig returns the configuration of the last run in the output folder out.
 func LastConfig(out string, memory *class.Memory) (config.Config, error) {
 	var stored storedSettings
@@ -46,11 +33,6 @@ func LastConfig(out string, memory *class.Memory) (config.Config, error) {
 	cfg.Show, cfg.Site = cmp.Or(string(memory.Show()), cfg.Show), memory.Site()
 	cfg.Locate, cfg.AllowRead = cfg.Locate || stored.Locate, append(cfg.AllowRead, stored.AllowRead...)
 	return cfg, err
-}
-
-// KeepsLastSettings reports whether a run takes its settings from the output folder.
-func KeepsLastSettings(ctx *cli.Context, memory *class.Memory) bool {
-	return !HasGradingFlags(ctx) && memory.Settings() != nil
 }
 
 // reusableLastConfig is like LastConfig, but checks the stored paths against this machine, so that a new run can use the

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
-	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -48,52 +47,52 @@ type Sources struct {
 	Memory *class.Memory
 }
 
-// ReadConfig returns the validated settings of a command. It starts from the defaults of the track, applies at most
-// one settings file, and then the flags. All commands that grade use it, so that they give the same points.
+// ReadConfig returns the validated settings of a command. All commands that grade use it, so that they give the same points.
 func ReadConfig(ctx *cli.Context, from Sources) (config.Config, error) {
-	cfg, err := ReadConfigFile(ctx, from)
+	inputs, err := ReadInputs(ctx, from)
+	cfg := config.Resolve(inputs) // even after an error, it names the files that must not be overwritten
 	if err != nil {
 		return cfg, err
 	}
-	if cfg.PublicFile() != "" && ctx.String("cases") != "" {
-		cfg.DropAddedCases()
-	}
-	applyFlags(ctx, &cfg)
 	cfg.DefaultDialect = config.DialectOfFolder(from.Near)
 	_, err = cfg.Validate()
 	return cfg, err
 }
 
-// ReadConfigFile returns the defaults, overridden by the one settings file that applies to the command.
-func ReadConfigFile(ctx *cli.Context, from Sources) (config.Config, error) {
-	track := ""
-	if ctx.IsSet("track") {
-		track = cmp.Or(ctx.String("track"), tracks.Default)
-	}
+// ReadInputs reads the flags and the files from which [config.Resolve] computes the settings.
+func ReadInputs(ctx *cli.Context, from Sources) (in config.Inputs, err error) {
+	in.Flags = readFlags(ctx)
+	track, _ := in.Flags["track"].(string) // the defaults depend on it
 	if name := ctx.String("config"); name != "" {
-		cfg, err := config.Load(name, track)
-		if errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("%w; %s", err, howToRestore(ctx, from.Memory))
+		in.File = new(config.Config)
+		if *in.File, err = config.Load(name, track); errors.Is(err, fs.ErrNotExist) {
+			err = fmt.Errorf("%w; %s", err, howToRestore(name, ctx.String("output"), from.Memory))
 		}
-		return cfg, err
+	} else if name := config.PublicFileFor(from.Near); name != "" {
+		in.File = new(config.Config)
+		*in.File, err = config.LoadPublic(name, track)
+	} else {
+		in.Defaults, err = config.Load("", track)
 	}
-	if from.Memory != nil && KeepsLastSettings(ctx, from.Memory) {
-		return reusableLastConfig(ctx.String("output"), from.Memory)
+	if err != nil || from.Memory == nil {
+		return in, err
 	}
-	if name := config.PublicFileFor(from.Near); name != "" {
-		return config.LoadPublic(name, track)
+	in.Last = config.LastRun{Title: from.Memory.Title(), Roster: from.Memory.RosterFile(), Overrides: from.Memory.Overrides()}
+	if from.Memory.Settings() != nil && !in.StartsOver() { // damaged settings must not stop a run that replaces them
+		in.Last.Settings = new(config.Config)
+		*in.Last.Settings, err = reusableLastConfig(ctx.String("output"), from.Memory)
 	}
-	return config.Load("", track)
+	return in, err
 }
 
 // howToRestore tells an instructor how to get back the missing file that --config names. A new file from init would
 // have another seed, and so other hidden cases.
-func howToRestore(ctx *cli.Context, memory *class.Memory) string {
+func howToRestore(file, out string, memory *class.Memory) string {
 	if memory == nil || memory.Settings() == nil {
 		return "if the file is lost, an output folder that was graded with it has its settings: " +
-			suggest.Example("batch --print-config -o FOLDER > %s", ctx.String("config"))
+			suggest.Example("batch --print-config -o FOLDER > %s", file)
 	}
-	return "to write the file again with the settings of the last run: " + RestoreCommand(ctx.String("output"), ctx.String("config"))
+	return "to write the file again with the settings of the last run: " + RestoreCommand(out, file)
 }
 
 // RestoreCommand returns the command line that recreates a lost settings file from the settings that are stored in an output
@@ -102,40 +101,41 @@ func RestoreCommand(out, file string) string {
 	return suggest.Command("batch --print-config -o %s > %s", out, file)
 }
 
-// applyFlags overrides the configuration with the flags that were given.
-func applyFlags(ctx *cli.Context, cfg *config.Config) {
+// readFlags returns the values of the given flags that are settings.
+func readFlags(ctx *cli.Context) map[string]any {
+	flags := map[string]any{}
 	for _, key := range config.Keys() {
-		// The track is chosen before the file is read, because the defaults depend on it.
-		if key.Flag == "" || key.Flag == "track" || !ctx.IsSet(key.Flag) {
-			continue
-		}
-		switch field := cfg.Field(key).(type) {
-		case *config.Limits:
-			field.SetCPU(ctx.Duration(key.Flag))
-		case *string:
-			*field = ctx.String(key.Flag)
-		case *bool:
-			*field = ctx.Bool(key.Flag)
-		case *int:
-			*field = ctx.Int(key.Flag)
-		case *uint64:
-			*field = ctx.Uint64(key.Flag)
-		case **uint64:
-			*field = new(ctx.Uint64(key.Flag))
-		case *[]string:
-			*field = nil
-			for _, path := range ctx.StringSlice(key.Flag) {
-				if path != "" { // --allow-read "" only clears the paths of the last run
-					*field = append(*field, config.Absolute(path))
-				}
-			}
+		switch {
+		case key.Flag == "" || !ctx.IsSet(key.Flag):
+		case key.Flag == "track":
+			flags[key.Flag] = cmp.Or(ctx.String(key.Flag), tracks.Default)
+		default:
+			flags[key.Flag] = flagValue(ctx, key)
 		}
 	}
+	return flags
 }
 
-// NamesTrack reports whether a flag or a settings file has chosen the track, so that a command need not guess it.
-func NamesTrack(ctx *cli.Context, cfg config.Config) bool {
-	return ctx.IsSet("track") || slices.Contains(cfg.Named(), "track")
+func flagValue(ctx *cli.Context, key config.Key) any {
+	switch new(config.Config).Field(key).(type) {
+	case *config.Limits:
+		return ctx.Duration(key.Flag)
+	case *string:
+		return ctx.String(key.Flag)
+	case *bool:
+		return ctx.Bool(key.Flag)
+	case *int:
+		return ctx.Int(key.Flag)
+	case *uint64, **uint64:
+		return ctx.Uint64(key.Flag)
+	}
+	var paths []string
+	for _, path := range ctx.StringSlice(key.Flag) {
+		if path != "" { // --allow-read "" only clears the paths of the last run
+			paths = append(paths, config.Absolute(path))
+		}
+	}
+	return paths
 }
 
 // ReadExercise is like ReadConfig, but also returns the configured track in its dialect.

@@ -5,8 +5,6 @@ import (
 	"os"
 	"strings"
 
-	"github.com/urfave/cli/v2"
-
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/internal/osfile"
 )
@@ -15,8 +13,8 @@ import (
 // would give other grades than cfg does. Otherwise it returns "". The commands batch and export read that file only if
 // --config names it. Earlier releases did the same, so reading it automatically would change the results of existing command
 // lines.
-func UnreadConfig(ctx *cli.Context, cfg config.Config) string {
-	if info, err := os.Stat(ConfigName); err != nil || !info.Mode().IsRegular() || osfile.SameFile(ctx.String("config"), ConfigName) {
+func UnreadConfig(cfg config.Config) string {
+	if info, err := os.Stat(ConfigName); err != nil || !info.Mode().IsRegular() || osfile.SameFile(cfg.GivenFile(), ConfigName) {
 		return ""
 	}
 	const advice = "to use it, give --config " + ConfigName

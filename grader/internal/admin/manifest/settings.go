@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"isrgrade/internal/lists"
 )
 
 // Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn of
@@ -24,6 +26,12 @@ type Stated struct {
 }
 
 const hiddenSeed = "suites.hidden.seed"
+
+// isSecret reports whether the value of a setting must reach no report.
+func isSecret(path string) bool { return path == hiddenSeed }
+
+// DropsSettings reports whether this run changes a setting of the last one without naming it.
+func (s Stated) DropsSettings() bool { return len(DroppedSettings(Run{}, s)) > 0 }
 
 // ChangesSeed reports whether this run and the last one both have a hidden seed, and the two differ.
 func (s Stated) ChangesSeed() bool {
@@ -76,23 +84,34 @@ func (m Run) EditsWeights(last Run) bool {
 	})
 }
 
-// SettingsToCheck returns a warning for each dropped setting (see [DroppedSettings]), and for a configuration file whose
-// current content the run did not use.
+// SettingsToCheck returns one warning for each change that has dropped settings (see [DroppedSettings]), and for a
+// configuration file whose current content the run did not use.
 func (m Run) SettingsToCheck() []string {
-	var texts []string
+	var texts, names []string
+	groups := map[string][]string{}
 	for _, path := range slices.Sorted(maps.Keys(m.Dropped)) {
-		// The general message below prints the current value, which would reveal the seed of the hidden cases.
 		if path == hiddenSeed && m.Values[path] != "" {
-			texts = append(texts, fmt.Sprintf("the hidden seed has changed; in grading.yaml, write %s to undo that, or run batch again with the new seed to confirm it",
-				nestedYAML(path, m.Dropped[path])))
+			texts = append(texts, "the hidden seed has changed; in grading.yaml, write "+inlineYAML([]string{path}, m.Dropped)+
+				" to undo that, or run batch again with the new seed to confirm it"+whereSecretIs)
 			continue
 		}
-		what, present := path, cmp.Or(m.Values[path], "null")
+		name := path
 		if strings.HasPrefix(path, "suites.hidden.") {
-			what = "hidden cases"
+			name = "hidden cases"
 		}
-		texts = append(texts, fmt.Sprintf("a run dropped %s without naming the setting; in grading.yaml, write %s to undo that, or %s to confirm it",
-			what, nestedYAML(path, m.Dropped[path]), nestedYAML(path, present)))
+		names = lists.AppendNew(names, name)
+		groups[name] = append(groups[name], path)
+	}
+	if m.UnreadConfig != "" && len(names) > 0 { // a forgotten file is one change, however many settings it has
+		return append(texts, fmt.Sprintf("a run dropped %s: %s", strings.Join(names, ", "), m.UnreadConfig))
+	}
+	for _, name := range names {
+		text := fmt.Sprintf("a run dropped %s without naming the setting; in grading.yaml, write %s to undo that, or %s to confirm it",
+			name, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
+		if slices.ContainsFunc(groups[name], isSecret) {
+			text += whereSecretIs
+		}
+		texts = append(texts, text)
 	}
 	if m.Config.Changed {
 		texts = append(texts, m.Config.Path+" has changed since a run last read it; give it with --config to apply the changes")
@@ -103,7 +122,19 @@ func (m Run) SettingsToCheck() []string {
 	return texts
 }
 
-// nestedYAML returns a setting in one line of YAML, such as "limits: {cpu: 2s}".
-func nestedYAML(path, value string) string {
-	return strings.ReplaceAll(path, ".", ": {") + ": " + value + strings.Repeat("}", strings.Count(path, "."))
+const whereSecretIs = `; SECRET is under "dropped" in the output folder's state/run.json`
+
+// inlineYAML returns some settings of one table in one line of YAML, such as "limits: {cpu: 2s}". It is the only way in
+// which a value reaches a report, and so it hides the secret ones.
+func inlineYAML(paths []string, values map[string]string) string {
+	table := paths[0][:strings.LastIndex(paths[0], ".")+1]
+	var entries []string
+	for _, path := range paths {
+		value := values[path]
+		if value != "" && isSecret(path) {
+			value = "SECRET"
+		}
+		entries = append(entries, strings.TrimPrefix(path, table)+": "+cmp.Or(value, "null"))
+	}
+	return strings.ReplaceAll(table, ".", ": {") + strings.Join(entries, ", ") + strings.Repeat("}", strings.Count(table, "."))
 }

@@ -1,0 +1,80 @@
+package config
+
+import (
+	"strconv"
+	"testing"
+	"time"
+
+	"golang.org/x/text/encoding/unicode"
+
+	"isrgrade/internal/yamlfile"
+)
+
+func parsed(t *testing.T, text string) *Config {
+	t.Helper()
+	file, err := yamlfile.New("grading.yaml", []byte(text), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg, err := load(file, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &cfg
+}
+
+// The rows follow the table "Which value applies" in grading.md.
+func TestPrecedence(t *testing.T) {
+	type flags = map[string]any
+	last := LastRun{Settings: parsed(t, "{show: none, limits: {cpu: 7s}}"), Title: "old", Roster: "old.csv", Overrides: Overrides{{}, {}}}
+	file := parsed(t, "{limits: {cpu: 8s}, title: new, suites: {hidden: {seed: 5}}}")
+	public := parsed(t, "suites: {random: {count: 3}}")
+	public.isPublic = true
+	timeout := flags{"timeout": 9 * time.Second}
+	for _, test := range []struct {
+		in         Inputs
+		path, want string
+		origin     Origin
+	}{
+		{Inputs{}, "show", "hint", FromDefault},
+		{Inputs{Last: last}, "show", "none", FromLastRun},
+		{Inputs{Last: last, Flags: flags{"show": "full"}}, "show", "full", FromFlag},
+		{Inputs{Last: last, Flags: flags{"show": "full"}}, "limits.cpu", "7s", FromLastRun},
+		{Inputs{Last: last, Flags: timeout}, "show", "hint", FromDefault},
+		{Inputs{Last: last, Flags: flags{"strict": false}}, "show", "hint", FromDefault},
+		{Inputs{Last: last, File: file}, "show", "hint", FromDefault},
+		{Inputs{Last: last, File: file, Flags: timeout}, "limits.cpu", "9s", FromFlag},
+		{Inputs{Last: last, File: file}, "limits.cpu", "8s", FromFile},
+		{Inputs{File: file, Flags: flags{"hidden": "h"}}, "suites.hidden.seed", "5", FromFile},
+		{Inputs{File: file, Flags: flags{"hidden-seed": uint64(6)}}, "suites.hidden.seed", "6", FromFlag},
+		{Inputs{Last: last, Flags: timeout}, "title", "old", FromLastRun},
+		{Inputs{Last: last, File: file}, "title", "new", FromFile},
+		{Inputs{Last: last, File: file}, "roster", "old.csv", FromLastRun},
+		{Inputs{Last: last, Flags: flags{"roster": ""}}, "roster", "", FromFlag},
+		{Inputs{Last: last, Flags: timeout}, "overrides", "2", FromLastRun},
+		{Inputs{Last: last, File: file}, "overrides", "0", FromFile},
+		{Inputs{File: public, Flags: flags{"cases": "mine"}}, "suites.random.count", "0", FromFile},
+		{Inputs{File: public}, "suites.random.count", "3", FromFile},
+	} {
+		test.in.Defaults = *parsed(t, "")
+		cfg := Resolve(test.in)
+		values, err := cfg.Values()
+		if err != nil {
+			t.Fatal(err)
+		}
+		values["title"], values["roster"], values["overrides"] = cfg.Title, cfg.Roster, strconv.Itoa(len(cfg.Overrides))
+		if got, origin := values[test.path], cfg.Origin(test.path); got != test.want || origin != test.origin {
+			t.Errorf("%s with %v: got %q from %d, want %q from %d", test.path, test.in.Flags, got, origin, test.want, test.origin)
+		}
+	}
+}
+
+func TestQuotedSeedsKeepTheirDigitsAlsoInUTF16(t *testing.T) {
+	const text = `suites: {hidden: {seed: "4321098765432109877"}, random: {count: 1, seed: '9007199254740993'}}` + "\r\n"
+	wide, _ := unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().String(text)
+	for _, saved := range []string{text, wide} {
+		if got := parsed(t, saved).Suites; *got.Hidden.Seed != 4321098765432109877 || got.Random.Seed != 9007199254740993 {
+			t.Errorf("the seeds are %d and %d", *got.Hidden.Seed, got.Random.Seed)
+		}
+	}
+}
