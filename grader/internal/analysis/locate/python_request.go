@@ -12,8 +12,8 @@ const (
 	// maxPythonRuns limits how many times the driver, the Python script that searches for the fault, may run
 	// the program for one round of edits.
 	maxPythonRuns = 5000
-	// pythonSpeedup is how many edits of a Python program cost as much as one run of a schema, since they need no process.
-	pythonSpeedup = 4
+	// maxPythonLateEdits takes the place of [Goal.lateBudget]. It is higher, because these edits need no process.
+	maxPythonLateEdits = 2400
 	// maxStateCommands is the length of the longest trace for which the reference's states are sent to the
 	// driver.
 	maxStateCommands = 100
@@ -52,7 +52,7 @@ func (p Python) request(level runner.Level, seconds float64) pythonRequest {
 	request := pythonRequest{Folder: p.Folder, Argv: args, Runs: maxPythonRuns, Seconds: seconds, Writable: []string{"."}}
 	request.Cases, request.CPU, request.AllowEdits = len(p.Cases), p.CPU.Seconds(), p.AllowEdits
 	if p.Brief {
-		request.LateEdits = pythonSpeedup * p.lateBudget()
+		request.LateEdits = maxPythonLateEdits
 	}
 	if level == runner.LevelFull { // at this level the sandbox has a private /tmp
 		request.Writable = append(request.Writable, "/tmp")
