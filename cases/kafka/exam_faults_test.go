@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/internal/stategraph"
-	"isrgrade/internal/gate"
+	"isrgrade/internal/measure/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"

@@ -14,7 +14,7 @@ var layers = []struct{ name, pattern string }{
 	{"rules", `^reference`},
 	{"cases", `^(cases|internal/(dialect|limits|vary))`},
 	{"running", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`},
-	{"grading", `^grader`},
+	{"grading", `^(grader|internal/measure/(audit|eval|faults|mutants))`},
 	{"commands", `^cmd/`},
 }
 
@@ -37,7 +37,7 @@ var importRules = []struct{ rule, from, to string }{
 }
 
 // developerTools matches the packages that only maintainers and tests use. The rules are about the product, and do not apply to them.
-const developerTools = `^grader/internal/measure/|/generate$|test$`
+const developerTools = `^internal/measure/|/generate$|test$`
 
 func matches(pattern, name string) bool { return regexp.MustCompile(pattern).MatchString(name) }
 

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/internal/measure/faults"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 )
 

@@ -102,3 +102,8 @@ func (e *Engine) fairExample(mutation Mutation, shortest *cases.Trace) (*cases.T
 	}
 	return best, err
 }
+
+// ShrinkWhile makes a trace as small as the examples of a report, for as long as the function wanted accepts the result.
+func ShrinkWhile(exercise *gen.Exercise, trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
+	return reduce.ShrinkWhile(exercise, trace, wanted)
+}

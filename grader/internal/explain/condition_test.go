@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/reference/isr"
 )
 

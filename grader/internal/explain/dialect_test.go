@@ -9,9 +9,9 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

@@ -11,8 +11,8 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

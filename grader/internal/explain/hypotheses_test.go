@@ -9,8 +9,8 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 )

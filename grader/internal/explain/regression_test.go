@@ -6,8 +6,8 @@ import (
 
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 )
 

@@ -14,9 +14,9 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
 	"isrgrade/internal/limits"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/reference"
 )
 

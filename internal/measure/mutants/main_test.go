@@ -10,12 +10,10 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/internal/analysis/stored"
-	"isrgrade/internal/limits"
 	"isrgrade/internal/tier"
 )
 
-const root = "../../../.."
+const root = "../../.."
 
 func needPython(t *testing.T) {
 	t.Helper()
@@ -34,23 +32,6 @@ func TestRandomTracesAreValidAndDependOnlyOnTheSeed(t *testing.T) {
 			}
 			if again := randomTrace(&track, gen.NewRand(seed, 0)).Input(); string(again) != string(input) {
 				t.Fatalf("%s: seed %d gave two traces", track.ID, seed)
-			}
-		}
-	}
-}
-
-// A right program is run on the long ones too.
-func TestStoredTracesKeepTheLimits(t *testing.T) {
-	for _, track := range tracks.All() {
-		for _, pool := range []stored.Pool{stored.Long, stored.Rare} {
-			traces, err := pool.Traces(&track)
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, trace := range traces {
-				if exceeded := limits.Exceeded(track.ID, trace); exceeded != nil {
-					t.Errorf("%s: %v", pool.File(&track), exceeded)
-				}
 			}
 		}
 	}

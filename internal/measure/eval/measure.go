@@ -13,8 +13,8 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader"
-	"isrgrade/grader/internal/measure/faults"
 	"isrgrade/grader/result"
+	"isrgrade/internal/measure/faults"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )

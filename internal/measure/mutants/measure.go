@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/result"
 	"isrgrade/internal/vary"
 	"isrgrade/reference"
@@ -170,7 +170,7 @@ func shrink(process *python, exercise *gen.Exercise, survivor mutant, input stri
 	if err != nil {
 		return nil, err
 	}
-	trace = reduce.ShrinkWhile(exercise, trace, func(smaller *cases.Trace) bool {
+	trace = diagnosis.ShrinkWhile(exercise, trace, func(smaller *cases.Trace) bool {
 		if err != nil {
 			return false
 		}
