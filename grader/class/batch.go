@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 )
 
@@ -111,7 +111,7 @@ func (b *batch) manifest() manifest.Run {
 	// This run reuses the stored settings, so those that the user gave explicitly in an earlier run still count as explicit.
 	// Otherwise a later merge would report them as changed by accident.
 	if s.plan.SettingsKept {
-		named = lists.AppendNew(slices.Clone(s.previous.Named), named...)
+		named = textfmt.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
 		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // A Request is a decision about some students of an output folder.
@@ -60,7 +61,7 @@ type RequestError struct{ What, Want string } // the problem and its remedy
 func (e *RequestError) Error() string { return e.What + "; " + e.Want }
 
 func requestError(remedy, format string, args ...any) error {
-	return &RequestError{report.Visible(fmt.Sprintf(format, args...)), report.Visible(remedy)}
+	return &RequestError{textfmt.Visible(fmt.Sprintf(format, args...)), textfmt.Visible(remedy)}
 }
 
 // Decide stores a decision in the output folder out, and rewrites the reports. It runs no program. After a

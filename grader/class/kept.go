@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 )
 
 // Upgrading isrgrade must not change a grade. A stored result that another build of isrgrade produced
@@ -58,7 +58,7 @@ func (b *batch) keepOldResult(j *job) (bool, error) {
 	b.keptCount++
 	for _, part := range b.update.diffKeys(j.key, s.key) {
 		if isSetting(part) {
-			b.keptSettingsDiff = lists.AppendNew(b.keptSettingsDiff, part)
+			b.keptSettingsDiff = textfmt.AppendNew(b.keptSettingsDiff, part)
 		}
 	}
 	return true, nil

@@ -9,8 +9,8 @@ import (
 
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 )
 
 // PlaceError reports that an output folder would overlap the submissions.
@@ -33,7 +33,7 @@ func (c Class) CheckPlace(dir, out string) error {
 		}
 	}
 	if submission, found := c.submissionAround(path); found {
-		return &PlaceError{out, "is inside a submission, " + report.Visible(submission)} // escapes control characters
+		return &PlaceError{out, "is inside a submission, " + textfmt.Visible(submission)} // escapes control characters
 	}
 	if filepath.Dir(path) == osfile.RealPath(c.Folder) && folder.HoldsOtherFiles(path) {
 		return &PlaceError{out, "is a submission"}
@@ -72,7 +72,7 @@ func checkMergePlace(out string, submissions []students.Student) error {
 		}
 		isAround := func(program string) bool { return osfile.Within(path, program) && !osfile.IsFile(program) }
 		if at := slices.IndexFunc(found, isAround); at >= 0 {
-			return &PlaceError{out, "is inside a submission, " + report.Visible(found[at])}
+			return &PlaceError{out, "is inside a submission, " + textfmt.Visible(found[at])}
 		}
 	}
 	return nil

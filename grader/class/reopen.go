@@ -13,8 +13,8 @@ import (
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
-	"isrgrade/internal/lists"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // ofRun returns the plan with the students and the overrides of a stored run.
@@ -72,7 +72,7 @@ func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
 		book, _ := readReports(filepath.Join(out, JSONFile), m)
 		for _, result := range book.Ungraded {
 			if m.Shard.Has(result.ID) {
-				m.Ungraded = lists.AppendNew(m.Ungraded, result.ID)
+				m.Ungraded = textfmt.AppendNew(m.Ungraded, result.ID)
 			}
 		}
 	}

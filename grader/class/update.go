@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // An update adds results to a session's journal, during [Run] or [Merge]. It keeps track of how they differ from the results
@@ -38,7 +39,7 @@ type ConflictError struct {
 
 func (e *ConflictError) Error() string {
 	return fmt.Sprintf("the override of %q conflicts with an earlier decision (%s); remove the override, or run: %s",
-		e.Key, report.Visible(e.Decision), report.DecideCommand(e.Out, e.ID, "--undo"))
+		e.Key, textfmt.Visible(e.Decision), report.DecideCommand(e.Out, e.ID, "--undo"))
 }
 
 // observe moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this

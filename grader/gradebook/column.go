@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 	"isrgrade/grader/table"
+	"isrgrade/internal/textfmt"
 )
 
 var (
@@ -51,15 +51,15 @@ func (s *Sheet) findColumn(name string) (int, error) {
 	case len(matching) == 1:
 		return slices.Index(headers, matching[0]), nil
 	case len(matching) > 1 && name != "" && matching[0] != matching[1]:
-		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "name one of " + quoteAll(matching)}
+		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "name one of " + textfmt.QuoteAll(matching)}
 	case len(matching) > 1 && name != "":
 		return 0, &Error{s.file, line, fmt.Sprintf("%d columns are called %q", len(matching), name), "give a sheet with only one such column"}
 	case len(matching) > 1:
-		return 0, &Error{s.file, line, "several columns could hold the points: " + quoteAll(matching), "name one with --column"}
+		return 0, &Error{s.file, line, "several columns could hold the points: " + textfmt.QuoteAll(matching), "name one with --column"}
 	case name != "":
-		return 0, &Error{s.file, line, fmt.Sprintf("no column for points is called %q", name), "there are " + quoteAll(candidates)}
+		return 0, &Error{s.file, line, fmt.Sprintf("no column for points is called %q", name), "there are " + textfmt.QuoteAll(candidates)}
 	default:
-		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + quoteAll(candidates)}
+		return 0, &Error{s.file, line, "no column is recognizably for points", "name one with --column; there are " + textfmt.QuoteAll(candidates)}
 	}
 }
 
@@ -175,12 +175,4 @@ func (s *Sheet) decimals(at int, sheetMax maximum) (most int, isUniform bool) {
 		}
 	}
 	return most, isUniform
-}
-
-func quoteAll(names []string) string {
-	var texts []string
-	for _, name := range names {
-		texts = append(texts, strconv.Quote(name))
-	}
-	return strings.Join(texts, ", ")
 }

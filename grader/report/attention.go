@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/internal/textfmt"
 )
 
 type (
@@ -83,7 +84,7 @@ func EntryKeys(class Index) map[string][]string { return attention.EntryKeys(cla
 //
 // Deprecated: Use [AttentionEntry.Command].
 func Advice(configFile, out string) string {
-	return `Put an entry's line under "overrides:" in ` + wording.Visible(cmp.Or(configFile, "grading.yaml")) + ", and grade " + out + " again with --config."
+	return `Put an entry's line under "overrides:" in ` + textfmt.Visible(cmp.Or(configFile, "grading.yaml")) + ", and grade " + out + " again with --config."
 }
 
 // YAMLString returns text as a quoted YAML scalar that is safe to print.

@@ -7,8 +7,8 @@ import (
 	"github.com/goccy/go-yaml"
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 func attentionOf(r result.Result) Attention {
@@ -54,7 +54,7 @@ func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
 		if err := yaml.Unmarshal([]byte("overrides:\n  "+entry.Override+"\n"), &got); err != nil || got.Overrides[id]["reviewed"] != "true" {
 			t.Fatalf("%q reads as %q (%v)", entry.Override, got.Overrides, err)
 		}
-		if all := entry.Override + entry.Text + entry.Command(id); all != wording.Visible(all) {
+		if all := entry.Override + entry.Text + entry.Command(id); all != textfmt.Visible(all) {
 			t.Fatalf("%q is not safe to print", all)
 		}
 	})

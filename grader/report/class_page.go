@@ -12,13 +12,14 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteIndex writes the self-contained page of a class: statistics, mistakes, and a table of
 // submissions. Only sorting and searching need JavaScript.
 func WriteIndex(w io.Writer, index Index) error {
 	return html.WritePage(w, html.IndexPageFile, func(frame html.Frame) any {
-		frame.Title = wording.Visible(index.Title)
+		frame.Title = textfmt.Visible(index.Title)
 		return newIndexView(frame, index)
 	})
 }
@@ -120,14 +121,14 @@ type stageCell struct {
 const chunkRows = 200
 
 func newIndexView(frame html.Frame, index Index) indexView {
-	class := wording.MapStrings(index.Summaries, wording.Visible)
+	class := textfmt.MapStrings(index.Summaries, textfmt.Visible)
 	people := peopleOf(class, index)
 	view := indexView{
 		Frame: frame, Count: len(class), MinSampleSize: minSampleSize,
 		Verdicts: countViews(byVerdict(class), people),
 		Mistakes: countViews(byMistake(class), people),
 		Clusters: countViews(unexplainedClusters(class), people),
-		Copies:   duplicatesViews(findDuplicates(class), people), Date: wording.Visible(index.Date),
+		Copies:   duplicatesViews(findDuplicates(class), people), Date: textfmt.Visible(index.Date),
 		Bins: binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/attention"
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // A missingView is a student who has neither a submission nor a row in the results.
@@ -19,7 +19,7 @@ func missingViews(index Index) (views []missingView) {
 		isMissing := r.Missing != nil || r.GradeOnPlatform() != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
 		if r.Result == nil && isMissing {
 			name := result.Person{ID: r.ID, Name: r.Name}.Label()
-			views = append(views, missingView{wording.Visible(name), r.GradeOnPlatform()})
+			views = append(views, missingView{textfmt.Visible(name), r.GradeOnPlatform()})
 		}
 	}
 	return views

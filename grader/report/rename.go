@@ -4,9 +4,9 @@ import (
 	"path/filepath"
 	"strings"
 
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // RenameFile returns a copy of the result of a single-file program in which the file is called name instead of old. It serves
@@ -15,11 +15,11 @@ import (
 // GradedFile and the Locations are changed.
 func RenameFile(result result.Result, old, name string) result.Result {
 	hasExtension := len(filepath.Ext(old)) > len(".")
-	renamed := wording.MapStrings(result, func(text string) string {
+	renamed := textfmt.MapStrings(result, func(text string) string {
 		if !hasExtension {
 			return text
 		}
-		return strings.ReplaceAll(text, old, wording.Visible(name))
+		return strings.ReplaceAll(text, old, textfmt.Visible(name))
 	})
 	renamed.GradedFile = name
 	for i, location := range result.Locations {

@@ -17,11 +17,11 @@ import (
 	"io"
 
 	"isrgrade/cases/gen"
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/terminal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // TextOptions control how much WriteText shows.
@@ -81,30 +81,30 @@ func WriteMatrixText(w io.Writer, table gen.Table) error {
 }
 
 // Plural returns a count with its noun: "1 case", "2 cases".
-func Plural(n int, one, many string) string { return wording.Plural(n, one, many) }
+func Plural(n int, one, many string) string { return textfmt.Plural(n, one, many) }
 
 // Wrapped breaks text into indented lines of at most 80 columns, each ending in a newline.
 // It never splits a word.
-func Wrapped(text, indent string) string { return wording.Wrapped(text, indent) }
+func Wrapped(text, indent string) string { return textfmt.Wrapped(text, indent) }
 
 // Hanging is like Wrapped, but with a hanging indent. The argument first is the prefix of the first line,
 // and later lines are indented by the width of that prefix.
-func Hanging(first, text string) string { return wording.Hanging(first, text) }
+func Hanging(first, text string) string { return textfmt.Hanging(first, text) }
 
 // ShellWord quotes word so that the user's shell reads it as one literal argument.
 func ShellWord(word string) string { return suggest.ShellWord(word) }
 
 // Visible returns s as one line in which control characters, invisible characters and
 // invalid UTF-8 are replaced by visible symbols or escapes. It is not reversible.
-func Visible(s string) string { return wording.Visible(s) }
+func Visible(s string) string { return textfmt.Visible(s) }
 
 // VisibleLines is like Visible, but keeps newlines.
 //
 // Deprecated: Call Visible on each line.
-func VisibleLines(s string) string { return wording.VisibleLines(s) }
+func VisibleLines(s string) string { return textfmt.VisibleLines(s) }
 
 // VisibleBlanks is like Visible, but also shows leading, repeated and trailing spaces as
 // ␣.
 //
 // Deprecated: Only the report formats need it. Use Visible.
-func VisibleBlanks(s string) string { return wording.VisibleBlanks(s) }
+func VisibleBlanks(s string) string { return textfmt.VisibleBlanks(s) }

@@ -10,6 +10,8 @@ import (
 	"io/fs"
 	"os"
 	"time"
+
+	"isrgrade/internal/textfmt"
 )
 
 // MiB is one mebibyte, for writing the limit argument of [Read].
@@ -38,16 +40,9 @@ func ReadFS(files fs.FS, name string, limit int64) ([]byte, error) {
 	defer file.Close()
 	text, err := io.ReadAll(io.LimitReader(file, limit+1))
 	if int64(len(text)) > limit {
-		return nil, &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("the file is larger than the limit of %s; give a smaller one", formatSize(limit))}
+		return nil, &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("the file is larger than the limit of %s; give a smaller one", textfmt.Size(limit, " "))}
 	}
 	return text, err
-}
-
-func formatSize(bytes int64) string {
-	if bytes < MiB {
-		return fmt.Sprintf("%d KiB", bytes>>10)
-	}
-	return fmt.Sprintf("%d MiB", bytes/MiB)
 }
 
 // open opens a file. Opening a named pipe blocks until the pipe has a writer, so open gives up after

@@ -4,6 +4,8 @@ import (
 	"os"
 	"runtime"
 	"strings"
+
+	"isrgrade/internal/textfmt"
 )
 
 // ShellWord quotes word so that the user's shell reads it as one literal argument. Reports suggest
@@ -13,11 +15,7 @@ func ShellWord(word string) string {
 	if UsesPowerShell() {
 		return PowerShellWord(word)
 	}
-	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./=:,+@%"
-	if word != "" && strings.Trim(word, plain) == "" {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
+	return textfmt.POSIXWord(word)
 }
 
 // UsesPowerShell reports whether the commands in a report should use PowerShell's syntax. They should on

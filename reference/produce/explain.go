@@ -1,10 +1,10 @@
 package produce
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
@@ -101,7 +101,7 @@ func (x *explainer) explainTimeouts() {
 			x.add("PRODUCE %d times out at t=%d: HW %d is too low; its records stay in the log", id, line.Time, hw)
 		} else {
 			x.add("CONSUME %d stops waiting at t=%d and gets %s (offset %d, HW %d)",
-				id, line.Time, counted(line.Values[fieldRecords], "record"), line.Values[fieldOffset], hw)
+				id, line.Time, textfmt.Plural(line.Values[fieldRecords], "record", "records"), line.Values[fieldOffset], hw)
 		}
 	}
 }
@@ -129,7 +129,7 @@ func (x *explainer) explainProduce() {
 		x.add("acks 1: the leader has the records, the first at offset %d", p.Base)
 	case x.newProducerWaits:
 		x.add("acks all: PRODUCE %d (%s from offset %d) waits for HW %d, until t=%d",
-			p.ID, counted(p.Records, "record"), p.Base, p.Need, p.Deadline)
+			p.ID, textfmt.Plural(p.Records, "record", "records"), p.Base, p.Need, p.Deadline)
 	default:
 		x.add("acks all: PRODUCE %d needs HW %d, the HW is %d: it is answered at once", p.ID, p.Need, x.state.HW)
 	}
@@ -153,7 +153,7 @@ func (x *explainer) explainMin(consumer Consumer, otherwise reference.Note) {
 		relation, effect = "<", otherwise
 	}
 	x.add("CONSUME %d sees %s (offset %d, HW %d) %s min %d: %s",
-		consumer.ID, counted(available, "record"), consumer.Offset, x.state.HW, relation, consumer.Min, effect)
+		consumer.ID, textfmt.Plural(available, "record", "records"), consumer.Offset, x.state.HW, relation, consumer.Min, effect)
 }
 
 // explainWaitingConsumers explains why each waiting consumer is answered or keeps waiting. It adds
@@ -188,16 +188,8 @@ func (x *explainer) explainWaitingProducers() {
 
 func (x *explainer) explainResign() {
 	if waiting := len(x.before.Consumers) + len(x.before.Producers); waiting > 0 {
-		x.add("this broker stops leading: it rejects %s and all new ones", counted(int64(waiting), "waiting request"))
+		x.add("this broker stops leading: it rejects %s and all new ones", textfmt.Plural(int64(waiting), "waiting request", "waiting requests"))
 	} else {
 		x.add("this broker stops leading: it rejects all new requests; none is waiting")
 	}
-}
-
-// counted returns a number with its noun, such as "1 record" or "4 records".
-func counted(n int64, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/lists"
 	"isrgrade/internal/source/portability"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -20,7 +20,7 @@ func libraryNote(boundary string, files ...string) []string {
 	var names []string
 	for _, file := range files {
 		if main, err := filepath.Abs(file); err == nil {
-			names = lists.AppendNew(names, librariesOf(main, boundary)...)
+			names = textfmt.AppendNew(names, librariesOf(main, boundary)...)
 		}
 	}
 	var notes, libraries []string

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/programs"
 )
@@ -64,7 +64,7 @@ func LanguagesOf(paths ...string) (names []string) {
 	for _, path := range paths {
 		for _, file := range append(Sources(path, "", nil), path) {
 			if l, known := lang.OfFile(file); known {
-				names = lists.AppendNew(names, l.Name)
+				names = textfmt.AppendNew(names, l.Name)
 			}
 		}
 	}

@@ -3,8 +3,8 @@
 package toolchain
 
 import (
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
-	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
 // forThisSystem adapts the commands to the user's shell. They are written for Unix, so nothing changes here.
@@ -15,7 +15,7 @@ func (c ShellCommands) forThisSystem(*Tools) ShellCommands { return c }
 func withLinksTo(spec runner.Spec, _ string, targets []string) runner.Spec {
 	script := "ln -sf"
 	for _, target := range targets {
-		script += " " + fileinfo.ShellQuoted(target)
+		script += " " + textfmt.POSIXWord(target)
 	}
 	spec.Argv = append([]string{"/bin/sh", "-c", script + ` . && exec "$@"`, "sh"}, spec.Argv...)
 	return spec

@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/internal/analysis/size"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 )
 
 // A sizeFault describes the sizes of input beyond which a program fails. The zero value means that none is known.
@@ -175,7 +175,7 @@ func (s *subject) describeLimits(search *size.Search, found []size.Limit) (sizeF
 	var texts []string
 	for _, limit := range found {
 		texts = append(texts, s.translate(limit.String()))
-		condition.Slips = lists.AppendNew(condition.Slips, limit.Hint(s.Scored.Language))
+		condition.Slips = textfmt.AppendNew(condition.Slips, limit.Hint(s.Scored.Language))
 	}
 	condition.Text = strings.Join(texts, ", or when ")
 	finding := result.Finding{

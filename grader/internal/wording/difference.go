@@ -1,6 +1,9 @@
 package wording
 
-import "isrgrade/grader/result"
+import (
+	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
+)
 
 // DifferenceOfCase returns where the output of a failed case first differs from the expected output. That is c.Difference,
 // which the grader finds by aligning the two outputs. If it is nil, as after a crash or in the result of an older release,
@@ -39,7 +42,7 @@ func ShownLines(lines []string) []string {
 		if line == "" {
 			line = "(an empty line)"
 		}
-		shown = append(shown, VisibleBlanks(line))
+		shown = append(shown, textfmt.VisibleBlanks(line))
 	}
 	if len(lines) > maxLines {
 		shown = append(shown, "…")

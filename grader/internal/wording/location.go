@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // The headings under which a report lists source lines. ConfirmedTitle is for a line at which a trial edit was seen to remove
@@ -55,7 +56,7 @@ func LocationNotes(r result.Result, location result.Location, example string) []
 // DivergenceText returns two sentences on the first variable of the student's program that gets a wrong value: after which
 // command that happens, and what the value should be.
 func DivergenceText(d result.Divergence) string {
-	short := func(text string) string { return Clip(Visible(text), MaxExcerpt) }
+	short := func(text string) string { return Clip(textfmt.Visible(text), MaxExcerpt) }
 	command := "`" + short(d.Command) + "`"
 	// Repeats counts the earlier commands with the same text. If there are any, say which occurrence is meant.
 	if d.Repeats == 1 {
@@ -72,7 +73,7 @@ func ExampleOf(location result.Location, headings ...string) string {
 	name := strings.TrimPrefix(location.Fault, "rule-")
 	shown := strings.Join(headings, "\n")
 	if name != "" && (strings.Contains(shown, "("+name+")") || strings.Contains(shown, "("+name+",")) {
-		return "the example of " + Visible(name)
+		return "the example of " + textfmt.Visible(name)
 	}
 	return "one mistake"
 }
@@ -93,12 +94,12 @@ func LocationText(r result.Result, location result.Location, example string) str
 	case location.Evidence == result.EvidencePartial:
 		return changeText(r, location) + fmt.Sprintf(" fixes %d of the %d failing cases, so the fault may be there", location.Fixed, location.Failed)
 	case location.Evidence == result.EvidenceWarning:
-		return "A compiler warning on " + line + " may point to the fault (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
+		return "A compiler warning on " + line + " may point to the fault (" + Clip(textfmt.Visible(location.Message), MaxExcerpt) + ")"
 	case location.Evidence == result.EvidenceCrash && location.Message == result.StackOverflow:
 		return "The stack overflowed. The usual causes are a large local array (make it static, or put it on the heap)" +
 			" and endless recursion. It happened in the function at " + line
 	case location.Evidence == result.EvidenceCrash && location.Message != "":
-		return "On a failing trace, a debug build stops on " + line + " (" + Clip(Visible(location.Message), MaxExcerpt) + ")"
+		return "On a failing trace, a debug build stops on " + line + " (" + Clip(textfmt.Visible(location.Message), MaxExcerpt) + ")"
 	// EvidenceCrash stands for both a crash and an endless loop. The verdicts of the visible runs tell which of the two it
 	// was.
 	case location.Evidence == result.EvidenceCrash && r.CrashedVisibly():
@@ -111,7 +112,7 @@ func LocationText(r result.Result, location result.Location, example string) str
 func lineText(result result.Result, location result.Location) string {
 	line := "line " + strconv.Itoa(location.Line)
 	if location.File != filepath.Base(result.Program) {
-		line += " of " + Visible(location.File)
+		line += " of " + textfmt.Visible(location.File)
 	}
 	return line
 }
@@ -162,7 +163,7 @@ func editText(r result.Result, location result.Location, example string) string 
 	case r.Exam != nil && location.Scope == nil:
 		return text + " fixes " + example + ", and " + passing + " outside the exam passes"
 	case location.Scope != nil: // the edit fixes only some stages
-		passing += " of " + Visible(strings.Join(location.Scope.Stages, ", "))
+		passing += " of " + textfmt.Visible(strings.Join(location.Scope.Stages, ", "))
 	}
 	return text + " makes " + passing + " pass"
 }
@@ -173,7 +174,7 @@ func excerpt(line int, source string) []string {
 	var lines []string
 	number := strconv.Itoa(line)
 	for text := range strings.Lines(source) {
-		text = strings.ReplaceAll(Visible(strings.TrimSuffix(text, "\n")), Visible("\t"), "    ")
+		text = strings.ReplaceAll(textfmt.Visible(strings.TrimSuffix(text, "\n")), textfmt.Visible("\t"), "    ")
 		lines = append(lines, number+" | "+Clip(text, MaxExcerpt))
 		number = strings.Repeat(" ", len(number))
 	}

@@ -5,6 +5,7 @@ import (
 	"unicode/utf8"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // MarkedLine is an expected or actual line of output, split into parts so that a report can highlight
@@ -46,7 +47,7 @@ func unmarked(lines []string) []MarkedLine {
 // MarkLines compares an expected and an actual line word by word, and returns both with the differing words marked. If the
 // lines have different numbers of words, or only one each, it marks everything from the first differing character.
 func MarkLines(expected, actual string) (MarkedLine, MarkedLine) {
-	expected, actual = VisibleBlanks(expected), VisibleBlanks(actual)
+	expected, actual = textfmt.VisibleBlanks(expected), textfmt.VisibleBlanks(actual)
 	if expected == "" || actual == "" {
 		return wholeLine(expected, "no further line"), wholeLine(actual, "no line")
 	}

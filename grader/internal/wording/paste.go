@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -14,7 +15,7 @@ func Exercise(result result.Result) string {
 	if result.Track == "" {
 		return ""
 	}
-	return "exercise " + Visible(result.Track)
+	return "exercise " + textfmt.Visible(result.Track)
 }
 
 // UsesOtherDialect reports whether a result was graded in a dialect other than

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // EditedCasesText describes a program that passes cases but fails most of them once they are slightly edited (see
@@ -75,7 +76,7 @@ func StageName(stage result.StageResult) string {
 // HiddenText states the number of hidden cases, or returns "" if there are none.
 func HiddenText(result result.Result) string {
 	if result.HiddenCases > 0 && (result.NotRun > 0 || IsAbsent(result)) { // only a case that was run has its points
-		return "the assignment has " + Plural(result.HiddenCases, "hidden case", "hidden cases")
+		return "the assignment has " + textfmt.Plural(result.HiddenCases, "hidden case", "hidden cases")
 	}
 	return HiddenCount(result.HiddenCases, UnscoredHidden(result))
 }
@@ -85,9 +86,9 @@ func HiddenCount(all, unscored int) string {
 	if all == 0 {
 		return ""
 	}
-	text := Plural(all-unscored, "hidden case is graded and counted", "hidden cases are graded and counted")
+	text := textfmt.Plural(all-unscored, "hidden case is graded and counted", "hidden cases are graded and counted")
 	if unscored > 0 {
-		text += "; " + Plural(unscored, "other gives no points", "others give no points")
+		text += "; " + textfmt.Plural(unscored, "other gives no points", "others give no points")
 	}
 	return text
 }
@@ -115,7 +116,7 @@ func NotRunText(result result.Result) string {
 	if result.NotRun == 0 {
 		return ""
 	}
-	return Plural(result.NotRun, "case was", "cases were") + " not run because " + result.NotRunBecause
+	return textfmt.Plural(result.NotRun, "case was", "cases were") + " not run because " + result.NotRunBecause
 }
 
 // WallClockLimitText says that the diagnosis ran out of time, or returns "".

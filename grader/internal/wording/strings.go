@@ -2,17 +2,8 @@ package wording
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 )
-
-// Plural returns a count with its noun: "1 case", "2 cases".
-func Plural(n int, singular, plural string) string {
-	if n == 1 {
-		return "1 " + singular
-	}
-	return strconv.Itoa(n) + " " + plural
-}
 
 // JoinNonEmpty joins the non-empty texts with semicolons.
 func JoinNonEmpty(texts ...string) string { return JoinWith("; ", texts...) }

@@ -13,6 +13,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // The default time limits for grading leave a margin below those of the platforms. By default Gradescope
@@ -100,7 +101,7 @@ func classroom50Submission(getenv func(string) string, now time.Time) (report.Cl
 func listFailedHiddenCases(log io.Writer, r result.Result) {
 	for _, c := range r.Cases {
 		if c.Hidden && c.Verdict != result.Accepted {
-			fmt.Fprintf(log, "failed hidden case: %s (%s)\n", report.Visible(c.Name), c.Verdict)
+			fmt.Fprintf(log, "failed hidden case: %s (%s)\n", textfmt.Visible(c.Name), c.Verdict)
 		}
 	}
 }

@@ -22,8 +22,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 )
 
 // New returns the command.
@@ -186,7 +186,7 @@ func checkNotEmpty(folder string, found class.Class) error {
 	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
 		// The message gives the first of these students as an example, under the label that the reports would use.
 		example := class.TellTyped(found.Typed[:1], nil, nil).Missing[0].Label()
-		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, report.Visible(example))
+		return usage.Errorf("no student in %s handed in a file that can be graded (%s); let the assignment take file uploads", folder, textfmt.Visible(example))
 	default:
 		return usage.Errorf("there is no submission in %s; put each there as a file, a folder or an archive", folder)
 	}

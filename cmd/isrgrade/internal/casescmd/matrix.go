@@ -17,6 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 func matrixCommand(c *console.Console) *cli.Command {
@@ -72,7 +73,7 @@ func matrix(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	for _, note := range matrixNotes(track, found, table) {
-		fmt.Fprint(c.Stderr, report.Wrapped(report.Visible(note), ""))
+		fmt.Fprint(c.Stderr, textfmt.Wrapped(textfmt.Visible(note), ""))
 	}
 	if err := c.Print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {
 		return err

@@ -10,7 +10,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/program"
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 // watch checks a program each time it is saved. An interrupt is the normal way to stop, so
@@ -38,7 +38,7 @@ func watch(c *console.Console, ctx *cli.Context, settings checkSettings) error {
 		}
 		// With --watch, the report leaves room for this line at the end of its summary, so that the line does not push the
 		// summary off the screen.
-		fmt.Fprintf(c.Stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", report.Visible(program.Name(program.MainFile(settings.program, graded))))
+		fmt.Fprintf(c.Stderr, "  waiting until %s is saved (Ctrl-C to stop)\n", textfmt.Visible(program.Name(program.MainFile(settings.program, graded))))
 		if <-changed; ctx.Err() != nil {
 			return checkErr
 		}

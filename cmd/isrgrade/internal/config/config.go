@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/textfmt"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"
 )
@@ -127,8 +128,8 @@ func Default(track *cases.Track) Config {
 		Weights: map[string]weight{cases.OwnStage: weightOf(ownWeight), RandomPart: weightOf(randomWeight), HiddenPart: weightOf(hiddenWeight)},
 		Show:    string(DefaultShow),
 		Limits: Limits{
-			Wall: limits.Wall.String(), CPU: limits.CPU.String(), Memory: formatSize(limits.Memory), Stdout: formatSize(limits.Stdout),
-			Stderr: formatSize(limits.Stderr), Scratch: formatSize(limits.Scratch), Processes: limits.Processes,
+			Wall: limits.Wall.String(), CPU: limits.CPU.String(), Memory: textfmt.Size(limits.Memory, ""), Stdout: textfmt.Size(limits.Stdout, ""),
+			Stderr: textfmt.Size(limits.Stderr, ""), Scratch: textfmt.Size(limits.Scratch, ""), Processes: limits.Processes,
 		},
 		Suites:  Suites{Random: Random{Seed: DefaultSeed}},
 		Confine: runner.LevelAuto.String(),

@@ -7,6 +7,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/textfmt"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -39,13 +40,13 @@ func defaultTrack() *gen.Exercise {
 
 func TestSizesAreReadAndWritten(t *testing.T) {
 	for text, want := range map[string]int64{"64KiB": 64 << 10, "512MiB": 512 << 20, "2GiB": 2 << 30, "1024GiB": 1 << 40} {
-		got, ok := parseSize(text)
-		if !ok || got != want || text != "1024GiB" && formatSize(got) != text {
-			t.Errorf("%s is read as %d (%t) and written as %s", text, got, ok, formatSize(got))
+		got, ok := textfmt.ParseSize(text)
+		if !ok || got != want || text != "1024GiB" && textfmt.Size(got, "") != text {
+			t.Errorf("%s is read as %d (%t) and written as %s", text, got, ok, textfmt.Size(got, ""))
 		}
 	}
 	for _, text := range []string{"", "5", "5MB", "-1MiB", "0KiB", "1.5GiB", "99999999999GiB", "KiB"} {
-		if got, ok := parseSize(text); ok {
+		if got, ok := textfmt.ParseSize(text); ok {
 			t.Errorf("%q is read as %d", text, got)
 		}
 	}

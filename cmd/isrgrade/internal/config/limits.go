@@ -2,10 +2,9 @@ package config
 
 import (
 	"fmt"
-	"strconv"
-	"strings"
 	"time"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 )
 
@@ -44,7 +43,7 @@ func (c *Config) limits() (runner.Limits, error) {
 		{"limits.memory", c.Limits.Memory, &limits.Memory}, {"limits.stdout", c.Limits.Stdout, &limits.Stdout},
 		{"limits.stderr", c.Limits.Stderr, &limits.Stderr}, {"limits.scratch", c.Limits.Scratch, &limits.Scratch},
 	} {
-		value, ok := parseSize(field.text)
+		value, ok := textfmt.ParseSize(field.text)
 		if !ok {
 			return limits, c.errorAt(field.path, "give 1KiB or more, as in 64KiB, 512MiB or 2GiB", "the size is %q", field.text)
 		}
@@ -55,33 +54,4 @@ func (c *Config) limits() (runner.Limits, error) {
 		return limits, c.errorAt("limits.processes", "give 1 or more", "it is %d", limits.Processes)
 	}
 	return limits, nil
-}
-
-// maxSize is the largest size accepted, 1 PiB. It keeps the number of bytes from overflowing.
-const maxSize = 1 << 50
-
-// units are sorted from largest to smallest.
-var units = [...]struct {
-	name  string
-	bytes int64
-}{{"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}}
-
-func formatSize(bytes int64) string {
-	for _, unit := range units {
-		if bytes%unit.bytes == 0 {
-			return fmt.Sprintf("%d%s", bytes/unit.bytes, unit.name)
-		}
-	}
-	return fmt.Sprint(bytes)
-}
-
-// parseSize reads a number of KiB, MiB or GiB, and returns it in bytes.
-func parseSize(text string) (int64, bool) {
-	for _, unit := range units {
-		if number, found := strings.CutSuffix(text, unit.name); found {
-			value, err := strconv.ParseInt(strings.TrimSpace(number), 10, 64)
-			return value * unit.bytes, err == nil && value > 0 && value <= maxSize/unit.bytes
-		}
-	}
-	return 0, false
 }

@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // PointsLine says in one line how the 100 points are divided.
@@ -45,7 +45,7 @@ func (c *Config) weightNotes(suite *grader.Suite) (notes []string) {
 		want, hasUsual := usual[stage.ID]
 		if hasUsual && !isChosen && c.Weights[stage.ID] == defaults[stage.ID] && 2*max(want, stage.MaxScore) > 3*min(want, stage.MaxScore) {
 			notes = append(notes, fmt.Sprintf("weights.%s is %s, the default, which gives %s of the 100 points to its %s; set that weight if you want another share.",
-				stage.ID, defaults[stage.ID], stage.MaxScore, report.Plural(stage.Cases, "case", "cases")))
+				stage.ID, defaults[stage.ID], stage.MaxScore, textfmt.Plural(stage.Cases, "case", "cases")))
 		}
 	}
 	return notes

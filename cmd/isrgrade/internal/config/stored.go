@@ -16,7 +16,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
 )
@@ -130,7 +130,7 @@ func DifferentKeys(run, file Config) []string {
 	var keys []string
 	for _, key := range Keys() {
 		if key.Has(AffectsGrades) && !reflect.DeepEqual(run.Field(key), file.Field(key)) {
-			keys = lists.AppendNew(keys, key.group())
+			keys = textfmt.AppendNew(keys, key.group())
 		}
 	}
 	return keys

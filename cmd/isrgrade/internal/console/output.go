@@ -12,7 +12,7 @@ import (
 	"golang.org/x/term"
 
 	"isrgrade/cmd/isrgrade/internal/outfile"
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 // Columns returns $COLUMNS or the terminal's width, or 0 if neither is known.
@@ -57,7 +57,7 @@ func (c *Console) Buffered(write func(*Console, *cli.Context, io.Writer) error) 
 // PrintNotes prints remarks to standard error. A remark may quote a user's file, so its control characters are replaced.
 func (c *Console) PrintNotes(notes []string) {
 	for _, note := range notes {
-		fmt.Fprintf(c.Stderr, "note: %s\n", report.Visible(note))
+		fmt.Fprintf(c.Stderr, "note: %s\n", textfmt.Visible(note))
 	}
 }
 

@@ -13,31 +13,32 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
 func Submissions(w io.Writer, folder string, found class.Class) {
 	for _, output := range found.Outputs { // Outputs are output folders of "isrgrade batch" among the submissions
-		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", report.Visible(output))
+		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", textfmt.Visible(output))
 	}
 	if found.Folder != folder {
-		fmt.Fprintf(w, "%s contains only the folder %s; grading the submissions in it\n", folder, report.Visible(filepath.Base(found.Folder)))
+		fmt.Fprintf(w, "%s contains only the folder %s; grading the submissions in it\n", folder, textfmt.Visible(filepath.Base(found.Folder)))
 	}
 	for _, note := range found.Notes {
-		fmt.Fprintf(w, "note: %s\n", report.Visible(note))
+		fmt.Fprintf(w, "note: %s\n", textfmt.Visible(note))
 	}
 	for _, entry := range found.Entries {
 		if len(entry.LeftOut) > 0 {
-			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", report.Visible(entry.ID), report.Visible(strings.Join(entry.LeftOut, ", ")))
+			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", textfmt.Visible(entry.ID), textfmt.Visible(strings.Join(entry.LeftOut, ", ")))
 		}
 	}
-	fmt.Fprintf(w, "%s in %s (%s)", report.Plural(len(found.Entries), "submission", "submissions"), report.Visible(found.Folder), found.Layout)
+	fmt.Fprintf(w, "%s in %s (%s)", textfmt.Plural(len(found.Entries), "submission", "submissions"), textfmt.Visible(found.Folder), found.Layout)
 	if found.Layout == class.PlainLayout {
 		fmt.Fprint(w, ": not a platform's download, so each file or folder is one submission")
 	}
 	fmt.Fprintln(w)
 	if found.OneFolder {
-		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n", report.Visible(found.Entries[0].Files[0].Path))
+		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n", textfmt.Visible(found.Entries[0].Files[0].Path))
 	}
 }
 
@@ -58,7 +59,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	writeKept(w, r)
 	writeMerge(w, r)
 	summary := r.Summary
-	fmt.Fprint(w, report.Plural(summary.Count, "submission", "submissions"))
+	fmt.Fprint(w, textfmt.Plural(summary.Count, "submission", "submissions"))
 	if r.Left > 0 { // Left counts the submissions that were not graded because of --only
 		fmt.Fprintf(w, " (left out for lack of a current result: %d)", r.Left)
 	}
@@ -77,11 +78,11 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	}
 	writeScores(w, summary)
 	if summary.Dialect != "" {
-		fmt.Fprintf(w, "dialect: %s\n", report.Visible(summary.Dialect))
+		fmt.Fprintf(w, "dialect: %s\n", textfmt.Visible(summary.Dialect))
 	}
 	if summary.OtherSettings > 0 {
 		fmt.Fprintf(w, "%s an isrgrade.yaml that is out of date or was edited, so isrgrade check may have shown other points\n",
-			report.Plural(summary.OtherSettings, "submission has", "submissions have"))
+			textfmt.Plural(summary.OtherSettings, "submission has", "submissions have"))
 	}
 	writeMistakes(w, summary.Mistakes)
 	writeAttention(w, summary.Attention, outDir)
@@ -92,7 +93,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), r.RemovedFeedback)
 	}
 	if r.Uncleaned != nil { // errors from cleaning up, which affect no result
-		fmt.Fprintf(w, "not cleaned up: %s\n", report.Visible(r.Uncleaned.Error()))
+		fmt.Fprintf(w, "not cleaned up: %s\n", textfmt.Visible(r.Uncleaned.Error()))
 	}
 	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
 		filepath.Join(outDir, class.JSONFile), filepath.Join(outDir, class.JUnitFile))
@@ -105,7 +106,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 func writeChangedPages(w io.Writer, outDir string, count int) {
 	if count > 0 {
 		fmt.Fprintf(w, "%s changed; if you have uploaded %s, upload it again\n",
-			report.Plural(count, "page has", "pages have"), report.Visible(filepath.Join(outDir, class.FeedbackFile)))
+			textfmt.Plural(count, "page has", "pages have"), textfmt.Visible(filepath.Join(outDir, class.FeedbackFile)))
 	}
 }
 
@@ -116,13 +117,13 @@ func writeMerge(w io.Writer, result class.Report) {
 		fmt.Fprintln(w, "changed by the merge")
 	}
 	for _, taken := range result.TakenByMerge {
-		fmt.Fprintf(w, "  %s\n", report.Visible(taken))
+		fmt.Fprintf(w, "  %s\n", textfmt.Visible(taken))
 	}
 	if result.SameShards {
 		fmt.Fprintln(w, "No shard has run since the last merge into this folder; if you expected new grades, run the shards again.")
 	}
 	for _, kept := range result.KeptByMerge {
-		fmt.Fprintf(w, "kept %s\n", report.Visible(kept))
+		fmt.Fprintf(w, "kept %s\n", textfmt.Visible(kept))
 	}
 	if len(result.KeptByMerge) > 0 {
 		fmt.Fprintln(w, "  if that is wrong, run batch on the merged folder with the newest download")
@@ -135,7 +136,7 @@ func writeKept(w io.Writer, result class.Report) {
 	if kept.Count == 0 {
 		return
 	}
-	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", report.Plural(kept.Count, "result", "results"))
+	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", textfmt.Plural(kept.Count, "result", "results"))
 	if len(kept.Differs) > 0 { // Differs names the settings that have changed since those results were stored
 		fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
 	}
@@ -148,7 +149,7 @@ func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted 
 		fmt.Fprintf(w, "left out, because they have no grade or no platform id: %d\n", len(omitted))
 	}
 	for _, name := range omitted {
-		fmt.Fprintf(w, "  %s\n", report.Visible(name))
+		fmt.Fprintf(w, "  %s\n", textfmt.Visible(name))
 	}
 }
 
@@ -160,7 +161,7 @@ const NextDownload = "Next, download the submissions again and run batch, or acc
 // The argument roster is the value of --roster.
 func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.Attention) {
 	fill := func(sheet string) string {
-		return suggest.Example("grades fill --results %s --sheet %s --write-changes", report.Visible(plan.Out), sheet)
+		return suggest.Example("grades fill --results %s --sheet %s --write-changes", textfmt.Visible(plan.Out), sheet)
 	}
 	switch {
 	case plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle":
@@ -170,7 +171,7 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.A
 	case layout == "Canvas":
 		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("grades.csv"))
 	case roster != "" && plan.Students.IsWorksheet():
-		fmt.Fprintf(w, "Next, fill in the grading worksheet:\n  %s\n", fill(report.Visible(roster)))
+		fmt.Fprintf(w, "Next, fill in the grading worksheet:\n  %s\n", fill(textfmt.Visible(roster)))
 	default:
 		if !plan.Students.IsWorksheet() {
 			fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
@@ -213,10 +214,10 @@ func writeChanges(w io.Writer, changes []class.Change) {
 		if change.Name != "" {
 			label = change.Name + " (" + change.ID + ")"
 		}
-		fmt.Fprintf(w, "  %s: %s -> %s%s\n", report.Visible(label), change.FinalBefore, change.FinalAfter, changeNotes(change))
+		fmt.Fprintf(w, "  %s: %s -> %s%s\n", textfmt.Visible(label), change.FinalBefore, change.FinalAfter, changeNotes(change))
 	}
 	if unchanged > 0 {
-		fmt.Fprintf(w, "  %s kept the score and the verdict\n", report.Plural(unchanged, "other", "others"))
+		fmt.Fprintf(w, "  %s kept the score and the verdict\n", textfmt.Plural(unchanged, "other", "others"))
 	}
 }
 

@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 // Cases lists cases by stage, each with its title.
@@ -31,7 +31,7 @@ func Generated(w io.Writer, dir string, seed uint64, result gen.Result) {
 	// Two mistakes that no trace exposes both print what a correct program prints, so they look alike too.
 	alike := len(result.Unseparated) + pairs(unexposed)
 	fmt.Fprintf(w, "seed %d: %s in %s, chosen from %d\n", seed,
-		report.Plural(len(result.Cases), "trace", "traces"), dir, result.Candidates)
+		textfmt.Plural(len(result.Cases), "trace", "traces"), dir, result.Candidates)
 	fmt.Fprintf(w, "they expose %d of %d mistakes and tell apart %d of %d pairs\n",
 		mistakes-unexposed, mistakes, pairs(mistakes)-alike, pairs(mistakes))
 	for _, mistake := range result.Survivors {

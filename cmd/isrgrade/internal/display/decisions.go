@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // writeAttention lists what the instructor should look at in the output folder out before releasing grades.
@@ -35,9 +36,9 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 // that are still open.
 func Decisions(w io.Writer, book class.Gradebook) {
 	decisions := book.Decisions()
-	fmt.Fprintln(w, report.Plural(len(decisions), "decision", "decisions"))
+	fmt.Fprintln(w, textfmt.Plural(len(decisions), "decision", "decisions"))
 	for _, person := range decisions {
-		fmt.Fprintf(w, "  %s\n", report.Visible(person.Label()))
+		fmt.Fprintf(w, "  %s\n", textfmt.Visible(person.Label()))
 	}
 	attention := report.NeedsAttention(book.Index(), report.SheetGaps{})
 	writeAttention(w, attention, book.Folder())
@@ -51,9 +52,9 @@ func Decisions(w io.Writer, book class.Gradebook) {
 func History(w io.Writer, student result.Person, lines []string) {
 	now := cmp.Or(student.Note, "no decision")
 	student.Note = ""
-	fmt.Fprintln(w, report.Visible(student.Label()))
+	fmt.Fprintln(w, textfmt.Visible(student.Label()))
 	for _, line := range append(lines, "now: "+now) {
-		fmt.Fprintf(w, "  %s\n", report.Visible(line))
+		fmt.Fprintf(w, "  %s\n", textfmt.Visible(line))
 	}
 }
 
@@ -86,9 +87,9 @@ func Decided(w io.Writer, outDir string, all []class.Decided) {
 			notes = append(notes, `the student still sees the note "`+decided.KeptNote+`", which --note "" removes`)
 		}
 		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
-		fmt.Fprintln(w, report.Visible(line))
+		fmt.Fprintln(w, textfmt.Visible(line))
 		for stale := range strings.Lines(decided.StaleSheets) {
-			fmt.Fprintln(w, report.Visible(strings.TrimSuffix(stale, "\n")))
+			fmt.Fprintln(w, textfmt.Visible(strings.TrimSuffix(stale, "\n")))
 		}
 		writeChangedPages(w, outDir, decided.ChangedPages)
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"io"
 
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -21,13 +21,13 @@ func Confinement(out io.Writer, survey runner.Report) {
 		}
 		fmt.Fprintf(out, "  %-11s %s%s\n", level.Level, yesNo(level.Available), mark)
 		if level.Why != "" {
-			fmt.Fprint(out, report.Wrapped("why: "+level.Why, detailIndent))
+			fmt.Fprint(out, textfmt.Wrapped("why: "+level.Why, detailIndent))
 		}
 		if level.Remedy != "" {
-			fmt.Fprint(out, report.Wrapped("to get it: "+level.Remedy, detailIndent))
+			fmt.Fprint(out, textfmt.Wrapped("to get it: "+level.Remedy, detailIndent))
 		}
 		for _, limit := range level.NotEnforced {
-			fmt.Fprint(out, report.Wrapped("not enforced: "+limit, detailIndent))
+			fmt.Fprint(out, textfmt.Wrapped("not enforced: "+limit, detailIndent))
 		}
 	}
 	fmt.Fprintf(out, "\n%s\n", bold("Machine"))
@@ -47,12 +47,12 @@ func yesNo(yes bool) string {
 func Language(out io.Writer, finding toolchain.Finding) {
 	fmt.Fprintf(out, "  %-11s %s\n", finding.Language, yesNo(finding.Found))
 	for _, tool := range finding.Tools {
-		fmt.Fprintf(out, "      %-8s %s  %s\n", tool.Name, tool.Path, report.Visible(tool.Version))
+		fmt.Fprintf(out, "      %-8s %s  %s\n", tool.Name, tool.Path, textfmt.Visible(tool.Version))
 	}
 	if finding.Note != "" {
-		fmt.Fprint(out, report.Wrapped(finding.Note, detailIndent))
+		fmt.Fprint(out, textfmt.Wrapped(finding.Note, detailIndent))
 	}
 	if !finding.Found {
-		fmt.Fprint(out, report.Wrapped(report.Visible(finding.Missing), detailIndent))
+		fmt.Fprint(out, textfmt.Wrapped(textfmt.Visible(finding.Missing), detailIndent))
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -60,12 +60,12 @@ func Trace(out io.Writer, trace *cases.Trace) {
 
 // Stage writes a stage's rule and explains its example, or else the first of its cases.
 func Stage(out io.Writer, stage cases.Stage, stageCases []cases.Case) {
-	fmt.Fprintf(out, "%s: %s\n\n%s", bold(stage.ID), stage.Title, report.Wrapped(stage.Rule, "  "))
+	fmt.Fprintf(out, "%s: %s\n\n%s", bold(stage.ID), stage.Title, textfmt.Wrapped(stage.Rule, "  "))
 	if len(stageCases) == 0 {
 		return
 	}
 	index := slices.IndexFunc(stageCases, func(c cases.Case) bool { return c.Name == stage.ID+"/"+stage.Example })
 	example := stageCases[max(0, index)]
-	fmt.Fprintf(out, "\nAn example, the case %s (> marks what to print)\n", report.Visible(example.Name))
+	fmt.Fprintf(out, "\nAn example, the case %s (> marks what to print)\n", textfmt.Visible(example.Name))
 	Trace(out, example.Trace)
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 // ExportChanges names the files that an export has left alone and, if it is an update, those that it has changed.
@@ -16,7 +16,7 @@ func ExportChanges(out io.Writer, changes export.Changes, isUpdate bool) {
 			fmt.Fprintln(out, heading+":")
 		}
 		for _, name := range names {
-			fmt.Fprintln(out, "  "+report.Visible(name))
+			fmt.Fprintln(out, "  "+textfmt.Visible(name))
 		}
 	}
 	plan := changes.Plan

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // A SheetCommand returns a command line to suggest to the user: "isrgrade grades NAME" for the results and the sheet of the
@@ -20,8 +21,8 @@ type SheetCommand func(name string, flags ...string) string
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention. The argument filling describes how
 // the results in book were put into the sheet.
 func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook, command SheetCommand) {
-	fmt.Fprintf(out, "column %s: %s, %s already\n", report.Visible(filling.Column),
-		report.Plural(len(filling.Changes), "cell changes", "cells change"), report.Plural(filling.Same, "has its points", "have their points"))
+	fmt.Fprintf(out, "column %s: %s, %s already\n", textfmt.Visible(filling.Column),
+		textfmt.Plural(len(filling.Changes), "cell changes", "cells change"), textfmt.Plural(filling.Same, "has its points", "have their points"))
 	var replaced, filled []gradebook.Change
 	for _, change := range filling.Changes {
 		if change.Replaces() {
@@ -31,22 +32,22 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 		}
 	}
 	if len(replaced) > 0 {
-		fmt.Fprintf(out, "replaces %s:\n", report.Plural(len(replaced), "grade that is there already", "grades that are there already"))
+		fmt.Fprintf(out, "replaces %s:\n", textfmt.Plural(len(replaced), "grade that is there already", "grades that are there already"))
 		writeCells(out, replaced)
 	}
 	if len(filled) > 0 {
-		fmt.Fprintf(out, "fills %s:\n", report.Plural(len(filled), "empty cell", "empty cells"))
+		fmt.Fprintf(out, "fills %s:\n", textfmt.Plural(len(filled), "empty cell", "empty cells"))
 		writeCells(out, filled)
 	}
 	if len(filling.Kept) > 0 {
-		fmt.Fprintf(out, "keeps %s:\n", report.Plural(len(filling.Kept), "grade that differs from the result", "grades that differ from the results"))
+		fmt.Fprintf(out, "keeps %s:\n", textfmt.Plural(len(filling.Kept), "grade that differs from the result", "grades that differ from the results"))
 		for _, change := range filling.Kept {
-			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), report.Visible(change.Old), change.New)
+			fmt.Fprintf(out, "  %s: %s, not %s\n", cellLabel(change), textfmt.Visible(change.Old), change.New)
 		}
 	}
 	differences, withoutRow := splitByRow(filling.Differences)
 	if len(differences) > 0 {
-		fmt.Fprintf(out, "%s from the results:\n", report.Plural(len(differences), "cell differs", "cells differ"))
+		fmt.Fprintf(out, "%s from the results:\n", textfmt.Plural(len(differences), "cell differs", "cells differ"))
 	}
 	writeDifferences(out, differences, book, command)
 	writeAccepted(out, filling.Accepted, book)
@@ -78,7 +79,7 @@ func splitByRow(all []gradebook.Difference) (differences, withoutRow []gradebook
 
 func writeWithoutRow(out io.Writer, all []gradebook.Difference) {
 	if len(all) == 1 {
-		fmt.Fprintf(out, "1 student of the class is not in this sheet: %s, who has %s in the results.\n", report.Visible(all[0].Student), all[0].Score)
+		fmt.Fprintf(out, "1 student of the class is not in this sheet: %s, who has %s in the results.\n", textfmt.Visible(all[0].Student), all[0].Score)
 	} else if len(all) > 1 {
 		fmt.Fprintf(out, "%d students of the class are not in this sheet.\n", len(all))
 	}
@@ -106,7 +107,7 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 	if conflicts != nil {
 		fmt.Fprintln(out, "Changed on both sides, so the platform's grade does not come from the final score:")
 		ids, _ := writeGroup(out, conflicts, book)
-		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", ids)))
+		fmt.Fprintf(out, "Write the final scores, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", ids)))
 		if slices.ContainsFunc(conflicts, func(d gradebook.Difference) bool { return d.AgreeingScore == nil }) {
 			fmt.Fprintln(out, "To keep such a grade instead, accept that student by id when you verify.")
 		}
@@ -114,9 +115,9 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 	if acceptedBefore != nil {
 		fmt.Fprintln(out, "Accepted before, but the final score has changed since:")
 		ids, replaceable := writeGroup(out, acceptedBefore, book)
-		fmt.Fprintf(out, "To keep these grades, accept them again:\n  %s\n", report.Visible(command("verify", "--accept", ids)))
+		fmt.Fprintf(out, "To keep these grades, accept them again:\n  %s\n", textfmt.Visible(command("verify", "--accept", ids)))
 		if replaceable != "" {
-			fmt.Fprintf(out, "If the new scores count, write them, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", replaceable)))
+			fmt.Fprintf(out, "If the new scores count, write them, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", replaceable)))
 		}
 	}
 }
@@ -140,7 +141,7 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 	if d.Known != "" {
 		line += " from " + d.Known
 	}
-	fmt.Fprintf(out, "  %s\n", report.Visible(line))
+	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
 	if d.CanAccept {
 		fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(book.Folder(), d.ID, "--accept"))
 	}
@@ -167,7 +168,7 @@ func howToRemoveDeduction(book class.Gradebook, id string) string {
 
 func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebook) {
 	for _, d := range all {
-		fmt.Fprintf(out, "Accepted: %s.\n", report.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
+		fmt.Fprintf(out, "Accepted: %s.\n", textfmt.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
 		if d.IsNewlyAccepted {
 			warnOfTwoDeductions(out, d, book)
 		}
@@ -211,17 +212,17 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, isMoodle boo
 		fmt.Fprintln(out, "A grade changes on the platform if somebody types it, a late policy deducts points, or a group's grade is copied.")
 	}
 	if toAccept != nil {
-		fmt.Fprintf(out, "If the platform is right, accept its grades; the results do not change:\n  %s\n", report.Visible(command("verify", "--accept", strings.Join(toAccept, ","))))
+		fmt.Fprintf(out, "If the platform is right, accept its grades; the results do not change:\n  %s\n", textfmt.Visible(command("verify", "--accept", strings.Join(toAccept, ","))))
 	}
 	if toReplace != nil {
-		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n", report.Visible(command("fill", "--replace", strings.Join(toReplace, ","))))
+		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", strings.Join(toReplace, ","))))
 	}
 }
 
 // Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
 func Verification(out io.Writer, verified gradebook.Filling, book class.Gradebook, command SheetCommand) (agrees bool) {
 	differences, withoutRow := splitByRow(verified.Differences)
-	students := report.Plural(verified.Count, "student", "students")
+	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
 	case len(differences) > 0:
 		fmt.Fprintf(out, "The sheet differs from the final scores for %d of its %s:\n", len(differences), students)
@@ -234,13 +235,13 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	}
 	writeDifferences(out, differences, book, command)
 	for _, d := range verified.Excused {
-		fmt.Fprintln(out, report.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
+		fmt.Fprintln(out, textfmt.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
 	}
 	writeAccepted(out, verified.Accepted, book)
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, verified.IsMoodle, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
-		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", report.Visible(command("fill")))
+		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", textfmt.Visible(command("fill")))
 		fmt.Fprintln(out, "Then upload the file that it writes, download the sheet again, and verify that.")
 	}
 	writeMoodleNotes(out, verified, book)
@@ -255,15 +256,15 @@ func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Grade
 	if len(filling.Reopened) > 0 {
 		fmt.Fprintln(out, "Moodle has reopened these submissions since their scores were written, and shows the grades only in its gradebook; check them there:")
 		for _, d := range filling.Reopened {
-			fmt.Fprintf(out, "  %s: %s\n", report.Visible(d.Student), cmp.Or(d.Score, "0"))
+			fmt.Fprintf(out, "  %s: %s\n", textfmt.Visible(d.Student), cmp.Or(d.Score, "0"))
 		}
 		fmt.Fprintln(out, "Their cells stay empty, because each uploaded grade can cost a student an attempt.")
 	}
 	for _, d := range filling.FilledAttempts {
-		fmt.Fprintf(out, "%s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it up; to avoid that, grade the earlier attempt in Moodle.\n", report.Visible(d.Student))
+		fmt.Fprintf(out, "%s has a reopened attempt. If Moodle grants attempts automatically, this grade uses it up; to avoid that, grade the earlier attempt in Moodle.\n", textfmt.Visible(d.Student))
 	}
 	for _, d := range filling.LateDeductions {
-		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", report.Visible(d.Student), d.LateDeduction)
+		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", textfmt.Visible(d.Student), d.LateDeduction)
 		fmt.Fprintf(out, "  to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
 	}
 	if filling.HasCorrections {
@@ -283,7 +284,7 @@ func writeCaveats(out io.Writer, verified gradebook.Filling) {
 
 func writeCells(w io.Writer, changes []gradebook.Change) {
 	for _, change := range changes {
-		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(change), report.Visible(orEmpty(change.Old)), change.New)
+		fmt.Fprintf(w, "  %s: %s -> %s\n", cellLabel(change), textfmt.Visible(orEmpty(change.Old)), change.New)
 	}
 }
 
@@ -292,7 +293,7 @@ func cellLabel(change gradebook.Change) string {
 	if change.Name != "" {
 		label += " (" + change.Name + ")"
 	}
-	return report.Visible(label)
+	return textfmt.Visible(label)
 }
 
 func orEmpty(text string) string {

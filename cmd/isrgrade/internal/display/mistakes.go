@@ -9,8 +9,8 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -31,7 +31,7 @@ func Mistakes(out io.Writer, track *cases.Track) {
 		if mistake.Lesson { // the course lesson that the exercise is based on mentions this mistake
 			mark, anyMarked = "*", true
 		}
-		fmt.Fprint(out, report.Hanging(fmt.Sprintf("%s %-*s ", mark, idWidth, mistake.ID), mistake.Title))
+		fmt.Fprint(out, textfmt.Hanging(fmt.Sprintf("%s %-*s ", mark, idWidth, mistake.ID), mistake.Title))
 	}
 	fmt.Fprintln(out)
 	if anyMarked {
@@ -47,8 +47,8 @@ func Mistakes(out io.Writer, track *cases.Track) {
 // Mistake describes one mistake and explains a short trace that exposes it.
 func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, mutation reference.Mutation) error {
 	mistake := &track.Catalogue[mutation.Entry]
-	fmt.Fprintf(out, "%s\n%s", bold(mistake.ID), report.Wrapped(mistake.Title, ""))
-	fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s, stage %s%s", mistake.Topic, mistake.Stage, seenIn(mistake.Seen)), ""))
+	fmt.Fprintf(out, "%s\n%s", bold(mistake.ID), textfmt.Wrapped(mistake.Title, ""))
+	fmt.Fprint(out, textfmt.Wrapped(fmt.Sprintf("%s, stage %s%s", mistake.Topic, mistake.Stage, seenIn(mistake.Seen)), ""))
 	for _, part := range []struct{ title, text string }{
 		{"What the program does", mistake.DescribeVariant(mutation.Variant)},
 		{"Why it is tempting", mistake.Tempting},
@@ -56,7 +56,7 @@ func Mistake(ctx context.Context, out io.Writer, track *gen.Exercise, mutation r
 		{"How it shows", mistake.Shows},
 		{"Hint", mistake.Hint},
 	} {
-		fmt.Fprintf(out, "\n%s\n%s", part.title, report.Wrapped(part.text, "  "))
+		fmt.Fprintf(out, "\n%s\n%s", part.title, textfmt.Wrapped(part.text, "  "))
 	}
 	return writeExample(ctx, out, track, mutation)
 }
@@ -84,7 +84,7 @@ func writeExample(ctx context.Context, out io.Writer, track *gen.Exercise, mutat
 	if !example.Shortest {
 		title = "A small trace that shows it (%s)"
 	}
-	fmt.Fprintf(out, "\n"+title+"\n", report.Plural(len(trace.Steps), "command", "commands"))
+	fmt.Fprintf(out, "\n"+title+"\n", textfmt.Plural(len(trace.Steps), "command", "commands"))
 	Trace(out, trace)
 	replies := trace.RepliesOf(track.NewPlayer(mutation))
 	for _, line := range replies[len(replies)-1] {
@@ -98,7 +98,7 @@ func MistakeByID(ctx context.Context, out io.Writer, track *gen.Exercise, id str
 	mutations, err := track.ParseMutations(id)
 	// A dialect (a variant of the exercise) may omit a mistake that the handout's catalogue has.
 	if handout, _ := tracks.Find(track.ID); err != nil && handout.Find(id) >= 0 {
-		_, err = fmt.Fprint(out, report.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
+		_, err = fmt.Fprint(out, textfmt.Wrapped(fmt.Sprintf("%s is not a mistake in the dialect %s: that version of the exercise allows it.", id, track.DialectName()), ""))
 		return err
 	}
 	if err != nil {

@@ -8,8 +8,8 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // BatchProgress shows the progress of a class: a bar on a terminal, occasional lines elsewhere.
@@ -34,17 +34,17 @@ func (p *BatchProgress) Callbacks() class.Watch {
 }
 
 func (p *BatchProgress) printToolChange(change string) {
-	fmt.Fprintf(p.out, "grading again what uses a changed tool: %s\n", report.Visible(change))
+	fmt.Fprintf(p.out, "grading again what uses a changed tool: %s\n", textfmt.Visible(change))
 }
 
 func (p *BatchProgress) printRemoved(labels []string) {
-	fmt.Fprintf(p.out, "no longer in the folder, and so not in the reports: %s\n", report.Visible(strings.Join(labels, ", ")))
+	fmt.Fprintf(p.out, "no longer in the folder, and so not in the reports: %s\n", textfmt.Visible(strings.Join(labels, ", ")))
 }
 
 // printDamagedLines warns of damaged lines in the file that stores the results of earlier runs.
 func (p *BatchProgress) printDamagedLines(lines []class.DoubtedLine) {
 	for _, line := range lines {
-		fmt.Fprintln(p.out, report.Visible(line.String()))
+		fmt.Fprintln(p.out, textfmt.Visible(line.String()))
 	}
 }
 
@@ -65,11 +65,11 @@ func (p *BatchProgress) advance(r result.Result) {
 	p.done++
 	if r.Verdict == result.JudgeError {
 		p.clear()
-		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", report.Visible(r.ID), report.Visible(r.Error))
+		fmt.Fprintf(p.out, "the grader failed on %s: %s\n", textfmt.Visible(r.ID), textfmt.Visible(r.Error))
 	}
 	if r.Chosen != "" { // Chosen says which of several programs was graded
 		p.clear()
-		fmt.Fprintf(p.out, "note: %s: %s\n", report.Visible(r.ID), report.Visible(r.Chosen))
+		fmt.Fprintf(p.out, "note: %s: %s\n", textfmt.Visible(r.ID), textfmt.Visible(r.Chosen))
 	}
 	if p.bar != nil {
 		_ = p.bar.Add(1) // failing to draw the bar is harmless

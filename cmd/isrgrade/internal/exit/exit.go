@@ -10,8 +10,8 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -77,7 +77,7 @@ func ClassError(err error) error {
 	case is[*class.InterruptedError](err):
 		return fmt.Errorf("%w; nothing is lost; run the same command to continue", err)
 	case isUnknown && len(unknown.Near) == 0: // the error has no suggestion of its own, so add the most similar known id
-		return usage.Errorf("%w%s", err, usage.DidYouMean(report.Visible(reference.Nearest(unknown.ID, unknown.Known))))
+		return usage.Errorf("%w%s", err, usage.DidYouMean(textfmt.Visible(reference.Nearest(unknown.ID, unknown.Known))))
 	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
 		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),
 		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err),
@@ -102,7 +102,7 @@ func ClassVerdict(done class.Report) error {
 			others = " and graded the others"
 		}
 		return fmt.Errorf("the grader failed on %d of %s%s; %s",
-			failed, report.Plural(summary.Count, "submission", "submissions"), others, advice)
+			failed, textfmt.Plural(summary.Count, "submission", "submissions"), others, advice)
 	}
 	if summary.Verdicts[result.Accepted] < summary.Count {
 		return ErrNotPassed

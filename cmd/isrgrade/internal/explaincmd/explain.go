@@ -21,10 +21,10 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -141,7 +141,7 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(io
 			continue
 		}
 		return func(out io.Writer) error {
-			fmt.Fprintln(out, report.Wrapped(rule.ID+": "+rule.Text+". This rule belongs to the following stage.", ""))
+			fmt.Fprintln(out, textfmt.Wrapped(rule.ID+": "+rule.Text+". This rule belongs to the following stage.", ""))
 			return findExplanation(ctx, track, rule.Stage)(out)
 		}
 	}

@@ -14,10 +14,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/inputfile"
-	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -92,7 +91,7 @@ func (a Assignment) String() string {
 	if track.Dialect == nil {
 		return "the exercise " + track.ID
 	}
-	return "the exercise " + track.ID + " in the dialect " + report.Visible(track.DialectName())
+	return "the exercise " + track.ID + " in the dialect " + textfmt.Visible(track.DialectName())
 }
 
 // Secrets returns the paths that students must not read: the given settings files and the folder of hidden cases. It omits
@@ -101,7 +100,7 @@ func (a Assignment) Secrets(settingsFiles ...string) []string {
 	var paths []string
 	for _, path := range append(settingsFiles, a.hiddenDir) {
 		if _, err := os.Stat(path); err == nil {
-			paths = lists.AppendNew(paths, osfile.RealPath(path))
+			paths = textfmt.AppendNew(paths, osfile.RealPath(path))
 		}
 	}
 	return paths
@@ -191,7 +190,7 @@ func traceFiles(dir, exportDir string) ([]File, error) {
 		return err
 	})
 	if err != nil {
-		return nil, usage.Errorf("%s: cannot read the cases: %w", report.Visible(dir), err)
+		return nil, usage.Errorf("%s: cannot read the cases: %w", textfmt.Visible(dir), err)
 	}
 	return files, nil
 }

@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 // PairFiles returns each case as N.in and N.out, numbered from 1.
@@ -31,7 +31,7 @@ func PairIndex(suite []cases.Case) File {
 	escape := strings.NewReplacer(`\`, `\\`, "|", `\|`, "<", `\<`, "[", `\[`, "*", `\*`, "`", "\\`", "\n", " ")
 	text := []byte("| test | case | stage |\n|---|---|---|\n")
 	for i, c := range suite {
-		text = fmt.Appendf(text, "| %d | %s | %s |\n", i+1, escape.Replace(report.Visible(c.Name)), c.Stage)
+		text = fmt.Appendf(text, "| %d | %s | %s |\n", i+1, escape.Replace(textfmt.Visible(c.Name)), c.Stage)
 	}
 	return plainFile("index.md", text)
 }

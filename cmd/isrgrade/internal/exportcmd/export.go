@@ -12,8 +12,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -96,7 +96,7 @@ func exportTestsCommand(c *console.Console) *cli.Command {
 			if len(found) == 1 {
 				verb = "is"
 			}
-			fmt.Fprintf(c.Stderr, "%s of the exercise %s in the dialect %s %s written to %s.\n", report.Plural(len(found), "test", "tests"), track.ID, track.DialectName(), verb, destination)
+			fmt.Fprintf(c.Stderr, "%s of the exercise %s in the dialect %s %s written to %s.\n", textfmt.Plural(len(found), "test", "tests"), track.ID, track.DialectName(), verb, destination)
 			return nil
 		},
 	}

@@ -14,9 +14,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // This file compares the command line of an update with that of the earlier export, so that no setting is lost by accident.
@@ -131,7 +131,7 @@ func updateCommand(ctx *cli.Context, d export.Destination, forgotten []string) s
 		}
 	}
 	if slices.ContainsFunc(forgotten, func(name string) bool { return d.LastFlags()[name] == "" }) {
-		return report.Visible(suggest.Example("export %s %s", words, d.Path))
+		return textfmt.Visible(suggest.Example("export %s %s", words, d.Path))
 	}
-	return report.Visible(suggest.Command("export %s %s", words, d.Path))
+	return textfmt.Visible(suggest.Command("export %s %s", words, d.Path))
 }

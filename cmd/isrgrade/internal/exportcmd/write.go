@@ -15,9 +15,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 func updateFlag() cli.Flag {
@@ -70,7 +70,7 @@ func writeExport(
 	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
 	if export.IsRepository(d.Path) && d.IsTemplate() {
 		place = "the repository " + d.Path
-		next = "commit " + report.Visible(strings.Join(append(export.WithCaseFolders(changed), export.RecordName), " and "))
+		next = "commit " + textfmt.Visible(strings.Join(append(export.WithCaseFolders(changed), export.RecordName), " and "))
 	} else if d.IsTemplate() {
 		next = "make it the template repository"
 	}
@@ -95,7 +95,7 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 	lastFlags := d.LastFlags()
 	for _, name := range slices.Sorted(maps.Keys(lastFlags)) {
 		if !ctx.IsSet(name) {
-			notes = append(notes, fmt.Sprintf("the earlier export had --%s, and this one has not; to keep it, update again with that flag.", report.Visible(name)))
+			notes = append(notes, fmt.Sprintf("the earlier export had --%s, and this one has not; to keep it, update again with that flag.", textfmt.Visible(name)))
 		}
 	}
 	if lastFlags == nil {

@@ -23,8 +23,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
-	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/internal/vary"
 )
 
@@ -145,9 +145,9 @@ func genVariations(c *console.Console, ctx *cli.Context, exercise *gen.Exercise,
 		return err
 	}
 	unchanged := vary.Unchanged(originals, variations)
-	fmt.Fprintf(c.Stderr, "seed %d: %s in %s\n", options.Seed, report.Plural(len(variations)-len(unchanged), "variation", "variations"), ctx.String("output"))
+	fmt.Fprintf(c.Stderr, "seed %d: %s in %s\n", options.Seed, textfmt.Plural(len(variations)-len(unchanged), "variation", "variations"), ctx.String("output"))
 	for _, name := range unchanged {
-		fmt.Fprintf(c.Stderr, "  could not vary %s, so it is written with the same input\n", report.Visible(name))
+		fmt.Fprintf(c.Stderr, "  could not vary %s, so it is written with the same input\n", textfmt.Visible(name))
 	}
 	if track != &exercise.Track {
 		c.PrintNotes([]string{"The variations are in the dialect " + track.DialectName() + ", like their originals."})

@@ -23,6 +23,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 func fill(c *console.Console, ctx *cli.Context) error {
@@ -58,11 +59,11 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	}
 	if filling.OtherColumns != nil {
 		fmt.Fprintf(c.Stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
-			report.Visible(strings.Join(filling.OtherColumns, ", ")), report.Visible(filling.Column))
+			textfmt.Visible(strings.Join(filling.OtherColumns, ", ")), textfmt.Visible(filling.Column))
 	}
 	if isOld {
 		fmt.Fprintf(c.Stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
-			"an old download does not show the grades that were given since.\n", report.Visible(ctx.String("sheet")))
+			"an old download does not show the grades that were given since.\n", textfmt.Visible(ctx.String("sheet")))
 	}
 	if !writes {
 		fmt.Fprintf(c.Stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
@@ -89,11 +90,11 @@ func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Fillin
 		}
 		fmt.Fprintf(c.Stderr, "warning: an upload of the whole sheet can %s. %s.\n", strings.Join(filling.Risks, ", and "), remedy)
 	}
-	done := "Written to " + report.Visible(filling.File) + "."
+	done := "Written to " + textfmt.Visible(filling.File) + "."
 	if filling.Text == nil {
 		done = "No file is written."
 	}
-	verify := report.Visible(
+	verify := textfmt.Visible(
 		suggest.Example("grades verify --results %s %s", ctx.String("results"), sheetArgs(ctx, "NEW_DOWNLOAD")))
 	switch {
 	case len(filling.Changes) > 0:
@@ -141,13 +142,13 @@ func removeOutdated(c *console.Console, inputs outfile.Inputs, book class.Gradeb
 			continue
 		}
 		if !book.HasWritten(name) {
-			fmt.Fprintf(c.Stderr, "warning: %s stays, because it is not as grades fill wrote it from this output folder; do not upload it.\n", report.Visible(name))
+			fmt.Fprintf(c.Stderr, "warning: %s stays, because it is not as grades fill wrote it from this output folder; do not upload it.\n", textfmt.Visible(name))
 			continue
 		}
 		if err := inputs.Remove(name); err != nil {
 			return err
 		}
-		fmt.Fprintf(c.Stderr, "Removed %s, which is out of date.\n", report.Visible(name))
+		fmt.Fprintf(c.Stderr, "Removed %s, which is out of date.\n", textfmt.Visible(name))
 	}
 	return nil
 }

@@ -22,6 +22,7 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // New returns the command.
@@ -104,13 +105,13 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	})
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
-		fmt.Fprintf(c.Stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", report.Visible(file))
+		fmt.Fprintf(c.Stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", textfmt.Visible(file))
 	case book.HasWritten(file) && !book.HasFilled(download):
-		fmt.Fprintf(c.Stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", report.Visible(file))
+		fmt.Fprintf(c.Stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", textfmt.Visible(file))
 	}
 	if agrees && book.Folder() != "" && len(report.NeedsAttention(book.Index(), report.SheetGaps{})) > 0 {
 		fmt.Fprintf(c.Stderr, "note: some entries still need your attention; to list them, run: %s\n",
-			suggest.Command("decide %s", report.Visible(book.Folder())))
+			suggest.Command("decide %s", textfmt.Visible(book.Folder())))
 	}
 	if err == nil && !agrees {
 		return exit.ErrNotPassed
@@ -151,7 +152,7 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a row,
 	// the sheet is probably that of another assignment.
 	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 {
-		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, report.Visible(filling.Unknown[0]))
+		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, textfmt.Visible(filling.Unknown[0]))
 	}
 	return book, download, filling, usage.Wrap(err)
 }
@@ -161,9 +162,9 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 // correct.
 func noteIfNotStored(c *console.Console, err error) {
 	if errors.As(err, new(*class.ReportsError)) {
-		fmt.Fprintf(c.Stderr, "note: %s\n", report.Visible(err.Error()))
+		fmt.Fprintf(c.Stderr, "note: %s\n", textfmt.Visible(err.Error()))
 	} else if err != nil {
-		fmt.Fprintf(c.Stderr, "note: %s; so the output folder does not remember this sheet\n", report.Visible(err.Error()))
+		fmt.Fprintf(c.Stderr, "note: %s; so the output folder does not remember this sheet\n", textfmt.Visible(err.Error()))
 	}
 }
 

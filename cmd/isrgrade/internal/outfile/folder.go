@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 )
 
 // CheckFolder returns an error if grading a class into the folder out would replace or remove an input, or a file that
@@ -21,7 +21,7 @@ func (in Inputs) CheckFolder(out string) error {
 	for _, name := range files {
 		if info, err := os.Lstat(name); !isOutput && err == nil && (info.Size() > 0 || info.IsDir()) {
 			return usage.Errorf("%s is not an output folder of isrgrade, and would lose %s; give a new folder",
-				out, report.Visible(name))
+				out, textfmt.Visible(name))
 		}
 	}
 	return in.Check(files...)

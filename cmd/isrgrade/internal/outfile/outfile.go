@@ -16,8 +16,8 @@ import (
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 )
 
 // Inputs lists the paths that a command reads. A folder stands for all files in it. Paths that do not exist are ignored.
@@ -46,7 +46,7 @@ func (in Inputs) contain(name string) bool {
 }
 
 func refusal(name, kind string) error {
-	return usage.Errorf("%s is %s, and was not changed; give another name for the output", report.Visible(name), kind)
+	return usage.Errorf("%s is %s, and was not changed; give another name for the output", textfmt.Visible(name), kind)
 }
 
 // Replace writes a file atomically, unless it is an input. The caller must know that an existing file is its own.

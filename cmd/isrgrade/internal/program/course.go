@@ -11,10 +11,10 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain"
 )
 
@@ -75,7 +75,7 @@ func coursesBelow() []string {
 	entries, _ := os.ReadDir(".") // an unreadable folder has nothing to suggest
 	for _, entry := range entries {
 		if course, exists, _ := toolchain.ReadCourse(entry.Name()); exists && !course.IsOther() || isStudentsFolder(entry.Name()) {
-			found = append(found, report.Visible(report.ShellWord(entry.Name())))
+			found = append(found, textfmt.Visible(suggest.ShellWord(entry.Name())))
 		}
 	}
 	return found

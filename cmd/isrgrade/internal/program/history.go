@@ -12,9 +12,9 @@ import (
 	"strings"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain"
 )
 
@@ -179,13 +179,13 @@ func DescribeChanges(before map[string]bool, r result.Result, notRun []string) s
 	}
 	var changes []string
 	if gained > 0 {
-		changes = append(changes, report.Plural(gained, "more case passes now", "more cases pass now"))
+		changes = append(changes, textfmt.Plural(gained, "more case passes now", "more cases pass now"))
 	}
 	if count := len(lost); count > 0 {
 		if count > maxNamed {
 			lost = append(lost[:maxNamed], "…")
 		}
-		changes = append(changes, fmt.Sprintf("%s (%s)", report.Plural(count, "case that passed fails", "cases that passed fail"), strings.Join(lost, ", ")))
+		changes = append(changes, fmt.Sprintf("%s (%s)", textfmt.Plural(count, "case that passed fails", "cases that passed fail"), strings.Join(lost, ", ")))
 	}
 	if len(changes) == 0 {
 		return ""
@@ -205,5 +205,5 @@ func describeBuildFailure(before map[string]bool) string {
 	if lost == 0 {
 		return ""
 	}
-	return report.Plural(lost, "case that passed fails", "cases that passed fail") + ": it no longer compiles."
+	return textfmt.Plural(lost, "case that passed fails", "cases that passed fail") + ": it no longer compiles."
 }

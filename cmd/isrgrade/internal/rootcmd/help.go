@@ -7,7 +7,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/grader/report"
+	"isrgrade/internal/textfmt"
 )
 
 // PrintHelp replaces the help printer of the cli package. It wraps the help to 80 columns itself, because the package's
@@ -64,7 +64,7 @@ func listByCategory[T any](items []T, describe func(T) (category, text string)) 
 func wrapHelp(text string, offset int) string {
 	if names, description, isFlag := strings.Cut(text, "\t"); isFlag { // a tab separates a flag from its description
 		names, _, _ = strings.Cut(names, " [ ") // the cli package writes a repeatable flag twice
-		return names + "\n" + strings.TrimSuffix(report.Wrapped(description, "         "), "\n")
+		return names + "\n" + strings.TrimSuffix(textfmt.Wrapped(description, "         "), "\n")
 	}
 	indent := strings.Repeat(" ", offset)
 	var out strings.Builder
@@ -75,7 +75,7 @@ func wrapHelp(text string, offset int) string {
 		case strings.HasPrefix(line, "Example: "), strings.HasPrefix(line, " "):
 			out.WriteString(indent + line + "\n")
 		default:
-			out.WriteString(report.Wrapped(line, indent))
+			out.WriteString(textfmt.Wrapped(line, indent))
 		}
 	}
 	return strings.TrimSpace(out.String())

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/wording"
-	"isrgrade/internal/lists"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // DecideCommand returns an "isrgrade decide" command line with the given flags, for the students with the given ids in
@@ -17,13 +17,13 @@ func DecideCommand(out, flags string, ids ...string) string {
 		return ""
 	}
 	if out == "" { // the results were copied out of their folder
-		return wording.Visible(suggest.Example("decide OUTPUT_FOLDER %s %s", ids, suggest.Quoted(flags)))
+		return textfmt.Visible(suggest.Example("decide OUTPUT_FOLDER %s %s", ids, suggest.Quoted(flags)))
 	}
 	words := slices.Concat([]string{out}, ids)
 	if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, "-") }) {
-		return wording.Visible(suggest.Command("decide %s -- %s", suggest.Quoted(flags), words))
+		return textfmt.Visible(suggest.Command("decide %s -- %s", suggest.Quoted(flags), words))
 	}
-	return wording.Visible(suggest.Command("decide %s %s", words, suggest.Quoted(flags)))
+	return textfmt.Visible(suggest.Command("decide %s %s", words, suggest.Quoted(flags)))
 }
 
 // Commands returns two shell commands for the output folder out. The first accepts the concern's entries, which removes them
@@ -32,10 +32,10 @@ func (c Concern) Commands(out string) (accept, undo string) {
 	var open, decided []string
 	for _, e := range c.Entries {
 		if !e.Stays {
-			open = lists.AppendNew(open, e.ID)
+			open = textfmt.AppendNew(open, e.ID)
 		}
 		if e.CanUndo {
-			decided = lists.AppendNew(decided, e.ID)
+			decided = textfmt.AppendNew(decided, e.ID)
 		}
 	}
 	return DecideCommand(out, "--accept", open...), DecideCommand(out, "--undo", decided...)

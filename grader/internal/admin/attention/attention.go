@@ -12,13 +12,13 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // Attention lists what an instructor should check before releasing grades. The class page and the commands
 // "batch", "decide" and "grades fill" all show it. Control characters in its strings have already been
-// replaced by [wording.Visible].
+// replaced by [textfmt.Visible].
 type Attention []Concern
 
 // A Concern is one thing to check, with the students that it affects.
@@ -106,7 +106,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 			list = append(list, Concern{t.title, entries})
 		}
 	}
-	return wording.MapStrings(list, wording.Visible)
+	return textfmt.MapStrings(list, textfmt.Visible)
 }
 
 // classEntries returns, by title, the entries that are not about a single student.

@@ -3,8 +3,8 @@ package attention
 import (
 	"fmt"
 
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // maxGap is one point, in hundredths. If the hidden cases include variations of the visible ones, [HiddenGap] reports a program
@@ -56,7 +56,7 @@ func HiddenGap(r result.Result) string {
 	}
 	gap := visible.score + hidden.score - expected
 	isFar := ofPassed.cases+ofFailed.cases > 0 && max(gap, -gap) > maxGap
-	count := func(n int) string { return wording.Plural(n, "visible case", "visible cases") }
+	count := func(n int) string { return textfmt.Plural(n, "visible case", "visible cases") }
 	// Hidden cases that are not variations test other things, so an honest program may score differently on them. Without
 	// variations, only the extreme outcome is reported: every visible case passes and every hidden one fails. Even that is
 	// skipped if the program fails most of its edited cases (r.Edited), which has its own entry on the list.

@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 )
 
 // A Record holds all that is known about one student or group. Only [Conclude] draws conclusions from it.
@@ -168,7 +168,7 @@ func EntryKeys(class Index) map[string][]string {
 func (r Record) entryKeys() (keys []string) {
 	for _, q := range ask(r, runTopics()) {
 		if q.key != "" && q.key != decision.KeyLate && q.key != decision.KeyAboveMaximum {
-			keys = lists.AppendNew(keys, q.key)
+			keys = textfmt.AppendNew(keys, q.key)
 		}
 	}
 	return keys

@@ -8,9 +8,9 @@ import (
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/intake/downloadname"
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // A topic is a heading of the list, with the function that finds a student's questions for it. That function is nil if
@@ -206,7 +206,7 @@ func askDoubts(r Record) (all []Question) {
 		text := doubt.Text
 		// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
 		if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
-			text += "; to grade that one instead, decide with --program " + suggest.ShellWord(wording.Visible(doubt.Program))
+			text += "; to grade that one instead, decide with --program " + suggest.ShellWord(textfmt.Visible(doubt.Program))
 		}
 		all = append(all, r.askIf(!isAboutOverride(doubt), "doubt"+decision.KeyDetail+doubt.Text, text)...)
 	}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 )
 
 // Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn of
@@ -99,7 +99,7 @@ func (m Run) SettingsToCheck() []string {
 		if strings.HasPrefix(path, "suites.hidden.") {
 			name = "hidden cases"
 		}
-		names = lists.AppendNew(names, name)
+		names = textfmt.AppendNew(names, name)
 		groups[name] = append(groups[name], path)
 	}
 	if m.UnreadConfig != "" && len(names) > 0 { // a forgotten file is one change, however many settings it has

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"unicode"
 
-	"isrgrade/grader/internal/wording"
+	"isrgrade/internal/textfmt"
 )
 
 // An UnknownIDError lists at most maxNearMatches near matches, or maxExampleIDs ids as examples.
@@ -39,7 +39,7 @@ func Resolve(name string, all []Student) (Student, error) {
 		return all[at], nil
 	}
 	// Also accept an id in the form in which isrgrade prints it, with its control characters escaped.
-	if at := slices.IndexFunc(all, func(s Student) bool { return wording.Visible(s.ID) == name }); at >= 0 {
+	if at := slices.IndexFunc(all, func(s Student) bool { return textfmt.Visible(s.ID) == name }); at >= 0 {
 		return all[at], nil
 	}
 	query := Words(name)
@@ -127,7 +127,7 @@ func Words(name string) []string {
 func labels(all []Student) []string {
 	var texts []string
 	for _, student := range all[:min(maxNearMatches, len(all))] {
-		texts = append(texts, wording.Visible(student.Person().Label()))
+		texts = append(texts, textfmt.Visible(student.Person().Label()))
 	}
 	return texts
 }

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/textfmt"
 )
 
 // remarks returns the sentences that follow the findings.
@@ -52,7 +53,7 @@ func (b builder) certainty() []string {
 		all = []string{"Likely: your program shows the named mistakes in our tests, but they do not explain all of its output."}
 	}
 	if unshown > 0 {
-		return append(all, "Not described, because no trace shows it alone: "+wording.Plural(unshown, "known mistake that fits", "known mistakes that fit")+" the output.")
+		return append(all, "Not described, because no trace shows it alone: "+textfmt.Plural(unshown, "known mistake that fits", "known mistakes that fit")+" the output.")
 	}
 	for _, ids := range b.PrintsTheSame {
 		all = append(all, "It could also be "+strings.Join(ids, " and ")+", which prints the same.")

@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // Summary tells a student what to do next.
@@ -68,7 +69,7 @@ func completeStages(r result.Result) string {
 	if complete < 1 {
 		return ""
 	}
-	return wording.Plural(complete, "stage is", "stages are") + " complete. "
+	return textfmt.Plural(complete, "stage is", "stages are") + " complete. "
 }
 
 // summaryName returns the words for a finding that follow "Fix first:" or "Next:" in the summary: its title, shortened if

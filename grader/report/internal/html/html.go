@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 //go:embed page/*.html
@@ -35,7 +36,7 @@ var templates = sync.OnceValue(func() *template.Template {
 // empty.
 func WriteHTMLWithSource(w io.Writer, result result.Result, tracks *Dialects, source Source) error {
 	return WritePage(w, studentPageFile, func(frame Frame) any {
-		frame.Title = wording.VisibleLines(wording.DisplayName(result))
+		frame.Title = textfmt.VisibleLines(wording.DisplayName(result))
 		result.Locations = source.withSourceLines(wording.ShownLocations(result))
 		page := newStudentPage(frame, result, tracks)
 		page.Source = source.visible()

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // Source is the text of a submission, for its page.
@@ -28,9 +28,9 @@ func (s Source) visible() Source {
 		text := strings.ReplaceAll(strings.TrimPrefix(file.Text, "\ufeff"), "\r\n", "\n")
 		parts := strings.Split(text, "\t")
 		for i := range parts {
-			parts[i] = wording.VisibleLines(parts[i])
+			parts[i] = textfmt.VisibleLines(parts[i])
 		}
-		shown.Files = append(shown.Files, SourceFile{wording.Visible(file.Name), strings.Join(parts, "\t")})
+		shown.Files = append(shown.Files, SourceFile{textfmt.Visible(file.Name), strings.Join(parts, "\t")})
 	}
 	return shown
 }

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // studentPage is the data for the template student.html. Control characters in its strings have already
@@ -84,7 +85,7 @@ type caseRow struct {
 }
 
 func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPage {
-	r := wording.MapStrings(raw, wording.VisibleLines)
+	r := textfmt.MapStrings(raw, textfmt.VisibleLines)
 	page := studentPage{
 		Frame: frame, Result: r,
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // Classroom50Submission identifies a submission to the platform Classroom 50. The platform rejects a
@@ -46,7 +47,7 @@ func WriteClassroom50(w io.Writer, r result.Result, submission Classroom50Submis
 		r.Stages = nil
 	}
 	for _, stage := range r.Stages {
-		test := classroom50Test{wording.Visible(wording.StageName(stage)), stage.Passed == stage.Cases, int64(stage.Score), int64(stage.MaxScore)}
+		test := classroom50Test{textfmt.Visible(wording.StageName(stage)), stage.Passed == stage.Cases, int64(stage.Score), int64(stage.MaxScore)}
 		document.Tests = append(document.Tests, test)
 		document.Score += test.Score
 		document.MaxScore += test.MaxScore

@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteCSV writes a gradebook with one row per result and one column per stage. Times are
@@ -90,7 +91,7 @@ func stageColumns(stages []string, result result.Result) ([]string, error) {
 // csvText puts ' before text that a spreadsheet would evaluate as a formula. It also does so
 // after each semicolon, because some spreadsheets split cells there.
 func csvText(text string) string {
-	parts := strings.Split(wording.Visible(text), ";")
+	parts := strings.Split(textfmt.Visible(text), ";")
 	for i, part := range parts {
 		if strings.IndexAny(strings.TrimLeft(part, ` "'`), formulaStarts) == 0 {
 			parts[i] = "'" + part
@@ -101,7 +102,7 @@ func csvText(text string) string {
 
 // formulaStarts are the characters that start a formula; the full-width forms do so in East Asian
 // locales. A leading tab or newline could hide such a character from the test in csvText, but
-// wording.Visible has already replaced those.
+// textfmt.Visible has already replaced those.
 const formulaStarts = "=+-@＝＋－＠"
 
 func csvTexts(texts []string) []string {

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // A diagnosis is one diagnosed fault, in the form that all formats in this package use. The fault is a named mistake from the
@@ -28,7 +29,7 @@ func diagnoses(result result.Result) []diagnosis {
 	for _, claim := range wording.ShownMistakes(result) {
 		summary := fmt.Sprintf("%s: %s (%s)", wording.Certainty(claim), claim.Title, claim.ID)
 		if claim.Of > 0 { // the counts are 0 if they were removed so as not to reveal hidden cases
-			summary += fmt.Sprintf(", explains %d of %s", claim.Explains, wording.Plural(claim.Of, "failed case", "failed cases"))
+			summary += fmt.Sprintf(", explains %d of %s", claim.Explains, textfmt.Plural(claim.Of, "failed case", "failed cases"))
 		}
 		all = append(all, diagnosis{
 			kind: "mistake", rule: claim.ID, title: claim.Title, description: claim.Does,

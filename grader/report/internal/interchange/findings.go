@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // finding is one problem of the program, with a file and a line, for display in an editor or a code
@@ -34,7 +35,7 @@ func locationFindings(r result.Result) []finding {
 	for i, location := range wording.ShownLocations(r) {
 		message := wording.LocationText(r, location, wording.ExampleOf(location, headings...)) + "."
 		if location.Fix != "" && location.Change != result.ChangeRemove {
-			message += " With the change: " + wording.Clip(wording.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
+			message += " With the change: " + wording.Clip(textfmt.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
 		}
 		all = append(all, finding{locationPosition(r, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
 	}

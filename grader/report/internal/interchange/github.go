@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // maxAnnotations is the maximum number of error annotations that GitHub shows for one step of a workflow.
@@ -87,17 +88,17 @@ func errorCommands(result result.Result) []string {
 // invisible characters with visible symbols. They also insert a space into "##[". That is only a
 // precaution, since GitHub's runner does not look for "##[" in a line that is a "::" command.
 func escapeData(text string) string {
-	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(disarmCommand(wording.VisibleLines(text)))
+	return strings.NewReplacer("%", "%25", "\n", "%0A").Replace(disarmCommand(textfmt.VisibleLines(text)))
 }
 
 func escapeProperty(text string) string {
-	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(disarmCommand(wording.Clip(wording.Visible(text), maxAnnotationTitle)))
+	return strings.NewReplacer("%", "%25", ":", "%3A", ",", "%2C").Replace(disarmCommand(wording.Clip(textfmt.Visible(text), maxAnnotationTitle)))
 }
 
 // plainLine returns text as a line that GitHub's runner cannot mistake for a command. Indenting is not
 // enough, because the runner skips spaces before "::".
 func plainLine(text string) string {
-	text = disarmCommand(wording.Clip(wording.Visible(text), maxAnnotationText))
+	text = disarmCommand(wording.Clip(textfmt.Visible(text), maxAnnotationText))
 	if strings.HasPrefix(strings.TrimLeft(text, " "), "::") {
 		return "| " + text
 	}
@@ -111,7 +112,7 @@ func logLines(result result.Result) []string {
 	lines := []string{wording.JoinWith(" in the ", outcome, wording.Exercise(result))}
 	for _, stage := range result.Stages {
 		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s",
-			stage.ID, stage.Score, stage.MaxScore, stage.Passed, wording.Plural(stage.Cases, "case", "cases")))
+			stage.ID, stage.Score, stage.MaxScore, stage.Passed, textfmt.Plural(stage.Cases, "case", "cases")))
 	}
 	for _, note := range runNotes(result) {
 		lines = append(lines, "  "+note)

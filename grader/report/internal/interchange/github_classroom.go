@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // classroomResult is version 1 of the step result that GitHub Classroom's reporter reads.
@@ -30,7 +31,7 @@ type classroomTest struct {
 // The last is GitHub Classroom's JSON in base64. If the grader itself failed, the points are omitted, so
 // that they cannot be mistaken for a grade.
 func WriteGitHubOutputs(w io.Writer, r result.Result) error {
-	text, err := json.Marshal(newClassroomResult(wording.MapStrings(r, wording.Visible)))
+	text, err := json.Marshal(newClassroomResult(textfmt.MapStrings(r, textfmt.Visible)))
 	if err != nil {
 		return fmt.Errorf("write the outputs for GitHub: %w", err)
 	}

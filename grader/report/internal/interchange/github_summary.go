@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // maxSummaryFailures and maxSummaryLine keep the summary below GitHub's limit of 1 MiB per
@@ -31,12 +32,12 @@ var summaryTemplate = sync.OnceValue(func() *template.Template {
 func WriteGitHubSummary(w io.Writer, result result.Result) error {
 	var text strings.Builder
 	out := &errWriter{w: w}
-	out.err = summaryTemplate().Execute(&text, newSummary(wording.MapStrings(result, summaryLine)))
+	out.err = summaryTemplate().Execute(&text, newSummary(textfmt.MapStrings(result, summaryLine)))
 	out.text(withoutBlankLines(text.String()))
 	return out.wrapError("write the GitHub summary")
 }
 
-func summaryLine(text string) string { return wording.Clip(wording.VisibleLines(text), maxSummaryLine) }
+func summaryLine(text string) string { return wording.Clip(textfmt.VisibleLines(text), maxSummaryLine) }
 
 // gitHubSummary is the data for summary.md.
 type gitHubSummary struct {

@@ -12,6 +12,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteGradescope writes Gradescope's results.json, with one test per case and a total score, which
@@ -22,8 +23,8 @@ import (
 // visible too, that text is about the visible cases alone; see [resultAboveTests]. Students never see what
 // Gradescope's script run_autograder prints.
 func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) error {
-	top := wording.MapStrings(withoutFolder(resultAboveTests(r, options)), wording.VisibleLines)
-	r = wording.MapStrings(withoutFolder(result.Conceal(r, options.Show)), wording.VisibleLines)
+	top := textfmt.MapStrings(withoutFolder(resultAboveTests(r, options)), textfmt.VisibleLines)
+	r = textfmt.MapStrings(withoutFolder(result.Conceal(r, options.Show)), textfmt.VisibleLines)
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
 		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
@@ -59,7 +60,7 @@ func resultAboveTests(r result.Result, options GradescopeOptions) result.Result 
 // score, so the score is 0 and the message explains that it is a placeholder.
 func WriteGradescopeFault(w io.Writer, fault string) error {
 	test := textTest("the grader failed", "1", "grader")
-	test.Status, test.Visibility, test.Output = "failed", "hidden", wording.VisibleLines(fault)
+	test.Status, test.Visibility, test.Output = "failed", "hidden", textfmt.VisibleLines(fault)
 	return writeGradescope(w, gradescope{
 		Score:         new(result.Points),
 		Output:        "The grader failed, not your program. The score of 0 is a placeholder. Tell your instructor, who can see the cause and run it again.\n",
@@ -164,7 +165,7 @@ func otherExerciseTest(r result.Result) []gradescopeTest {
 }
 
 func gradescopeCase(r result.Result, c result.CaseResult, number string) gradescopeTest {
-	test := textTest(wording.Visible(wording.CaseName(c)), number, c.Stage)
+	test := textTest(textfmt.Visible(wording.CaseName(c)), number, c.Stage)
 	test.Score, test.MaxScore = &c.Score, &c.MaxScore
 	if c.Verdict == result.Accepted {
 		return test
@@ -243,7 +244,7 @@ func gradescopeOutput(result result.Result, total result.Points) string {
 func nextStageText(result result.Result) string {
 	for _, stage := range result.Stages {
 		if stage.ID == wording.KnownNextStage(result) && stage.Cases > 0 {
-			return fmt.Sprintf("next stage: %s (%d of %s passed)", wording.StageName(stage), stage.Passed, wording.Plural(stage.Cases, "case", "cases"))
+			return fmt.Sprintf("next stage: %s (%d of %s passed)", wording.StageName(stage), stage.Passed, textfmt.Plural(stage.Cases, "case", "cases"))
 		}
 	}
 	return ""
@@ -256,7 +257,7 @@ func smallestTraceText(result result.Result) string {
 		return ""
 	}
 	text := fmt.Sprintf("the smallest trace that %s (%s, %s)\n",
-		wording.CounterexampleEffect(result), wording.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
+		wording.CounterexampleEffect(result), textfmt.Plural(c.Commands, "command", "commands"), wording.MinimalText(c.Minimal))
 	for line := range strings.Lines(c.Trace) {
 		if !strings.HasPrefix(line, ">") {
 			text += "    " + line
@@ -276,5 +277,5 @@ func withoutFolder(result result.Result) result.Result {
 	if len(folder) <= 1 { // such as "." or "/"
 		return result
 	}
-	return wording.MapStrings(result, func(text string) string { return strings.ReplaceAll(text, folder+"/", "") })
+	return textfmt.MapStrings(result, func(text string) string { return strings.ReplaceAll(text, folder+"/", "") })
 }

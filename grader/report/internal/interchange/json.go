@@ -8,8 +8,8 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -41,7 +41,7 @@ func WriteClassJSON(w io.Writer, roster *result.RosterGaps, results iter.Seq2[re
 	out.text("\n  ]")
 	if roster != nil {
 		out.text(",\n  \"roster\": ")
-		out.json(wording.MapStrings(*roster, wording.VisibleBytes), "  ")
+		out.json(textfmt.MapStrings(*roster, textfmt.VisibleBytes), "  ")
 	}
 	out.text("\n}\n")
 	return out.wrapError("write the class")
@@ -49,7 +49,7 @@ func WriteClassJSON(w io.Writer, roster *result.RosterGaps, results iter.Seq2[re
 
 func forJSON(result result.Result) result.Result {
 	result.Dialect = cmp.Or(result.Dialect, reference.Handout) // results of older releases have no dialect
-	return wording.MapStrings(result, wording.VisibleBytes)
+	return textfmt.MapStrings(result, textfmt.VisibleBytes)
 }
 
 // escapeInvisible replaces invisible characters in encoded JSON with \u escapes. It leaves newlines alone:
@@ -62,7 +62,7 @@ func escapeInvisible(text []byte) []byte {
 		// A fast path for printable ASCII, which makes up nearly all of the megabytes of JSON for a class.
 		case r == '\n' || ' ' <= r && r <= '~':
 			escaped = append(escaped, byte(r))
-		case wording.IsVisible(r):
+		case textfmt.IsVisible(r):
 			escaped = utf8.AppendRune(escaped, r)
 		case r > 0xffff:
 			high, low := utf16.EncodeRune(r)

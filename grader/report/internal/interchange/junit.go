@@ -8,12 +8,13 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteJUnit writes a result as JUnit XML, with one test suite per stage. A fault of the program is a
 // <failure>, and a failure of the grader itself (a judge error) is an <error>.
 func WriteJUnit(w io.Writer, result result.Result) error {
-	result = wording.MapStrings(result, wording.VisibleLines)
+	result = textfmt.MapStrings(result, textfmt.VisibleLines)
 	out := &errWriter{w: w}
 	out.text(xml.Header)
 	out.xml(xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
@@ -29,7 +30,7 @@ func WriteClassJUnit(w io.Writer, results iter.Seq2[result.Result, error]) error
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
 		}
-		out.xml(submissionSuite(wording.MapStrings(result, wording.VisibleLines)), "  ")
+		out.xml(submissionSuite(textfmt.MapStrings(result, textfmt.VisibleLines)), "  ")
 		if out.err != nil {
 			break
 		}
@@ -156,13 +157,13 @@ func gradingErrorCase(r result.Result) *xmlCase {
 	switch {
 	case r.Error != "":
 		test.Name = "grading"
-		test.Error = &xmlFault{Type: string(result.JudgeError), Message: wording.Visible(r.Error), Text: r.Error}
+		test.Error = &xmlFault{Type: string(result.JudgeError), Message: textfmt.Visible(r.Error), Text: r.Error}
 	case wording.IsAbsent(r):
 		test.Name = "submission"
-		test.Failure = &xmlFault{Type: "no_submission", Message: wording.Visible(wording.Note(r))}
+		test.Failure = &xmlFault{Type: "no_submission", Message: textfmt.Visible(wording.Note(r))}
 	case r.Build != nil:
 		test.Name = "build"
-		test.Failure = &xmlFault{Type: string(result.CompileFailed), Message: wording.Visible(r.Build.Reason), Text: buildText(r.Build)}
+		test.Failure = &xmlFault{Type: string(result.CompileFailed), Message: textfmt.Visible(r.Build.Reason), Text: buildText(r.Build)}
 	default:
 		return nil
 	}
@@ -171,7 +172,7 @@ func gradingErrorCase(r result.Result) *xmlCase {
 
 func junitCase(r result.Result, c result.CaseResult) xmlCase {
 	test := xmlCase{Class: r.Program + "." + c.Stage, Name: wording.CaseName(c), Time: xmlDuration(c.WallMS)}
-	fault := &xmlFault{Type: string(c.Verdict), Message: wording.Visible(wording.FailureTitle(c)), Text: failureText(r, c)}
+	fault := &xmlFault{Type: string(c.Verdict), Message: textfmt.Visible(wording.FailureTitle(c)), Text: failureText(r, c)}
 	switch c.Verdict {
 	case result.Accepted:
 	case result.JudgeError:

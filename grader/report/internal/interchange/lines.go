@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteLines writes each problem of the program as "file:line: message", as compilers do. A failure of
@@ -13,11 +14,11 @@ import (
 func WriteLines(w io.Writer, result result.Result) error {
 	out := &errWriter{w: w}
 	if result.Error != "" {
-		out.text("isrgrade: the grader failed: " + wording.Visible(result.Error) + "\n")
+		out.text("isrgrade: the grader failed: " + textfmt.Visible(result.Error) + "\n")
 		return out.wrapError("write the lines")
 	}
 	for _, f := range findings(result) {
-		out.printf("%s:%d: %s\n", cmp.Or(wording.Visible(f.file), "program"), f.line, wording.Clip(wording.Visible(f.message), maxAnnotationText))
+		out.printf("%s:%d: %s\n", cmp.Or(textfmt.Visible(f.file), "program"), f.line, wording.Clip(textfmt.Visible(f.message), maxAnnotationText))
 	}
 	return out.wrapError("write the lines")
 }

@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteSARIF writes a result as SARIF 2.1.0, the format that code scanning tools read. Each problem of
@@ -20,7 +21,7 @@ import (
 // gives the correct behavior and the hint. The points are stored as properties of the SARIF run.
 func WriteSARIF(w io.Writer, result result.Result) error {
 	// Paths must be relative to the project, wherever it was graded.
-	result = wording.MapStrings(withoutAbsoluteFolder(result), wording.VisibleLines)
+	result = textfmt.MapStrings(withoutAbsoluteFolder(result), textfmt.VisibleLines)
 	run := sarifRun{
 		Tool:        sarifTool{sarifDriver{Name: "isrgrade", Version: result.Grader, Rules: sarifRules(result)}},
 		Invocations: []sarifInvocation{{Successful: result.Error == "", Notifications: sarifFaults(result)}},

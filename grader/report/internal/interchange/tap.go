@@ -6,12 +6,13 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteTAP writes a result in the Test Anything Protocol, with the given version in the
 // header. Each case is a test with a YAML block for its points and details.
 func WriteTAP(w io.Writer, result result.Result, version int) error {
-	result = wording.MapStrings(result, wording.Visible)
+	result = textfmt.MapStrings(result, textfmt.Visible)
 	out := &errWriter{w: w}
 	extra := tapExtraFailures(result)
 	out.printf("TAP version %d\n1..%d\n", version, len(result.Cases)+len(extra))

@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -169,7 +170,7 @@ func (p *Picture) placeDivergence(scene Scene, line wrongLine, scale offsetScale
 		case field.name == reference.LabelISR:
 			p.placeMembers(scene.Trace.Config.Brokers, field)
 		case p.Divergence.Badge == "":
-			p.Divergence.Badge = field.name + "=" + wording.Visible(wording.Clip(field.actual, maxBadgeBytes))
+			p.Divergence.Badge = field.name + "=" + textfmt.Visible(wording.Clip(field.actual, maxBadgeBytes))
 			if line.dialect != nil {
 				p.Divergence.Badge = line.dialect.Prose(p.Divergence.Badge) // uses the dialect's name for the field
 			}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader/internal/wording"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -29,7 +29,7 @@ func (s *step) describe(brokers []int64) []string {
 	}
 	var wrapped []string
 	for _, line := range lines {
-		text := wording.WrapTo(stateWidth, "", "    ", line)
+		text := textfmt.WrapTo(stateWidth, "", "    ", line)
 		wrapped = append(wrapped, strings.Split(strings.TrimSuffix(text, "\n"), "\n")...)
 	}
 	return wrapped

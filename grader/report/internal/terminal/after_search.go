@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteAfterSearch ends a report that is written in two parts. The first part showed the findings of the result early, while
@@ -24,7 +25,7 @@ func WriteAfterSearch(w io.Writer, early, r result.Result, options TextOptions) 
 			continue
 		}
 		if i > 0 && len(finding.Lines) > 0 { // The first part may not have listed this finding.
-			p.indented(wording.Visible(finding.Heading()) + ":")
+			p.indented(textfmt.Visible(finding.Heading()) + ":")
 		}
 		p.locationNotes(finding.Lines)
 		if d := p.result.Divergence; i == 0 && d != nil && slices.Contains(finding.Text, wording.DivergenceText(*d)) {

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // comparison writes the expected lines of a difference above the actual ones. For context, it surrounds them with the lines
@@ -28,7 +29,7 @@ func (p *printer) comparison(d result.Difference) {
 		p.side("matches", faint, d.After)
 	}
 	if d.Rule != "" {
-		p.indented("Rule: " + wording.Visible(d.Rule))
+		p.indented("Rule: " + textfmt.Visible(d.Rule))
 	}
 }
 
@@ -45,7 +46,7 @@ func (p *printer) fieldComparison(expected, actual string) {
 	if p.options.Verbose {
 		columns = math.MaxInt
 	}
-	row := alignedRow(expected, wording.VisibleBlanks(actual), columns)
+	row := alignedRow(expected, textfmt.VisibleBlanks(actual), columns)
 	p.line("    expected  %s", green.Sprint(row.expected))
 	p.line("    actual    %s", red.Sprint(row.actual))
 	if row.marks != "" {

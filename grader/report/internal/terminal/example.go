@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
+	"isrgrade/internal/textfmt"
 )
 
 // example writes the run that shows a fault: its input with the reference's explanations, the expected and the actual output,
@@ -14,7 +15,7 @@ import (
 func (p *printer) example(e *findings.Example, sentence string) {
 	p.input(e)
 	if sentence != "" {
-		p.indented(wording.Visible(sentence) + ".")
+		p.indented(textfmt.Visible(sentence) + ".")
 	} else if e.Text == "" && e.Line > 1 {
 		p.line("  output line %d", e.Line)
 	}
@@ -40,7 +41,7 @@ func (p *printer) fold(lines, limit int) (from, to int) {
 }
 
 func folded(lines int) string {
-	return "… " + wording.Plural(lines, "more line", "more lines") + "; --verbose shows all"
+	return "… " + textfmt.Plural(lines, "more line", "more lines") + "; --verbose shows all"
 }
 
 // input writes the input of an example, and leaves out the middle of a long one. Some commands get the reference's
@@ -69,14 +70,14 @@ func (p *printer) input(e *findings.Example) {
 		if from, to := p.fold(len(reasons), maxNoteLines); from < to {
 			reasons = slices.Concat(reasons[:from], []string{folded(to - from)}, reasons[to:])
 		}
-		line, indent := "    "+wording.Visible(line), "      "
+		line, indent := "    "+textfmt.Visible(line), "      "
 		if len(reasons) > 0 && !slices.ContainsFunc(reasons, func(reason string) bool { return len("    ")+column+len(reason) > p.width }) {
 			indent = strings.Repeat(" ", len("    ")+column)
-			line, reasons = padded(line, len(indent))+faint.Sprint(wording.Visible(reasons[0])), reasons[1:]
+			line, reasons = padded(line, len(indent))+faint.Sprint(textfmt.Visible(reasons[0])), reasons[1:]
 		}
 		p.line("%s", line)
 		for _, reason := range reasons {
-			p.line("%s%s", indent, faint.Sprint(wording.Visible(reason)))
+			p.line("%s%s", indent, faint.Sprint(textfmt.Visible(reason)))
 		}
 	}
 }
@@ -101,9 +102,9 @@ func (p *printer) explained(e *findings.Example) []int {
 // the example's case. Otherwise it is a shell command that feeds the input to the program.
 func (p *printer) howToRun(e *findings.Example) {
 	if e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != "" && len(p.result.Cases) > 1 {
-		p.line("  %s", faint.Sprint("Replay: "+wording.Visible(wording.ReplayCommand(p.result, e.Case.Evidence))))
+		p.line("  %s", faint.Sprint("Replay: "+textfmt.Visible(wording.ReplayCommand(p.result, e.Case.Evidence))))
 	} else if paste := wording.PasteCommand(p.result, e.Input); paste != "" {
-		p.line("  try it yourself\n    %s", wording.Visible(paste))
+		p.line("  try it yourself\n    %s", textfmt.Visible(paste))
 	}
 }
 
@@ -119,7 +120,7 @@ func (p *printer) block(heading string, lines []string) {
 
 // expandTabs makes a line safe to print, and expands its tabs, which Java's stack traces use, to spaces.
 func expandTabs(line string) string {
-	return strings.ReplaceAll(wording.Visible(line), wording.Visible("\t"), "    ")
+	return strings.ReplaceAll(textfmt.Visible(line), textfmt.Visible("\t"), "    ")
 }
 
 func (p *printer) diff(lines []string) {
@@ -134,6 +135,6 @@ func (p *printer) diff(lines []string) {
 		case strings.HasPrefix(line, "+"):
 			paint = red
 		}
-		p.line("    %s", paint.Sprint(wording.VisibleBlanks(line)))
+		p.line("    %s", paint.Sprint(textfmt.VisibleBlanks(line)))
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // body writes the middle part of a report: the result's notes, the first finding in full, a short list of the other findings,
@@ -33,7 +34,7 @@ func (p *printer) body() {
 	}
 	hasExample := func(f findings.Finding) bool { return f.Example != nil }
 	if left := len(further) - len(listed); left > 0 {
-		p.line("  %s; to see all: %s", wording.Plural(left, "more finding", "more findings"), p.verboseCommand())
+		p.line("  %s; to see all: %s", textfmt.Plural(left, "more finding", "more findings"), p.verboseCommand())
 	} else if slices.ContainsFunc(listed, hasExample) {
 		p.line("  To see the input: %s", p.verboseCommand())
 	}
@@ -55,7 +56,7 @@ func (p *printer) furtherInputs() {
 	}
 	short.title("The further findings again, the most important last")
 	for _, finding := range slices.Backward(further) {
-		short.title("%s", wording.Visible(finding.Heading()))
+		short.title("%s", textfmt.Visible(finding.Heading()))
 		if finding.Example != nil {
 			short.example(finding.Example, finding.Difference())
 		}
@@ -76,7 +77,7 @@ func (p *printer) showsFix() bool {
 	return slices.ContainsFunc(p.result.Locations, func(l result.Location) bool { return l.Fix != "" })
 }
 
-func (p *printer) verboseCommand() string { return wording.Visible(wording.VerboseCommand(p.result)) }
+func (p *printer) verboseCommand() string { return textfmt.Visible(wording.VerboseCommand(p.result)) }
 
 // failedCases writes the failed cases that have evidence: all of them with the option Verbose, and the first hidden one with
 // FirstHidden. It skips a case that was already shown as the example of one of the findings in written.
@@ -108,11 +109,11 @@ func isLongTrace(r result.Result, c result.CaseResult) bool {
 }
 
 func (p *printer) finding(finding findings.Finding) {
-	p.title("%s", wording.Visible(finding.Heading()))
+	p.title("%s", textfmt.Visible(finding.Heading()))
 	p.locationNotes(finding.Lines)
 	for _, output := range finding.Outputs {
 		lines := output.Lines[:min(len(output.Lines), p.detail.output)]
-		p.line("  %s", wording.Visible(output.Title))
+		p.line("  %s", textfmt.Visible(output.Title))
 		p.block("", lines)
 		if left := len(output.Lines) - len(lines); left > 0 {
 			p.line("    %s", folded(left))
@@ -125,10 +126,10 @@ func (p *printer) finding(finding findings.Finding) {
 		p.example(e, finding.Difference())
 	}
 	for _, text := range finding.Text {
-		p.indented(wording.Visible(text))
+		p.indented(textfmt.Visible(text))
 	}
 	for _, item := range finding.Items {
-		p.bullet(wording.Visible(item))
+		p.bullet(textfmt.Visible(item))
 	}
 	if finding.Example != nil {
 		p.howToRun(finding.Example)
@@ -139,20 +140,20 @@ func (p *printer) finding(finding findings.Finding) {
 // lines, the sentence on how the output differs, and the numbers of the suspected source lines. If the user asked to see
 // fixes, the source lines are quoted with their fixes instead.
 func (p *printer) further(finding findings.Finding) {
-	lines := wording.Lines(wording.WrapTo(p.width, "  - ", "    ", wording.Visible(finding.Heading())))
+	lines := wording.Lines(textfmt.WrapTo(p.width, "  - ", "    ", textfmt.Visible(finding.Heading())))
 	if len(lines) > 2 && len(finding.Places) == 0 { // The text about a source line may use the name that ends the heading.
 		lines = []string{lines[0], p.clipped(lines[1])}
 	}
 	p.line("%s", strings.Join(lines, "\n"))
 	if sentence := finding.Difference(); sentence != "" {
-		fmt.Fprint(p, wording.WrapTo(p.width, "    ", "    ", wording.Visible(sentence)+"."))
+		fmt.Fprint(p, textfmt.WrapTo(p.width, "    ", "    ", textfmt.Visible(sentence)+"."))
 	}
 	if p.showsFix() {
 		p.locationNotes(finding.Lines)
 		return
 	}
 	for _, place := range finding.Places {
-		fmt.Fprint(p, wording.WrapTo(p.width, "    ", "    ", wording.Visible(place)))
+		fmt.Fprint(p, textfmt.WrapTo(p.width, "    ", "    ", textfmt.Visible(place)))
 	}
 }
 

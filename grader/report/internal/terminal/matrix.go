@@ -7,17 +7,18 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/wording"
+	"isrgrade/internal/textfmt"
 )
 
 // WriteMatrixText lists the cases that expose each mistake, the mistakes that no case exposes, and the
 // pairs of mistakes that no case tells apart. Its last paragraph is a summary.
 func WriteMatrixText(w io.Writer, table gen.Table) error {
-	p := &printer{width: wording.MaxWidth}
+	p := &printer{width: textfmt.MaxWidth}
 	for m, mistake := range table.Mistakes {
 		exposing := wording.ExposingCases(table, m)
-		p.line("%s %s", bold.Sprintf("%-33s", mistake.ID), wording.Plural(len(exposing), "case", "cases"))
+		p.line("%s %s", bold.Sprintf("%-33s", mistake.ID), textfmt.Plural(len(exposing), "case", "cases"))
 		if len(exposing) > 0 {
-			fmt.Fprint(p, wording.Wrapped(strings.Join(exposing, " "), "    "))
+			fmt.Fprint(p, textfmt.Wrapped(strings.Join(exposing, " "), "    "))
 		}
 	}
 	p.matrixGaps(table)
@@ -40,10 +41,10 @@ func (p *printer) matrixGaps(table gen.Table) {
 
 func (p *printer) matrixSummary(table gen.Table) {
 	count := len(table.Mistakes)
-	p.line("\n%s %d of %d mistakes", wording.Plural(len(table.Cases), "case exposes", "cases expose"), count-len(table.Unexposed), count)
+	p.line("\n%s %d of %d mistakes", textfmt.Plural(len(table.Cases), "case exposes", "cases expose"), count-len(table.Unexposed), count)
 	if len(table.Unseparated) == 0 {
 		p.line("the cases distinguish all exposed mistakes")
 	} else {
-		p.line("among the exposed mistakes, %s not distinguished", wording.Plural(len(table.Unseparated), "pair is", "pairs are"))
+		p.line("among the exposed mistakes, %s not distinguished", textfmt.Plural(len(table.Unseparated), "pair is", "pairs are"))
 	}
 }

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // TextOptions control how much a report shows.
@@ -69,11 +70,11 @@ func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) err
 }
 
 func newPrinter(r result.Result, options TextOptions) *printer {
-	p := &printer{options: options, width: wording.MaxWidth, detail: detail{math.MaxInt, math.MaxInt, math.MaxInt}}
+	p := &printer{options: options, width: textfmt.MaxWidth, detail: detail{math.MaxInt, math.MaxInt, math.MaxInt}}
 	if options.Columns > 0 {
-		p.width = max(wording.MinWidth, min(options.Columns, wording.MaxWidth))
+		p.width = max(textfmt.MinWidth, min(options.Columns, textfmt.MaxWidth))
 	}
-	p.result = wording.MapStrings(r, wording.VisibleLines) // a program's text must not control the terminal
+	p.result = textfmt.MapStrings(r, textfmt.VisibleLines) // a program's text must not control the terminal
 	p.report = findings.Of(p.result, options.Verbose)
 	// If the user asked for a hidden case or for fixes, keep the most detailed level even if the report exceeds maxLines.
 	isUnlimited := options.FirstHidden || p.showsFix()
@@ -120,7 +121,7 @@ func (p *printer) paragraphs(texts []string) {
 		p.line("")
 	}
 	for _, text := range texts {
-		fmt.Fprint(p, wording.WrapTo(p.width, "", "", wording.Visible(text)))
+		fmt.Fprint(p, textfmt.WrapTo(p.width, "", "", textfmt.Visible(text)))
 	}
 }
 
@@ -130,12 +131,12 @@ func (p *printer) clipped(line string) string {
 	return string(runes[:min(len(runes), p.width-1)]) + "…"
 }
 
-func (p *printer) indented(s string) { fmt.Fprint(p, wording.WrapTo(p.width, "  ", "  ", s)) }
+func (p *printer) indented(s string) { fmt.Fprint(p, textfmt.WrapTo(p.width, "  ", "  ", s)) }
 
-func (p *printer) bullet(s string) { fmt.Fprint(p, wording.WrapTo(p.width, "  - ", "    ", s)) }
+func (p *printer) bullet(s string) { fmt.Fprint(p, textfmt.WrapTo(p.width, "  - ", "    ", s)) }
 
 func (p *printer) title(format string, args ...any) {
-	p.line("\n%s", bold.Sprint(strings.TrimRight(wording.WrapTo(p.width, "", "", fmt.Sprintf(format, args...)), "\n")))
+	p.line("\n%s", bold.Sprint(strings.TrimRight(textfmt.WrapTo(p.width, "", "", fmt.Sprintf(format, args...)), "\n")))
 }
 
 // fullConfinement is the usual level of the sandbox. The report mentions this level only with --verbose.
@@ -145,14 +146,14 @@ const fullConfinement = "full"
 // it depends on the diagnosis, so it can be written as soon as the cases have run.
 func (p *printer) header() {
 	result := p.result
-	about := wording.JoinWith(", ", result.Language, wording.Exercise(result), wording.Plural(len(result.Cases), "case", "cases"))
+	about := wording.JoinWith(", ", result.Language, wording.Exercise(result), textfmt.Plural(len(result.Cases), "case", "cases"))
 	if wording.UsesOtherDialect(result) {
-		about += ", dialect " + wording.Visible(result.Dialect)
+		about += ", dialect " + textfmt.Visible(result.Dialect)
 	}
 	if result.Seed != 0 {
 		about += fmt.Sprintf(", seed %d", result.Seed)
 	}
-	p.line("%s (%s)", bold.Sprint(wording.Visible(cmp.Or(chosenFile(result), result.Program))), about)
+	p.line("%s (%s)", bold.Sprint(textfmt.Visible(cmp.Or(chosenFile(result), result.Program))), about)
 	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
 		p.line("%s", faint.Sprint(line))
 	}

@@ -8,17 +8,17 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 func TestLinesFitIntoEightyColumns(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		words := rapid.SliceOfN(rapid.StringMatching(`[a-zé]{1,20}`), 1, 60).Draw(t, "words")
-		wrapped := wording.Hanging("  - ", strings.Join(words, " "))
+		wrapped := textfmt.Hanging("  - ", strings.Join(words, " "))
 		for line := range strings.Lines(wrapped) {
-			if utf8.RuneCountInString(strings.TrimSuffix(line, "\n")) > wording.MaxWidth {
-				t.Fatalf("a line of more than %d columns: %q", wording.MaxWidth, line)
+			if utf8.RuneCountInString(strings.TrimSuffix(line, "\n")) > textfmt.MaxWidth {
+				t.Fatalf("a line of more than %d columns: %q", textfmt.MaxWidth, line)
 			}
 		}
 		if got := strings.Fields(strings.TrimPrefix(wrapped, "  - ")); strings.Join(got, " ") != strings.Join(words, " ") {

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // The limits on the width of a stage's progress bar. A narrow terminal gets a bar shorter than maxBarWidth, or none if fewer
@@ -107,7 +108,7 @@ func (p *printer) stages(result result.Result) {
 	}
 	p.line("  %s %s", bold.Sprintf("%-*s", idWidth, "total"), strings.TrimRight(fmt.Sprintf("%s%6s of %-6s", noBar, result.Score, result.MaxScore), " "))
 	if result.HiddenCases > 0 {
-		p.indented(wording.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them")
+		p.indented(textfmt.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them")
 	}
 	if text := wording.NotRunText(result); text != "" {
 		p.indented(text)
@@ -118,5 +119,5 @@ func passedText(stage result.StageResult) string {
 	if stage.NotRun == stage.Cases {
 		return "not run"
 	}
-	return wording.WithNotRun(fmt.Sprintf("%d of %s", stage.Passed, wording.Plural(stage.Cases, "case", "cases")), stage)
+	return wording.WithNotRun(fmt.Sprintf("%d of %s", stage.Passed, textfmt.Plural(stage.Cases, "case", "cases")), stage)
 }

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // maxSummaryLines limits the lines of a summary below its heading, so that they fit any terminal.
@@ -66,7 +67,7 @@ func (p *printer) score() []string {
 }
 
 func (p *printer) wrap(item string) []string {
-	return wording.Lines(wording.WrapTo(p.width, "  ", "    ", wording.Visible(item)))
+	return wording.Lines(textfmt.WrapTo(p.width, "  ", "    ", textfmt.Visible(item)))
 }
 
 // fit wraps each item of the summary, and returns the lines of each, at most maxSummaryLines in all. If there are more items

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -62,7 +63,7 @@ func (c Course) unsupported() error {
 			Remedy: "build the program if it needs that, and give the command that runs it: " +
 				suggest.Example("check -- COMMAND")}
 	}
-	withFile := strings.NewReplacer("FILE", fileinfo.ShellQuoted(fileinfo.AsArgument(c.Entrypoint))).Replace
+	withFile := strings.NewReplacer("FILE", textfmt.POSIXWord(fileinfo.AsArgument(c.Entrypoint))).Replace
 	line := suggest.Example("check -- %s", suggest.Quoted(withFile(known.run)))
 	if known.build != "" {
 		line = withFile(known.build) + " && " + line

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"io/fs"
 	"strings"
+
+	"isrgrade/internal/textfmt"
 )
 
 // UsageError reports a submission that cannot be turned into a program on this machine.
@@ -54,14 +56,10 @@ func Unreadable(subject string, err error) error {
 // QuoteList quotes untrusted names for a message, and shortens a long list.
 func QuoteList(names []string) string {
 	const maxNames = 8
-	var quoted []string
-	for _, name := range names[:min(len(names), maxNames)] {
-		quoted = append(quoted, fmt.Sprintf("%q", name))
-	}
 	if len(names) > maxNames {
-		quoted = append(quoted, fmt.Sprintf("and %d more", len(names)-maxNames))
+		return fmt.Sprintf("%s, and %d more", textfmt.QuoteAll(names[:maxNames]), len(names)-maxNames)
 	}
-	return strings.Join(quoted, ", ")
+	return textfmt.QuoteAll(names)
 }
 
 // OneLine returns the start of a tool's output, on one line.

@@ -61,16 +61,6 @@ func ComparePenalties(a, b []bool) int {
 	return 0
 }
 
-var needsQuotes = regexp.MustCompile(`[^\w./-]`)
-
-// ShellQuoted quotes a file name for a POSIX shell.
-func ShellQuoted(name string) string {
-	if needsQuotes.MatchString(name) {
-		return "'" + strings.ReplaceAll(name, "'", `'\''`) + "'"
-	}
-	return name
-}
-
 // AsArgument prefixes path with "./" if it would otherwise be read as a flag.
 func AsArgument(path string) string {
 	if strings.HasPrefix(path, "-") {

@@ -1,4 +1,4 @@
-package wording
+package textfmt
 
 import (
 	"strings"
