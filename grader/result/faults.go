@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/internal/risk"
+	"isrgrade/internal/source/portability"
 )
 
 // A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
@@ -108,7 +108,7 @@ type Condition struct {
 }
 
 // Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
-type Risk = risk.Risk
+type Risk = portability.Risk
 
 // RiskCourseTest is the id of the risk that the program fails one of the course's own tests.
 const RiskCourseTest = "course-test"

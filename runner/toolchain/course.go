@@ -3,7 +3,7 @@ package toolchain
 import (
 	"context"
 
-	"isrgrade/internal/risk"
+	"isrgrade/internal/source/portability"
 	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -17,7 +17,7 @@ const CourseManifest = course.ManifestName
 type Course = course.Course
 
 // Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
-type Risk = risk.Risk
+type Risk = portability.Risk
 
 // ReadCourse reads the course manifest in folder. The result found reports whether a manifest exists,
 // valid or not. If the manifest is invalid, or its entry point is not a file in the folder, the error

@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/sourcename"
+	"isrgrade/internal/source/portability"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )
@@ -47,7 +47,7 @@ func kindByName(name string) string {
 	switch {
 	case extension == ".bak", extension == ".orig":
 		return "a backup"
-	case toolchain.IsSource(name), toolchain.IsSource(base), sourcename.IsOtherLanguage(base):
+	case toolchain.IsSource(name), toolchain.IsSource(base), portability.IsOtherLanguage(base):
 		return "a source file"
 	case slices.Contains(projectFiles, base):
 		return "a file of a project"

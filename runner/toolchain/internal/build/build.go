@@ -18,7 +18,7 @@ import (
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/risk"
+	"isrgrade/internal/source/portability"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -47,7 +47,7 @@ type Result struct {
 	Recipe recipe.Recipe             // the language, sources and flags of the actual build
 	Tools  map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
 	Stats  Stats
-	Risks  []risk.Risk // reasons why the course "Build Kafka" may reject the program
+	Risks  []portability.Risk // reasons why the course "Build Kafka" may reject the program
 }
 
 // Stats summarizes a successful build. Steps is 0 if there was nothing to compile or check.
@@ -86,7 +86,7 @@ func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, su
 	}
 	if r.IsCourseEntryPoint && r.Language.CourseProblems != nil {
 		for _, text := range r.Language.CourseProblems(w, filepath.Join(r.OriginalDir, r.Sources[0])) {
-			built.Risks = append(built.Risks, risk.Risk{ID: "script-rejects", Text: text})
+			built.Risks = append(built.Risks, portability.Risk{ID: "script-rejects", Text: text})
 		}
 	}
 	built.Recipe, built.Tools = r, tools

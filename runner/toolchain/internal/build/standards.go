@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/risk"
+	"isrgrade/internal/source/portability"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
@@ -45,7 +45,7 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
 // with two different standards: an older one in its local script run_tests.sh, and a newer one in its
 // online grader. The program is accepted if it builds with either, and the student is warned (see
-// [risk.Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
+// [portability.Risk]) if it fails with the other. If both fail, the errors of the newer standard are returned, because
 // the online grader decides the grade.
 func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, built *Result) (recipe.Recipe, error) {
 	// s.ScriptFlags selects the older standard, that of run_tests.sh. s.HostedFlags lists the candidates for the online
@@ -65,7 +65,7 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
 		if built.Stats, err = b.Compile(ctx, w, newer, tools); err == nil {
-			built.Risks = append(built.Risks, risk.Risk{ID: "script-standard", Text: s.ScriptNote})
+			built.Risks = append(built.Risks, portability.Risk{ID: "script-standard", Text: s.ScriptNote})
 		}
 		return newer, err
 	}
@@ -73,7 +73,7 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 	// another folder, so as not to overwrite the program.
 	w.Out = w.Cache
 	if _, err := b.Compile(ctx, w, r.WithStandard(s.HostedFlags[at], s.CheckOnlyFlag), tools); Rejection(err) != nil {
-		built.Risks = append(built.Risks, risk.Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
+		built.Risks = append(built.Risks, portability.Risk{ID: "hosted-standard", Text: "It does not build as " + s.HostedStandardName + ", which the hosted grader uses."})
 	}
 	return r.WithStandard(s.ScriptFlags, noExtraFlags), ctx.Err()
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/risk"
+	"isrgrade/internal/source/portability"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
@@ -147,19 +147,19 @@ func (check *Check) ConfirmOtherFiles(r recipe.Recipe, buildsAlone func(main str
 
 // Risks returns the reasons why the course may reject the program: those recorded in check, followed by ofBuild, which
 // were found while compiling. It returns nil for a program that is not in a course folder.
-func (check Check) Risks(ofBuild []risk.Risk) []risk.Risk {
+func (check Check) Risks(ofBuild []portability.Risk) []portability.Risk {
 	if !check.InCourse {
 		return nil
 	}
-	var risks []risk.Risk
+	var risks []portability.Risk
 	if check.entryPointRisk != "" {
-		risks = append(risks, risk.Risk{ID: "entry-point", Text: check.entryPointRisk})
+		risks = append(risks, portability.Risk{ID: "entry-point", Text: check.entryPointRisk})
 	}
 	if len(check.otherFiles) > 0 {
-		risks = append(risks, risk.Risk{ID: "second-file", Text: "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
+		risks = append(risks, portability.Risk{ID: "second-file", Text: "The hosted grader takes one file, but the program also uses " + firstAndCount(check.otherFiles) + "."})
 	}
 	if len(check.libraries) > 0 {
-		risks = append(risks, risk.Risk{ID: "library", Text: "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
+		risks = append(risks, portability.Risk{ID: "library", Text: "The hosted grader takes one file, and may not have " + firstAndCount(check.libraries) + "."})
 	}
 	return append(risks, ofBuild...)
 }

@@ -1,5 +1,4 @@
-// Package sourcename recognizes, by a file's name, programs in languages that isrgrade cannot build.
-package sourcename
+package portability
 
 import (
 	"path/filepath"

@@ -1,0 +1,7 @@
+package portability
+
+// Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
+type Risk struct {
+	ID   string `json:"id"`
+	Text string `json:"text"` // one short sentence
+}
