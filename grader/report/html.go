@@ -12,16 +12,10 @@ import (
 type Tracks html.Tracks
 
 // Source is the source code of a submission, for its page.
-type Source struct {
-	Files     []SourceFile `json:"files"`
-	Truncated bool         `json:"truncated,omitempty"` // whether part of the source was left out of Files
-}
+type Source = result.Source
 
 // SourceFile is one file of a Source.
-type SourceFile struct {
-	Name string `json:"name"`
-	Text string `json:"text"`
-}
+type SourceFile = result.SourceFile
 
 // WriteHTML writes a result as a self-contained page without scripts. The page includes a picture of a
 // failing trace. To draw it, WriteHTML looks up the result's track in tracks and replays the trace by
@@ -43,16 +37,8 @@ type PageWriter func(w io.Writer, result result.Result, source Source) error
 func NewPageWriter(tracks Tracks) PageWriter {
 	dialects := &html.Dialects{Tracks: html.Tracks(tracks)}
 	return func(w io.Writer, result result.Result, source Source) error {
-		return html.WriteHTMLWithSource(w, result, dialects, shownSource(source))
+		return html.WriteHTMLWithSource(w, result, dialects, html.Source(source))
 	}
-}
-
-func shownSource(source Source) html.Source {
-	shown := html.Source{Truncated: source.Truncated}
-	for _, file := range source.Files {
-		shown.Files = append(shown.Files, html.SourceFile(file))
-	}
-	return shown
 }
 
 // WritePicture draws a trace as an HTML fragment for a page that uses [Style]. The argument line is the

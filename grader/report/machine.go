@@ -10,12 +10,21 @@ import (
 )
 
 // WriteJSON writes a result as indented JSON.
-func WriteJSON(w io.Writer, result result.Result) error { return interchange.WriteJSON(w, result) }
+func WriteJSON(w io.Writer, r result.Result) error { return result.WriteJSON(w, r) }
+
+// SchemaError reports a document with an unexpected schema.
+type SchemaError = result.SchemaError
+
+// ReadJSON is [result.ReadJSON].
+func ReadJSON(r io.Reader) (result.Result, error) { return result.ReadJSON(r) }
+
+// ReadClass is [result.ReadClass].
+func ReadClass(r io.Reader) iter.Seq2[result.Result, error] { return result.ReadClass(r) }
 
 // WriteClassJSON streams a result.Class as JSON. The roster may be nil. If the iterator yields an error,
 // WriteClassJSON returns it and leaves the document unfinished.
 func WriteClassJSON(w io.Writer, roster *result.RosterGaps, results iter.Seq2[result.Result, error]) error {
-	return interchange.WriteClassJSON(w, roster, results)
+	return result.WriteClassJSON(w, roster, results)
 }
 
 // WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns

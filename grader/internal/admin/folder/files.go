@@ -15,7 +15,7 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
 
@@ -160,16 +160,16 @@ func (s Sources) Has(content string) bool {
 }
 
 // Read returns the source code of the submission with the given digest, or the zero value if it cannot be read.
-func (s Sources) Read(content string) report.Source {
-	var source report.Source
+func (s Sources) Read(content string) result.Source {
+	var source result.Source
 	if err := readJSON(s.path(content), &source); err != nil {
-		return report.Source{}
+		return result.Source{}
 	}
 	return source
 }
 
 // Write stores the source code of the submission with the given digest.
-func (s Sources) Write(content string, source report.Source) error {
+func (s Sources) Write(content string, source result.Source) error {
 	return writeJSON(s.path(content), source)
 }
 

@@ -14,7 +14,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -234,7 +233,7 @@ func (j *Journal) index(summary recordSummary, at Position) {
 // Add records a result. When it returns, the line is on disk.
 func (j *Journal) Add(id string, key Key, r result.Result) error {
 	var text, compact bytes.Buffer
-	if err := report.WriteJSON(&text, r); err != nil {
+	if err := result.WriteJSON(&text, r); err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
 	if err := json.Compact(&compact, text.Bytes()); err != nil {
@@ -269,7 +268,7 @@ func (j *Journal) Read(where Position) (Key, result.Result, error) {
 	if err := json.Unmarshal(line, &stored); err != nil {
 		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
-	result, err := report.ReadJSON(bytes.NewReader(stored.Result))
+	result, err := result.ReadJSON(bytes.NewReader(stored.Result))
 	return stored.Key, withDefaults(stored.Key, result), err
 }
 

@@ -9,16 +9,7 @@ import (
 )
 
 // Source is the text of a submission, for its page.
-type Source struct {
-	Files     []SourceFile
-	Truncated bool // whether part of the source was left out of Files
-}
-
-// SourceFile is one file of a submission.
-type SourceFile struct {
-	Name string
-	Text string
-}
+type Source result.Source
 
 // visible returns a copy of s in which control characters are replaced by visible symbols. It keeps tabs
 // and newlines, converts CRLF to LF, and drops a byte order mark.
@@ -30,7 +21,7 @@ func (s Source) visible() Source {
 		for i := range parts {
 			parts[i] = textfmt.VisibleLines(parts[i])
 		}
-		shown.Files = append(shown.Files, SourceFile{textfmt.Visible(file.Name), strings.Join(parts, "\t")})
+		shown.Files = append(shown.Files, result.SourceFile{Name: textfmt.Visible(file.Name), Text: strings.Join(parts, "\t")})
 	}
 	return shown
 }
@@ -40,7 +31,7 @@ func (s Source) visible() Source {
 func (s Source) withSourceLines(locations []result.Location) []result.Location {
 	locations = slices.Clone(locations)
 	for i, location := range locations {
-		at := slices.IndexFunc(s.Files, func(file SourceFile) bool { return file.Name == location.File })
+		at := slices.IndexFunc(s.Files, func(file result.SourceFile) bool { return file.Name == location.File })
 		if at < 0 || location.Source != "" {
 			continue
 		}

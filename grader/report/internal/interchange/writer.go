@@ -1,13 +1,14 @@
-// Package interchange writes the formats that other programs read: JSON, CSV, JUnit XML, TAP,
+// Package interchange writes the formats that other programs read: CSV, JUnit XML, TAP,
 // SARIF, compiler-style lines, and those of GitHub, Gradescope and Classroom 50.
 package interchange
 
 import (
 	"cmp"
-	"encoding/json"
 	"encoding/xml"
 	"fmt"
 	"io"
+
+	"isrgrade/internal/textfmt"
 )
 
 // seconds formats milliseconds as seconds without rounding.
@@ -29,9 +30,9 @@ func (out *errWriter) printf(format string, args ...any) { out.text(fmt.Sprintf(
 
 // json writes v as indented JSON, with prefix before every line but the first.
 func (out *errWriter) json(v any, prefix string) {
-	text, err := json.MarshalIndent(v, prefix, "  ")
+	text, err := textfmt.JSON(v, prefix)
 	out.err = cmp.Or(out.err, err)
-	out.text(string(escapeInvisible(text)))
+	out.text(string(text))
 }
 
 func (out *errWriter) xml(v any, prefix string) {

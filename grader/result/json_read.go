@@ -1,4 +1,4 @@
-package report
+package result
 
 import (
 	"encoding/json"
@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"io"
 	"iter"
-
-	"isrgrade/grader/result"
 )
 
 // SchemaError reports a document with an unexpected schema.
@@ -19,26 +17,26 @@ func (e *SchemaError) Error() string {
 
 // ReadJSON reads the output of WriteJSON. It skips unknown keys, since a schema may gain
 // keys, and returns a *SchemaError for another schema.
-func ReadJSON(r io.Reader) (result.Result, error) {
+func ReadJSON(r io.Reader) (Result, error) {
 	decoder := json.NewDecoder(r)
 	res, err := decodeResult(decoder)
 	if err == nil {
 		err = expectEnd(decoder)
 	}
 	if err != nil {
-		return result.Result{}, fmt.Errorf("read a result: %w", err)
+		return Result{}, fmt.Errorf("read a result: %w", err)
 	}
 	return res, nil
 }
 
 // ReadClass streams the output of WriteClassJSON and stops after an error. A truncated
 // document is an error.
-func ReadClass(r io.Reader) iter.Seq2[result.Result, error] {
-	return func(yield func(result.Result, error) bool) {
+func ReadClass(r io.Reader) iter.Seq2[Result, error] {
+	return func(yield func(Result, error) bool) {
 		decoder := json.NewDecoder(r)
 		err := readClassHead(decoder)
 		for err == nil && decoder.More() {
-			var res result.Result
+			var res Result
 			if res, err = decodeResult(decoder); err == nil && !yield(res, nil) {
 				return
 			}
@@ -47,18 +45,18 @@ func ReadClass(r io.Reader) iter.Seq2[result.Result, error] {
 			err = readClassEnd(decoder)
 		}
 		if err != nil {
-			yield(result.Result{}, fmt.Errorf("read a class: %w", err))
+			yield(Result{}, fmt.Errorf("read a class: %w", err))
 		}
 	}
 }
 
-func decodeResult(decoder *json.Decoder) (result.Result, error) {
-	var r result.Result
+func decodeResult(decoder *json.Decoder) (Result, error) {
+	var r Result
 	if err := decoder.Decode(&r); err != nil {
-		return result.Result{}, unexpectedEOF(err)
+		return Result{}, unexpectedEOF(err)
 	}
-	if r.Schema != result.Schema {
-		return result.Result{}, &SchemaError{Found: r.Schema, Want: result.Schema}
+	if r.Schema != Schema {
+		return Result{}, &SchemaError{Found: r.Schema, Want: Schema}
 	}
 	return r, nil
 }
@@ -75,8 +73,8 @@ func readClassHead(decoder *json.Decoder) error {
 	if err := decoder.Decode(&schema); err != nil {
 		return unexpectedEOF(err)
 	}
-	if schema != result.ClassSchema {
-		return &SchemaError{Found: schema, Want: result.ClassSchema}
+	if schema != ClassSchema {
+		return &SchemaError{Found: schema, Want: ClassSchema}
 	}
 	if err := expectToken(decoder, "results"); err != nil {
 		return err
