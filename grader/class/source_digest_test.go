@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/internal/copies"
 )
 
 func TestSourceDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
@@ -29,7 +31,7 @@ func TestSourceDigestIgnoresCommentsAndWhiteSpace(t *testing.T) {
 		folder := t.TempDir()
 		makeFile(t, filepath.Join(folder, "one"+test.extension), test.one)
 		makeFile(t, filepath.Join(folder, "other"+test.extension), test.other)
-		one, other := sourceDigest(filepath.Join(folder, "one"+test.extension)), sourceDigest(filepath.Join(folder, "other"+test.extension))
+		one, other := copies.Digest(commentsOf, filepath.Join(folder, "one"+test.extension)), copies.Digest(commentsOf, filepath.Join(folder, "other"+test.extension))
 		if one == "" || (one == other) != test.same {
 			t.Errorf("%s: the digests are %q and %q; the same: want %t", test.why, one, other, test.same)
 		}
@@ -44,10 +46,10 @@ func TestSourceDigestIgnoresFileNames(t *testing.T) {
 	makeFile(t, filepath.Join(root, "alan/src/b.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "alan/notes.txt"), "mine")
 	makeFile(t, filepath.Join(root, "text/notes.txt"), "mine")
-	if ada, alan := sourceDigest(filepath.Join(root, "ada")), sourceDigest(filepath.Join(root, "alan")); ada == "" || ada != alan {
+	if ada, alan := copies.Digest(commentsOf, filepath.Join(root, "ada")), copies.Digest(commentsOf, filepath.Join(root, "alan")); ada == "" || ada != alan {
 		t.Errorf("the digests are %q and %q; want the same", ada, alan)
 	}
-	if none := sourceDigest(filepath.Join(root, "text")); none != "" {
+	if none := copies.Digest(commentsOf, filepath.Join(root, "text")); none != "" {
 		t.Errorf("without a source the digest is %q; want none", none)
 	}
 }
@@ -63,22 +65,9 @@ func TestSourceDigestsCoverTheSameExtensionsAsStoredOnes(t *testing.T) {
 		for extension := range strings.FieldsSeq(extensions) {
 			file := filepath.Join(t.TempDir(), "main"+extension)
 			makeFile(t, file, "a #b /* x */ // c\nd\n")
-			if got := sourceDigest(file); got != want {
+			if got := copies.Digest(commentsOf, file); got != want {
 				t.Errorf("%s has the digest %q; want %q", extension, got, want)
 			}
 		}
 	}
-}
-
-func FuzzStripSource(f *testing.F) {
-	f.Add("a '\\")
-	f.Add("/*")
-	f.Fuzz(func(t *testing.T, source string) {
-		for _, file := range []string{"a.c", "a.py", "a.lua", "a.php"} {
-			comments, _ := commentsOf(file)
-			if bare := stripSource(source, comments); len(bare) > len(source) {
-				t.Fatalf("%q became longer: %q", source, bare)
-			}
-		}
-	})
 }

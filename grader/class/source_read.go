@@ -11,6 +11,8 @@ import (
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/source/scan"
+	"isrgrade/runner/toolchain"
 )
 
 // This file reads the source files of a submission, to show them on the student's page.
@@ -74,4 +76,16 @@ func readStart(path string, size int) ([]byte, error) {
 	}
 	defer file.Close()
 	return io.ReadAll(io.LimitReader(file, int64(size)))
+}
+
+// commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
+func commentsOf(file string) (scan.Comments, bool) {
+	extension := strings.ToLower(filepath.Ext(file))
+	// isrgrade cannot run Swift, so the toolchain has no comment syntax for it. The digests in existing output folders include
+	// Swift files, however, so treat them like C.
+	if extension == ".swift" {
+		extension = ".c"
+	}
+	comments, ok := toolchain.CommentsOf(extension)
+	return scan.Comments(comments), ok
 }

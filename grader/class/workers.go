@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/result"
@@ -129,7 +130,7 @@ func (w *worker) tryToGrade(ctx context.Context, j *job) (result.Result, error) 
 	var r result.Result
 	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
 		r, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
-		r.SourceSHA256 = sourceDigest(staged.PathsOf(r.GradedFile)...)
+		r.SourceSHA256 = copies.Digest(commentsOf, staged.PathsOf(r.GradedFile)...)
 		if err == nil && r.Verdict != result.JudgeError {
 			j.key.Versions = w.versions.Only(languagesUsed(staged, r))
 		}

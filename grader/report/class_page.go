@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
@@ -241,7 +242,7 @@ func countViews(all []group, people []person) []countView {
 	return views
 }
 
-func duplicatesViews(all []duplicateGroup, people []person) []duplicatesView {
+func duplicatesViews(all []copies.Group, people []person) []duplicatesView {
 	views := make([]duplicatesView, len(all))
 	for i, group := range all {
 		views[i] = duplicatesView{"identical except for comments and whitespace", pick(people, group.Members)}
@@ -327,4 +328,8 @@ func faultIDs(s Summary) []tag {
 		ids = append(ids, tag(wording.MistakeID(mistake.ID, mistake.Certain)))
 	}
 	return ids
+}
+
+func findDuplicates(class []Summary) []copies.Group {
+	return copies.Find(class, func(s Summary) string { return s.SHA256 }, func(s Summary) string { return s.SourceSHA256 })
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/result"
 )
 
@@ -99,7 +100,7 @@ func TestClassFindsDuplicates(t *testing.T) {
 		{SHA256: "a", SourceSHA256: "s"}, {SHA256: "b", SourceSHA256: "s"}, {SHA256: "c", SourceSHA256: "u"}, {SHA256: "c", SourceSHA256: "u"},
 		{SHA256: "a", SourceSHA256: "s"}, {}, {}, {SHA256: "d", SourceSHA256: "v"}, {SHA256: "e"}, {SHA256: "f"},
 	})
-	want := []duplicateGroup{{[]int{0, 4}, true}, {[]int{2, 3}, true}, {[]int{0, 1, 4}, false}}
+	want := []copies.Group{{Members: []int{0, 4}, SameBytes: true}, {Members: []int{2, 3}, SameBytes: true}, {Members: []int{0, 1, 4}}}
 	if !reflect.DeepEqual(got, want) {
 		t.Errorf("the groups are %+v; want %+v", got, want)
 	}

@@ -1,29 +1,17 @@
-package class
+// Package copies finds the submissions of a class that are the same program.
+package copies
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/internal/source/scan"
-	"isrgrade/runner/toolchain"
 )
-
-// This file hashes the source files of a submission, to find identical programs.
-
-// commentsOf returns the comment syntax of a file. It reports false if the file is not source code.
-func commentsOf(file string) (toolchain.Comments, bool) {
-	extension := strings.ToLower(filepath.Ext(file))
-	// isrgrade cannot run Swift, so the toolchain has no comment syntax for it. The digests in existing output folders include
-	// Swift files, however, so treat them like C.
-	if extension == ".swift" {
-		extension = ".c"
-	}
-	return toolchain.CommentsOf(extension)
-}
 
 // isUncompared reports whether a source file is left out of digests. The digests in existing output folders omit these
 // extensions, and new digests must be comparable with them.
@@ -34,10 +22,10 @@ func isUncompared(file string) bool {
 // maxComparedBytes limits the source bytes that are hashed for one submission.
 const maxComparedBytes = 4 << 20
 
-// sourceDigest returns the hex SHA-256 of the sources in some files and folders, ignoring comments, white
+// Digest returns the hex SHA-256 of the sources in some files and folders, ignoring comments, white
 // space and file names. It returns "" if there are no readable sources. The digest points the
-// instructor to similar programs and affects no grade.
-func sourceDigest(paths ...string) string {
+// instructor to similar programs and affects no grade. The function commentsOf reports false for a file that is no source.
+func Digest(commentsOf func(file string) (scan.Comments, bool), paths ...string) string {
 	var digests []string
 	left := int64(maxComparedBytes)
 	visit := func(path string, entry fs.DirEntry, err error) error {
@@ -51,7 +39,7 @@ func sourceDigest(paths ...string) string {
 		text, err := os.ReadFile(path)
 		left -= int64(len(text))
 		if code := stripSource(string(text), comments); err == nil && code != "" {
-			digests = append(digests, journal.HexDigest(code))
+			digests = append(digests, hexDigest(code))
 		}
 		return nil
 	}
@@ -62,14 +50,14 @@ func sourceDigest(paths ...string) string {
 		return ""
 	}
 	slices.Sort(digests)
-	return journal.HexDigest(strings.Join(digests, " "))
+	return hexDigest(strings.Join(digests, " "))
 }
 
 // stripSource removes comments, white space and a byte order mark. It leaves quoted strings unchanged. Whatever the language,
 // it knows only plain strings, because stored digests were computed that way.
-func stripSource(source string, comments toolchain.Comments) string {
+func stripSource(source string, comments scan.Comments) string {
 	withoutSpace := strings.NewReplacer(" ", "", "\t", "", "\r", "", "\n", "", "\v", "", "\f", "")
-	syntax := scan.Syntax{Comments: scan.Comments(comments), Literals: scan.Plain}
+	syntax := scan.Syntax{Comments: comments, Literals: scan.Plain}
 	return syntax.Map(strings.TrimPrefix(source, "\ufeff"), func(kind scan.Kind, text string) string {
 		switch kind {
 		case scan.Comment:
@@ -80,3 +68,5 @@ func stripSource(source string, comments toolchain.Comments) string {
 		return text
 	})
 }
+
+func hexDigest(text string) string { return fmt.Sprintf("%x", sha256.Sum256([]byte(text))) }
