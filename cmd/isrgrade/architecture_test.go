@@ -31,6 +31,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class|diagnosis|internal/(explain|analysis))|runner|os/exec$)`},
+	{"storage writes no report", `^grader/internal/admin/(journal|folder|manifest)$`, `^grader/report`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the diagnosis sees only what a program prints", `^grader/diagnosis$`, `^(runner|grader/(submission|internal/analysis/locate)|internal/source)`},
 	{"grading one program knows nothing of a class", `^grader(/(submission|diagnosis|internal/(explain|analysis/.*|trial|intake.*)))?$`, `^grader/(class|gradebook|internal/admin)`},
@@ -59,16 +60,31 @@ func brokenRule(importer, imported string) string {
 	return ""
 }
 
+// mayBeIndirect reports whether a package may depend on another one through others, whatever the rules say.
+func mayBeIndirect(importer, imported string) bool {
+	if importer == "cmd/isrgrade" {
+		return true
+	}
+	// A run is described by runner.Outcome, and result.Risk is the same type as toolchain.Risk. These are released names.
+	return matches(`^grader/(report|diagnosis)`, importer) && matches(`^(runner($|/internal/)|internal/source/(portability|scan)$)`, imported)
+}
+
 func TestImportsKeepTheLayersAndTheRules(t *testing.T) {
-	out, err := exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}}`, "isrgrade/...").Output()
+	out, err := exec.Command("go", "list", "-f", `{{.ImportPath}} {{join .Imports " "}} | {{join .Deps " "}}`, "isrgrade/...").Output()
 	if err != nil {
 		t.Fatalf("go list: %v\n%s", err, out)
 	}
 	var packages []string
 	for line := range strings.Lines(string(out)) {
-		names := strings.Fields(line)
+		direct, all, _ := strings.Cut(line, "|")
+		names := strings.Fields(direct)
 		importer := strings.TrimPrefix(names[0], "isrgrade/")
 		packages = append(packages, importer)
+		for dependency := range strings.FieldsSeq(all) {
+			if name, isOurs := strings.CutPrefix(dependency, "isrgrade/"); isOurs && !mayBeIndirect(importer, name) {
+				names = append(names, name)
+			}
+		}
 		for _, imported := range names[1:] {
 			if rule := brokenRule(importer, strings.TrimPrefix(imported, "isrgrade/")); rule != "" {
 				t.Errorf("%s imports %s, but %s", importer, imported, rule)

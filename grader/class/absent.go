@@ -6,8 +6,8 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 )
@@ -46,7 +46,7 @@ func (p Plan) entriesWithAbsent(given []Entry, commands map[string]decision.Comm
 			add(entryOf(c.Student), c.Override.Points)
 		}
 	}
-	if order := intake.IDOrder(); len(entries) > len(given) {
+	if order := downloadname.IDOrder(); len(entries) > len(given) {
 		slices.SortStableFunc(entries, func(a, b Entry) int { return order(a.ID, b.ID) })
 	}
 	return entries

@@ -12,7 +12,7 @@ import (
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -165,7 +165,7 @@ func (u *update) write(m manifest.Run) (Report, error) {
 		return Report{}, &ReportsError{s.plan.Out, "the results are", "run the same command again", err}
 	}
 	done.OlderRoster = u.olderRoster
-	order := intake.IDOrder()
+	order := downloadname.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })
 	return done, nil
 }

@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // An exportCase is a platform's export and the submissions expected in it.
@@ -159,7 +161,7 @@ func TestSubmissionsAreInNaturalOrder(t *testing.T) {
 
 // Sorting needs a total order.
 func TestIDOrderIsATotalOrder(t *testing.T) {
-	compareIDs := IDOrder()
+	compareIDs := downloadname.IDOrder()
 	rapid.Check(t, func(t *rapid.T) {
 		id := rapid.StringMatching(`[aB01 9\-é]{0,6}`)
 		a, b, c := id.Draw(t, "a"), id.Draw(t, "b"), id.Draw(t, "c")

@@ -10,6 +10,7 @@ import (
 	"unicode/utf8"
 
 	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // Submission is all that one student or group handed in.
@@ -35,16 +36,7 @@ type Submission struct {
 type Member struct{ ID, Name, Email string }
 
 // Upload is one file, folder or archive.
-type Upload struct {
-	Path    string `json:"-"`
-	As      string `json:"-"`                 // the name that the student gave it
-	Item    string `json:"item"`              // its name in the class's folder
-	Attempt int    `json:"attempt,omitempty"` // the attempt's number, from 0; an attempt is the uploads handed in together
-	Late    bool   `json:"late,omitempty"`
-	// Numbered reports whether the platform may have added a version number to the file name in [Upload.As], as in
-	// leader-1.py.
-	Numbered bool `json:"-"`
-}
+type Upload = downloadname.Upload
 
 // maxSmallFile is how many bytes readFileStart reads of a file whose text is only searched, such as for an import.
 const maxSmallFile = 4 << 20
@@ -102,7 +94,7 @@ func sortWithUniqueIDs(submissions []Submission) []Submission {
 	for i := range submissions {
 		submissions[i].ID = validID(submissions[i].ID)
 	}
-	order := IDOrder()
+	order := downloadname.IDOrder()
 	slices.SortStableFunc(submissions, func(a, b Submission) int {
 		return cmp.Or(order(a.ID, b.ID), order(a.DownloadName, b.DownloadName))
 	})

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -150,5 +150,5 @@ func IDs(sets ...Overrides) []string {
 	for _, set := range sets {
 		maps.Copy(all, set)
 	}
-	return slices.SortedFunc(maps.Keys(all), intake.IDOrder())
+	return slices.SortedFunc(maps.Keys(all), downloadname.IDOrder())
 }

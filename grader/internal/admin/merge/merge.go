@@ -12,7 +12,7 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/downloadname"
 )
 
 // A Target is the output folder into which the others are merged, as it was before the merge.
@@ -51,7 +51,7 @@ func Into(own Target) *Merger {
 func (m *Merger) Add(class Class) error {
 	theirs, ours := class.run(), m.Run
 	m.addResults(class, theirs)
-	order := intake.IDOrder()
+	order := downloadname.IDOrder()
 	slices.SortStableFunc(m.Run.Entries, func(a, b students.Student) int { return order(a.ID, b.ID) })
 	m.Run.Shard, m.Run.Bases, m.Run.Date = manifest.Shard{}, nil, max(ours.Date, theirs.Date)
 	m.Run.Gone = manifest.MergeGone(m.Run.Entries, ours.Gone, theirs.Gone)

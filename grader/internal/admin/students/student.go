@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 )
 
@@ -18,19 +18,19 @@ type Member struct{ ID, Name, Email string }
 // A Student describes a submission and its author, in the form that an output folder stores. It can also describe a
 // student who has no submission. See class.Entry for the meaning of the fields.
 type Student struct {
-	ID         string          `json:"id"`
-	SharedID   string          `json:"shared_id,omitempty"`
-	Name       string          `json:"name,omitempty"`
-	Members    []Member        `json:"members,omitempty"`
-	Program    string          `json:"program"`
-	Email      string          `json:"email,omitempty"`
-	Keys       []string        `json:"keys,omitempty"`
-	Aliases    []string        `json:"aliases,omitempty"`
-	Late       string          `json:"late,omitempty"`
-	LeftOut    []string        `json:"left_out,omitempty"`
-	Choice     string          `json:"choice,omitempty"`
-	SingleFile string          `json:"file,omitempty"`    // the file's name, if only one was handed in
-	Uploads    []intake.Upload `json:"uploads,omitempty"` // set only if there are several uploads
+	ID         string                `json:"id"`
+	SharedID   string                `json:"shared_id,omitempty"`
+	Name       string                `json:"name,omitempty"`
+	Members    []Member              `json:"members,omitempty"`
+	Program    string                `json:"program"`
+	Email      string                `json:"email,omitempty"`
+	Keys       []string              `json:"keys,omitempty"`
+	Aliases    []string              `json:"aliases,omitempty"`
+	Late       string                `json:"late,omitempty"`
+	LeftOut    []string              `json:"left_out,omitempty"`
+	Choice     string                `json:"choice,omitempty"`
+	SingleFile string                `json:"file,omitempty"`    // the file's name, if only one was handed in
+	Uploads    []downloadname.Upload `json:"uploads,omitempty"` // set only if there are several uploads
 }
 
 // IsAbsent reports whether the student has no submission.
