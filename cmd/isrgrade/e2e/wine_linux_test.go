@@ -32,6 +32,11 @@ const posix = `#include <stdio.h>
 #define getline(line, size, in) (fgets(*(line) = realloc(*(line), 4096), 4096, in) != NULL)
 `
 
+// holdDesktop keeps the desktop open, as it is on Windows. Wine would otherwise start one for each JVM, which can take ten seconds.
+const holdDesktop = `#include <windows.h>
+int main(void) { GetDesktopWindow(); Sleep(INFINITE); }
+`
+
 // wine is a new Wine prefix and a working directory with isrgrade.exe.
 type wine struct {
 	dir, prefix, repository string
@@ -175,6 +180,9 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 		t.Skip("runs in `make integration-wine`")
 	}
 	w := newWine(t)
+	w.write(t, "desktop.c", holdDesktop)
+	w.must(t, mingw, "-mwindows", "-o", "desktop.exe", "desktop.c")
+	w.must(t, "wine", "start", "desktop.exe")
 	w.must(t, "cp", "-R", filepath.Join(w.repository, "cases/isr/3-shrink"), "cases")
 	const temp = "users/Żaneta 王/Temp"
 	if err := errors.Join(os.Symlink(tools, filepath.Join(w.prefix, "drive_c/tools")), os.MkdirAll(filepath.Join(w.prefix, "drive_c", temp), 0o755)); err != nil {
