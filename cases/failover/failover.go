@@ -22,7 +22,7 @@ var probes embed.FS
 func Track() cases.Track {
 	return cases.Track{
 		ID: "failover", Title: "a partition whose brokers die",
-		Praise: "Your partition loses no acknowledged record that could be kept.",
+		Praise: "In them, each election and each log was right.",
 		// The starter program lacks these stages or rules.
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,

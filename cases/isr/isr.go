@@ -32,7 +32,7 @@ func Track() cases.Track {
 	return cases.Track{
 		ID: "isr", Title: "the leader of one Kafka partition",
 		Usual:  true, // the default track
-		Praise: "Your leader keeps the ISR and the high watermark right.",
+		Praise: "In them, each ISR and each high watermark was right.",
 		Model:  mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},

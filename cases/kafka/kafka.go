@@ -22,7 +22,7 @@ var probes embed.FS
 func Track() cases.Track {
 	return cases.Track{
 		ID: "kafka", Title: "the leader of one partition as Apache Kafka 4.4.0 has it",
-		Praise: "It answers as Kafka's own classes do.",
+		Praise: "In them, each answer and each request was right.",
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "3-acks", "4-shrink", "5-expand", "6-min-isr", "8-epochs"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes, Scenes: playgroundExamples(), Buttons: buttons(),

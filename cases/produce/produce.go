@@ -22,7 +22,7 @@ var probes embed.FS
 func Track() cases.Track {
 	return cases.Track{
 		ID: "produce", Title: "the leader answers producers and consumers",
-		Praise: "It answers each producer and each consumer with the right words at the right moment.",
+		Praise: "In them, each answer was right and came on time.",
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,

@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/copies"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
@@ -148,6 +149,8 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)
+	byName := downloadname.IDOrder()
+	slices.SortStableFunc(rows, func(a, b rowView) int { return byName(a.Name, b.Name) })
 	first := min(len(rows), chunkRows)
 	view.FirstRows, view.LaterRows = rows[:first], slices.Collect(slices.Chunk(rows[first:], chunkRows))
 	return view

@@ -154,7 +154,10 @@ func TestTheEarliestBrokenRuleIsTaughtAndTheOthersAreListed(t *testing.T) {
 		t.Errorf("want one rule taught, and nothing on the method:\n%s", text)
 	}
 	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "2 of the 5 rules held", "the mistake shrink-at-limit would")
-	wantParts(t, htmlOf(t, r), "It raised the HW to 7", "<summary><bdi>It removed 6", "The picture of this trace")
+	wantParts(t, htmlOf(t, r), "It raised the HW to 7", "<summary><bdi>It removed 6")
+	if strings.Contains(htmlOf(t, r), "The picture of this trace") {
+		t.Error("a single command has a picture")
+	}
 }
 
 func TestADescribedCauseComesBeforeItsRule(t *testing.T) {

@@ -236,3 +236,11 @@ func TestReportsMentionTheDiagnosisDeadline(t *testing.T) {
 		}
 	}
 }
+
+func TestNamelessCasesShareARow(t *testing.T) {
+	r := wrongAnswer()
+	r.Cases = []result.CaseResult{
+		{Hidden: true, Verdict: result.Accepted, Score: 100, MaxScore: 100}, {Hidden: true, Verdict: result.WrongAnswer, MaxScore: 200},
+	}
+	wantParts(t, htmlOf(t, r), "<code>2 hidden cases</code>", "wrong answer: 1", ">1 of 3<")
+}

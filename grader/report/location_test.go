@@ -142,7 +142,7 @@ func TestPageHighlightsLocations(t *testing.T) {
 	wantParts(t, render(t, func(w *strings.Builder) error {
 		return report.WriteHTMLWithSource(w, withLocations(), noTracks, source)
 	}),
-		"Where it is wrong: leader.py:2", "Where to look: log.py:44", "<code>a\nb\n</code>", "<details open><summary><code><bdi>leader.py",
+		"Where it is wrong: leader.py:2", "Where to look: log.py:44", "<code>a\nb\n</code>", "<details><summary>Source: <code><bdi>leader.py",
 		"one\n<mark class=\"located\">&lt;two&gt;\n</mark>three")
 }
 

@@ -26,7 +26,7 @@ func TestTextGolden(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			checkGolden(t, "text-"+name+".golden", textOf(t, result, report.TextOptions{
-				Praise: "Your leader keeps the ISR and the high watermark right.",
+				Praise: "In them, each ISR and each high watermark was right.",
 			}))
 		})
 	}

@@ -37,8 +37,8 @@ func (r Result) WithSettingsCompared(assignment map[string]string) Result {
 		}
 	}
 	if f.Differs != nil {
-		r.Notes = append(slices.Clip(r.Notes), fmt.Sprintf("Your %s is out of date or was edited (%s), so isrgrade check may have shown other points. "+
-			"The instructor's settings count; ask for the current folder.", f.File, strings.Join(f.Differs, ", ")))
+		r.Notes = append(slices.Clip(r.Notes), fmt.Sprintf("The settings for grading differ from those in %s (%s), so isrgrade check may have shown other points. "+
+			"The instructor may have changed them since you got the folder.", f.File, strings.Join(f.Differs, ", ")))
 	}
 	r.FolderSettings = &f
 	return r

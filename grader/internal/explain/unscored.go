@@ -21,12 +21,13 @@ const (
 )
 
 // unusualIDs holds two sets of broker ids, each of which is used in a third of the traces. Within a set,
-// some ids are substrings of others, and the ids sort differently as text and as numbers. The ids of the
+// the id of the first follower is part of the next ones, so that a search in a joined string finds an outsider among the
+// members. The ids also sort differently as text and as numbers. The ids of the
 // second set exceed 127, which exposes programs that compare Java Integers with == or store an id in a
 // byte.
 var unusualIDs = [...][12]int64{
-	{1, 2, 10, 11, 12, 21, 101, 112, 121, 211, 1012, 1121},
-	{300, 1001, 1002, 1003, 1300, 2001, 2002, 3000, 3001, 10010, 10011, 10020},
+	{1, 2, 12, 120, 121, 211, 1012, 1120, 1121, 1211, 2110, 10120},
+	{300, 1001, 10010, 10011, 13000, 20010, 30000, 30010, 100100, 100110, 110010, 130001},
 }
 
 // smallIDs are simple broker ids. They replace the unusualIDs in a failing trace if the failure does not depend on the ids.

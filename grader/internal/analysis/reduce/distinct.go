@@ -59,10 +59,10 @@ func WithDistinctNumbers(exercise *gen.Exercise, trace *cases.Trace, mutants []r
 }
 
 // withDistinctIDs renumbers the brokers from firstID on, keeping their order, because an id such as 0 or 1 reads like an offset
-// or a count. It returns nil if no id is below firstID.
+// or a count, and a large one like a time. It returns nil if there is no such id.
 func withDistinctIDs(trace *cases.Trace) *cases.Trace {
 	config, sorted := trace.Config, slices.Sorted(slices.Values(trace.Config.Brokers))
-	if len(sorted) == 0 || sorted[0] >= firstID {
+	if len(sorted) == 0 || sorted[0] >= firstID && sorted[len(sorted)-1] < timeStep {
 		return nil
 	}
 	config.Brokers = slices.Clone(config.Brokers)

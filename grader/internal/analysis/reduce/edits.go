@@ -109,6 +109,22 @@ func WithoutCommands(trace *cases.Trace, from, to int) *cases.Trace {
 	return repairTrace(trace.Model, trace.Config, slices.Delete(trace.Commands(), from, to))
 }
 
+// withoutRecords returns the trace without command i, and with the later offsets lowered by its count. It returns nil if the
+// command has no count.
+func withoutRecords(trace *cases.Trace, i int) *cases.Trace {
+	commands := trace.Commands()
+	counts := argsOfKind(trace.Model, commands[i:i+1], reference.Count)
+	if len(counts) == 0 {
+		return nil
+	}
+	for _, offset := range argsOfKind(trace.Model, commands[i+1:], reference.Offset) {
+		if *offset >= *counts[0] {
+			*offset -= *counts[0]
+		}
+	}
+	return repairTrace(trace.Model, trace.Config, slices.Delete(commands, i, i+1))
+}
+
 // WithoutBroker returns the trace without a broker: it drops the broker's commands and removes it from
 // lists.
 func WithoutBroker(trace *cases.Trace, broker int) *cases.Trace {

@@ -2,10 +2,12 @@ package reduce
 
 import (
 	"math"
+	"strings"
 	"testing"
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/reference"
 )
 
 func TestScaleTimeRoundsUp(t *testing.T) {
@@ -46,5 +48,38 @@ func TestATraceWithNewNumbersIsValid(t *testing.T) {
 			}
 			withFewerRepeats(c.Trace, check)
 		}
+	}
+}
+
+func TestShrunkTracesHaveTheNamesOfTheHandout(t *testing.T) {
+	for _, track := range tracks.All() {
+		all, err := track.BuiltIn()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, c := range all {
+			plain := withPlainNames(c.Trace, false)
+			_, rest, found := strings.Cut(string(plain.Input()), " PRODUCE ")
+			if len(plain.Steps) != len(c.Trace.Steps) || found && track.ID == "failover" && !strings.HasPrefix(rest, "m1\n") {
+				t.Errorf("%s became:\n%s", c.Name, plain)
+			}
+			for i, id := range argsOfKind(plain.Model, plain.Commands(), reference.ID) {
+				if *id < 1 || *id > int64(i+1) {
+					t.Errorf("%s: request %d has the id %d", c.Name, i+1, *id)
+				}
+			}
+		}
+	}
+}
+
+func TestOffsetsFollowADroppedAppend(t *testing.T) {
+	track, _ := tracks.Find("kafka")
+	const head = "LAG_MAX 5\nMIN_ISR 1\nBROKERS 5@50 6@60\nLOG 0 HW 0\nt=9 LEADER epoch 1 version 1 replicas 5,6 isr 5\n"
+	trace, err := track.Parse("", []byte(head+"t=9 APPEND 3 acks 1\nt=9 FETCH 6@60 offset 3 epoch 1\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := string(withoutRecords(trace, 1).Input()); got != head+"t=9 FETCH 6@60 offset 0 epoch 1\n" {
+		t.Errorf("got:\n%s", got)
 	}
 }

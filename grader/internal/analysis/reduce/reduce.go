@@ -164,7 +164,7 @@ func (r *Reducer) takeShortcut(ctx context.Context) error {
 func (r *Reducer) runRound(ctx context.Context) (bool, error) {
 	progress := false
 	for _, pass := range []func(context.Context) (bool, error){
-		r.lowerCounts, r.dropCommands, r.dropReplicas, r.lowerGroups, r.scaleTimes, r.lowerNumbers, r.stretchTimes,
+		r.lowerCounts, r.dropCommands, r.rename, r.dropRecords, r.dropReplicas, r.lowerGroups, r.scaleTimes, r.lowerNumbers, r.stretchTimes,
 	} {
 		reduced, err := pass(ctx)
 		if err != nil {
@@ -190,6 +190,19 @@ func (r *Reducer) dropCommands(ctx context.Context) (bool, error) {
 			}
 			progress = progress || dropped
 		}
+	}
+	return progress, nil
+}
+
+// dropRecords drops each command that writes records, and lowers the later offsets by their number.
+func (r *Reducer) dropRecords(ctx context.Context) (bool, error) {
+	progress := false
+	for i := len(r.best.Trace.Steps) - 1; i >= 0; i-- {
+		dropped, err := r.try(ctx, withoutRecords(r.best.Trace, i))
+		if err != nil {
+			return false, err
+		}
+		progress = progress || dropped
 	}
 	return progress, nil
 }

@@ -129,6 +129,9 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	case wording.FailsUnscored(b.Result):
 		finding.Title = "the program fails an unscored trace"
 		finding.Example, finding.Text = exampleOfTrace(b.Counterexample), []string{keepsPoints}
+		if finding.Example != nil && finding.Example.Text != "" {
+			finding.Title = "in an unscored trace, " + strings.TrimSuffix(finding.Example.Text, ".")
+		}
 		return append(others, finding)
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil || len(b.BrokenRules()) > 0:
 		return others

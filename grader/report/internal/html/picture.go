@@ -14,7 +14,7 @@ import (
 )
 
 // newPicture lays out the timeline of an example's input. It returns nil if e is nil, if the result's track or dialect is
-// unknown, or if the input is not a valid trace with at least one command.
+// unknown, or if the input is not a valid trace. It also does for a single command, which has no course of events to show.
 func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *picture.Picture {
 	if e == nil {
 		return nil
@@ -24,14 +24,18 @@ func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *pi
 		return nil
 	}
 	trace, err := track.Parse("picture", []byte(strings.Join(e.Input, "\n")))
-	if err != nil || len(trace.Steps) == 0 {
+	if err != nil || len(trace.Steps) < 2 {
 		return nil
 	}
 	scene := picture.Scene{Trace: trace, Line: e.Line}
 	if wording.HasWrongField(e.Difference) {
 		scene.Expected, scene.Actual = e.Expected[0], e.Actual[0]
 	}
-	return new(picture.Draw(scene))
+	drawn := picture.Draw(scene)
+	if drawn.Divergence != nil {
+		drawn.Divergence.Expected = nil // the example above the picture has these lines
+	}
+	return &drawn
 }
 
 // Dialects is a cache of tracks, each loaded in a dialect. It is shared between the pages of a

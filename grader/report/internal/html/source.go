@@ -46,7 +46,6 @@ func (s Source) withSourceLines(locations []result.Location) []result.Location {
 type sourceView struct {
 	Name  string
 	Lines []sourceViewLine
-	Open  bool
 }
 
 type sourceViewLine struct {
@@ -54,18 +53,16 @@ type sourceViewLine struct {
 	Highlighted bool
 }
 
-// views returns the files to show. The first file is initially expanded, and so is every file that
-// contains one of the locations.
+// views returns the files to show, with the lines of the locations highlighted.
 func (s Source) views(locations []result.Location) []sourceView {
 	var views []sourceView
-	for i, file := range s.Files {
-		view := sourceView{Name: file.Name, Open: i == 0}
+	for _, file := range s.Files {
+		view := sourceView{Name: file.Name}
 		for text := range strings.Lines(file.Text) {
 			located := slices.ContainsFunc(locations, func(location result.Location) bool {
 				return location.File == file.Name && location.Line == len(view.Lines)+1
 			})
 			view.Lines = append(view.Lines, sourceViewLine{text, located})
-			view.Open = view.Open || located
 		}
 		views = append(views, view)
 	}

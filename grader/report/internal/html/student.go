@@ -3,6 +3,7 @@ package html
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"net/url"
 	"slices"
 	"strconv"
@@ -122,10 +123,35 @@ func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPag
 	if r.Build != nil {
 		return page // the build failed and no case was run, so the table of cases would show only zeros
 	}
+	var nameless []result.CaseResult
 	for _, c := range r.Cases {
+		if c.Name == "" {
+			nameless = append(nameless, c)
+			continue
+		}
 		page.Rows = append(page.Rows, caseRow{c, wording.CaseName(c), wording.VerdictText(c.Verdict), c.Verdict == result.Accepted, measurements(c)})
 	}
+	if len(nameless) > 0 {
+		page.Rows = append(page.Rows, namelessRow(nameless))
+	}
 	return page
+}
+
+// namelessRow sums up the hidden cases that a student cannot tell apart.
+func namelessRow(all []result.CaseResult) caseRow {
+	row := caseRow{DisplayName: textfmt.Plural(len(all), "hidden case", "hidden cases"), Measurements: [3]string{"–", "–", "–"}}
+	counts := map[result.Verdict]int{}
+	for _, c := range all {
+		row.Score += c.Score
+		row.MaxScore += c.MaxScore
+		counts[c.Verdict]++
+	}
+	var texts []string
+	for _, verdict := range slices.Sorted(maps.Keys(counts)) {
+		texts = append(texts, fmt.Sprintf("%s: %d", wording.VerdictText(verdict), counts[verdict]))
+	}
+	row.VerdictText, row.Passed = strings.Join(texts, ", "), counts[result.Accepted] == len(all)
+	return row
 }
 
 // isWithheld reports whether a case is hidden and its measurements have been concealed.
