@@ -163,7 +163,7 @@ CHROMIUM ?= chromium
 SHOWN := accepted/leader.c accepted/leader.js accepted/leader.py run_time_error/null-pointer.c wrong_answer/no-second-branch.py \
 	wrong_answer/shrink-at-limit.c wrong_answer/shrink-at-limit.py wrong_answer/described/five-classics.py
 # Chromium refuses to start as root unless its sandbox is off.
-screenshot: build # grade some example programs, and save the class page for docs/instructor.md
+screenshot: build # grade some example programs, and save the class page for docs/instructors/instructor.md
 	rm -rf out/screenshot && mkdir -p out/screenshot/class
 	n=0; for file in $(SHOWN); do n=$$((n + 1)); cp submissions/isr/$$file out/screenshot/class/student$$n.$${file##*.}; done
 	$(BIN) starter c -o out/screenshot/class/student9.c

@@ -1,4 +1,4 @@
-# The measurements of docs/performance.md. The Makefile includes this file; see `make help-measure`.
+# The measurements of docs/development/performance.md. The Makefile includes this file; see `make help-measure`.
 
 EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
 .PHONY: eval $(EVAL_PARTS) accuracy bench bench-check bench-class bench-peers oracle audit

@@ -27,7 +27,7 @@ func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 	case len(named) > 0:
 		advice = append(advice, reproduces(named)+" `"+suggest.Command("mistakes --track %s %s", t.ID, named[0])+"` describes it.")
 		if t.Dialects != nil {
-			advice = append(advice, "To accept programs with either rule, list it under open.allow in a dialect file (see docs/course.md), "+
+			advice = append(advice, "To accept programs with either rule, list it under open.allow in a dialect file (see docs/students/course.md), "+
 				"and leave out the cases that depend on it.")
 		}
 	}

@@ -4,14 +4,20 @@ package docs
 import (
 	"embed"
 	"fmt"
+	"io/fs"
 )
 
-//go:embed *.md
+//go:embed */*.md
 var files embed.FS
 
-// Handout returns a track's handout in Markdown. Every track must have one, docs/<track>.md.
+// Handout returns a track's handout in Markdown. Every track must have one, docs/exercises/<track>.md.
+// It also returns any other page, given its name without ".md".
 func Handout(track string) ([]byte, error) {
-	text, err := files.ReadFile(track + ".md")
+	name := track + ".md"
+	if found, _ := fs.Glob(files, "*/"+name); len(found) == 1 {
+		name = found[0]
+	}
+	text, err := files.ReadFile(name)
 	if err != nil {
 		return nil, fmt.Errorf("read the handout of %s: %w", track, err)
 	}

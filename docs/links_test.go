@@ -18,11 +18,11 @@ var (
 // documents returns the paths of all documents, relative to this folder.
 func documents(t *testing.T) []string {
 	t.Helper()
-	pages, err := filepath.Glob("*.md")
+	pages, err := filepath.Glob("*/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return append(pages, "../README.md", "../deploy/README.md", "../runner/README.md")
+	return append(pages, "README.md", "../README.md", "../deploy/README.md", "../runner/README.md")
 }
 
 func read(t *testing.T, file string) string {
@@ -60,11 +60,11 @@ func TestDocumentLinksResolve(t *testing.T) {
 	}
 }
 
-func TestTheReadmeListsEveryPage(t *testing.T) {
-	readme := read(t, "../README.md")
+func TestTheIndexListsEveryPage(t *testing.T) {
+	index := read(t, "README.md")
 	for _, document := range documents(t) {
-		if path := filepath.Join("docs", document); document != "../README.md" && !strings.Contains(readme, "("+path+")") {
-			t.Errorf("README.md has no link to %s", path)
+		if document != "README.md" && !strings.Contains(index, "("+filepath.ToSlash(document)+")") {
+			t.Errorf("docs/README.md has no link to %s", document)
 		}
 	}
 }
@@ -79,7 +79,7 @@ func TestTheReadmeAsksForTheGoVersionOfTheModule(t *testing.T) {
 // A map that names a file which has moved sends a maintainer to the wrong place.
 func TestThePathsInTheMapExist(t *testing.T) {
 	path := regexp.MustCompile("`((?:cases|cmd|grader|internal|reference|runner|script)/[^` ]+)`")
-	for _, document := range []string{"architecture.md", "contributing.md"} {
+	for _, document := range []string{"development/architecture.md", "development/contributing.md"} {
 		for _, found := range path.FindAllStringSubmatch(read(t, document), -1) {
 			name := strings.Replace(found[1], "TRACK", "isr", 1)
 			if strings.HasPrefix(name, "script/") {

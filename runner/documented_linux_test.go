@@ -13,7 +13,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// These tests check what docs/security.md says about concurrent programs, about what
+// These tests check what docs/reference/security.md says about concurrent programs, about what
 // each level does not prevent, and about the features that harmless programs lose.
 
 // Zombies count against their own program's process limit, not another student's.

@@ -26,7 +26,7 @@ type hostileProgram struct {
 	before       []string // a command to run first
 	minLevel     Level    // weaker levels are skipped: it would harm the test itself, or be flaky
 	sendsSignals bool     // the level restricted holds it only from restrict.SignalABI on
-	succeedsUpTo Level    // restricted or full, if docs/security.md says that the level does not prevent it
+	succeedsUpTo Level    // restricted or full, if docs/reference/security.md says that the level does not prevent it
 }
 
 // tightLimits stop a hostile program before it finishes by itself. The wall limit

@@ -17,7 +17,7 @@ import (
 )
 
 // sceneFile is the document that describes the five scenes.
-const sceneFile = "../../docs/failover-scenes.md"
+const sceneFile = "../../docs/exercises/failover-scenes.md"
 
 // scenePicture is one picture in sceneFile. It shows a case as run by a program with the given
 // mistake, or by a correct program if mistake is empty.
@@ -40,7 +40,7 @@ func TestScenePicturesAreUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, picture := range scenePictures {
-		if !strings.Contains(string(page), "](pictures/"+picture.file+")") {
+		if !strings.Contains(string(page), "](../pictures/"+picture.file+")") {
 			t.Errorf("the page does not show %s", picture.file)
 		}
 		file := filepath.Join("../../docs/pictures", picture.file)

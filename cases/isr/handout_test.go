@@ -13,7 +13,7 @@ import (
 
 func readHandout(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile("../../docs/isr.md")
+	text, err := os.ReadFile("../../docs/exercises/isr.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ func (t *tour) plantFaults(random *rand.Rand, faults int) (exposed, missed int) 
 }
 
 // randomFault takes the follower and the delta from different bits of one random number. The figure in
-// docs/performance.md depends on these draws.
+// docs/development/performance.md depends on these draws.
 func randomFault(random *rand.Rand, followers int) fault {
 	corrupt, bits := corruptions[random.IntN(len(corruptions))], random.IntN(1<<10)
 	return fault{corrupt: corrupt, follower: 1 + bits%followers, delta: faultDeltas[(bits>>3)%len(faultDeltas)]}

@@ -45,7 +45,7 @@ func examTours(t *testing.T) []*tour {
 
 // The tour identifies states by their keys, and computes the edges from one state with each key. This
 // test replays its traces command by command and counts the transitions taken. The expected numbers
-// are those of docs/exam.md.
+// are those of docs/students/exam.md.
 func TestIntegrationTheExamTakesEveryTransition(t *testing.T) {
 	tier.IntegrationAndEval(t)
 	want := map[string][2]int{
@@ -68,7 +68,7 @@ func TestIntegrationTheExamTakesEveryTransition(t *testing.T) {
 	}
 }
 
-// maxRecords is the number of records that a trace may write, from "Bad traces" in docs/kafka.md.
+// maxRecords is the number of records that a trace may write, from "Bad traces" in docs/exercises/kafka.md.
 const maxRecords = 10_000
 
 // replay adds each transition of the model that a trace takes to taken, and returns the last LEO.

@@ -7,7 +7,7 @@ import (
 )
 
 func TestHandoutExplainsEachDifference(t *testing.T) {
-	handout, err := os.ReadFile("../../docs/kafka.md")
+	handout, err := os.ReadFile("../../docs/exercises/kafka.md")
 	if err != nil {
 		t.Fatal(err)
 	}

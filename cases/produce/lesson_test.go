@@ -69,7 +69,7 @@ func inheritedSteps() map[string]func(*produce.Rules) {
 }
 
 func TestEachMistakeOfTrackISRIsExposedInThisTrackOrNamedInTheHandout(t *testing.T) {
-	handout, err := os.ReadFile("../../docs/produce.md")
+	handout, err := os.ReadFile("../../docs/exercises/produce.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// layers lists the layers of docs/architecture.md from the lowest to the highest. A package belongs to the first layer
+// layers lists the layers of docs/development/architecture.md from the lowest to the highest. A package belongs to the first layer
 // whose pattern matches its path, and may import only from that layer and from lower ones.
 var layers = []struct{ name, pattern string }{
 	{"rules", `^reference`},

@@ -135,7 +135,7 @@ func (m *termModel) verify(r *rapid.T) int {
 			continue
 		}
 		newest, used := m.fresh().versions[id], studentVersion{id, m.graded[id]}
-		isException := m.wasStale[used] || !m.wasShown[used] // the two of docs/moodle.md
+		isException := m.wasStale[used] || !m.wasShown[used] // the two of docs/instructors/moodle.md
 		if m.moodle.records[id].grade != graded.Score.String() || used.version != newest && m.decided[id] != newest && !isException {
 			r.Fatalf("%s has %s for version %d of %d, which gets %s", id, m.moodle.records[id].grade, used.version, newest, graded.Score)
 		}

@@ -75,7 +75,7 @@ func confirmedBy(before, since []Run) bool {
 	return s.confirms(Mutation{Entry: candidateEntry})
 }
 
-// The rule is that of "Likely" in docs/diagnosis.md.
+// The rule is that of "Likely" in docs/students/diagnosis.md.
 func TestCandidateIsConfirmedOnlyIfExperimentsSupportIt(t *testing.T) {
 	for _, row := range []struct {
 		before, since []Run

@@ -24,7 +24,7 @@ func firstEntries(count int) Hypothesis {
 	return h
 }
 
-// docs/diagnosis.md: "Up to eight mistakes at once are found." A half-written program has seven for
+// docs/students/diagnosis.md: "Up to eight mistakes at once are found." A half-written program has seven for
 // its missing rules, and may have one more in the written part.
 func TestSearchFindsUpToEightMistakes(t *testing.T) {
 	const limit = 8

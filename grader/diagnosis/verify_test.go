@@ -18,7 +18,7 @@ func hypothesisOf(t *testing.T, engine *Engine, ids ...string) (h Hypothesis) {
 	return h
 }
 
-// docs/diagnosis.md: a mistake is certain where the program prints what a program with it
+// docs/students/diagnosis.md: a mistake is certain where the program prints what a program with it
 // prints in "traces made for these mistakes, on which each of them shows", and in "long
 // random traces".
 func TestVerifyKeepsOnlyHypothesesThatPredictTheProgram(t *testing.T) {
@@ -95,7 +95,7 @@ func TestExplainIdentifiesAMistakeFromOneWrongRun(t *testing.T) {
 	}
 }
 
-// docs/diagnosis.md: "traces made for these mistakes, on which each of them shows".
+// docs/students/diagnosis.md: "traces made for these mistakes, on which each of them shows".
 func TestVerifyRunsTheExampleOfEachMistake(t *testing.T) {
 	for track, ids := range map[string][]string{
 		"isr": {"min-isr-strict", "rejoin-readmits-all"}, "kafka": {"acks-off-by-one", "hw-at-every-fetch"},

@@ -15,7 +15,7 @@ import (
 )
 
 // file holds the decoded contents of a dialect file, which describes a format of traces and replies other
-// than that of the exercise's handout. docs/course.md explains the keys.
+// than that of the exercise's handout. docs/students/course.md explains the keys.
 type file struct {
 	Track          string            `yaml:"track"`
 	Name           string            `yaml:"name"`
@@ -42,7 +42,7 @@ type file struct {
 // Parse parses a dialect file and returns the track in that dialect. Errors name the file and the
 // line.
 func Parse(track cases.Track, name string, text []byte) (cases.Track, error) {
-	source, err := yamlfile.New(name, text, "docs/course.md lists the keys of a dialect file")
+	source, err := yamlfile.New(name, text, "docs/students/course.md lists the keys of a dialect file")
 	if err != nil {
 		return track, err
 	}

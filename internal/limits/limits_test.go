@@ -49,7 +49,7 @@ func written(limit int64) string {
 
 func TestTheHandoutStatesEveryLimit(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
-		page, err := os.ReadFile("../../docs/" + exercise.ID + ".md")
+		page, err := os.ReadFile("../../docs/exercises/" + exercise.ID + ".md")
 		if err != nil {
 			t.Fatal(err)
 		}

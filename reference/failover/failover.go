@@ -1,7 +1,7 @@
 // Package failover is the reference for the failover track, in which brokers die and others take over.
 // It models a whole partition: every broker with its log and high watermark (HW), the leader, the
 // in-sync replicas (ISR) and the controller. Unlike in Kafka, all brokers learn of a new leader and
-// epoch at once, and time has no effect. docs/failover.md specifies the rules.
+// epoch at once, and time has no effect. docs/exercises/failover.md specifies the rules.
 //
 // The model is deterministic and does no I/O. [Rules] holds one function per rule and
 // the steps of each command. [CheckInvariants] checks the invariants, chiefly that no

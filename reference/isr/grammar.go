@@ -25,7 +25,7 @@ const (
 // numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// Grammar returns the syntax of traces and replies, as docs/isr.md specifies it. In an Arg, Least is the minimum value,
+// Grammar returns the syntax of traces and replies, as docs/exercises/isr.md specifies it. In an Arg, Least is the minimum value,
 // Want describes a valid value in error messages, and Placeholder is the value's name in dialect files, which define
 // other text formats.
 func Grammar() reference.Grammar {

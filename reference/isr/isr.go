@@ -1,6 +1,6 @@
 // Package isr is the reference solution of the isr track. To learn the exercise, first read
 // submissions/isr/accepted/leader.py, a plain leader of under a hundred lines that prints the same replies. The same
-// folder has a slightly longer one in Go, leader.go, and docs/isr.md states the rules.
+// folder has a slightly longer one in Go, leader.go, and docs/exercises/isr.md states the rules.
 //
 // This package is much longer than a plain leader because it must also simulate wrong programs. isrgrade names a
 // student's mistake by finding wrong rules that reproduce the program's output, and it generates cases by searching for

@@ -98,7 +98,7 @@ const (
 	RestoreHW              // sets the HW back to its value at SaveHW
 )
 
-// CorrectRules returns the correct rules, as the course lesson on replication and the exercise's handout, docs/isr.md,
+// CorrectRules returns the correct rules, as the course lesson on replication and the exercise's handout, docs/exercises/isr.md,
 // state them.
 func CorrectRules() Rules {
 	return Rules{
@@ -126,7 +126,7 @@ func CorrectRules() Rules {
 }
 
 // startAllInSync puts every replica into the ISR. Every number starts at 0, as it already is in the zeroed state
-// (docs/isr.md, "What to remember").
+// (docs/exercises/isr.md, "What to remember").
 func startAllInSync(_ *Config, s *State) {
 	for i := range s.Replicas {
 		s.Replicas[i].InISR = true

@@ -1,6 +1,6 @@
 // Package kafka models the leader of one partition in Apache Kafka 4.4.0. It covers changes of the in-sync replicas
 // (ISR) that wait for the controller, acknowledgements that wait for the high watermark (HW), min.insync.replicas,
-// broker epochs and leader epochs. docs/kafka.md specifies the rules, and lists the differences from the simplified
+// broker epochs and leader epochs. docs/exercises/kafka.md specifies the rules, and lists the differences from the simplified
 // leader of the isr track.
 //
 // The model is deterministic and does no I/O. [Rules] holds one function per rule and

@@ -16,7 +16,7 @@ const CourseManifest = course.ManifestName
 // fields are untrusted.
 type Course = course.Course
 
-// Risk is a reason for which the course "Build Kafka" may reject a program. docs/course.md lists the ids.
+// Risk is a reason for which the course "Build Kafka" may reject a program. docs/students/course.md lists the ids.
 type Risk = portability.Risk
 
 // ReadCourse reads the course manifest in folder. The result found reports whether a manifest exists,

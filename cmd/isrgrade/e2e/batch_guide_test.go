@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/docs"
 	"isrgrade/internal/tier"
 )
 
@@ -63,7 +64,7 @@ func TestOnlyACommandThatGradesMayFailInAGuide(t *testing.T) {
 // followGuide runs the commands of a page under docs, line by line.
 func followGuide(t *testing.T, dir, page string) {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(root, "docs", page))
+	text, err := docs.Handout(strings.TrimSuffix(page, ".md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -59,10 +59,11 @@ func TestHelpOfEveryCommandHasAnExample(t *testing.T) {
 }
 
 func TestHelpAndTheManualHaveTheSameFlags(t *testing.T) {
-	pages, err := filepath.Glob("../../../docs/*.md")
+	pages, err := filepath.Glob("../../../docs/*/*.md")
 	if err != nil {
 		t.Fatal(err)
 	}
+	pages = slices.DeleteFunc(pages, func(page string) bool { return filepath.Base(page) == "commands.md" }) // it is the help
 	manual := ""
 	for _, page := range append(pages, "../../../README.md") {
 		text, err := os.ReadFile(page)

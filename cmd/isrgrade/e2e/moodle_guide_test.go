@@ -28,7 +28,7 @@ func TestIntegrationTheMoodleGuideTakesNoNeedlessStep(t *testing.T) {
 		{"Cy Cedar", onTime, day + "9:10 AM", wrong, ""},
 		{"Eli Elm", "No submission", "-", "", ""},
 	}
-	commands := slices.Collect(commandsOf(textOf(t, root, "docs/moodle.md")))
+	commands := slices.Collect(commandsOf(textOf(t, root, "docs/instructors/moodle.md")))
 	if len(commands) > 14 {
 		t.Errorf("the guide has %d commands", len(commands))
 	}

@@ -14,7 +14,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-// awkRow is the row of docs/contributing.md. It also claims .nim, which without a row counts as the
+// awkRow is the row of docs/development/contributing.md. It also claims .nim, which without a row counts as the
 // extension of an unsupported language.
 const awkRow = `{
 	Name:       "AWK",

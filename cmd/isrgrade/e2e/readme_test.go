@@ -22,7 +22,7 @@ func TestIntegrationDocumentsShowWhatTheCommandPrints(t *testing.T) {
 	if level := on.Confinement().Level; level != runner.LevelFull {
 		t.Skipf("the documents show a machine that allows full; this one allows %v", level)
 	}
-	pages, err := filepath.Glob(filepath.Join(root, "docs", "*.md"))
+	pages, err := filepath.Glob(filepath.Join(root, "docs", "*", "*.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,5 +1,5 @@
 // Audit runs `isrgrade check` on programs with known faults and judges its reports. It prints a line for
-// each program and then one of the tables of docs/performance.md.
+// each program and then one of the tables of docs/development/performance.md.
 //
 //	go run ./internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations
 //

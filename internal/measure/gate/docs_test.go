@@ -27,7 +27,7 @@ func pageHas(t *testing.T, path string) func(cells ...any) {
 }
 
 func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
-	c, has := recorded(t), pageHas(t, "docs/performance.md")
+	c, has := recorded(t), pageHas(t, "docs/development/performance.md")
 	accuracy := func(track, set string, runs int, options string) {
 		of := func(name string) count { return c[track+"/"+strings.ReplaceAll(set, "-", "")+"/"+name+options] }
 		has(track, set, runs, of("sound").all, of("precision").percent(), of("recall").percent(), of("sound").bad())
@@ -63,7 +63,7 @@ func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
 
 // The README repeats a few figures of counts.txt and performance.md. Its section must have these numbers and no others.
 func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
-	c, page := recorded(t), readFile(t, "docs/performance.md")
+	c, page := recorded(t), readFile(t, "docs/development/performance.md")
 	measured := func(pattern string) string {
 		found := regexp.MustCompile(pattern).FindAllStringSubmatch(page, -1)
 		if len(found) != 1 {

@@ -1,6 +1,6 @@
 // Mutants measures how well the built-in cases, and their variations with other numbers, catch wrong programs that are not in
 // our catalogue. It makes small edits to correct Python programs; each edited program is a mutant. It prints the survivors,
-// which are wrong mutants that pass all cases or all variations, and then the table for docs/performance.md. The exit status
+// which are wrong mutants that pass all cases or all variations, and then the table for docs/development/performance.md. The exit status
 // is 1 if a count fails its gate; see package gate.
 //
 //	go run ./internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]

@@ -12,10 +12,10 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-var update = flag.Bool("update", false, "rewrite docs/mistakes.md from the catalogue")
+var update = flag.Bool("update", false, "rewrite docs/exercises/mistakes.md from the catalogue")
 
 func TestCatalogueDocumentIsUpToDate(t *testing.T) {
-	path := filepath.Join("..", "..", "..", "docs", "mistakes.md")
+	path := filepath.Join("..", "..", "..", "docs", "exercises", "mistakes.md")
 	want := catalogueAsMarkdown(t, examples(t))
 	if *update {
 		if err := os.WriteFile(path, want, 0o644); err != nil {
@@ -27,7 +27,7 @@ func TestCatalogueDocumentIsUpToDate(t *testing.T) {
 		t.Fatal(err)
 	}
 	if !bytes.Equal(got, want) {
-		t.Errorf("docs/mistakes.md is out of date; run go test ./reference/isr/mistakes -update")
+		t.Errorf("docs/exercises/mistakes.md is out of date; run go test ./reference/isr/mistakes -update")
 	}
 }
 

@@ -8,5 +8,5 @@
 // Oracle.java.
 //
 // Oracle.java writes every record to a real log, so a case whose log exceeds a million records is not replayed and has
-// no stored reply. The handout, docs/kafka.md, names those cases.
+// no stored reply. The handout, docs/exercises/kafka.md, names those cases.
 package oracle

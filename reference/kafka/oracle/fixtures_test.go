@@ -51,7 +51,7 @@ var fixtures = []fixture{
 
 const (
 	caseFiles = "../../../cases/kafka/*/*.trace"
-	handout   = "../../../docs/kafka.md"
+	handout   = "../../../docs/exercises/kafka.md"
 )
 
 // maxRecords is the longest log that is replayed on Kafka, where each record is really written.

@@ -1,6 +1,6 @@
 /* A leader whose rules can be replaced: MISTAKE names the entry of the catalogue
  * that this program makes; "" makes it right. A test writes the definition, and a
- * student's name, above these lines. Wrong rules are written from docs/mistakes.md,
+ * student's name, above these lines. Wrong rules are written from docs/exercises/mistakes.md,
  * as students would write them, not from the catalogue's code. */
 #include <stdio.h>
 #include <stdlib.h>

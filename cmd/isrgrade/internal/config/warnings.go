@@ -191,7 +191,7 @@ func unfairCases(track *cases.Track, all []cases.Case) []string {
 	if len(names) == 0 {
 		return nil
 	}
-	why := "They depend on what the dialect leaves open (see docs/course.md)"
+	why := "They depend on what the dialect leaves open (see docs/students/course.md)"
 	if failed, _ := AllowedMistakes(track, all); len(failed) > 0 {
 		why = "They fail these mistakes, which the dialect allows: " + strings.Join(failed, ", ")
 	}

@@ -13,7 +13,7 @@ import (
 )
 
 // This file rewrites a handout for a dialect. Only the track isr has dialects, so the code and dialect.tmpl are written for
-// docs/isr.md. The rewritten rules still call each kind of line by the handout's name, such as STATUS. An added table shows
+// docs/exercises/isr.md. The rewritten rules still call each kind of line by the handout's name, such as STATUS. An added table shows
 // how the dialect writes each of these lines.
 
 //go:embed dialect.tmpl

@@ -20,7 +20,7 @@ import (
 var (
 	// documentLink matches a link to another document. Its groups are the link's text and the document's
 	// name without ".md".
-	documentLink = regexp.MustCompile(`\[([^\]]*)\]\(([^():]*)\.md(?:#[^()]*)?\)`)
+	documentLink = regexp.MustCompile(`\[([^\]]*)\]\((?:[^():]*/)?([^():/]*)\.md(?:#[^()]*)?\)`)
 	// picture matches a paragraph that consists of a picture.
 	picture = regexp.MustCompile(`(?m)^\n!\[.*\)\n`)
 	// heading matches the start of a heading. It suits only documents without example traces, because a
