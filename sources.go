@@ -9,7 +9,7 @@ import "embed"
 // the data files that those packages embed. A binary with a prebuilt playground does not use this
 // variable, so the linker drops it.
 //
-//go:embed go.mod go.sum cmd/playground/*.go cases internal/inputfile/*.go internal/suggest/*.go
+//go:embed go.mod go.sum cmd/playground/*.go cases internal/inputfile/*.go internal/suggest/*.go internal/textfmt/*.go
 //go:embed reference/*.go reference/*/*.go reference/*/mistakes/*.go reference/internal/*/*.go
 //go:embed reference/isr/internal/*/*.go
 var PlaygroundSources embed.FS

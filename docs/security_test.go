@@ -37,7 +37,7 @@ func TestDocumentedTestsExist(t *testing.T) {
 	known := allTestNames(t)
 	for _, document := range documents(t) {
 		for _, name := range testName.FindAllString(read(t, document), -1) {
-			if !slices.Contains(known, name) {
+			if !slices.Contains(known, name) && name != "TestSampled" { // the prefix of a tier
 				t.Errorf("%s names %s, which does not exist", document, name)
 			}
 		}

@@ -31,7 +31,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class|diagnosis|internal/(explain|analysis))|runner|os/exec$)`},
-	{"storage writes no report", `^grader/internal/admin/(journal|folder|manifest)$`, `^grader/report`},
+	{"the journal and the manifest know no report", `^grader/internal/admin/(journal|manifest)$`, `^grader/report`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the diagnosis sees only what a program prints", `^grader/diagnosis$`, `^(runner|grader/(submission|internal/analysis/locate)|internal/source)`},
 	{"grading one program knows nothing of a class", `^grader(/(submission|diagnosis|internal/(explain|analysis/.*|trial|intake.*)))?$`, `^grader/(class|gradebook|internal/admin)`},
@@ -64,6 +64,9 @@ func brokenRule(importer, imported string) string {
 func mayBeIndirect(importer, imported string) bool {
 	if importer == "cmd/isrgrade" {
 		return true
+	}
+	if matches(`^grader`, importer) && matches(`^reference/(isr|produce|kafka|failover)$`, imported) {
+		return true // internal/limits has the limits of every handout
 	}
 	// A run is described by runner.Outcome, and result.Risk is the same type as toolchain.Risk. These are released names.
 	return matches(`^grader/(report|diagnosis)`, importer) && matches(`^(runner($|/internal/)|internal/source/(portability|scan)$)`, imported)

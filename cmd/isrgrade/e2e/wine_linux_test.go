@@ -253,7 +253,8 @@ func checkWarmRuns(t *testing.T, w wine) {
 					t.Errorf("the runs were not warm:\n%s", log)
 				}
 				w.write(t, file, strings.Replace(source, "LOOP", "while (true) {}", 1))
-				w.isrgrade(t, check+"--case 0 "+file, 1, "time_limit_exceeded")
+				log = w.isrgrade(t, check+"--debug --fail-fast --timeout 1s "+file, 1, "time_limit_exceeded")
+				checkContains(t, log, "start warm driver")
 			})
 		}
 	})

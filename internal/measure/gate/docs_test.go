@@ -77,6 +77,7 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 	want := []string{
 		c["claims/fresh/explained"].String(),
 		measured(`a false claim.* \| (\d+ of \d+) `),
+		c["locations/languages/found"].String(),
 		count{good: killed.bad(), all: killed.all}.String(),
 		check("leader.js") + " in JavaScript",
 		check("leader.py") + " in Python",

@@ -1,0 +1,106 @@
+package e2e
+
+import (
+	"fmt"
+	"html"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/fatih/color"
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/rootcmd"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
+)
+
+func checkGenerated(t *testing.T, name, text string) {
+	t.Helper()
+	if *update {
+		if err := os.WriteFile(filepath.Join(root, name), []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if textOf(t, root, name) != text {
+		t.Errorf("%s is out of date; run make golden and read the diff", name)
+	}
+}
+
+func TestIntegrationDocumentsShowTheHelpOfEachCommand(t *testing.T) {
+	tier.Integration(t)
+	page := "# Commands\n\nThis is what `--help` prints for each command. `make golden` writes this page.\n"
+	processors := regexp.MustCompile(`(--jobs NUMBER\n[^(-]*\(default:\s+)[1-9]\d*`)
+	var add func(path []string, commands []*cli.Command)
+	add = func(path []string, commands []*cli.Command) {
+		help := processors.ReplaceAllString(call(t, slices.Concat(path[1:], []string{"--help"})...).out, "${1}by processors")
+		page += fmt.Sprintf("\n## %s\n\n```text\n%s\n```\n", strings.Join(path, " "), strings.TrimSpace(help))
+		for _, command := range commands {
+			add(slices.Concat(path, []string{command.Name}), command.VisibleCommands())
+		}
+	}
+	add([]string{"isrgrade"}, rootcmd.New(&console.Console{}).VisibleCommands())
+	checkGenerated(t, "docs/reference/commands.md", page)
+}
+
+func TestDocumentsShowValidSettings(t *testing.T) {
+	_, text, _ := strings.Cut(textOf(t, root, "docs/instructors/grading.md"), "```yaml\n")
+	text, _, _ = strings.Cut(text, "```")
+	done := call(t, "batch", "--print-config", "--config", writeFile(t, t.TempDir(), "grading.yaml", text))
+	checkContains(t, done.out, "vary: true", "title: Replication")
+}
+
+var colorCode = regexp.MustCompile("\x1b\\[([0-9;]*)m")
+
+// A terminal gets parts of a report early, depending on time. The colors therefore come from writing the result again.
+func TestIntegrationDocumentsShowAReportInColor(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "leader.py")
+	const program = "submissions/isr/wrong_answer/shrink-at-limit.py"
+	r, err := result.ReadJSON(strings.NewReader(callWithSearch(t, "check", "--json", program).out))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Confinement != "full" {
+		t.Skipf("the documents show a machine that allows full; this one allows %v", r.Confinement)
+	}
+	// JSON has neither the command nor the source text.
+	r.Run = []string{"python3", program}
+	for i, at := range r.Locations {
+		r.Locations[i].Source = strings.Split(textOf(t, root, program), "\n")[at.Line-1]
+	}
+	defer func(before bool) { color.NoColor = before }(color.NoColor)
+	color.NoColor = false
+	t.Setenv("NO_COLOR", "")
+	var text strings.Builder
+	if err := report.WriteText(&text, r, report.TextOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	printed := callWithSearch(t, "check", program).out
+	checkContains(t, colorCode.ReplaceAllString(text.String(), ""), strings.Split(printed, "\n")...)
+	checkGenerated(t, "docs/pictures/report.svg", terminalSVG("$ isrgrade check "+program+"\n"+text.String()))
+}
+
+// terminalSVG draws text of 80 columns with its color codes.
+func terminalSVG(text string) string {
+	const lineHeight = 18
+	text = regexp.MustCompile(`(?m)^([^\x1b\n]{80})([^\x1b\n])`).ReplaceAllString(text, "$1\n$2")
+	lines := strings.Split(strings.TrimSpace(text), "\n")
+	svg := fmt.Sprintf(`<svg xmlns="http://www.w3.org/2000/svg" width="710" height="%[1]d" viewBox="0 0 710 %[1]d">
+<style>text{font:14px Menlo,Consolas,"DejaVu Sans Mono",monospace;white-space:pre;fill:#d4d8de}
+.c1{font-weight:bold;fill:#fff}.c2{fill:#939ba6}.c31{fill:#ff7b72}.c32{fill:#56d364}</style>
+<rect width="100%%" height="100%%" rx="8" fill="#161b22"/>
+`, (len(lines)+2)*lineHeight)
+	for i, line := range lines {
+		spans := colorCode.ReplaceAllStringFunc(html.EscapeString(line), func(code string) string {
+			return `</tspan><tspan class="c` + strings.ReplaceAll(strings.Trim(code, "\x1b[m"), ";", " c") + `">`
+		})
+		svg += fmt.Sprintf(`<text x="16" y="%d" xml:space="preserve"><tspan>%s</tspan></text>`+"\n", 30+i*lineHeight, spans)
+	}
+	return svg + "</svg>\n"
+}
