@@ -159,10 +159,9 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 
 // isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no program.
 func (s *session) isOnlyFileAndNoProgram(student students.Student, name string) bool {
-	entry := entryOf(student)
-	entry.Choice = name
-	r, err := s.measuredResult(entry)
-	return err == nil && entry.choice() == "" && r.Verdict == result.CompileFailed && r.Language == ""
+	isOnlyFile := student.SingleFile != "" && (name == student.SingleFile || name == student.Program)
+	r, err := s.measuredResult(entryOf(student))
+	return err == nil && isOnlyFile && r.Verdict == result.CompileFailed && r.Language == ""
 }
 
 // checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument in is

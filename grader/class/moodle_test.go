@@ -231,7 +231,9 @@ func TestMoodlesGradebookExportIsToldFromTheWorksheet(t *testing.T) {
 
 func TestAnOldGradeThatIsTypedAgainAfterAVerifiedUploadStays(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"1": 10000})
-	withGrade := func(grade string) []byte { return []byte("Identifier,Grade,Maximum grade\nParticipant 1," + grade + ",100.00\n") }
+	withGrade := func(grade string) []byte {
+		return []byte("Identifier,Grade,Maximum grade\nParticipant 1," + grade + ",100.00\n")
+	}
 	term.fill(withGrade("50.00"), gradebook.Options{})
 	term.verify(withGrade("100.00"))
 	if changes := term.fill(withGrade("50.0"), gradebook.Options{}).Changes; changes != nil {

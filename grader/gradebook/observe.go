@@ -51,7 +51,7 @@ func (f *filler) addSnapshots() {
 		f.people[at].Snapshot = uploaded.Snapshot{
 			Sheet: digest, Participant: student.ParticipantNumber(), Group: strings.Join(list.GroupCells(student), ""),
 			Submitted: student.Modified, Graded: student.GradeDate, IsReopened: student.Reopened, IsEmpty: student.NoSubmission,
-			Cell: f.grade(student.Row.Text(list.Worksheet.GradeColumn)),
+			IsHandedIn: student.HandedIn, Cell: f.grade(student.Row.Text(list.Worksheet.GradeColumn)),
 		}
 	}
 }

@@ -100,7 +100,11 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if r.Feedback != "" {
 		writeFeedback(w, outDir, r.Feedback, r.NoFeedback)
 	}
-	writeChangedPages(w, outDir, r.ChangedPages)
+	if !r.Summary.Attention.NeedsDownload() {
+		writeChangedPages(w, outDir, r.ChangedPages)
+	} else if r.Feedback != "" {
+		fmt.Fprintln(w, "do not upload the feedback yet: some pages are for files that have been replaced")
+	}
 }
 
 func writeChangedPages(w io.Writer, outDir string, count int) {

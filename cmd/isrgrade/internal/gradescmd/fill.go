@@ -130,7 +130,7 @@ func writeFilled(c *console.Console, ctx *cli.Context, book class.Gradebook, fil
 		return removeOutdated(c, inputs, book, slices.Compact([]string{name, defaultFilledName(ctx)}))
 	}
 	if _, err := os.Lstat(name); !errors.Is(err, fs.ErrNotExist) && !book.HasWritten(name) {
-		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet", name)
+		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet, as the last argument", name)
 	}
 	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
 	return inputs.Replace(name, filling.Text, 0o644)

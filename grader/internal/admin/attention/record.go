@@ -44,6 +44,11 @@ func (r Record) program() Summary {
 	return *r.Result
 }
 
+// isHandedIn reports whether the last worksheet shows a submission in the student's present attempt.
+func (r Record) isHandedIn() bool {
+	return len(r.Rows) == 1 && r.Rows[0].Snapshot.IsHandedIn && !r.Rows[0].Snapshot.IsReopened
+}
+
 func (r Record) label(note string) string {
 	return result.Person{ID: r.ID, Name: r.Name, Note: note}.Label()
 }

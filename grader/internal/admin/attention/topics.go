@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
@@ -185,7 +186,11 @@ func askMissing(r Record) []Question {
 	}
 	// A note means that the student handed in something other than a file, such as typed text. It becomes part of the key,
 	// so that a decision about a plain missing submission does not settle this entry.
-	return askAbout(r.Missing, decision.Entry{Kind: decision.KindNoSubmission, Detail: r.Missing.Note}.Key())
+	asked := askAbout(r.Missing, decision.Entry{Kind: decision.KindNoSubmission, Detail: r.Missing.Note}.Key())
+	if r.Missing.Note == "" && r.isHandedIn() {
+		asked[0].Text += ": the worksheet shows a submission; " + uploaded.DownloadAgain
+	}
+	return asked
 }
 
 func askZero(r Record) []Question {

@@ -19,6 +19,7 @@ type Snapshot struct {
 	Graded      string `json:"graded,omitempty"`    // "Last modified (grade)"
 	Cell        Grade  `json:"cell"`
 	IsReopened  bool   `json:"reopened,omitempty"`
+	IsHandedIn  bool   `json:"handed_in,omitempty"`
 	IsEmpty     bool   `json:"-"` // the status is "No submission", which a later attempt never has
 }
 
