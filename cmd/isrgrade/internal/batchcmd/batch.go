@@ -146,9 +146,7 @@ func batchPlan(
 		return class.Plan{}, err
 	}
 	notes := settingsNotes(ctx.String("output"), cfg, memory, stated)
-	if stated.Unread == "" { // otherwise a note already has the cause
-		memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
-	}
+	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.Stderr, folder, found)
 	fmt.Fprintf(c.Stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
 	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))

@@ -38,7 +38,9 @@ func settingsNotes(out string, cfg config.Config, memory *class.Memory, stated c
 		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change",
 			suggest.ShellWord(out)))
 	}
-	if unread := cmp.Or(stated.Unread, unreadByBatch(cfg, memory)); unread != "" {
+	// The note on dropped hidden cases already asks for --config.
+	dropsHidden := !cfg.HasHidden() && stated.LastValues["suites.hidden.seed"]+stated.LastValues["suites.hidden.dir"] != ""
+	if unread := cmp.Or(stated.Unread, unreadByBatch(cfg, memory)); unread != "" && !dropsHidden {
 		notes = append(notes, unread)
 	}
 	return notes
