@@ -185,7 +185,7 @@ func (item *quizItem) cost(candidates []int) int {
 // These constants make a quiz begin with easy questions. The first question should have at most firstCommands commands, and
 // the limit grows by moreCommands with each question. The first easyQuestions questions should have no number of five or
 // more digits (see largeNumber).
-const firstCommands, moreCommands, easyQuestions = 6, 3, 4
+const firstCommands, moreCommands, easyQuestions = 6, 4, 4
 
 var largeNumber = regexp.MustCompile(`\d{5}`)
 
