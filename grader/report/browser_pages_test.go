@@ -170,9 +170,10 @@ func searchFindsAnID(t *testing.T, b browsertest.Tab) {
 func linksLeadToTheStudents(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(3)
 	class[0].ID, class[1].ID = "a#b?c d%41", "javascript:alert(1)"
+	class[0].Name, class[1].Name, class[2].Name = "ann", "Zoë", "Émile" // the rows are ordered by name
 	b.Open(t, indexPage(t, class))
 	links := browsertest.Value[[]string](t, b, `[...document.querySelectorAll("#submissions a")].map((a) => new URL(a.href).protocol + decodeURIComponent(new URL(a.href).pathname.split("/students/")[1]))`)
-	for i, want := range []string{"file:a#b?c d%41.html", "file:javascript:alert(1).html", "file:s00003.html"} {
+	for i, want := range []string{"file:a#b?c d%41.html", "file:s00003.html", "file:javascript:alert(1).html"} {
 		if links[i] != want {
 			t.Errorf("link %d leads to %q, want %q", i, links[i], want)
 		}

@@ -206,7 +206,7 @@ func narrowTableHasLabels(t *testing.T, b browsertest.Tab) {
 	if got := browsertest.Value[string](t, b, labels); got != want {
 		t.Errorf("the labels are %s", got)
 	}
-	const share = `(() => { const c = document.querySelector("#submissions td.mistakes"); return c.offsetWidth / c.closest("tr").offsetWidth; })()`
+	const share = `(() => { const c = document.querySelector("#submissions td.mistakes:not(:empty)"); return c.offsetWidth / c.closest("tr").offsetWidth; })()`
 	if got := browsertest.Value[float64](t, b, share); got < 0.95 {
 		t.Errorf("the mistakes have %.0f percent of the width", 100*got)
 	}
@@ -252,7 +252,7 @@ func pictureOpensAtTheWrongReply(t *testing.T, b browsertest.Tab) {
 	appends := strings.Repeat("t=500 APPEND 1\n", 30)
 	pages := map[string]string{
 		"offset": studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)),
-		"short":  studentPage(t, resultWithMistake(t, "shrink-at-limit", header+"t=500 STATUS\n")),
+		"short":  studentPage(t, resultWithMistake(t, "shrink-at-limit", header+"t=0 STATUS\nt=500 STATUS\n")),
 		"long":   studentPage(t, resultWithMistake(t, "shrink-at-limit", header+appends+"t=500 STATUS\n")),
 		"middle": studentPage(t, resultWithMistake(t, "shrink-at-limit", header+appends+"t=500 STATUS\n"+appends)),
 		"folded": foldedPicture(t),

@@ -6,8 +6,11 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io"
+	"os"
 	"os/exec"
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/cases/tracks"
@@ -29,7 +32,15 @@ func TestIntegrationJavaStartersCompileForJDK11(t *testing.T) {
 func TestIntegrationGoStartersNeedOnlyGo118(t *testing.T) {
 	tier.Integration(t)
 	oldPackages := []string{"bufio", "fmt", "log", "os", "sort", "strconv", "strings"}
-	config := types.Config{GoVersion: "go1.18", Importer: importer.Default()}
+	// The default importer needs GOROOT, which a build with -trimpath does not know.
+	lookup := func(path string) (io.ReadCloser, error) {
+		file, err := exec.Command("go", "list", "-export", "-f", "{{.Export}}", path).Output()
+		if err != nil {
+			return nil, err
+		}
+		return os.Open(strings.TrimSpace(string(file)))
+	}
+	config := types.Config{GoVersion: "go1.18", Importer: importer.ForCompiler(token.NewFileSet(), "gc", lookup)}
 	for _, track := range tracks.IDs() {
 		positions := token.NewFileSet()
 		file, err := parser.ParseFile(positions, savedStarter(t, track, "go"), nil, 0)
