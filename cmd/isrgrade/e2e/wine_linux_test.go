@@ -234,27 +234,29 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 func checkWarmRuns(t *testing.T, w wine) {
 	w.env = append(slices.Clip(w.env), "ISRGRADE_LOCATE_WAIT=1ms")
 	w.must(t, "mkdir", "few")
-	for leader := range 5 {
-		w.write(t, fmt.Sprintf("few/%d.trace", leader), fmt.Sprintf("LAG_MAX 1\nMIN_ISR 1\nREPLICAS %d\nt=0 STATUS\n", leader+1))
+	// The programs are right on all cases but the last, which is also the only one on which they may loop.
+	for i, leader := range []int{1, 1, 1, 1, 77} {
+		w.write(t, fmt.Sprintf("few/%d.trace", i), fmt.Sprintf("LAG_MAX %d\nMIN_ISR 1\nREPLICAS %d\nt=0 STATUS\n", i, leader))
 	}
 	const answer = `"t=0 LEO=0 HW=0 ISR=1 WRITES=OK"`
 	t.Run("each language", func(t *testing.T) {
 		for file, source := range map[string]string{
-			"One.java": "class One { public static void main(String[] a) { System.out.println(" + answer + "); LOOP } }",
-			"one.js":   "console.log(" + answer + "); LOOP",
+			"One.java": `class One { public static void main(String[] a) throws Exception {
+				if (new String(System.in.readAllBytes()).contains("77")) { LOOP } System.out.println(` + answer + "); } }",
+			"one.js": `if (require("fs").readFileSync(0, "utf8").includes("77")) { LOOP } console.log(` + answer + ");",
 		} {
 			t.Run(file, func(t *testing.T) {
 				t.Parallel()
-				const check = "check --cases few --format json "
+				const check = "check --cases few --fail-fast --format json "
 				w.write(t, file, strings.Replace(source, "LOOP", "", 1))
-				w.isrgrade(t, check+"--fresh "+file, 1, `"score": 20,`)
-				log := w.isrgrade(t, check+"--debug "+file, 1, `"score": 20,`)
+				w.isrgrade(t, check+"--fresh "+file, 1, `"score": 80,`)
+				log := w.isrgrade(t, check+"--debug "+file, 1, `"score": 80,`)
 				if !strings.Contains(log, "start warm driver") || strings.Contains(log, `from="warm run`) {
 					t.Errorf("the runs were not warm:\n%s", log)
 				}
 				w.write(t, file, strings.Replace(source, "LOOP", "while (true) {}", 1))
-				log = w.isrgrade(t, check+"--debug --fail-fast --timeout 1s "+file, 1, "time_limit_exceeded")
-				checkContains(t, log, "start warm driver")
+				log = w.isrgrade(t, check+"--debug --timeout 1s "+file, 1, "time_limit_exceeded")
+				checkContains(t, log, "start warm driver", `from="warm run`)
 			})
 		}
 	})
