@@ -151,7 +151,7 @@ verify: lint ## lint, vet for the other systems, check the workflows, and compar
 playground: $(PLAYGROUND) # build the site's WebAssembly, which build and dist embed
 
 # Directories are prerequisites too, so that a deleted file counts as a change.
-$(PLAYGROUND): go.mod sources.go internal/playground/playground.go $(shell find cases reference cmd/playground internal/inputfile internal/suggest ! -name '*_test.go' ! -path '*/oracle*' ! -path '*/testdata*' ! -path '*[ :]*')
+$(PLAYGROUND): go.mod sources.go internal/playground/playground.go $(shell find cases reference cmd/playground internal/inputfile internal/suggest internal/textfmt ! -name '*_test.go' ! -path '*/oracle*' ! -path '*/testdata*' ! -path '*[ :]*')
 	CGO_ENABLED=0 GOOS= GOARCH= go run ./internal/playground/generate > $@.tmp
 	mv $@.tmp $@
 
