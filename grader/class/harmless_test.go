@@ -55,7 +55,7 @@ func TestIntegrationHarmlessChangesKeepTheVerdict(t *testing.T) {
 		t.Run(p.Main, func(t *testing.T) {
 			t.Parallel()
 			if _, err := exec.LookPath(p.Tool); err != nil {
-				t.Skip(err)
+				t.Skipf("needs %s to build and run %s", p.Tool, p.Main)
 			}
 			ways := len(routes) * len(encodings)
 			for way := range ways {
