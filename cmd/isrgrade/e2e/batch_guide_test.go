@@ -43,7 +43,7 @@ func runCommand(t *testing.T, dir, line string) string {
 	return string(out)
 }
 
-// gradingCommand matches a single command whose exit status says whether the programs have passed.
+// gradingCommand matches a single command whose exit status indicates whether the programs have passed.
 var gradingCommand = regexp.MustCompile(`^isrgrade (check|batch|merge)\b[^;&|#]*(#|$)`)
 
 func isExpectedStatus(line string, status int) bool {

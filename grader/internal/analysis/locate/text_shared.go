@@ -55,7 +55,7 @@ type sharing struct {
 	headers     headerState
 }
 
-// A headerState says whether quick builds may use [sourceedit.ReduceHeaders].
+// A headerState indicates whether quick builds may use [sourceedit.ReduceHeaders].
 type headerState int
 
 const (
