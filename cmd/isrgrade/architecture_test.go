@@ -31,7 +31,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class|diagnosis|internal/(explain|analysis))|runner|os/exec$)`},
-	{"the journal and the manifest know no report", `^grader/internal/admin/(journal|manifest)$`, `^grader/report`},
+	{"storage knows no report", `^grader/internal/admin/(folder|journal|manifest)$`, `^grader/report`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the diagnosis sees only what a program prints", `^grader/diagnosis$`, `^(runner|grader/(submission|internal/analysis/locate)|internal/source)`},
 	{"grading one program knows nothing of a class", `^grader(/(submission|diagnosis|internal/(explain|analysis/.*|trial|intake.*)))?$`, `^grader/(class|gradebook|internal/admin)`},

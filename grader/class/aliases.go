@@ -58,12 +58,12 @@ type (
 
 // These are the names of the report files in an output folder, and of the subfolder with the students' pages.
 const (
-	JSONFile     = pages.JSONFile
-	CSVFile      = pages.CSVFile
-	JUnitFile    = pages.JUnitFile
-	IndexFile    = pages.IndexFile
-	PageFolder   = pages.PageFolder
-	FeedbackFile = pages.FeedbackFile
+	JSONFile     = folder.JSONFile
+	CSVFile      = folder.CSVFile
+	JUnitFile    = folder.JUnitFile
+	IndexFile    = folder.IndexFile
+	PageFolder   = folder.PageFolder
+	FeedbackFile = folder.FeedbackFile
 )
 
 // These are the learning platforms for which a run can write FeedbackFile, a zip archive of feedback to upload.

@@ -15,6 +15,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -122,7 +123,7 @@ func ReadGradebook(path string) (Gradebook, error) {
 	case err != nil || manifestErr != nil:
 		return book, err
 	}
-	book.out, book.run, book.OtherCases = string(out), run, out.Reports().Summary.OtherCases
+	book.out, book.run, book.OtherCases = string(out), run, pages.LastRecord(out).Summary.OtherCases
 	book.facts, err = storedFacts(book.out, run)
 	book.Notices = run.Index(book.facts, nil).Notices
 	book.Notices.Decisions = run.Decisions(book.facts)

@@ -37,7 +37,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 	if err := s.writer.WriteManifest(m); err != nil {
 		return Report{}, err
 	}
-	record, hadFeedback := s.folder.Reports(), pages.StoredFeedback(s.plan.Out)
+	record, hadFeedback := pages.LastRecord(s.folder), pages.StoredFeedback(s.plan.Out)
 	if s.plan.Feedback == "" { // this run writes no feedback archive, so remove the old one
 		if err := pages.RemoveFeedback(s.plan.Out); err != nil {
 			return Report{}, err

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/internal/osfile"
 )
 
@@ -61,7 +60,7 @@ func (f Folder) shareWithGroup() {
 		return
 	}
 	_ = osfile.Share(string(f), group)
-	_ = osfile.Share(filepath.Join(string(f), pages.PageFolder), group)
+	_ = osfile.Share(filepath.Join(string(f), PageFolder), group)
 	_ = filepath.WalkDir(f.path(), func(path string, _ fs.DirEntry, _ error) error {
 		_ = osfile.Share(path, group)
 		return nil
@@ -93,7 +92,7 @@ func waitForLock[T any](f Folder, open func(path string) (T, error)) (T, error) 
 
 // directories returns the output folder and the subfolders that isrgrade writes to. Each subfolder comes before its parent.
 func (f Folder) directories() []string {
-	return []string{string(f.Sources()), f.path(casesFolder), f.path(), filepath.Join(string(f), pages.PageFolder), string(f)}
+	return []string{string(f.Sources()), f.path(casesFolder), f.path(), filepath.Join(string(f), PageFolder), string(f)}
 }
 
 // removeLeftovers removes the temporary files that a killed process has left. The top level of the output folder may also hold

@@ -13,7 +13,6 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -119,19 +118,17 @@ func (w *Writer) WriteRoster(roster *Roster) error {
 	return nil
 }
 
-// Reports returns the record of the inputs from which the current reports were made. If it cannot be read, Reports returns the
-// zero value, which causes the reports to be rewritten.
-func (f Folder) Reports() pages.Record {
-	var record pages.Record
+// ReadReports decodes the record that [Writer.WriteReports] has stored.
+func (f Folder) ReadReports(record any) error {
 	text, err := os.ReadFile(f.path(reportsFile))
-	if err != nil || json.Unmarshal(text, &record) != nil {
-		return pages.Record{}
+	if err != nil {
+		return err
 	}
-	return record
+	return json.Unmarshal(text, record)
 }
 
 // WriteReports stores the record of the inputs from which the reports were made. It does not write the reports themselves.
-func (w *Writer) WriteReports(record pages.Record) error {
+func (w *Writer) WriteReports(record any) error {
 	text, err := json.Marshal(record)
 	if err != nil {
 		return fmt.Errorf("write the report index: %w", err)

@@ -7,8 +7,16 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+)
 
-	"isrgrade/grader/internal/admin/pages"
+// The reports in an output folder.
+const (
+	JSONFile     = "results.json"
+	CSVFile      = "results.csv"
+	JUnitFile    = "results.xml"
+	IndexFile    = "index.html"
+	PageFolder   = "students"
+	FeedbackFile = "feedback.zip" // the students' pages, under the names that a learning platform expects
 )
 
 // HoldsOtherFiles reports whether a folder is neither empty nor an output folder.
@@ -44,7 +52,7 @@ func IsOutput(dir string) bool {
 	if err != nil || !Folder(dir).HasState() {
 		return false
 	}
-	outputNames := append(reportNames(), StateName, pages.PageFolder)
+	outputNames := append(reportNames(), StateName, PageFolder)
 	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
 		return !slices.Contains(outputNames, entry.Name()) && !strings.HasPrefix(entry.Name(), ".")
 	})
@@ -56,7 +64,7 @@ func HasStateAndReports(dir string) bool {
 	if !Folder(dir).HasState() {
 		return false
 	}
-	for _, name := range []string{pages.PageFolder, pages.JSONFile, pages.CSVFile, pages.IndexFile} {
+	for _, name := range []string{PageFolder, JSONFile, CSVFile, IndexFile} {
 		if _, err := os.Lstat(filepath.Join(dir, name)); err != nil {
 			return false
 		}
@@ -67,7 +75,7 @@ func HasStateAndReports(dir string) bool {
 // Files lists the existing files that a run may replace or remove, and reports whether an earlier run wrote them. The
 // reports of a run are also recognized without the state, which an instructor may have deleted to start afresh.
 func (f Folder) Files() (files []string, isOutput bool) {
-	for _, pattern := range append(reportNames(), pages.PageFolder+"/*.html", StateName+"/*") {
+	for _, pattern := range append(reportNames(), PageFolder+"/*.html", StateName+"/*") {
 		names, _ := fs.Glob(os.DirFS(string(f)), pattern) // it fails only for a malformed pattern
 		for _, name := range names {
 			files = append(files, filepath.Join(string(f), name))
@@ -80,10 +88,10 @@ func (f Folder) Files() (files []string, isOutput bool) {
 		text, _ := ReadRegularFile(filepath.Join(string(f), name))
 		return bytes.Contains(text, []byte(mark))
 	}
-	return files, holds(pages.JSONFile, `"isrgrade-class/`) && holds(pages.CSVFile, "id,name,program,") &&
-		holds(pages.IndexFile, `href="`+pages.PageFolder+"/")
+	return files, holds(JSONFile, `"isrgrade-class/`) && holds(CSVFile, "id,name,program,") &&
+		holds(IndexFile, `href="`+PageFolder+"/")
 }
 
 func reportNames() []string {
-	return []string{pages.JSONFile, pages.CSVFile, pages.JUnitFile, pages.IndexFile, pages.FeedbackFile}
+	return []string{JSONFile, CSVFile, JUnitFile, IndexFile, FeedbackFile}
 }

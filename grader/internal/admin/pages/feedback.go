@@ -11,14 +11,12 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/admin/folder"
+
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/internal/osfile"
 )
-
-// FeedbackFile is the zip archive of the students' report pages, which the instructor uploads to a
-// learning platform. Each page has the file name that the platform expects.
-const FeedbackFile = "feedback.zip"
 
 // Platform is a learning platform that takes feedback files in a zip archive.
 type Platform string
@@ -85,14 +83,14 @@ func FeedbackName(p Platform, id, program string) string {
 	return "student_" + id + "_" + match[1] + "_feedback.html"
 }
 
-// WriteFeedback replaces FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
+// WriteFeedback replaces folder.FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
 // left out because they have no grade, or because [FeedbackName] has no name for them.
 func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id string) bool) (omitted []string, err error) {
 	if p == "" {
 		return nil, nil
 	}
 	names := pageNames(run.Entries)
-	err = replaceFile(filepath.Join(out, FeedbackFile), func(w io.Writer) error {
+	err = replaceFile(filepath.Join(out, folder.FeedbackFile), func(w io.Writer) error {
 		zipped := zip.NewWriter(w)
 		for _, entry := range run.Entries {
 			if !run.Shard.Has(entry.ID) {
@@ -100,7 +98,7 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 			}
 			if name := FeedbackName(p, entry.ID, entry.Program); name == "" || !isGraded(entry.ID) {
 				omitted = append(omitted, entry.ID)
-			} else if err := addPage(zipped, name, filepath.Join(out, PageFolder, names[entry.ID])); err != nil {
+			} else if err := addPage(zipped, name, filepath.Join(out, folder.PageFolder, names[entry.ID])); err != nil {
 				return err
 			}
 		}
@@ -110,7 +108,7 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 }
 
 // RememberedFeedback returns the platform for which the run in the output folder out wrote feedback, or "". Releases up to
-// 1.9.0 did not store the platform in the manifest, so for their folders it is inferred from the names in FeedbackFile.
+// 1.9.0 did not store the platform in the manifest, so for their folders it is inferred from the names in folder.FeedbackFile.
 func RememberedFeedback(out string, run manifest.Run) Platform {
 	if run.Feedback != "" {
 		return Platform(run.Feedback)
@@ -118,9 +116,9 @@ func RememberedFeedback(out string, run manifest.Run) Platform {
 	return StoredFeedback(out)
 }
 
-// StoredFeedback returns the platform for which the FeedbackFile in out was written, or "" if there is no such file.
+// StoredFeedback returns the platform for which the folder.FeedbackFile in out was written, or "" if there is no such file.
 func StoredFeedback(out string) Platform {
-	zipped, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
+	zipped, err := zip.OpenReader(filepath.Join(out, folder.FeedbackFile))
 	if err != nil {
 		return ""
 	}
@@ -131,9 +129,9 @@ func StoredFeedback(out string) Platform {
 	return Canvas
 }
 
-// FeedbackChecksums returns the checksum of each page in the FeedbackFile in out, or nil if there is no such file.
+// FeedbackChecksums returns the checksum of each page in the folder.FeedbackFile in out, or nil if there is no such file.
 func FeedbackChecksums(out string) map[string]uint32 {
-	zipped, err := zip.OpenReader(filepath.Join(out, FeedbackFile))
+	zipped, err := zip.OpenReader(filepath.Join(out, folder.FeedbackFile))
 	if err != nil {
 		return nil
 	}
@@ -162,9 +160,9 @@ func addPage(zipped *zip.Writer, name, page string) error {
 	return err
 }
 
-// RemoveFeedback deletes FeedbackFile, so that pages with outdated scores cannot be uploaded.
+// RemoveFeedback deletes folder.FeedbackFile, so that pages with outdated scores cannot be uploaded.
 func RemoveFeedback(out string) error {
-	if err := osfile.RemoveIfExists(filepath.Join(out, FeedbackFile)); err != nil {
+	if err := osfile.RemoveIfExists(filepath.Join(out, folder.FeedbackFile)); err != nil {
 		return fmt.Errorf("remove the outdated feedback: %w", err)
 	}
 	return nil

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+
+	"isrgrade/grader/internal/admin/folder"
 )
 
 // A Record describes the inputs from which the reports were made, so that a later run can skip unchanged reports.
@@ -12,6 +14,14 @@ type Record struct {
 	Pages   map[string]string `json:"pages,omitempty"` // a digest of the inputs of each student's page, by id
 	Files   map[string]int64  `json:"files"`           // the size of each report in bytes, by path in the output folder
 	Summary Summary           `json:"summary"`
+}
+
+// LastRecord returns the record of the current reports. If it cannot be read, the zero value has them rewritten.
+func LastRecord(out folder.Folder) (record Record) {
+	if out.ReadReports(&record) != nil {
+		return Record{}
+	}
+	return record
 }
 
 // Version is hashed with the inputs of the reports, so changing it forces the reports to be rewritten. "batch" does not
@@ -36,14 +46,14 @@ func (r Record) hasFile(out, name string) bool {
 
 // fileSizes returns the size of each report.
 func fileSizes(out string) (map[string]int64, error) {
-	names := []string{JSONFile, CSVFile, JUnitFile, IndexFile}
-	found, err := os.ReadDir(filepath.Join(out, PageFolder))
+	names := []string{folder.JSONFile, folder.CSVFile, folder.JUnitFile, folder.IndexFile}
+	found, err := os.ReadDir(filepath.Join(out, folder.PageFolder))
 	if err != nil {
 		return nil, fmt.Errorf("list the pages: %w", err)
 	}
 	for _, page := range found {
 		if filepath.Ext(page.Name()) == ".html" {
-			names = append(names, filepath.Join(PageFolder, page.Name()))
+			names = append(names, filepath.Join(folder.PageFolder, page.Name()))
 		}
 	}
 	sizes := map[string]int64{}

@@ -11,20 +11,13 @@ import (
 	"path"
 	"path/filepath"
 
+	"isrgrade/grader/internal/admin/folder"
+
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
-)
-
-// The reports in an output folder.
-const (
-	JSONFile   = "results.json"
-	CSVFile    = "results.csv"
-	JUnitFile  = "results.xml"
-	IndexFile  = "index.html"
-	PageFolder = "students"
 )
 
 // A Class is what the reports are made from.
@@ -45,7 +38,7 @@ type Class struct {
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
 // the reports that are already in the folder. The caller must set Inputs in the returned Record.
 func Write(class Class, last Record) (Record, error) {
-	if err := os.MkdirAll(filepath.Join(class.Out, PageFolder), osfile.ModeIn(class.Out, 0o755)); err != nil {
+	if err := os.MkdirAll(filepath.Join(class.Out, folder.PageFolder), osfile.ModeIn(class.Out, 0o755)); err != nil {
 		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
 	w := writer{Class: class, last: last, names: pageNames(class.Run.Entries), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}
@@ -72,9 +65,9 @@ func Write(class Class, last Record) (Record, error) {
 	}
 	index := class.Index
 	err = broadcast(concealed, // passes each result to all of these writers
-		toFile(JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, class.Run.Roster, results) }),
-		toFile(JUnitFile, report.WriteClassJUnit),
-		toFile(CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
+		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, class.Run.Roster, results) }),
+		toFile(folder.JUnitFile, report.WriteClassJUnit),
+		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
 		func(results resultSeq) (err error) {
 			index.Summaries, err = w.writePages(results)
 			return err
@@ -83,14 +76,14 @@ func Write(class Class, last Record) (Record, error) {
 	if err != nil {
 		return Record{}, err
 	}
-	if err := removeOldPages(filepath.Join(class.Out, PageFolder), w.names, index.Summaries); err != nil {
+	if err := removeOldPages(filepath.Join(class.Out, folder.PageFolder), w.names, index.Summaries); err != nil {
 		return Record{}, err
 	}
 	for i, summary := range index.Summaries {
 		index.Summaries[i].Fingerprint = fingerprints[summary.ID]
 	}
-	index.Page = func(summary report.Summary) string { return path.Join(PageFolder, w.names[summary.ID]) }
-	if err := replaceFile(filepath.Join(class.Out, IndexFile), func(w io.Writer) error { return report.WriteIndex(w, index) }); err != nil {
+	index.Page = func(summary report.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
+	if err := replaceFile(filepath.Join(class.Out, folder.IndexFile), func(w io.Writer) error { return report.WriteIndex(w, index) }); err != nil {
 		return Record{}, err
 	}
 	sizes, err := fileSizes(class.Out)
@@ -141,7 +134,7 @@ func (w writer) writePages(results resultSeq) ([]report.Summary, error) {
 			return nil, err
 		}
 		summaries = append(summaries, report.Summarize(r))
-		name := filepath.Join(PageFolder, w.names[r.ID])
+		name := filepath.Join(folder.PageFolder, w.names[r.ID])
 		w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID]}))
 		if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
 			continue
