@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"syscall"
 	"time"
 
@@ -182,6 +183,8 @@ type wave struct {
 	cases   []trial.Case
 	tally   *tally
 	runs    []*trial.Run // the run of each case; nil if it was not run
+
+	reporting sync.Mutex // the function for progress need not be safe for concurrent use
 }
 
 // run runs the cases with the given indices.
@@ -191,21 +194,14 @@ func (w *wave) run(ctx context.Context, indices []int, progress func()) error {
 		next <- i
 	}
 	close(next)
-	finished := make(chan struct{}, len(indices))
 	group, groupCtx := errgroup.WithContext(ctx)
 	for _, r := range w.runners {
-		group.Go(func() error { return w.work(groupCtx, r, next, finished) })
-	}
-	go func() { _ = group.Wait(); close(finished) }()
-	for range finished {
-		if progress != nil {
-			progress()
-		}
+		group.Go(func() error { return w.work(groupCtx, r, next, progress) })
 	}
 	return group.Wait()
 }
 
-func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, finished chan<- struct{}) error {
+func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, progress func()) error {
 	for i := range next {
 		if !w.tally.start() {
 			return nil
@@ -216,7 +212,11 @@ func (w *wave) work(ctx context.Context, r runner.Runner, next <-chan int, finis
 			return err
 		}
 		w.runs[i] = &run
-		finished <- struct{}{}
+		if progress != nil {
+			w.reporting.Lock()
+			progress()
+			w.reporting.Unlock()
+		}
 	}
 	return nil
 }
