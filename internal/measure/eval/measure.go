@@ -14,9 +14,11 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
+	"isrgrade/grader/submission"
 	"isrgrade/internal/measure/faults"
 	"isrgrade/reference"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // A tally holds the counts for one row of the table that eval prints. Each simulated program has planted
@@ -56,8 +58,7 @@ func share(part, all int) string {
 // An evaluator grades generated programs and compares the named mistakes with the planted ones.
 type evaluator struct {
 	exercise *gen.Exercise
-	suite    *grader.Suite
-	options  grader.Options
+	grader   submission.Grader
 	graded   []*cases.Trace // the inputs of the cases on which the programs are graded
 	unseen   []*cases.Trace // random traces that the diagnosis never runs, for checking its answers
 	verbose  bool
@@ -69,11 +70,12 @@ func newEvaluator(exercise *gen.Exercise, runs int, verbose bool) (*evaluator, e
 		return nil, err
 	}
 	ev := &evaluator{exercise: exercise, unseen: faults.Unseen(exercise), verbose: verbose}
-	ev.options = grader.Options{Limits: runner.DefaultLimits(), ExperimentRuns: runs}
+	ev.grader.Local = runs != batchRuns
+	ev.grader.Options = grader.Options{Limits: runner.DefaultLimits(), ExperimentRuns: runs, IsGrade: !ev.grader.Local}
 	for _, c := range builtIn {
 		ev.graded = append(ev.graded, c.Trace)
 	}
-	ev.suite, err = grader.NewSuite(exercise, grader.StageParts(&exercise.Track, builtIn))
+	ev.grader.Suite, err = grader.NewSuite(exercise, grader.StageParts(&exercise.Track, builtIn))
 	return ev, err
 }
 
@@ -100,7 +102,8 @@ func cpuTime() time.Duration {
 // the catalogue. It adds the outcome to row, unless the program passes every case.
 func (ev *evaluator) measure(ctx context.Context, row *tally, fault faults.Fault, mistakes []reference.Mutation) error {
 	program, before := &timedRunner{Runner: faults.Runner{Exercise: ev.exercise, Simulator: fault.Simulator(mistakes...)}}, cpuTime()
-	r, err := ev.suite.Grade(ctx, []runner.Runner{program}, grader.Program{}, ev.options, nil)
+	// The command must exist, but the runner does not start it.
+	r, err := ev.grader.Grade(ctx, []runner.Runner{program}, toolchain.Submission{Command: []string{"true"}}, fault.Name, nil)
 	if err != nil || r.Verdict == result.Accepted {
 		return err
 	}
