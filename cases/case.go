@@ -20,6 +20,9 @@ type Case struct {
 	// VariationOf is set for a hidden case that was made by changing the numbers of a visible case. It is the name of that
 	// visible case. For all other cases it is "".
 	VariationOf string
+	// SecretName is the name that the generator gave to a hidden case, or "". It has the seed, and so must reach no
+	// report. Stored results are tied to it.
+	SecretName string
 
 	// IsLoaded reports whether [Track.Load] read the case from the user's files. It is false for built-in and generated
 	// cases.

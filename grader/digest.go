@@ -1,6 +1,7 @@
 package grader
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -21,7 +22,7 @@ func (s *Suite) CasesDigest() string {
 		fmt.Fprintf(hash, "stage %q %q\n", stage.id, hashedTitle(stage.id, stage.title))
 	}
 	for _, c := range s.cases {
-		fmt.Fprintf(hash, "case %q %q %t %q %q\n", c.Name, c.Stage, c.Hidden, c.Input, c.Expected)
+		fmt.Fprintf(hash, "case %q %q %t %q %q\n", cmp.Or(c.SecretName, c.Name), c.Stage, c.Hidden, c.Input, c.Expected)
 	}
 	return hex.EncodeToString(hash.Sum(nil))
 }
@@ -42,7 +43,7 @@ func (s *Suite) WeightsDigest() string {
 		fmt.Fprintf(hash, "stage %q %d\n", stage.id, stage.maxScore)
 	}
 	for _, c := range s.cases {
-		fmt.Fprintf(hash, "case %q %d\n", c.Name, result.Points(c.Max))
+		fmt.Fprintf(hash, "case %q %d\n", cmp.Or(c.SecretName, c.Name), result.Points(c.Max))
 	}
 	return hex.EncodeToString(hash.Sum(nil))
 }
@@ -56,7 +57,7 @@ func (s *Suite) FirstReleaseDigest() string {
 		fmt.Fprintf(hash, "stage %q %q %d\n", stage.id, hashedTitle(stage.id, stage.title), stage.maxScore)
 	}
 	for _, c := range s.cases {
-		fmt.Fprintf(hash, "case %q %q %t %d %q %q\n", c.Name, c.Stage, c.Hidden, c.Max, c.Input, c.Expected)
+		fmt.Fprintf(hash, "case %q %q %t %d %q %q\n", cmp.Or(c.SecretName, c.Name), c.Stage, c.Hidden, c.Max, c.Input, c.Expected)
 	}
 	return hex.EncodeToString(hash.Sum(nil))
 }

@@ -16,6 +16,7 @@ func (s *Suite) Rescore(r result.Result) (result.Result, error) {
 	byName := make(map[string]*trial.Case, len(s.cases))
 	for i := range s.cases {
 		byName[s.cases[i].Name] = &s.cases[i]
+		byName[s.cases[i].SecretName] = &s.cases[i] // as results up to release 1.12.0 have it
 	}
 	rescored := r
 	rescored.Score, rescored.MaxScore, rescored.Stages, rescored.Cases = 0, 0, nil, nil

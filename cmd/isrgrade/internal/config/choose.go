@@ -20,7 +20,7 @@ var ErrNoCase = errors.New("no case is called")
 func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.Case, error) {
 	var chosen []cases.Case
 	for _, name := range names {
-		i := slices.IndexFunc(all, func(c cases.Case) bool { return c.Name == name || path.Base(c.Name) == name })
+		i := slices.IndexFunc(all, func(c cases.Case) bool { return hasName(c.Name, name) || hasName(c.SecretName, name) })
 		if i < 0 {
 			return nil, usage.Errorf("%w %q%s", ErrNoCase, name, nearestCase(track, all, name))
 		}
@@ -28,6 +28,8 @@ func ChooseCases(track *cases.Track, all []cases.Case, names []string) ([]cases.
 	}
 	return chosen, nil
 }
+
+func hasName(full, name string) bool { return full != "" && (full == name || path.Base(full) == name) }
 
 // nearestCase returns a suggestion to append to the error for an unknown case name. It prefers a stage
 // of that name, then a case that shares a word with the name, then the case with the closest spelling.

@@ -194,11 +194,19 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 		seeded, err = store.generate(ctx, exercise, HiddenPart, *h.Seed, h.Count)
 	}
 	taken := CaseNames([]grader.Part{part})
-	for _, c := range seeded {
-		// Keep the names unique. The folder h.Dir may hold cases that "isrgrade gen" wrote with the same seed, and so the
-		// same names.
-		for taken[c.Name] {
-			c.Name += "-generated"
+	// The folder h.Dir may hold cases that "isrgrade gen" wrote with the same seed, and so with the same names.
+	unique := func(name string) string {
+		for taken[name] {
+			name += "-generated"
+		}
+		return name
+	}
+	for i, c := range seeded {
+		c.Name = unique(c.Name)
+		if !h.Vary { // the generator puts the seed into the name and the first comment
+			c.SecretName, c.Name = c.Name, unique(fmt.Sprintf("%s/generated-%02d", HiddenPart, i+1))
+			c.Trace = new(*c.Trace)
+			c.Trace.Intro = []string{" A case that was generated from the hidden seed."}
 		}
 		part.Cases = append(part.Cases, c)
 	}
