@@ -3,7 +3,6 @@
 package autograde
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,9 +33,6 @@ type Job struct {
 	// SeedInArguments reports whether the seed of the hidden cases was given on the command line, which
 	// every user of the machine can read.
 	SeedInArguments bool
-	// ShowsHidden reports whether students see at once which hidden cases have failed; see [Platform.ShowsHidden]. If they
-	// do not, the diagnosis uses only the visible cases, so that its hints reveal nothing about the hidden ones.
-	ShowsHidden bool
 }
 
 // Grade grades the submission. If the deadline of ctx passes, the cases that were run count and the
@@ -104,15 +100,6 @@ func (j Job) grade(ctx context.Context, level runner.Level) (result.Result, erro
 	}
 	// A failure to close is harmless, because the platform discards its container after grading.
 	defer func() { _ = sandbox.Close() }()
-
-	// Give up early on a program that blocks, so that a few such cases cannot use up the time for the
-	// others.
-	limits := &j.Grader.Options.Limits
-	limits.Patience = runner.PatienceFor(cmp.Or(limits.CPU, runner.DefaultLimits().CPU))
-
-	j.Grader.Options.PairVariations = true
-	j.Grader.Options.DiagnoseVisibleOnly = !j.ShowsHidden
-	j.Grader.Options.EvidenceForAll = true // a platform shows each failed case on its own
 
 	name := filepath.Base(path)
 	result, err := j.Grader.Grade(ctx, []runner.Runner{sandbox}, toolchain.Submission{Path: path}, name, nil)

@@ -57,7 +57,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	cfg, judgeErr := setup.ReadConfig(ctx, setup.Sources{})
-	inputs := outfile.Inputs(append(cfg.Files(), ctx.String("config")))
+	inputs := outfile.Inputs(cfg.Files())
 	file, err := inputs.Results("--results", ctx.String("results"), ctx.Args().First())
 	if err != nil {
 		return err
@@ -90,16 +90,18 @@ func gradeOnPlatform(
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, platform.Deadline)
 	defer cancel()
 	// No entries are given, so that one submission cannot choose its dialect.
-	settings, grader, err := setup.ClassGrader(deadlineCtx, cfg, nil)
+	settings, err := setup.ClassSettings(deadlineCtx, cfg, nil)
+	if err != nil {
+		return result.Result{}, "", err
+	}
+	request := setup.Request{Command: setup.Autograde, Fresh: ctx.Bool("fresh"), ShowsHidden: platform.ShowsHidden}
+	grader, err := setup.NewGrader(deadlineCtx, cfg, settings, request)
 	if err != nil {
 		return result.Result{}, "", err
 	}
 	job := autograde.Job{
-		Grader: grader, Level: settings.Confine, Folder: ctx.Args().First(), Results: results, SeedInArguments: ctx.IsSet("hidden-seed"),
-		ShowsHidden: platform.ShowsHidden,
-	}
-	if !ctx.Bool("fresh") {
-		job.Grader.Options.OpenWarm = console.WarmOpener(deadlineCtx, settings.Confine)
+		Grader: grader, Level: settings.Confine, Folder: ctx.Args().First(), Results: results,
+		SeedInArguments: cfg.Origin("suites.hidden.seed") == config.FromFlag,
 	}
 	if cfg.HasHidden() {
 		job.Secrets = slices.DeleteFunc([]string{cfg.GivenFile(), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })

@@ -122,15 +122,12 @@ func batchPlan(
 	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
-	settings, grading, err := setup.ClassGrader(ctx.Context, cfg, found.Entries)
+	settings, err := setup.ClassSettings(ctx.Context, cfg, found.Entries)
 	if err != nil {
 		return class.Plan{}, err
 	}
-	grading.Locate = cfg.Locate
-	if !ctx.Bool("fresh") {
-		grading.Options.OpenWarm = console.WarmOpener(ctx.Context, settings.Confine)
-	}
-	if grading.LocateTime, err = config.LocateTime(); err != nil {
+	grading, err := setup.NewGrader(ctx.Context, cfg, settings, setup.Request{Command: setup.Batch, Fresh: ctx.Bool("fresh")})
+	if err != nil {
 		return class.Plan{}, err
 	}
 	site, err := cmdflag.SiteOf(cfg.Site)

@@ -60,7 +60,7 @@ func grade(
 	ctx context.Context, c *console.Console, settings checkSettings, changed <-chan struct{}, live *liveReport,
 ) (result.Result, error) {
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
-	// Copy the grader, because the runners and callbacks that are set below last for this run only.
+	// Copy the grader, because the callbacks that are set below last for this run only.
 	g := settings.grader
 	g.EndSearch = changed
 	runners, err := c.OpenRunners(ctx, settings.jobs, settings.open)
@@ -68,9 +68,6 @@ func grade(
 		return result.Result{}, err
 	}
 	defer c.CloseRunners(runners)
-	if settings.warm {
-		g.Options.OpenWarm = console.WarmOpener(ctx, runners[0].Confinement().Level)
-	}
 	progress := progressLine(c, settings, g.Suite.Len())
 	defer progress.Finish()
 	g.Options.Tell = progress.Set // called with each phase of grading

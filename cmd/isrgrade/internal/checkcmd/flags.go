@@ -5,12 +5,12 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/runner"
 )
@@ -34,7 +34,7 @@ func checkFlags() []cli.Flag {
 		cmdflag.Category("Running the program",
 			cmdflag.Toggle("fail-fast", "stop at the first case that fails"),
 			&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
-				Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", maxTimeouts)},
+				Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", setup.MaxTimeouts)},
 			cmdflag.Timeout(), cmdflag.Fresh(),
 			&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
 			cmdflag.Confine(), cmdflag.AllowRead(),
@@ -49,45 +49,28 @@ func checkFlags() []cli.Flag {
 	)
 }
 
-// parsedCheckFlags holds the inputs of the check command that need parsing.
-type parsedCheckFlags struct {
-	format  reportFormat
-	confine runner.Level
-	// locateTime and locateWait limit the CPU time and the wall time of the search for the faulty line. Both come from
-	// environment variables. A locateTime of 0 selects the default.
-	locateTime time.Duration
-	locateWait time.Duration
-}
-
-// parseCheckFlags validates the flags that do not depend on the track.
-func parseCheckFlags(ctx *cli.Context) (flags parsedCheckFlags, err error) {
+// parseCheckFlags validates the flags that do not depend on the track, and returns the format of the report.
+func parseCheckFlags(ctx *cli.Context) (format reportFormat, err error) {
 	if jobs := ctx.Int("jobs"); jobs < 1 {
-		return flags, usage.Errorf("--jobs is %d; give 1 or more", jobs)
+		return format, usage.Errorf("--jobs is %d; give 1 or more", jobs)
 	}
-	format := ctx.String("format")
-	if ctx.Bool("json") {
-		if ctx.IsSet("format") && format != "json" {
-			return flags, usage.Errorf("--json means --format json, but --format is %q; give only one of them", format)
-		}
-		format = "json"
-	}
-	if flags.format, err = findFormat(format); err != nil {
-		return flags, err
-	}
-	if flags.confine, err = runner.ParseLevel(ctx.String("confine")); err != nil {
-		return flags, usage.Wrap(err)
+	if _, err := runner.ParseLevel(ctx.String("confine")); err != nil {
+		return format, usage.Wrap(err)
 	}
 	if timeout := ctx.Duration("timeout"); timeout < config.MinTimeout {
-		return flags, usage.Errorf("--timeout is %v; give %v or more, as in --timeout 10s", timeout, config.MinTimeout)
+		return format, usage.Errorf("--timeout is %v; give %v or more, as in --timeout 10s", timeout, config.MinTimeout)
 	}
 	if ctx.Int("random") < 0 {
-		return flags, errRandomCount(ctx)
+		return format, errRandomCount(ctx)
 	}
-	if flags.locateTime, err = config.LocateTime(); err != nil {
-		return flags, err
+	name := ctx.String("format")
+	if ctx.Bool("json") {
+		if ctx.IsSet("format") && name != "json" {
+			return format, usage.Errorf("--json means --format json, but --format is %q; give only one of them", name)
+		}
+		name = "json"
 	}
-	flags.locateWait, err = config.LocateWait()
-	return flags, err
+	return findFormat(name)
 }
 
 func errRandomCount(ctx *cli.Context) error {

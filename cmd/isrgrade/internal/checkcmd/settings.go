@@ -2,6 +2,8 @@ package checkcmd
 
 import (
 	"cmp"
+	"os"
+	"path/filepath"
 
 	"github.com/urfave/cli/v2"
 
@@ -10,10 +12,10 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
-	"isrgrade/grader"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/grader/submission"
-	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
@@ -30,8 +32,7 @@ type checkSettings struct {
 	grader  submission.Grader
 
 	open console.Opener
-	jobs int  // the number of runners to open
-	warm bool // whether several cases may run in one interpreter process
+	jobs int // the number of runners to open
 
 	format reportFormat
 	text   report.TextOptions
@@ -42,11 +43,11 @@ type checkSettings struct {
 
 // newCheckSettings computes the settings from the flags, a settings file and the program's dialect.
 func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Submission) (checkSettings, error) {
-	flags, err := parseCheckFlags(ctx)
+	format, err := parseCheckFlags(ctx)
 	if err != nil {
 		return checkSettings{}, err
 	}
-	s := checkSettings{program: program, format: flags.format, output: ctx.String("output")}
+	s := checkSettings{program: program, format: format, output: ctx.String("output")}
 	if s.config, err = setup.ReadConfig(ctx, setup.Sources{Near: cmp.Or(program.Path, ".")}); err != nil {
 		return s, err
 	}
@@ -57,31 +58,23 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 		}
 	}
 	s.asBatch = s.config.GivenFile() != ""
+	chooseCases := s.chooseLocalCases
 	if s.asBatch {
-		err = s.gradeAsBatch(ctx, c.Stderr)
-	} else {
-		err = s.gradeLocally(ctx, flags.confine)
+		chooseCases = s.chooseClassCases
 	}
+	settings, err := chooseCases(ctx)
 	if err != nil {
 		return s, err
 	}
-
-	// Warm runs are used unless --fresh is given. A local check also does without them if its report may serve as a grade,
-	// because it repeats fewer of the warm results in a fresh process than batch does.
-	s.warm = !ctx.Bool("fresh") && (s.asBatch || !flags.format.runsAll)
-	s.grader.Suite, s.grader.Whole = s.cases.suite, s.cases.whole
-	s.grader.Locate, s.grader.ShowFix = true, ctx.Bool("show-fix") // Locate enables the search for the faulty line
-	s.grader.LocateTime, s.grader.LocateWait = flags.locateTime, flags.locateWait
-	s.grader.Starter = setup.StarterTexts(*s.cases.suite.Track())
-	s.grader.AllowEdits = ctx.Bool("allow-edits")
-	// The grader normally tries a failing program on the other tracks, in case --track is wrong. Turn that off if --case or
-	// --stage is given, because failing a few selected cases is no sign of a wrong track.
-	if selectsCases(ctx) {
-		s.grader.OtherCommands, s.grader.Elsewhere = nil, nil
+	if s.grader, err = setup.NewGrader(ctx.Context, s.config, settings, s.request(ctx)); err != nil {
+		return s, err
 	}
-	s.jobs = max(1, min(s.jobs, s.cases.suite.Len()))
+	s.open, s.jobs = console.NewOpener(settings.Confine), max(1, min(settings.Jobs, s.cases.suite.Len()))
+	if s.asBatch {
+		s.open = console.NewClassOpener(settings.Confine, c.Stderr)
+	}
 	if ctx.Bool("fail-fast") {
-		s.grader.Options.FailFast, s.jobs = true, 1
+		s.jobs = 1
 	}
 	s.text = report.TextOptions{
 		Verbose: ctx.Bool("verbose"), Columns: c.Columns(), Praise: s.cases.praise,
@@ -93,61 +86,69 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 	return s, err
 }
 
-// gradeLocally sets the cases, the grader and the runners for users who check their own program.
-func (s *checkSettings) gradeLocally(ctx *cli.Context, confine runner.Level) (err error) {
+func (s checkSettings) request(ctx *cli.Context) setup.Request {
+	r := setup.Request{
+		Command: setup.CheckAsBatch, Fresh: ctx.Bool("fresh"), RunsAll: ctx.Bool("all") || s.format.runsAll,
+		FailFast: ctx.Bool("fail-fast"), Verbose: ctx.Bool("verbose"),
+		ShowFix: ctx.Bool("show-fix"), AllowEdits: ctx.Bool("allow-edits"),
+	}
+	if selectsCases(ctx) {
+		r.Selection = s.cases.suite
+	}
+	if !s.asBatch {
+		r.Command = setup.CheckLocally
+		r.OtherDialect = func() (submission.OtherDialect, error) { return otherDialect(ctx, s) }
+		// A local check does without warm runs if its report may serve as a grade, because it repeats fewer of the warm
+		// results in a fresh process than batch does.
+		r.Fresh = r.Fresh || s.format.runsAll
+	}
+	return r
+}
+
+// chooseLocalCases sets the cases for users who check their own program, and returns the settings with that suite.
+func (s *checkSettings) chooseLocalCases(ctx *cli.Context) (settings config.Settings, err error) {
 	if s.course, err = courseOf(s.config, s.program); err != nil {
-		return err
+		return settings, err
 	}
 	s.config.DefaultDialect = config.DialectOfFolder(s.course)
 	if err := chooseRandomSeed(ctx, &s.config); err != nil {
-		return err
+		return settings, err
 	}
 	track, err := s.config.Exercise()
 	if err != nil {
-		return err
+		return settings, err
 	}
 	if s.cases, err = selectCases(ctx, s.config, track, s.course); err != nil {
-		return err
+		return settings, err
 	}
-	options, err := localOptions(ctx, s.config, s.format)
-	s.grader = localGrader(ctx, *s, options)
-	s.open, s.jobs = console.NewOpener(confine), ctx.Int("jobs")
-	return err
+	settings, err = s.config.Validate()
+	settings.Suite = s.cases.whole
+	return settings, err
 }
 
-// localGrader returns the Grader for a local check, in which users check their own program. The fields OtherDialect,
-// OtherCommands and Elsewhere let it recognize a program that was written for another dialect
-// or another track.
-func localGrader(ctx *cli.Context, s checkSettings, options grader.Options) submission.Grader {
-	g := submission.Grader{
-		Version: console.Version, Local: true, Options: options, ReadSettings: config.ReadHandedIn,
-		Toolchain:     toolchain.Options{AllowRead: ctx.StringSlice("allow-read")},
-		OtherDialect:  func() (submission.OtherDialect, error) { return otherDialect(ctx, s) },
-		OtherCommands: func() []string { return config.OtherCommands(s.cases.trackID) },
-		Elsewhere:     func() ([]submission.OtherTrack, error) { return config.OtherTracks(s.cases.trackID) },
+// chooseClassCases is like chooseLocalCases, for "check --config". The cases are those that "batch --config" would use
+// if the program were the only submission of a class.
+func (s *checkSettings) chooseClassCases(ctx *cli.Context) (settings config.Settings, err error) {
+	if ctx.Bool("exam") {
+		return settings, usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
 	}
-	// With OtherCommands, a program whose source has commands of another track is tried on that track even if it passes
-	// cases here. That is not wanted if the track was chosen explicitly.
-	if s.config.Origin("track") != config.FromDefault {
-		g.OtherCommands, g.TrackIsChosen = nil, true
+	var entries []class.Entry
+	if s.program.Path != "" {
+		if _, err := os.Stat(s.program.Path); err != nil { // a mistyped path is a usage error, not a score of zero
+			return settings, usage.Errorf("read the submission: %w", err)
+		}
+		path := config.Absolute(s.program.Path)
+		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}}
 	}
-	return g
-}
-
-// maxTimeouts is how many cases may reach the time limit before the others are skipped, unless
-// --all is given. A program that never ends would take minutes to fail every case.
-const maxTimeouts = 2
-
-func localOptions(ctx *cli.Context, cfg config.Config, format reportFormat) (grader.Options, error) {
-	configured, err := cfg.Validate()
-	options := grader.Options{Limits: configured.Options.Limits, Strict: cfg.Strict, EvidenceForAll: ctx.Bool("verbose")}
-	if !ctx.Bool("all") && !format.runsAll {
-		options.MostTimeouts = maxTimeouts
-		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU) // give up early on a program that blocks
-		// StageByStage skips the later stages once two stages have failed completely. It is off if the user named the cases
-		// or stages to run. It is also off in a students' folder (one with an isrgrade.yaml), because an unfinished program
-		// may pass some cases of the later stages, and the instructor's grade counts those.
-		options.StageByStage = !selectsCases(ctx) && cfg.PublicFile() == ""
+	if settings, err = setup.ClassSettings(ctx.Context, s.config, entries); err != nil {
+		return settings, err
 	}
-	return options, err
+	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
+	if len(s.config.Overrides) > 0 {
+		s.cases.notes = append(s.cases.notes,
+			"The overrides in "+s.config.GivenFile()+" are not applied here: this is the score before any override.")
+	}
+	track, _ := config.FindTrack(s.config.Track)
+	s.cases.suite, err = narrowSuite(ctx, s.config, settings.Suite, &track, settings.Parts)
+	return settings, err
 }

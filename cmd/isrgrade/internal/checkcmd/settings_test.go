@@ -44,7 +44,7 @@ func TestGradesAndFreshNeverUseTheWarmRunner(t *testing.T) {
 		got := !want
 		app := &cli.App{Flags: checkFlags(), Action: func(ctx *cli.Context) error {
 			settings, err := newCheckSettings(new(console.Console), ctx, toolchain.Submission{})
-			got = settings.warm
+			got = settings.grader.Options.OpenWarm != nil
 			return err
 		}}
 		if err := app.Run([]string{"check", flag}); err != nil || got != want {

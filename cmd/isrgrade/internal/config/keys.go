@@ -39,8 +39,8 @@ func (k Key) Has(trait Trait) bool { return k.Traits&trait != 0 }
 
 // Keys returns all settings. A key that is a table stands for everything in it.
 func Keys() []Key {
-	const secret = Exported | Stored | AffectsGrades
-	const public = Public | secret
+	const private = Exported | Stored | AffectsGrades
+	const public = Public | private
 	return []Key{
 		{Name: "track", Flag: "track", Traits: public},
 		{Name: "dialect", Flag: "dialect", Traits: public},
@@ -49,10 +49,10 @@ func Keys() []Key {
 		{Name: "suites.extra", Traits: public, Folder: "extra"},
 		{Name: "suites.random.count", Flag: "random", Traits: public},
 		{Name: "suites.random.seed", Flag: "seed", Traits: public},
-		{Name: "suites.hidden.dir", Flag: "hidden", Traits: secret, Folder: "hidden"},
-		{Name: "suites.hidden.seed", Flag: "hidden-seed", Traits: secret},
-		{Name: "suites.hidden.count", Traits: secret},
-		{Name: "suites.hidden.vary", Traits: secret},
+		{Name: "suites.hidden.dir", Flag: "hidden", Traits: private, Folder: "hidden"},
+		{Name: "suites.hidden.seed", Flag: "hidden-seed", Traits: private},
+		{Name: "suites.hidden.count", Traits: private},
+		{Name: "suites.hidden.vary", Traits: private},
 		{Name: "strict", Flag: "strict", Traits: public},
 		{Name: "limits", Flag: "timeout", Traits: public},
 		{Name: "show", Flag: "show", Traits: Exported | Stored},

@@ -22,7 +22,7 @@ import (
 func Load(name, track string) (Config, error) {
 	file, err := readYAML(name)
 	if err != nil {
-		return Config{}, err
+		return Config{file: yamlfile.File{Name: name}}, err // for [Config.Files]
 	}
 	return load(file, track)
 }

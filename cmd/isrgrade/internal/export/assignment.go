@@ -94,11 +94,14 @@ func (a Assignment) String() string {
 	return "the exercise " + track.ID + " in the dialect " + textfmt.Visible(track.DialectName())
 }
 
-// Secrets returns the paths that students must not read: the given settings files and the folder of hidden cases. It omits
-// those that do not exist, and resolves symbolic links.
-func (a Assignment) Secrets(settingsFiles ...string) []string {
+// HasConfigFile reports whether the settings come from the file of --config.
+func (a Assignment) HasConfigFile() bool { return a.config.GivenFile() != "" }
+
+// Secrets returns the paths that students must not read: the file of --config, otherFile, and the folder of
+// hidden cases. It omits those that do not exist, and resolves symbolic links.
+func (a Assignment) Secrets(otherFile string) []string {
 	var paths []string
-	for _, path := range append(settingsFiles, a.hiddenDir) {
+	for _, path := range []string{a.config.GivenFile(), otherFile, a.hiddenDir} {
 		if _, err := os.Stat(path); err == nil {
 			paths = textfmt.AppendNew(paths, osfile.RealPath(path))
 		}

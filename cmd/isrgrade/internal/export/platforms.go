@@ -48,9 +48,9 @@ func fillIn(files []File, pairs ...string) {
 
 func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds()) }
 
-// GitHub returns the files of a GitHub Actions workflow, without the executable. If withSettings is set, they include the
+// GitHub returns the files of a GitHub Actions workflow, without the executable. With --config, they include the
 // assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository.
-func GitHub(a Assignment, withSettings bool) ([]File, error) {
+func GitHub(a Assignment) ([]File, error) {
 	files, err := templateFiles("templates/github")
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func GitHub(a Assignment, withSettings bool) ([]File, error) {
 	// output.
 	dialectName, settingsFiles := dialectExport(a.Track().Model)
 	fillIn(files, "check --format github", "check --track "+a.Track().ID+" --format github --dialect "+dialectName)
-	if withSettings {
+	if a.HasConfigFile() {
 		settingsFiles, err = a.PublicFiles()
 	}
 	return append(files, settingsFiles...), err

@@ -80,7 +80,7 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	files, err := export.GitHub(public, ctx.String("config") != "")
+	files, err := export.GitHub(public)
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	if !d.IsTemplate() {
 		return writeExport(c, ctx, d, public, files, seeREADME)
 	}
-	updatesSettings := ctx.Bool("update") && ctx.String("config") != ""
+	updatesSettings := ctx.Bool("update") && public.HasConfigFile()
 	if err := checkSameExercise(d.Path, public); err != nil && !updatesSettings {
 		return err
 	}

@@ -57,7 +57,7 @@ func writeExport(
 	if err != nil {
 		return err
 	}
-	c.PrintNotes(append(assignment.Notes, secrecyNotes(ctx, d, assignment, files)...))
+	c.PrintNotes(append(assignment.Notes, secrecyNotes(d, assignment, files)...))
 	fmt.Fprintln(c.Stderr, assignment.PointsLine())
 	isUpdate := ctx.Bool("update") && !changes.WasNew
 	display.ExportChanges(c.Stderr, changes, isUpdate)
@@ -112,11 +112,11 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 }
 
 // secrecyNotes warns of the ways in which students could get the hidden cases.
-func secrecyNotes(ctx *cli.Context, d export.Destination, assignment export.Assignment, files []export.File) (notes []string) {
+func secrecyNotes(d export.Destination, assignment export.Assignment, files []export.File) (notes []string) {
 	if slices.ContainsFunc(files, export.File.IsSecret) {
 		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, export.RepositoryWarning(d.Path)...)
 	}
-	for _, secret := range assignment.Secrets(ctx.String("config"), filepath.Join(d.Path, setup.ConfigName)) {
+	for _, secret := range assignment.Secrets(filepath.Join(d.Path, setup.ConfigName)) {
 		if d.IsTemplate() && osfile.Within(secret, osfile.RealPath(d.Path)) {
 			notes = append(notes, export.RepositoryWarning(secret)...)
 		}

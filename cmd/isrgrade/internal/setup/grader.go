@@ -8,34 +8,115 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader"
 	"isrgrade/grader/class"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/dialect"
 	"isrgrade/reference"
+	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
 
-// ClassGrader returns the settings and the Grader for other people's submissions. The commands "batch", "autograde"
+// ClassSettings returns the settings and the suite for other people's submissions. The commands "batch", "autograde"
 // and "check --config" all call it, so that they give the same score. The entries only choose the default dialect.
-func ClassGrader(ctx context.Context, cfg config.Config, entries []class.Entry) (config.Settings, submission.Grader, error) {
-	// If most submissions are folders of the course "Build Kafka", default to its dialect (its format).
+func ClassSettings(ctx context.Context, cfg config.Config, entries []class.Entry) (config.Settings, error) {
 	cfg.DefaultDialect = reference.Handout
 	if cfg.Dialect == "" && class.MostlyCourse(entries) {
 		cfg.DefaultDialect = dialect.Course
 	}
-	settings, err := cfg.Settings(ctx)
-	if err != nil {
-		return settings, submission.Grader{}, err
+	return cfg.Settings(ctx)
+}
+
+// A Command is one of the commands that grade.
+type Command int
+
+const (
+	Batch        Command = iota
+	Autograde            // grades one submission on a platform
+	CheckAsBatch         // check with --config, whose score must equal that of Batch
+	CheckLocally         // check without --config, in which users check their own program
+)
+
+// A Request holds the part of a command line that is not a setting.
+type Request struct {
+	Command Command
+	Fresh   bool // every case needs a process of its own
+	// ShowsHidden is set if a platform tells students at once which hidden cases have failed. If it does not, the
+	// diagnosis of Autograde uses only the visible cases, so that its hints reveal nothing about the hidden ones.
+	ShowsHidden bool
+
+	// Only check has the rest.
+	Selection    *grader.Suite // the cases of --case and --stage; nil without these flags
+	OtherDialect func() (submission.OtherDialect, error)
+
+	RunsAll, FailFast, Verbose, ShowFix, AllowEdits bool
+}
+
+// NewGrader returns the Grader of a command. All differences between the commands' graders are in this file.
+func NewGrader(ctx context.Context, cfg config.Config, settings config.Settings, r Request) (g submission.Grader, err error) {
+	isLocal := r.Command == CheckLocally
+	isCheck := isLocal || r.Command == CheckAsBatch
+	g = submission.Grader{
+		Suite: settings.Suite, Options: r.options(ctx, cfg, settings), Version: console.Version,
+		Local: isLocal, MissingIsZero: r.Command == CheckAsBatch, ReadSettings: config.ReadHandedIn,
+		Toolchain: toolchain.Options{AllowRead: cfg.AllowRead},
+
+		Locate: isCheck || r.Command == Batch && cfg.Locate, ShowFix: r.ShowFix, AllowEdits: r.AllowEdits,
+		Starter: StarterTexts(*settings.Suite.Track()),
+
+		TrackIsChosen: isLocal && cfg.Origin("track") != config.FromDefault, OtherDialect: r.OtherDialect,
 	}
-	tools, err := sharedToolchain(cfg.AllowRead)
-	return settings, submission.Grader{
-		Suite: settings.Suite, Options: settings.Options, Seed: settings.Seed, Version: console.Version, Toolchain: tools,
-		Starter: StarterTexts(*settings.Suite.Track()), ReadSettings: config.ReadHandedIn, PublicDigests: cfg.PublicDigests(settings),
-		// The next three functions let the grader recognize a program that was written for another track or dialect.
-		Elsewhere:     sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) }),
-		OtherCommands: sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) }),
-		OtherDialect:  config.OtherDialect(cfg.Track, settings.Suite),
-	}, err
+	if r.Selection != nil {
+		g.Suite, g.Whole = r.Selection, settings.Suite
+	} else { // failing a few selected cases is no sign of a wrong track
+		g.Elsewhere = sync.OnceValues(func() ([]submission.OtherTrack, error) { return config.OtherTracks(cfg.Track) })
+	}
+	if r.Selection == nil && !g.TrackIsChosen {
+		g.OtherCommands = sync.OnceValue(func() []string { return config.OtherCommands(cfg.Track) })
+	}
+	if !isLocal {
+		g.Seed, g.PublicDigests = settings.Seed, cfg.PublicDigests(settings)
+		g.OtherDialect = config.OtherDialect(cfg.Track, settings.Suite)
+		g.Toolchain, err = sharedToolchain(cfg.AllowRead)
+	}
+	if err == nil && r.Command != Autograde {
+		g.LocateTime, err = config.LocateTime()
+	}
+	if err == nil && isCheck {
+		g.LocateWait, err = config.LocateWait()
+	}
+	return g, err
+}
+
+// MaxTimeouts is how many cases of a local check may reach the time limit before the others are skipped, unless
+// --all is given. A program that never ends would take minutes to fail every case.
+const MaxTimeouts = 2
+
+func (r Request) options(ctx context.Context, cfg config.Config, settings config.Settings) grader.Options {
+	options := settings.Options
+	switch r.Command {
+	case Autograde:
+		// Give up early on a program that blocks, so that a few such cases cannot use up the time for the others.
+		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU)
+		options.PairVariations, options.DiagnoseVisibleOnly = true, !r.ShowsHidden
+		options.EvidenceForAll = true // a platform shows each failed case on its own
+	case CheckAsBatch:
+		options.EvidenceForAll = true
+	case CheckLocally:
+		options = grader.Options{Limits: options.Limits, Strict: options.Strict, EvidenceForAll: r.Verbose}
+	}
+	if r.Command == CheckLocally && !r.RunsAll {
+		options.MostTimeouts = MaxTimeouts
+		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU)
+		// Later stages are never skipped in a students' folder, because an unfinished program may pass some of their
+		// cases, and the instructor's grade counts those.
+		options.StageByStage = r.Selection == nil && cfg.PublicFile() == ""
+	}
+	options.FailFast = r.FailFast
+	if !r.Fresh {
+		options.OpenWarm = console.WarmOpener(ctx, settings.Confine)
+	}
+	return options
 }
 
 // sharedToolchain returns the build options for grading other people's submissions. All submissions share
