@@ -27,7 +27,7 @@ type OpenPoints struct {
 	// Omit names the header lines that some cases leave out, to test that programs apply the
 	// defaults.
 	Omit []string
-	// Skip names hand-written cases to drop, because they test behaviour that the dialect leaves unspecified.
+	// Skip names built-in cases to drop, because they test behaviour that the dialect leaves unspecified.
 	Skip []string
 }
 
@@ -145,7 +145,7 @@ func startedAtZero(trace *Trace) *Trace {
 }
 
 // withReplacements appends the cases of t.FairFiles to all, if the dialect accepts alternative rules (t.Open.Choices). These
-// cases take the place of the hand-written ones that a program with such a rule would fail.
+// cases take the place of the built-in ones that a program with such a rule would fail.
 func (t *Track) withReplacements(all []Case) ([]Case, error) {
 	if t.FairFiles == nil || len(t.Open.Choices) == 0 {
 		return all, nil
@@ -154,7 +154,7 @@ func (t *Track) withReplacements(all []Case) ([]Case, error) {
 	return append(all, replacements...), err
 }
 
-// fairCases returns the hand-written cases for a dialect that leaves some behaviour unspecified (t.Open). It adds the
+// fairCases returns the built-in cases for a dialect that leaves some behaviour unspecified (t.Open). It adds the
 // replacement cases, and adapts each trace with [OpenPoints.Adapt]. It drops the cases that still depend on unspecified
 // behaviour, and those that t.Open.Skip names.
 func (t *Track) fairCases(all []Case) ([]Case, error) {

@@ -1,5 +1,5 @@
 // Package cases reads, validates and writes the trace format of all tracks, and loads
-// their hand-written cases, one folder per stage. It does not run programs (see grader)
+// their built-in cases, one folder per stage. It does not run programs (see grader)
 // or generate traces (see cases/gen).
 //
 // Invariants:

@@ -13,7 +13,7 @@ import (
 	"isrgrade/reference"
 )
 
-// Track is an exercise with its hand-written cases.
+// Track is an exercise with its built-in cases.
 type Track struct {
 	ID     string // the name that the --track flag accepts
 	Usual  bool   // whether this is the default track
@@ -24,10 +24,10 @@ type Track struct {
 	// Starter describes the unfinished program that students begin with. It lists the ids of mistakes and of unimplemented
 	// stages. The reference, changed in all these ways, prints the same as that program. Starter may be nil.
 	Starter []string
-	Files   fs.FS // the hand-written cases, in one folder for each stage
+	Files   fs.FS // the built-in cases, in one folder for each stage
 	// Probes are extra traces for diagnosing a failed program; nil for none.
 	Probes fs.FS
-	// Scenes names the hand-written cases that the playground offers as examples.
+	// Scenes names the built-in cases that the playground offers as examples.
 	Scenes  []string
 	Buttons []Button // the playground's buttons
 	// Dialects holds the built-in dialect files, named NAME.yaml. A dialect is another format for
@@ -35,7 +35,7 @@ type Track struct {
 	// dialects.
 	Dialects fs.FS
 	// A dialect may leave some behaviour unspecified, and cases that test that behaviour are then
-	// dropped. FairFiles holds the hand-written cases that replace them.
+	// dropped. FairFiles holds the built-in cases that replace them.
 	FairFiles fs.FS
 	// Open describes the behaviour that the dialect in use leaves unspecified. It is nil for the
 	// handout's own format, which specifies everything.
@@ -81,7 +81,7 @@ func (t *Track) Parse(file string, text []byte) (*Trace, error) {
 	return parse(t.Model, file, bytes.NewReader(text))
 }
 
-// BuiltIn returns the hand-written cases, sorted by stage and then by size, so that the
+// BuiltIn returns the track's own cases, sorted by stage and then by size, so that the
 // first failing case is easy to read. An error means that the embedded files are invalid.
 func (t *Track) BuiltIn() ([]Case, error) {
 	found, err := t.load(t.Files, "cases/"+t.ID)

@@ -3,7 +3,7 @@
 usage: peers.py ISRGRADE REPOSITORY ROUNDS
 
 Runs, one after the other and ROUNDS times, each on a right C, Python, JavaScript and Java
-program: a bare loop that compiles once and runs every hand-written case (the floor),
+program: a bare loop that compiles once and runs every built-in case (the floor),
 `isrgrade check`, check50 and problemtools' verifyproblem, which must stand on PATH.
 Every one of them must accept the program. What is measured is the CPU time of each
 command with all that it starts; printed are the medians of its ratios to the floor,
@@ -28,7 +28,7 @@ RUN = {"C": ["./leader"], "Python": [sys.executable, "leader.py"], "JavaScript":
 
 
 def read_cases(repository):
-    """Gives (name, input, expected output) of each hand-written case."""
+    """Gives (name, input, expected output) of each built-in case."""
     cases = []
     for file in sorted(repository.glob("cases/isr/[1-7]-*/*.trace")):
         lines = file.read_text().splitlines()

@@ -2,7 +2,7 @@ package failover
 
 import "isrgrade/cases"
 
-// playgroundExamples names the hand-written cases that the playground offers as examples. The first two
+// playgroundExamples names the built-in cases that the playground offers as examples. The first two
 // are the scenarios of KIP-101, the Kafka proposal that introduced truncation by leader epoch.
 func playgroundExamples() []string {
 	return []string{

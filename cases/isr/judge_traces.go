@@ -6,7 +6,7 @@ import (
 	"isrgrade/reference/isr" // the track's rules
 )
 
-// ruleTraces implements [gen.Judge.Traces]. It returns hand-written traces that test the rules of judgedRules, the simplest
+// ruleTraces implements [gen.Judge.Traces]. It returns built-in traces that test the rules of judgedRules, the simplest
 // first. Each trace begins with a STATUS, and has another after every APPEND and FETCH. LAG_MAX is always 10. The helper
 // fetch takes a follower's index in the list of replicas, not its id.
 func ruleTraces(track *cases.Track) []*cases.Trace {

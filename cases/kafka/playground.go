@@ -2,7 +2,7 @@ package kafka
 
 import "isrgrade/cases"
 
-// playgroundExamples names the hand-written cases that the playground offers.
+// playgroundExamples names the built-in cases that the playground offers.
 func playgroundExamples() []string {
 	return []string{
 		"4-shrink/silent-with-everything",

@@ -178,7 +178,7 @@ func describeTrack(track *cases.Track) (About, error) {
 	return a, nil
 }
 
-// newExample converts a hand-written case to an example for the page. It removes the expected replies,
+// newExample converts a built-in case to an example for the page. It removes the expected replies,
 // because the playground computes them when it plays the trace.
 func newExample(track *cases.Track, trace *cases.Trace) Opening {
 	stripped := *trace

@@ -9,7 +9,7 @@ import (
 )
 
 // QuizTraces returns the traces for a quiz: a generated suite of short traces that
-// distinguishes the mistakes, and the hand-written cases.
+// distinguishes the mistakes, and the built-in cases.
 func QuizTraces(ctx context.Context, exercise *gen.Exercise, seed uint64) ([]*cases.Trace, error) {
 	suite, err := gen.Suite(ctx, exercise, gen.Options{Seed: seed, Commands: maxQuestionCommands, RandomOnly: true})
 	if err != nil {

@@ -10,12 +10,12 @@ import (
 	"isrgrade/reference"
 )
 
-// BuiltIn returns the hand-written cases.
+// BuiltIn returns the track's own cases.
 func BuiltIn(t *testing.T, track *cases.Track) []cases.Case {
 	t.Helper()
 	suite, err := track.BuiltIn()
 	if err != nil {
-		t.Fatalf("load the hand-written cases: %v", err)
+		t.Fatalf("load the built-in cases: %v", err)
 	}
 	return suite
 }
