@@ -102,7 +102,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	}
 	class.Result = func(id string) (result.Result, error) {
 		result, err := s.measuredResult(entries[id])
-		result = result.WithSettingsCompared(m.PublicDigests)
+		result = m.WithoutSeed(result).WithSettingsCompared(m.PublicDigests)
 		return s.overrideOf(entries[id]).Decided(result, decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.

@@ -40,12 +40,17 @@ func (c *Config) weightNotes(suite *grader.Suite) (notes []string) {
 		if stage.ID == cases.OwnStage && staged.Cases > 0 {
 			usual[stage.ID] = staged.MaxScore * result.Points(stage.Cases) / result.Points(staged.Cases)
 		}
-		// A file from --print-config has "own: 100", although nobody chose it.
+		// A file from --print-config has "own: 100", although nobody chose it. With extra cases, that is no default.
 		isChosen := slices.Contains(c.Named(), "weights."+stage.ID) && stage.ID != cases.OwnStage
 		want, hasUsual := usual[stage.ID]
+		origin := ", the default"
+		if stage.ID == cases.OwnStage && c.Suites.Extra != "" {
+			origin = ""
+		}
 		if hasUsual && !isChosen && c.Weights[stage.ID] == defaults[stage.ID] && 2*max(want, stage.MaxScore) > 3*min(want, stage.MaxScore) {
-			notes = append(notes, fmt.Sprintf("weights.%s is %s, the default, which gives %s of the 100 points to its %s; set that weight if you want another share.",
-				stage.ID, defaults[stage.ID], stage.MaxScore, textfmt.Plural(stage.Cases, "case", "cases")))
+			notes = append(notes, fmt.Sprintf(
+				"weights.%s is %s%s, which gives %s of the 100 points to its %s; set that weight if you want another share.",
+				stage.ID, defaults[stage.ID], origin, stage.MaxScore, textfmt.Plural(stage.Cases, "case", "cases")))
 		}
 	}
 	return notes

@@ -193,8 +193,8 @@ func (c *Config) PublicNote() string {
 // remaining settings would reveal those cases: if the random cases have the hidden seed, or if the folder of the hidden
 // cases is inside that of the visible ones.
 func (c Config) WithoutHidden() (Config, error) {
-	hidden, random := c.Suites.Hidden, c.Suites.Random
-	if hidden.Seed != nil && random.Count > 0 && random.Seed == *hidden.Seed {
+	hidden := c.Suites.Hidden
+	if c.Suites.revealHiddenSeed() {
 		return c, c.errorAt("suites.random.seed", "give the random cases another seed", "students get this seed, and it is also the hidden one")
 	}
 	for key, path := range c.CaseFolders() {

@@ -74,6 +74,10 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 	}
 	settings.Warnings = Warnings(&exercise.Track, settings.Parts)
 	settings.Notes = slices.Concat(c.ineffectiveSettings(settings, Default(&exercise.Track)), c.weightNotes(settings.Suite), Remarks(&exercise.Track, settings.Parts))
+	if c.Suites.revealHiddenSeed() {
+		settings.Notes = append(settings.Notes,
+			"Reports show the seed of the random cases, and it is also the hidden one; give the random cases another seed.")
+	}
 	// With a hidden seed, programs are also tried on edited copies of the visible cases, to detect memorized answers. Warn
 	// if too few of the user's cases can be edited. The built-in cases always suffice.
 	if c.Suites.Hidden.Seed != nil && c.Suites.Cases != "" && !settings.Suite.HasEnoughEditedCases() {

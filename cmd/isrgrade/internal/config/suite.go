@@ -213,6 +213,11 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	return part, err
 }
 
+// revealHiddenSeed reports whether the random cases, whose seed every report names, have the hidden seed.
+func (s *Suites) revealHiddenSeed() bool {
+	return s.Hidden.Seed != nil && s.Random.Count > 0 && s.Random.Seed == *s.Hidden.Seed
+}
+
 // publicSeed is the hidden seed that the manual used as its example up to release 1.8.0. Instructors may have copied it, and
 // students can look it up.
 const publicSeed = 20260131

@@ -220,7 +220,9 @@ func writeChanges(w io.Writer, changes []class.Change) {
 		}
 		fmt.Fprintf(w, "  %s: %s -> %s%s\n", textfmt.Visible(label), change.FinalBefore, change.FinalAfter, changeNotes(change))
 	}
-	if unchanged > 0 {
+	if unchanged == len(changes) {
+		fmt.Fprintf(w, "  %s kept the score and the verdict\n", textfmt.Plural(unchanged, "submission", "submissions"))
+	} else if unchanged > 0 {
 		fmt.Fprintf(w, "  %s kept the score and the verdict\n", textfmt.Plural(unchanged, "other", "others"))
 	}
 }

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strings"
 
+	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -88,17 +90,15 @@ func (m Run) EditsWeights(last Run) bool {
 // configuration file whose current content the run did not use.
 func (m Run) SettingsToCheck() []string {
 	var texts, names []string
+	file := filepath.Base(cmp.Or(m.Config.Path, "grading.yaml"))
 	groups := map[string][]string{}
 	for _, path := range slices.Sorted(maps.Keys(m.Dropped)) {
 		if path == hiddenSeed && m.Values[path] != "" {
-			texts = append(texts, "the hidden seed has changed; in grading.yaml, write "+inlineYAML([]string{path}, m.Dropped)+
+			texts = append(texts, "the hidden seed has changed; in "+file+", write "+inlineYAML([]string{path}, m.Dropped)+
 				" to undo that, or run batch again with the new seed to confirm it"+whereSecretIs)
 			continue
 		}
-		name := path
-		if strings.HasPrefix(path, "suites.hidden.") {
-			name = "hidden cases"
-		}
+		name := m.nameOfDropped(path)
 		names = textfmt.AppendNew(names, name)
 		groups[name] = append(groups[name], path)
 	}
@@ -106,8 +106,8 @@ func (m Run) SettingsToCheck() []string {
 		return append(texts, fmt.Sprintf("a run dropped %s: %s", strings.Join(names, ", "), m.UnreadConfig))
 	}
 	for _, name := range names {
-		text := fmt.Sprintf("a run dropped %s without naming the setting; in grading.yaml, write %s to undo that, or %s to confirm it",
-			name, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
+		text := fmt.Sprintf("a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
+			name, file, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
 		if slices.ContainsFunc(groups[name], isSecret) {
 			text += whereSecretIs
 		}
@@ -120,6 +120,31 @@ func (m Run) SettingsToCheck() []string {
 		texts = append(texts, m.UnreadConfig)
 	}
 	return texts
+}
+
+// nameOfDropped returns what a warning calls a dropped setting. Settings with the same name share one warning.
+func (m Run) nameOfDropped(path string) string {
+	isHidden := strings.HasPrefix(path, "suites.hidden.")
+	switch {
+	case isHidden && m.HiddenCases == 0:
+		return "hidden cases"
+	case isHidden:
+		return "a part of suites.hidden"
+	case strings.HasPrefix(path, "suites.random.") && m.Dropped["suites.random.count"] != "":
+		return "suites.random.count"
+	}
+	return path
+}
+
+// WithoutSeed removes the hidden seed from a stored result. Releases up to 1.12.0 left it in the names and the first
+// comments of generated cases.
+func (m Run) WithoutSeed(r result.Result) result.Result {
+	seed := m.Values[hiddenSeed]
+	prefix := "hidden/seed-" + seed + "-"
+	if !slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return strings.HasPrefix(c.Name, prefix) }) {
+		return r
+	}
+	return textfmt.MapStrings(r, strings.NewReplacer(prefix, "hidden/generated-", " seed "+seed+",", ",").Replace)
 }
 
 const whereSecretIs = `; SECRET is under "dropped" in the output folder's state/run.json`
