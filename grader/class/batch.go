@@ -219,8 +219,9 @@ func (b *batch) reuse(j job, stored journal.Position) error {
 	return b.update.record(j.entries[0], j.key, result)
 }
 
-// withChosenPrograms returns the submissions, with [Entry.Choice] set for each whose program the instructor has chosen with "isrgrade decide". It
-// ignores the choice of a program that is no longer in the submission, so that the class is still graded.
+// withChosenPrograms returns the submissions, with [Entry.Choice] set for each whose program the instructor has chosen
+// with "isrgrade decide". It ignores the choice of a program that is no longer in the submission, so that the class is
+// still graded.
 func (b *batch) withChosenPrograms() []Entry {
 	entries := slices.Clone(b.session.class)
 	for i, entry := range entries {

@@ -68,7 +68,8 @@ func (u *update) observeRoster() error {
 		submissions = append(submissions, entry.withIdentity(result.Result{}))
 	}
 	absentID := absentIDFunc(toStored(s.class), toStored(roster.missingEntries(s.plan.Roster)))
-	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, submissions, gradebook.Options{Known: s.facts.Rows, AbsentID: absentID})
+	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, submissions,
+		gradebook.Options{Known: s.facts.Rows, AbsentID: absentID})
 	// An older worksheet still names the students, so the run goes on without its dates.
 	if older, ok := errors.AsType[*gradebook.Error](err); ok {
 		u.olderRoster = older.Error()

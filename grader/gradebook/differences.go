@@ -75,7 +75,8 @@ func (f *filler) compare(r *row) error {
 	switch {
 	case r.isAccepted:
 		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
-		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer || len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
+		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer ||
+			len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
 		return nil
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
 		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"

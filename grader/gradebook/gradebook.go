@@ -255,9 +255,11 @@ func (s *Sheet) needWorksheet() error {
 
 // newFiller returns a filler for the column with the index at.
 func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
-	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{}, noZeroReason: map[int]string{},
-		ids: map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
-	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{}, HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
+	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{},
+		noZeroReason: map[int]string{},
+		ids:          map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
+	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{},
+		HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
 	f.columnID = columnID(f.filling.Column)
 	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0

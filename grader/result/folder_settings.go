@@ -37,8 +37,9 @@ func (r Result) WithSettingsCompared(assignment map[string]string) Result {
 		}
 	}
 	if f.Differs != nil {
-		r.Notes = append(slices.Clip(r.Notes), fmt.Sprintf("The settings for grading differ from those in %s (%s), so isrgrade check may have shown other points. "+
-			"The instructor may have changed them since you got the folder.", f.File, strings.Join(f.Differs, ", ")))
+		r.Notes = append(slices.Clip(r.Notes),
+			fmt.Sprintf("The settings for grading differ from those in %s (%s), so isrgrade check may have shown other points. "+
+				"The instructor may have changed them since you got the folder.", f.File, strings.Join(f.Differs, ", ")))
 	}
 	r.FolderSettings = &f
 	return r

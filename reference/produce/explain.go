@@ -188,7 +188,8 @@ func (x *explainer) explainWaitingProducers() {
 
 func (x *explainer) explainResign() {
 	if waiting := len(x.before.Consumers) + len(x.before.Producers); waiting > 0 {
-		x.add("this broker stops leading: it rejects %s and all new ones", textfmt.Plural(int64(waiting), "waiting request", "waiting requests"))
+		x.add("this broker stops leading: it rejects %s and all new ones",
+			textfmt.Plural(int64(waiting), "waiting request", "waiting requests"))
 	} else {
 		x.add("this broker stops leading: it rejects all new requests; none is waiting")
 	}

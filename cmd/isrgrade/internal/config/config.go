@@ -128,7 +128,8 @@ func Default(track *cases.Track) Config {
 		Weights: map[string]weight{cases.OwnStage: weightOf(ownWeight), RandomPart: weightOf(randomWeight), HiddenPart: weightOf(hiddenWeight)},
 		Show:    string(DefaultShow),
 		Limits: Limits{
-			Wall: limits.Wall.String(), CPU: limits.CPU.String(), Memory: textfmt.Size(limits.Memory, ""), Stdout: textfmt.Size(limits.Stdout, ""),
+			Wall: limits.Wall.String(), CPU: limits.CPU.String(), Memory: textfmt.Size(limits.Memory, ""),
+			Stdout: textfmt.Size(limits.Stdout, ""),
 			Stderr: textfmt.Size(limits.Stderr, ""), Scratch: textfmt.Size(limits.Scratch, ""), Processes: limits.Processes,
 		},
 		Suites:  Suites{Random: Random{Seed: DefaultSeed}},

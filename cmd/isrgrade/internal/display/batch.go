@@ -158,7 +158,8 @@ func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted 
 }
 
 // NextDownload is the next step while scores are held back.
-const NextDownload = "Next, download the submissions again and run batch, or accept the replaced files above; until then, their scores are held back."
+const NextDownload = "Next, download the submissions again and run batch, or accept the replaced files above; " +
+	"until then, their scores are held back."
 
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
 // only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.

@@ -73,7 +73,8 @@ func (r Record) withChoices(q Question) Question {
 	q.Reason = strings.TrimPrefix(strings.TrimPrefix(q.Text, r.label("")), ": ")
 	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
-	q.CanZero = q.CanZero || q.title == missingTitle && r.Missing.Note == "" && r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
+	q.CanZero = q.CanZero ||
+		q.title == missingTitle && r.Missing.Note == "" && r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
 	if r.Decision == nil && !q.Stays {
 		q.Override = wording.YAMLString(r.ID) + ": {reviewed: true}"
 	}

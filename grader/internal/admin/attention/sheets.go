@@ -95,7 +95,9 @@ func countAndName(labels []string) string {
 // the sheet gives no reason.
 func askNotInSheet(r Record) []Question {
 	hasGrade := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Grade != nil })
-	return slices.DeleteFunc(ofKind(decision.KindNotInSheet)(r), func(q Question) bool { return hasGrade && q.key == decision.KeyNotInSheet })
+	return slices.DeleteFunc(ofKind(decision.KindNotInSheet)(r), func(q Question) bool {
+		return hasGrade && q.key == decision.KeyNotInSheet
+	})
 }
 
 // joinNotInSheet takes the entries of the submissions that a sheet lacks for no known reason. If there are several, they

@@ -70,7 +70,8 @@ func runTopics() []topic {
 		{"programs that crash in most cases", ofProgram("crashes", func(s Summary) string { return s.Crashes })},
 		{"submissions that seem to be for another exercise", ofProgram("another exercise", func(s Summary) string { return s.OtherTrack })},
 		{"programs that show no work", func(r Record) []Question {
-			return r.askIf(r.program().Starter, "no work", "it prints what the starter prints, and has "+r.program().Score.String()+" points")
+			return r.askIf(r.program().Starter, "no work",
+				"it prints what the starter prints, and has "+r.program().Score.String()+" points")
 		}},
 		{"programs that fail their cases after a small edit; this costs no points, so read the program",
 			ofProgram("edited cases", func(s Summary) string { return s.EditedCases })},
@@ -84,7 +85,8 @@ func runTopics() []topic {
 		{"drafts, which were never submitted in Moodle", func(r Record) []Question {
 			return r.askIf(r.Status.Draft, decision.KeyDraft, "")
 		}},
-		{"programs that seem to use another dialect (see --dialect)", ofProgram("another dialect", func(s Summary) string { return s.OtherDialect })},
+		{"programs that seem to use another dialect (see --dialect)",
+			ofProgram("another dialect", func(s Summary) string { return s.OtherDialect })},
 		{"graded on other cases than the kept results (--regrade uses the same cases for all)", func(r Record) []Question {
 			return r.askIf(r.IsOnOtherCases, "other cases", "")
 		}},
@@ -95,7 +97,8 @@ func runTopics() []topic {
 		{"programs that crash or answer differently from run to run, so that the score depends on chance", func(r Record) []Question {
 			return r.askIf(r.program().Flaky, "flaky", "")
 		}},
-		{"decisions that differ between the merged folder and a shard or copy; that of the merged folder applies", ofKind(decision.KindConflict)},
+		{"decisions that differ between the merged folder and a shard or copy; that of the merged folder applies",
+			ofKind(decision.KindConflict)},
 		{"overrides above the maximum", askAboveMaximum},
 		{"chosen programs that are not in the submission, so that isrgrade chose another", ofKind(decision.KindMissingProgram)},
 		{"overrides of students without a submission", func(r Record) []Question {

@@ -58,7 +58,9 @@ func (t *textSource) checkUnedited(ctx context.Context, b *sharedBuild) error {
 }
 
 // runShared runs one edit of a shared build on a trace. The zero edit selects none. For isFirstRun, see [textSource.limits].
-func (t *textSource) runShared(ctx context.Context, worker int, b *sharedBuild, e edit, trace int, isFirstRun bool) (runner.Outcome, error) {
+func (t *textSource) runShared(
+	ctx context.Context, worker int, b *sharedBuild, e edit, trace int, isFirstRun bool,
+) (runner.Outcome, error) {
 	own := t.copies[worker]
 	if !t.hasSchema() {
 		files := t.files.with(append(slices.Clip(b.base), e))

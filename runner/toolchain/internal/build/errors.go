@@ -128,7 +128,8 @@ func (e *CompileError) limit() string {
 // cCode returns the code of the first sources and headers of C and C++ in a build folder.
 func cCode(w workspace.Dir) string {
 	var code strings.Builder
-	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, func(name string) bool { return lang.OfSource(name).HasHeaders() }) {
+	hasHeaders := func(name string) bool { return lang.OfSource(name).HasHeaders() }
+	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, hasHeaders) {
 		if code.Len() < fileinfo.MaxSourceText {
 			code.WriteString(lang.CodeOf(file))
 		}
