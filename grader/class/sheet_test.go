@@ -162,7 +162,16 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 	}
 	before, scores := file.cells(), m.scores(r)
 	file.text = filling.Text
-	for id, cell := range file.cells() {
+	cells := file.cells()
+	// These worksheets have no date of grading, so an old one with an empty, reopened attempt looks like a later attempt.
+	for _, d := range filling.Reopened {
+		if !m.isReopened || d.ID != "104" || cells[d.ID] != "" || !slices.Contains(m.ours[d.ID], d.Score) {
+			r.Fatalf("the score is said to be in an earlier attempt: %+v", d)
+		}
+		m.remembered[d.ID] = d.Score
+		delete(cells, d.ID)
+	}
+	for id, cell := range cells {
 		_, isKnown := m.remembered[id]
 		isOthers := isKnown && before[id] != "" && !slices.Contains(m.ours[id], before[id])
 		if isOthers && cell != before[id] && !slices.Contains(options.Replace, id) {
@@ -183,8 +192,8 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 			r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, filling.Differences)
 		}
 	}
-	m.checkAcceptedBefore(r, filling.Differences, file.cells())
-	maps.Copy(m.remembered, file.cells())
+	m.checkAcceptedBefore(r, filling.Differences, cells)
+	maps.Copy(m.remembered, cells)
 	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
 	file.text = changes.Text
 	m.filled = append(m.filled, file)
@@ -309,6 +318,17 @@ func reminderOf(list report.Attention) string {
 	return list[0].Entries[0].Text
 }
 
+func isHeldBack(list report.Attention, id string) bool {
+	for _, concern := range list {
+		for _, entry := range concern.Entries {
+			if entry.ID == id && entry.IsHeld {
+				return true
+			}
+		}
+	}
+	return false
+}
+
 // checkList checks the list that a step has shown.
 func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
 	if stored := m.list(r); fmt.Sprint(stored) != fmt.Sprint(list) {
@@ -321,6 +341,13 @@ func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
 	for id := range platformStudents {
 		cell, isKnown := m.remembered[id]
 		want := len(m.remembered) > 0 && scores[id] != "?" && (!isKnown && scores[id] != "" || isKnown && !hasScore(cell, scores[id]))
+		if isHeldBack(list, id) { // the list asks for the new files instead
+			const firstSubmissions = 2
+			if !m.isMoodle || m.handedAt[id] <= firstSubmissions {
+				r.Fatalf("%s has not handed in again, but the list is %v", id, list)
+			}
+			want = false
+		}
 		if m.isAccepted(id, cell, scores[id]) && m.isMoodle { // a change of the status also ends an acceptance
 			continue
 		}
