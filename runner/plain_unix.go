@@ -53,15 +53,9 @@ func killGroup(leader int) {
 	_ = unix.Kill(-leader, unix.SIGKILL)
 }
 
-// measure records the exit status and the resource usage that the kernel reports. A child's peak
-// memory starts at the resident size of its parent, so a peak that is no larger than the grader's own
-// peak says nothing about the program and is ignored.
+// measure records the exit status and the resource usage that the kernel reports.
 func (r *runReport) measure(state *os.ProcessState) {
 	r.Status = state.Sys().(syscall.WaitStatus)
 	r.CPU = state.SystemTime() + state.UserTime()
-	peak := maxRSS(state.SysUsage().(*syscall.Rusage))
-	var self syscall.Rusage
-	if syscall.Getrusage(syscall.RUSAGE_SELF, &self) == nil && peak > maxRSS(&self) {
-		r.PeakRSS = peak
-	}
+	r.PeakRSS = childPeak(state.SysUsage().(*syscall.Rusage))
 }

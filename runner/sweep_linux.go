@@ -58,18 +58,13 @@ func (s *supervisor) reap(p *program, options int) error {
 	}
 }
 
-// recordExit records the status and peak memory of a reaped process. A child's peak starts at the resident
-// size of the supervisor, so a peak that is no larger than the supervisor's own peak says nothing
-// about the program and is ignored.
+// recordExit records the status and peak memory of a reaped process.
 func (p *program) recordExit(pid int, status syscall.WaitStatus, usage syscall.Rusage) {
 	if pid == p.pid {
 		p.reaped = true
 		p.report.Status = status
 	}
-	var self syscall.Rusage
-	if syscall.Getrusage(syscall.RUSAGE_SELF, &self) == nil && maxRSS(&usage) > maxRSS(&self) {
-		p.report.PeakRSS = max(p.report.PeakRSS, maxRSS(&usage))
-	}
+	p.report.PeakRSS = max(p.report.PeakRSS, childPeak(&usage))
 }
 
 // killAll kills all processes of the program. It may be called only while the supervisor has a child.

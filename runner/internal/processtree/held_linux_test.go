@@ -134,10 +134,10 @@ func TestHeldByReportsHiddenDescriptors(t *testing.T) {
 
 func TestParseTablesReadsKiB(t *testing.T) {
 	status := "VmLib:\t    1684 kB\nVmPTE:\t      44 kB\nVmSwap:\t       0 kB\n"
-	if got := parsePageTableSize([]byte(status)); got != 44<<10 {
+	if got := parseStatusSize([]byte(status), "VmPTE"); got != 44<<10 {
 		t.Errorf("got %d bytes, want 44 KiB", got)
 	}
-	if got := parsePageTableSize([]byte("State:\tZ (zombie)\n")); got != 0 {
+	if got := parseStatusSize([]byte("State:\tZ (zombie)\n"), "VmPTE"); got != 0 {
 		t.Errorf("a zombie has %d bytes of page tables", got)
 	}
 }
