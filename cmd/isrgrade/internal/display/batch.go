@@ -252,7 +252,8 @@ func writeScores(w io.Writer, summary class.Summary) {
 	}
 	fmt.Fprintf(w, "mean %s, median %s of %s points", summary.Mean, summary.Median, summary.MaxScore)
 	if summary.Hidden > 0 {
-		fmt.Fprintf(w, "; %d hidden cases count\n", summary.Hidden-summary.UnscoredHidden)
+		scored := summary.Hidden - summary.UnscoredHidden
+		fmt.Fprintf(w, "; %s\n", textfmt.Plural(scored, "hidden case counts", "hidden cases count"))
 	} else {
 		fmt.Fprint(w, "; no hidden cases count\n")
 	}

@@ -30,3 +30,11 @@ func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 		}
 	}
 }
+
+func TestOneHiddenCaseIsSingular(t *testing.T) {
+	var out strings.Builder
+	writeScores(&out, class.Summary{Count: 1, Hidden: 3, UnscoredHidden: 2})
+	if !strings.HasSuffix(out.String(), "; 1 hidden case counts\n") {
+		t.Errorf("got %q", out.String())
+	}
+}
