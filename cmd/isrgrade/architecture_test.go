@@ -69,7 +69,8 @@ func mayBeIndirect(importer, imported string) bool {
 		return true // internal/limits has the limits of every handout
 	}
 	// A run is described by runner.Outcome, and result.Risk is the same type as toolchain.Risk. These are released names.
-	return matches(`^grader/(report|diagnosis)`, importer) && matches(`^(runner($|/internal/)|internal/source/(portability|scan)$)`, imported)
+	return matches(`^grader/(report|diagnosis)`, importer) &&
+		matches(`^(runner($|/internal/)|internal/source/(portability|scan)$)`, imported)
 }
 
 func TestImportsKeepTheLayersAndTheRules(t *testing.T) {

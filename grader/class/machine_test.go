@@ -50,7 +50,8 @@ func checkToyMachine(t *testing.T, seeds int) {
 			t.Fatal(err)
 		}
 	}
-	checkMachineProperty(t, seeds, min(70, tier.Rounds(t, 16, 70)), toySubmissions(), "# student %d\n", func(files map[string]string) *classroom {
+	students := min(70, tier.Rounds(t, 16, 70))
+	checkMachineProperty(t, seeds, students, toySubmissions(), "# student %d\n", func(files map[string]string) *classroom {
 		s := newClassroomWith(t, &toy().Track, suite, files)
 		s.plan.Tracks = func(string) (cases.Track, bool) { return toy().Track, true }
 		s.plan.Grading.Toolchain.Tools = toolchain.NewTools(bin)

@@ -148,7 +148,8 @@ func newTermModel(t *testing.T, r *rapid.T) *termModel {
 		class:     newClassroomOf(t, toy(), completeSuite(t, toy()), nil, nil),
 		moodle:    &simulatedMoodle{records: map[string]moodleRecord{}, decimals: 2, now: recordingTime},
 		downloads: []moodleState{{versions: map[string]int{}}},
-		decided:   map[string]int{}, newestShown: map[string]int{}, wasShown: map[studentVersion]bool{}, wasStale: map[studentVersion]bool{},
+		decided:   map[string]int{}, newestShown: map[string]int{},
+		wasShown: map[studentVersion]bool{}, wasStale: map[studentVersion]bool{},
 	}
 	m.class.plan.Grading.Options.ScoreOnly = true
 	m.handIn("1")

@@ -46,7 +46,9 @@ func TestSourceDigestIgnoresFileNames(t *testing.T) {
 	makeFile(t, filepath.Join(root, "alan/src/b.c"), "int main(){return f();}")
 	makeFile(t, filepath.Join(root, "alan/notes.txt"), "mine")
 	makeFile(t, filepath.Join(root, "text/notes.txt"), "mine")
-	if ada, alan := copies.Digest(commentsOf, filepath.Join(root, "ada")), copies.Digest(commentsOf, filepath.Join(root, "alan")); ada == "" || ada != alan {
+	ada := copies.Digest(commentsOf, filepath.Join(root, "ada"))
+	alan := copies.Digest(commentsOf, filepath.Join(root, "alan"))
+	if ada == "" || ada != alan {
 		t.Errorf("the digests are %q and %q; want the same", ada, alan)
 	}
 	if none := copies.Digest(commentsOf, filepath.Join(root, "text")); none != "" {

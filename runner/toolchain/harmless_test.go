@@ -42,7 +42,8 @@ func TestIntegrationOwnFilesAreNeitherUnusedNorALibrary(t *testing.T) {
 	needs(t, "cc", "python3")
 	r := openRunner(t, runner.LevelAuto)
 	for _, files := range []map[string]string{
-		{"main.c": "#include \"rules.c\"\nint main(void) { answer(); }\n", "rules.c": "#include <stdio.h>\nvoid answer(void) { puts(\"42\"); }\n"},
+		{"main.c": "#include \"rules.c\"\nint main(void) { answer(); }\n",
+			"rules.c": "#include <stdio.h>\nvoid answer(void) { puts(\"42\"); }\n"},
 		{"app/main.py": "from model.rules import answer\nprint(answer)\n", "model/rules.py": "answer = 42\n"},
 	} {
 		root := folder(t, files)

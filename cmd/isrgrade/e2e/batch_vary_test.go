@@ -90,7 +90,8 @@ func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 			runCommand(t, dir, "isrgrade batch "+class+" -o graded --only honest --show full >list")
 
 			checkContains(t, read(dir, "graded/results.csv"), "accepted,100,100", "honest.py,Python,wrong_answer")
-			checkContains(t, read(dir, "list"), fmt.Sprintf("repeated\n    also: programs that score differently on the hidden cases than on the visible ones: "+
+			checkContains(t, read(dir, "list"), fmt.Sprintf("repeated\n    also: "+
+				"programs that score differently on the hidden cases than on the visible ones: "+
 				"passes %d visible cases, but fails", cases))
 			list := strings.Join(strings.Fields(read(dir, "list")), " ")
 			if strings.Count(list, "with other numbers") != 1 || strings.Contains(list, "graded again") {

@@ -72,7 +72,8 @@ func Decided(w io.Writer, outDir string, all []class.Decided) {
 			notes = append(notes, "it was: "+decided.Was)
 		}
 		if lost := decided.LostDeduction; lost != nil && *lost > 0 {
-			notes = append(notes, fmt.Sprintf("the earlier deduction of %s does not come back, so give --deduct %[1]s if it still applies", lost))
+			notes = append(notes, fmt.Sprintf("the earlier deduction of %s does not come back, "+
+				"so give --deduct %[1]s if it still applies", lost))
 		}
 		if decided.Scaled != "" {
 			notes = append(notes, decided.Scaled)

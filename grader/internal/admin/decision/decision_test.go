@@ -135,7 +135,8 @@ func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
 		{"nor does accepting late work", Facts{Status: Status{Late: "late"}}, true, false},
 		{"or a zero", Facts{Entries: []string{"zero"}}, true, false},
 	} {
-		if got := slices.Contains(store.CommandFacts("ada", test.shown, Override{Reviewed: test.accepts}).SheetEntries, KeyNotInSheet); got != test.want {
+		facts := store.CommandFacts("ada", test.shown, Override{Reviewed: test.accepts})
+		if got := slices.Contains(facts.SheetEntries, KeyNotInSheet); got != test.want {
 			t.Errorf("%s: that the student is not in the sheet is settled: %t", test.rule, got)
 		}
 	}
