@@ -111,7 +111,8 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	}
 	class.Inputs = func(id string) string {
 		at := s.journal.ByID[id]
-		return digestOf(s.key.Grader, m.PublicDigests, at.KeyDigest, at.Offset, toStored([]Entry{entries[id]}), s.overrideOf(entries[id]), decisions[id].Outdated())
+		return digestOf(s.key.Grader, m.PublicDigests, m.HasSeed(), at.KeyDigest, at.Offset,
+			toStored([]Entry{entries[id]}), s.overrideOf(entries[id]), decisions[id].Outdated())
 	}
 	return class
 }

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -134,17 +133,6 @@ func (m Run) nameOfDropped(path string) string {
 		return "suites.random.count"
 	}
 	return path
-}
-
-// WithoutSeed removes the hidden seed from a stored result. Releases up to 1.12.0 left it in the names and the first
-// comments of generated cases.
-func (m Run) WithoutSeed(r result.Result) result.Result {
-	seed := m.Values[hiddenSeed]
-	prefix := "hidden/seed-" + seed + "-"
-	if !slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return strings.HasPrefix(c.Name, prefix) }) {
-		return r
-	}
-	return textfmt.MapStrings(r, strings.NewReplacer(prefix, "hidden/generated-", " seed "+seed+",", ",").Replace)
 }
 
 const whereSecretIs = `; SECRET is under "dropped" in the output folder's state/run.json`

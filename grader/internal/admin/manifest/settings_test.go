@@ -3,20 +3,7 @@ package manifest
 import (
 	"strings"
 	"testing"
-
-	"isrgrade/grader/result"
 )
-
-func TestAnOldResultLosesTheHiddenSeed(t *testing.T) {
-	old := result.Result{
-		Cases: []result.CaseResult{{Name: "hidden/seed-77-01"}, {Name: "random/seed-7-01"}},
-		Notes: []string{"isrgrade gen/2 seed 77, trace 1 of 4"},
-	}
-	got := Run{Values: map[string]string{hiddenSeed: "77"}}.WithoutSeed(old)
-	if got.Cases[0].Name != "hidden/generated-01" || got.Cases[1].Name != "random/seed-7-01" || strings.Contains(got.Notes[0], "77") {
-		t.Errorf("got %+v, %q", got.Cases, got.Notes)
-	}
-}
 
 func TestOneChangeOfTheSettingsGivesOneWarning(t *testing.T) {
 	for want, run := range map[string]Run{
