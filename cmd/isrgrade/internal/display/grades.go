@@ -143,7 +143,7 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 	}
 	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
 	if d.CanAccept {
-		fmt.Fprintf(out, "    or, to keep the old score: %s\n", report.DecideCommand(book.Folder(), d.ID, "--accept"))
+		fmt.Fprintf(out, "    or, to keep the score in the results: %s\n", report.DecideCommand(book.Folder(), d.ID, "--accept"))
 	}
 	if d.AgreeingScore != nil {
 		fmt.Fprintf(out, "    if that grade is right, make it the final score: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
@@ -224,6 +224,9 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
+	case slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanAccept }):
+		// Such a cell may equal the score. The doubt is whether the right files were graded.
+		fmt.Fprintf(out, "The sheet may have a wrong grade for %d of its %s:\n", len(differences), students)
 	case len(differences) > 0:
 		fmt.Fprintf(out, "The sheet differs from the final scores for %d of its %s:\n", len(differences), students)
 	case len(verified.Reopened) > 0:
