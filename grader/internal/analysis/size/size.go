@@ -258,8 +258,9 @@ func wrongFields(r *trial.Run) []string {
 // lowered returns a version of the trace in which no value of the quantity exceeds limit, or nil if the values cannot be
 // lowered that far. The values keep their order; see [reduce.Greatest].
 func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit uint64) *cases.Trace {
+	sizeOf := func(t *cases.Trace) uint64 { return sizesOf(s.Exercise.ID, t)[whole(quantity)] }
 	for trace != nil {
-		size := sizesOf(s.Exercise.ID, trace)[whole(quantity)]
+		size := sizeOf(trace)
 		if size <= limit {
 			break
 		}
@@ -268,7 +269,13 @@ func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit uin
 		if slack == 0 {
 			return nil
 		}
-		trace = n.With(trace, n.Get(trace)-int64(min(slack, size-limit)))
+		next := n.With(trace, n.Get(trace)-int64(min(slack, size-limit)))
+		// The size may be a sum, such as the LEO, whose terms are all below the widest gap. Narrowing that gap does not
+		// lower it, and could take billions of steps, so close the gap at once.
+		if next != nil && sizeOf(next) >= size {
+			next = n.With(trace, n.Min)
+		}
+		trace = next
 	}
 	return trace
 }
