@@ -26,8 +26,9 @@ func (m Run) WithoutSeed(r result.Result) result.Result {
 	return textfmt.MapStrings(r, replacer.Replace)
 }
 
-// secretSeed returns the seed in the names of the generated hidden cases, or "". Files from "isrgrade gen" have such names
-// too. The hidden ones come before the generated cases, and the visible ones pass their names on to their variations.
+// secretSeed returns the seed in the names of the generated hidden cases, or "". An instructor's files from
+// "isrgrade gen" have such names too, and must keep them. So only the last hidden case counts, since generated cases
+// follow the files. A seed that a visible case shows is no secret: the variation of that case just inherits its name.
 func secretSeed(cases []result.CaseResult) string {
 	var last string
 	for _, c := range cases {
