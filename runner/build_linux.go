@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"fmt"
 	"math"
 	"strings"
 
@@ -48,11 +49,29 @@ func (b buildFolders) grewTooMuch(now tempfolder.DiskUsage, limits Limits) bool 
 	return now.Bytes-b.before.Bytes > limits.Scratch || now.Entries-b.before.Entries > maxBuildEntries
 }
 
-func (s *supervisor) recordBuildUsage() (err error) {
-	if len(s.buildFolders.paths) > 0 {
-		s.buildFolders.before, err = s.monitor.diskUsage(math.MaxInt, s.buildFolders.paths...)
+// diskUsage returns the total disk usage of folders. It stops measuring a folder once it has seen more
+// than maxEntries entries there.
+func diskUsage(maxEntries int, folders ...string) (tempfolder.DiskUsage, error) {
+	var sum tempfolder.DiskUsage
+	for _, folder := range folders {
+		used, err := tempfolder.Measure(folder, maxEntries)
+		if err != nil {
+			return sum, fmt.Errorf("measure what programs write: %w", err)
+		}
+		sum.Bytes += used.Bytes
+		sum.Entries += used.Entries
 	}
-	return err
+	return sum, nil
+}
+
+func (s *supervisor) recordBuildUsage() error {
+	if len(s.buildFolders.paths) == 0 {
+		return nil
+	}
+	return s.monitor.runUnrestricted(func() (err error) {
+		s.buildFolders.before, err = diskUsage(math.MaxInt, s.buildFolders.paths...)
+		return err
+	})
 }
 
 // checkBuild returns ScratchLimit if a compiler has added more to the folders of Spec.Write than Limits.Scratch allows.
@@ -61,7 +80,7 @@ func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 	if len(s.buildFolders.paths) == 0 {
 		return withinLimits, nil
 	}
-	now, err := s.monitor.diskUsage(s.buildFolders.before.Entries+maxBuildEntries, s.buildFolders.paths...)
+	now, err := diskUsage(s.buildFolders.before.Entries+maxBuildEntries, s.buildFolders.paths...)
 	now.Bytes += unlinked
 	if err == nil && s.buildFolders.grewTooMuch(now, s.config.Limits) {
 		return ScratchLimit, nil
@@ -72,11 +91,11 @@ func (s *supervisor) checkBuild(unlinked int64) (Ending, error) {
 // checkBuildAtEnd checks the size of the build folders once more after the run, because files written
 // since the last periodic check would otherwise stay on disk uncounted.
 func (s *supervisor) checkBuildAtEnd(r *runReport) error {
-	if r.Stopped != withinLimits {
+	if r.Stopped != withinLimits || len(s.buildFolders.paths) == 0 {
 		return nil
 	}
-	// The size of the deleted files that are still open is 0, because all processes of the run have ended.
-	ending, err := s.checkBuild(0)
-	r.Stopped = ending
-	return err
+	return s.monitor.runUnrestricted(func() (err error) {
+		r.Stopped, err = s.checkBuild(0) // no process is left to hold a deleted file open
+		return err
+	})
 }

@@ -35,32 +35,25 @@ func (w *delayTracker) add(now map[int]time.Duration) {
 
 // pollDelays adds the time that the given processes have waited for a CPU to p.delays. It does nothing until the program
 // has run for firstDelaysAfter, and then measures at most once per nextDelaysAfter.
-func (s *supervisor) pollDelays(p *program, pids []int) error {
+func (p *program) pollDelays(pids []int) {
 	now := time.Now()
 	if now.Before(p.started.Add(firstDelaysAfter)) || now.Before(p.delays.nextMeasurement) {
-		return nil
+		return
 	}
 	p.delays.nextMeasurement = now.Add(nextDelaysAfter)
-	return s.addDelays(p, pids)
-}
-
-func (s *supervisor) addDelays(p *program, pids []int) error {
-	return s.monitor.runUnrestricted(func() error {
-		p.delays.add(processtree.Delays(pids))
-		return nil
-	})
+	p.delays.add(processtree.Delays(pids))
 }
 
 // stopAtWallLimit marks the run as timed out, and records how long it waited for a CPU.
 func (s *supervisor) stopAtWallLimit(p *program) error {
 	p.report.Stopped = WallLimit
-	usage, err := s.monitor.processUsage()
+	usage, err := s.processUsage()
 	if err != nil {
 		return err
 	}
-	err = s.addDelays(p, usage.PIDs)
+	p.delays.add(processtree.Delays(usage.PIDs))
 	p.report.Waited = p.delays.sum
-	return err
+	return nil
 }
 
 // hangsAfterOutput reports whether the program has printed the expected number of lines (Limits.Lines) and has then

@@ -52,13 +52,20 @@ func parseTasks(line []byte) (int, error) {
 // maxNewTasks.
 func (s *supervisor) pauseIfForking(p *program) error {
 	tasks, err := s.taskCounter.count()
-	p.justResumed = false
-	if err != nil || tasks-p.tasksBefore <= maxNewTasks || p.reaped { // p.reaped means that the program's main process has exited
+	if err != nil {
 		return err
 	}
+	p.forking = tasks-p.tasksBefore > maxNewTasks
+	if p.forking {
+		s.pause(p)
+	}
+	return nil
+}
+
+// pause stops all processes of the program.
+func (s *supervisor) pause(p *program) {
 	p.paused = true
 	s.signalAll(p, unix.SIGSTOP)
-	return nil
 }
 
 // resume continues a paused program that was found to be within its limits.
@@ -67,7 +74,7 @@ func (s *supervisor) resume(p *program) error {
 	if err != nil {
 		return err
 	}
-	p.paused, p.justResumed, p.tasksBefore = false, true, tasks
+	p.paused, p.tasksBefore = false, tasks
 	s.signalAll(p, unix.SIGCONT)
 	return nil
 }
@@ -80,15 +87,12 @@ const maxNice = 19 // the lowest priority
 
 // lowerPriority lowers the priority of a program with many processes, so that the kernel schedules the
 // supervisor ahead of them.
-func (s *supervisor) lowerPriority(p *program, processes int) error {
+func (p *program) lowerPriority(processes int) {
 	if processes <= fewProcesses || p.priorityLowered || p.reaped {
-		return nil
+		return
 	}
 	p.priorityLowered = true
-	return s.monitor.runUnrestricted(func() error {
-		_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, maxNice) // fails with ESRCH if the group no longer exists
-		return nil
-	})
+	_ = unix.Setpriority(unix.PRIO_PGRP, p.pid, maxNice) // fails with ESRCH if the group no longer exists
 }
 
 // signalAll signals all processes of the program. At LevelFull it signals the whole PID namespace. At

@@ -14,19 +14,14 @@ import (
 // file that is open counts with its size. The size of a deleted file that is only mapped into memory
 // cannot be read, so such a file counts with the largest size allowed. Files on a size-limited tmpfs are
 // not counted, because the tmpfs enforces its own limit.
-func (s *supervisor) heldResources(pids []int) (processtree.Held, error) {
+func (s *supervisor) heldResources(pids []int) processtree.Held {
 	folders := s.foldersOnDisk()
-	var held processtree.Held
-	err := s.monitor.runUnrestricted(func() error {
-		held = processtree.HeldBy(pids, devicesOf(folders))
-		// Reading the memory maps is slow, so it is skipped if the program cannot have created a file on
-		// disk.
-		if len(s.buildFolders.paths) > 0 || len(folders) > 0 && !s.scratchSnapshot.IsUnchanged() {
-			held.UnlinkedBytes += int64(held.CountMappedOnly(pids, folders)) * s.config.Limits.fileSize()
-		}
-		return nil
-	})
-	return held, err
+	held := processtree.HeldBy(pids, devicesOf(folders))
+	// Reading the memory maps is slow, so it is skipped if the program cannot have created a file on disk.
+	if len(s.buildFolders.paths) > 0 || len(folders) > 0 && !s.scratchSnapshot.IsUnchanged() {
+		held.UnlinkedBytes += int64(held.CountMappedOnly(pids, folders)) * s.config.Limits.fileSize()
+	}
+	return held
 }
 
 // foldersOnDisk returns the folders on disk that the program may write to. Its temporary working folder

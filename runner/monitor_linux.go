@@ -1,30 +1,11 @@
 package runner
 
-import (
-	"fmt"
-	"os"
-
-	"isrgrade/runner/internal/processtree"
-	"isrgrade/runner/internal/tempfolder"
-)
-
 // monitor runs tasks on an unrestricted thread of the supervisor, the process that manages a sandbox.
-// The thread that starts programs has dropped its privileges, so it asks the monitor to read the
-// process table, kill processes and clean up.
-type monitor struct {
-	tasks   chan func()
-	measure func(root int) (processtree.Usage, error)
-}
+// The thread that starts programs has dropped its privileges, so it asks the monitor to watch a program,
+// kill its processes and measure its files.
+type monitor struct{ tasks chan func() }
 
-// newMonitor returns a monitor for the given level. At LevelFull the monitor scans the whole process
-// table, which is cheap because the table lists only the sandbox's processes.
-func newMonitor(level Level) *monitor {
-	m := &monitor{tasks: make(chan func()), measure: processtree.Measure}
-	if level == LevelFull {
-		m.measure = processtree.MeasureByScan
-	}
-	return m
-}
+func newMonitor() *monitor { return &monitor{tasks: make(chan func())} }
 
 // work runs the tasks that runUnrestricted sends, on the calling thread. It returns when it receives a value from the
 // channel ended, and returns that value.
@@ -39,44 +20,12 @@ func (m *monitor) work(ended <-chan error) error {
 	}
 }
 
-// runUnrestricted runs a task on the monitor's thread and waits for it.
+// runUnrestricted runs a task on the monitor's thread and waits for it. A task must not call it again.
+//
+// The program must be paused or gone when the task begins and when it ends. Waking another thread takes several turns
+// on a CPU, and a running fork bomb makes the wait for each turn longer than the last.
 func (m *monitor) runUnrestricted(task func() error) error {
 	done := make(chan error)
 	m.tasks <- func() { done <- task() }
 	return <-done
-}
-
-func (m *monitor) processUsage() (figures processtree.Usage, err error) {
-	err = m.runUnrestricted(func() error {
-		figures, err = m.measure(os.Getpid())
-		return err
-	})
-	return figures, err
-}
-
-func (m *monitor) killAll() error {
-	return m.runUnrestricted(func() error {
-		_, err := processtree.KillAll(os.Getpid())
-		return err
-	})
-}
-
-// diskUsage returns the total disk usage of folders. It stops measuring a folder once it has seen more
-// than maxEntries entries there.
-func (m *monitor) diskUsage(maxEntries int, folders ...string) (sum tempfolder.DiskUsage, err error) {
-	err = m.runUnrestricted(func() error {
-		for _, folder := range folders {
-			used, err := tempfolder.Measure(folder, maxEntries)
-			if err != nil {
-				return err
-			}
-			sum.Bytes += used.Bytes
-			sum.Entries += used.Entries
-		}
-		return nil
-	})
-	if err != nil {
-		return sum, fmt.Errorf("measure what programs write: %w", err)
-	}
-	return sum, nil
 }

@@ -107,15 +107,8 @@ func (s *supervisor) run(files []int) (runReport, error) {
 		return runReport{}, err
 	}
 	defer unix.Close(p.pidfd)
-	watchErr := s.watch(p)
-	if watchErr == nil && p.report.Stopped != withinLimits {
-		watchErr = s.sendPreliminaryReply(p)
-	}
-	if err := s.killAndReap(p); err != nil {
-		return runReport{}, errors.Join(watchErr, err)
-	}
-	if watchErr != nil {
-		return runReport{}, watchErr
+	if err := s.finish(p); err != nil {
+		return runReport{}, err
 	}
 	if err := s.pidCounter.reset(p.pid, s.monitor); err != nil {
 		return runReport{}, err
@@ -124,6 +117,23 @@ func (s *supervisor) run(files []int) (runReport, error) {
 	after, err := cpuTime(syscall.RUSAGE_CHILDREN)
 	p.report.CPU = after - p.cpuBefore
 	return p.report, err
+}
+
+// finish returns when no process of the program is left. Most programs end before their first poll. Any other is
+// paused and handed to the monitor, whose first poll resumes it.
+func (s *supervisor) finish(p *program) error {
+	_, awaitErr := s.await(p, p.started.Add(min(firstPollAfter, s.config.Limits.Wall)))
+	s.pause(p)
+	if errors.Is(s.reapEnded(p), unix.ECHILD) {
+		return awaitErr
+	}
+	return s.monitor.runUnrestricted(func() error {
+		err := s.watch(p)
+		if err == nil && p.report.Stopped != withinLimits {
+			err = s.sendPreliminaryReply(p)
+		}
+		return errors.Join(err, s.killAndReap(p))
+	})
 }
 
 // sendPreliminaryReply tells the grader, in a preliminary reply, which limit the program has exceeded. The
@@ -151,7 +161,7 @@ type program struct {
 	// last resumed.
 	tasksBefore     int
 	paused          bool // the program is paused with SIGSTOP, so that its processes can be counted
-	justResumed     bool // the last poll paused and resumed the program, because new processes or threads had appeared
+	forking         bool // the last poll found that new processes or threads had appeared
 	priorityLowered bool // the program's scheduling priority has been lowered; see lowerPriority
 	report          runReport
 }
@@ -179,7 +189,9 @@ func (s *supervisor) start(files []int) (*program, error) {
 	}
 	p.pid = pid
 	if p.pidfd < 0 {
-		return nil, errors.Join(errors.New("the kernel has no pidfd; Linux 5.4 or newer is needed"), s.killAndReap(p))
+		s.pause(p)
+		killErr := s.monitor.runUnrestricted(func() error { return s.killAndReap(p) })
+		return nil, errors.Join(errors.New("the kernel has no pidfd; Linux 5.4 or newer is needed"), killErr)
 	}
 	return p, nil
 }

@@ -57,7 +57,7 @@ func supervisorMain() error {
 	}
 	reduceLatency()
 	makeThreads(spareThreads)
-	m := newMonitor(config.Level)
+	m := newMonitor()
 	ended := make(chan error, 1)
 	onOtherThread(func() { ended <- serve(config, m, pids) })
 	return m.work(ended)

@@ -3,8 +3,11 @@ package runner
 import (
 	"errors"
 	"fmt"
+	"os"
 	"syscall"
 	"time"
+
+	"isrgrade/runner/internal/processtree"
 
 	"golang.org/x/sys/unix"
 )
@@ -81,5 +84,6 @@ func (s *supervisor) killAll(p *program) error {
 		// being forked.
 		_ = unix.Kill(-p.pid, unix.SIGKILL)
 	}
-	return s.monitor.killAll()
+	_, err := processtree.KillAll(os.Getpid())
+	return err
 }

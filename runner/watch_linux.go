@@ -3,6 +3,7 @@ package runner
 import (
 	"errors"
 	"fmt"
+	"os"
 	"syscall"
 	"time"
 
@@ -60,7 +61,7 @@ func (s *supervisor) watch(p *program) error {
 			return err
 		}
 		poll = time.Now().Add(max(nextPollAfter, pollPauseFactor*(after-before)))
-		if p.justResumed { // the program is starting processes quickly, so check it again sooner
+		if p.forking {
 			poll = time.Now().Add(forkingPollAfter)
 		}
 	}
@@ -125,13 +126,8 @@ func (s *supervisor) checkLimits(p *program) (Ending, error) {
 	case usage.Tasks > limits.Processes: // checked before memory, so that a fork bomb is not reported as MemoryLimit
 		return ProcessLimit, nil
 	}
-	if err := s.lowerPriority(p, len(usage.PIDs)); err != nil {
-		return withinLimits, err
-	}
-	held, err := s.heldResources(usage.PIDs)
-	if err != nil {
-		return withinLimits, err
-	}
+	p.lowerPriority(len(usage.PIDs))
+	held := s.heldResources(usage.PIDs)
 	p.report.PeakRSS = max(p.report.PeakRSS, usage.RSS+held.BufferBytes)
 	switch {
 	// A process that hides its descriptors cannot be measured, so it is treated as being over the limit.
@@ -156,7 +152,7 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 	if err != nil {
 		return processtree.Usage{}, err
 	}
-	usage, err := s.monitor.processUsage()
+	usage, err := s.processUsage()
 	if err != nil {
 		return processtree.Usage{}, err
 	}
@@ -166,7 +162,17 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 		return processtree.Usage{}, err
 	}
 	usage.RSS += tmpfsBytes
-	return usage, s.pollDelays(p, usage.PIDs)
+	p.pollDelays(usage.PIDs)
+	return usage, nil
+}
+
+// processUsage measures the supervisor's descendants. At LevelFull it scans the whole process table, which is cheap
+// because the table lists only the sandbox's processes.
+func (s *supervisor) processUsage() (processtree.Usage, error) {
+	if s.config.Level == LevelFull {
+		return processtree.MeasureByScan(os.Getpid())
+	}
+	return processtree.Measure(os.Getpid())
 }
 
 // checkScratch returns ScratchLimit if the program has used up the space in its temporary (scratch) folders. At
@@ -175,7 +181,7 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 // the deleted files that are still open.
 func (s *supervisor) checkScratch(unlinked int64) (Ending, error) {
 	if s.config.Level != LevelFull {
-		used, err := s.monitor.diskUsage(maxScratchEntries, s.config.Scratch)
+		used, err := diskUsage(maxScratchEntries, s.config.Scratch)
 		used.Bytes += unlinked
 		if err == nil && (used.Bytes > s.config.Limits.Scratch || used.Entries > maxScratchEntries) {
 			return ScratchLimit, nil
@@ -200,9 +206,10 @@ func (s *supervisor) checkScratchAtEnd(r *runReport) error {
 	if r.Stopped != withinLimits {
 		return nil
 	}
-	var err error
-	r.Stopped, err = s.checkScratch(0) // no process is left to hold a deleted file open
-	return err
+	return s.monitor.runUnrestricted(func() (err error) {
+		r.Stopped, err = s.checkScratch(0) // no process is left to hold a deleted file open
+		return err
+	})
 }
 
 func writtenSizes(p *program) (outputSizes, error) {
