@@ -47,7 +47,7 @@ func (p *program) pollDelays(pids []int) {
 // stopAtWallLimit marks the run as timed out, and records how long it waited for a CPU.
 func (s *supervisor) stopAtWallLimit(p *program) error {
 	p.report.Stopped = WallLimit
-	usage, err := s.processUsage()
+	usage, err := s.processUsage(p)
 	if err != nil {
 		return err
 	}

@@ -62,6 +62,14 @@ func (s *supervisor) pauseIfForking(p *program) error {
 	return nil
 }
 
+// pauseIfMany pauses a program that is found to have more than fewProcesses. The number of tasks on the machine does
+// not reveal every fork bomb: other tasks may end at the same time, or the bomb may begin during a poll.
+func (s *supervisor) pauseIfMany(p *program, processes int) {
+	if processes > fewProcesses && !p.paused {
+		s.pause(p)
+	}
+}
+
 // pause stops all processes of the program.
 func (s *supervisor) pause(p *program) {
 	p.paused = true
@@ -79,8 +87,8 @@ func (s *supervisor) resume(p *program) error {
 	return nil
 }
 
-// fewProcesses is the number of processes that a program may have before lowerPriority lowers its priority. It is
-// enough for a compiler and its subprocesses.
+// fewProcesses is the number of processes that a program may have before it gets a lower priority and is paused for
+// every poll. It is enough for a compiler and its subprocesses.
 const fewProcesses = 4
 
 const maxNice = 19 // the lowest priority

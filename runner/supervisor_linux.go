@@ -15,7 +15,7 @@ import (
 
 // supervisor is the main loop of the process that manages a sandbox. It starts programs one at a time
 // and watches each until it ends. It runs on the thread that has dropped its privileges, so that the
-// programs inherit the restrictions.
+// programs inherit the restrictions. It leaves the polling and the killing to the [monitor].
 type supervisor struct {
 	config          sandboxConfig
 	monitor         *monitor

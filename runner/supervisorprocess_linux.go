@@ -97,7 +97,7 @@ func (p *supervisorProcess) kill() error {
 // groups, so that no fork in progress escapes.
 func (p *supervisorProcess) killPrograms() error {
 	for range killRounds {
-		alive, err := processtree.Measure(p.cmd.Process.Pid)
+		alive, err := processtree.Measure(p.cmd.Process.Pid, nil)
 		if err != nil || len(alive.PIDs) == 0 {
 			return err
 		}

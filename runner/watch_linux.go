@@ -152,7 +152,7 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 	if err != nil {
 		return processtree.Usage{}, err
 	}
-	usage, err := s.processUsage()
+	usage, err := s.processUsage(p)
 	if err != nil {
 		return processtree.Usage{}, err
 	}
@@ -168,11 +168,12 @@ func (s *supervisor) measureProcesses(p *program) (processtree.Usage, error) {
 
 // processUsage measures the supervisor's descendants. At LevelFull it scans the whole process table, which is cheap
 // because the table lists only the sandbox's processes.
-func (s *supervisor) processUsage() (processtree.Usage, error) {
+func (s *supervisor) processUsage(p *program) (processtree.Usage, error) {
+	progress := func(processes int) { s.pauseIfMany(p, processes) }
 	if s.config.Level == LevelFull {
-		return processtree.MeasureByScan(os.Getpid())
+		return processtree.MeasureByScan(os.Getpid(), progress)
 	}
-	return processtree.Measure(os.Getpid())
+	return processtree.Measure(os.Getpid(), progress)
 }
 
 // checkScratch returns ScratchLimit if the program has used up the space in its temporary (scratch) folders. At

@@ -15,7 +15,7 @@ var errNoChildLists = errors.New("the kernel lists no children")
 
 // listedDescendants finds the descendants of root by following the list of children that /proc has for
 // each thread. The lists are not read atomically, so a process may be missed until the next call.
-func listedDescendants(root int) ([]process, error) {
+func listedDescendants(root int, progress Progress) ([]process, error) {
 	next, err := childrenOf(root)
 	if err != nil {
 		return nil, err
@@ -23,6 +23,7 @@ func listedDescendants(root int) ([]process, error) {
 	var found []process
 	seen := make(map[int]bool)
 	for ; len(next) > 0; next = next[1:] {
+		progress.report(len(found) + len(next))
 		pid := next[0]
 		if seen[pid] {
 			continue

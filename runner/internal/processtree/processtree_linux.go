@@ -25,20 +25,30 @@ type Usage struct {
 // that Go runs on.
 const clockTick = time.Second / 100
 
+// Progress receives the number of descendants that a measurement has discovered so far, before it reads them. The
+// caller can thus stop processes that multiply faster than they can be read. A Progress may be nil.
+type Progress func(processes int)
+
+func (p Progress) report(processes int) {
+	if p != nil {
+		p(processes)
+	}
+}
+
 // Measure returns the total resource use of the descendants of root, excluding root itself. It uses the
-// lists of children in /proc if the kernel provides them, and otherwise scans all processes.
-func Measure(root int) (Usage, error) {
-	found, err := listedDescendants(root)
+// lists of children in /proc if the kernel provides them. Otherwise it scans all processes, and reports no progress.
+func Measure(root int, progress Progress) (Usage, error) {
+	found, err := listedDescendants(root, progress)
 	if errors.Is(err, errNoChildLists) {
-		return MeasureByScan(root)
+		return MeasureByScan(root, nil)
 	}
 	return sumOf(found), err
 }
 
 // MeasureByScan is like [Measure] but always scans all processes, which is cheaper if few of them are
-// unrelated to root.
-func MeasureByScan(root int) (Usage, error) {
-	found, err := scannedDescendants(root)
+// unrelated to root. Its progress counts every process but root as a descendant.
+func MeasureByScan(root int, progress Progress) (Usage, error) {
+	found, err := scannedDescendants(root, progress)
 	return sumOf(found), err
 }
 
@@ -68,7 +78,7 @@ func KillAll(root int) (int, error) {
 		_ = unix.Kill(-child, unix.SIGKILL)
 		_ = unix.Kill(child, unix.SIGKILL)
 	}
-	victims, err := scannedDescendants(root)
+	victims, err := scannedDescendants(root, nil)
 	if err != nil {
 		return 0, err
 	}
@@ -88,8 +98,13 @@ type process struct {
 	cpu         time.Duration
 }
 
-func scannedDescendants(root int) ([]process, error) {
-	all, err := readProcesses()
+func scannedDescendants(root int, progress Progress) ([]process, error) {
+	pids, err := listPIDs()
+	if err != nil {
+		return nil, err
+	}
+	progress.report(len(pids) - 1)
+	all, err := readProcesses(pids)
 	return descendants(all, root), err
 }
 
@@ -112,7 +127,7 @@ func descendants(all []process, root int) []process {
 	return found
 }
 
-func readProcesses() ([]process, error) {
+func listPIDs() ([]int, error) {
 	proc, err := os.Open("/proc")
 	if err != nil {
 		return nil, fmt.Errorf("open the process table: %w", err)
@@ -122,12 +137,18 @@ func readProcesses() ([]process, error) {
 	if err != nil {
 		return nil, fmt.Errorf("list the process table: %w", err)
 	}
-	var all []process
+	var pids []int
 	for _, name := range names {
-		pid, err := strconv.Atoi(name)
-		if err != nil {
-			continue
+		if pid, err := strconv.Atoi(name); err == nil {
+			pids = append(pids, pid)
 		}
+	}
+	return pids, nil
+}
+
+func readProcesses(pids []int) ([]process, error) {
+	var all []process
+	for _, pid := range pids {
 		p, alive, err := readProcess(pid)
 		if err != nil {
 			return nil, err

@@ -51,11 +51,11 @@ func TestMeasureCountsAZombieAsAProcess(t *testing.T) {
 			break
 		}
 	}
-	listed, err := Measure(os.Getpid())
+	listed, err := Measure(os.Getpid(), nil)
 	if err != nil || listed.Tasks != 1 || len(listed.PIDs) != 0 {
 		t.Errorf("counted %+v (%v), want one task that is no running process", listed, err)
 	}
-	scanned, err := scannedDescendants(os.Getpid())
+	scanned, err := scannedDescendants(os.Getpid(), nil)
 	if sum := sumOf(scanned); err != nil || sum.Tasks != 1 {
 		t.Errorf("a scan of all processes counted %+v (%v)", sum, err)
 	}
@@ -66,9 +66,9 @@ func TestMeasureSeesAChildAndKillAllEndsIt(t *testing.T) {
 	if err := child.Start(); err != nil {
 		t.Fatal(err)
 	}
-	seen, err := Measure(os.Getpid())
+	seen, err := Measure(os.Getpid(), nil)
 	for err == nil && seen.RSS == 0 { // it has no memory yet
-		seen, err = Measure(os.Getpid())
+		seen, err = Measure(os.Getpid(), nil)
 	}
 	if err != nil || seen.Tasks < 1 {
 		t.Errorf("a running child was not counted: %+v, %v", seen, err)

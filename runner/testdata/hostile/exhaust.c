@@ -112,11 +112,11 @@ static int zombies(void) {
     return finished();
 }
 
-/* 2^14 processes, if nothing stops them; each ends by itself. */
+/* 2^14 processes, if nothing stops them; each ends by itself, but late enough for a busy machine to count them. */
 static int doubling(int times) {
     for (int i = 0; i < times; i++) {
         (void)!fork();
-        alarm(3);
+        alarm(30);
     }
     for (;;) {}
     return 0;
