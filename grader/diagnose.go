@@ -48,7 +48,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	d, err := explain.Explain(ctx, explain.Input{
 		Exercise: g.suite.analyzed, Cases: suite.cases, IsSubset: g.suite.isSubset,
 		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
-		LastFinding: g.options.LastFinding,
+		LastFinding: g.options.LastFinding, Folder: g.program.Folder,
 	})
 	if err != nil {
 		return d, err

@@ -56,7 +56,7 @@ type Grading struct {
 
 // Begin returns a Grading of the program on this suite. It runs no case yet. The caller must close the Grading.
 func (s *Suite) Begin(ctx context.Context, runners []runner.Runner, program Program, options Options) *Grading {
-	options.slowExit = new(slowExit)
+	options.waiter = new(waiter)
 	g := &Grading{suite: s, runners: runners, program: program, options: options}
 	if options.Warm != nil || options.OpenWarm != nil {
 		hosts := warm.Hosts{First: options.Warm, Open: options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
@@ -104,7 +104,8 @@ func (g *Grading) RunWhileRight(ctx context.Context) (Runs, error) {
 
 func (g *Grading) run(ctx context.Context, options Options, progress func()) (Runs, error) {
 	defer debuglog.Phase(ctx, "run the cases")()
-	all, stopped, err := g.suite.runSuite(ctx, g.warm.Wrap(g.runners), g.program, options, progress)
+	all, err := runAll(ctx, g.warm.Wrap(g.runners), g.program, g.suite.cases, options, progress)
+	stopped := options.stopReason(all, err)
 	// Run the edited cases now. They are secret too, and so can use the warm process of the hidden cases before it is ended.
 	edited := g.runEdited(ctx, all)
 	g.warm.EndSecretRuns()
@@ -125,6 +126,18 @@ func (r Runs) NonePassed() bool {
 // HaveReplies reports whether the program printed a well-formed reply.
 func (r Runs) HaveReplies() bool {
 	return slices.ContainsFunc(r.all, func(run trial.Run) bool { return len(run.Replies) > 0 })
+}
+
+// FirstCrash returns the input and the standard error of the first visible case in which the program crashed, or else
+// failed without a reply. The input is nil if there is no such case.
+func (r Runs) FirstCrash() (input, stderr []byte) {
+	hasReplies := r.HaveReplies()
+	for _, run := range trial.Filter(r.all, trial.IsVisible) {
+		if run.Verdict == result.RunTimeError || run.Verdict == result.WrongAnswer && !hasReplies {
+			return run.Input, run.Outcome.Stderr
+		}
+	}
+	return nil, nil
 }
 
 // TimedOut reports whether the first failure is a timeout.

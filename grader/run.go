@@ -40,8 +40,7 @@ type Options struct {
 	// MostTimeouts is the maximum number of timeouts, after which grading stops; 0 means no limit.
 	// Skipped cases get no points.
 	MostTimeouts int
-	// StageByStage runs the stages in order, and skips the rest once two have failed completely and no
-	// known mistake explains the output. Skipped cases get no points.
+	// Deprecated: StageByStage has no effect. An unfinished program may pass cases of any stage.
 	StageByStage bool
 	// Tell, if not nil, reports progress: it is called with a short description of each phase.
 	Tell func(phase string) `json:"-"`
@@ -86,7 +85,7 @@ type Options struct {
 	// again, so that the new report can say whether that fault is fixed.
 	LastFinding result.FirstFinding `json:"-"`
 
-	slowExit *slowExit
+	waiter *waiter
 	// skipDebugPrints removes the debug prints from each run. Only the diagnosis sets it.
 	skipDebugPrints bool
 }
@@ -110,10 +109,10 @@ func (o Options) announce(phase string) {
 
 // runCase runs one case. It returns an error only if ctx ends; judge errors are recorded in the run.
 func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case, options Options) (trial.Run, error) {
-	run := trial.Run{Case: c, Limits: options.Limits}
 	spec := program.Spec
 	spec.Secret = c.Hidden
-	outcome, err := runProgram(ctx, r, spec, c, options)
+	outcome, limits, err := runProgram(ctx, r, spec, c.Input, options)
+	run := trial.Run{Case: c, Limits: limits}
 	if ctx.Err() != nil {
 		return run, ctx.Err()
 	}
@@ -141,19 +140,23 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 	return run, nil
 }
 
-func runProgram(ctx context.Context, r runner.Runner, spec runner.Spec, c trial.Case, options Options) (runner.Outcome, error) {
-	// MostTimeouts and Patience are both set only in an interactive check, where a user is waiting. Only there may a program
-	// be stopped early because it has answered but does not exit.
-	if options.MostTimeouts > 0 && options.Limits.Patience > 0 {
-		return options.slowExit.run(ctx, r, spec, c.Input, len(c.Expected), options)
+// runProgram runs the program once, and returns the limits that applied.
+func runProgram(
+	ctx context.Context, r runner.Runner, spec runner.Spec, input []byte, options Options,
+) (runner.Outcome, runner.Limits, error) {
+	// MostTimeouts and Patience are both set only in an interactive check.
+	userIsWaiting := options.MostTimeouts > 0 && options.Limits.Patience > 0
+	if userIsWaiting && options.Limits.Linger == 0 {
+		return options.waiter.run(ctx, r, spec, input, options)
 	}
-	return r.Run(ctx, spec, c.Input, options.Limits)
+	outcome, err := r.Run(ctx, spec, input, options.Limits)
+	return outcome, options.Limits, err
 }
 
 // runAll runs the cases on all runners at once and returns the runs in case order. It returns fewer
 // runs if the options stop it early or ctx ends. It calls progress, if not nil, after each case.
 func runAll(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, options Options, progress func()) ([]trial.Run, error) {
-	runs, err := runWithTally(ctx, runners, program, all, newTally(options), progress)
+	runs, err := runWaves(ctx, runners, program, all, newTally(options), progress)
 	if at := slices.IndexFunc(runs, trial.TimedOut); at >= 0 && options.UntilTimeout {
 		// Drop the runs after the first timeout, since their number depends on the number of runners.
 		runs = runs[:at+1]
@@ -161,8 +164,8 @@ func runAll(ctx context.Context, runners []runner.Runner, program Program, all [
 	return runs, err
 }
 
-// runWithTally is like runAll, but adds to the failures and timeouts already counted in tally.
-func runWithTally(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
+// runWaves runs one wave of cases after the other, until the tally stops them.
+func runWaves(ctx context.Context, runners []runner.Runner, program Program, all []trial.Case, tally *tally, progress func()) ([]trial.Run, error) {
 	if tally.options.FailFast {
 		runners = runners[:1]
 	}

@@ -135,3 +135,7 @@ func (s *Suite) Stages() []result.StageResult {
 
 // Len returns the number of cases.
 func (s *Suite) Len() int { return len(s.cases) }
+
+func (s *Suite) casesOf(stage string) []trial.Case {
+	return trial.Filter(s.cases, func(c trial.Case) bool { return c.Stage == stage })
+}

@@ -20,7 +20,7 @@ type tally struct {
 }
 
 func newTally(options Options) *tally {
-	options.slowExit = cmp.Or(options.slowExit, new(slowExit))
+	options.waiter = cmp.Or(options.waiter, new(waiter))
 	t := &tally{options: options}
 	t.ended.L = &t.mutex
 	return t
@@ -36,7 +36,7 @@ func (t *tally) start() bool {
 	for limit > 0 && t.timeouts > 0 && t.running > 0 && t.timeouts+t.running >= limit {
 		t.ended.Wait()
 	}
-	if t.shouldStopLocked() {
+	if t.shouldStop() {
 		return false
 	}
 	t.running++
@@ -61,13 +61,8 @@ func (t *tally) count(run trial.Run) {
 	t.ended.Broadcast()
 }
 
+// shouldStop reports whether no further case should run. The caller holds the mutex.
 func (t *tally) shouldStop() bool {
-	t.mutex.Lock()
-	defer t.mutex.Unlock()
-	return t.shouldStopLocked()
-}
-
-func (t *tally) shouldStopLocked() bool {
 	first := cmp.Or(t.options.HopelessAfter, t.options.MostTimeouts)
 	allEndless := first > 0 && t.endless >= first && t.endless == t.finished
 	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts

@@ -7,12 +7,14 @@ type Metadata struct {
 	ID string // in kebab-case; an id never changes
 	// Title is a short sentence, which usually begins "the program". Generated traces quote titles and must not change,
 	// so add the old title to cases/gen/titles.txt if you change one.
-	Title  string
-	Topic  string // the part of the exercise that the mistake belongs to
-	Stage  string // the id of the stage that introduces the rule that this mistake breaks
-	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
-	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
-	Often  int    // the prior: an estimate of how common the mistake is, relative to the other entries
+	Title string
+	// CommonName is what people call a classic mistake. It is "" for all others.
+	CommonName string
+	Topic      string // the part of the exercise that the mistake belongs to
+	Stage      string // the id of the stage that introduces the rule that this mistake breaks
+	Lesson     bool   // whether the course lesson on which the exercise is based mentions this mistake
+	Seen       string // where the mistake has occurred, printed after "seen in"; may be empty
+	Often      int    // the prior: an estimate of how common the mistake is, relative to the other entries
 
 	Does string // a description of the mistake, which begins "The program"
 	// OtherWays holds a description for each element of Mistake.Variants, in the same order. Where an element is empty

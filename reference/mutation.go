@@ -1,9 +1,12 @@
 package reference
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
+	"unicode"
 )
 
 // Mutation identifies a mutation of the correct rules: one variant of one catalogue entry.
@@ -66,7 +69,23 @@ func (m *Model) nearestID(id string) string {
 	for i := range m.Catalogue {
 		ids = append(ids, m.Catalogue[i].ID)
 	}
-	return Nearest(id, ids)
+	return cmp.Or(Nearest(id, ids), m.idOfCommonName(id))
+}
+
+// idOfCommonName returns the id of the mistake whose common name has more than half of the words of text, or "".
+func (m *Model) idOfCommonName(text string) string {
+	wordsOf := func(text string) []string {
+		return strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) })
+	}
+	words := wordsOf(text)
+	for i := range m.Catalogue {
+		known := wordsOf(m.Catalogue[i].CommonName)
+		unknown := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(known, word) })
+		if 2*len(unknown) < len(words) {
+			return m.Catalogue[i].ID
+		}
+	}
+	return ""
 }
 
 // UnknownMistakeError is returned for an id that is not in the catalogue.

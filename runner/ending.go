@@ -96,7 +96,7 @@ func newOutcome(r runReport, out outputs, limits Limits) (Outcome, error) {
 		StdoutBytes: written.stdout, StderrBytes: written.stderr,
 		// The runner reports WallLimit before Limits.Wall has passed in one situation only: the program printed the
 		// expected number of lines and then did not exit.
-		Lingered: limits.Lines > 0 && r.Stopped == WallLimit && r.Wall < limits.Wall,
+		Lingered: (limits.Lines > 0 || limits.Linger > 0) && r.Stopped == WallLimit && r.Wall < limits.Wall,
 	}
 	switch o.Ending {
 	case Exited:

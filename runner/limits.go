@@ -28,7 +28,8 @@ type Limits struct {
 	// Wall. It might still have exited in time, so do not set Lines for a grade.
 	Lines int `json:"-"`
 	// Linger is how long a program may keep running, without further output, after it has printed the number of lines
-	// in Lines. If Linger is 0, that time is 40% of CPU, and at least one second.
+	// in Lines. If Linger is 0, that time is 40% of CPU, and at least one second. If Linger is set
+	// without Lines, it counts from the start of the run. Unlike a run that reaches Wall, such a run is not repeated.
 	Linger time.Duration `json:"-"`
 	// Memory limits the resident memory of all the program's processes together, in bytes.
 	Memory int64

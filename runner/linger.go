@@ -22,10 +22,13 @@ type lingerDetector struct {
 // since been silent for longer than Limits.Linger. The argument now is the time since the start of the run, size is the
 // current size of the program's standard output, and read reads that output like [io.ReaderAt].
 func (l *lingerDetector) hasLingeredTooLong(limits Limits, now time.Duration, size int64, read func([]byte, int64) (int, error)) bool {
+	if limits.Lines == 0 {
+		return limits.Linger > 0 && now >= limits.Linger
+	}
 	if size != l.size {
 		*l = lingerDetector{size: size, since: now}
 	}
-	if limits.Lines == 0 || l.counted || now-l.since < cmp.Or(limits.Linger, lingerFor(limits.CPU)) {
+	if l.counted || now-l.since < cmp.Or(limits.Linger, lingerFor(limits.CPU)) {
 		return false
 	}
 	l.counted = true

@@ -49,8 +49,8 @@ type Outcome struct {
 	CPU      time.Duration // user and system time of all processes of the run
 	// Waited is how long a run that hit Limits.Wall spent waiting for a CPU; 0 if unknown.
 	Waited time.Duration
-	// Lingered is set if the program was stopped early because it had printed the expected number of lines (Limits.Lines)
-	// and then neither printed more nor exited. Ending is then WallLimit.
+	// Lingered is set if the program was stopped before the wall-clock limit, because of Limits.Lines or Limits.Linger.
+	// Ending is then WallLimit.
 	Lingered bool
 	PeakRSS  int64  // bytes, all its processes together; 0 when it could not be measured
 	Stdout   []byte // at most Limits.Stdout bytes

@@ -41,8 +41,9 @@ func causeOfZero(r result.Result) string {
 // program crashed, a hint about this case, the first wrong output line, the last line on standard error after a crash, and
 // the verdict.
 func caseCause(c result.CaseResult, r result.Result) string {
+	isMiscased := r.IOError != nil && r.IOError.ID == result.MiscasedModule
 	crashed := c.Verdict == result.RunTimeError
-	if crashed && r.QuotedError != nil {
+	if crashed && r.QuotedError != nil && !isMiscased {
 		return "crashes: " + r.QuotedError.Message
 	}
 	for _, hint := range r.Hints {

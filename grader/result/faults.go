@@ -83,6 +83,9 @@ type IOError struct {
 // DebugPrint is the id of the IOError of a program that prints other lines among its replies.
 const DebugPrint = "debug-print"
 
+// MiscasedModule is the id of the IOError of a program that imports a module by a name in the wrong letter case.
+const MiscasedModule = "miscased-module"
+
 // RepeatsBroker is the last part of the hint about a reply that lists a broker twice. Hints have no id, so reports recognize
 // that hint by this text.
 const RepeatsBroker = " names the same broker twice"

@@ -43,7 +43,7 @@ func (p *pipeline) assemble(found findings) result.Result {
 		r.Hints = slices.DeleteFunc(r.Hints, func(hint string) bool { return hasIOError(r, cause.ID) && hint == r.IOError.Hint })
 		r.LeadWith(*cause)
 	}
-	if hint := startHintOf(r, p.Local); hint != "" {
+	if hint := startHintOf(r, p.Local); hint != "" && !found.mismatch.onlyHint {
 		r.Hints, r.IOError = append(r.Hints, hint), &result.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
 	}
 	if p.Local {

@@ -75,9 +75,10 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 }
 
 // findLines collects the suspect source lines from three sources: where the program crashes or loops, where the compiler
-// warns, and where a small edit makes cases pass. For a program that was written for another exercise it uses only the first.
+// warns, and where a small edit makes cases pass. It uses only the first for a program that was written for another
+// exercise, or on which the check has given up.
 func (g Grader) findLines(ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, other otherExercise) locate.Findings {
-	if other != "" {
+	if other != "" || g.gaveUpOnHang(r) {
 		return locate.Findings{Locations: g.crashLocations(ctx, runners[0], prepared, r)}
 	}
 	var suspects []result.Location

@@ -35,6 +35,9 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 			return []result.Location{location}
 		}
 	}
+	if c := graded.Counterexample; graded.Step != nil && c != nil && c.Verdict == result.WrongAnswer {
+		return nil // the report shows only this trace, on which the program does not crash
+	}
 	find := g.loopLocation
 	if graded.CrashedVisibly() {
 		find = g.crashLocation
@@ -44,7 +47,7 @@ func (g Grader) crashLocations(ctx context.Context, r runner.Runner, prepared to
 		return nil
 	}
 	location.Fault = result.FaultCrash
-	if c := graded.Counterexample; graded.Step != nil && c != nil && c.Verdict != result.WrongAnswer {
+	if graded.Step != nil && graded.Counterexample != nil {
 		location.Fault = result.FaultStep
 	}
 	return []result.Location{location}

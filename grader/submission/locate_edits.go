@@ -3,9 +3,12 @@ package submission
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 	"time"
 
+	"isrgrade/cases"
+	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
@@ -25,6 +28,7 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 	if !ok {
 		return locate.Findings{}
 	}
+	goal.Passed = append(goal.Passed, g.passesNotRun(ctx, runners, prepared, goal, r)...)
 	if prepared.HasEditSearch() {
 		return locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, runners[0])
 	}
@@ -83,7 +87,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 	goal := locate.Goal{
 		Suite: suite, Limits: g.Options.Limits, Strict: g.Options.Strict, AllowEdits: g.AllowEdits, CPU: g.editBudget(r),
 		Cases: append(traces, visible...), Stages: stagesInProgress(r, g.Suite.Len() < suite.Len()), Starter: g.Starter,
-		Brief: g.LocateWait != 0 && g.LocateTime == 0,
+		Brief: g.isBrief(),
 	}
 	for i, c := range goal.Cases {
 		at := slices.IndexFunc(r.Cases, func(other result.CaseResult) bool { return !other.Hidden && other.Name == c.Name })
@@ -91,7 +95,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 		case at < 0:
 		case r.Cases[at].Verdict != result.Accepted:
 			goal.Failed = append(goal.Failed, i)
-		case goal.Stages == nil || slices.Contains(goal.Stages, c.Stage): // ignore lucky passes in stages that are not yet written
+		default:
 			goal.Passed = append(goal.Passed, i)
 		}
 	}
@@ -104,6 +108,46 @@ func (g Grader) editGoal(ctx context.Context, r result.Result) (locate.Goal, boo
 		}
 	}
 	return goal, true
+}
+
+// passesNotRun runs the visible cases of the goal that the check has left out, such as those outside --stage. It
+// returns the indices of those that the program is not seen to fail, since an edit must not break them either.
+func (g Grader) passesNotRun(
+	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, goal locate.Goal, r result.Result,
+) []int {
+	indexByName := map[string]int{}
+	rest := goal.Suite.Visible().Only(func(c cases.Case) bool {
+		at := slices.IndexFunc(goal.Cases, func(other trial.Case) bool { return other.Name == c.Name })
+		wasRun := slices.ContainsFunc(r.Cases, func(other result.CaseResult) bool { return other.Name == c.Name })
+		if at < 0 || wasRun {
+			return false
+		}
+		indexByName[c.Name] = at
+		return true
+	})
+	if rest.Len() > 0 {
+		options := g.retryOptions(true /* timedOut */)
+		options.FailFast = false
+		grading := rest.Begin(ctx, runners, grader.Program{Spec: prepared.Spec, Launch: prepared.Launch}, options)
+		defer grading.Close()
+		runs, _ := grading.Run(ctx, nil) // it fails only if ctx ends, which ends the search too
+		for _, c := range grading.Score(runs).Cases {
+			if c.Verdict == result.WrongAnswer || c.Verdict == result.RunTimeError {
+				delete(indexByName, c.Name)
+			}
+		}
+	}
+	return slices.Sorted(maps.Values(indexByName))
+}
+
+// isBrief reports whether a user waits for the search, and has not asked for a longer one.
+func (g Grader) isBrief() bool { return g.LocateWait != 0 && g.LocateTime == 0 }
+
+// gaveUpOnHang reports whether a brief check has skipped cases because the program hangs. The user has then waited
+// long enough, and the command and the line at which it hangs are a good lead.
+func (g Grader) gaveUpOnHang(r result.Result) bool {
+	timedOut := func(c result.CaseResult) bool { return c.Verdict == result.TimeLimitExceeded }
+	return g.isBrief() && r.NotRun > 0 && slices.ContainsFunc(r.Cases, timedOut)
 }
 
 // editBudget returns the CPU time for trying edits.

@@ -76,6 +76,12 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	if hint := source.emptyFileHint(); hint != "" && r.PassedNothing() && !printsAnything(r) {
 		return mismatch{cause: &result.IOError{ID: "empty-file", Title: "the file has no code", Hint: hint}, onlyHint: true}, nil
 	}
+	if cause := explainMiscasedModule(program, r); cause != nil {
+		return causeOfFirstFailure(*cause, r), nil
+	}
+	if cause := g.explainUnportableInput(ctx, runners[0], program, r); cause != nil {
+		return causeOfFirstFailure(*cause, r), nil
+	}
 	found := g.otherLesson(ctx, runners[0], program, source, r)
 	if found.cause != nil {
 		return found, ctx.Err()
@@ -105,13 +111,24 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	return found, ctx.Err()
 }
 
+// causeOfFirstFailure returns the mismatch for a cause that explains the first failed case. A report then shows that
+// case as its example, and not as a further fault.
+func causeOfFirstFailure(cause result.IOError, r result.Result) mismatch {
+	at := slices.IndexFunc(r.Cases, func(c result.CaseResult) bool { return !c.Hidden && c.Verdict != result.Accepted })
+	if at >= 0 {
+		cause.Hint = r.Cases[at].Name + ": " + cause.Hint
+	}
+	return mismatch{cause: &cause, onlyHint: true}
+}
+
 // retryOptions returns the options for trying a program in another dialect, track or lesson. One that has timed
 // out will probably do so again, so it gets little time if a user is waiting.
 func (g Grader) retryOptions(timedOut bool) grader.Options {
 	options := g.Options
 	userIsWaiting := options.MostTimeouts > 0 && options.Limits.Patience > 0 // these settings cut slow runs short
 	if timedOut && userIsWaiting {
-		options.Limits.CPU, options.Limits.Patience = min(options.Limits.CPU, time.Second), 2*time.Second
+		options.Limits.CPU = min(options.Limits.CPU, time.Second)
+		options.Limits.Linger = time.Second
 	}
 	return options
 }

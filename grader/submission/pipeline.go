@@ -41,6 +41,12 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	if ran.err != nil {
 		return unscored(p.stopped(ran, found, built, ran.err))
 	}
+	if p.addMissingSources(ctx, choice.Submission, built.Prepared, ran.runs) {
+		ran.close()
+		p.close()
+		p.progress = nil
+		return p.steps(ctx, try)
+	}
 	if ran.runs, err = p.confirm(ctx, choice, ran, try); err != nil {
 		result, err := p.stopped(ran, found, built, err)
 		return outcome{result: result, scored: true, warm: ran.RanWarm(ran.runs)}, err

@@ -82,6 +82,9 @@ func (g Grader) withVersionAndSeed(r result.Result) result.Result {
 }
 
 func failedBuild(err *toolchain.CompileError, inCourse bool) result.Build {
+	if err.UTF16Source != "" { // the tool's output would only complain about each zero byte
+		return result.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason()}
+	}
 	note := err.Note()
 	if inCourse {
 		note = strings.TrimSpace(err.CourseNote() + " " + note)

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/runner"
 )
 
@@ -123,6 +124,7 @@ func javaClasses(ctx context.Context, host runner.Runner, java string, program r
 	if err != nil {
 		return "", err
 	}
+	cache = osfile.ForAnyCodePage(cache)
 	key := sha256.Sum256([]byte(java + "\x00" + javaDriver))
 	classes := filepath.Join(cache, "isrgrade", fmt.Sprintf("java-driver-%x", key[:8]))
 	if _, err := os.Stat(classes); err == nil {

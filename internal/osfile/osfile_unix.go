@@ -63,3 +63,6 @@ func SyncFolder(path string) error {
 	}
 	return errors.Join(folder.Sync(), folder.Close())
 }
+
+// ForAnyCodePage returns folder unchanged. Only Windows needs another form of paths with non-ASCII letters.
+func ForAnyCodePage(folder string) string { return folder }

@@ -7,7 +7,9 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"strings"
 	"syscall"
+	"unicode"
 
 	"github.com/rogpeppe/go-internal/robustio"
 	"golang.org/x/sys/windows"
@@ -66,3 +68,18 @@ func TryLock(file *os.File, mode LockMode) error {
 
 // SyncFolder does nothing: Windows cannot flush a folder that is open for reading.
 func SyncFolder(string) error { return nil }
+
+// ForAnyCodePage returns a path for folder that can be written in any Windows code page. Java and gcc read their
+// arguments in the system's code page, which may lack some letters of the path. So if the path has non-ASCII letters,
+// ForAnyCodePage returns its short (8.3) form, provided that the volume keeps such names.
+func ForAnyCodePage(folder string) string {
+	if !strings.ContainsFunc(folder, func(r rune) bool { return r > unicode.MaxASCII }) {
+		return folder
+	}
+	short := make([]uint16, windows.MAX_PATH)
+	size, err := windows.GetShortPathName(windows.StringToUTF16Ptr(folder), &short[0], uint32(len(short)))
+	if err != nil || int(size) > len(short) {
+		return folder
+	}
+	return windows.UTF16ToString(short)
+}

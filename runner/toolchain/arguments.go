@@ -70,7 +70,11 @@ func (p *preparer) withScriptFiles(ctx context.Context, spec runner.Spec, script
 	if lang.OfSource(script).References.IsShellScript {
 		spec, err = p.withInterpretersOf(ctx, spec, script)
 	}
-	return withLinks(spec, w.ProgramDir, refs.LoadedFromWorkDir(script, w.Src)), err
+	loaded := refs.LoadedFromWorkDir(script, w.Src)
+	if p.linkSources {
+		loaded = append(loaded, fileinfo.FilesBelow(w.ProgramDir, fileinfo.Recursive, lang.OfSource(script).MatchesFile)...)
+	}
+	return withLinks(spec, w.ProgramDir, loaded), err
 }
 
 // withInterpretersOf adds the interpreters that a shell script mentions to the script's PATH, and makes them

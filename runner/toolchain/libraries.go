@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/source/portability"
 	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/failure"
@@ -15,13 +16,17 @@ import (
 
 // libraryNote returns notes that name the libraries that the given files load, or nil. An interpreter finds the libraries
 // that a student has installed, so the program works at home but not where it is graded. The argument boundary is as for
-// [refs.Referenced].
-func libraryNote(boundary string, files ...string) []string {
+// [refs.Referenced], and folder is the user's folder that the files were copied from, or "".
+func libraryNote(boundary, folder string, files ...string) []string {
 	var names []string
 	for _, file := range files {
 		if main, err := filepath.Abs(file); err == nil {
 			names = textfmt.AppendNew(names, librariesOf(main, boundary)...)
 		}
+	}
+	if len(names) > 0 && folder != "" {
+		own := modulesBelow(folder)
+		names = slices.DeleteFunc(names, func(name string) bool { return own[strings.ToLower(name)] })
 	}
 	var notes, libraries []string
 	for _, name := range names {
@@ -57,4 +62,17 @@ func librariesOf(main, boundary string) []string {
 		}
 	}
 	return slices.DeleteFunc(loaded, func(name string) bool { return slices.Contains(own, name) })
+}
+
+// modulesBelow returns the names, in lower case, of the user's own Python modules and packages below a folder. A
+// program may put any subfolder on its path.
+func modulesBelow(folder string) map[string]bool {
+	names := map[string]bool{}
+	for _, file := range fileinfo.FilesBelow(osfile.AbsPath(folder), fileinfo.Recursive, lang.Named("Python").MatchesFile) {
+		if file = strings.ToLower(file); !strings.Contains(file, "site-packages") {
+			names[fileinfo.Stem(filepath.Base(file))] = true
+			names[filepath.Base(filepath.Dir(file))] = true
+		}
+	}
+	return names
 }

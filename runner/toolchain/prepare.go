@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
@@ -27,6 +28,7 @@ type preparer struct {
 	tools *Tools
 	// isRelease makes C and C++ compile with NDEBUG defined, as they do in a release build of CMake.
 	isRelease bool
+	sourceAccess
 }
 
 // Prepare copies and compiles a submission, using r for the build, and returns how to run it.
@@ -49,7 +51,7 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 // classes) of a build. It copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The
 // caller must close the result.
 func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
-	p := preparer{tools: options.Tools, Builder: build.Builder{
+	p := preparer{tools: options.Tools, sourceAccess: options.sourceAccess, Builder: build.Builder{
 		Runner: r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, Limits: options.Limits, Local: options.Local, Progress: options.Progress,
 	}}
 	defer debuglog.Phase(ctx, "prepare")()
@@ -75,7 +77,7 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 		check := course.ExamineCommand(submission.Command, p.Local)
 		prepared.InCourse, prepared.Risks = check.InCourse, check.Risks(nil)
 		if p.Local && !check.InCourse {
-			prepared.Notes = append(prepared.Notes, libraryNote(refs.Anywhere, submission.Command...)...)
+			prepared.Notes = append(prepared.Notes, libraryNote(refs.Anywhere, "", submission.Command...)...)
 		}
 		if p.Local {
 			prepared.Notes = append(prepared.Notes, outdatedNote(submission.Command[0])...)
@@ -149,7 +151,7 @@ func (p *preparer) compileFile(ctx context.Context, submission Submission, file 
 		if l = r.Language; err != nil || !p.Local {
 			return r, digest, err
 		}
-		return recipe.WithReferences(w, r, digest, file)
+		return recipe.WithReferences(w, r, digest, file, p.extraSources)
 	})
 	if p.Local && errors.As(compiled.err, new(*CompileError)) {
 		if copyTo, ok := recipe.WithSiblings(file, l); ok {
@@ -186,7 +188,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 		}
 		c.common.InCourse, c.common.Risks, c.common.SHA256 = check.InCourse, check.Risks(c.common.Risks), digest
 		if p.Local && !check.InCourse && len(r.Sources) > 0 {
-			c.common.Notes = append(c.common.Notes, libraryNote(w.Src, filepath.Join(w.ProgramDir, r.Sources[0]))...)
+			c.common.Notes = append(c.common.Notes, libraryNote(w.Src, r.OriginalDir, r.SourcePaths(w)[0])...)
 		}
 	}
 	// Errors from removing the build folder or its cache are ignored below, because they do not change the result.
@@ -218,7 +220,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		return err
 	}
 	encoding := r.EncodingNote(w)
-	notes = append(notes, encoding...)
+	notes = slices.Concat(notes, encoding, r.LinkMiscased(w))
 	c.common = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
 	if len(r.UnusedSources) > 0 {
 		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources
@@ -232,8 +234,11 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 			c.build, err = p.build(ctx, w, r, c.submission.Path, &c.common)
 		}
 	}
-	if rejected := build.Rejection(err); rejected != nil && encoding != nil {
-		rejected.Remark = encoding[0]
+	if rejected := build.Rejection(err); rejected != nil {
+		rejected.UTF16Source = recipe.UTF16Source(w, rejected.Output)
+		if rejected.UTF16Source == "" && encoding != nil {
+			rejected.Remark = encoding[0]
+		}
 	}
 	if doubt != "" {
 		c.common.addDoubt(doubt, advice)

@@ -75,6 +75,14 @@ type Options struct {
 	// Progress, if not nil, is called with a message for the user when a slow one-time step begins, such as compiling Go's
 	// standard library. Builds that share the same Tools never call it concurrently.
 	Progress func(doing string)
+
+	sourceAccess
+}
+
+// sourceAccess holds the options that [Prepared.WithMoreSources] sets.
+type sourceAccess struct {
+	extraSources []string // files to copy with a single source file, although it is not seen to need them
+	linkSources  bool     // the working directory gets links to all sources
 }
 
 // Prepared is a program that can be run any number of times until Close.

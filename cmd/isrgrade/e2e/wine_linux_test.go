@@ -221,6 +221,7 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 		})
 	}
 	t.Run("warm runs", func(t *testing.T) { checkWarmRuns(t, w) }) // before the parallel tests start their processes
+	t.Run("habits of other systems", func(t *testing.T) { checkPortability(t, w) })
 	t.Run("dormant Python", func(t *testing.T) {
 		w.write(t, "dormant.py", "import sys\nfor line in sys.stdin:\n    if 1 > 1:\n        open('C:/victim', 'w')\nprint('t=0 LEO=0 HW=0 ISR=1 WRITES=OK')\n")
 		w.isrgrade(t, oneCase+"--debug dormant.py", 1, "trying edits took")
@@ -228,6 +229,35 @@ func TestIntegrationLanguagesUnderWine(t *testing.T) {
 			t.Error("an edited program has written the file")
 		}
 	})
+}
+
+// checkPortability checks programs that would behave differently on Linux.
+func checkPortability(t *testing.T, w wine) {
+	w.env = append(slices.Clip(w.env), "ISRGRADE_LOCATE_WAIT=1ms")
+	w.write(t, "one.trace", "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 1\nt=0 STATUS\n")
+	w.write(t, "Reply.js", `console.log("t=0 LEO=0 HW=0 ISR=1 WRITES=OK");`)
+	const read = `require("fs").readFileSync`
+	for _, test := range []struct {
+		file, source, want string
+		status             int
+	}{
+		{"helper.js", `require("./reply");`, "but the name is Reply.js", 0},
+		{"device.js", read + `("/dev/stdin");`, "Windows has no /dev/stdin. Use fs.readFileSync(0", 1},
+		{"eol.js", `if (` + read + `(0, "utf8").includes(require("os").EOL)) require("./Reply");`, "the line ends", 1},
+		{"Text.java", `class Text { public static void main(String[] a) { System.out.println("\u2192"); } }`, "→", 1},
+	} {
+		w.write(t, test.file, test.source)
+		w.isrgrade(t, "check --cases one.trace --fail-fast "+test.file, test.status, test.want)
+	}
+
+	w.must(t, "mkdir", "-p", filepath.Join(w.prefix, "drive_c/users/Żaneta 王/Local"))
+	const check = `set LOCALAPPDATA=C:\users\Żaneta 王\Local&& isrgrade.exe check --cases few --fail-fast --debug `
+	w.write(t, "Same.java", `class Same { public static void main(String[] a) {
+		System.out.println("t=0 LEO=0 HW=0 ISR=1 WRITES=OK"); } }`)
+	_, log := w.run(t, "wine", "cmd", "/c", check+"Same.java")
+	if !strings.Contains(log, "start warm driver") || strings.Contains(log, `from="warm run`) {
+		t.Errorf("with a cache outside the code page, the runs were not warm:\n%s", log)
+	}
 }
 
 // checkWarmRuns checks that warm and fresh runs give the same points, that an endless loop is stopped, and that no process is left.

@@ -44,9 +44,8 @@ func (s *subject) describeCrash(ctx context.Context, runs []trial.Run, example *
 func (s *subject) bisectCrash(ctx context.Context, run trial.Run) (before, crashed trial.Run, err error) {
 	crashed = run
 	for low, high := 0, len(run.Trace.Steps); high-low > 1 && s.timeouts == 0 && !s.expired; {
-		middle, prefix := (low+high)/2, *run.Trace
-		prefix.Steps = prefix.Steps[:middle]
-		tried, err := s.runCached(ctx, &prefix)
+		middle := (low + high) / 2
+		tried, err := s.runCached(ctx, prefixOf(run.Trace, middle))
 		if err != nil {
 			return before, crashed, err
 		}

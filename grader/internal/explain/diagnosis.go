@@ -33,6 +33,8 @@ type Diagnosis struct {
 	absentHeader     *result.IOError
 	runRisks         []result.Risk    // if not nil, these replace the RunRisks of the scored result
 	residualEvidence *result.Evidence // the evidence to attach to the case that Remaining.Example names
+	hungCase         string
+	hungEvidence     *result.Evidence // replaces the evidence of hungCase
 }
 
 // AddTo returns a copy of r, a result that is already scored, with the findings of the diagnosis filled in.
@@ -57,6 +59,9 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	}
 	r.Cases = slices.Clone(r.Cases)
 	for i, c := range r.Cases {
+		if d.hungEvidence != nil && c.Name == d.hungCase {
+			r.Cases[i].Evidence = d.hungEvidence
+		}
 		if d.Remaining != nil && c.Name == d.Remaining.Example && c.Evidence == nil {
 			r.Cases[i].Evidence = d.residualEvidence
 		}

@@ -26,8 +26,14 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 	if !x.exercise.Usual { // not the default track
 		e.Replayed = "--track " + x.exercise.ID + " " + e.Replayed
 	}
+	if r.Hang != nil && r.Hang.Step > 0 && !r.Long {
+		e.Trace = inputUpTo(r.Trace, r.Hang.Step-1)
+		return e
+	}
 	if r.FirstDiff == nil {
-		if r.Hidden && !r.Long { // include the input of a hidden case, which the report's reader cannot look up elsewhere
+		// The report's reader cannot look up the input of a hidden case elsewhere.
+		needsInput := r.Hidden || len(r.Lines) < len(r.Expected)
+		if needsInput && !r.Long {
 			e.Trace = inputUpTo(r.Trace, len(r.Trace.Steps)-1)
 		}
 		return e
@@ -55,7 +61,9 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 	e.Rest = inputUpTo(r.Trace, len(r.Trace.Steps)-1)[len(e.Trace):]
 	e.Expected = linesUpTo(r.Expected, r.FirstDiff.Line)
 	e.Actual = linesUpTo(r.Lines, r.FirstDiff.Line)
-	e.Diff = lineDiff(r.Expected, r.Lines)
+	if !r.WasKilled() {
+		e.Diff = lineDiff(r.Expected, r.Lines)
+	}
 	return e
 }
 

@@ -23,6 +23,7 @@ type Input struct {
 	Scored      result.Result       // the program's score, before any diagnosis
 	FailFast    bool                // set if grading stopped at the first failed case
 	LastFinding result.FirstFinding // the first finding of the previous check, or the zero value
+	Folder      string              // the folder of the program's sources, or ""
 	*Experimenter
 	Tell func(phase string) // reports progress
 }
@@ -43,6 +44,10 @@ func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
 		if at := slices.IndexFunc(s.runs, func(r trial.Run) bool { return r.Name == d.Remaining.Example }); at >= 0 {
 			d.residualEvidence = s.EvidenceOf(&s.runs[at])
 		}
+	}
+	if f.hung != nil {
+		d.hungCase = f.hung.Name
+		d.hungEvidence = s.EvidenceOf(f.hung)
 	}
 	d.EndedByClock = s.expired && !s.passed()
 	return d, err

@@ -25,6 +25,7 @@ func samplePrograms() map[string]program {
 		"mistaken": programOf(rulesWith("shrink-at-limit")),
 		"unknown":  programOf(wrongWhen(rulesWith("hw-decreases"), func(_ *isr.Config, s *isr.State) bool { return s.HW > 3 })),
 		"crashing": func(*cases.Trace) []string { return nil },
+		"hanging":  func(*cases.Trace) []string { return []string{hangs} },
 		"chatty":   func(trace *cases.Trace) []string { return append(programOf(rulesWith())(trace), "debug: done") },
 		"flaky": func(trace *cases.Trace) []string {
 			calls++

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
 
@@ -21,6 +22,7 @@ type findings struct {
 	residual          *result.Residual
 	counterexample    *result.Counterexample // a failing trace that belongs to no named fault
 	crash             *result.Crash
+	hung              *trial.Run // the run whose hang was examined
 	condition         *result.Condition
 	lastFindingIsGone bool
 }

@@ -29,6 +29,9 @@ var theExercise = sync.OnceValue(func() *Exercise {
 // A program returns the lines that it prints for a trace. It crashes if it returns nil.
 type program func(*cases.Trace) []string
 
+// hangs is the line with which a [program] says that it never ends.
+const hangs = "hangs"
+
 func programOf(rules isr.Rules) program {
 	return func(trace *cases.Trace) []string {
 		config, lines := isr.ReadConfig(&trace.Config), []string{}
@@ -63,6 +66,9 @@ func (p program) run(_ context.Context, all []trial.Case, settings Settings) (ru
 		run, lines, output := trial.Run{Case: c}, p(c.Trace), ""
 		if lines == nil {
 			run.Outcome.ExitCode = 1
+		}
+		if slices.Contains(lines, hangs) {
+			run.Outcome.Ending, lines = runner.CPULimit, nil
 		}
 		for _, line := range lines {
 			output += line + "\n"

@@ -52,7 +52,7 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
 	for _, ids := range [][]string{nil, {"shrink-at-limit"}} {
 		rules := gradertest.RulesWith(t, ids...)
-		options := grader.Options{Limits: runner.DefaultLimits(), StageByStage: true}
+		options := grader.Options{Limits: runner.DefaultLimits()}
 		plain := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, grader.Program{}, options, nil)
 		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {

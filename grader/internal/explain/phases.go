@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -31,7 +32,8 @@ func (s *subject) diagnose(ctx context.Context, f *findings) error {
 	if err := s.nameFaults(ctx, search, f); err != nil {
 		return err
 	}
-	// 3. Describe what is left: the stage to write next, the unexplained failures, what their inputs share, and a crash.
+	// 3. Describe what is left: a hang, the stage to write next, the unexplained failures, what their inputs share,
+	// and a crash.
 	if err := s.describeUnexplained(ctx, f); err != nil {
 		return err
 	}
@@ -116,6 +118,12 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findi
 
 func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err error) {
 	runs := f.size.within(s.runs)
+	if f.hung, err = s.findHang(ctx, runs); err != nil {
+		return err
+	}
+	if f.hung != nil {
+		f.hints = new(hints.For(withRun(s.Runs, *f.hung), s.Folder))
+	}
 	if !anyBroken(f.rules) {
 		ioError := cmp.Or(f.absentHeader, s.Scored.IOError)
 		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, ioError, runs); err != nil {

@@ -12,7 +12,7 @@ import (
 
 // withProbes returns the given runs followed by the program's runs on the probes, which are outside the budget.
 func (s *subject) withProbes(ctx context.Context, runs []trial.Run) ([]trial.Run, error) {
-	if s.FailFast || !hasWrongReply(runs) || !s.begin(ctx, "probes") {
+	if s.FailFast || !hasWrongReply(runs) || slices.ContainsFunc(runs, trial.TimedOut) || !s.begin(ctx, "probes") {
 		return runs, nil
 	}
 	further, err := s.run(ctx, s.Probes, Settings{SkipDebugPrints: s.SkipDebugPrints, LikeCases: true})

@@ -46,6 +46,19 @@ func (r *Run) judge(output []byte, strict bool) {
 	if r.Verdict == result.Accepted && r.FirstDiff != nil {
 		r.Verdict = result.WrongAnswer
 	}
+	if r.WasKilled() && r.isOnlyCutShort() {
+		r.FirstDiff = nil
+	}
+}
+
+// isOnlyCutShort reports whether the output is right as far as it goes, but ends too early, perhaps inside a line.
+func (r *Run) isOnlyCutShort() bool {
+	d := r.FirstDiff
+	if d == nil {
+		return false
+	}
+	isUnfinishedLine := d.Line == len(r.Lines)-1 && slices.Contains(r.Leniencies, NoLastNewline)
+	return d.Field == FieldMissing || isUnfinishedLine && strings.HasPrefix(d.Expected, d.Actual)
 }
 
 // WithoutDebugPrints returns the runs as they would be if the program had no debug prints, and true. If no run proves that the

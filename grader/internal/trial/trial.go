@@ -65,7 +65,17 @@ type Run struct {
 	Denied     *Denial // set when the run seems to have failed because of the sandbox
 	CRLF       bool    // some line ended with \r\n
 	Debug      Debug   // set only in a run from which debug prints were removed
+	Hang       *Hang   // set by the diagnosis, if it has found out where a run that timed out hangs
 	clean      *Run    // this run without its debug prints; nil if it has none
+}
+
+// Hang says where in its input a program hangs.
+type Hang struct {
+	// Step is the position, from 1, of the first command with which the program no longer ends. It is 0 if the program
+	// does not end even without a command.
+	Step int
+	// Answers is set if Step is 0, and the program was seen to reply. It then hangs at the end of the input.
+	Answers bool
 }
 
 // Denial is something that the sandbox did not let a program do.
@@ -94,6 +104,12 @@ func (r *Run) EndedBadly() bool {
 	return r.Verdict != result.Accepted && r.Verdict != result.WrongAnswer
 }
 
+// WasKilled reports whether the program was stopped at the limit on time or memory. The replies in its buffer are
+// then lost.
+func (r *Run) WasKilled() bool {
+	return r.Verdict == result.TimeLimitExceeded || r.Verdict == result.MemoryLimitExceeded
+}
+
 // HasNonRuleFault reports whether the run has a problem that a wrong rule cannot explain: an abnormal end, a line
 // that is not a reply, or a broker that is listed twice.
 func (r *Run) HasNonRuleFault() bool {
@@ -117,8 +133,8 @@ func (r *Run) Reason() string {
 		return r.JudgeErr.Error()
 	case r.StartError != nil:
 		return "could not be started: " + r.StartError.Error()
-	case o.Lingered: // it was stopped early, after it had printed all expected lines
-		return fmt.Sprintf("had answered, but was still running after %s; --all waits for the full time limit", seconds(o.Wall))
+	case o.Lingered:
+		return fmt.Sprintf("was still running after %s; --all waits for the full time limit", l.Linger)
 	case o.Ending == runner.WallLimit && l.Patience > 0 && o.Wall < l.Wall: // Patience is a shorter wall-clock limit
 		return fmt.Sprintf("waited for %s, as it did in another case for %s, having used %s of CPU", seconds(o.Wall), seconds(l.Wall), seconds(o.CPU))
 	case o.Ending == runner.WallLimit:

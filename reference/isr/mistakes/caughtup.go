@@ -25,7 +25,8 @@ func caughtUp() []Mistake {
 func noSecondBranch() Mistake {
 	return Mistake{
 		ID: "no-second-branch", Title: "the second branch of the caught-up rule has no effect",
-		Topic: CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: Seen{Implementations: 10, Notes: 0},
+		CommonName: "the missing second caught-up branch",
+		Topic:      CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: Seen{Implementations: 10, Notes: 0},
 		Does: "The program counts a follower as caught up only when it asks for the very end of the leader's " +
 			"log. Several faults have that effect, such as: the second branch is missing; lastFetchLeaderLEO " +
 			"is overwritten before it is tested; lastFetchTime is never stored.",

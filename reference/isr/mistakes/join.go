@@ -25,7 +25,8 @@ func join() []Mistake {
 func earlyRejoin() Mistake {
 	return Mistake{
 		ID: "early-rejoin", Title: "the program lets a follower rejoin on any fetch",
-		Topic: JoinRule, Stage: "5-rejoin", Lesson: true, Seen: Seen{Implementations: 14, Notes: 5},
+		CommonName: "early rejoin",
+		Topic:      JoinRule, Stage: "5-rejoin", Lesson: true, Seen: Seen{Implementations: 14, Notes: 5},
 		Does:     "The program brings a follower back into the ISR on any fetch, wherever the follower is in the log.",
 		Tempting: "It is back and asking for records: why keep it waiting outside?",
 		LessonSays: `It joins "as soon as its LEO is at or above the current HW", or "the HW would be vouching ` +

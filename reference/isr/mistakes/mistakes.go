@@ -31,7 +31,9 @@ type Mistake struct {
 	Stage string
 	// Lesson is set if the course lesson behind the exercise mentions this mistake.
 	Lesson bool
-	Seen   Seen
+	// CommonName is what people call a classic mistake. It is "" for all others.
+	CommonName string
+	Seen       Seen
 
 	Does       string // a description of the mistake, which begins "The program"
 	Tempting   string // why the mistake looks right to a student

@@ -17,7 +17,8 @@ func Model() *reference.Model {
 		catalogue = append(catalogue, catalogueEntry{
 			Words: reference.Metadata{
 				ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson, Often: prior(m, all),
-				Does: m.Does, OtherWays: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
+				CommonName: m.CommonName,
+				Does:       m.Does, OtherWays: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
 				Replaces: m.Replaces, Bends: m.Bends, Parts: m.Parts,
 			},
 			Apply: m.Apply, Variants: m.Variants, Altered: alteredVariants(m),

@@ -14,6 +14,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+
+	"isrgrade/internal/osfile"
 )
 
 // prefix starts every folder name, followed by the kind, the pid and a random number:
@@ -35,7 +37,7 @@ func Make(parent, kind string) (*Folder, error) {
 	}
 	f := &Folder{Path: path}
 	if f.Path, err = filepath.EvalSymlinks(path); err == nil {
-		f.Path = filepath.Join(forAnyCodePage(filepath.Dir(f.Path)), filepath.Base(f.Path))
+		f.Path = filepath.Join(osfile.ForAnyCodePage(filepath.Dir(f.Path)), filepath.Base(f.Path))
 		f.lock, err = lock(f.Path)
 	}
 	if err != nil {

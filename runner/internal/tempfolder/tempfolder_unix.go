@@ -51,6 +51,3 @@ func lock(path string) (*os.File, error) {
 }
 
 func unlock(folder *os.File) error { return folder.Close() }
-
-// forAnyCodePage returns folder unchanged. Only Windows needs another form of paths with non-ASCII letters.
-func forAnyCodePage(folder string) string { return folder }

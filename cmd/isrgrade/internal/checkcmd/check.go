@@ -47,6 +47,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if !ctx.IsSet("format") && !ctx.Bool("json") {
+		c.PrintNotes(formatNote(settings.output))
+	}
 	if ctx.Bool("watch") {
 		return watch(c, ctx, settings)
 	}

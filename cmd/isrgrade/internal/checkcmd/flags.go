@@ -34,7 +34,7 @@ func checkFlags() []cli.Flag {
 		cmdflag.Category("Running the program",
 			cmdflag.Toggle("fail-fast", "stop at the first case that fails"),
 			&cli.BoolFlag{Name: "all", Aliases: []string{"keep-going"}, DisableDefaultText: true,
-				Usage: fmt.Sprintf("run every case; normally the check stops after two stages fail completely or %d cases reach the time limit", setup.MaxTimeouts)},
+				Usage: fmt.Sprintf("run every case; normally the check stops after %d cases reach the time limit", setup.MaxTimeouts)},
 			cmdflag.Timeout(), cmdflag.Fresh(),
 			&cli.IntFlag{Name: "jobs", Value: runtime.NumCPU(), Usage: "run this `NUMBER` of cases at the same time"},
 			cmdflag.Confine(), cmdflag.AllowRead(),

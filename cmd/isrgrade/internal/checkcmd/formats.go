@@ -93,3 +93,15 @@ func withRelativePaths(r result.Result) result.Result {
 	r.Program = filepath.ToSlash(r.Program)
 	return r
 }
+
+// formatNote returns a note if the name of the report's file suggests another format than the default, or nil.
+func formatNote(output string) []string {
+	byExtension := map[string]string{
+		".html": "html", ".htm": "html", ".json": "json", ".xml": "junit", ".tap": "tap", ".sarif": "sarif",
+	}
+	meant, found := byExtension[strings.ToLower(filepath.Ext(output))]
+	if !found {
+		return nil
+	}
+	return []string{output + " gets the report as plain text; you probably want --format " + meant}
+}

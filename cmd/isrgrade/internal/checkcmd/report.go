@@ -149,16 +149,9 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 func sinceLastCheck(settings checkSettings, r result.Result, complete bool) string {
 	past := historyOf(settings, r)
 	before := past.Load()
-	var notRun []string
-	// The history counts skipped cases as failed. That would be wrong after an interrupt or with
-	// --fail-fast, because those cases might have passed.
-	complete = complete && !settings.grader.Options.FailFast && r.Verdict != result.JudgeError
-	if complete {
-		notRun = program.SkippedCases(before, r)
-	}
-	since := program.DescribeChanges(before, r, notRun)
-	past.Save(before, r, settings.cases.names, notRun)
-	if !complete {
+	since := program.DescribeChanges(before, r)
+	past.Save(before, r, settings.cases.names)
+	if !complete || r.NotRun > 0 || r.Verdict == result.JudgeError { // the score is not that of all cases
 		if since != "" {
 			past.ForgetScore()
 		}

@@ -67,19 +67,16 @@ func (h History) Load() map[string]bool {
 	return passed
 }
 
-// Save updates before, the map that Load returned, with the outcomes in r, and writes it. The cases in notRun are recorded
-// as failed. Earlier cases that are not in inSuite are dropped, except random cases and those of the exam, which only some
+// Save updates before, the map that Load returned, with the outcomes in r, and writes it. A case that was not run keeps
+// its outcome. Earlier cases that are not in inSuite are dropped, except random cases and those of the exam, which only some
 // checks run. Save ignores errors, since at worst the next check shows no comparison.
-func (h History) Save(before map[string]bool, r result.Result, inSuite map[string]bool, notRun []string) {
+func (h History) Save(before map[string]bool, r result.Result, inSuite map[string]bool) {
 	if h == "" || r.Build != nil { // the next check is compared with the last one that compiled
 		return
 	}
 	maps.DeleteFunc(before, func(name string, _ bool) bool { return !inSuite[name] && !isOptional(name) })
 	for _, c := range r.Cases {
 		before[c.Name] = c.Verdict == result.Accepted
-	}
-	for _, name := range notRun {
-		before[name] = false
 	}
 	text, err := json.Marshal(before)
 	if err != nil || os.MkdirAll(filepath.Dir(string(h)), 0o700) != nil {
@@ -139,58 +136,78 @@ func isOptional(name string) bool {
 	return strings.HasPrefix(name, config.ExamPart+"/") || strings.HasPrefix(name, config.RandomPart+"/")
 }
 
-// SkippedCases returns the cases that the check with the result r has skipped, and that the history should record as failed.
-// A skipped case that passed earlier is left out, because the earlier check may merely have run more cases. But if a case
-// that passed earlier was run and now fails, the program has become worse, and all skipped cases are returned.
-func SkippedCases(before map[string]bool, r result.Result) []string {
-	regressed := func(c result.CaseResult) bool { return before[c.Name] && c.Verdict != result.Accepted }
-	if slices.ContainsFunc(r.Cases, regressed) {
-		return r.NotRunNames
-	}
-	return slices.DeleteFunc(slices.Clone(r.NotRunNames), func(name string) bool { return before[name] })
-}
-
 // maxNamed is how many lost cases (those that passed last time and fail now) are listed by name.
 const maxNamed = 2
 
-// DescribeChanges describes how r differs from the earlier outcomes, or returns "" if it does not. The argument before holds
-// those outcomes, as returned by [History.Load]. The cases in notRun count as failed, as they do in the score. If the
-// program does not compile, all cases that passed earlier are reported as failing, but the history still records them as
-// passed.
-func DescribeChanges(before map[string]bool, r result.Result, notRun []string) string {
+// DescribeChanges describes how the cases of r differ from their earlier outcomes, which [History.Load] returns. It
+// returns "" if they do not. If the program does not compile, all cases that passed earlier are reported as failing,
+// but the history still records them as passed.
+func DescribeChanges(before map[string]bool, r result.Result) string {
 	if r.Build != nil { // compiling failed
 		return describeBuildFailure(before)
 	}
-	gained := 0
-	var lost []string
+	gained, hasNew := 0, false
+	var lost, lucky []string
 	for _, c := range r.Cases {
 		passedBefore, known := before[c.Name]
 		passes := c.Verdict == result.Accepted
-		if known && passes && !passedBefore {
+		switch {
+		case !known:
+			hasNew = hasNew || passes
+		case passes == passedBefore:
+		case passes:
 			gained++
-		} else if !passes && passedBefore {
+		case isNotReached(c.Stage, before, r):
+			lucky = append(lucky, c.Name)
+		default:
 			lost = append(lost, c.Name)
 		}
 	}
-	for _, name := range notRun {
-		if before[name] {
-			lost = append(lost, name)
-		}
-	}
-	var changes []string
-	if gained > 0 {
+	var changes, sentences []string
+	if gained > 0 && hasNew { // still more pass, which the last check did not run
+		changes = append(changes, textfmt.Plural(gained, "case that failed passes now", "cases that failed pass now"))
+	} else if gained > 0 {
 		changes = append(changes, textfmt.Plural(gained, "more case passes now", "more cases pass now"))
 	}
-	if count := len(lost); count > 0 {
-		if count > maxNamed {
-			lost = append(lost[:maxNamed], "…")
-		}
-		changes = append(changes, fmt.Sprintf("%s (%s)", textfmt.Plural(count, "case that passed fails", "cases that passed fail"), strings.Join(lost, ", ")))
+	if len(lost) > 0 {
+		changes = append(changes, describeLost(append(lost, lucky...)))
 	}
-	if len(changes) == 0 {
-		return ""
+	if len(changes) > 0 {
+		sentences = append(sentences, strings.Join(changes, ", and ")+".")
 	}
-	return strings.Join(changes, ", and ") + "."
+	if len(lost) == 0 && len(lucky) > 0 {
+		sentences = append(sentences, "Cases of later stages pass or fail by luck for now.")
+	}
+	return strings.Join(sentences, " ")
+}
+
+func describeLost(names []string) string {
+	count := textfmt.Plural(len(names), "case that passed fails", "cases that passed fail")
+	if len(names) > maxNamed {
+		names = append(names[:maxNamed], "…")
+	}
+	return fmt.Sprintf("%s (%s)", count, strings.Join(names, ", "))
+}
+
+// isNotReached reports whether the program has not got as far as a stage, so that its cases pass only by luck. The
+// diagnosis alone cannot tell: a stage that worked last time and has no effect now is a step back.
+func isNotReached(stage string, before map[string]bool, r result.Result) bool {
+	position := func(id string) int {
+		return slices.IndexFunc(r.Stages, func(s result.StageResult) bool { return s.ID == id })
+	}
+	firstFailed := slices.IndexFunc(r.Cases, func(c result.CaseResult) bool {
+		passed, known := before[c.Name]
+		return known && !passed
+	})
+	if firstFailed < 0 {
+		return false
+	}
+	reached := position(r.Cases[firstFailed].Stage)
+	if slices.Contains(r.NotBegun, stage) {
+		return position(stage) >= reached
+	}
+	isUnfinished := r.Step != nil || len(r.NotBegun) > 0
+	return isUnfinished && position(stage) > reached
 }
 
 // describeBuildFailure returns the text of DescribeChanges for a program that no longer compiles. It counts the

@@ -125,6 +125,9 @@ func findFlag(known []cli.Flag, name string) cli.Flag {
 
 // suggestFlag returns a suggestion for a misspelled or abbreviated flag, or "".
 func suggestFlag(known []cli.Flag, name string) string {
+	if meant := usualMeaning(name); findFlag(known, meant) != nil {
+		return "; did you mean --" + meant + "?"
+	}
 	if len(name) < 2 {
 		return ""
 	}
@@ -141,4 +144,21 @@ func suggestFlag(known []cli.Flag, name string) string {
 		return ""
 	}
 	return "; did you mean --" + nearest + "?"
+}
+
+// usualMeaning returns our name for a flag that users know from other tools, or "".
+func usualMeaning(name string) string {
+	switch name {
+	case "trace", "traces", "test", "tests", "input":
+		return "cases"
+	case "v", "vv":
+		return "verbose"
+	case "w":
+		return "watch"
+	case "j":
+		return "jobs"
+	case "fix":
+		return "show-fix"
+	}
+	return ""
 }

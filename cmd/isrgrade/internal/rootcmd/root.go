@@ -126,6 +126,10 @@ func noCommand(ctx *cli.Context) error {
 		return usage.Errorf("%q is not a command; to test your program: %s", name,
 			suggest.Example("check %s", ctx.Args().Tail()))
 	}
+	if slices.Contains([]string{"grade", "score", "mark", "judge"}, name) && !isGradesCommand(ctx) {
+		return usage.Errorf("%q is not a command; `%s` grades one program, and `%s` a class", name,
+			suggest.Example("check PROGRAM"), suggest.Example("batch FOLDER -o graded"))
+	}
 	if _, err := os.Stat(name); err == nil {
 		return usage.Errorf("%q is not a command; to check a program: %s", name, suggest.Command("check %s", ctx.Args().Slice()))
 	}
@@ -135,6 +139,11 @@ func noCommand(ctx *cli.Context) error {
 		}
 	}
 	return unknownCommand(ctx.Command, name)
+}
+
+// isGradesCommand reports whether the second word is a subcommand of "grades", so that the first is a typo.
+func isGradesCommand(ctx *cli.Context) bool {
+	return slices.Contains(cmdflag.CommandNames(ctx.App.Command("grades")), ctx.Args().Get(1))
 }
 
 // helpNotFound is the CommandNotFound callback. The cli package calls it when it looks for the help of a subcommand called

@@ -57,7 +57,7 @@ func NewGrader(ctx context.Context, cfg config.Config, settings config.Settings,
 	isLocal := r.Command == CheckLocally
 	isCheck := isLocal || r.Command == CheckAsBatch
 	g = submission.Grader{
-		Suite: settings.Suite, Options: r.options(ctx, cfg, settings), Version: console.Version,
+		Suite: settings.Suite, Options: r.options(ctx, settings), Version: console.Version,
 		Local: isLocal, MissingIsZero: r.Command == CheckAsBatch, ReadSettings: config.ReadHandedIn,
 		Toolchain: toolchain.Options{AllowRead: cfg.AllowRead},
 
@@ -92,7 +92,7 @@ func NewGrader(ctx context.Context, cfg config.Config, settings config.Settings,
 // --all is given. A program that never ends would take minutes to fail every case.
 const MaxTimeouts = 2
 
-func (r Request) options(ctx context.Context, cfg config.Config, settings config.Settings) grader.Options {
+func (r Request) options(ctx context.Context, settings config.Settings) grader.Options {
 	options := settings.Options
 	switch r.Command {
 	case Autograde:
@@ -108,9 +108,6 @@ func (r Request) options(ctx context.Context, cfg config.Config, settings config
 	if r.Command == CheckLocally && !r.RunsAll {
 		options.MostTimeouts = MaxTimeouts
 		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU)
-		// Later stages are never skipped in a students' folder, because an unfinished program may pass some of their
-		// cases, and the instructor's grade counts those.
-		options.StageByStage = r.Selection == nil && cfg.PublicFile() == ""
 	}
 	options.FailFast = r.FailFast
 	if !r.Fresh {

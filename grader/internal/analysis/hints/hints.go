@@ -51,6 +51,7 @@ func inexactFormat() detector {
 
 // detectors returns all detectors, the most important first.
 func detectors(folder string) []detector {
+	const keepsRunning = "the program keeps running after its last reply"
 	source := source{folder}
 	return []detector{
 		{id: "process-or-file-limit", title: "too many processes or files", detect: exceedsProcessOrFileLimit},
@@ -64,10 +65,16 @@ func detectors(folder string) []detector {
 		{id: "opens-file", title: "reading a file instead of standard input", detect: opensFile, disproved: isDenied},
 		{id: "second-reader", title: "a second Scanner or reader on System.in", detect: source.opensSecondReader, disproved: printsAllLines},
 		{id: "reads-past-end", title: "reading past the end of the input", detect: readsPastTheEnd},
-		{id: DoesNotExit, title: "the program keeps running after its last reply", detect: doesNotExit},
-		{id: "endless-loop", title: "an endless loop", detect: unless(doesNotExit, neverEnds), deferrable: true},
-		{id: "stopped-without-output", title: "the program does not exit", detect: waitsWithoutOutput},
-		{id: "stopped-without-output", title: "no output before the program was stopped", detect: unless(waitsWithoutOutput, nothingBeforeKilled)},
+		{id: "endless-loop", title: "the program hangs at a command", detect: hangsAtCommand, deferrable: true},
+		{id: DoesNotExit, title: keepsRunning, detect: hangsAtEndOfInput},
+		{id: "stopped-without-output", title: "the program does not exit", detect: hangsWithoutCommands},
+		{id: DoesNotExit, title: keepsRunning, detect: doesNotExit, disproved: hasKnownHang},
+		{id: "endless-loop", title: "an endless loop", detect: unless(doesNotExit, neverEnds),
+			disproved: hasKnownHang, deferrable: true},
+		{id: "stopped-without-output", title: "the program does not exit", detect: waitsWithoutOutput,
+			disproved: hasKnownHang},
+		{id: "stopped-without-output", title: "no output before the program was stopped",
+			detect: unless(waitsWithoutOutput, nothingBeforeKilled), disproved: hasKnownHang},
 		{id: "replies-on-stderr", title: "replies on standard error", detect: repliesOnStderr, disproved: printsSomething},
 		{id: "waits-for-close", title: "waiting for an event that never comes", detect: source.waitsForClose, disproved: printsSomething},
 		{id: NoOutput, title: "the program prints nothing", detect: unless(source.opensSecondReader, unless(source.waitsForClose, unless(repliesOnStderr, nothingPrinted))), disproved: printsSomething},

@@ -115,11 +115,10 @@ func doesNotExit(r *trial.Run) (string, bool) {
 	switch {
 	case r.Hidden: // say nothing about CPU time, through which a program could leak the hidden input
 		return text, true
-	case r.Outcome.Ending == runner.CPULimit || r.Outcome.CPU > (r.Outcome.Wall-r.Outcome.Waited)/2:
-		// The program computed for more than half of its run, not counting the time that it spent waiting for a CPU.
+	case wasComputing(r):
 		return text + ". It keeps computing after the end of the input", true
 	}
-	return text + ". It waits, although the input has ended", true
+	return text + ". It waits at the end of the input", true
 }
 
 // lastCommandTwice detects one extra line that repeats the reply to the last command.

@@ -56,7 +56,7 @@ func exceedsProcessOrFileLimit(r *trial.Run) (string, bool) {
 // have printed its replies all the same.
 func waitsWithoutOutput(r *trial.Run) (string, bool) {
 	waited := r.Verdict == result.TimeLimitExceeded && r.Outcome.Ending != runner.CPULimit
-	return "the program does not exit at the end of the input. No output had arrived when it was stopped, but its output may still be in a buffer",
+	return "the program waits instead of exiting. No output had arrived when it was stopped, but its output may still be in a buffer",
 		waited && r.Outcome.StdoutBytes == 0 && len(r.Expected) > 0
 }
 
@@ -91,7 +91,7 @@ func repliesOnStderr(r *trial.Run) (string, bool) {
 
 func endsInsideLine(r *trial.Run) (string, bool) {
 	_, flood := printsTooMuch(r)
-	inside := r.EndedBadly() && !flood && promptOf(r) == "" && slices.Contains(r.Leniencies, trial.NoLastNewline)
+	inside := r.EndedBadly() && !r.WasKilled() && !flood && promptOf(r) == "" && slices.Contains(r.Leniencies, trial.NoLastNewline)
 	return "the output ends in the middle of a line", inside
 }
 

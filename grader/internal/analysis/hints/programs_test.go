@@ -27,7 +27,7 @@ func TestCommonIOErrorsGetHints(t *testing.T) {
 		{"debug prints", func(output string) runner.Outcome { return exit(0, "got here\n"+output, "") }, "prints `got here` on standard output"},
 		{"stopped without output", func(string) runner.Outcome {
 			return runner.Outcome{Ending: runner.WallLimit}
-		}, "does not exit at the end of the input. No output had arrived when it was stopped, but its output may still be in a buffer"},
+		}, "waits instead of exiting. No output had arrived when it was stopped, but its output may still be in a buffer"},
 		{"killed without output", func(string) runner.Outcome {
 			return runner.Outcome{Ending: runner.Signaled, Signal: "SIGKILL"}
 		}, "no output had arrived"},

@@ -80,8 +80,13 @@ func (b builder) ioError() []Finding {
 	seenIn := b.failedCase(b.ioErrorIsIn)
 	finding := Finding{Title: b.IOError.Title, Text: []string{capitalized(b.withoutCase(b.IOError.Hint))}, Example: ExampleOfCase(seenIn)}
 	finding.keys = []string{b.IOError.ID}
-	if seenIn != nil && seenIn.Verdict != result.WrongAnswer {
-		finding.keys, finding.stage = append(finding.keys, result.FaultCrash), seenIn.Stage
+	if seenIn == nil || seenIn.Verdict == result.WrongAnswer {
+		return []Finding{finding}
+	}
+	// If the program both crashes and reaches a limit, the line that was found is that of the crash.
+	if seenIn.Verdict == result.RunTimeError || !b.CrashedVisibly() {
+		finding.keys = append(finding.keys, result.FaultCrash)
+		finding.stage = seenIn.Stage
 	}
 	return []Finding{finding}
 }

@@ -14,7 +14,10 @@ func (b builder) nextStage() []Finding {
 		return nil
 	}
 	name := wording.JoinWith(", ", b.Step.Stage, b.Step.Title)
-	finding := Finding{Title: "Next: stage " + name, short: name, Text: wording.NonEmpty(b.Step.Rule), isNext: true}
+	// The output cannot tell a stage that is not written from one whose code has no effect.
+	const state = " (missing or not working yet)"
+	finding := Finding{Title: "Next: stage " + name + state, short: name + state, isNext: true}
+	finding.Text = wording.NonEmpty(b.Step.Rule)
 	switch claim, isWritten := b.claimOfStep(), b.isStepWritten(); {
 	case isWritten && claim != nil:
 		finding = b.mistake(*claim)

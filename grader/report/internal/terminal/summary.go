@@ -56,6 +56,9 @@ func (p *printer) score() []string {
 	}
 	points := fmt.Sprintf("%s of %s points", p.result.Score, p.result.MaxScore)
 	points = wording.JoinWith(" for ", points, chosenFile(p.result))
+	if notRun := p.result.NotRun; notRun > 0 {
+		points += ", with " + textfmt.Plural(notRun, "case", "cases") + " not run"
+	}
 	gone := ""
 	if p.options.LastFindingIsGone {
 		gone = "The first finding of the last check is gone."

@@ -26,6 +26,8 @@ type CompileError struct {
 	Version  string        // the compiler's version; may be empty
 	Unused   []string      // if linking failed, the C and C++ sources that were not part of the build
 	Remark   string        // a further hint, if any
+	// UTF16Source names a source that the tool could not read, because it is in UTF-16.
+	UTF16Source string
 
 	code string // of a program in C or C++; see [lang.CodeOf]
 }
@@ -98,6 +100,9 @@ func (e *CompileError) Error() string {
 
 // Reason describes how the failed step ended, including any limit that it reached.
 func (e *CompileError) Reason() string {
+	if e.UTF16Source != "" {
+		return "the file " + e.UTF16Source + " is text in UTF-16; save it as UTF-8"
+	}
 	switch e.Outcome.Ending {
 	case runner.Exited:
 		return fmt.Sprintf("ended with exit code %d", e.Outcome.ExitCode)

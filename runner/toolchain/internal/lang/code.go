@@ -18,14 +18,23 @@ var nameLiteral = regexp.MustCompile("^.(?:[^\\s\"'`(]*|\\.\\.?/[^\\n\"'`]*|[^\\
 
 // Code returns a source as it is searched for imports and declarations. It has no comments, and all strings are empty
 // except those that may be names.
-func (l Language) Code(source string) string {
+func (l Language) Code(source string) string { return l.codeWith(source, nameLiteral.MatchString) }
+
+// CodeWithStrings is like [Language.Code], but keeps each string of one line that has no quotes inside.
+func (l Language) CodeWithStrings(source string) string {
+	return l.codeWith(source, func(literal string) bool {
+		return len(literal) >= 2 && !strings.ContainsAny(literal[1:len(literal)-1], "\n\"'`")
+	})
+}
+
+func (l Language) codeWith(source string, keeps func(literal string) bool) string {
 	if l.Name == "" || l.References.IsShellScript { // in a shell script, # often starts no comment, as in $#
 		return source
 	}
 	syntax := scan.Syntax{Comments: l.Comments, Literals: l.Literals}
 	return syntax.Map(strings.TrimPrefix(source, "\ufeff"), func(kind scan.Kind, text string) string {
 		switch {
-		case kind == scan.Code, kind == scan.String && nameLiteral.MatchString(text):
+		case kind == scan.Code, kind == scan.String && keeps(text):
 			return text
 		case kind == scan.Comment:
 			return " "

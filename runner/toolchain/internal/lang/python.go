@@ -109,3 +109,7 @@ func pythonImports(file, text string, add func(dir string, names ...string)) {
 		}
 	}
 }
+
+func pythonReferences() References {
+	return References{Imports: pythonImports, ImportRoot: pythonPackageRoot, LoadsFromWorkDir: true, NeedsExactCase: true}
+}

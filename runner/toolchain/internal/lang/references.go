@@ -24,6 +24,7 @@ type References struct {
 	Imports func(file, text string, add func(dir string, names ...string))
 	// ImportRoot returns a further folder in which the main file's imports are resolved, if there is one.
 	ImportRoot       func(file, text string) (string, bool)
+	NeedsExactCase   bool     // the name of a module must have its file's letter case even on Windows and macOS
 	UsesNodeModules  bool     // a name without a leading dot is a package in node_modules
 	ConfigFiles      []string // configuration files, in the main file's folder or above, to copy too
 	LoadsFromWorkDir bool     // a program may load files by a path relative to the working directory

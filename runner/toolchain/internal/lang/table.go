@@ -53,7 +53,7 @@ func interpretedLanguages() []Language {
 			CourseID:         "python",
 			HostedVersion:    "3.14",
 			InterpreterNames: []string{"python3", "python"},
-			References:       References{Imports: pythonImports, ImportRoot: pythonPackageRoot, LoadsFromWorkDir: true},
+			References:       pythonReferences(),
 			Adapt:            asPythonModule,
 			Diagnostics:      Diagnostics{ParseStack: sourceline.PythonStack, FindLoop: sourceline.PythonLoop, EditsInInterpreter: true},
 			WarmStart:        driver.PythonWarm,
@@ -208,7 +208,10 @@ const cMainPattern = `^\s*(?:(?:int|void|auto|signed)\s+)?main\s*\([^)]*(?:\)\s*
 // jvmFlags suit short-lived programs: no optimizing compiler, garbage collector threads or
 // statistics files. A method is compiled after five times the usual number of calls, since most runs end before that pays.
 const jvmFlags = " -Xshare:auto -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx256m" +
-	" -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000 "
+	" -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 -XX:Tier3CompileThreshold=10000" + jvmEncoding
+
+// jvmEncoding makes a program print UTF-8 on Windows too. The properties differ between versions of Java.
+const jvmEncoding = " -Dfile.encoding=UTF-8 -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 "
 
 const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -J-XX:-UsePerfData -encoding UTF-8 -proc:none" +
 	// The encoding properties make javac print its messages in UTF-8, in Java 17 and later.

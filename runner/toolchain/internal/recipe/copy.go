@@ -2,10 +2,10 @@ package recipe
 
 import (
 	"fmt"
-	"os"
 	"path/filepath"
 
 	"isrgrade/internal/osfile"
+	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/refs"
@@ -36,9 +36,11 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 
 // WithReferences extends the copy of a single source file with the files that it imports or otherwise refers to, and
 // returns the new recipe and digest. If there are no such files, the copy and the digest stay as they are. Use it only for
-// the user's own files, because a hostile file could refer to another student's submission.
-func WithReferences(w *workspace.Dir, r Recipe, digest, file string) (Recipe, string, error) {
+// the user's own files, because a hostile file could refer to another student's submission. The extra files count
+// as referred to.
+func WithReferences(w *workspace.Dir, r Recipe, digest, file string, extra []string) (Recipe, string, error) {
 	found := refs.Referenced(file, refs.Anywhere)
+	found.Extend(extra)
 	if found.NodeModules != "" {
 		r.NodeModules = found.NodeModules
 		r.ReadPaths = append(r.ReadPaths, found.NodeModules)
@@ -109,7 +111,8 @@ func (r Recipe) recopy(w *workspace.Dir, paths, sources []string) (Recipe, strin
 			root = filepath.Dir(root)
 		}
 	}
-	if err := os.RemoveAll(w.Src); err != nil {
+	// Unlike os.RemoveAll, this waits for a virus scanner that has opened the new copy, and works under Wine.
+	if err := tempfolder.RemoveAll(w.Src); err != nil {
 		return Recipe{}, "", fmt.Errorf("emptying the copy: %w", err)
 	}
 	items, err := workspace.CopyPaths(root, paths, w.Src)

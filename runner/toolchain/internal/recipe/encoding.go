@@ -29,6 +29,21 @@ func (r Recipe) EncodingNote(w workspace.Dir) []string {
 	return nil
 }
 
+// UTF16Source returns the name of a source in UTF-16 that the output of a failed build mentions, or "".
+func UTF16Source(w workspace.Dir, output []byte) string {
+	isMentioned := func(name string) bool { return lang.OfSource(name).Name != "" && bytes.Contains(output, []byte(name)) }
+	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, isMentioned) {
+		// The untrusted build may have left a link that leads out of the copy.
+		if w.CheckPathsStayInside([]string{file}) != nil {
+			continue
+		}
+		if head, _ := fileinfo.HeadOf(file); fileinfo.IsUTF16(head) {
+			return filepath.Base(file)
+		}
+	}
+	return ""
+}
+
 func encodingProblem(file string) string {
 	l := lang.OfSource(file)
 	if l.Name == "" || !fileinfo.IsFile(file) {

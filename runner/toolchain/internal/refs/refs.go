@@ -42,6 +42,9 @@ type Search struct {
 	Paths       []string // absolute: the main file, then the files and folders found
 	NodeModules string   // the node_modules folder from which a package is loaded
 	lookups     int      // the number of paths tried
+
+	Miscased []Miscased
+	listings map[string]map[string][]string // see [Search.listing]
 }
 
 // Anywhere can be passed as the argument boundary of [Referenced] or [LoadedBy], so that the search is not restricted to
@@ -58,6 +61,16 @@ func Referenced(main, boundary string, folders ...string) *Search {
 	s := newSearch(main, boundary, folders)
 	s.scanAll()
 	return s
+}
+
+// Extend adds files, and those that they refer to.
+func (s *Search) Extend(files []string) {
+	for _, file := range files {
+		s.AddUnlessHidden(filepath.Base(file), file)
+	}
+	if len(files) > 0 {
+		s.scanAll()
+	}
 }
 
 // LoadedBy returns the sources that the file main loads directly, according to code, which is its text
@@ -130,10 +143,10 @@ func (s *Search) scan(file, text string) {
 		s.scanCommands(dir, text)
 		return
 	}
-	text = l.Code(text)
-	for line := range strings.Lines(text) {
+	for line := range strings.Lines(l.CodeWithStrings(text)) {
+		loads := patterns().loading.MatchString(line) && patterns().loading.MatchString(l.Code(line))
 		for _, literal := range patterns().literal.FindAllStringSubmatch(line, -1) {
-			if name := literal[1]; name != "" && patterns().loading.MatchString(line) {
+			if name := literal[1]; name != "" && loads {
 				s.addLoaded(dir, name, l)
 			} else if filepath.Ext(name) != "" {
 				s.add(dir, name)
@@ -141,7 +154,7 @@ func (s *Search) scan(file, text string) {
 		}
 	}
 	if l.References.Imports != nil {
-		l.References.Imports(file, text, s.add)
+		l.References.Imports(file, l.Code(text), func(dir string, names ...string) { s.addModule(l, dir, names...) })
 	}
 }
 
@@ -154,17 +167,17 @@ func (s *Search) addLoaded(dir, name string, l lang.Language) {
 	if folder := filepath.Join(dir, name); fileinfo.IsFolder(folder) && !slices.Contains(s.folders, folder) {
 		s.folders = append(s.folders, folder)
 	}
-	s.add(dir, name)
+	s.addModule(l, dir, name)
 	switch {
 	case l.References.UsesNodeModules && !strings.HasPrefix(name, "."):
 		if folder, ok := fileinfo.FindUpward(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.boundary == Anywhere {
 			s.NodeModules = filepath.Join(folder, "node_modules")
 		}
 	case l.References.LoadCandidates != nil:
-		s.add(dir, l.References.LoadCandidates(name)...)
+		s.addModule(l, dir, l.References.LoadCandidates(name)...)
 	default:
 		module := strings.ReplaceAll(name, ".", "/")
-		s.add(dir, name+l.Extensions[0], module+l.Extensions[0], module+"/init.lua")
+		s.addModule(l, dir, name+l.Extensions[0], module+l.Extensions[0], module+"/init.lua")
 	}
 }
 

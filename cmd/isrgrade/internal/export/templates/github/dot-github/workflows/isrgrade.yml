@@ -8,6 +8,12 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v6
+      # The runner's default JDK is too old for programs that use recent Java.
+      - uses: actions/setup-java@v5
+        if: hashFiles('**/*.java') != ''
+        with:
+          distribution: temurin
+          java-version: '25'
       - name: Check the program
         id: isrgrade
         # Change the path if your program is not the repository itself.

@@ -18,7 +18,7 @@ import (
 // The options for grading a class and for a student's interactive check.
 var (
 	batchOptions       = Options{Limits: runner.DefaultLimits()}
-	interactiveOptions = Options{Limits: runner.DefaultLimits(), StageByStage: true, MostTimeouts: 2}
+	interactiveOptions = Options{Limits: runner.DefaultLimits(), MostTimeouts: 2}
 )
 
 func gradeWith(t *testing.T, options Options, runners ...runner.Runner) result.Result {
@@ -41,7 +41,7 @@ func unfinishedProgram() *gradertest.Program {
 	return program
 }
 
-// stagedGrading is the outcome of grading stage by stage, with the progress messages.
+// stagedGrading is the outcome of grading an unfinished program, with the progress messages.
 type stagedGrading struct {
 	result   result.Result
 	messages []string
@@ -61,7 +61,7 @@ var unfinishedGrading = sync.OnceValue(func() (graded stagedGrading) {
 	return graded
 })
 
-func gradeUnfinishedByStage(t *testing.T) stagedGrading {
+func gradeUnfinished(t *testing.T) stagedGrading {
 	t.Helper()
 	graded := unfinishedGrading()
 	if graded.err != nil {
@@ -70,22 +70,17 @@ func gradeUnfinishedByStage(t *testing.T) stagedGrading {
 	return graded
 }
 
-func TestLaterStagesAreSkippedForAnUnfinishedProgram(t *testing.T) {
-	result := gradeUnfinishedByStage(t).result
-	ran := map[string]int{}
-	for _, c := range result.Cases {
-		ran[c.Stage]++
-	}
-	if ran["4-caught-up"] > 0 || ran["3-shrink"] == 0 || result.NotRun == 0 || result.NotRun+len(result.Cases) != builtInSuite(t).Len() {
-		t.Errorf("ran %v and skipped %d; want no case after the second stage that failed completely", ran, result.NotRun)
-	}
-	if !strings.Contains(result.NotRunBecause, "2-fetch and 3-shrink") || !strings.Contains(result.NotRunBecause, "--all") {
-		t.Errorf("the reason is %q; want the stages and how to run all", result.NotRunBecause)
+func TestAnUnfinishedProgramRunsEveryCase(t *testing.T) {
+	r := gradeUnfinished(t).result
+	if r.NotRun > 0 || len(r.Cases) != builtInSuite(t).Len() || r.Stages[1].Passed+r.Stages[2].Passed > 0 {
+		t.Errorf("ran %d cases and skipped %d; want all, although two stages fail completely", len(r.Cases), r.NotRun)
 	}
 }
 
 func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
-	few, all := gradeUnfinishedByStage(t).result, gradeWith(t, batchOptions, unfinishedProgram())
+	options := batchOptions
+	options.FailFast = true
+	few, all := gradeWith(t, options, unfinishedProgram()), gradeUnfinished(t).result
 	if few.MaxScore != totalPoints || few.Score > all.Score {
 		t.Errorf("%s of %s points; want 100 in all and no more than the %s when every case is run", few.Score, few.MaxScore, all.Score)
 	}
@@ -130,7 +125,9 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 	both.Add(2)
 	var cpu []time.Duration
 	program := endlessRunner{gradertest.ProgramOf(isr.CorrectRules()), &both, &cpu, new(sync.Mutex)}
-	r := gradeWith(t, interactiveOptions, program, program)
+	options := interactiveOptions
+	options.ScoreOnly = true
+	r := gradeWith(t, options, program, program)
 	if !slices.Equal(cpu, []time.Duration{5 * time.Second, 5 * time.Second}) {
 		t.Errorf("it was run with %v of CPU time; want twice, with 5s each", cpu)
 	}
@@ -140,8 +137,8 @@ func TestGradingStopsAfterTwoTimeouts(t *testing.T) {
 }
 
 func TestPhasesAreAnnounced(t *testing.T) {
-	got := gradeUnfinishedByStage(t).messages
-	want := []string{"running 1-log", "running 2-fetch", "running 3-shrink", "looking for the mistake", "judging each rule", "looking for the smallest trace"}
+	got := gradeUnfinished(t).messages
+	want := []string{"looking for the mistake", "judging each rule", "looking for the smallest trace"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

@@ -1,0 +1,155 @@
+package e2e
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"isrgrade/cases/tracks"
+	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
+)
+
+// stagedPrograms returns a model-written solution as it was after each stage, beginning with the starter. In its file,
+// each line begins with the first and the last stage after which the program had that line.
+func stagedPrograms(t *testing.T, track string) []string {
+	text, err := os.ReadFile(filepath.Join("testdata/stages", track+".txt"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	programs := make([]string, 10)
+	for line := range strings.Lines(string(text)) {
+		for stage := line[0]; stage <= line[2]; stage++ {
+			programs[stage-'0'] += line[len("1-2 "):]
+		}
+	}
+	return slices.DeleteFunc(programs, func(program string) bool { return program == "" })
+}
+
+// The integration tier stops after the second step of each further track, and searches for changes at one step of isr.
+func TestIntegrationCheckTellsTheTruthAtEveryStage(t *testing.T) {
+	tier.IntegrationAndEval(t)
+	for _, track := range tracks.IDs() {
+		t.Run(track, func(t *testing.T) {
+			t.Parallel()
+			programs, isWhole := stagedPrograms(t, track), tier.Large() || track == tracks.Default
+			if !isWhole {
+				programs = programs[:2]
+			}
+			dir := t.TempDir()
+			needTools(t, writeFile(t, dir, "leader.py", programs[0]))
+			var last result.Result
+			for step, graded := range gradeAsClass(t, track, programs) {
+				file := writeFile(t, dir, "leader.py", programs[step])
+				all, _ := checkJSON(t, "--track", track, "--all", file)
+				if all.Score != graded.Score {
+					t.Errorf("step %d: %s points with --all, and %s in batch", step, all.Score, graded.Score)
+				}
+				checkSummary(t, call(t, "check", "--track", track, file).out, last, graded)
+				if graded.NextStage != "" && (tier.Large() || step == 4) {
+					checkShownChanges(t, programs[step], graded)
+					checkShownChanges(t, programs[step], graded, "--stage", graded.NextStage)
+				}
+				last = graded
+			}
+			if isWhole && last.Verdict != result.Accepted {
+				t.Errorf("the last step has %s points", last.Score)
+			}
+		})
+	}
+}
+
+func gradeAsClass(t *testing.T, track string, programs []string) (results []result.Result) {
+	class, out := t.TempDir(), filepath.Join(t.TempDir(), "graded")
+	for step, program := range programs {
+		writeFile(t, class, fmt.Sprintf("step%d.py", step), program)
+	}
+	done := call(t, "batch", "--track", track, class, "-o", out)
+	file, err := os.Open(filepath.Join(out, "results.json"))
+	if err != nil {
+		t.Fatal(err, done.errOut)
+	}
+	defer file.Close()
+	for r, err := range result.ReadClass(file) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		results = append(results, r)
+	}
+	return results
+}
+
+// passesOnlyIn counts the cases that pass in a and fail in b.
+func passesOnlyIn(a, b result.Result) (count int) {
+	for i := range min(len(a.Cases), len(b.Cases)) {
+		if a.Cases[i].Verdict == result.Accepted && b.Cases[i].Verdict != result.Accepted {
+			count++
+		}
+	}
+	return count
+}
+
+// checkSummary compares each number in a report's summary with the results of batch.
+func checkSummary(t *testing.T, report string, last, now result.Result) {
+	t.Helper()
+	_, summary, _ := strings.Cut(strings.Join(strings.Fields(report), " "), "Summary ")
+	want := []string{now.Score.String() + " of 100 points"}
+	if last.Cases != nil {
+		want = append(want, fmt.Sprintf("Last time: %s points. %d more case", last.Score, passesOnlyIn(now, last)))
+	}
+	checkContains(t, summary, want...)
+	complete := slices.IndexFunc(now.Stages, func(s result.StageResult) bool { return s.Passed < s.Cases })
+	said := regexp.MustCompile(`(\d+) stages? \w+ complete`).FindStringSubmatch(summary)
+	if said != nil && said[1] != strconv.Itoa(complete) {
+		t.Errorf("%d stages are complete, but the summary is: %s", complete, summary)
+	}
+	if strings.Contains(summary, "that passed") || strings.Contains(report, "not run") {
+		t.Errorf("a finished stage is no step back, and every case must run:\n%s", report)
+	}
+}
+
+// checkShownChanges applies each change that check shows, and requires that it breaks no case.
+func checkShownChanges(t *testing.T, program string, graded result.Result, flags ...string) {
+	t.Helper()
+	dir := t.TempDir()
+	args := []string{"check", "--json", "--show-fix", "--track", graded.Track, writeFile(t, dir, "leader.py", program)}
+	r, err := result.ReadJSON(strings.NewReader(callWithSearch(t, append(args, flags...)...).out))
+	if err != nil {
+		t.Fatal(err)
+	}
+	slices.SortFunc(r.Locations, func(a, b result.Location) int { return b.Line - a.Line })
+	for _, shown := range r.Locations {
+		if shown.Patch == nil {
+			continue
+		}
+		lines := strings.Split(program, "\n")
+		for _, l := range r.Locations {
+			if l.Patch == shown.Patch || l.Joint && shown.Joint {
+				lines = slices.Replace(lines, l.Patch.Line-1, l.Patch.Line-1+l.Patch.Delete, l.Patch.Insert...)
+			}
+		}
+		changed, _ := checkJSON(t, "--track", graded.Track, writeFile(t, dir, "changed.py", strings.Join(lines, "\n")))
+		if broken := passesOnlyIn(graded, changed); broken > 0 {
+			t.Errorf("before %s, with %v, the change %q breaks %d cases", graded.NextStage, flags, shown.Fix, broken)
+		}
+	}
+}
+
+// An edit of the first branch makes the cases of stage 4 pass, but breaks stage 3.
+func TestIntegrationAChangeBreaksNoCaseOutsideTheSelection(t *testing.T) {
+	tier.Integration(t)
+	t.Parallel()
+	const file = "submissions/isr/wrong_answer/no-second-branch.py"
+	needTools(t, filepath.Join(root, file))
+	program, err := os.ReadFile(filepath.Join(root, file))
+	if err != nil {
+		t.Fatal(err)
+	}
+	graded, _ := checkJSON(t, file)
+	checkShownChanges(t, string(program), graded, "--stage", "4")
+}

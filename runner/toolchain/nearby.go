@@ -1,0 +1,43 @@
+package toolchain
+
+import (
+	"path/filepath"
+	"slices"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/refs"
+)
+
+// WithMoreSources is for a script that was prepared from path with the given options, and has failed with the given
+// standard error. Reading a script does not reveal all that it loads, so WithMoreSources returns other options to try:
+// with the sources near the user's own file, and with its modules in the working directory.
+func (p Prepared) WithMoreSources(options Options, path string, stderr []byte) (tries []Options) {
+	if p.build == nil || p.build.recipe.Language.CompileTogether || p.build.recipe.Language.IsNative() {
+		return nil
+	}
+	if nearby := p.uncopiedSources(options, path, stderr); len(nearby) > 0 {
+		options.extraSources = slices.Concat(options.extraSources, nearby)
+		tries = append(tries, options)
+	}
+	if hasModules := len(tries) > 0 || len(p.build.scripts()) > 1; hasModules && !options.linkSources {
+		options.linkSources = true
+		tries = append(tries, options)
+	}
+	return tries
+}
+
+func (p Prepared) uncopiedSources(options Options, path string, stderr []byte) []string {
+	script, err := filepath.Abs(path)
+	if err != nil || !options.Local || !fileinfo.IsFile(script) {
+		return nil
+	}
+	return slices.DeleteFunc(refs.Nearby(script, string(stderr)), func(source string) bool {
+		copied := filepath.Join(p.Folder, fileinfo.Relative(filepath.Dir(script), source))
+		return fileinfo.IsFile(copied) || slices.Contains(options.extraSources, source)
+	})
+}
+
+// scripts returns the copied sources in and below the program's folder.
+func (b *buildState) scripts() []string {
+	return fileinfo.FilesBelow(b.dir.ProgramDir, fileinfo.Recursive, b.recipe.Language.MatchesFile)
+}
