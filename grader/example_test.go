@@ -34,8 +34,8 @@ func (s simulated) Run(_ context.Context, _ runner.Spec, input []byte, _ runner.
 func (simulated) Confinement() runner.Confinement { return runner.Confinement{Level: runner.LevelNone} }
 func (simulated) Close() error                    { return nil }
 
-// Grade a program on the built-in cases. The program here is the reference with one mistake. For a real program, take
-// the runner from [runner.Open] and set Program.Spec, or use package submission, which also compiles it.
+// Grade a program on the built-in cases. The program here is the reference with one mistake. For a real program, see
+// the example of package submission.
 func ExampleSuite_Grade() {
 	exercise, _ := tracks.Find("isr")
 	builtIn, err := exercise.BuiltIn()

@@ -3,7 +3,6 @@ package grader
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/explain"
@@ -14,30 +13,40 @@ import (
 // score returns the result of the runs, without a diagnosis. If some cases were not run, the argument
 // stopped gives the reason.
 func (s *Suite) score(program Program, runs []trial.Run, stopped string, options Options) result.Result {
-	result := s.newResult(program, runs)
-	if result.NotRun = len(s.cases) - len(runs); result.NotRun > 0 {
-		result.NotRunBecause = stopped
-		for _, c := range s.cases {
-			if !c.Hidden && !slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Name == c.Name }) {
-				result.NotRunNames = append(result.NotRunNames, c.Name)
-			}
-		}
+	r := s.newResult(program, runs)
+	r.NotRun = len(s.cases) - len(runs)
+	if r.NotRun > 0 {
+		r.NotRunBecause = stopped
+		r.NotRunNames = s.visibleNotRun(runs)
 	}
-	result.NextStage = trial.FirstFailedStage(runs)
-	result.Fingerprint, result.Starter = fingerprint(runs), s.isStarter(runs)
+	r.NextStage = trial.FirstFailedStage(runs)
+	r.Fingerprint = fingerprint(runs)
+	r.Starter = s.isStarter(runs)
 	diagnosed := runs
 	if options.DiagnoseVisibleOnly {
-		diagnosed, result.DiagnosedVisibleOnly = trial.Filter(runs, trial.IsVisible), true
+		diagnosed = trial.Filter(runs, trial.IsVisible)
+		r.DiagnosedVisibleOnly = true
 	}
-	explain.SetHints(&result, hints.For(diagnosed, program.Folder))
-	result.Leniencies = leniencies(diagnosed)
-	result.RunRisks = s.analyzed.RunRisks(diagnosed) // what the online course's own tests may reject
-	result.PrintsCRLF = slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF && !r.Hidden })
-	s.keepEvidence(&result, runs, options.EvidenceForAll)
-	for i, c := range result.Cases {
-		result.Cases[i].Field = s.exercise.Word(c.Field) // translate the field's name into the dialect
+	r.SetHints(hints.For(diagnosed, program.Folder))
+	r.Leniencies = leniencies(diagnosed)
+	r.RunRisks = s.analyzed.RunRisks(diagnosed) // what the online course's own tests may reject
+	r.PrintsCRLF = slices.ContainsFunc(runs, func(run trial.Run) bool { return run.CRLF && !run.Hidden })
+	s.keepEvidence(&r, runs, options.EvidenceForAll)
+	for i, c := range r.Cases {
+		r.Cases[i].Field = s.exercise.Word(c.Field) // translate the field's name into the dialect
 	}
-	return result
+	return r
+}
+
+// visibleNotRun returns the names of the visible cases that have no run.
+func (s *Suite) visibleNotRun(runs []trial.Run) (names []string) {
+	for _, c := range s.cases {
+		wasRun := slices.ContainsFunc(runs, func(run trial.Run) bool { return run.Name == c.Name })
+		if !c.Hidden && !wasRun {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }
 
 // stopReason explains why some cases were not run. Reports print the text after the word "because".
@@ -153,7 +162,7 @@ func leniencies(runs []trial.Run) []string {
 func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	first := append(trial.FirstOfEachKind(runs), hiddenFailure(runs))
 	for i := range runs {
-		hasHint := slices.ContainsFunc(r.Hints, func(hint string) bool { return strings.HasPrefix(hint, runs[i].Name+": ") })
+		hasHint := slices.ContainsFunc(r.HintDetails, func(hint result.Hint) bool { return hint.IsAbout(r.Cases[i]) })
 		if runs[i].Failed() && (all || hasHint || slices.Contains(first, i)) {
 			r.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
 		}

@@ -121,10 +121,11 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 		return run, nil
 	}
 	if err != nil {
-		if c.Hidden {
-			err = withoutProgramText(err)
+		run.Verdict = result.JudgeError
+		run.JudgeErr = fmt.Errorf("run case %s: %w", c.Name, err)
+		if c.Hidden { // the error becomes that of the whole result, which a student may read
+			run.JudgeErr = fmt.Errorf("run %s: %w", result.HiddenCaseLabel, withoutProgramText(err))
 		}
-		run.Verdict, run.JudgeErr = result.JudgeError, fmt.Errorf("run case %s: %w", c.Name, err)
 		return run, nil
 	}
 	run.CRLF = bytes.Contains(outcome.Stdout, []byte("\r\n"))

@@ -12,7 +12,6 @@ import (
 var update = flag.Bool("update", false, "rewrite the table in README.md")
 
 func TestMain(m *testing.M) {
-	RunSupervisorIfAsked()
 	flag.Parse()
 	os.Exit(m.Run())
 }

@@ -13,7 +13,7 @@ type Options struct {
 	// machine allows. Requesting a level that the machine does not allow is an error.
 	Level Level
 	// Executable is the program to start as the supervisor, the process that sets up the sandbox and
-	// enforces the limits. Its main function must call RunSupervisorIfAsked first. If Executable is empty,
+	// enforces the limits. It must be a Go program that imports this package. If Executable is empty,
 	// the current executable is used.
 	Executable string
 	// Gate is the lock that all concurrent runners share. It may be nil if there is only one runner.
@@ -23,7 +23,7 @@ type Options struct {
 }
 
 // Open returns a Runner that confines programs at options.Level. Each worker goroutine needs its own
-// Runner.
+// Runner. LevelAuto may end at LevelNone, as it does on macOS and Windows; to get an error instead, request a level.
 func Open(ctx context.Context, options Options) (Runner, error) {
 	if err := ctx.Err(); err != nil {
 		return nil, fmt.Errorf("open a runner: %w", err)

@@ -18,9 +18,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// A supervisor is this executable, started again under another name. Taking over here, before main, confines the
+// programs of every caller. The supervisor needs only this package and its imports, which are initialized by now.
+func init() { RunSupervisorIfAsked() }
+
 // RunSupervisorIfAsked checks whether this process was started as a supervisor, the child process that
-// sets up a sandbox and runs programs in it. If so, it does that work and never returns. Call it first
-// in main and in TestMain.
+// sets up a sandbox and runs programs in it. If so, it does that work and never returns. Importing this package
+// already does so, and a further call has no effect.
 func RunSupervisorIfAsked() {
 	if os.Args[0] != supervisorName {
 		return

@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/measure/gate"
+	"isrgrade/internal/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/failover"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/gen"
-	"isrgrade/internal/measure/gate"
+	"isrgrade/internal/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr"
 )

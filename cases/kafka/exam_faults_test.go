@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/internal/stategraph"
-	"isrgrade/internal/measure/gate"
+	"isrgrade/internal/gate"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"

@@ -14,7 +14,7 @@ var layers = []struct{ name, pattern string }{
 	{"rules", `^reference`},
 	{"cases", `^(cases|internal/(dialect|limits|vary))`},
 	{"running", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`},
-	{"grading", `^(grader|internal/measure/(audit|eval|faults|mutants))`},
+	{"grading", `^(grader|bench|internal/faults)`},
 	{"commands", `^cmd/`},
 }
 
@@ -30,6 +30,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"the sandbox knows no language", `^runner(/internal/|$)`, `^runner/toolchain`},
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
+	{"the top-level internal knows no grader", `^internal/`, `^(grader|bench)`},
 	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class|diagnosis|internal/(explain|analysis))|runner|os/exec$)`},
 	{"storage knows no report", `^grader/internal/admin/(folder|journal|manifest)$`, `^grader/report`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
@@ -38,7 +39,7 @@ var importRules = []struct{ rule, from, to string }{
 }
 
 // developerTools matches the packages that only maintainers and tests use. The rules are about the product, and do not apply to them.
-const developerTools = `^internal/measure/|/generate$|test$`
+const developerTools = `^bench/|^internal/(faults|gate)$|/generate$|test$`
 
 func matches(pattern, name string) bool { return regexp.MustCompile(pattern).MatchString(name) }
 

@@ -13,7 +13,6 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
-	"isrgrade/runner"
 )
 
 // commit is the Git commit that the executable was built from, or "". The Makefile sets it with -ldflags=-X, because the go
@@ -21,7 +20,6 @@ import (
 var commit string
 
 func main() {
-	runner.RunSupervisorIfAsked() // the sandbox starts this executable again, to supervise a program
 	tuneGC()
 	console.EnableEscapeSequences()
 	cli.HelpPrinter = rootcmd.PrintHelp

@@ -26,14 +26,7 @@ type batch struct {
 	rollbacks     map[string]manifest.Rollback // the submissions that went back to older files, by id
 	contents      map[string]string            // see [manifest.Run.Contents]
 	versions      journal.Versions             // of all tools of this machine
-	toolChanges   []string                     // those that Watch.ToolChanged has received
-
-	// keptCount is the number of "kept" results: those that another build of isrgrade produced, and that this run does not
-	// regrade (see kept.go). The fields below describe the same results.
-	keptCount        int
-	keptSettingsDiff []journal.Part // the settings in which kept results differ from this run
-	reweighted       []job          // the kept results to rescore with this run's case weights
-	otherStagesID    string         // the id of a kept result whose stages are not this run's
+	work          work
 }
 
 // selectedIDs resolves the names in Plan.Only to the ids of submissions. A student can be named in the same ways as for
@@ -74,7 +67,6 @@ func (b *batch) begin(ctx context.Context) error {
 	if b.versions, err = installedVersions(ctx, s.plan.Grading.Toolchain.Tools, s.plan.ToolsMemory); err != nil {
 		return err
 	}
-	s.firstReleaseSuite = s.plan.Grading.Suite.FirstReleaseDigest()
 	return b.checkUnselectedResults()
 }
 
@@ -85,18 +77,13 @@ func (b *batch) store() error {
 	if err := s.writer.Set(folder.Unfinished); err != nil {
 		return err
 	}
-	// The journal lines that the first release wrote have no checksums.
-	if err := s.journal.AddChecksums(); err != nil {
-		return err
-	}
 	if err := s.writer.WriteCases(s.plan.Cases); err != nil {
 		return err
 	}
 	if err := s.writer.WriteRoster(s.plan.Students.stored()); err != nil {
 		return err
 	}
-	// Older releases did not store s.facts, so readFacts may have computed them from the old manifest. Store them before that
-	// manifest is replaced.
+	// The facts refer to the last run, so store them before its manifest is replaced.
 	if err := s.writer.WriteDecisions(s.facts); err != nil {
 		return err
 	}
@@ -114,14 +101,39 @@ func (b *batch) manifest() manifest.Run {
 		named = textfmt.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
-		Time: s.stamp.Time, Title: s.plan.Title, Site: s.plan.Site, Date: s.plan.Date, Folder: s.plan.Folder,
-		Shard: s.plan.Shard, Entries: toStored(s.class), Roster: s.plan.Roster, Gone: b.update.gone, Rollbacks: b.rollbacks,
-		Key: s.key, FirstSuite: s.firstReleaseSuite, Settings: s.plan.Settings, EarlierScores: b.update.earlierScores,
-		Show: show, PageShow: pageShow, HiddenCases: hiddenCases(s.plan.Grading.Suite), Warnings: b.caseWarnings(),
-		Overrides: s.plan.Overrides, MergedOverrides: s.previous.MergedOverrides, Programs: s.facts.Programs(),
-		Values: s.plan.Stated.Values, Named: named, Dropped: manifest.DroppedSettings(s.previous, s.plan.Stated), Config: s.plan.Stated.File,
-		UnreadConfig: s.plan.Stated.Unread, Feedback: string(s.plan.Feedback), PublicDigests: s.plan.Grading.PublicDigests,
-		Contents: b.contents, Versions: b.versions.Or(s.previous.Versions),
+		Time:     s.stamp.Time,
+		Title:    s.plan.Title,
+		Site:     s.plan.Site,
+		Date:     s.plan.Date,
+		Show:     show,
+		PageShow: pageShow,
+		Feedback: string(s.plan.Feedback),
+
+		Folder:    s.plan.Folder,
+		Shard:     s.plan.Shard,
+		Entries:   toStored(s.class),
+		Contents:  b.contents,
+		Roster:    s.plan.Roster,
+		Gone:      b.update.gone,
+		Rollbacks: b.rollbacks,
+
+		Key:           s.key,
+		Versions:      b.versions.Or(s.previous.Versions),
+		HiddenCases:   hiddenCases(s.plan.Grading.Suite),
+		Warnings:      b.caseWarnings(),
+		EarlierScores: b.update.earlierScores,
+
+		Settings:      s.plan.Settings,
+		Values:        s.plan.Stated.Values,
+		Named:         named,
+		Dropped:       manifest.DroppedSettings(s.previous, s.plan.Stated),
+		Config:        s.plan.Stated.File,
+		UnreadConfig:  s.plan.Stated.Unread,
+		PublicDigests: s.plan.Grading.PublicDigests,
+
+		Overrides:       s.plan.Overrides,
+		MergedOverrides: s.previous.MergedOverrides,
+		Programs:        s.facts.Programs(),
 	}
 }
 
@@ -134,40 +146,51 @@ func (b *batch) close() {
 
 // grade brings the journal up to date: it reuses stored results where it can, and grades the rest.
 func (b *batch) grade(ctx context.Context) error {
-	s := b.session
 	if err := b.begin(ctx); err != nil {
 		return err
 	}
-	jobs, reused, err := b.planJobs(ctx)
+	jobs, err := b.plan(ctx)
 	if err != nil {
 		return b.wrapInterrupt(ctx, err)
+	}
+	for i, t := range b.work.tasks {
+		if err := b.noteChanges(jobs[i], t.key); err != nil {
+			return err
+		}
 	}
 	if err := b.store(); err != nil {
 		return err
 	}
+	toExecute := jobsToExecute(jobs, b.work.tasks)
+	b.announce(toExecute)
+	for i, t := range b.work.tasks {
+		if err := b.copyStoredResult(jobs[i].entries[0], t); err != nil {
+			return err
+		}
+	}
+	if err := b.runWorkers(ctx, toExecute); err != nil {
+		return b.wrapInterrupt(ctx, err)
+	}
+	b.session.facts.ObserveDownload()
+	return b.wrapInterrupt(ctx, b.storeSources(ctx))
+}
+
+// announce tells the caller how many submissions are graded, and which changed tools are among the reasons.
+func (b *batch) announce(toExecute []job) {
+	s := b.session
+	if tell := s.plan.Watch.ToolChanged; tell != nil {
+		for _, change := range b.work.toolChanges {
+			tell(change)
+		}
+	}
 	toGrade := 0
-	for _, j := range jobs {
+	for _, j := range toExecute {
 		toGrade += len(j.entries)
 	}
 	if s.plan.Watch.Begin != nil {
 		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return b.isSelected(id) || s.hasResult(id) })
 		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
 	}
-	for _, j := range reused {
-		if err := b.reuse(j, s.journal.ByRunDigest[j.key.RunDigest()]); err != nil {
-			return err
-		}
-	}
-	for _, j := range b.reweighted {
-		if err := b.reuse(j, s.journal.ByID[j.entries[0].ID]); err != nil {
-			return err
-		}
-	}
-	if err := b.runWorkers(ctx, jobs); err != nil {
-		return b.wrapInterrupt(ctx, err)
-	}
-	s.facts.ObserveDownload()
-	return b.wrapInterrupt(ctx, b.storeSources(ctx))
 }
 
 // wrapInterrupt converts err to an *InterruptedError if ctx was canceled.
@@ -203,20 +226,28 @@ func (b *batch) recordJob(j job, r result.Result) error {
 	return nil
 }
 
-// reuse records a stored result as the result of the job, without running the program. It recomputes
-// the score if the case weights have changed.
-func (b *batch) reuse(j job, stored journal.Position) error {
-	key, result, err := b.session.journal.Read(stored)
+// copyStoredResult carries out a task that needs no run, but a copy of a stored result. It recomputes the score if the
+// case weights have changed.
+func (b *batch) copyStoredResult(entry Entry, t task) error {
+	s := b.session
+	var at journal.Position
+	switch t.action {
+	case reuse:
+		at = s.journal.ByRunDigest[t.key.RunDigest()]
+	case reweight:
+		at = s.journal.ByID[entry.ID]
+	default:
+		return nil
+	}
+	key, stored, err := s.journal.Read(at)
+	if err == nil && key.Weights != t.key.Weights {
+		stored, err = s.plan.Grading.Suite.Rescore(stored)
+	}
 	if err != nil {
 		return err
 	}
-	if key.Weights != j.key.Weights {
-		if result, err = b.session.plan.Grading.Suite.Rescore(result); err != nil {
-			return err
-		}
-	}
-	j.key.Versions = key.Versions
-	return b.update.record(j.entries[0], j.key, result)
+	t.key.Versions = key.Versions
+	return b.update.record(entry, t.key, stored)
 }
 
 // withChosenPrograms returns the submissions, with [Entry.Choice] set for each whose program the instructor has chosen

@@ -19,7 +19,6 @@ import (
 )
 
 func TestMain(m *testing.M) {
-	runner.RunSupervisorIfAsked()
 	for name, value := range map[string]string{"rapid.nofailfile": "true", "rapid.shrinktime": "5s"} {
 		if err := flag.Set(name, value); err != nil {
 			panic(err)

@@ -62,8 +62,9 @@ func (s *session) warnOfLostProgram(entry Entry, r *result.Result) error {
 			return err
 		}
 		if earlier.Score > 0 && at.Key.Content != s.journal.ByID[entry.ID].Key.Content {
-			text := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points; to count it, decide with --points %[1]s", earlier.Score)
-			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtAttempt, Text: text})
+			problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", earlier.Score)
+			advice := "to count it, decide with --points " + earlier.Score.String()
+			r.Doubts = append(r.Doubts, result.NewDoubt(result.DoubtAttempt, problem, advice))
 			break
 		}
 	}

@@ -159,7 +159,7 @@ func readReports(path string, run manifest.Run) (Gradebook, error) {
 
 // storedFacts returns the instructor's decisions in the output folder out, and what the reports of its last run showed of each
 // student. m describes that run. storedFacts opens the journal only for a folder that has overrides and was written by an old
-// release; see readFacts.
+// release; see [folder.Folder.Load].
 func storedFacts(out string, m manifest.Run) (decision.Store, error) {
 	facts, err := folder.Folder(out).Decisions()
 	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {
@@ -170,7 +170,8 @@ func storedFacts(out string, m manifest.Run) (decision.Store, error) {
 		return facts, err
 	}
 	defer results.Close()
-	return readFacts(folder.Folder(out), m, results)
+	state, err := folder.Folder(out).Load(results, Plan{}.upgrader())
+	return state.Facts, err
 }
 
 func readResultsFile(file io.Reader) (Gradebook, error) {

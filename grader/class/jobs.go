@@ -3,8 +3,6 @@ package class
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
-	"errors"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -25,47 +23,86 @@ type job struct {
 	readErr error
 }
 
-// planJobs works out what this run has to do. It returns the jobs that must be graded, in id order, and the
-// jobs that can reuse a stored result because the same program was already graded under another id or
-// with other case weights.
-func (b *batch) planJobs(ctx context.Context) (toGrade, reused []job, err error) {
+// plan hashes the submissions, sets b.work, and returns a job for each of its tasks.
+func (b *batch) plan(ctx context.Context) ([]job, error) {
 	s := b.session
-	// jobIndex maps a job's Key.RunDigest to the job's index in toGrade, so that identical submissions share one job.
-	jobIndex := map[[sha256.Size]byte]int{}
-	own, err := b.hashClass(ctx)
+	jobs, err := b.hashClass(ctx)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	for _, j := range own {
-		if ctx.Err() != nil {
-			return nil, nil, ctx.Err()
+	candidates := make([]candidate, len(jobs))
+	for i, j := range jobs {
+		candidates[i], err = b.candidateOf(j)
+		if err = cmp.Or(err, ctx.Err()); err != nil {
+			return nil, err
 		}
-		entry, content := j.entries[0], j.key.Content
-		kept, err := b.keepOldResult(&j) // upgrading isrgrade must not change a grade
-		if err = errors.Join(err, b.update.updateFilesDigest(entry, content, j.key.Content), b.update.recordEarlierScore(entry, j.key)); err != nil {
-			return nil, nil, err
-		}
-		s.keys[entry.ID] = j.key
-		b.recordRollback(entry, j.key.Content)
-		if !s.journal.Had(entry.ID, j.key.Content) && b.isSelected(entry.ID) && !entry.isAbsent() {
-			s.arrived[entry.ID] = b.downloadTime(entry)
-		}
-		if kept || !b.needsGrading(entry.ID, j.key) {
-			continue
-		}
-		sum := j.key.RunDigest()
-		if at, graded := s.journal.ByRunDigest[sum]; graded && !s.plan.Regrade && !b.hasOtherTools(at) {
-			reused = append(reused, j)
-			continue
-		}
-		if i, found := jobIndex[sum]; found && j.readErr == nil {
-			toGrade[i].entries = append(toGrade[i].entries, entry)
-			continue
-		}
-		jobIndex[sum] = len(toGrade)
-		toGrade = append(toGrade, j)
 	}
-	return toGrade, reused, b.checkKeptStages()
+	settings := workSettings{key: s.key, regrade: s.plan.Regrade, tools: b.versions, lastTools: s.previous.Versions}
+	b.work = planWork(candidates, settings)
+	if id := b.work.mixedStagesID; id != "" {
+		return nil, &OtherStagesError{s.plan.Out, id}
+	}
+	return jobs, nil
+}
+
+// candidateOf looks a submission up in the journal.
+func (b *batch) candidateOf(j job) (candidate, error) {
+	s := b.session
+	entry := j.entries[0]
+	c := candidate{id: entry.ID, content: j.key.Content, isSelected: b.isSelected(entry.ID)}
+	if twin, found := s.journal.ByRunDigest[j.key.RunDigest()]; found {
+		c.twin = &twin.Key
+	}
+	at, found := s.journal.ByID[entry.ID]
+	if !found || at.IsJudgeError {
+		return c, nil
+	}
+	c.last = &at.Key
+	if at.Key.Grader == s.key.Grader { // the key alone decides, which saves reading the result
+		return c, nil
+	}
+	last, err := b.update.lastResult(entry, c.content)
+	if err != nil {
+		return c, err
+	}
+	c.hasSameFiles = last.sameContent
+	c.hasSameStages = s.plan.Grading.Suite.HasStages(last.result.Stages)
+	return c, nil
+}
+
+// noteChanges records the key that a submission's result must have, and how that differs from the last run.
+func (b *batch) noteChanges(j job, key journal.Key) error {
+	s := b.session
+	entry := j.entries[0]
+	if err := b.update.updateFilesDigest(entry, j.key.Content, key.Content); err != nil {
+		return err
+	}
+	if err := b.update.recordEarlierScore(entry, key); err != nil {
+		return err
+	}
+	s.keys[entry.ID] = key
+	b.recordRollback(entry, key.Content)
+	if !s.journal.Had(entry.ID, key.Content) && b.isSelected(entry.ID) && !entry.isAbsent() {
+		s.arrived[entry.ID] = b.downloadTime(entry)
+	}
+	return nil
+}
+
+// jobsToExecute returns the jobs whose programs must run. Identical submissions share one job.
+func jobsToExecute(jobs []job, tasks []task) (shared []job) {
+	indexByContent := map[string]int{}
+	for i, j := range jobs {
+		if tasks[i].action != execute {
+			continue
+		}
+		if at, found := indexByContent[j.key.Content]; found && j.readErr == nil {
+			shared[at].entries = append(shared[at].entries, j.entries...)
+			continue
+		}
+		indexByContent[j.key.Content] = len(shared)
+		shared = append(shared, j)
+	}
+	return shared
 }
 
 // hashClass returns a job for each submission of this run's shard. A shard also hashes the rest of the class, for b.contents.
@@ -109,12 +146,6 @@ func (b *batch) downloadTime(entry Entry) time.Time {
 		})
 	}
 	return cmp.Or(newest, s.stamp.Time)
-}
-
-// needsGrading reports whether a submission is to be graded in this run.
-func (b *batch) needsGrading(id string, key journal.Key) bool {
-	s := b.session
-	return b.isSelected(id) && (s.plan.Regrade || !s.journal.IsCurrent(id, key) || b.hasOtherTools(s.journal.ByID[id]))
 }
 
 // isSelected reports whether the user asked to grade a submission. An empty Plan.Only selects all.

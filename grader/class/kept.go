@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/internal/textfmt"
 )
 
 // Upgrading isrgrade must not change a grade. A stored result that another build of isrgrade produced
@@ -33,57 +32,11 @@ func (e *OtherStagesError) Error() string {
 		"repeat the flags of the run that made them, or grade the whole class again with --regrade and without --only", e.Out, e.ID)
 }
 
-// keepOldResult reports whether the job's submission has a stored result from another build that should be
-// kept. If so, it gives the job the key of that result, so that the result counts as up to date.
-func (b *batch) keepOldResult(j *job) (bool, error) {
-	s := b.session
-	id := j.entries[0].ID
-	at, found := s.journal.ByID[id]
-	if !found || at.IsJudgeError || at.GraderDigest == s.key.Grader || s.plan.Regrade && b.isSelected(id) {
-		return false, nil
-	}
-	key, result, err := s.journal.Read(at)
-	if err != nil || key.Content != j.key.Content && !j.entries[0].matchesOldDigest(key.Content, result) {
-		return false, err
-	}
-	// Releases never change case weights, so if the cases are the same and only their weights differ, the user has changed the
-	// weights. That change applies to kept results too.
-	if key.Suite == s.key.Suite && key.Weights != s.key.Weights && b.isSelected(id) {
-		key.Weights = s.key.Weights
-		b.reweighted = append(b.reweighted, job{key: key, entries: j.entries}) // to be rescored without running
-	} else if !s.plan.Grading.Suite.HasStages(result.Stages) {
-		b.otherStagesID = id
-	}
-	j.key = key
-	b.keptCount++
-	for _, part := range b.update.diffKeys(j.key, s.key) {
-		if isSetting(part) {
-			b.keptSettingsDiff = textfmt.AppendNew(b.keptSettingsDiff, part)
-		}
-	}
-	return true, nil
-}
-
-// checkKeptStages returns an error if the gradebook would mix new results with kept results that have
-// different stages.
-func (b *batch) checkKeptStages() error {
-	if b.otherStagesID != "" && b.keptCount < len(b.session.entries) {
-		return &OtherStagesError{b.session.plan.Out, b.otherStagesID}
-	}
-	return nil
-}
-
-// diffKeys returns the parts in which two journal keys differ, that is, which inputs of grading differ between two results.
-// Unlike Key.Diff, it also handles keys that the first release of isrgrade wrote.
-func (u *update) diffKeys(a, b journal.Key) []journal.Part {
-	return u.session.upgradeKey(a).Diff(u.session.upgradeKey(b))
-}
-
 // caseWarnings returns the warnings about the cases, for the instructor. These are Plan.Warnings, and one more if results kept
 // from another build of isrgrade may include cases that this release skips (Plan.Skipped).
 func (b *batch) caseWarnings() []string {
 	s := b.session
-	if s.plan.Skipped == "" || !slices.Contains(b.keptSettingsDiff, journal.Suite) {
+	if s.plan.Skipped == "" || !slices.Contains(b.work.keptDiffers, journal.Suite) {
 		return s.plan.Warnings
 	}
 	changed := "The cases have changed since the kept results were graded: " + s.plan.Skipped + " no longer count. --regrade uses the same cases for all."

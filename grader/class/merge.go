@@ -25,7 +25,7 @@ import (
 func Merge(folders []string, out string, show result.Show, tracks report.Tracks) (done Report, err error) {
 	var sources []*merge.Source
 	for _, path := range folders {
-		source, err := merge.Open(path, out, readFacts)
+		source, err := merge.Open(path, out, Plan{}.upgrader())
 		if err != nil {
 			return Report{}, err
 		}
@@ -86,7 +86,7 @@ func (s *session) afterMerge(merged *merge.Merger) *session {
 	plan.Feedback = cmp.Or(Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
 	next := newSession(plan, s.journal, s.previous, merged.Facts)
 	next.writer, next.stamp, next.inShards, next.arrived = s.writer, s.stamp, merged.InShards, merged.Arrived
-	next.key, next.firstReleaseSuite = m.Key, m.FirstSuite
+	next.key = m.Key
 	return next
 }
 

@@ -1,27 +1,20 @@
 package class
 
 import (
-	"errors"
-	"io/fs"
-
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
 )
 
 // load reads the last run and the facts of the plan's output folder, and starts an update of it.
 func load(w *folder.Writer, plan Plan) (*update, error) {
-	previous, err := w.Manifest()
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, err
-	}
-	if err == nil && previous.Shard.String() != plan.Shard.String() {
-		return nil, &ShardError{Out: plan.Out, Has: previous.Shard, Wants: plan.Shard}
-	}
-	facts, err := readFacts(w.Folder, previous, w.Journal)
+	state, err := w.Load(w.Journal, plan.upgrader())
 	if err != nil {
 		return nil, err
 	}
-	s := newSession(plan, w.Journal, previous, facts)
+	if isUsed := state.Run.Schema != ""; isUsed && state.Run.Shard.String() != plan.Shard.String() {
+		return nil, &ShardError{Out: plan.Out, Has: state.Run.Shard, Wants: plan.Shard}
+	}
+	s := newSession(plan, w.Journal, state.Run, state.Facts)
 	s.writer = w
 	u := &update{session: s, earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
 	return u, u.checkOutput()

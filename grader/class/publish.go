@@ -96,7 +96,8 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	decisions, entries := m.Decisions(s.facts), map[string]Entry{}
 	class.Index.Notices.Decisions = decisions
 	for _, entry := range s.entries {
-		if entries[entry.ID] = entry; s.hasResult(entry.ID) {
+		entries[entry.ID] = entry
+		if s.hasResult(entry.ID) {
 			class.IDs = append(class.IDs, entry.ID)
 		}
 	}

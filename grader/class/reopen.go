@@ -3,7 +3,6 @@ package class
 import (
 	"errors"
 	"io/fs"
-	"path/filepath"
 	"slices"
 
 	"isrgrade/grader/internal/admin/decision"
@@ -14,7 +13,6 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
-	"isrgrade/internal/textfmt"
 )
 
 // ofRun returns the plan with the students and the overrides of a stored run.
@@ -27,7 +25,7 @@ func (p Plan) ofRun(m manifest.Run) Plan {
 // The plan needs only what m does not say.
 func storedSession(plan Plan, m manifest.Run, results *journal.Journal, facts decision.Store) *session {
 	s := newSession(plan.ofRun(m), results, m, facts)
-	s.key, s.firstReleaseSuite = m.Key, m.FirstSuite
+	s.key = m.Key
 	for _, entry := range s.entries {
 		if at, found := results.ByID[entry.ID]; found && !slices.Contains(m.Ungraded, entry.ID) {
 			s.keys[entry.ID] = at.Key
@@ -40,50 +38,37 @@ func storedSession(plan Plan, m manifest.Run, results *journal.Journal, facts de
 // run. It fails if that run is unfinished.
 func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, error) {
 	out := string(w.Folder)
-	m, err := finishedRun(out, w.Journal)
-	if err != nil {
-		return nil, m, err
-	}
-	facts, err := readFacts(w.Folder, m, w.Journal)
+	state, err := finishedState(w)
+	m := state.Run
 	if err != nil {
 		return nil, m, err
 	}
 	plan := Plan{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m), Students: Recall(out).storedRoster()}
-	s := storedSession(plan, m, w.Journal, facts)
+	s := storedSession(plan, m, w.Journal, state.Facts)
 	s.writer = w
 	m, err = s.syncAbsentEntries(m)
 	return s, m, err
 }
 
-// finishedRun returns the description of the last run in the output folder out. It returns an error if that run is unfinished,
-// or if one of its results was lost through damage to the journal.
-func finishedRun(out string, results *journal.Journal) (manifest.Run, error) {
+// finishedState loads an output folder. It returns an error if the last run is unfinished, or if one of its results was
+// lost through damage to the journal.
+func finishedState(w *folder.Writer) (folder.State, error) {
 	const remedy = "run the same batch or merge command again, and let it finish"
-	if folder.Folder(out).Has(folder.Unfinished) {
-		return manifest.Run{}, requestError(remedy, "the last run in %s is unfinished", out)
+	if w.Has(folder.Unfinished) {
+		return folder.State{}, requestError(remedy, "the last run in %s is unfinished", w.Folder)
 	}
-	m, err := folder.Folder(out).Manifest()
+	state, err := w.Load(w.Journal, Plan{}.upgrader())
 	if err != nil {
-		return m, err
-	}
-	// A manifest without Values is from an early release, which may not have recorded the submissions that --only left
-	// ungraded. Find them by comparing the manifest with the results file.
-	if m.Values == nil {
-		book, _ := readReports(filepath.Join(out, JSONFile), m)
-		for _, result := range book.Ungraded {
-			if m.Shard.Has(result.ID) {
-				m.Ungraded = textfmt.AppendNew(m.Ungraded, result.ID)
-			}
-		}
+		return state, err
 	}
 	isLost := func(entry students.Student) bool {
-		_, found := results.ByID[entry.ID]
-		return !found && m.Shard.Has(entry.ID) && !slices.Contains(m.Ungraded, entry.ID)
+		_, found := w.Journal.ByID[entry.ID]
+		return !found && state.Run.Shard.Has(entry.ID) && !slices.Contains(state.Run.Ungraded, entry.ID)
 	}
-	if len(results.Invalid) > 0 && slices.ContainsFunc(m.Entries, isLost) {
-		return m, requestError(remedy, "the journal in %s is damaged", out)
+	if len(w.Journal.Invalid) > 0 && slices.ContainsFunc(state.Run.Entries, isLost) {
+		return state, requestError(remedy, "the journal in %s is damaged", w.Folder)
 	}
-	return m, nil
+	return state, nil
 }
 
 // Recover rewrites the reports of an output folder if [Decide] was interrupted there.
@@ -127,17 +112,4 @@ func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) 
 		return nil
 	})
 	return done, err
-}
-
-// readFacts reads an output folder's decisions, and the facts (files, score, warnings) that its reports last showed of each
-// student. m describes the folder's last run. Releases up to 1.3.0 stored no facts, so for their folders readFacts computes
-// the facts from the results.
-func readFacts(out folder.Folder, m manifest.Run, results *journal.Journal) (decision.Store, error) {
-	store, err := out.Decisions()
-	if err != nil || store.Shown != nil {
-		return store, err
-	}
-	last := storedSession(Plan{Out: string(out)}, m, results, decision.Store{}.Clone())
-	first, err := last.factsAfter(m, last.entries)
-	return folder.UpgradeFacts(store, m, first), err
 }

@@ -60,7 +60,7 @@ func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 	if err != nil || last == nil || !last.sameContent {
 		return err
 	}
-	if changed := slices.DeleteFunc(u.diffKeys(key, last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
+	if changed := slices.DeleteFunc(key.Diff(last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
 		u.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: journal.PartNames(changed)}
 	}
 	return nil

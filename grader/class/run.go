@@ -181,7 +181,8 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 		return Report{}, err
 	}
 	done, err := u.write(m)
-	done.Graded, done.Kept = b.graded, Kept{b.keptCount, journal.PartNames(b.keptSettingsDiff)}
+	done.Graded = b.graded
+	done.Kept = Kept{b.work.kept, journal.PartNames(b.work.keptDiffers)}
 	done.Uncleaned = errors.Join(b.cleanupErrors...)
 	return done, err
 }

@@ -30,11 +30,10 @@ type session struct {
 	facts    decision.Store   // the instructor's decisions, and what the last reports showed of each student
 	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
 
-	class             []Entry                // the submissions of all shards; see [session.setClass]
-	entries           []Entry                // the submissions of the plan's shard
-	key               journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
-	keys              map[string]journal.Key // the key that each submission's result must have to be current, by id
-	firstReleaseSuite string                 // the digest of the cases as the first release of isrgrade computed it
+	class   []Entry                // the submissions of all shards; see [session.setClass]
+	entries []Entry                // the submissions of the plan's shard
+	key     journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
+	keys    map[string]journal.Key // the key that each submission's result must have to be current, by id
 	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this
 	// is a merge.
 	inShards map[string]decision.OverrideWithFacts
@@ -94,16 +93,6 @@ func (s *session) overrideOf(entry Entry) Override {
 	return override
 }
 
-// upgradeKey converts a key written by the first release 1.0.0 so that it can be compared with
-// current keys. That release computed one digest for the cases and weights together. If that digest matches
-// this run's cases and weights, it is replaced with this run's two separate digests.
-func (s *session) upgradeKey(key journal.Key) journal.Key {
-	if key.IsFromFirstRelease() && key.Suite == s.firstReleaseSuite {
-		key.Suite, key.Weights = s.key.Suite, s.key.Weights
-	}
-	return key
-}
-
 // idsOnNewCases detects a gradebook that mixes different sets of cases. If some kept results were graded
 // on cases other than this run's, it returns the ids of the submissions that were graded on this run's
 // cases. Otherwise it returns nil.
@@ -113,7 +102,7 @@ func (s *session) idsOnNewCases() []string {
 	for _, entry := range s.entries {
 		switch {
 		case !s.isGraded(entry.ID):
-		case s.upgradeKey(s.keys[entry.ID]).Suite == s.key.Suite:
+		case s.keys[entry.ID].Suite == s.key.Suite:
 			ids = append(ids, entry.ID)
 		default:
 			mixed = true

@@ -27,9 +27,13 @@ func settingsKey(grading submission.Grader, level string) (journal.Key, error) {
 	if err != nil {
 		return journal.Key{}, err
 	}
-	// Include the seed in the digest of the suite, because it determines the random cases.
-	suite := journal.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
-	return journal.Key{Suite: suite, Weights: grading.Suite.WeightsDigest(), Options: options, Grader: self}, nil
+	weights := grading.Suite.WeightsDigest()
+	return journal.Key{Suite: suiteDigest(grading), Weights: weights, Options: options, Grader: self}, nil
+}
+
+// suiteDigest hashes the cases, and the seed that determines the random ones.
+func suiteDigest(grading submission.Grader) string {
+	return journal.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
 }
 
 // optionsDigest hashes all options, so that a new field is included automatically. The locate argument is

@@ -56,13 +56,3 @@ func languagesUsed(staged intake.Staged, r result.Result) []string {
 	}
 	return append(used, r.Language)
 }
-
-// hasOtherTools reports whether a tool on which a stored result depends has changed, and tells the user of each change once.
-func (b *batch) hasOtherTools(stored journal.Position) bool {
-	change := stored.Key.Versions.Or(b.session.previous.Versions).ChangeTo(b.versions)
-	if tell := b.session.plan.Watch.ToolChanged; change != "" && tell != nil && !slices.Contains(b.toolChanges, change) {
-		b.toolChanges = append(b.toolChanges, change)
-		tell(change)
-	}
-	return change != ""
-}

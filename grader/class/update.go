@@ -97,7 +97,7 @@ func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
 		if old.Program == "" || entry.isAbsent() {
 			return s.journal.Add(entry.ID, key, r)
 		}
-		changed := u.diffKeys(key, oldKey)
+		changed := key.Diff(oldKey)
 		finalBefore, finalAfter := u.finalScores(entry, old, r)
 		u.changes = append(u.changes, Change{
 			ID: entry.ID, Name: entry.Name, Before: old.Score, After: r.Score,

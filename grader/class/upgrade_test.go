@@ -84,7 +84,7 @@ func TestOnlyFirstReleaseRecordsMayLackAChecksum(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "journal.jsonl")
 	writeFile(t, path, first)
 	j := openTestJournal(t, path)
-	if err := errors.Join(j.AddChecksums(), j.Close()); err != nil {
+	if err := errors.Join(j.Upgrade(), j.Close()); err != nil {
 		t.Fatal(err)
 	}
 	text, _ := os.ReadFile(path)

@@ -12,7 +12,6 @@ import (
 	"isrgrade/grader/result"
 
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"
 	"isrgrade/runner/toolchain"
 )
@@ -61,20 +60,6 @@ func (e Entry) choice() string {
 }
 
 func (e Entry) digest() (string, error) { return intake.Digest(e.uploads(), e.choice()) }
-
-// matchesOldDigest reports whether content is the digest that an earlier release would have
-// computed for the submission's files. If so, the submission has not changed since that release graded it.
-func (e Entry) matchesOldDigest(content string, stored result.Result) bool {
-	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
-		return true
-	}
-	old, err := intake.OldDigest(e.uploads(), stored.LeftOut)
-	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
-		old, err = intake.RefusalDigest(refused), nil
-	}
-	// OldDigest applies only to results of releases up to 1.1.0, which are those with an empty GradedFile.
-	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
-}
 
 // errChanged reports that a submission's files changed between being hashed and being graded.
 var errChanged = errors.New("the submission changed while it was graded; run the same command again")
@@ -186,8 +171,9 @@ func (e Entry) warnOfReplacedUploads(r *result.Result) {
 		if r.Starter { // the program has the same output as the unchanged starter code
 			lack = "shows no work"
 		}
-		text := "the latest upload " + lack + ", and replaced " + strings.Join(replaced, ", ") + "; to grade that, remove the later file from the folder"
-		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtAttempt, Text: text})
+		problem := "the latest upload " + lack + ", and replaced " + strings.Join(replaced, ", ")
+		const advice = "to grade that, remove the later file from the folder"
+		r.Doubts = append(r.Doubts, result.NewDoubt(result.DoubtAttempt, problem, advice))
 	}
 }
 

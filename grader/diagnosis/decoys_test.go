@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/measure/faults"
+	"isrgrade/internal/faults"
 	"isrgrade/internal/tier"
 )
 

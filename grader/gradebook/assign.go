@@ -100,22 +100,23 @@ func authors(result result.Result) []gradesheet.Submission {
 // assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It warns
 // the instructor if no student matched, or if the match is doubtful.
 func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
-	label := result.Person{ID: id, Name: r.Name, Note: match.Note}.Label()
+	person := result.Person{ID: id, Name: r.Name, Note: match.Note}
+	label := person.Label()
 	switch {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
-		entry := report.Entry{Kind: report.KindNotInSheet, ID: r.ID, Text: label}
+		entry := report.Entry{Kind: report.KindNotInSheet, ID: r.ID}
 		if match.Note != "" {
 			entry.Detail = label
 		}
-		f.addEntry(entry)
+		f.addEntry(entry, person, "")
 		if r.Verdict != result.JudgeError || r.GradedScore != nil {
 			student := result.Person{ID: id, Name: r.Name}.Label()
 			f.filling.Differences = append(f.filling.Differences, Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches", NoRow: true})
 		}
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)
-		f.addEntry(report.Entry{Kind: report.KindMatch, ID: r.ID, Text: label, Detail: label})
+		f.addEntry(report.Entry{Kind: report.KindMatch, ID: r.ID, Detail: label}, person, "")
 	}
 	for _, at := range match.Students {
 		f.results[at] = append(f.results[at], r)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/report"
@@ -116,19 +117,20 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		if student.HandedIn {
 			person.Note = fmt.Sprintf("the status is %q", student.Status)
 		}
-		if f.ZeroMissing {
-			if why := f.whyNoZero(at, student); why != "" {
-				person.Note = "no zero: " + why
-			} else {
-				change.New = "0"
-			}
+		advice := ""
+		if why, remedy := f.whyNoZero(at, student); f.ZeroMissing && why != "" {
+			person.Note = "no zero: " + why
+			advice = remedy
+		} else if f.ZeroMissing {
+			change.New = "0"
 		}
-		f.listMissing(r, person)
+		f.listMissing(r, person, advice)
 		return change, noSubmission, nil
 	}
 	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) && !r.isAccepted {
-		person.Note = fmt.Sprintf("you set %s points, but the status is %q; %s", results[0].Score, student.Status, uploaded.DownloadAgain)
-		f.addEntry(report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Text: person.Label(), Stays: true})
+		person.Note = fmt.Sprintf("you set %s points, but the status is %q", results[0].Score, student.Status)
+		entry := report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Stays: true}
+		f.addEntry(entry, person, uploaded.DownloadAgain)
 		person.Note = ""
 	}
 	// Prefer the name in the result, except for a group: its name lists the members at the time of grading, so the student's
@@ -153,8 +155,8 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	}
 	// The class's reports already list a failure of the grader, and replaced files.
 	if why != "" && why != heldBack && why != graderFailed && !r.isAccepted {
-		text := person.Label() + ": " + why
-		f.addEntry(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Text: text, Detail: text})
+		person.Note = why
+		f.addEntry(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Detail: person.Label()}, person, "")
 	}
 	return change, why, nil
 }
@@ -166,7 +168,10 @@ func (f *filler) isNotDownloaded(at int, student gradesheet.Student) bool {
 	return student.HandedIn && !student.Reopened && !f.withoutProgram[at]
 }
 
-func (f *filler) addEntry(entry report.Entry) { f.filling.Entries = append(f.filling.Entries, entry) }
+// addEntry lists a person, whose note says what the problem is.
+func (f *filler) addEntry(entry report.Entry, person result.Person, advice string) {
+	f.filling.Entries = append(f.filling.Entries, entry.Saying(decision.About(person, advice)))
+}
 
 // identify records that the sheet's student with the index at has the given id in the results.
 func (f *filler) identify(at int, id string) {
@@ -194,20 +199,20 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
 	f.filling.Notes = append(f.filling.Notes, person.Label())
-	f.addEntry(report.Entry{Kind: report.KindMatch, ID: results[at].ID, Text: person.Label(), Detail: person.Note})
+	f.addEntry(report.Entry{Kind: report.KindMatch, ID: results[at].ID, Detail: person.Note}, person, "")
 	return results[at : at+1]
 }
 
 // listMissing records a student without a submission.
-func (f *filler) listMissing(r *row, person result.Person) {
+func (f *filler) listMissing(r *row, person result.Person, advice string) {
 	at, student, id := r.at, r.Student, f.absentID(r.Student)
 	f.identify(at, id)
-	f.filling.Missing = append(f.filling.Missing, person.Label())
+	f.filling.Missing = append(f.filling.Missing, result.WithAdvice(person.Label(), advice))
 	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
-	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Text: person.Label(), Detail: person.Note}
-	if isBlank(r.cell) && f.whyNoZero(at, student) == "" {
+	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
+	if why, _ := f.whyNoZero(at, student); isBlank(r.cell) && why == "" {
 		if !f.ZeroMissing {
 			entry.CanZero = true
 			f.filling.WithoutZero = append(f.filling.WithoutZero, Difference{Student: r.label(), ID: id})
@@ -216,9 +221,10 @@ func (f *filler) listMissing(r *row, person result.Person) {
 		}
 	}
 	if f.isNotDownloaded(at, student) {
-		entry.Text, entry.Stays = entry.Text+"; "+uploaded.DownloadAgain, true
+		entry.Stays = true
+		advice = cmp.Or(advice, uploaded.DownloadAgain)
 	}
-	f.addEntry(entry)
+	f.addEntry(entry, person, advice)
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
@@ -288,20 +294,22 @@ const useEnglish = "download the worksheet with Moodle's language set to English
 
 // whyNoZero returns why a student without a result must not get 0, or "". In Moodle's worksheet, only a status that is known
 // to mean "no submission" allows a zero, since any other may stand for work that the download lacks.
-func (f *filler) whyNoZero(at int, student gradesheet.Student) string {
+func (f *filler) whyNoZero(at int, student gradesheet.Student) (why, advice string) {
+	isWorksheet := f.sheet.list.IsWorksheet()
 	switch before := student.Row.Text(f.column); {
 	case f.hasPoints(student.Row, "0"):
-		return ""
+		return "", ""
 	case !isBlank(before):
-		return fmt.Sprintf("the sheet says %q", before)
+		return fmt.Sprintf("the sheet says %q", before), ""
 	case student.HandedIn || student.Extension != "":
-		return fmt.Sprintf("the status is %q", cmp.Or(student.Status, student.Extension))
-	case f.sheet.list.IsWorksheet() && !student.NoSubmission && student.Status != "":
-		return fmt.Sprintf("isrgrade does not know the status %q; %s", student.Status, useEnglish)
-	case f.sheet.list.IsWorksheet() && !student.NoSubmission:
-		return "the row has no status that isrgrade can read; " + useEnglish
-	case f.sheet.list.IsWorksheet() && student.OwnDueDate != "":
-		return fmt.Sprintf("the student has another due date (%s), and the status does not say that it has passed", student.OwnDueDate)
+		return fmt.Sprintf("the status is %q", cmp.Or(student.Status, student.Extension)), ""
+	case isWorksheet && !student.NoSubmission && student.Status != "":
+		return fmt.Sprintf("isrgrade does not know the status %q", student.Status), useEnglish
+	case isWorksheet && !student.NoSubmission:
+		return "the row has no status that isrgrade can read", useEnglish
+	case isWorksheet && student.OwnDueDate != "":
+		const text = "the student has another due date (%s), and the status does not say that it has passed"
+		return fmt.Sprintf(text, student.OwnDueDate), ""
 	}
-	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0))
+	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0)), ""
 }

@@ -41,14 +41,13 @@ func causeOfZero(r result.Result) string {
 // program crashed, a hint about this case, the first wrong output line, the last line on standard error after a crash, and
 // the verdict.
 func caseCause(c result.CaseResult, r result.Result) string {
-	isMiscased := r.IOError != nil && r.IOError.ID == result.MiscasedModule
 	crashed := c.Verdict == result.RunTimeError
-	if crashed && r.QuotedError != nil && !isMiscased {
+	if crashed && r.QuotedError != nil {
 		return "crashes: " + r.QuotedError.Message
 	}
-	for _, hint := range r.Hints {
-		if text, found := strings.CutPrefix(hint, c.Name+": "); found {
-			return text
+	for _, hint := range r.AllHints() {
+		if hint.IsAbout(c) {
+			return hint.Text()
 		}
 	}
 	switch {

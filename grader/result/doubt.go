@@ -1,10 +1,5 @@
 package result
 
-import (
-	"slices"
-	"strings"
-)
-
 // A Doubt is an open question about a grade, such as which of a student's files should count. The
 // instructor decides.
 type Doubt struct {
@@ -14,6 +9,14 @@ type Doubt struct {
 	Program string `json:"program,omitempty"`
 	// Upload is the number of the student's upload that a DoubtAttempt is about, counting from 1.
 	Upload int `json:"upload,omitempty"`
+	// Problem and Advice are the two parts of Text, if it has advice; see [NewDoubt].
+	Problem string `json:"problem,omitempty"`
+	Advice  string `json:"advice,omitempty"`
+}
+
+// NewDoubt returns a doubt that has advice.
+func NewDoubt(kind, problem, advice string) Doubt {
+	return Doubt{Kind: kind, Text: WithAdvice(problem, advice), Problem: problem, Advice: advice}
 }
 
 // The kinds of Doubt.
@@ -30,12 +33,3 @@ const (
 // AlsoThere is the text in [Result.Chosen] between the name of the graded program and the comma-separated names of the other
 // programs in the submission.
 const AlsoThere = "; also there: "
-
-// HasOtherProgram reports whether the submission has a program of that name besides the graded one.
-func (r Result) HasOtherProgram(name string) bool {
-	if r.OtherPrograms == nil { // releases up to 1.12.0 stored only the sentence
-		_, others, _ := strings.Cut(r.Chosen, AlsoThere)
-		return strings.Contains(", "+others+", ", ", "+name+", ")
-	}
-	return slices.Contains(r.OtherPrograms, name)
-}

@@ -83,11 +83,8 @@ type IOError struct {
 // DebugPrint is the id of the IOError of a program that prints other lines among its replies.
 const DebugPrint = "debug-print"
 
-// MiscasedModule is the id of the IOError of a program that imports a module by a name in the wrong letter case.
-const MiscasedModule = "miscased-module"
-
-// RepeatsBroker is the last part of the hint about a reply that lists a broker twice. Hints have no id, so reports recognize
-// that hint by this text.
+// RepeatsBroker is the last part of the hint about a reply that lists a broker twice. Earlier releases stored no
+// other sign of [HintRepeatedBroker].
 const RepeatsBroker = " names the same broker twice"
 
 // Condition is a property that is shared by all traces on which the program was seen to fail.

@@ -115,6 +115,8 @@ type Result struct {
 	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
 	// SearchNote explains why the search for the faulty source lines (Locations) was partly skipped or ended early.
 	SearchNote string `json:"search_note,omitempty"`
+	// SearchTimedOut is set if the reason is that its time was used up.
+	SearchTimedOut bool `json:"search_timed_out,omitempty"`
 	// NotBegun lists the stages that appear to be entirely unimplemented.
 	NotBegun []string `json:"not_begun,omitempty"`
 	// PrintsTheSame lists other sets of mistake ids with exactly the same output as the named ones.
@@ -135,6 +137,8 @@ type Result struct {
 
 	Confinement string `json:"confinement,omitempty"` // the sandbox level that was used
 	Command     string `json:"command,omitempty"`     // the `check` command that grades this program again
+	// CommandDetails has the same command as data. Use [Result.SetCommand] and [Result.CheckCommand].
+	CommandDetails CheckCommand `json:"-"`
 	// Build is set when the program does not compile.
 	Build *Build `json:"build,omitempty"`
 	// Leniencies lists, once each, the deviations from the exact format that were accepted.
@@ -146,6 +150,8 @@ type Result struct {
 	PrintsCRLF bool `json:"-"`
 	// Hints describes, once each, the common I/O errors that were detected.
 	Hints []string `json:"hints,omitempty"`
+	// HintDetails has the same hints as data. Use [Result.SetHints] and [Result.AllHints].
+	HintDetails HintList `json:"hint_details,omitempty"`
 	// QuotedError is set if one of the hints quotes the error with which a visible case ended.
 	QuotedError *QuotedError `json:"quoted_error,omitempty"`
 	// Counterexample is the smallest trace found on which the program fails. A program that passes every
@@ -346,7 +352,10 @@ func (r *Result) PassedNothing() bool {
 
 // LeadWith sets r.IOError to the fault, and puts the fault's hint at the front of r.Hints.
 func (r *Result) LeadWith(fault IOError) {
-	r.Hints, r.IOError = slices.Concat([]string{fault.Hint}, r.Hints), &fault
+	cause := r.parseHint(fault.Hint)
+	cause.Kind = fault.ID
+	cause.Title = fault.Title
+	r.SetHints(r.AllHints().WithCause(0, cause))
 }
 
 // SearchOutOfTime is how Result.SearchNote begins if the search for the faulty line used up its time.

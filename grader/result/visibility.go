@@ -46,50 +46,64 @@ const hiddenCaseError = "the grader failed in a hidden case"
 // The named mistakes and the hints are derived from all cases, but never name a hidden case. ShowNone removes
 // them if any hidden case failed, since they might be based on that case, unless result.DiagnosedVisibleOnly is set.
 // The traces in result.Step, result.Mistakes, result.Findings and result.Behavior never derive from a hidden case.
-func Conceal(result Result, show Show) Result {
+func Conceal(r Result, show Show) Result {
 	if show == ShowNone {
-		result = withoutSuspects(result)
+		r = withoutSuspects(r)
 	}
-	if show == ShowFull || result.HiddenCases == 0 {
-		return result
+	if show == ShowFull || r.HiddenCases == 0 {
+		return r
 	}
-	failed := result.FailedHiddenCase()
-	result.Cases = slices.Clone(result.Cases)
-	for i, c := range result.Cases {
-		if !c.Hidden {
-			continue
+	// Only the fields that are copied here are shown, so a new field is hidden until it is added.
+	var shown Result
+	shown.copySubmission(r)
+	shown.copyGrade(r)
+	shown.copyVisibleFindings(r)
+	shown.Cases = concealCases(r.Cases, show)
+	shown.Flaky = concealFlaky(r, show)
+	shown.Error = r.errorWithoutHiddenNames()
+	if show == ShowActual {
+		shown.Fingerprint = r.Fingerprint // the hash includes the output of hidden cases
+	}
+
+	mayUseHiddenCase := r.FailedHiddenCase() && !r.DiagnosedVisibleOnly
+	switch {
+	case !mayUseHiddenCase:
+		shown.copyDiagnosis(r)
+	case show != ShowNone:
+		shown.copyDiagnosis(withoutHiddenExample(r))
+	default:
+		shown.Mistakes = []Claim{}
+		concealFaultKeys(&shown)
+		if r.Chosen != "" {
+			shown.SetHints(HintList{{Kind: HintChosen, Problem: r.Chosen}})
 		}
-		result.Error = strings.ReplaceAll(result.Error, "run case "+c.Name+": ", "run a hidden case: ")
-		result.Cases[i] = concealCase(c, show)
 	}
-	result.Flaky = concealFlaky(result, show)
-	if show != ShowActual {
-		result.Fingerprint = "" // the hash includes the output of hidden cases
+	return shown
+}
+
+// withoutHiddenExample removes a counterexample that may derive from a hidden case. The example of a named mistake does
+// not, and neither does one with a suspect step.
+func withoutHiddenExample(r Result) Result {
+	c := r.Counterexample
+	if c == nil || c.Minimal == Shortest || c.Mistake != "" || c.Suspect != nil {
+		return r
 	}
-	if !failed || result.DiagnosedVisibleOnly {
-		return result
+	r.Counterexample = nil
+	if r.Remaining != nil && r.Remaining.Counterexample == nil {
+		r.Remaining = new(*r.Remaining)
+		r.Remaining.From = "" // it was derived from the removed counterexample
 	}
-	// A counterexample may derive from a hidden case, unless it is the example of a named mistake or has a suspect step.
-	if c := result.Counterexample; c != nil && (c.Minimal != Shortest && c.Mistake == "" && c.Suspect == nil || show == ShowNone) {
-		result.Counterexample = nil
-		if result.Remaining != nil && result.Remaining.Counterexample == nil {
-			residual := *result.Remaining
-			residual.From = "" // From was derived from the removed counterexample
-			result.Remaining = &residual
+	return r
+}
+
+func concealCases(all []CaseResult, show Show) []CaseResult {
+	all = slices.Clone(all)
+	for i, c := range all {
+		if c.Hidden {
+			all[i] = concealCase(c, show)
 		}
 	}
-	if show == ShowNone { // remove the whole diagnosis
-		result.Step, result.Rules, result.Findings, result.TooLarge = nil, nil, nil, nil
-		concealFaultKeys(&result)
-		result.Mistakes, result.Hints, result.QuotedError, result.IOError = []Claim{}, nil, nil, nil
-		result.NotBegun, result.PrintsTheSame, result.Likeness, result.Crash = nil, nil, nil, nil
-		result.Explained, result.Remaining, result.Behavior, result.FailsWhen = nil, nil, nil, nil
-		if result.Chosen != "" { // this hint only says which file was graded
-			result.Hints = []string{result.Chosen}
-		}
-		result.EndedByClock = false // whether the diagnosis ran out of time could leak data
-	}
-	return result
+	return all
 }
 
 // WithoutHiddenCases returns a copy of the result whose cases, stages, points, counts and verdict are those of the
@@ -191,9 +205,9 @@ func concealFlaky(result Result, show Show) *Flaky {
 	}
 	switch show {
 	case ShowActual:
-		return &Flaky{Case: "a hidden case", First: flaky.First, Second: flaky.Second}
+		return &Flaky{Case: HiddenCaseLabel, First: flaky.First, Second: flaky.Second}
 	case ShowHint:
-		return &Flaky{Case: "a hidden case", First: []string{}, Second: []string{}}
+		return &Flaky{Case: HiddenCaseLabel, First: []string{}, Second: []string{}}
 	default:
 		return nil
 	}

@@ -35,17 +35,7 @@ func (p *pipeline) assembleRuns(found findings) result.Result {
 // here and in the other functions of this file, and not by the steps themselves.
 func (p *pipeline) assemble(found findings) result.Result {
 	r := p.assembleRuns(found)
-	r.Hints = slices.Clone(r.Hints)
-	if cause := found.mismatch.cause; cause != nil {
-		if found.mismatch.onlyHint {
-			r.Hints = nil
-		}
-		r.Hints = slices.DeleteFunc(r.Hints, func(hint string) bool { return hasIOError(r, cause.ID) && hint == r.IOError.Hint })
-		r.LeadWith(*cause)
-	}
-	if hint := startHintOf(r, p.Local); hint != "" && !found.mismatch.onlyHint {
-		r.Hints, r.IOError = append(r.Hints, hint), &result.IOError{ID: "cannot-start", Title: "the program cannot start", Hint: hint}
-	}
+	r.SetHints(p.hintsOf(r, found.mismatch))
 	if p.Local {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
 	}
@@ -54,8 +44,26 @@ func (p *pipeline) assemble(found findings) result.Result {
 	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longTypeNote(r, runtime.GOOS))
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
-	r.Divergence, r.SearchNote = found.located.divergence, found.located.note
+	r.Divergence = found.located.divergence
+	r.SearchNote = found.located.note
+	r.SearchTimedOut = found.located.timedOut
 	return p.withChoice(p.withVersionAndSeed(withoutFolder(r, found.prepared.Folder)), found.choice, found.prepared)
+}
+
+// hintsOf returns the hints of a diagnosed result, together with those that need more than the program's runs.
+func (p *pipeline) hintsOf(r result.Result, found mismatch) result.HintList {
+	if found.onlyHint {
+		return result.HintList{}.WithCause(0, *found.cause)
+	}
+	all := r.AllHints()
+	if cause := found.cause; cause != nil {
+		isReplaced := func(hint result.Hint) bool { return hint.FixFirst && hint.Kind == cause.Kind }
+		all = slices.DeleteFunc(all, isReplaced).WithCause(0, *cause)
+	}
+	if problem := startHintOf(r, p.Local); problem != "" {
+		all = all.WithCause(len(all), result.Hint{Kind: "cannot-start", Title: "the program cannot start", Problem: problem})
+	}
+	return all
 }
 
 // withChoice records which of the programs in a submission was graded, and which others there are.
@@ -94,7 +102,7 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	r.Sources = []string{path.Clean(choice.Name)}
 	r.OtherPrograms = others[:min(len(others), maxNamed)]
 	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(r.OtherPrograms, ", ")
-	r.Hints = slices.Concat([]string{r.Chosen}, r.Hints)
+	r.SetHints(slices.Insert(r.AllHints(), 0, result.Hint{Kind: result.HintChosen, Problem: r.Chosen}))
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
 	}

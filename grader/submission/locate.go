@@ -28,6 +28,7 @@ type located struct {
 	locations  []result.Location // their files are relative to the build folder
 	divergence *result.Divergence
 	note       string
+	timedOut   bool // the note says that the search used up its time
 }
 
 // locate finds the source lines at which the program is probably wrong. It does nothing unless the program failed
@@ -55,7 +56,11 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 		}
 	}()
 	search := g.findLines(budget, runners, prepared, r, other)
-	found := located{bestLocations(search.Locations, g.ShowFix), search.Divergence, search.Note}
+	found := located{
+		locations:  bestLocations(search.Locations, g.ShowFix),
+		divergence: search.Divergence,
+		note:       search.Note,
+	}
 	if search.OutOfTime || budget.Err() != nil {
 		debuglog.Fallback(ctx, "locate", "out of time")
 	}
@@ -67,9 +72,11 @@ func (g Grader) locate(ctx context.Context, runners []runner.Runner, prepared to
 	case slices.ContainsFunc(found.locations, func(l result.Location) bool { return l.IsEdit() && !l.Unconfirmed }):
 	case search.OutOfTime || budget.Err() != nil:
 		found.note = locate.OutOfTime(wait)
+		found.timedOut = true
 	// The default budget is short on purpose if the report already names a fault, so running out of it needs no note then.
 	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(r)):
 		found.note = locate.OutOfCPU(g.editBudget(r))
+		found.timedOut = true
 	}
 	return found, ctx.Err()
 }

@@ -28,7 +28,9 @@ func (g Grader) editLocations(ctx context.Context, runners []runner.Runner, prep
 	if !ok {
 		return locate.Findings{}
 	}
-	goal.Passed = append(goal.Passed, g.passesNotRun(ctx, runners, prepared, goal, r)...)
+	if !g.runsAllCases() || r.NotRun > 0 {
+		goal.Passed = append(goal.Passed, g.passesNotRun(ctx, runners, prepared, goal, r)...)
+	}
 	if prepared.HasEditSearch() {
 		return locate.Python{Spec: prepared.Spec, Launch: prepared.Launch, Folder: prepared.Folder, Goal: goal}.Search(ctx, runners[0])
 	}

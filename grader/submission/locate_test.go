@@ -177,7 +177,7 @@ func (l located) addTo(r *result.Result) {
 // addEdits replaces the locations of a result with what the search for an edit finds.
 func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, graded *result.Result) {
 	found := g.editLocations(ctx, []runner.Runner{r}, prepared, *graded)
-	located{found.Locations, found.Divergence, found.Note}.addTo(graded)
+	located{locations: found.Locations, divergence: found.Divergence, note: found.Note}.addTo(graded)
 }
 
 // addLocations adds what the step locate finds to a result.

@@ -7,11 +7,9 @@ import (
 	"testing"
 
 	"isrgrade/internal/systempython"
-	"isrgrade/runner"
 )
 
 func TestMain(m *testing.M) {
-	runner.RunSupervisorIfAsked()
 	dir, err := os.MkdirTemp("", "isrgrade-test")
 	if err != nil {
 		log.Fatal(err)

@@ -37,15 +37,15 @@ type OtherDialect struct {
 // dialect, track or lesson. For a program that passes, it can say that the program also implements another track.
 type mismatch struct {
 	notes    []string
-	cause    *result.IOError // the fault to fix first
-	onlyHint bool            // show only the hint of cause, which makes all other hints pointless
-	other    otherExercise   // "" unless the program was written for another exercise, which no edit fixes
+	cause    *result.Hint  // the fault to fix first
+	onlyHint bool          // show only the hint of cause, which makes all other hints pointless
+	other    otherExercise // "" unless the program was written for another exercise, which no edit fixes
 
 	alsoTrack string // the track whose commands a passing program answers too, or ""
 }
 
 // An otherExercise says what else a program was written for: another course, edition, lesson, dialect or track. Its value is
-// also the ID of the [result.IOError] that reports this.
+// also the Kind of the [result.Hint] that reports this.
 type otherExercise string
 
 const (
@@ -59,7 +59,7 @@ const (
 // otherExerciseMismatch returns the mismatch for a program that was written for another exercise. The title and the hint become its
 // cause, which tells the student what to do, and the notes give the evidence.
 func otherExerciseMismatch(other otherExercise, title, hint string, notes ...string) mismatch {
-	return mismatch{notes: notes, cause: &result.IOError{ID: string(other), Title: title, Hint: hint}, other: other}
+	return mismatch{notes: notes, cause: &result.Hint{Kind: string(other), Title: title, Problem: hint}, other: other}
 }
 
 // explainMismatch checks whether a program fails because it is empty or silent, or because it was written for another
@@ -74,7 +74,8 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	source := sourceOf(path)
 	g.Options = g.retryOptions(r.Verdict == result.TimeLimitExceeded)
 	if hint := source.emptyFileHint(); hint != "" && r.PassedNothing() && !printsAnything(r) {
-		return mismatch{cause: &result.IOError{ID: "empty-file", Title: "the file has no code", Hint: hint}, onlyHint: true}, nil
+		cause := result.Hint{Kind: "empty-file", Title: "the file has no code", Problem: hint}
+		return mismatch{cause: &cause, onlyHint: true}, nil
 	}
 	if cause := explainMiscasedModule(program, r); cause != nil {
 		return causeOfFirstFailure(*cause, r), nil
@@ -113,10 +114,10 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 
 // causeOfFirstFailure returns the mismatch for a cause that explains the first failed case. A report then shows that
 // case as its example, and not as a further fault.
-func causeOfFirstFailure(cause result.IOError, r result.Result) mismatch {
+func causeOfFirstFailure(cause result.Hint, r result.Result) mismatch {
 	at := slices.IndexFunc(r.Cases, func(c result.CaseResult) bool { return !c.Hidden && c.Verdict != result.Accepted })
 	if at >= 0 {
-		cause.Hint = r.Cases[at].Name + ": " + cause.Hint
+		cause.Case = r.Cases[at].Name
 	}
 	return mismatch{cause: &cause, onlyHint: true}
 }

@@ -49,7 +49,7 @@ var missingPythonModule = regexp.MustCompile(`(?:No module named|cannot import n
 
 // explainMiscasedModule returns the cause if Python has not found a module whose file differs only in letter case, and
 // otherwise nil. That fails on every system. In other languages it fails only on Linux, so the build forgives it.
-func explainMiscasedModule(program grader.Program, r result.Result) *result.IOError {
+func explainMiscasedModule(program grader.Program, r result.Result) *result.Hint {
 	if r.QuotedError == nil || program.Folder == "" {
 		return nil
 	}
@@ -72,6 +72,10 @@ func explainMiscasedModule(program grader.Program, r result.Result) *result.IOEr
 	if actual == "" {
 		return nil
 	}
-	hint := fmt.Sprintf("the program imports %s, but the name is %s; Python needs the exact letter case", module, actual)
-	return &result.IOError{ID: result.MiscasedModule, Title: "the letter case of a module's name", Hint: hint}
+	return &result.Hint{
+		Kind:    "miscased-module",
+		Title:   "the letter case of a module's name",
+		Problem: fmt.Sprintf("the program imports %s, but the name is %s", module, actual),
+		Advice:  "Python needs the exact letter case",
+	}
 }

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -139,12 +140,8 @@ func withoutFolder(r result.Result, folder string) result.Result {
 			lines[i] = relative(line)
 		}
 	}
-	makeRelative(r.Hints)
-	if e := r.IOError; e != nil {
-		r.IOError = &result.IOError{ID: e.ID, Title: e.Title, Hint: relative(e.Hint)}
-	}
-	if e := r.QuotedError; e != nil {
-		r.QuotedError = &result.QuotedError{Message: relative(e.Message), Hint: relative(e.Hint)}
+	if all := r.AllHints(); len(all) > 0 {
+		r.SetHints(textfmt.MapStrings(all, relative))
 	}
 	for _, c := range r.Cases {
 		if c.Evidence != nil {

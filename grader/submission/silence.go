@@ -13,19 +13,19 @@ import (
 	"isrgrade/runner"
 )
 
-// explainSilence is for a program that prints nothing. It returns a copy of the result's IOError whose hint also reports whether
+// explainSilence is for a program that prints nothing. It returns a copy of its first hint that also reports whether
 // the program reads its input, if that can be found out. It returns nil for any other program.
-func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, graded result.Result) *result.IOError {
-	if !hasIOError(graded, hints.NoOutput) {
+func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, graded result.Result) *result.Hint {
+	hint, _ := graded.AllHints().ToFixFirst()
+	if hint.Kind != hints.NoOutput {
 		return nil
 	}
-	ioError := *graded.IOError
 	if read, known := g.readsInput(ctx, r, program); known && read {
-		ioError.Hint += ". It does read standard input"
+		hint.Problem += ". It does read standard input"
 	} else if known {
-		ioError.Hint += ". It ends without reading standard input"
+		hint.Problem += ". It ends without reading standard input"
 	}
-	return &ioError
+	return &hint
 }
 
 func hasIOError(r result.Result, id string) bool {

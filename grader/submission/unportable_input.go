@@ -43,7 +43,7 @@ var windowsLineEnd = regexp.MustCompile(`(?:os\.|PHP_|\b)EOL\b|os\.linesep|line\
 // another system. Otherwise it returns nil.
 func (g Grader) explainUnportableInput(
 	ctx context.Context, r runner.Runner, program grader.Program, graded result.Result,
-) *result.IOError {
+) *result.Hint {
 	if !graded.PassedNothing() {
 		return nil
 	}
@@ -51,16 +51,23 @@ func (g Grader) explainUnportableInput(
 	advice := inputAdviceFor(program.Language)
 	opensDevice := source.mentions(`"/dev/stdin"`) || source.mentions(`'/dev/stdin'`)
 	if runtime.GOOS == "windows" && opensDevice && !printsAnything(graded) {
-		hint := "Windows has no /dev/stdin. Use " + advice.read + ", which works on every system"
-		return &result.IOError{ID: "opens-file", Title: "reading /dev/stdin on Windows", Hint: hint}
+		return &result.Hint{
+			Kind:    "opens-file",
+			Title:   "reading /dev/stdin on Windows",
+			Problem: "Windows has no /dev/stdin",
+			Advice:  "Use " + advice.read + ", which works on every system",
+		}
 	}
 	lineEnd := windowsLineEnd.Find(source.text)
 	if lineEnd == nil || !g.needsCRLF(ctx, r, program) {
 		return nil
 	}
-	hint := `the program answers only if the lines of its input end with \r\n, ` +
-		`but here the lines end with \n on every system. Use ` + advice.split + " instead of " + string(lineEnd)
-	return &result.IOError{ID: "input-line-ends", Title: "the line ends of the input", Hint: hint}
+	return &result.Hint{
+		Kind:    "input-line-ends",
+		Title:   "the line ends of the input",
+		Problem: `the program answers only if its input has \r\n, but here the lines end with \n on every system`,
+		Advice:  "Use " + advice.split + " instead of " + string(lineEnd),
+	}
 }
 
 // needsCRLF reports whether the program answers a short case if its lines end with \r\n, and not otherwise.

@@ -16,6 +16,8 @@ type UsageError struct {
 	// Machine is set if the cause is this machine and not the submission, such as a missing tool
 	// or an unreadable file.
 	Machine bool
+	// NoProgram is set if Subject is a folder that holds no program.
+	NoProgram bool
 }
 
 func (e *UsageError) Error() string { return (*failure.UsageError)(e).Error() }

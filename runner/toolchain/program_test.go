@@ -27,7 +27,6 @@ var (
 )
 
 func TestMain(m *testing.M) {
-	runner.RunSupervisorIfAsked()
 	os.Exit(withCache(m))
 }
 

@@ -22,7 +22,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/result"
 	"isrgrade/internal/systempython"
-	"isrgrade/runner"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -34,7 +33,6 @@ const root = "../../.."
 var binary string
 
 func TestMain(m *testing.M) {
-	runner.RunSupervisorIfAsked()
 	flag.Parse()
 	os.Exit(runTests(m))
 }

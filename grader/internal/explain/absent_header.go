@@ -13,7 +13,7 @@ import (
 
 // findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
 // of those cases once the line is added. Otherwise it returns nil.
-func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.IOError, error) {
+func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.Hint, error) {
 	failed := trial.Filter(runs, trial.IsFailure)
 	hasFullHeader := func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }
 	if !s.begin(ctx, "absent header") || len(failed) == 0 || slices.ContainsFunc(failed, hasFullHeader) {
@@ -28,8 +28,8 @@ func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*resu
 	if err != nil || rerun[0].Failed() || outputWasRight {
 		return nil, err
 	}
-	fault := &result.IOError{ID: "absent-header-line", Title: "the program fails only where a header line is absent"}
-	fault.Hint = "It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
+	fault := &result.Hint{Kind: "absent-header-line", Title: "the program fails only where a header line is absent"}
+	fault.Advice = "It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
 	if first.Hidden { // do not report the assumed value, through which a program could leak the hidden input
 		return fault, nil
 	}
@@ -41,7 +41,8 @@ func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*resu
 		if found {
 			name := s.exercise.Word(line.name)
 			fault.Title = "the program fails only where the " + name + " line is absent"
-			fault.Hint = fmt.Sprintf("Without a %s line, your program acts as if it were %d. Use %d in that case", name, value, line.defaultValue)
+			fault.Problem = fmt.Sprintf("Without a %s line, your program acts as if it were %d", name, value)
+			fault.Advice = fmt.Sprintf("Use %d in that case", line.defaultValue)
 			break
 		}
 	}

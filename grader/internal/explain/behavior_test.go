@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/measure/faults"
+	"isrgrade/internal/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"

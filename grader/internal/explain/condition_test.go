@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/result"
-	"isrgrade/internal/measure/faults"
+	"isrgrade/internal/faults"
 	"isrgrade/reference/isr"
 )
 

@@ -2,9 +2,7 @@ package explain
 
 import (
 	"slices"
-	"strings"
 
-	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/result"
 )
 
@@ -29,8 +27,8 @@ type Diagnosis struct {
 	EndedByClock      bool
 	Error             string // an error that ended the diagnosis; the score is valid all the same
 
-	hints            *hints.Found // if not nil, these replace the hints in the scored result
-	absentHeader     *result.IOError
+	hints            *result.HintList // if not nil, these replace the hints in the scored result
+	absentHeader     *result.Hint
 	runRisks         []result.Risk    // if not nil, these replace the RunRisks of the scored result
 	residualEvidence *result.Evidence // the evidence to attach to the case that Remaining.Example names
 	hungCase         string
@@ -39,20 +37,26 @@ type Diagnosis struct {
 
 // AddTo returns a copy of r, a result that is already scored, with the findings of the diagnosis filled in.
 func (d Diagnosis) AddTo(r result.Result) result.Result {
-	r.Mistakes, r.Rules, r.Behavior, r.NotBegun = append([]result.Claim{}, d.Mistakes...), d.Rules, d.Behavior, d.NotBegun
-	r.PrintsTheSame, r.Likeness, r.Explained, r.FailsWhen = d.PrintsTheSame, d.Likeness, d.Explained, d.FailsWhen
-	r.Remaining, r.Step, r.Counterexample, r.Flaky, r.EndedByClock = d.Remaining, d.Step, d.Counterexample, d.Flaky, d.EndedByClock
-	r.Findings, r.TooLarge, r.LastFindingIsGone = d.Findings, d.TooLarge, d.LastFindingIsGone
+	r.Mistakes = append([]result.Claim{}, d.Mistakes...)
+	r.Rules = d.Rules
+	r.Behavior = d.Behavior
+	r.NotBegun = d.NotBegun
+	r.PrintsTheSame = d.PrintsTheSame
+	r.Likeness = d.Likeness
+	r.Explained = d.Explained
+	r.FailsWhen = d.FailsWhen
+	r.Remaining = d.Remaining
+	r.Step = d.Step
+	r.Counterexample = d.Counterexample
+	r.Flaky = d.Flaky
+	r.EndedByClock = d.EndedByClock
+	r.Findings = d.Findings
+	r.TooLarge = d.TooLarge
+	r.LastFindingIsGone = d.LastFindingIsGone
 	r.Crash = d.Crash
+	r.SetHints(d.revise(r.AllHints()))
 	if d.Error != "" {
 		r.Error = d.Error
-	}
-	if d.hints != nil {
-		SetHints(&r, *d.hints)
-	}
-	dropSymptoms(&r)
-	if d.absentHeader != nil {
-		r.LeadWith(*d.absentHeader)
 	}
 	if d.runRisks != nil {
 		r.RunRisks = d.runRisks
@@ -69,27 +73,15 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	return r
 }
 
-// dropSymptoms removes the hints about the cases in r.TooLarge. The program fails those cases because of their size, which has
-// its own finding, so a hint about them would describe only a symptom.
-func dropSymptoms(r *result.Result) {
-	isSymptom := func(hint string) bool {
-		name, _, _ := strings.Cut(hint, ": ")
-		return slices.Contains(r.TooLarge, name)
+// revise returns the hints of a scored result as they stand after the diagnosis.
+func (d Diagnosis) revise(all result.HintList) result.HintList {
+	if d.hints != nil {
+		all = slices.Clone(*d.hints)
 	}
-	r.Hints = slices.DeleteFunc(slices.Clone(r.Hints), isSymptom)
-	if r.IOError != nil && isSymptom(r.IOError.Hint) {
-		r.IOError = nil
+	// The size of a case has its own finding, so a hint about a case that is too large would describe only a symptom.
+	all = slices.DeleteFunc(all, func(hint result.Hint) bool { return slices.Contains(d.TooLarge, hint.Case) })
+	if d.absentHeader != nil {
+		all = all.WithCause(0, *d.absentHeader)
 	}
-	if r.QuotedError != nil && isSymptom(r.QuotedError.Hint) {
-		r.QuotedError = nil
-	}
-}
-
-// SetHints replaces the result's hints about input and output, and the two fields that single one of them out:
-// the error to fix first, and the hint that quotes the program's error message.
-func SetHints(r *result.Result, found hints.Found) {
-	r.Hints, r.IOError, r.QuotedError = found.Hints, (*result.IOError)(found.FixFirst), nil
-	if found.ErrorMessage != "" {
-		r.QuotedError = &result.QuotedError{Message: found.ErrorMessage, Hint: found.ErrorHint}
-	}
+	return all
 }

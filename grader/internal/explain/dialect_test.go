@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/measure/faults"
+	"isrgrade/internal/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

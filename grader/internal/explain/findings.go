@@ -3,7 +3,6 @@ package explain
 import (
 	"slices"
 
-	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -12,10 +11,10 @@ import (
 type findings struct {
 	explanation
 	risks             []result.Risk
-	absentHeader      *result.IOError
+	absentHeader      *result.Hint
 	flaky             *result.Flaky
 	size              sizeFault
-	hints             *hints.Found
+	hints             *result.HintList
 	independent       []result.Finding
 	rules             []result.Rule
 	step              *result.Step

@@ -17,10 +17,10 @@ import (
 // Students write a program stage by stage, so a list of all that is missing would not help. The step is the earliest
 // failing stage, with a trace that needs no later rule. An unwritten stage or rule is simulated like a mistake, by a
 // mutation that leaves it out; the field Unwritten of that mutation's entry is the id of the stage.
-func (s *subject) findNextStep(ctx context.Context, e explanation, ioError *result.IOError, runs []trial.Run) (*result.Step, explanation, error) {
+func (s *subject) findNextStep(ctx context.Context, e explanation, hasIOError bool, runs []trial.Run) (*result.Step, explanation, error) {
 	runs = trial.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
-	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, ioError, firstFailed, runs) {
+	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, hasIOError, firstFailed, runs) {
 		return nil, e, nil
 	}
 	if len(e.notBegun) == 1 && mostLackTrace(e.claims) {
@@ -60,7 +60,7 @@ const unfinishedPercent = 90
 
 // isUnfinished reports whether a program lacks whole stages or is far from right, rather than being complete
 // with a small fault. firstFailed is the index of the earliest stage that fails.
-func (s *subject) isUnfinished(e explanation, ioError *result.IOError, firstFailed int, runs []trial.Run) bool {
+func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, runs []trial.Run) bool {
 	notBegun := func(stage int) bool { return slices.Contains(e.notBegun, s.exercise.Stages[stage].ID) }
 	last := len(s.exercise.Stages) - 1
 	switch {
@@ -72,7 +72,7 @@ func (s *subject) isUnfinished(e explanation, ioError *result.IOError, firstFail
 		return true
 	}
 	hasShownMistake := slices.ContainsFunc(e.claims, func(c result.Claim) bool { return c.IsShown() && c.NotBegun == "" })
-	hasOtherCause := e.coverage.isExact() || hasShownMistake || ioError != nil || slices.ContainsFunc(runs, trial.TimedOut)
+	hasOtherCause := e.coverage.isExact() || hasShownMistake || hasIOError || slices.ContainsFunc(runs, trial.TimedOut)
 	if hasOtherCause || s.IsSubset || s.FailFast {
 		return false
 	}

@@ -1,7 +1,6 @@
 package explain
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -125,8 +124,8 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 		f.hints = new(hints.For(withRun(s.Runs, *f.hung), s.Folder))
 	}
 	if !anyBroken(f.rules) {
-		ioError := cmp.Or(f.absentHeader, s.Scored.IOError)
-		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, ioError, runs); err != nil {
+		hasIOError := f.absentHeader != nil || s.Scored.IOError != nil
+		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, hasIOError, runs); err != nil {
 			return err
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/measure/faults"
+	"isrgrade/internal/faults"
 	"isrgrade/internal/tier"
 )
 

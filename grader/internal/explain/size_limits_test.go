@@ -15,8 +15,8 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
+	"isrgrade/internal/faults"
 	"isrgrade/internal/limits"
-	"isrgrade/internal/measure/faults"
 	"isrgrade/internal/tier"
 	"isrgrade/runner"
 )

@@ -48,7 +48,7 @@ func (c *Case) CommandOf(line int) int {
 // Label returns the name of the case as a student may see it.
 func (c *Case) Label() string {
 	if c.Hidden {
-		return "a hidden case"
+		return result.HiddenCaseLabel
 	}
 	return c.Name
 }

@@ -2,11 +2,11 @@ package wording
 
 import (
 	"path"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 )
@@ -29,30 +29,37 @@ func FailureTitle(c result.CaseResult) string {
 }
 
 // ReplayCommand returns the "isrgrade check" command that runs one failed case again.
-func ReplayCommand(result result.Result, evidence *result.Evidence) string {
-	// evidence.Replayed holds the flags that select the case. They already include --track, so remove that flag from the
-	// rest.
-	rest := strings.TrimPrefix(checkArguments(result), TrackFlag(result))
-	return suggest.Command("check %s %s", suggest.Quoted(evidence.Replayed), suggest.Quoted(rest))
+func ReplayCommand(r result.Result, evidence *result.Evidence) string {
+	// The flags that select the case already include the track.
+	args := strings.Join(checkCommand(r).Args, " ")
+	return suggest.Command("check %s %s", suggest.Quoted(evidence.Replayed), suggest.Quoted(args))
 }
 
 // VerboseCommand returns the command that shows the example of every finding.
-func VerboseCommand(result result.Result) string {
-	return suggest.Command("check --verbose %s", suggest.Quoted(checkArguments(result)))
+func VerboseCommand(r result.Result) string {
+	command := checkCommand(r)
+	args := strings.Join(slices.Concat(command.TrackArgs, command.Args), " ")
+	return suggest.Command("check --verbose %s", suggest.Quoted(args))
 }
 
-const check = "isrgrade check "
-
-// checkArguments returns the flags and the program of the command that produced the result.
-func checkArguments(result result.Result) string {
-	if rest, found := strings.CutPrefix(result.Command, check); found {
-		return rest
+// checkCommand returns the command that produced the result, or else one that the student can run.
+func checkCommand(r result.Result) result.CheckCommand {
+	if command, known := r.CheckCommand(); known {
+		return command
 	}
-	return DialectFlag(result) + programWord(studentsPath(result))
+	return result.CheckCommand{Args: []string{DialectFlag(r) + programWord(studentsPath(r))}}
 }
 
-// archivePrefix matches the beginning of a path up to the last archive in it.
-var archivePrefix = regexp.MustCompile(`(?i)^.*\.(?:zip|tar|tgz|gz|bz2|xz)/`)
+// insideArchives returns the part of a path that follows the last archive in it.
+func insideArchives(file string) string {
+	elements := strings.Split(file, "/")
+	for i, element := range slices.Backward(elements[:len(elements)-1]) {
+		if archive.Extension(element) != "" {
+			return path.Join(elements[i+1:]...)
+		}
+	}
+	return file
+}
 
 // studentsPath returns the path of the graded program on the student's own machine, for a command that the student can run.
 // It prefers result.GradedFile to result.Program, which is a path that a learning platform or the instructor chose.
@@ -60,21 +67,11 @@ func studentsPath(result result.Result) string {
 	if result.GradedFile == "" {
 		return result.Program
 	}
-	file := archivePrefix.ReplaceAllString(result.GradedFile, "")
+	file := insideArchives(result.GradedFile)
 	// For a project, GradedFile names the build file, such as Makefile or Cargo.toml. The command check needs the project's
 	// folder instead.
 	if slices.Contains([]string{"", ".txt", ".toml", ".mod", ".json", ".xml", ".gradle", ".kts", ".yaml", ".yml"}, path.Ext(file)) {
 		return path.Dir(file)
 	}
 	return file
-}
-
-// TrackFlag returns "--track ID " if the command that produced the result begins with "isrgrade check --track ID", and
-// otherwise "".
-func TrackFlag(result result.Result) string {
-	words := "--track " + result.Track + " "
-	if strings.HasPrefix(result.Command, "isrgrade check "+words) {
-		return words
-	}
-	return ""
 }

@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"strings"
 	"testing"
 
 	"isrgrade/grader/result"
@@ -14,8 +15,8 @@ func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 		{"kafka", "", "--track kafka --case 1-log/a", "", "isrgrade check --track kafka --case 1-log/a leader.py"}, // a page of a class
 	} {
 		r := result.Result{Track: row.track, Command: row.command, Program: "leader.py"}
-		if got := TrackFlag(r); got != row.words {
-			t.Errorf("%s, %q: TrackFlag = %q, want %q", row.track, row.command, got, row.words)
+		if got := VerboseCommand(r); !strings.HasPrefix(got, "isrgrade check --verbose "+row.words) {
+			t.Errorf("%s, %q: VerboseCommand = %q, want %q", row.track, row.command, got, row.words)
 		}
 		if got := ReplayCommand(r, &result.Evidence{Replayed: row.replayed}); got != row.replay {
 			t.Errorf("%s, %q: the replay is %q, want %q", row.track, row.command, got, row.replay)
@@ -26,6 +27,7 @@ func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 func TestReplayCommandNamesWhatTheStudentHas(t *testing.T) {
 	for graded, want := range map[string]string{
 		"leader.c": "leader.c", "code.zip/src/leader.c": "src/leader.c", "all.ZIP/hw.tar.gz/Main.java": "Main.java",
+		"code.7z/leader.c": "leader.c", "code.txz/leader.c": "leader.c",
 		"Makefile": ".", "code.zip/hw/Cargo.toml": "hw", "my leader.py": "'my leader.py'",
 	} {
 		r := result.Result{Program: "lovelaceada_12_345_upload", GradedFile: graded}

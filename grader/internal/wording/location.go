@@ -184,7 +184,7 @@ func excerpt(line int, source string) []string {
 // SearchNote returns the note on why the search for the faulty source line was skipped or ended early, or "". A note that the
 // search ran out of time is returned only if verbose is set, because more time would rarely have found a line.
 func SearchNote(r result.Result, verbose bool) string {
-	if !verbose && strings.HasPrefix(r.SearchNote, result.SearchOutOfTime) {
+	if !verbose && r.SearchRanOutOfTime() {
 		return ""
 	}
 	return r.SearchNote

@@ -16,11 +16,6 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-func TestMain(m *testing.M) {
-	runner.RunSupervisorIfAsked()
-	os.Exit(m.Run())
-}
-
 func openRunner(t *testing.T, level runner.Level) runner.Runner {
 	r, err := runner.Open(t.Context(), runner.Options{Level: level})
 	if err != nil {

@@ -82,7 +82,8 @@ func writeReport(c *console.Console, settings checkSettings, r result.Result, te
 
 // completeResult fills in the fields of a result that come from the command line.
 func completeResult(c *console.Console, ctx *cli.Context, settings checkSettings, r *result.Result) {
-	r.Command, r.Site = replayCommand(c, ctx, settings), settings.site
+	r.SetCommand(replayCommand(c, ctx, settings))
+	r.Site = settings.site
 	r.Seed, r.DialectFlag = settings.cases.seed, settings.config.Dialect
 	if settings.format.forTerminal {
 		r.SaveInput = saveInput
@@ -114,8 +115,8 @@ func saveInput(input string) string {
 
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
-func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) string {
-	words := cmdflag.TrackArgs(settings.config)
+func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) result.CheckCommand {
+	var words []string
 	for _, name := range []string{"config", "dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
 			words = append(words, "--"+name, value)
@@ -141,7 +142,10 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 	if ctx.NArg() == 0 {
 		words = append(words, settings.program.Path)
 	}
-	return strings.Join(suggest.ShellWords(slices.Concat([]string{"isrgrade", "check"}, words, ctx.Args().Slice())), " ")
+	return result.CheckCommand{
+		TrackArgs: suggest.ShellWords(cmdflag.TrackArgs(settings.config)),
+		Args:      suggest.ShellWords(slices.Concat(words, ctx.Args().Slice())),
+	}
 }
 
 // sinceLastCheck records a result in the program's history, and returns the text that tells the user what has changed since

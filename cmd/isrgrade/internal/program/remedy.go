@@ -48,7 +48,7 @@ func WithRemedy(submission toolchain.Submission, err error) error {
 // WithStarterAdvice tells a student how to begin, if err says that the students' folder has no program yet.
 func WithStarterAdvice(err error) error {
 	problem, ok := errors.AsType[*toolchain.UsageError](err)
-	if !ok || !strings.HasPrefix(problem.What, "there is no program in this folder") {
+	if !ok || !problem.NoProgram {
 		return err
 	}
 	copied := *problem

@@ -41,30 +41,41 @@ func (c Concern) Commands(out string) (accept, undo string) {
 	return DecideCommand(out, "--accept", open...), DecideCommand(out, "--undo", decided...)
 }
 
-// Lines returns the concern's entries as a report prints them. The text after the first semicolon of an entry is usually
-// advice. To avoid repeating it, Lines groups the entries that have the same advice, cuts the advice from them, and adds it
-// once after the group, as an entry without an id.
+// Lines returns the concern's entries as a report prints them. Entries with the same advice stand together, and the
+// advice follows them once, as an entry without an id.
 func (c Concern) Lines() []AttentionEntry {
-	var groups [][]AttentionEntry
-	groupOf := map[string]int{}
-	for _, e := range c.Entries {
-		_, advice, _ := strings.Cut(e.Text, "; ")
-		if _, seen := groupOf[advice]; !seen || advice == "" {
-			groupOf[advice], groups = len(groups), append(groups, nil)
-		}
-		groups[groupOf[advice]] = append(groups[groupOf[advice]], e)
-	}
-	for i, group := range groups {
+	var lines []AttentionEntry
+	for _, group := range groupBy(c.Entries, func(e AttentionEntry) string { return e.Advice }) {
 		if len(group) == 1 {
+			lines = append(lines, group...)
 			continue
 		}
-		var advice string
-		for k := range group {
-			group[k].Text, advice, _ = strings.Cut(group[k].Text, "; ")
+		for _, e := range group {
+			e.Advice = ""
+			e.Text = e.Line()
+			lines = append(lines, e)
 		}
-		groups[i] = append(group, AttentionEntry{Text: fmt.Sprintf("for these %d: %s", len(group), advice), Stays: true})
+		shared := fmt.Sprintf("for these %d: %s", len(group), group[0].Advice)
+		lines = append(lines, AttentionEntry{Text: shared, Stays: true})
 	}
-	return slices.Concat(groups...)
+	return lines
+}
+
+// groupBy groups the entries that have the same key, in the order of their first members. An entry whose key is the
+// zero value stands alone.
+func groupBy[K comparable](entries []AttentionEntry, keyOf func(AttentionEntry) K) [][]AttentionEntry {
+	var groups [][]AttentionEntry
+	var none K
+	indexOf := map[K]int{}
+	for _, e := range entries {
+		key := keyOf(e)
+		if _, seen := indexOf[key]; !seen || key == none {
+			indexOf[key] = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[indexOf[key]] = append(groups[indexOf[key]], e)
+	}
+	return groups
 }
 
 // ByStudent returns the list with one entry for each student, because one decision answers all of a student's questions.

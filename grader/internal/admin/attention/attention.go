@@ -30,7 +30,9 @@ type Concern struct {
 // An AttentionEntry is one student or submission under a Concern.
 type AttentionEntry struct {
 	ID   string // the id of the submission or student; "" if the entry is not about a single one
-	Text string // the student and the reason
+	Text string // the whole line, made from Message
+	Kind Kind
+	decision.Message
 	// Override is a line for "overrides:" in grading.yaml that would settle the entry. It is set only if the student has no
 	// decision yet.
 	//
@@ -83,24 +85,24 @@ type SheetGaps struct {
 // in class.Notices, pass it as sheet; otherwise pass the zero value.
 func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	class = class.withSheet(sheet)
-	byTitle := map[string][]AttentionEntry{}
-	var notInSheet []AttentionEntry
+	byKind := map[Kind][]AttentionEntry{}
+	var withoutRow []AttentionEntry
 	for _, r := range Records(class) {
 		for _, q := range Conclude(*r).Questions {
 			if q.key == decision.KeyNotInSheet {
-				notInSheet = append(notInSheet, q.AttentionEntry)
+				withoutRow = append(withoutRow, q.AttentionEntry)
 			} else {
-				byTitle[q.title] = append(byTitle[q.title], q.AttentionEntry)
+				byKind[q.Kind] = append(byKind[q.Kind], q.AttentionEntry)
 			}
 		}
 	}
-	byTitle[notInSheetTitle] = append(byTitle[notInSheetTitle], class.joinNotInSheet(notInSheet)...)
+	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
 	ofClass := classEntries(class, sheet)
 	var list Attention
 	for _, t := range allTopics() {
-		entries := byTitle[t.title]
-		for _, text := range ofClass[t.title] {
-			entries = append(entries, AttentionEntry{Text: text, Stays: true})
+		entries := byKind[t.kind]
+		for _, text := range ofClass[t.kind] {
+			entries = append(entries, AttentionEntry{Kind: t.kind, Text: text, Stays: true})
 		}
 		if len(entries) > 0 {
 			list = append(list, Concern{t.title, entries})
@@ -109,8 +111,8 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 	return textfmt.MapStrings(list, textfmt.Visible)
 }
 
-// classEntries returns, by title, the entries that are not about a single student.
-func classEntries(class Index, sheet SheetGaps) map[string][]string {
+// classEntries returns, by kind, the entries that are not about a single student.
+func classEntries(class Index, sheet SheetGaps) map[Kind][]string {
 	var rescored []string
 	for _, person := range class.Notices.Rescored {
 		rescored = append(rescored, person.Label())
@@ -118,30 +120,35 @@ func classEntries(class Index, sheet SheetGaps) map[string][]string {
 	if len(rescored) > 1 {
 		rescored = []string{fmt.Sprintf("%d submissions: %s", len(rescored), strings.Join(rescored, "; "))}
 	}
-	return map[string][]string{
-		UploadTitle: class.staleSheets(sheet.IsFilling), settingsTitle: class.Notices.Settings,
-		rescoredTitle: rescored, casesTitle: class.Notices.Warnings,
-		unfilledTitle: sheet.Unfilled, notInSheetTitle: sheet.Unknown, emptyRowTitle: sheet.Missing, matchTitle: sheet.Matches,
+	return map[Kind][]string{
+		toUpload:      class.staleSheets(sheet.IsFilling),
+		settings:      class.Notices.Settings,
+		newScores:     rescored,
+		badCases:      class.Notices.Warnings,
+		unfilled:      sheet.Unfilled,
+		notInSheet:    sheet.Unknown,
+		emptyRow:      sheet.Missing,
+		doubtfulMatch: sheet.Matches,
 	}
 }
 
 // HasMissing reports whether the list has students of the roster who have no submission.
 func (a Attention) HasMissing() bool {
-	return slices.ContainsFunc(a, func(concern Concern) bool { return concern.Title == missingTitle })
+	return a.has(func(e AttentionEntry) bool { return e.Kind == missing })
+}
+
+func (a Attention) has(matches func(AttentionEntry) bool) bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool { return slices.ContainsFunc(concern.Entries, matches) })
 }
 
 // NeedsDownload reports whether some graded files have been replaced, so that the submissions should be downloaded again.
 func (a Attention) NeedsDownload() bool {
-	return slices.ContainsFunc(a, func(concern Concern) bool {
-		return slices.ContainsFunc(concern.Entries, func(e AttentionEntry) bool { return e.IsHeld })
-	})
+	return a.has(func(e AttentionEntry) bool { return e.IsHeld })
 }
 
 // HasOverrides reports whether any entry has a line for grading.yaml.
 //
 // Deprecated: Use [AttentionEntry.Command].
 func (a Attention) HasOverrides() bool {
-	return slices.ContainsFunc(a, func(concern Concern) bool {
-		return slices.ContainsFunc(concern.Entries, func(entry AttentionEntry) bool { return entry.Override != "" })
-	})
+	return a.has(func(e AttentionEntry) bool { return e.Override != "" })
 }

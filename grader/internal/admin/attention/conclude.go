@@ -3,7 +3,6 @@ package attention
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/wording"
@@ -24,7 +23,6 @@ type Conclusion struct {
 // A Question is something that the instructor should check about one student.
 type Question struct {
 	AttentionEntry
-	title string
 	// key distinguishes the question from the student's others, and a decision records the keys that it settles. No
 	// decision can settle an empty key. Output folders store keys, so their text must not change.
 	key string
@@ -43,8 +41,8 @@ func Conclude(r Record) Conclusion {
 		}
 		closed = append(closed, q.key) // the members of a group, or a roster and a sheet, may raise the same question
 		q = r.withChoices(q)
-		isReplaced := q.title == newerTitle || q.title == rollbackTitle && r.isRolledBack()
-		if isReplaced || q.title == undatedTitle {
+		isReplaced := q.Kind == newer || q.Kind == rollback && r.isRolledBack()
+		if isReplaced || q.Kind == undated {
 			c.Stale = cmp.Or(c.Stale, q.Reason)
 		}
 		q.IsHeld = isReplaced && c.Score != nil && !r.Result.PointsSet
@@ -67,14 +65,15 @@ func (r Record) isRolledBack() bool {
 
 // withChoices adds to a question what the instructor can do about it.
 func (r Record) withChoices(q Question) Question {
-	kind, _, _ := strings.Cut(q.key, decision.KeyDetail)
-	isAboutDecision := kind == string(decision.KindOutdated) || kind == string(decision.KindMissingProgram) || kind == keyNoEffect
-	q.ID, q.Stays = r.ID, q.key == ""
-	q.Reason = strings.TrimPrefix(strings.TrimPrefix(q.Text, r.label("")), ": ")
+	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedOverride
+	q.ID = r.ID
+	q.Stays = q.key == ""
+	q.Text = q.Line()
+	q.Reason = result.WithAdvice(q.Problem, q.Advice)
 	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero ||
-		q.title == missingTitle && r.Missing.Note == "" && r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
+		q.Kind == missing && r.Missing.Note == "" && r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
 	if r.Decision == nil && !q.Stays {
 		q.Override = wording.YAMLString(r.ID) + ": {reviewed: true}"
 	}

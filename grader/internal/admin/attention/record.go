@@ -49,8 +49,9 @@ func (r Record) isHandedIn() bool {
 	return len(r.Rows) == 1 && r.Rows[0].Snapshot.IsHandedIn && !r.Rows[0].Snapshot.IsReopened
 }
 
-func (r Record) label(note string) string {
-	return result.Person{ID: r.ID, Name: r.Name, Note: note}.Label()
+// message returns a message about the student.
+func (r Record) message(problem, advice string) decision.Message {
+	return decision.About(result.Person{ID: r.ID, Name: r.Name, Note: problem}, advice)
 }
 
 // A recordSet keeps records in the order in which they are first asked for.

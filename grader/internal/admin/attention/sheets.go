@@ -49,6 +49,7 @@ func (class Index) staleSheets(onlyWithoutRow bool) []string {
 		isHeld[r.ID] = Conclude(*r).IsHeld
 	}
 	var labels []string
+	anyLacking := false
 	advice := "download the sheet again, and run isrgrade grades fill"
 	if onlyWithoutRow {
 		advice = "that needs a sheet with their rows"
@@ -60,9 +61,11 @@ func (class Index) staleSheets(onlyWithoutRow bool) []string {
 		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {
 			continue
 		}
-		if labels = append(labels, person.Label()); isLacking[person.ID] && !strings.HasSuffix(advice, acceptIfLeft) {
-			advice += "; " + acceptIfLeft
-		}
+		labels = append(labels, person.Label())
+		anyLacking = anyLacking || isLacking[person.ID]
+	}
+	if anyLacking {
+		advice += "; " + acceptIfLeft
 	}
 	if len(labels) == 0 {
 		return nil
@@ -124,11 +127,11 @@ func askNewer(r Record) []Question {
 		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Settled, key) {
 			continue
 		}
-		text := row.Submission.Describe()
+		problem, advice := row.Submission.Problem()
 		if !row.Submission.HadSameFiles {
-			text += acceptKeeps
+			advice += acceptKeeps
 		}
-		return r.askIf(true, key, text) // a group has a row for each member, but is asked about only once
+		return r.adviseIf(true, key, problem, advice) // a group has a row for each member, but is asked about only once
 	}
 	return nil
 }
@@ -137,8 +140,9 @@ func askNewer(r Record) []Question {
 func askUndated(r Record) []Question {
 	isUndated := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsUndated && row.Accepted == nil })
 	isDecided := r.Decision != nil && r.Decision.Seen.Files == r.Decision.Now.Files
-	const why = "the files or the worksheet may be from an old download; accept the score if these files count, and otherwise "
-	return r.askIf(isUndated && !isDecided && !r.isRolledBack(), "undated", why+uploaded.DownloadAgain)
+	const problem = "the files or the worksheet may be from an old download"
+	const advice = "accept the score if these files count, and otherwise " + uploaded.DownloadAgain
+	return r.adviseIf(isUndated && !isDecided && !r.isRolledBack(), "undated", problem, advice)
 }
 
 // withSheet returns a copy of the class to which the statuses and entries of the given grade sheet are added. It serves callers

@@ -1,18 +1,47 @@
 package decision
 
-import "isrgrade/grader/internal/wording"
+import (
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
 
 // An Entry is a line of the list "Needs your attention" that comes from a decision or a grade sheet, and not from a result.
 type Entry struct {
-	Kind   EntryKind `json:"kind"`
-	ID     string    `json:"id"` // the id of the submission, or of the student if there is no submission
-	Text   string    `json:"text"`
-	Detail string    `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
-	Stays  bool      `json:"stays,omitempty"`  // whether the entry stays on the list whatever the instructor decides
+	Kind    EntryKind `json:"kind"`
+	ID      string    `json:"id"`   // the id of the submission, or of the student if there is no submission
+	Text    string    `json:"text"` // the whole line; [Entry.Saying] sets it together with its parts
+	Message `json:"message,omitzero"`
+	Detail  string `json:"detail,omitempty"` // distinguishes the entry from the student's others of the same kind
+	Stays   bool   `json:"stays,omitempty"`  // whether the entry stays on the list whatever the instructor decides
 	// CanZero is set for a student without a submission to whom --zero-missing would give 0.
 	CanZero bool `json:"can_zero,omitempty"`
 	// IsReverted is set for a return to replaced files that a merge has undone.
 	IsReverted bool `json:"-"`
+}
+
+// A Message holds the parts of a line of the list. Each may be empty.
+type Message struct {
+	Student string `json:"student,omitempty"` // the name and the id
+	Problem string `json:"problem,omitempty"`
+	Advice  string `json:"advice,omitempty"` // what follows, which several students often share
+}
+
+// About returns a message whose problem is the person's note.
+func About(person result.Person, advice string) Message {
+	student := result.Person{ID: person.ID, Name: person.Name}.Label()
+	return Message{Student: student, Problem: person.Note, Advice: advice}
+}
+
+// Line returns the whole message.
+func (m Message) Line() string {
+	return result.WithAdvice(wording.JoinWith(": ", m.Student, m.Problem), m.Advice)
+}
+
+// Saying returns the entry with the given message.
+func (e Entry) Saying(m Message) Entry {
+	e.Message = m
+	e.Text = m.Line()
+	return e
 }
 
 // An EntryKind selects the title under which an [Entry] is listed.

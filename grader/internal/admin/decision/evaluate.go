@@ -55,15 +55,15 @@ type Outcome struct {
 // since then, the decision itself is put on the list as outdated.
 func (d Decision) Evaluate() Outcome {
 	outcome := Outcome{Score: d.score(), Settled: d.settled()}
-	list := func(kind EntryKind, text string) {
-		if text != "" {
-			outcome.Listed = append(outcome.Listed, Entry{Kind: kind, Text: text})
+	list := func(kind EntryKind, m Message) {
+		if m != (Message{}) {
+			outcome.Listed = append(outcome.Listed, Entry{Kind: kind}.Saying(m))
 		}
 	}
-	list(KindOutdated, d.Outdated())
-	list(KindOneMember, d.OneMember)
+	list(KindOutdated, d.outdated())
+	list(KindOneMember, Message{Problem: d.OneMember})
 	if d.Inherited && !d.Confirmed {
-		list(KindFromFirstRun, d.Does)
+		list(KindFromFirstRun, Message{Problem: d.Does})
 	}
 	return outcome
 }
@@ -98,10 +98,12 @@ func (d Decision) settled() []string {
 
 // Outdated describes how the facts differ from those that the decision was made for. It returns "" if
 // they do not.
-func (d Decision) Outdated() string {
+func (d Decision) Outdated() string { return d.outdated().Line() }
+
+func (d Decision) outdated() Message {
 	// Until a run has graded the chosen program, the facts describe the previous program, so comparing them means nothing.
 	if d.Pending {
-		return ""
+		return Message{}
 	}
 	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
 	if d.Seen.Files != "" && d.Now.Files == "" {
@@ -111,9 +113,9 @@ func (d Decision) Outdated() string {
 		changes = removedEntries(d.Seen, d.Now)
 	}
 	if len(changes) == 0 {
-		return ""
+		return Message{}
 	}
-	return d.Does + "; " + strings.Join(changes, "; ")
+	return Message{Problem: d.Does, Advice: strings.Join(changes, "; ")}
 }
 
 func workChanges(seen, now Facts) []string {

@@ -39,6 +39,11 @@ func (o Override) String() string { return o.effects("graded ", " deducted") }
 // instructor.
 func (o Override) Describe() string { return o.effects("graded ", o.unit()+" deducted") }
 
+// DescribeWithoutProgram is like Describe, for a submission that lacks the chosen program.
+func (o Override) DescribeWithoutProgram() string {
+	return o.effects("the submission no longer has ", o.unit()+" deducted")
+}
+
 func (o Override) unit() string {
 	if o.Deduct != nil && o.Deduct.String() == "1" {
 		return " point"

@@ -94,7 +94,7 @@ func (sheet Sheet) notInSheetEntries(people []result.Person) []Entry {
 	var entries []Entry
 	for _, person := range people {
 		if len(sheet.Rows) > 0 && !hasRow[person] && !hasRow[result.Person{ID: person.ID}] && !hasReason[person.ID] {
-			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID, Text: person.Label()})
+			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID}.Saying(About(person, "")))
 		}
 	}
 	return entries

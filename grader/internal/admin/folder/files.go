@@ -29,6 +29,9 @@ func currentSchema() string { return manifest.SchemaPrefix + strconv.Itoa(manife
 
 // WriteManifest stores the description of a run, with the schema of this release.
 func (w *Writer) WriteManifest(m manifest.Run) error {
+	if err := w.Journal.Upgrade(); err != nil { // the schema stands for the journal too
+		return err
+	}
 	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
@@ -66,8 +69,8 @@ func (f Folder) Manifest() (manifest.Run, error) {
 }
 
 // Decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A
-// folder from before release 1.4.0 has no such file. The result's Shown is then nil, and the caller must complete the result
-// with [UpgradeFacts].
+// folder from before release 1.4.0 has no such file. The result's Shown is then nil, and only [Folder.Load]
+// completes it.
 func (f Folder) Decisions() (decision.Store, error) {
 	var stored storedFacts
 	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {

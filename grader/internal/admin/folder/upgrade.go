@@ -118,10 +118,10 @@ func addOverrides(store *decision.Store, all map[string]decision.OverrideWithFac
 	}
 }
 
-// UpgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier, which had
+// upgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier, which had
 // no facts.json. The argument m describes the folder's last run, and last holds the facts that the caller has computed from
 // that run's results.
-func UpgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
+func upgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
 	all := maps.Clone(last.Overrides)
 	for id, w := range all {
 		switch basis := m.Bases[id]; {

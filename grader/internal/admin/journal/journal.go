@@ -42,9 +42,8 @@ type Position struct {
 	Key            Key
 	GraderDigest   string // Key.Grader, the digest of the isrgrade executable
 	IsJudgeError   bool   // whether the grader itself failed on the submission
-	// noChecksum is set if the line was written by the first release 1.0.0, which had no
-	// checksums.
-	noChecksum bool
+	// isOldFormat is set if the line has no checksum, or a key that [Journal.Recognize] has converted.
+	isOldFormat bool
 }
 
 // record is the JSON form of one line of the journal, without the checksum at the end of the line.
@@ -166,7 +165,7 @@ func (j *Journal) load() error {
 		switch {
 		case err == nil:
 			j.reject(torn...)
-			j.index(summary, Position{Offset: offset, length: len(line), noChecksum: !anyChecksum})
+			j.index(summary, Position{Offset: offset, length: len(line), isOldFormat: !anyChecksum})
 			torn, j.size = nil, end
 		case errors.Is(err, ErrChecksum): // the line is complete, so it was edited and not cut off by a killed run
 			j.reject(append(torn, invalid)...)
@@ -269,7 +268,7 @@ func (j *Journal) Read(where Position) (Key, result.Result, error) {
 		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
 	result, err := result.ReadJSON(bytes.NewReader(stored.Result))
-	return stored.Key, withDefaults(stored.Key, result), err
+	return where.Key, withDefaults(stored.Key, result), err
 }
 
 // IsCurrent reports whether a submission has a result with this key that is not a judge error.

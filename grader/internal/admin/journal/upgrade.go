@@ -46,18 +46,36 @@ func withDefaults(key Key, result result.Result) result.Result {
 	return result
 }
 
-// AddChecksums finds the submissions whose latest record has no checksum, and appends a copy of that
-// record with a checksum, so that later edits are detected.
-func (j *Journal) AddChecksums() error {
-	for _, id := range slices.Sorted(maps.Keys(j.ByID)) {
-		if !j.ByID[id].noChecksum {
+// Cases identifies a suite both as the first release did, with one digest of its cases and weights, and as a [Key] does.
+type Cases struct{ FirstRelease, Suite, Weights string }
+
+// Recognize converts the first release's keys for the given suite to today's form. It changes only the indexes, until
+// [Journal.Upgrade] is called. A digest cannot be taken apart, so the keys for any other suite stay as they are.
+func (j *Journal) Recognize(cases Cases) {
+	for id, at := range j.ByID {
+		if !at.Key.IsFromFirstRelease() || at.Key.Suite != cases.FirstRelease {
 			continue
 		}
-		key, result, err := j.Read(j.ByID[id])
+		key := at.Key
+		key.Suite = cases.Suite
+		key.Weights = cases.Weights
+		at.isOldFormat = true
+		j.index(recordSummary{id, key, at.IsJudgeError}, at)
+	}
+}
+
+// Upgrade appends a copy of each submission's latest record if that is in an old format. The copy has today's key, and
+// a checksum, so that later edits are detected.
+func (j *Journal) Upgrade() error {
+	for _, id := range slices.Sorted(maps.Keys(j.ByID)) {
+		if !j.ByID[id].isOldFormat {
+			continue
+		}
+		key, stored, err := j.Read(j.ByID[id])
 		if err != nil {
 			return err
 		}
-		if err := j.Add(id, key, result); err != nil {
+		if err := j.Add(id, key, stored); err != nil {
 			return err
 		}
 	}

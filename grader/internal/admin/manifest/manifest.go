@@ -17,7 +17,7 @@ import (
 // one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 8
+	SchemaNumber = 9
 )
 
 // Run describes a run. It has enough information to write the reports from the journal (the file
@@ -42,7 +42,8 @@ type Run struct {
 	// Feedback is the learning platform for which the students' pages are also packed into feedback.zip, or "" for none.
 	Feedback string `json:"feedback,omitempty"`
 	// FirstSuite is the digest of this run's cases (Key.Suite), computed in the way of the first of the two releases called
-	// 1.0.0. It can be compared with the keys of the results that that release stored.
+	// 1.0.0. It can be compared with the keys of the results that that release stored. Releases up to 1.13.0
+	// wrote it; later ones convert those keys instead.
 	FirstSuite string `json:"first_suite,omitempty"`
 	// PageShow holds, by submission id, the exceptions to Show for single students' pages. They come from running batch with
 	// both --only and --show.

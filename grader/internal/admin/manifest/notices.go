@@ -6,7 +6,6 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/admin/attention"
 	"isrgrade/grader/internal/admin/decision"
@@ -66,8 +65,8 @@ func (m Run) inThisShard(students []result.PersonSubmissions) []result.PersonSub
 func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	add := func(entry decision.Entry, note string) {
-		entry.Text = m.Person(entry.ID, facts, note).Label()
-		entries = append(entries, entry)
+		message := decision.About(m.Person(entry.ID, facts, note), "")
+		entries = append(entries, entry.Saying(message))
 	}
 	for _, id := range decision.IDs(facts.Removed) {
 		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+facts.Removed[id].Describe())
@@ -142,7 +141,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 			entry := m.Entries[at].WithSheet(inSheets)
 			d.Pending = m.IsPending(id, c.Override.Program)
 			if joint.Program != "" && entry.Choice == "" {
-				d.Does = strings.Replace(d.Does, "graded "+joint.Program, "the submission no longer has "+joint.Program, 1)
+				d.Does = joint.DescribeWithoutProgram()
 			}
 			if entry.IsMemberName(override.Key) && !c.Accepts(override) {
 				d.OneMember = fmt.Sprintf("the override of %q applies to all of %s", override.Key, students.JoinNames(entry.Members))

@@ -33,13 +33,16 @@ func (m Run) rollbackEntries() []decision.Entry {
 		if !found {
 			continue
 		}
-		person, entry := student.Person(), r.entry(student.ID)
-		person.Note = "the older files are graded; if that is wrong, run batch on the newest download"
-		if r.Reverted {
-			person.Note = "one of the merged folders went back to older files, and the newer ones are graded"
+		message := decision.Message{
+			Student: student.Person().Label(),
+			Problem: "the older files are graded",
+			Advice:  "if that is wrong, run batch on the newest download",
 		}
-		entry.Text = person.Label()
-		entries = append(entries, entry)
+		if r.Reverted {
+			message.Problem = "one of the merged folders went back to older files, and the newer ones are graded"
+			message.Advice = ""
+		}
+		entries = append(entries, r.entry(student.ID).Saying(message))
 	}
 	return entries
 }

@@ -43,7 +43,7 @@ type Source struct {
 
 // Open opens an output folder that is to be merged into out. The path may also name a report file in that folder.
 // The caller closes the journal.
-func Open(path, out string, readFacts func(folder.Folder, manifest.Run, *journal.Journal) (decision.Store, error)) (*Source, error) {
+func Open(path, out string, upgrader folder.Upgrader) (*Source, error) {
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {
 		path = filepath.Dir(path)
 	}
@@ -63,12 +63,12 @@ func Open(path, out string, readFacts func(folder.Folder, manifest.Run, *journal
 		return nil, err
 	}
 	// Read the manifest again, because another process may have changed it while ReadJournal waited for the lock.
-	if s.Run, err = f.Manifest(); err == nil {
-		s.Facts, err = readFacts(f, s.Run, s.Journal)
-	}
+	state, err := f.Load(s.Journal, upgrader)
 	if err != nil {
 		return nil, errors.Join(err, s.Journal.Close())
 	}
+	s.Run = state.Run
+	s.Facts = state.Facts
 	return s, nil
 }
 

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+
+	"isrgrade/grader/result"
 )
 
 // NoDate is what Moodle writes in place of a date if there is no submission.
@@ -135,7 +137,10 @@ func (rows Rows) HasNewer(id string) bool {
 }
 
 // Describe returns a message that explains that the graded files are out of date, and what to do about it.
-func (s Submission) Describe() string {
+func (s Submission) Describe() string { return result.WithAdvice(s.Problem()) }
+
+// Problem returns the two parts of [Submission.Describe].
+func (s Submission) Problem() (problem, advice string) {
 	what := "handed in again on " + s.Date()
 	switch s.Date() {
 	case "":
@@ -144,9 +149,10 @@ func (s Submission) Describe() string {
 		what = "the submission was removed"
 	}
 	if s.HadSameFiles {
-		return what + "; the last run had the same files, so accept the score if its download was new, and otherwise download the submissions again"
+		return what, "the last run had the same files, so accept the score if its download was new, " +
+			"and otherwise download the submissions again"
 	}
-	return what + "; " + DownloadAgain
+	return what, DownloadAgain
 }
 
 // DownloadAgain is the advice to give when the platform has a submission that the downloaded folder lacks.

@@ -1,38 +1,34 @@
 package hints
 
 import (
-	"fmt"
 	"slices"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 )
 
-// addDebugPrints adds the hint about debug prints, if the program has some. A debug print is a line on standard output that is
-// not meant as a reply. The hint quotes such a line only from a visible case in which it is proven to be one, because the run
-// has enough replies without it. addDebugPrints returns the runs without their debug prints, so that the other hints describe
-// the program's other lines.
-func (f *Found) addDebugPrints(runs []trial.Run) []trial.Run {
-	runs, found := trial.WithoutDebugPrints(runs)
-	if !found {
-		return runs
+// debugPrintHint returns the hint about the debug prints that were removed from the runs. A debug print is a line on
+// standard output that is not meant as a reply. The hint quotes such a line only from a visible case in which it is
+// proven to be one, because the run has enough replies without it.
+func debugPrintHint(cleaned []trial.Run) result.Hint {
+	hint := result.Hint{Kind: DebugPrint, Title: "a debug print on standard output", FixFirst: true}
+	outlook := "Its other lines are right"
+	if slices.ContainsFunc(cleaned, trial.IsFailure) {
+		outlook = "The program also fails without them; the diagnosis looks only at its other lines"
 	}
-	at := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Debug.Proven && !r.Hidden })
-	// By default the hint gives no details, because the text or the number of the lines could leak a hidden case's input.
-	text := "a hidden case: some lines on standard output are not replies"
-	if at >= 0 {
-		debug := runs[at].Debug
-		line := "an empty line"
-		if debug.FirstLine != "" {
-			line = "`" + debug.FirstLine + "`"
-		}
-		text = fmt.Sprintf("%s: the program prints %s on standard output, which is not a reply", runs[at].Label(), line)
+	hint.Advice = "Remove debug prints, or send them to standard error. " + outlook
+
+	at := slices.IndexFunc(cleaned, func(r trial.Run) bool { return r.Debug.Proven && !r.Hidden })
+	if at < 0 { // the text or the number of the lines could leak a hidden case's input
+		hint.InHiddenCase = true
+		hint.Problem = "some lines on standard output are not replies"
+		return hint
 	}
-	text += ". Remove debug prints, or send them to standard error. "
-	if slices.ContainsFunc(runs, func(r trial.Run) bool { return r.Failed() }) {
-		text += "The program also fails without them; the diagnosis looks only at its other lines"
-	} else {
-		text += "Its other lines are right"
+	line := "an empty line"
+	if first := cleaned[at].Debug.FirstLine; first != "" {
+		line = "`" + first + "`"
 	}
-	f.Hints, f.FixFirst = append(f.Hints, text), &Fault{DebugPrint, "a debug print on standard output", text}
-	return runs
+	hint.Case = cleaned[at].Name
+	hint.Problem = "the program prints " + line + " on standard output, which is not a reply"
+	return hint
 }

@@ -1,6 +1,7 @@
 package hints
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -34,11 +35,11 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 		{"a debug print", trial.Run{Verdict: result.WrongAnswer, Outcome: runner.Outcome{StdoutBytes: 9}, Debug: trial.Debug{Lines: 1, FirstLine: secret, Proven: true}}, secret},
 	} {
 		test.run.Trace = cases.NewTrace(isr.Track().Model, reference.Header(reference.Config{Replicas: []int64{5}, MinISR: 1}), nil)
-		if visible := strings.Join(For([]trial.Run{test.run}, "").Hints, " "); !strings.Contains(visible, test.quotes) {
+		if visible := fmt.Sprint(For([]trial.Run{test.run}, "")); !strings.Contains(visible, test.quotes) {
 			t.Errorf("%s: a visible case is hinted %q; want it to quote %s", test.channel, visible, test.quotes)
 		}
 		test.run.Hidden = true
-		hidden := strings.Join(For([]trial.Run{test.run}, "").Hints, " ")
+		hidden := fmt.Sprint(For([]trial.Run{test.run}, ""))
 		if hidden == "" || strings.Contains(hidden, test.quotes) {
 			t.Errorf("%s: a hidden case is hinted %q; want a hint without %s", test.channel, hidden, test.quotes)
 		}

@@ -79,14 +79,16 @@ var (
 // than standard input.
 const readStandardInput = "the trace comes on standard input, and there are no arguments: read standard input (sys.stdin, System.in, std::cin, os.Stdin)"
 
+const dataFileAdvice = ". If it is a data file, put its content into the source: " +
+	"the working folder is not the folder of the source"
+
 func opensFile(r *trial.Run) (string, bool) {
-	const hint = "the program opens a file that does not exist; " + readStandardInput +
-		". If it is a data file, put its content into the source: the working folder is not the folder of the source"
-	return hint, r.Outcome.StdoutBytes == 0 && fileNotFound().Match(r.Outcome.Stderr)
+	isNotFound := r.Outcome.StdoutBytes == 0 && fileNotFound().Match(r.Outcome.Stderr)
+	return "the program opens a file that does not exist", isNotFound
 }
 
 func readsPastTheEnd(r *trial.Run) (string, bool) {
-	return "the program reads past the end of the input; let its loop end there (for line in sys.stdin, hasNextLine(), getline as the condition)",
+	return "the program reads past the end of the input",
 		r.Verdict == result.RunTimeError && endOfInput().Match(r.Outcome.Stderr)
 }
 

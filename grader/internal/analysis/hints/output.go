@@ -85,7 +85,7 @@ func nothingPrinted(r *trial.Run) (string, bool) {
 
 func repliesOnStderr(r *trial.Run) (string, bool) {
 	const tailLines = 10
-	return "the program prints its replies on standard error, which is not graded; print them on standard output",
+	return "the program prints its replies on standard error, which is not graded",
 		r.Verdict == result.WrongAnswer && slices.ContainsFunc(StderrTail(r.Outcome.Stderr, tailLines), r.IsReply)
 }
 
@@ -201,7 +201,7 @@ func noLineEnds(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	label, _, found := strings.Cut(timeOf(r.Expected[0]), "=")
-	return "all replies are on one line; end each with a newline", found && strings.Count(r.Lines[0], label+"=") >= len(r.Expected)
+	return "all replies are on one line", found && strings.Count(r.Lines[0], label+"=") >= len(r.Expected)
 }
 
 func stopsAfterFirstReply(r *trial.Run) (string, bool) {

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -124,7 +125,9 @@ func hintsFor(t *testing.T, program runner.Runner) string {
 	for _, c := range builtIn {
 		runs = append(runs, gradertest.Run(t, program, c))
 	}
-	return strings.Join(hints.For(runs, "").Hints, "\n")
+	var r result.Result
+	r.SetHints(hints.For(runs, ""))
+	return strings.Join(r.Hints, "\n")
 }
 
 func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {

@@ -67,7 +67,7 @@ func (s source) waitsForClose(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	const text = `the program prints nothing, and listens for "close" on process.stdin. Node.js emits that event for a pipe, ` +
-		`but not for a file, which is what the program gets here. Listen for "end" instead`
+		`but not for a file, which is what the program gets here`
 	return text, s.contains(closeListener, ".js", ".cjs", ".mjs", ".ts")
 }
 
@@ -84,7 +84,7 @@ var (
 // enough, since it could come from any list.
 func (s source) readsArguments(r *trial.Run) (string, bool) {
 	stderr := string(r.Outcome.Stderr)
-	return "the program reads the arguments of its command line; " + readStandardInput,
+	return "the program reads the arguments of its command line",
 		usageLine.MatchString(stderr) || missingElement.MatchString(stderr) && commandLine.MatchString(s.lineOfCrash(stderr)) || s.indexesJavaArguments(stderr)
 }
 
@@ -121,7 +121,7 @@ func (s source) opensSecondReader(r *trial.Run) (string, bool) {
 		return "", false
 	}
 	const text = "the program creates more than one Scanner or reader on System.in. The first one that reads takes a whole block of the input, " +
-		"so the next one misses those lines. Create one Scanner, and use it everywhere"
+		"so the next one misses those lines"
 	return text, s.contains(severalReaders, ".java")
 }
 

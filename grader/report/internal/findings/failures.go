@@ -3,8 +3,6 @@ package findings
 import (
 	"path"
 	"slices"
-	"strconv"
-	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -21,7 +19,7 @@ func buildFailure(build result.Build) Finding {
 	for _, frame := range slices.Concat(sourceline.PythonStack(build.Output), sourceline.Mentions(build.Output)) {
 		// A file with an absolute path belongs to a library, and not to the student.
 		if frame.Line > 0 && !path.IsAbs(frame.File) {
-			finding.Places = []string{wording.SuspectedTitle + ": " + path.Clean(frame.File) + ":" + strconv.Itoa(frame.Line)}
+			finding.Places = suspectedPlace(path.Clean(frame.File), frame.Line)
 			break
 		}
 	}
@@ -53,33 +51,40 @@ func (b builder) flaky() []Finding {
 	}}
 }
 
-// hasIOError reports whether the result has an I/O error (a fault in how the program reads, prints or exits) that needs a
-// finding of its own. It needs none if its hint only quotes the error message of a crash, which is reported anyway.
+// firstHint returns the hint to fix first, if it needs a finding of its own. It needs none if it only quotes the error
+// message of a crash, which is reported anyway.
+func (b builder) firstHint() (result.Hint, bool) {
+	hint, found := b.hints.ToFixFirst()
+	return hint, found && (hint.Quote == "" || b.abnormalCase() == nil)
+}
+
 func (b builder) hasIOError() bool {
-	return b.IOError != nil && (b.QuotedError == nil || b.QuotedError.Hint != b.IOError.Hint || b.abnormalCase() == nil)
+	_, found := b.firstHint()
+	return found
 }
 
 // isSaidByRule reports whether a hint says the same as one of the broken rules. The report then prefers the rule, whose
 // example is shorter. The only such hint is the one about a reply that lists a broker twice, which also breaks the rule
 // "members".
-func (b builder) isSaidByRule(hint string) bool {
+func (b builder) isSaidByRule(hint result.Hint) bool {
 	isMembers := func(rule result.Rule) bool { return rule.ID == "members" }
-	return strings.HasSuffix(hint, result.RepeatsBroker) && slices.ContainsFunc(b.BrokenRules(), isMembers)
+	return hint.Kind == result.HintRepeatedBroker && slices.ContainsFunc(b.BrokenRules(), isMembers)
 }
 
-// ioErrorIsIn reports whether the result's I/O error was seen in the case c. The error's hint begins with the name of its
-// case.
+// ioErrorIsIn reports whether the result's I/O error was seen in the case c.
 func (b builder) ioErrorIsIn(c result.CaseResult) bool {
-	return b.hasIOError() && strings.HasPrefix(b.IOError.Hint, c.Name+": ")
+	hint, found := b.firstHint()
+	return found && hint.IsAbout(c)
 }
 
 func (b builder) ioError() []Finding {
-	if !b.hasIOError() || !b.detailed && b.isSaidByRule(b.IOError.Hint) {
+	hint, found := b.firstHint()
+	if !found || !b.detailed && b.isSaidByRule(hint) {
 		return nil
 	}
-	seenIn := b.failedCase(b.ioErrorIsIn)
-	finding := Finding{Title: b.IOError.Title, Text: []string{capitalized(b.withoutCase(b.IOError.Hint))}, Example: ExampleOfCase(seenIn)}
-	finding.keys = []string{b.IOError.ID}
+	seenIn := b.failedCase(hint.IsAbout)
+	finding := Finding{Title: hint.Title, Text: []string{capitalized(hint.Text())}, Example: ExampleOfCase(seenIn)}
+	finding.keys = []string{hint.Kind}
 	if seenIn == nil || seenIn.Verdict == result.WrongAnswer {
 		return []Finding{finding}
 	}
@@ -89,16 +94,6 @@ func (b builder) ioError() []Finding {
 		finding.stage = seenIn.Stage
 	}
 	return []Finding{finding}
-}
-
-// withoutCase removes the prefix "NAME: " from a hint if NAME is the name of a visible case. Otherwise it returns the hint
-// unchanged.
-func (b builder) withoutCase(hint string) string {
-	name, text, _ := strings.Cut(hint, ": ")
-	if slices.ContainsFunc(b.Cases, func(c result.CaseResult) bool { return c.Name == name && !c.Hidden }) {
-		return text
-	}
-	return hint
 }
 
 // abnormalCase returns the first case in which the program crashed, or else the first in which it reached a limit, or nil. If
@@ -138,18 +133,26 @@ func (b builder) crash() []Finding {
 // otherHints returns a finding for each of the result's Hints that the report does not already show elsewhere, for example as
 // the I/O error or as the message of a crash.
 func (b builder) otherHints() (all []Finding) {
-	crash := b.abnormalCase()
-	for _, hint := range b.Hints {
-		quotesCrash := b.QuotedError != nil && hint == b.QuotedError.Hint && (b.Step != nil || crash != nil && len(crash.Evidence.Stderr) > 0)
-		if hint == b.Chosen || !b.detailed && b.isSaidByRule(hint) || b.hasIOError() && hint == b.IOError.Hint || quotesCrash {
+	for _, hint := range b.hints {
+		if b.isShownElsewhere(hint) {
 			continue
 		}
-		finding := Finding{Title: b.withoutCase(hint)}
-		if at := slices.IndexFunc(b.Cases, func(c result.CaseResult) bool { return strings.HasPrefix(hint, c.Name+": ") }); at >= 0 && b.Step != nil {
+		finding := Finding{Title: hint.Text(), Example: ExampleOfCase(b.failedCase(hint.IsAbout))}
+		if at := slices.IndexFunc(b.Cases, hint.IsAbout); at >= 0 && b.Step != nil {
 			finding.stage = b.Cases[at].Stage
 		}
-		finding.Example = ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return strings.HasPrefix(hint, c.Name+": ") }))
 		all = append(all, finding)
 	}
 	return all
+}
+
+func (b builder) isShownElsewhere(hint result.Hint) bool {
+	switch {
+	case hint.Kind == result.HintChosen, hint.FixFirst && b.hasIOError():
+		return true
+	case hint.Quote != "":
+		crash := b.abnormalCase()
+		return b.Step != nil || crash != nil && len(crash.Evidence.Stderr) > 0
+	}
+	return !b.detailed && b.isSaidByRule(hint)
 }

@@ -6,7 +6,6 @@ package findings
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader/internal/wording"
@@ -37,7 +36,7 @@ type Finding struct {
 
 	// Places is a short form of Lines, such as "Where it is wrong: leader.py:12". It is used where there is no room to quote
 	// the source, as in the summary.
-	Places []string
+	Places []Place
 
 	// short replaces Title in the summary, if it is set.
 	short string
@@ -100,7 +99,7 @@ type Report struct {
 // those that are only symptoms of another finding. If detailed is set, as for --verbose, it includes them, and also says what
 // evidence the findings rest on.
 func Of(r result.Result, detailed bool) Report {
-	b := builder{Result: r, detailed: detailed}.withoutWrittenStep()
+	b := builder{Result: r, hints: r.AllHints(), detailed: detailed}.withoutWrittenStep()
 	if wording.IsAbsent(r) {
 		return Report{Findings: []Finding{{Title: r.Build.Reason, Text: []string{r.Build.Note}}}}
 	}
@@ -126,6 +125,7 @@ func Of(r result.Result, detailed bool) Report {
 // puts them in order.
 type builder struct {
 	result.Result
+	hints    result.HintList
 	detailed bool
 }
 
@@ -155,8 +155,8 @@ func (b builder) analysisFindings(onSize bool) (all []Finding) {
 			finding = b.sizeFinding(finding, f.Counterexample)
 		}
 		if f.Line > 0 {
-			finding.Places = []string{wording.SuspectedTitle + ": " + f.File + ":" + strconv.Itoa(f.Line)}
-			finding.Lines = []wording.LocationNote{{Text: finding.Places[0]}}
+			finding.Places = suspectedPlace(f.File, f.Line)
+			finding.Lines = []wording.LocationNote{{Text: finding.Places[0].String()}}
 		}
 		all = append(all, finding)
 	}

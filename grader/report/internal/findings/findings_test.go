@@ -1,6 +1,7 @@
 package findings
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -50,7 +51,7 @@ func TestThereAreAsManyFindingsAsEditsThatMakeEveryCasePass(t *testing.T) {
 			rt.Fatalf("got %+v for the edits of %v", all, owners)
 		}
 		for _, f := range all {
-			if want := "f:" + string(rune('1'+slices.Index(owners, f.Name))); len(f.Places) != 1 || !strings.HasSuffix(f.Places[0], want) {
+			if want := "f:" + string(rune('1'+slices.Index(owners, f.Name))); len(f.Places) != 1 || !strings.HasSuffix(f.Places[0].String(), want) {
 				rt.Fatalf("%s has the places %q, want %s", f.Name, f.Places, want)
 			}
 		}
@@ -156,7 +157,7 @@ func TestAReportedFindingHasItsTextTraceAndLine(t *testing.T) {
 	r := withRules()
 	r.Findings = []result.Finding{{ID: "odd", Title: "it is odd", Text: "Make it even.", Counterexample: traceWith("1"), File: "f", Line: 3}}
 	f := wantHeadings(t, r, false, "It is odd")[0]
-	if !slices.Equal(f.Text, []string{"Make it even."}) || f.Example == nil || len(f.Lines) != 1 || !slices.Equal(f.Places, []string{"Where to look: f:3"}) {
+	if !slices.Equal(f.Text, []string{"Make it even."}) || f.Example == nil || len(f.Lines) != 1 || fmt.Sprint(f.Places) != "[Where to look: f:3]" {
 		t.Errorf("got %+v", f)
 	}
 }

@@ -3,7 +3,6 @@ package findings
 import (
 	"slices"
 	"strconv"
-	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -124,8 +123,10 @@ func (b builder) addLines(finding *Finding, locations []result.Location, isFirst
 		confirmed := wording.IsConfirmed(l) && (isFirst || !b.onlyFixesRule(l))
 		places[confirmed] = append(places[confirmed], l.File+":"+strconv.Itoa(l.Line))
 	}
-	finding.Places = wording.NonEmpty(
-		labeled(wording.ConfirmedTitle+": ", strings.Join(places[true], " and ")),
-		labeled(wording.SuspectedTitle+": ", strings.Join(places[false], " and ")),
-	)
+	finding.Places = nil
+	for _, confirmed := range []bool{true, false} {
+		if lines := places[confirmed]; lines != nil {
+			finding.Places = append(finding.Places, Place{Lines: lines, IsConfirmed: confirmed})
+		}
+	}
 }

@@ -33,7 +33,7 @@ func Summarize(r result.Result, all []Finding, praise string) Summary {
 			// program also fails our cases.
 			continue
 		}
-		s.Risks = append(s.Risks, "Risk: "+risk.Text)
+		s.Risks = append(s.Risks, risk.Text)
 	}
 	switch {
 	case wording.IsAbsent(r):
@@ -87,9 +87,12 @@ func summaryName(f Finding) string {
 // to refer to the summary's sentence about the first finding.
 func firstPlaces(all []Finding) []string {
 	at := slices.IndexFunc(all, func(f Finding) bool { return len(f.Places) > 0 && !f.isConsequence })
-	if at <= 0 {
-		return all[0].Places
+	if at > 0 {
+		return []string{"Fix later: " + all[at].withName("a different fault") + ", " + all[at].Places[0].inSentence()}
 	}
-	place := strings.NewReplacer(wording.ConfirmedTitle+":", "at", wording.SuspectedTitle+":", "perhaps at").Replace(all[at].Places[0])
-	return []string{"Fix later: " + all[at].withName("a different fault") + ", " + place}
+	var places []string
+	for _, place := range all[0].Places {
+		places = append(places, place.String())
+	}
+	return places
 }

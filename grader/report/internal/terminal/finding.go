@@ -153,7 +153,7 @@ func (p *printer) further(finding findings.Finding) {
 		return
 	}
 	for _, place := range finding.Places {
-		fmt.Fprint(p, textfmt.WrapTo(p.width, "    ", "    ", textfmt.Visible(place)))
+		fmt.Fprint(p, textfmt.WrapTo(p.width, "    ", "    ", textfmt.Visible(place.String())))
 	}
 }
 

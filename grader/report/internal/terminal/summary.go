@@ -3,7 +3,6 @@ package terminal
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/findings"
@@ -25,12 +24,16 @@ func (p *printer) summary() {
 	if len(p.result.Duplicates) > 0 {
 		head = slices.Insert(head, len(p.score()), p.result.Duplicates[0]+".")
 	}
-	items := p.fit(slices.Concat(head, s.Risks))
-	risksFit := slices.EqualFunc(items[len(head):], s.Risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
+	var risks []string
+	for _, risk := range s.Risks {
+		risks = append(risks, "Risk: "+risk)
+	}
+	items := p.fit(slices.Concat(head, risks))
+	risksFit := slices.EqualFunc(items[len(head):], risks, func(lines []string, risk string) bool { return slices.Equal(lines, p.wrap(risk)) })
 	if !risksFit {
 		p.title("What the course may reject")
 		for _, risk := range s.Risks {
-			p.bullet(strings.TrimPrefix(risk, "Risk: "))
+			p.bullet(risk)
 		}
 	}
 	p.title("Summary")

@@ -75,9 +75,10 @@ func noProgramError(folder, subject string) error {
 		found = "it holds " + failure.QuoteList(names)
 	}
 	return &failure.UsageError{
-		Subject: subject,
-		What:    "there is no program in this folder; " + found,
-		Remedy:  "hand in a source file (" + strings.Join(lang.AllExtensions(), " ") + "), an executable, or a folder with a Makefile, go.mod, Cargo.toml, pom.xml, package.json or a main file",
+		Subject:   subject,
+		NoProgram: true,
+		What:      "there is no program in this folder; " + found,
+		Remedy:    "hand in a source file (" + strings.Join(lang.AllExtensions(), " ") + "), an executable, or a folder with a Makefile, go.mod, Cargo.toml, pom.xml, package.json or a main file",
 	}
 }
 

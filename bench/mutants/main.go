@@ -3,7 +3,7 @@
 // which are wrong mutants that pass all cases or all variations, and then the table for docs/development/performance.md. The exit status
 // is 1 if a count fails its gate; see package gate.
 //
-//	go run ./internal/measure/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
+//	go run ./bench/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
 package main
 
 import (
@@ -21,14 +21,14 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/measure/gate"
+	"isrgrade/internal/gate"
 )
 
 // These glob patterns match the correct programs to mutate. TRACK stands for the id of a track. The tuning programs may be
 // used to improve the cases. Never change a case because of a mutant of a held-out program, or the measurement would no
 // longer be fair.
 const (
-	heldOutPrograms = "internal/measure/audit/programs/tracks/TRACK.txtar"
+	heldOutPrograms = "bench/audit/programs/tracks/TRACK.txtar"
 	tuningPrograms  = "submissions/TRACK/accepted/*.py submissions/TRACK/accepted/bases/*.py"
 )
 

@@ -1,7 +1,7 @@
 // Audit runs `isrgrade check` on programs with known faults and judges its reports. It prints a line for
 // each program and then one of the tables of docs/development/performance.md.
 //
-//	go run ./internal/measure/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations
+//	go run ./bench/audit [-isrgrade bin/isrgrade] [-set SET] [-faults N] [-run REGEXP] [-sample N [-seed N]] claims|locations
 //
 // The command "claims" tests what each report claims, on the sets early, fresh, far and narrow. It also runs the
 // "try it yourself" commands of the set heldout in the course's dialect. It prints each false claim with a

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/internal/measure/gate"
+	"isrgrade/internal/gate"
 )
 
 // where returns the elements for which keep reports true.

@@ -78,7 +78,7 @@ type python struct {
 }
 
 func startPython(root string) (*python, error) {
-	command := exec.Command(systempython.Command(), "-B", filepath.Join(root, "internal/measure/mutants/mutants.py"))
+	command := exec.Command(systempython.Command(), "-B", filepath.Join(root, "bench/mutants/mutants.py"))
 	command.Env = append(os.Environ(), "PYTHONHASHSEED=0", "PYTHONPATH="+filepath.Join(root, "grader/internal/analysis/locate/python"))
 	command.Stderr = os.Stderr
 	in, inErr := command.StdinPipe()

@@ -15,7 +15,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/measure/faults"
+	"isrgrade/internal/faults"
 	"isrgrade/reference"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

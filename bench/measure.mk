@@ -13,10 +13,10 @@ eval: ## run all long measurements and proofs with SEED and SCALE, or one part:
 
 eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
 	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-runs 400 -parts heldout' | \
-		xargs -L 1 -P 2 go run ./internal/measure/eval -seed $(SEED) -repeat $(SCALE)
+		xargs -L 1 -P 2 go run ./bench/eval -seed $(SEED) -repeat $(SCALE)
 
 accuracy: ## the rows of eval-accuracy for isr and seed 1, which must not get worse
-	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./internal/measure/eval
+	printf '%s\n' '-parts tuning' '-parts heldout,mistakes' '-runs 400 -parts heldout' | CGO_ENABLED=0 xargs -L 1 -P 2 go run ./bench/eval
 
 EVAL = CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
 DIAGNOSIS := ./grader/internal/explain ./grader/diagnosis
@@ -28,17 +28,17 @@ eval-cases: ## many seeds, planted faults, a million commands against each oracl
 	$(EVAL) $(CASES)
 
 eval-mutants: ## small changes of right programs that are wrong, and yet pass every built-in case
-	go run ./internal/measure/mutants -seed $(SEED) -sample $$((400 * $(SCALE)))
+	go run ./bench/mutants -seed $(SEED) -sample $$((400 * $(SCALE)))
 
 # It takes all other packages, so that no test is left out.
 eval-programs: ## the example programs in every language, and large or random classes
 	$(EVAL) -skip '^TestEvalRelease' $$(go list ./... | grep -vxF "$$(go list $(DIAGNOSIS) $(CASES))")
 
 eval-locate: build ## how often check finds the line of a planted fault, in each language
-	go run ./internal/measure/audit -isrgrade $(BIN) locations
+	go run ./bench/audit -isrgrade $(BIN) locations
 
 eval-audit: build ## check each claim in the reports of faulty programs by running it
-	go run ./internal/measure/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
+	go run ./bench/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
 
 eval-release: ## the JSON keys of all earlier releases
 	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade/e2e
@@ -47,11 +47,11 @@ bench: ## ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...
 
 bench-class: build ## batch on classes of 200; BASE=PATH compares with another build
-	go run ./internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' class
+	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' class
 
 PROGRAMS ?= 30
 bench-check: build ## wall time and lines of check on PROGRAMS wrong programs, against the build BASE=PATH
-	go run ./internal/measure/audit -isrgrade $(BIN) -base '$(BASE)' -seed $(SEED) -sample $(PROGRAMS) speed
+	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' -seed $(SEED) -sample $(PROGRAMS) speed
 
 ROUNDS ?= 3
 bench-peers: build ## CPU time against check50 and problemtools on the same cases

@@ -4,7 +4,7 @@
 // grades them with Suite.Grade as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
 // status is 1 if a count fails its gate; see package gate.
 //
-//	go run ./internal/measure/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
+//	go run ./bench/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
 
 import (
@@ -20,8 +20,8 @@ import (
 	"text/tabwriter"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/measure/faults"
-	"isrgrade/internal/measure/gate"
+	"isrgrade/internal/faults"
+	"isrgrade/internal/gate"
 )
 
 // batchRuns is the number of further runs that batch allows a diagnosis.

@@ -13,7 +13,7 @@ import (
 	"isrgrade/internal/tier"
 )
 
-const root = "../../.."
+const root = "../.."
 
 func needPython(t *testing.T) {
 	t.Helper()

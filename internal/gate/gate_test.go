@@ -25,7 +25,7 @@ func recorded(t *testing.T) map[string]count {
 }
 
 func readFile(t *testing.T, path string) string {
-	text, err := os.ReadFile("../../../" + path)
+	text, err := os.ReadFile("../../" + path)
 	if err != nil {
 		t.Fatal(err)
 	}

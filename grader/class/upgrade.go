@@ -1,0 +1,59 @@
+package class
+
+import (
+	"errors"
+	"path/filepath"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/internal/intake/archive"
+	"isrgrade/grader/result"
+)
+
+// This file has the rules of early releases that need the cases, the reports or the submitted files. Package folder
+// has all others.
+
+// upgrader returns what package folder needs to open a folder of an early release for this plan.
+func (p Plan) upgrader() folder.Upgrader {
+	upgrader := folder.Upgrader{Unreported: unreportedIDs, Facts: reportedFacts}
+	if suite := p.Grading.Suite; suite != nil {
+		upgrader.Cases = journal.Cases{
+			FirstRelease: suite.FirstReleaseDigest(),
+			Suite:        suiteDigest(p.Grading),
+			Weights:      suite.WeightsDigest(),
+		}
+	}
+	return upgrader
+}
+
+func unreportedIDs(out folder.Folder, run manifest.Run) (ids []string) {
+	book, _ := readReports(filepath.Join(string(out), JSONFile), run) // without the file, nobody is known to be missing
+	for _, ungraded := range book.Ungraded {
+		if run.Shard.Has(ungraded.ID) {
+			ids = append(ids, ungraded.ID)
+		}
+	}
+	return ids
+}
+
+func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error) {
+	last := storedSession(Plan{Out: string(out)}, state.Run, state.Journal, decision.Store{}.Clone())
+	return last.factsAfter(state.Run, last.entries)
+}
+
+// matchesOldDigest reports whether content is the digest that an earlier release would have
+// computed for the submission's files. If so, the submission has not changed since that release graded it.
+func (e Entry) matchesOldDigest(content string, stored result.Result) bool {
+	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
+		return true
+	}
+	old, err := intake.OldDigest(e.uploads(), stored.LeftOut)
+	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
+		old, err = intake.RefusalDigest(refused), nil
+	}
+	// OldDigest applies only to results of releases up to 1.1.0, which are those with an empty GradedFile.
+	return err == nil && old == content && e.choice() == "" && stored.GradedFile == ""
+}

@@ -1,0 +1,66 @@
+package class
+
+import (
+	"slices"
+	"testing"
+
+	"isrgrade/grader/internal/admin/journal"
+)
+
+func TestWhatIsGradedAgain(t *testing.T) {
+	now := journal.Key{Suite: "cases", Weights: "weights", Options: "options", Grader: "this build"}
+	// stored returns the key of a result that differs from the needed one in the given parts.
+	stored := func(parts ...journal.Part) *journal.Key {
+		key := now
+		key.Content = "files"
+		fields := map[journal.Part]*string{
+			journal.Content: &key.Content, journal.Suite: &key.Suite, journal.Weights: &key.Weights,
+			journal.Options: &key.Options, journal.Grader: &key.Grader, journal.Tools: (*string)(&key.Versions),
+		}
+		for _, part := range parts {
+			*fields[part] = "Python: old\n"
+		}
+		return &key
+	}
+	const old, weights, tools = journal.Grader, journal.Weights, journal.Tools
+	for _, test := range []struct {
+		situation           string
+		last, twin          *journal.Key
+		regrade, unselected bool
+		want                action
+	}{
+		{situation: "a first submission", want: execute},
+		{situation: "nothing has changed", last: stored(), twin: stored(), want: leave},
+		{situation: "a resubmission", last: stored(journal.Content), want: execute},
+		{situation: "a copy of another student's files", twin: stored(), want: reuse},
+		{situation: "other weights", last: stored(weights), twin: stored(weights), want: reuse},
+		{situation: "other cases", last: stored(journal.Suite), want: execute},
+		{situation: "another time limit", last: stored(journal.Options), want: execute},
+		{situation: "a new Python", last: stored(tools), twin: stored(tools), want: execute},
+		{situation: "--regrade", last: stored(), twin: stored(), regrade: true, want: execute},
+		{situation: "--only names somebody else", unselected: true, want: leave},
+		{situation: "an upgrade", last: stored(old), want: keep},
+		{situation: "an upgrade and other cases", last: stored(old, journal.Suite, weights), want: keep},
+		{situation: "an upgrade and other weights", last: stored(old, weights), want: reweight},
+		{situation: "the same, but not selected", last: stored(old, weights), unselected: true, want: keep},
+		{situation: "an upgrade and a resubmission", last: stored(old, journal.Content), want: execute},
+		{situation: "an upgrade and --regrade", last: stored(old), regrade: true, want: execute},
+		{situation: "--regrade of somebody else", last: stored(old), regrade: true, unselected: true, want: keep},
+	} {
+		c := candidate{content: "files", isSelected: !test.unselected, last: test.last, twin: test.twin}
+		c.hasSameFiles = test.last != nil && test.last.Content == c.content
+		w := planWork([]candidate{c}, workSettings{key: now, regrade: test.regrade, tools: "Python: new\n"})
+		if got := w.tasks[0].action; got != test.want {
+			t.Errorf("%s: the action is %d, want %d", test.situation, got, test.want)
+		}
+	}
+
+	kept := candidate{id: "ada", last: stored(old, journal.Suite), hasSameFiles: true}
+	alone := planWork([]candidate{kept}, workSettings{key: now})
+	if alone.mixedStagesID != "" || !slices.Equal(alone.keptDiffers, []journal.Part{journal.Suite}) {
+		t.Errorf("a class of kept results: %+v; want only a notice of other cases", alone)
+	}
+	if mixed := planWork([]candidate{kept, {id: "new"}}, workSettings{key: now}); mixed.mixedStagesID != "ada" {
+		t.Errorf("a new result beside one with other stages: %+v; want a refusal", mixed)
+	}
+}

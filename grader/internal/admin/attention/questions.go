@@ -1,0 +1,184 @@
+package attention
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"strings"
+
+	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// This file has the functions that find the questions of each topic.
+
+func ask(r Record, topics []topic) (all []Question) {
+	for _, t := range topics {
+		if t.ask == nil {
+			continue
+		}
+		for _, q := range t.ask(r) {
+			q.Kind = t.kind
+			all = append(all, q)
+		}
+	}
+	return all
+}
+
+func question(key string, m decision.Message) Question {
+	return Question{key: key, AttentionEntry: AttentionEntry{Message: m}}
+}
+
+// askIf returns one question if it applies, and the student has a program.
+func (r Record) askIf(applies bool, key, problem string) []Question {
+	return r.adviseIf(applies, key, problem, "")
+}
+
+// adviseIf is like askIf, for a question with advice.
+func (r Record) adviseIf(applies bool, key, problem, advice string) []Question {
+	if !applies || !r.hasProgram() {
+		return nil
+	}
+	return []Question{question(key, r.message(problem, advice))}
+}
+
+func askAbout(person *result.Person, key string) []Question {
+	if person == nil {
+		return nil
+	}
+	return []Question{question(key, decision.About(*person, ""))}
+}
+
+// warn returns one question if there is a warning about the student's program.
+func (r Record) warn(key, warning string) []Question { return r.askIf(warning != "", key, warning) }
+
+func askCrashes(r Record) []Question      { return r.warn("crashes", r.program().Crashes) }
+func askOtherTrack(r Record) []Question   { return r.warn("another exercise", r.program().OtherTrack) }
+func askEditedCases(r Record) []Question  { return r.warn("edited cases", r.program().EditedCases) }
+func askHiddenGap(r Record) []Question    { return r.warn("hidden cases", r.program().HiddenGap) }
+func askOtherDialect(r Record) []Question { return r.warn("another dialect", r.program().OtherDialect) }
+func askLate(r Record) []Question         { return r.warn(decision.KeyLate, r.Status.Late) }
+func askJudgeError(r Record) []Question {
+	return r.askIf(!r.program().hasScore(), "", r.program().Cause)
+}
+func askDraft(r Record) []Question       { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
+func askOtherCases(r Record) []Question  { return r.askIf(r.IsOnOtherCases, "other cases", "") }
+func askFlaky(r Record) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
+func askNotInRoster(r Record) []Question { return askAbout(r.NotInRoster, "not in the roster") }
+func askUngraded(r Record) []Question    { return askAbout(r.Ungraded, "") }
+
+func askNoWork(r Record) []Question {
+	problem := "it prints what the starter prints, and has " + r.program().Score.String() + " points"
+	return r.askIf(r.program().Starter, "no work", problem)
+}
+
+func askDefaultGroup(r Record) []Question {
+	const problem = "every student without a group gets these points, even one who took no part"
+	return r.askIf(downloadname.IsDefaultGroup(path.Base(r.program().Program)), "default group", problem)
+}
+
+func askUnscoredTrace(r Record) []Question {
+	// The question about edited cases is more specific.
+	return r.askIf(r.program().FailsUnscored && r.program().EditedCases == "", "fails a further trace", "")
+}
+
+func askUnusedOverride(r Record) []Question {
+	return askAbout(r.UnusedOverride, "no effect"+decision.KeyDetail+"no submission")
+}
+
+func ofKind(kind decision.EntryKind) func(Record) []Question {
+	return func(r Record) (all []Question) {
+		for _, e := range r.Entries {
+			if e.Kind == kind {
+				q := question(e.Key(), e.Parts())
+				q.CanZero = e.CanZero
+				all = append(all, q)
+			}
+		}
+		return all
+	}
+}
+
+func ofDecision(kind decision.EntryKind) func(Record) []Question {
+	return func(r Record) []Question {
+		r.Entries = r.outcome().Listed
+		for i, e := range r.Entries {
+			r.Entries[i] = e.Saying(r.message(e.Problem, e.Advice))
+		}
+		return ofKind(kind)(r)
+	}
+}
+
+func askOutdated(r Record) []Question {
+	if r.outdated != "" {
+		return []Question{question(string(decision.KindOutdated), r.message(r.outdated, ""))}
+	}
+	return ofDecision(decision.KindOutdated)(r)
+}
+
+func askMissing(r Record) []Question {
+	if r.Missing == nil {
+		return nil
+	}
+	// A sheet's entry says more than the roster's, and a zero or an accepted row shows that the instructor knows.
+	isKnown := ofKind(decision.KindNoSubmission)(r) != nil || len(r.Rows) == 1 && (r.Rows[0].Grade.IsZero() || r.Rows[0].Accepted != nil)
+	if isKnown && r.Missing.Note == "" && r.Result == nil {
+		return nil
+	}
+	// A note means that the student handed in something other than a file, such as typed text. It becomes part of the key,
+	// so that a decision about a plain missing submission does not settle this entry.
+	asked := askAbout(r.Missing, decision.Entry{Kind: decision.KindNoSubmission, Detail: r.Missing.Note}.Key())
+	if r.Missing.Note == "" && r.isHandedIn() {
+		asked[0].Problem = "the worksheet shows a submission"
+		asked[0].Advice = uploaded.DownloadAgain
+	}
+	return asked
+}
+
+func askZero(r Record) []Question {
+	s, key := r.program(), decision.KeyZero
+	if s.GradedScore != nil && *s.GradedScore > 0 {
+		key += decision.KeyDetail + "by deduction"
+	}
+	isZero := s.Cause != "" || s.Verdict == result.CompileFailed
+	return r.askIf(isZero && s.Verdict != result.JudgeError && !s.Starter, key, s.Cause)
+}
+
+func isAboutOverride(doubt result.Doubt) bool {
+	return doubt.Kind == result.DoubtOverride || doubt.Kind == result.DoubtReview
+}
+
+func askDoubts(r Record) (all []Question) {
+	for _, doubt := range r.program().Doubts {
+		advice := doubt.Advice
+		// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
+		if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
+			advice = "to grade that one instead, decide with --program " + suggest.ShellWord(textfmt.Visible(doubt.Program))
+		}
+		key := "doubt" + decision.KeyDetail + doubt.Text
+		all = append(all, r.adviseIf(!isAboutOverride(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
+	}
+	return all
+}
+
+func askAboveMaximum(r Record) []Question {
+	s := r.Result
+	if s == nil || s.Score <= s.MaxScore {
+		return nil
+	}
+	problem := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
+	return []Question{question(decision.KeyAboveMaximum, r.message(problem, ""))}
+}
+
+func askSeveral(r Record) (all []Question) {
+	for _, student := range r.Several {
+		ids := strings.Join(student.Submissions, ", ")
+		message := decision.Message{Student: student.Label(), Problem: ids}
+		all = append(all, question("several"+decision.KeyDetail+ids, message))
+	}
+	return all
+}

@@ -1,0 +1,83 @@
+package result
+
+import (
+	"slices"
+	"unicode"
+)
+
+// A Hint describes a fault in how a program reads, prints or exits, or another cause of failure that is not a rule of
+// the exercise. Code decides by its fields, and only a report joins them into a sentence.
+type Hint struct {
+	Kind  string `json:"kind"`            // such as [DebugPrint]; it may be "" in a result of release 1.13.0 or earlier
+	Title string `json:"title,omitempty"` // the kind in a few words
+	// Case names the visible case that shows the fault. If a hidden case shows it, InHiddenCase is set instead.
+	Case         string `json:"case,omitempty"`
+	InHiddenCase bool   `json:"in_hidden_case,omitempty"`
+	Problem      string `json:"problem"`          // what the program was seen to do
+	Advice       string `json:"advice,omitempty"` // a clause, or sentences that begin with a capital letter
+	Quote        string `json:"quote,omitempty"`  // the program's own error message, if Problem only repeats it
+	// FixFirst marks the one hint that the student should follow before working on the rules.
+	FixFirst bool `json:"fix_first,omitempty"`
+}
+
+// The kinds of [Hint] that reports treat specially, besides [DebugPrint].
+const (
+	HintChosen         = "chosen" // it only says which of several programs was graded
+	HintRepeatedBroker = "repeated-broker"
+)
+
+// HiddenCaseLabel takes the place of a hidden case's name in a message.
+const HiddenCaseLabel = "a hidden case"
+
+// Text returns the hint for a report that shows its visible case beside it.
+func (h Hint) Text() string {
+	text := WithAdvice(h.Problem, h.Advice)
+	if h.InHiddenCase {
+		return HiddenCaseLabel + ": " + text
+	}
+	return text
+}
+
+// String returns the hint with the name of its case.
+func (h Hint) String() string {
+	if h.Case == "" {
+		return h.Text()
+	}
+	return h.Case + ": " + h.Text()
+}
+
+// IsAbout reports whether the hint was seen in the given case.
+func (h Hint) IsAbout(c CaseResult) bool { return h.Case != "" && h.Case == c.Name }
+
+// WithAdvice joins a problem and the advice on it, either of which may be empty.
+func WithAdvice(problem, advice string) string {
+	switch {
+	case problem == "" || advice == "":
+		return problem + advice
+	case unicode.IsUpper(rune(advice[0])):
+		return problem + ". " + advice
+	}
+	return problem + "; " + advice
+}
+
+// HintList holds a program's hints, the most important first.
+type HintList []Hint
+
+// ToFixFirst returns the hint that has FixFirst set, if there is one.
+func (l HintList) ToFixFirst() (Hint, bool) {
+	at := slices.IndexFunc(l, func(h Hint) bool { return h.FixFirst })
+	if at < 0 {
+		return Hint{}, false
+	}
+	return l[at], true
+}
+
+// WithCause returns a copy of the list in which the given hint is inserted at an index, as the one to fix first.
+func (l HintList) WithCause(at int, cause Hint) HintList {
+	l = slices.Clone(l)
+	for i := range l {
+		l[i].FixFirst = false
+	}
+	cause.FixFirst = true
+	return slices.Insert(l, at, cause)
+}
