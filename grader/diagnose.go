@@ -62,6 +62,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 func (g *Grading) experimentsOn(runners []runner.Runner) explain.RunFunc {
 	return func(ctx context.Context, all []trial.Case, settings explain.Settings) ([]trial.Run, error) {
 		options := g.options
+		options.ForInstructor = false // an experiment gives no points
 		if !settings.LikeCases {
 			options = options.withoutEarlyStop()
 			options.Limits = settings.Limits

@@ -32,6 +32,12 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	r.RunRisks = s.analyzed.RunRisks(diagnosed) // what the online course's own tests may reject
 	r.PrintsCRLF = slices.ContainsFunc(runs, func(run trial.Run) bool { return run.CRLF && !run.Hidden })
 	s.keepEvidence(&r, runs, options.EvidenceForAll)
+	if r.NotRun == 0 {
+		for i, passes := range trial.PassesIfFixed(runs) {
+			r.Cases[i].PassesIfFixed = passes && runs[i].Failed()
+		}
+		r.ScoreIfFixed = scoreIfFixed(r.Cases)
+	}
 	for i, c := range r.Cases {
 		r.Cases[i].Field = s.exercise.Word(c.Field) // translate the field's name into the dialect
 	}

@@ -35,6 +35,7 @@ func (s *Suite) Rescore(r result.Result) (result.Result, error) {
 		}
 		addCase(&rescored, c)
 	}
+	rescored.ScoreIfFixed = scoreIfFixed(rescored.Cases)
 	var err error
 	rescored.Mistakes, err = s.recomputeCosts(r.Mistakes, failed)
 	return rescored, err

@@ -81,6 +81,8 @@ type Options struct {
 	// IsGrade says that the result is stored or handed out as a grade. A program then gets no warm runs if its output may
 	// depend on a random choice that the runtime makes once at startup, such as the iteration order of Java's Set.of.
 	IsGrade bool `json:"-"`
+	// ForInstructor adds what only an instructor is shown: Result.ScoreIfFixed and Result.SoleFault.
+	ForInstructor bool `json:"-"`
 	// LastFinding is the first finding in the report of the previous check, if there was one. The diagnosis runs its trace
 	// again, so that the new report can say whether that fault is fixed.
 	LastFinding result.FirstFinding `json:"-"`
@@ -135,6 +137,9 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 	run.Outcome = outcome
 	run.Outcome.Stdout = nil
 	run.Judge(outcome.Stdout, options.Strict || c.Public) // Public marks a course's own test, which is always strict
+	if options.ForInstructor {
+		run.ReadTolerantly(outcome.Stdout)
+	}
 	if options.skipDebugPrints {
 		return run.WithoutDebugPrints(), nil
 	}

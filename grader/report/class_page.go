@@ -47,6 +47,7 @@ type indexView struct {
 	LaterRows        [][]rowView // the remaining rows, which the page's script adds in chunks of chunkRows
 	MinSampleSize    int
 	Attention        []concernView
+	Remarks          []string
 	HasCommands      bool
 	Missing          []missingView
 	Overrides        []overrideView
@@ -61,10 +62,15 @@ type person struct {
 
 // concernView is one thing that the instructor should check, with the students that it affects.
 type concernView struct {
-	Choices []attention.Choice
-	Count   int
-	Title   string
+	Count  int
+	Title  string
+	Groups []groupView
+}
+
+// groupView holds the entries that share their choices.
+type groupView struct {
 	Entries []entryView
+	Choices []attention.Choice
 }
 
 type entryView struct {
@@ -141,6 +147,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 		view.Exercise = class[0].Track
 	}
 	view.Missing = missingViews(index)
+	view.Remarks = index.Remarks()
 	attention := NeedsAttention(index, SheetGaps{}).ByStudent()
 	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
 	view.HasCommands = slices.ContainsFunc(attention, func(c Concern) bool {
@@ -167,9 +174,13 @@ func concernViews(attention Attention, people []person) []concernView {
 		views[i].Count = len(concern.Entries)
 		// The commands call the output folder ".", and the page says to run them there. They therefore stay valid if the
 		// folder is moved, and the page does not depend on the folder into which results were merged.
-		views[i].Choices = concern.Choices(".")
-		for _, entry := range concern.Lines() {
-			views[i].Entries = append(views[i].Entries, entryView{entry.Text, pages[entry.ID], slices.Collect(strings.Lines(entry.Also))})
+		for _, part := range concern.Groups() {
+			group := groupView{Choices: part.Choices(".")}
+			for _, entry := range part.Lines() {
+				also := slices.Collect(strings.Lines(entry.Also))
+				group.Entries = append(group.Entries, entryView{entry.Text, pages[entry.ID], also})
+			}
+			views[i].Groups = append(views[i].Groups, group)
 		}
 	}
 	return views
@@ -329,6 +340,9 @@ func faultIDs(s Summary) []tag {
 	var ids []tag
 	for _, mistake := range faultsOf(s) {
 		ids = append(ids, tag(wording.MistakeID(mistake.ID, mistake.Certain)))
+	}
+	if ids == nil && s.FirstFinding != "" {
+		return []tag{tag(s.FirstFinding)}
 	}
 	return ids
 }

@@ -154,7 +154,8 @@ func scoreBins(class []Summary) [numBins]int {
 }
 
 // isExplained reports whether the diagnosis accounts for a submission's failures, either with a behavior (a
-// fault that it can describe but not name) or with a mistake that it calls "certain".
+// fault that it can describe but not name) or with a mistake that it calls "certain". A known score without
+// a fault of output counts too.
 func isExplained(s Summary) bool {
-	return len(s.Behavior) > 0 || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
+	return len(s.Behavior) > 0 || s.IfFixed != "" || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
 }

@@ -24,7 +24,17 @@ func Summarize(r result.Result) Summary {
 		Behavior: r.Behavior, Cause: causeOfZero(r), Crashes: frequentCrashes(r), GradedFile: r.GradedFile, Doubts: r.Doubts,
 		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
 	}
-	summary.UnscoredHidden, summary.Faults = wording.UnscoredHidden(r), shownFaults(r)
+	shown := findings.Of(r, false /* detailed */).Findings
+	summary.UnscoredHidden = wording.UnscoredHidden(r)
+	summary.Faults = tagsOf(shown)
+	summary.FirstFinding = firstFinding(r, shown)
+	summary.CostlyFault = wording.CostlyFaultOf(r)
+	summary.IfFixed = wording.IfFixedText(r)
+	summary.AlsoTrack = r.OtherTrack
+	summary.Prebuilt = r.Prebuilt
+	if hint, _ := r.AllHints().ToFixFirst(); hint.IsAboutOutput() {
+		summary.OutputFault = ClaimedMistake{ID: hint.Kind, Title: hint.Title, Certain: true}
+	}
 	for _, stage := range r.Stages {
 		summary.Stages = append(summary.Stages, StageScore{ID: stage.ID, Title: stage.Title, Score: stage.Score, MaxScore: stage.MaxScore})
 	}
@@ -39,10 +49,22 @@ func Summarize(r result.Result) Summary {
 	return summary
 }
 
-// shownFaults returns one tag for each finding about the rules on a student's page. It never returns nil.
-func shownFaults(r result.Result) []ClaimedMistake {
+func firstFinding(r result.Result, shown []findings.Finding) string {
+	switch {
+	case wording.IsAbsent(r):
+		return ""
+	case len(shown) > 0:
+		return shown[0].Brief()
+	case r.FailedHiddenCase():
+		return "it fails hidden cases"
+	}
+	return ""
+}
+
+// tagsOf returns one tag for each finding about the rules or the output. It never returns nil.
+func tagsOf(shown []findings.Finding) []ClaimedMistake {
 	faults := []ClaimedMistake{}
-	for _, f := range findings.Of(r, false /* detailed */).Findings {
+	for _, f := range shown {
 		if f.Tag != "" {
 			faults = append(faults, ClaimedMistake{ID: f.Tag, Title: f.TagTitle, Certain: !f.Likely})
 		}

@@ -87,6 +87,18 @@ const DebugPrint = "debug-print"
 // other sign of [HintRepeatedBroker].
 const RepeatsBroker = " names the same broker twice"
 
+// SoleFault says how it is known that one fault explains every failed visible case. The result's other fields say which
+// fault that is, unless they are concealed.
+type SoleFault struct {
+	Evidence string `json:"evidence"` // SoleMistake, SoleBehavior or EvidenceEdit
+}
+
+// These values of SoleFault.Evidence refer to the only element of Result.Mistakes and of Result.Behavior.
+const (
+	SoleMistake  = "mistake"
+	SoleBehavior = "behavior"
+)
+
 // Condition is a property that is shared by all traces on which the program was seen to fail.
 type Condition struct {
 	ID   string `json:"id"`

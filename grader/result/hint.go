@@ -46,6 +46,14 @@ func (h Hint) String() string {
 	return h.Case + ": " + h.Text()
 }
 
+// IsAboutOutput reports whether the hint is about the form of the output, or about the exit status.
+func (h Hint) IsAboutOutput() bool {
+	return slices.Contains([]string{
+		DebugPrint, "prompt", "format", "inexact-format", "malformed-reply", "missing-field", "empty-entry",
+		"not-a-value", "no-line-ends", "extra-first-line", "replies-on-stderr", "exit-code", "reads-past-end",
+	}, h.Kind)
+}
+
 // IsAbout reports whether the hint was seen in the given case.
 func (h Hint) IsAbout(c CaseResult) bool { return h.Case != "" && h.Case == c.Name }
 

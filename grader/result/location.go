@@ -52,6 +52,9 @@ func (l Location) IsEdit() bool { return l.Evidence == EvidenceEdit || l.Evidenc
 // partner.
 func (l Location) FixesAll() bool { return l.Evidence == EvidenceEdit && l.Scope == nil }
 
+// FixesAllAlone reports whether that is confirmed, and needs no second edit.
+func (l Location) FixesAllAlone() bool { return l.FixesAll() && !l.Joint && !l.Unconfirmed }
+
 // Patch deletes lines of a file, starting at Line, and inserts others in their place.
 // Line counts from 1 in the unedited file, and the lines have no line ends.
 type Patch struct {

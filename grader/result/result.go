@@ -22,9 +22,8 @@ type Result struct {
 	DialectFlag string `json:"-"`
 	// OtherDialect names another dialect if the program seems to have been written for that one instead.
 	OtherDialect string `json:"other_dialect,omitempty"`
-	// OtherTrack names another track if the program passes every case, but also answers that track's commands.
-	// One of the Notes says so too.
-	OtherTrack string `json:"-"`
+	// OtherTrack names another track whose commands the program answers too. One of the Notes or Hints says so.
+	OtherTrack string `json:"other_track,omitempty"`
 	// Notes are shown before the rest of the report.
 	Notes []string `json:"notes,omitempty"`
 	// Compile and Run are the commands with which the user runs the program by hand, if known.
@@ -59,6 +58,8 @@ type Result struct {
 	GradedUpload int `json:"graded_upload,omitempty"`
 	// FolderSettings is nil unless an isrgrade.yaml was handed in with the program.
 	FolderSettings *FolderSettings `json:"folder_settings,omitempty"`
+	// Prebuilt reports that the graded program was handed in as an executable.
+	Prebuilt bool `json:"prebuilt,omitempty"`
 	// Starter reports that the graded program prints what the starter prints, and so shows no work.
 	Starter bool `json:"starter,omitempty"`
 	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file was used
@@ -79,6 +80,11 @@ type Result struct {
 	// GradedScore is the score that the program earned before an instructor's override was applied. It is
 	// nil without an override. Score is always the final score.
 	GradedScore *Points `json:"graded_score,omitempty"`
+	// ScoreIfFixed is the score that the program would get without its faults of output, such as a debug print. It is
+	// nil if there is no such fault, or if that score is not known. No report for a student shows it.
+	ScoreIfFixed *Points `json:"score_if_fixed,omitempty"`
+	// SoleFault is set if one fault in the rules explains every failed visible case. It too is for the instructor.
+	SoleFault *SoleFault `json:"sole_fault,omitempty"`
 	// Override is the instructor's note on the override, or a short description if there is no note.
 	Override string `json:"override,omitempty"`
 	// PointsSet reports that the override sets the score directly, whatever was measured.
@@ -215,6 +221,8 @@ type CaseResult struct {
 	Verdict  Verdict `json:"verdict"`
 	Score    Points  `json:"score"`
 	MaxScore Points  `json:"max_score"`
+	// PassesIfFixed marks a failed case whose points are part of Result.ScoreIfFixed.
+	PassesIfFixed bool `json:"passes_if_fixed,omitempty"`
 	// VariationOf is the name of the visible case that a hidden one repeats with other numbers, or "".
 	VariationOf string `json:"variation_of,omitempty"`
 

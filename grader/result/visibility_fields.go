@@ -37,6 +37,7 @@ func (r *Result) copySubmission(from Result) {
 	r.Command = from.Command
 	r.CommandDetails = from.CommandDetails
 	r.Build = from.Build
+	r.Prebuilt = from.Prebuilt
 }
 
 // copyGrade copies the points, the counts and the instructor's fields, which every level shows.
@@ -45,6 +46,8 @@ func (r *Result) copyGrade(from Result) {
 	r.Score = from.Score
 	r.MaxScore = from.MaxScore
 	r.GradedScore = from.GradedScore
+	r.ScoreIfFixed = from.ScoreIfFixed
+	r.SoleFault = from.SoleFault
 	r.Override = from.Override
 	r.PointsSet = from.PointsSet
 	r.Reviewed = from.Reviewed

@@ -47,6 +47,9 @@ func (p *pipeline) assemble(found findings) result.Result {
 	r.Divergence = found.located.divergence
 	r.SearchNote = found.located.note
 	r.SearchTimedOut = found.located.timedOut
+	if p.Options.ForInstructor {
+		r.SoleFault = soleFaultOf(r)
+	}
 	return p.withChoice(p.withVersionAndSeed(withoutFolder(r, found.prepared.Folder)), found.choice, found.prepared)
 }
 
@@ -71,6 +74,7 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	r = p.withFolderSettings(r, choice.Candidate)
 	if !p.Local { // the submission was handed in, so an instructor will read the result
 		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
+		r.Prebuilt = choice.IsPrebuilt()
 	}
 	// If the file that looks like the student's solution passes every case, no other file can do better.
 	if choice.Own && r.Verdict == result.Accepted {

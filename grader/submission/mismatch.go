@@ -41,7 +41,7 @@ type mismatch struct {
 	onlyHint bool          // show only the hint of cause, which makes all other hints pointless
 	other    otherExercise // "" unless the program was written for another exercise, which no edit fixes
 
-	alsoTrack string // the track whose commands a passing program answers too, or ""
+	alsoTrack string // the track whose commands the program answers too, or ""
 }
 
 // An otherExercise says what else a program was written for: another course, edition, lesson, dialect or track. Its value is

@@ -23,7 +23,9 @@ type OtherTrack struct {
 }
 
 func (t *OtherTrack) mismatch(hint string, notes []string) mismatch {
-	return otherExerciseMismatch(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
+	found := otherExerciseMismatch(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
+	found.alsoTrack = t.ID
+	return found
 }
 
 func (t *OtherTrack) note(gradedID string) string {

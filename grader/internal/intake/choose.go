@@ -262,7 +262,7 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	choice.Product = winner.product
 	choice.comparisons = map[string]comparison{}
 	choice.Own = best == s.ownProgram(trials) && len(winner.productScores) < 2
-	if choice.IsPrebuilt() {
+	if choice.IsPrebuilt() && len(s.Candidates) > 1 {
 		choice.Doubts = []result.Doubt{{Kind: result.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
 	}
 	for i, other := range s.Candidates {

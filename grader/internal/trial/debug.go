@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/reference"
+	"isrgrade/internal/tolerant"
 )
 
 // A debug print is a line on standard output that is not meant as a reply. It fails the case, but hints and the
@@ -127,19 +127,7 @@ func (c *Case) MeantAsReply(line string) bool {
 	return begins && c.replyLikeness(line) == 1
 }
 
-// replyLikeness returns how much a line resembles a reply, from 0 to 1. For each kind of reply it computes the fraction of the
-// field labels that occur in the line, ignoring case, and it returns the highest fraction.
-func (c *Case) replyLikeness(line string) (share float64) {
-	model, words := c.Trace.Model, wordPattern.FindAllString(strings.ToLower(line[:min(len(line), maxQuotedBytes)]), -1)
-	for _, shape := range model.Grammar.Replies { // each kind of reply
-		labeled := slices.DeleteFunc(slices.Clone(shape.Fields), func(field reference.Arg) bool { return field.Label == "" })
-		found := 0
-		for _, field := range labeled {
-			if slices.Contains(words, wordPattern.FindString(strings.ToLower(model.Word(field.Label)))) {
-				found++
-			}
-		}
-		share = max(share, float64(found)/float64(max(1, len(labeled))))
-	}
-	return share
+// replyLikeness returns how much a line resembles a reply; see [tolerant.Likeness].
+func (c *Case) replyLikeness(line string) float64 {
+	return tolerant.Likeness(c.Trace.Model, line[:min(len(line), maxQuotedBytes)])
 }

@@ -85,6 +85,9 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 			textfmt.Plural(summary.OtherSettings, "submission has", "submissions have"))
 	}
 	writeMistakes(w, summary.Mistakes)
+	for _, remark := range summary.Remarks {
+		fmt.Fprintln(w, "note:", remark)
+	}
 	writeAttention(w, summary.Attention, outDir)
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)

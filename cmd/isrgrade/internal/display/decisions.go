@@ -20,15 +20,22 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 	fmt.Fprintln(w, "\nNeeds your attention")
 	for _, concern := range attention.ByStudent() {
 		fmt.Fprintf(w, "%s: %d\n", concern.Title, len(concern.Entries))
-		for _, entry := range concern.Lines() {
-			fmt.Fprintf(w, "  %s\n", entry.Text)
-			for line := range strings.Lines(entry.Also) {
-				fmt.Fprint(w, "    ", line)
-			}
+		for _, group := range concern.Groups() {
+			writeEntries(w, group, out)
 		}
-		for _, choice := range concern.Choices(out) {
-			fmt.Fprintln(w, "   ", strings.TrimSpace(choice.Text+" "+choice.Command))
+	}
+}
+
+// writeEntries writes some entries of the list, and the choices that they share.
+func writeEntries(w io.Writer, group report.Concern, out string) {
+	for _, entry := range group.Lines() {
+		fmt.Fprintf(w, "  %s\n", entry.Text)
+		for line := range strings.Lines(entry.Also) {
+			fmt.Fprint(w, "    ", line)
 		}
+	}
+	for _, choice := range group.Choices(out) {
+		fmt.Fprintln(w, "   ", strings.TrimSpace(choice.Text+" "+choice.Command))
 	}
 }
 

@@ -110,6 +110,7 @@ func (r Request) options(ctx context.Context, settings config.Settings) grader.O
 		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU)
 	}
 	options.FailFast = r.FailFast
+	options.ForInstructor = r.Command != CheckLocally
 	if !r.Fresh {
 		options.OpenWarm = console.WarmOpener(ctx, settings.Confine)
 	}

@@ -1,45 +1,11 @@
 package attention
 
 import (
+	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/wording"
-	"isrgrade/internal/suggest"
-	"isrgrade/internal/textfmt"
 )
-
-// DecideCommand returns an "isrgrade decide" command line with the given flags, for the students with the given ids in
-// the output folder out. Without an id, it returns "".
-func DecideCommand(out, flags string, ids ...string) string {
-	if len(ids) == 0 {
-		return ""
-	}
-	if out == "" { // the results were copied out of their folder
-		return textfmt.Visible(suggest.Example("decide OUTPUT_FOLDER %s %s", ids, suggest.Quoted(flags)))
-	}
-	words := slices.Concat([]string{out}, ids)
-	if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, "-") }) {
-		return textfmt.Visible(suggest.Command("decide %s -- %s", suggest.Quoted(flags), words))
-	}
-	return textfmt.Visible(suggest.Command("decide %s %s", words, suggest.Quoted(flags)))
-}
-
-// Commands returns two shell commands for the output folder out. The first accepts the concern's entries, which removes them
-// from the list. The second undoes the decisions that the entries warn about. Either is "" if it applies to no entry.
-func (c Concern) Commands(out string) (accept, undo string) {
-	var open, decided []string
-	for _, e := range c.Entries {
-		if !e.Stays {
-			open = textfmt.AppendNew(open, e.ID)
-		}
-		if e.CanUndo {
-			decided = textfmt.AppendNew(decided, e.ID)
-		}
-	}
-	return DecideCommand(out, "--accept", open...), DecideCommand(out, "--undo", decided...)
-}
 
 // Lines returns the concern's entries as a report prints them. Entries with the same advice stand together, and the
 // advice follows them once, as an entry without an id.
@@ -59,6 +25,35 @@ func (c Concern) Lines() []AttentionEntry {
 		lines = append(lines, AttentionEntry{Text: shared, Stays: true})
 	}
 	return lines
+}
+
+// Groups splits a concern into parts that each get their own [Concern.Choices]. Students whose points can be set stand
+// together if they have the same cause and scores, so that one command treats them alike.
+func (c Concern) Groups() (parts []Concern) {
+	type likeness struct {
+		problem, score string
+		offer          PointsOffer
+		isPlain        bool
+	}
+	likenessOf := func(e AttentionEntry) likeness {
+		if e.Offer == (PointsOffer{}) {
+			return likeness{isPlain: true}
+		}
+		return likeness{problem: e.Problem, score: e.Score, offer: e.Offer}
+	}
+	// The students who resemble nobody, and for whom no score is suggested, share their choices to keep the list short.
+	var rest []AttentionEntry
+	for _, group := range groupBy(c.Entries, likenessOf) {
+		if len(group) == 1 && group[0].Offer.Points == "" {
+			rest = append(rest, group...)
+		} else {
+			parts = append(parts, Concern{c.Title, group})
+		}
+	}
+	if rest != nil {
+		parts = append(parts, Concern{c.Title, rest})
+	}
+	return parts
 }
 
 // groupBy groups the entries that have the same key, in the order of their first members. An entry whose key is the
@@ -94,6 +89,7 @@ func (a Attention) ByStudent() Attention {
 			}
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.Stays = main.Stays && e.Stays
+			main.Offer = cmp.Or(main.Offer, e.Offer)
 			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
 		}
 		if len(entries) > 0 {
@@ -101,35 +97,4 @@ func (a Attention) ByStudent() Attention {
 		}
 	}
 	return list
-}
-
-// A Choice is one way to answer the entries of a concern: some words, a command, or both.
-type Choice struct{ Text, Command string }
-
-// Choices returns what the instructor can do about the concern's entries, in the output folder out.
-func (c Concern) Choices(out string) (all []Choice) {
-	var late, missing []string
-	for _, e := range c.Entries {
-		if e.CanZero {
-			missing = append(missing, e.ID)
-		}
-		if e.CanDeduct {
-			late = append(late, e.ID)
-		}
-	}
-	accept, undo := c.Commands(out)
-	if accept != "" {
-		all = append(all, Choice{"", accept})
-	}
-	if late != nil {
-		all = append(all, Choice{"or, to deduct for example 10 points:", DecideCommand(out, "--deduct 10", late...)})
-	}
-	if missing != nil {
-		const why = "an empty grade may be left out of the course total"
-		all = append(all, Choice{Text: "or add --zero-missing to grades fill, to give 0 to " + strings.Join(missing, ", ") + "; " + why})
-	}
-	if undo != "" {
-		all = append(all, Choice{"or, to remove the decision:", undo})
-	}
-	return all
 }

@@ -42,9 +42,17 @@ type AttentionEntry struct {
 	CanUndo  bool // whether the entry warns about a decision that "decide --undo" can remove
 	// CanDeduct is set for late work without a deduction, and CanZero for a student without a submission or a grade.
 	CanDeduct, CanZero bool
+	Score              string // the final score, which accepting keeps; "" if there is none
+	Offer              PointsOffer
 	IsHeld             bool   // see [Conclusion]
 	Reason             string // Text without the student
 	Also               string // the student's further entries, one on each line; see [Attention.ByStudent]
+}
+
+// A PointsOffer is the choice to set a student's points. The zero value means that it is not offered.
+type PointsOffer struct {
+	Points string // a suggested score; "" if the instructor must find one
+	Note   string // a suggested note for the student
 }
 
 // Command returns the shell command that settles the entry, which removes it from the list of the output folder out. It returns
@@ -122,7 +130,7 @@ func classEntries(class Index, sheet SheetGaps) map[Kind][]string {
 	}
 	return map[Kind][]string{
 		toUpload:      class.staleSheets(sheet.IsFilling),
-		settings:      class.Notices.Settings,
+		settings:      slices.Concat(class.Notices.Settings, class.otherTrackWarning()),
 		newScores:     rescored,
 		badCases:      class.Notices.Warnings,
 		unfilled:      sheet.Unfilled,

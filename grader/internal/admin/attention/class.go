@@ -1,8 +1,11 @@
 package attention
 
 import (
+	"cmp"
+
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -39,6 +42,12 @@ type Summary struct {
 	Cause                 string // why the program scored zero; "" if it did not
 	Crashes               string // a warning that a program with some points crashes in most cases
 	GradedFile            string
+	Prebuilt              bool           // the program was handed in as an executable
+	AlsoTrack             string         // another track whose commands the program answers, or ""
+	FirstFinding          string         // the first finding on the student's page, in a few words
+	OutputFault           ClaimedMistake // the zero value if there is none
+	IfFixed               string         // see [wording.IfFixedText]
+	CostlyFault           wording.CostlyFault
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
 	GradedScore           *result.Points // the score before the instructor's override; nil without one
 	Override              string         // the instructor's note on the override
@@ -101,6 +110,9 @@ type Notices struct {
 
 // IsAbsent reports whether the student has no submission, and is in the results only because the instructor set points.
 func (s Summary) IsAbsent() bool { return s.Program == "" && s.PointsSet }
+
+// measured returns the score before the instructor's decision.
+func (s Summary) measured() result.Points { return *cmp.Or(s.GradedScore, &s.Score) }
 
 // hasScore reports false if the grader has failed, and the instructor has set no points.
 func (s Summary) hasScore() bool { return s.Verdict != result.JudgeError || s.PointsSet }

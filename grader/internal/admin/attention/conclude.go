@@ -69,6 +69,9 @@ func (r Record) withChoices(q Question) Question {
 	q.ID = r.ID
 	q.Stays = q.key == ""
 	q.Text = q.Line()
+	if r.Result != nil && r.Result.hasScore() {
+		q.Score = r.Result.Score.String()
+	}
 	q.Reason = result.WithAdvice(q.Problem, q.Advice)
 	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil

@@ -140,12 +140,45 @@ func askMissing(r Record) []Question {
 }
 
 func askZero(r Record) []Question {
-	s, key := r.program(), decision.KeyZero
-	if s.GradedScore != nil && *s.GradedScore > 0 {
-		key += decision.KeyDetail + "by deduction"
-	}
+	s := r.program()
 	isZero := s.Cause != "" || s.Verdict == result.CompileFailed
-	return r.askIf(isZero && s.Verdict != result.JudgeError && !s.Starter, key, s.Cause)
+	if !isZero || s.Verdict == result.JudgeError || s.Starter {
+		return nil
+	}
+	if s.measured() > 0 {
+		return r.askIf(true, decision.KeyZero+decision.KeyDetail+"by deduction", s.Cause)
+	}
+	return r.askForPoints(decision.KeyZero, cmp.Or(s.CostlyFault.Evidence, s.IfFixed, s.Cause))
+}
+
+// askCostlyFault leaves out a zero, which has its own entry, and points that the instructor has already set.
+func askCostlyFault(r Record) []Question {
+	s := r.program()
+	if s.CostlyFault.Cause == "" || s.measured() == 0 || s.PointsSet {
+		return nil
+	}
+	return r.askForPoints(decision.KeyCostlyFault, s.CostlyFault.Evidence)
+}
+
+// examplePenalty is the deduction that the list suggests: 10 points.
+const examplePenalty result.Points = 1000
+
+// askForPoints returns a question that the instructor can also answer by setting the points.
+func (r Record) askForPoints(key, problem string) []Question {
+	fault := r.program().CostlyFault
+	q := question(key, r.message(problem, ""))
+	q.Offer.Note = byHandNote
+	if fault.Cause != "" {
+		q.Offer.Note += ", with a deduction for " + fault.Cause
+	}
+	if fault.IfFixed != nil {
+		points := *fault.IfFixed - examplePenalty
+		if r.Decision != nil && r.Decision.Deduct != nil { // the points would replace the deduction
+			points -= *r.Decision.Deduct
+		}
+		q.Offer.Points = max(0, points).String()
+	}
+	return []Question{q}
 }
 
 func isAboutOverride(doubt result.Doubt) bool {

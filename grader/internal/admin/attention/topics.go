@@ -19,7 +19,6 @@ const (
 	badCases       Kind = "cases"
 	outdated       Kind = "outdated"
 	rollback       Kind = "rollback"
-	zero           Kind = "zero"
 	missingProgram Kind = "missing-program"
 	unusedOverride Kind = "unused-override"
 	missing        Kind = "missing"
@@ -83,8 +82,10 @@ func runTopics() []topic {
 			title: "returns to files that were replaced, as in an old download"},
 		{kind: "judge-error", ask: askJudgeError,
 			title: "not graded until you run batch again or set points, because the grader failed"},
-		{kind: zero, ask: askZero,
+		{kind: "zero", ask: askZero,
 			title: "zeros"},
+		{kind: "one-fault", ask: askCostlyFault,
+			title: "programs that lose at least 40 points to one fault"},
 		{kind: "crashes", ask: askCrashes,
 			title: "programs that crash in most cases"},
 		{kind: "other-track", ask: askOtherTrack,

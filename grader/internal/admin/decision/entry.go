@@ -77,6 +77,7 @@ func (e Entry) Key() string {
 // they must not change.
 const (
 	KeyZero         = "zero"
+	KeyCostlyFault  = "costly" + KeyDetail + "one fault"
 	KeyLate         = "late"
 	KeyDraft        = "draft"
 	KeyAboveMaximum = "above the maximum"

@@ -101,10 +101,12 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // reminder to upload that student's grade.
 func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
 	old, facts, accepts := s.Commands[id].Facts, s.WithSheet(id, shown), set.Reviewed
-	// If a program still has no points after a deduction or a choice of program, that decision had no effect.
-	wasSettled := old.Files == facts.Files && slices.Contains(old.Entries, KeyZero)
-	if !accepts && set.Points == nil && !wasSettled {
-		facts.Entries = withoutKey(facts.Entries, KeyZero)
+	// A deduction or a choice of program does not answer the question whether a low score is fair.
+	for _, key := range []string{KeyZero, KeyCostlyFault} {
+		wasSettled := old.Files == facts.Files && slices.Contains(old.Entries, key)
+		if !accepts && set.Points == nil && !wasSettled {
+			facts.Entries = withoutKey(facts.Entries, key)
+		}
 	}
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)

@@ -26,6 +26,7 @@ type Summary struct {
 	OtherSettings int              // the number of submissions whose isrgrade.yaml differs from the assignment's
 	OtherCases    []string         // the ids of the submissions graded on other cases than the rest of the class
 	Attention     report.Attention // what the instructor should check before releasing grades
+	Remarks       []string         // see [attention.Index.Remarks]
 	StaleSheets   []string         // the line of Attention about grades that still need uploading, if any
 	// Absent is the number of students who have points from the instructor but no submission. They are included in Count, and
 	// counted as compile errors in Verdicts.
@@ -47,6 +48,7 @@ func summarize(class report.Index) Summary {
 		Count: len(all), Verdicts: map[result.Verdict]int{},
 		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: report.NeedsAttention(class, report.SheetGaps{}),
 	}
+	summary.Remarks = class.Remarks()
 	var scores []result.Points
 	for _, student := range all {
 		summary.Verdicts[student.Verdict]++
@@ -94,7 +96,11 @@ func countMistakes(all []report.Summary) []MistakeCount {
 			}
 			byID[b.Does].Certain++
 		}
-		for _, mistake := range student.Mistakes {
+		mistakes := student.Mistakes
+		if student.OutputFault.ID != "" {
+			mistakes = append(slices.Clip(mistakes), student.OutputFault)
+		}
+		for _, mistake := range mistakes {
 			if byID[mistake.ID] == nil {
 				byID[mistake.ID] = &MistakeCount{ID: mistake.ID, Title: mistake.Title}
 			}

@@ -42,8 +42,9 @@ type detector struct {
 	disproved func(r *trial.Run) bool
 	// deferrable is set for an error, such as a crash, that may lie in the code of a single rule and so can wait until the
 	// student reaches that rule's stage. Such an error is to be fixed first only if it occurs in the earliest failing stage.
-	deferrable  bool
-	quotesError bool // the hint repeats the program's error message
+	deferrable     bool
+	mayBeOnlyFault bool // the hint says so if every line of every run is right
+	quotesError    bool // the hint repeats the program's error message
 }
 
 func inexactFormat() detector {
@@ -57,7 +58,7 @@ func detectors(folder string) []detector {
 	return []detector{
 		{id: "process-or-file-limit", title: "too many processes or files", detect: exceedsProcessOrFileLimit},
 		inexactFormat(),
-		{id: "exit-code", title: "an exit code other than 0", detect: source.rightButWrongExit},
+		{id: "exit-code", title: "an exit code other than 0", detect: source.rightButWrongExit, mayBeOnlyFault: true},
 		{id: "crash", title: "a crash", detect: crashed, deferrable: true},
 		{id: "endless-output", title: "output without end", detect: printsTooMuch},
 		{id: "prompt", title: "a prompt or debug text on standard output", detect: printsPrompt},
@@ -147,6 +148,9 @@ func (d detector) hint(runs []trial.Run) (result.Hint, bool) {
 		problem, found := d.detect(r)
 		if !found {
 			continue
+		}
+		if d.mayBeOnlyFault && !slices.ContainsFunc(runs, hasWrongLine) {
+			problem = "every line is right, but " + problem
 		}
 		hint := result.Hint{Kind: d.id, Title: d.title, InHiddenCase: r.Hidden, Problem: problem, Advice: d.advice}
 		hint.FixFirst = !d.deferrable || r.Stage == trial.FirstFailedStage(runs)

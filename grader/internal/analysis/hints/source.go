@@ -24,13 +24,15 @@ func OnlyExitCodeIsWrong(r *trial.Run) bool {
 	return r.Verdict == result.RunTimeError && r.Outcome.Ending == runner.Exited && r.FirstDiff == nil && r.StartError == nil
 }
 
+func hasWrongLine(r trial.Run) bool { return r.FirstDiff != nil }
+
 func (s source) rightButWrongExit(r *trial.Run) (string, bool) {
 	if !OnlyExitCodeIsWrong(r) {
 		return "", false
 	}
-	text := fmt.Sprintf("every line is right, but the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)
+	text := fmt.Sprintf("the program ends with exit code %d; it must end with 0", r.Outcome.ExitCode)
 	if r.Hidden { // a program could leak the hidden input through its exit code
-		text = "every line is right, but the program does not end with exit code 0"
+		text = "the program does not end with exit code 0"
 	}
 	if s.contains(voidMain, ".c") {
 		text += ". With void main the exit code is arbitrary: write int main and return 0"

@@ -85,6 +85,10 @@ func (b builder) ioError() []Finding {
 	seenIn := b.failedCase(hint.IsAbout)
 	finding := Finding{Title: hint.Title, Text: []string{capitalized(hint.Text())}, Example: ExampleOfCase(seenIn)}
 	finding.keys = []string{hint.Kind}
+	if hint.IsAboutOutput() {
+		finding.Tag = hint.Title
+		finding.TagTitle = hint.Title
+	}
 	if seenIn == nil || seenIn.Verdict == result.WrongAnswer {
 		return []Finding{finding}
 	}

@@ -19,7 +19,8 @@ type Finding struct {
 	Title string
 	// Name is the id of a named mistake or of a broken rule.
 	Name string
-	// Tag and TagTitle name and describe a fault in the rules on the class page, in the same words for every program.
+	// Tag and TagTitle name and describe a fault in the rules or the output on the class page,
+	// in the same words for every program.
 	Tag, TagTitle string
 	// Likely is set if the diagnosis calls the mistake in Name only "likely", and not "certain".
 	Likely bool
@@ -62,6 +63,15 @@ func (f Finding) Difference() string {
 		return ""
 	}
 	return f.Example.Sentence()
+}
+
+// Brief returns the finding in a few words.
+func (f Finding) Brief() string {
+	const maxBytes = 70
+	if f.isNext {
+		return f.stage + " is missing or not working"
+	}
+	return wording.Clip(cmp.Or(f.short, f.Title), maxBytes)
 }
 
 func (f Finding) withName(title string) string {

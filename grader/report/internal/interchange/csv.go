@@ -45,7 +45,7 @@ func csvHeader(stages []string) []string {
 		[]string{"id", "name", "program", "language", "verdict", "score", "max_score"},
 		csvTexts(stages),
 		[]string{"mistakes", "hidden_cases", "confinement", "cpu_ms", "wall_ms", "peak_rss_kb", "sha256", "note", "late", "members"},
-		[]string{"behavior", "graded_file", "graded_score", "override"},
+		[]string{"behavior", "graded_file", "graded_score", "override", "score_if_fixed"},
 	)
 }
 
@@ -55,6 +55,10 @@ func csvRow(stages []string, result result.Result) ([]string, error) {
 		return nil, err
 	}
 	used := wording.UsageOf(result.Cases)
+	ifFixed := ""
+	if result.ScoreIfFixed != nil {
+		ifFixed = result.ScoreIfFixed.String()
+	}
 	var mistakes []string
 	for _, claim := range wording.ShownMistakes(result) {
 		mistakes = append(mistakes, wording.MistakeID(claim.ID, claim.Certain))
@@ -69,7 +73,7 @@ func csvRow(stages []string, result result.Result) ([]string, error) {
 			csvText(result.SHA256), csvText(wording.Note(result)), csvText(result.Late), csvText(strings.Join(result.Members, ";")),
 			// The column "behavior" lists the rules that the program gets wrong in a way that has no name in the catalogue.
 			csvText(strings.Join(wording.BehaviorRules(result.Behavior), ";")),
-			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override),
+			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override), ifFixed,
 		},
 	), nil
 }

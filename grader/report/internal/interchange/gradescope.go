@@ -28,7 +28,8 @@ func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) er
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
 		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
-		ExecutionTime: json.Number(seconds(used.WallMS)), Tests: slices.Concat(gradescopeTests(r, options.Hidden), editedCasesTest(r), otherExerciseTest(r)),
+		ExecutionTime: json.Number(seconds(used.WallMS)),
+		Tests:         slices.Concat(gradescopeTests(r, options.Hidden), editedCasesTest(r), otherExerciseTest(r), oneFaultTest(r)),
 	})
 }
 
@@ -278,4 +279,20 @@ func withoutFolder(result result.Result) result.Result {
 		return result
 	}
 	return textfmt.MapStrings(result, func(text string) string { return strings.ReplaceAll(text, folder+"/", "") })
+}
+
+// oneFaultTest returns a test that only instructors see, if the score without a fault is known or one fault is costly.
+func oneFaultTest(r result.Result) []gradescopeTest {
+	text := cmp.Or(wording.IfFixedText(r), wording.CostlyFaultOf(r).Evidence)
+	if text == "" {
+		return nil
+	}
+	test := textTest("the cost of one fault", strconv.Itoa(len(r.Stages)+3), "one-fault")
+	test.Status = "failed"
+	test.Visibility = "hidden"
+	test.Output = "The program gets " + textfmt.Visible(text) + ". This changes no score, and students never see this test."
+	if r.ScoreIfFixed != nil {
+		test.Output += "\nscore_if_fixed: " + r.ScoreIfFixed.String()
+	}
+	return []gradescopeTest{test}
 }

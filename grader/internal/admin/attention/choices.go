@@ -1,0 +1,125 @@
+package attention
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// A Decide is a command line of "isrgrade decide".
+type Decide struct {
+	Out       string // the output folder; "" if the results were copied out of it
+	IDs       []string
+	Flags     []string // quoted for the user's shell
+	IsExample bool     // the user must fill in a word first
+}
+
+// String returns the command line, or "" if it names no student.
+func (d Decide) String() string {
+	if len(d.IDs) == 0 {
+		return ""
+	}
+	flags := suggest.Quoted(strings.Join(d.Flags, " "))
+	words := slices.Concat([]string{cmp.Or(d.Out, "OUTPUT_FOLDER")}, d.IDs)
+	format, args := "decide %s %s", []any{words, flags}
+	if slices.ContainsFunc(words, func(word string) bool { return strings.HasPrefix(word, "-") }) {
+		format, args = "decide %s -- %s", []any{flags, words}
+	}
+	if d.IsExample || d.Out == "" {
+		return textfmt.Visible(suggest.Example(format, args...))
+	}
+	return textfmt.Visible(suggest.Command(format, args...))
+}
+
+// DecideCommand returns the command line of a [Decide] with the given flags.
+func DecideCommand(out, flags string, ids ...string) string {
+	return Decide{Out: out, IDs: ids, Flags: []string{flags}}.String()
+}
+
+// idsWhere returns the ids of the entries that match, each once.
+func (c Concern) idsWhere(matches func(AttentionEntry) bool) (ids []string) {
+	for _, e := range c.Entries {
+		if matches(e) {
+			ids = textfmt.AppendNew(ids, e.ID)
+		}
+	}
+	return ids
+}
+
+// Commands returns two shell commands for the output folder out. The first accepts the concern's entries, which removes them
+// from the list. The second undoes the decisions that the entries warn about. Either is "" if it applies to no entry.
+func (c Concern) Commands(out string) (accept, undo string) {
+	open := c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })
+	decided := c.idsWhere(func(e AttentionEntry) bool { return e.CanUndo })
+	return DecideCommand(out, "--accept", open...), DecideCommand(out, "--undo", decided...)
+}
+
+// A Choice is one line about a way to answer the entries of a concern: its effect in words, its command, or both.
+type Choice struct{ Text, Command string }
+
+// Choices returns what the instructor can do about the concern's entries, in the output folder out.
+func (c Concern) Choices(out string) (all []Choice) {
+	accept, undo := c.Commands(out)
+	if accept != "" {
+		all = append(all, Choice{Text: c.effectOfAccepting()}, Choice{Command: accept}) // both can be long
+	}
+	all = append(all, c.pointsChoice(out)...)
+	if late := c.idsWhere(func(e AttentionEntry) bool { return e.CanDeduct }); late != nil {
+		points := examplePenalty.String()
+		flags := suggest.ShellWords([]string{"--deduct", points, "--note", "Handed in late"})
+		command := Decide{Out: out, IDs: late, Flags: flags}
+		all = append(all, Choice{"or, to deduct for example " + points + " points:", command.String()})
+	}
+	if absent := c.idsWhere(func(e AttentionEntry) bool { return e.CanZero }); absent != nil {
+		text := "or add --zero-missing to grades fill, to give 0 to " + strings.Join(absent, ", ")
+		all = append(all, Choice{Text: text + "; an empty grade may be left out of the course total"})
+	}
+	if undo != "" {
+		all = append(all, Choice{"or, to remove the decision:", undo})
+	}
+	return all
+}
+
+// effectOfAccepting says which scores the students keep if their entries are accepted.
+func (c Concern) effectOfAccepting() string {
+	var scores, byStudent []string
+	for _, e := range c.Entries {
+		if !e.Stays {
+			scores = textfmt.AppendNew(scores, e.Score)
+			byStudent = textfmt.AppendNew(byStudent, cmp.Or(e.Score, "none")+" for "+e.ID)
+		}
+	}
+	switch {
+	case len(scores) > 1:
+		return "to keep the scores (" + strings.Join(byStudent, ", ") + "):"
+	case scores[0] == "":
+		return "to give no score:"
+	}
+	return "to keep the score of " + scores[0] + ":"
+}
+
+// pointsChoice returns the choice to set points, if an entry offers it.
+func (c Concern) pointsChoice(out string) []Choice {
+	offered := slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.Offer.Note == "" })
+	if len(offered) == 0 {
+		return nil
+	}
+	offer := offered[0].Offer
+	ids := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.Note != "" })
+	if slices.ContainsFunc(offered, func(e AttentionEntry) bool { return e.Problem != offered[0].Problem }) {
+		offer, ids = PointsOffer{Note: byHandNote}, []string{"ID"}
+	}
+	text := "or, to give N points instead:"
+	if offer.Points != "" {
+		text = "or, to let the fault cost for example " + examplePenalty.String() + " points:"
+	}
+	flags := suggest.ShellWords([]string{"--points", cmp.Or(offer.Points, "N"), "--note", offer.Note})
+	command := Decide{Out: out, IDs: ids, Flags: flags, IsExample: offer.Points == ""}
+	return []Choice{{text, command.String()}}
+}
+
+// byHandNote begins the note that is suggested together with points.
+const byHandNote = "Points set by hand"

@@ -1,0 +1,50 @@
+package attention
+
+import (
+	"fmt"
+
+	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
+)
+
+// This file draws the conclusions that need the whole class.
+
+// Remarks returns what the instructor should know, although it calls for no action.
+func (class Index) Remarks() (remarks []string) {
+	var prebuilt []string
+	for _, s := range class.Summaries {
+		if s.Prebuilt {
+			prebuilt = append(prebuilt, result.Person{ID: s.ID, Name: s.Name}.Label())
+		}
+	}
+	if len(prebuilt) > 0 && 2*len(prebuilt) < class.countPrograms() {
+		remarks = append(remarks, "most students handed in sources, but an executable was graded for "+countAndName(prebuilt))
+	}
+	return textfmt.MapStrings(remarks, textfmt.Visible)
+}
+
+// otherTrackWarning returns a warning if most programs answer the commands of one other track, or nil.
+func (class Index) otherTrackWarning() []string {
+	counts := map[string]int{}
+	for _, s := range class.Summaries {
+		counts[s.AlsoTrack]++
+	}
+	programs := class.countPrograms()
+	for track, count := range counts {
+		if track != "" && 2*count > programs {
+			const text = "%d of %d programs answer commands of the exercise %s, but were graded on %s; " +
+				"the settings may be those of an earlier assignment"
+			return []string{fmt.Sprintf(text, count, programs, track, class.Summaries[0].Track)}
+		}
+	}
+	return nil
+}
+
+func (class Index) countPrograms() (count int) {
+	for _, s := range class.Summaries {
+		if s.Language != "" {
+			count++
+		}
+	}
+	return count
+}

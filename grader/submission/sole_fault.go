@@ -1,0 +1,26 @@
+package submission
+
+import (
+	"slices"
+
+	"isrgrade/grader/result"
+)
+
+// soleFaultOf returns the value of [result.Result.SoleFault] for a diagnosed result.
+func soleFaultOf(r result.Result) *result.SoleFault {
+	if !failedVisibleCase(r) || r.Starter {
+		return nil
+	}
+	// A missing rule may only mean that the program is unfinished. An edit that passes everything shows that it is not.
+	isFinished := r.Step == nil && len(r.NotBegun) == 0
+	isOnlyFault := isFinished && r.IOError == nil && len(r.Mistakes)+len(r.Behavior) == 1
+	switch {
+	case isOnlyFault && len(r.Behavior) == 1:
+		return &result.SoleFault{Evidence: result.SoleBehavior}
+	case isOnlyFault && r.Mistakes[0].Certain:
+		return &result.SoleFault{Evidence: result.SoleMistake}
+	case r.ScoreIfFixed == nil && slices.ContainsFunc(r.Locations, result.Location.FixesAllAlone):
+		return &result.SoleFault{Evidence: result.EvidenceEdit}
+	}
+	return nil
+}
