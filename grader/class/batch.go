@@ -24,6 +24,7 @@ type batch struct {
 	graded        int // the number of submissions that this run graded
 	cleanupErrors []error
 	rollbacks     map[string]manifest.Rollback // the submissions that went back to older files, by id
+	seen          map[string]manifest.Seen     // the version of each submission, by id
 	contents      map[string]string            // see [manifest.Run.Contents]
 	versions      journal.Versions             // of all tools of this machine
 	work          work
@@ -116,6 +117,7 @@ func (b *batch) manifest() manifest.Run {
 		Roster:    s.plan.Roster,
 		Gone:      b.update.gone,
 		Rollbacks: b.rollbacks,
+		Newest:    manifest.JoinNewest(s.previous.Newest, b.seen),
 
 		Key:           s.key,
 		Versions:      b.versions.Or(s.previous.Versions),

@@ -12,7 +12,7 @@ import (
 // the submission has since gained another program that was not chosen. The student may have meant the new program to replace
 // the old one, as when a second download is unpacked over the first.
 func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
-	if r.Chosen == "" || r.SourceSHA256 == "" {
+	if r.Chosen == "" {
 		return nil
 	}
 	content, first := s.journal.ByID[entry.ID].Key.Content, ""
@@ -26,7 +26,7 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 		if err != nil {
 			return err
 		}
-		if earlier.SourceSHA256 != r.SourceSHA256 {
+		if !isSameProgram(earlier, *r) {
 			break
 		}
 		first = at.Key.Content
@@ -48,6 +48,11 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Program: file.Name, Text: text})
 	}
 	return nil
+}
+
+// isSameProgram compares the graded sources. An executable script has no such digest, so its output decides.
+func isSameProgram(a, b result.Result) bool {
+	return a.SourceSHA256 == b.SourceSHA256 && (b.SourceSHA256 != "" || a.Fingerprint == b.Fingerprint)
 }
 
 // warnOfLostProgram adds a doubt (a warning for the instructor) to r if a submission has no program, but earned points in an

@@ -24,6 +24,8 @@ type Entry struct {
 	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice string
 
+	version students.Version
+	isClone bool
 	// sharedID is set if the student has different submissions in several sections of the class. ID then starts with the
 	// section's name, as in "tue/501", and sharedID is the plain id, "501".
 	sharedID     string
@@ -53,6 +55,7 @@ func (e Entry) withIdentity(r result.Result) result.Result {
 	r.ID, r.Name, r.Members, r.Program = e.ID, e.Name, e.memberIDs(), e.Program
 	r.Email, r.Keys = e.Email, e.Keys
 	r.Late, r.LeftOut = e.Late, e.LeftOut
+	r.Commit = e.version.Commit
 	e.recordGradedUpload(&r)
 	return r
 }
@@ -79,6 +82,7 @@ func entryOf(s students.Student) Entry {
 	entry := Entry{
 		ID: s.ID, sharedID: s.SharedID, Name: s.Name, Members: s.Members, Program: s.Program, Email: s.Email, Keys: s.Keys,
 		Aliases: s.Aliases, Late: s.Late, LeftOut: s.LeftOut, Choice: s.Choice, storedFileName: s.SingleFile,
+		version: s.Version,
 	}
 	for _, upload := range s.Uploads {
 		entry.Files = append(entry.Files, File(upload))
@@ -100,6 +104,7 @@ func toStored(entries []Entry) []students.Student {
 		rows[i] = students.Student{
 			ID: e.ID, SharedID: e.sharedID, Name: e.Name, Members: e.Members, Program: e.Program, Email: e.Email, Keys: e.Keys,
 			Aliases: e.Aliases, Late: e.Late, LeftOut: e.LeftOut, Choice: e.Choice, SingleFile: e.singleFileName(),
+			Version: e.version,
 		}
 		if len(e.Files) > 1 {
 			rows[i].Uploads = e.uploads()

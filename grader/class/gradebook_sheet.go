@@ -19,6 +19,7 @@ import (
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
 	options.Conclude = b.conclude
+	options.ReadBefore = b.facts.Read
 	options.Known, options.LateWarnings = b.facts.Rows, b.facts.LateWarnings
 	options.FindID = func(name string) (string, error) {
 		student, err := b.find(name)

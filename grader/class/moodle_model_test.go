@@ -67,6 +67,9 @@ func (m *simulatedMoodle) download(who teacher) []byte {
 	rows := [][]string{{"Identifier", "Status", "Grade", "Maximum grade", "Grade can be changed", "Last modified (submission)", "Last modified (grade)", "Feedback comments"}}
 	for _, id := range slices.Sorted(maps.Keys(m.records)) {
 		record, status := m.records[id], "Submitted for grading -  - "
+		if record.submitted.IsZero() {
+			status = "No submission -  - "
+		}
 		if record.isReopened {
 			status = "Reopened - 1 day late -  - "
 		}

@@ -9,9 +9,17 @@ import (
 func (b *batch) recordRollback(entry Entry, content string) {
 	s := b.session
 	change := manifest.FileChange{ID: entry.ID, To: content, SameFiles: s.facts.Shown[entry.ID].Files == content, Time: s.stamp.Time}
-	if entry.isAbsent() || !change.SameFiles && !b.isSelected(entry.ID) { // there are no files, or --only leaves the new files ungraded
+	if entry.isAbsent() {
+		if r, found := s.previous.RollbackToNothing(change, s.facts); found {
+			b.rollbacks[entry.ID] = r
+		}
 		return
 	}
+	if !change.SameFiles && !b.isSelected(entry.ID) { // --only leaves the new files ungraded
+		return
+	}
+	change.Version = entry.version
+	b.seen[entry.ID] = manifest.Seen{Version: entry.version, Files: content}
 	nothing, _ := Entry{}.digest() // the digest recorded for a student who has points but no submission
 	for _, at := range s.journal.History(entry.ID) {
 		if !at.IsJudgeError && at.Key.Content != nothing {

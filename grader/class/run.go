@@ -126,7 +126,9 @@ type Report struct {
 	FailedIn []string
 	// OlderRoster is set if the roster is an older worksheet than one that was read before, and says what shows that.
 	OlderRoster string
-	Uncleaned   error // cleanup errors, which affect no result
+	// CanFillRoster is set if the roster is a worksheet that is not known to be old, and has not been filled before.
+	CanFillRoster bool
+	Uncleaned     error // cleanup errors, which affect no result
 }
 
 // InterruptedError reports that a run was stopped. The finished results are in the journal.
@@ -172,6 +174,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 		return Report{}, err
 	}
 	b := &batch{session: u.session, update: u, rollbacks: map[string]manifest.Rollback{}}
+	b.seen = map[string]manifest.Seen{}
 	defer b.close()
 	if err := b.grade(ctx); err != nil {
 		return Report{}, err

@@ -31,6 +31,7 @@ func absentIDFunc(entries, missing []students.Student) func(result.Result) strin
 // students' rows, and whether each submission is late or a draft. Only Moodle's worksheet has that last information.
 func verifiedSheet(filling gradebook.Filling) decision.Sheet {
 	sheet := decision.Sheet{Entries: filling.Entries, Rows: filling.Rows, Statuses: map[string]decision.Status{}}
+	sheet.Digest = filling.Digest
 	sheet.LateWarnings = map[string]result.Points{}
 	for _, d := range filling.LateDeductions {
 		sheet.LateWarnings[d.ID] = d.LateDeduction

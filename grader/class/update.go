@@ -166,6 +166,9 @@ func (u *update) write(m manifest.Run) (Report, error) {
 		return Report{}, &ReportsError{s.plan.Out, "the results are", "run the same command again", err}
 	}
 	done.OlderRoster = u.olderRoster
+	if roster := s.plan.Students; roster.IsWorksheet() && u.olderRoster == "" {
+		done.CanFillRoster = !slices.Contains(s.facts.Downloads, sheetDigest(roster.source.Content))
+	}
 	order := downloadname.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })
 	return done, nil

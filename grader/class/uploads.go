@@ -36,6 +36,7 @@ func entriesOf(submissions []intake.Submission) []Entry {
 				entry.Late = PlatformSaysLate
 			}
 		}
+		entry.readVersion()
 		entries = append(entries, entry)
 	}
 	return entries

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 )
 
@@ -18,7 +19,9 @@ type Difference struct {
 	ID        string // the id that names the student in "isrgrade decide"
 	NoRow     bool   // the sheet does not have the student
 	CanFill   bool   // filling the sheet corrects the cell
-	CanAccept bool   // the student has handed in again, and "isrgrade decide --accept" keeps the score of the old files
+	CanAccept bool   // the score may not be that of the newest submission, and "isrgrade decide --accept" keeps it
+	CanUndo   bool   // it comes from a decision, which "isrgrade decide --undo" removes
+	IsInDoubt bool   // the cell may equal the score, but an open question says that the score may be wrong
 
 	SheetID string // the id that names the student in Options.Accept and Options.Replace
 	// IsChanged is set if the cell was changed on the platform, and Known is then what it held before.
@@ -76,7 +79,7 @@ func (f *filler) compare(r *row) error {
 	case r.isAccepted:
 		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
 		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer ||
-			len(r.results) == 0 && f.isNotDownloaded(r.at, r.Student))
+			f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student))
 		return nil
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
 		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
@@ -88,12 +91,20 @@ func (f *filler) compare(r *row) error {
 		f.filling.Excused = append(f.filling.Excused, d)
 		return nil
 	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
-	case f.verifies && len(r.results) == 0 && (f.isNotDownloaded(r.at, r.Student) || cell == needsGrading && !f.withoutProgram[r.at]):
+	case f.verifies && f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student),
+		f.verifies && len(r.results) == 0 && cell == needsGrading && !f.withoutProgram[r.at]:
 		d.Why = "the platform has a submission that was not graded; " + uploaded.DownloadAgain + "; if the new download lacks it too, verify with --accept " + d.SheetID
 	case f.verifies && len(r.results) == 0 && r.Reopened:
 		d.Why, d.PlatformMayBeRight = "the attempt is reopened and empty; to count an earlier attempt, give its score with decide --points", true
 	case f.verifies && len(r.results) > 0 && resubmission != "":
-		d.Why, d.CanAccept = resubmission, true
+		d.ID = cmp.Or(r.obstacle.ID, d.ID)
+		d.Why = resubmission
+		d.IsInDoubt = true
+		d.CanAccept = !r.obstacle.Stays
+		d.CanUndo = r.obstacle.CanUndo
+	case f.verifies && f.hasZeroOfLostSubmission(r):
+		d.Why = "a submission was graded, but the last download lacks it; " + uploaded.DownloadAgain
+		d.PlatformMayBeRight = true
 	case agrees && f.verifies && r.Locked:
 		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
@@ -107,6 +118,18 @@ func (f *filler) compare(r *row) error {
 	}
 	f.filling.Differences = append(f.filling.Differences, d)
 	return nil
+}
+
+// hasZeroOfLostSubmission reports whether a student still has the zero of an earlier upload, and a submission that has
+// left the folder, as it does when an old download is graded. Moodle's status says more, so this is for other sheets.
+func (f *filler) hasZeroOfLostSubmission(r *row) bool {
+	cell := f.grade(r.cell)
+	if f.filling.IsMoodle || len(r.results) > 0 || !cell.IsZero() || !r.person.Base.Has(cell) {
+		return false
+	}
+	return slices.ContainsFunc(f.Gone, func(gone result.Person) bool {
+		return slices.Contains(f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: gone.ID, Name: gone.Name}), r.at)
+	})
 }
 
 // noteForMoodle records what Moodle may do with a row's score, without showing it in the worksheet.

@@ -43,6 +43,10 @@ func (f *filler) fill() (Filling, error) {
 	var rows []*row
 	for at := range f.sheet.list.Students {
 		r := f.newRow(at)
+		rows = append(rows, r)
+		if f.skipIfOld(r) {
+			continue
+		}
 		if err := f.decide(r); err != nil {
 			return Filling{}, err
 		}
@@ -51,11 +55,11 @@ func (f *filler) fill() (Filling, error) {
 			text = append(append(text, f.sheet.text[copied:old.Start]...), csvCell(r.written)...)
 			copied = old.End
 		}
-		rows = append(rows, r)
 		if err := f.compare(r); err != nil {
 			return Filling{}, err
 		}
 	}
+	f.warnOfEmptySections(rows)
 	f.filling.OtherColumns = f.otherColumns(rows)
 	f.filling.Text = append(text, f.sheet.text[copied:]...)
 	if !f.OnlyChanges {
@@ -127,7 +131,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		f.listMissing(r, person, advice)
 		return change, noSubmission, nil
 	}
-	if results[0].Program == "" && results[0].PointsSet && len(f.results[at]) == 1 && f.isNotDownloaded(at, student) && !r.isAccepted {
+	if f.hasNoFiles(r) && f.isNotDownloaded(at, student) && !r.isAccepted {
 		person.Note = fmt.Sprintf("you set %s points, but the status is %q", results[0].Score, student.Status)
 		entry := report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Stays: true}
 		f.addEntry(entry, person, uploaded.DownloadAgain)
@@ -199,7 +203,8 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
 	f.filling.Notes = append(f.filling.Notes, person.Label())
-	f.addEntry(report.Entry{Kind: report.KindMatch, ID: results[at].ID, Detail: person.Note}, person, "")
+	entry := report.Entry{Kind: report.KindMatch, ID: results[at].ID, Detail: person.Note, Displaces: true}
+	f.addEntry(entry, person, "")
 	return results[at : at+1]
 }
 

@@ -83,15 +83,20 @@ type Unsure struct{ Student, Why string }
 
 // Filling is the result of filling a sheet.
 type Filling struct {
-	Text    []byte // the sheet, filled; see also Options.OnlyChanges
-	Column  string // the header of the filled column
-	Changes []Change
-	Same    int      // the number of rows that already had the right points
-	Unknown []string // submissions without a row
-	Missing []string // rows of students without a submission
-	Unsure  []Unsure
-	Notes   []string // matches that the instructor should check
-	Kept    []Change // changes that were not made because of Options.Keep
+	// Digest identifies a sheet that has no dates. MayBeOld is set if it was read before, and a different one since.
+	Digest   string
+	MayBeOld bool
+	// Warnings are sentences about the sheet that the instructor must see, although they change nothing.
+	Warnings []string
+	Text     []byte // the sheet, filled; see also Options.OnlyChanges
+	Column   string // the header of the filled column
+	Changes  []Change
+	Same     int      // the number of rows that already had the right points
+	Unknown  []string // submissions without a row
+	Missing  []string // rows of students without a submission
+	Unsure   []Unsure
+	Notes    []string // matches that the instructor should check
+	Kept     []Change // changes that were not made because of Options.Keep
 	// Differences lists every student whose cell in Text is not the final score, whatever the instructor has decided.
 	Differences []Difference
 	// Names maps the id of each submission that has a row to the student's name in the sheet. The name
@@ -176,6 +181,8 @@ type Options struct {
 	Known []report.SheetRow
 	// WasFilled is set if a sheet with exactly this content was filled before, so that it may be an outdated download.
 	WasFilled bool
+	// ReadBefore holds the [Filling.Digest] of the earlier sheets, in the order in which they were first read.
+	ReadBefore []string
 	// Accept names the students whose cell is to count as right, although it differs from the results. Replace names those who
 	// get the final score even if their cell was changed on the platform. Each name is looked up in the sheet first. If that
 	// fails and FindID is not nil, FindID is asked for the id of the submission with that name.
@@ -235,6 +242,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
 		return Filling{}, s.needWorksheet()
 	}
+	f.checkOrder()
 	if options.Conclude != nil {
 		f.conclusions = options.Conclude(f.observed)
 	}

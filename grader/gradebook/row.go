@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/internal/gradesheet"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
@@ -22,6 +23,7 @@ type row struct {
 	cell, written string // the cell's text in the downloaded sheet, and its new text ("" if it is not written)
 	why           string // why the cell cannot take a score, or ""
 	state         state
+	obstacle      report.AttentionEntry // the open question that stops a verification, if any
 	isAccepted    bool
 	isReplaced    bool // the user asked to write the score, whatever the cell has
 }
@@ -63,9 +65,16 @@ func (f *filler) acceptance(r *row) uploaded.Acceptance {
 	a := uploaded.Acceptance{Cell: f.grade(r.cell)}
 	for _, scored := range r.scored() {
 		a.Scores = append(a.Scores, scored.Score)
+		a.Ungraded += f.conclusions[scored.ID].Ungraded
 	}
 	a.Status = fmt.Sprintf("locked %t, handed in %t", r.Locked, r.HandedIn)
 	return a
+}
+
+// hasNoFiles reports whether nothing of the student was graded. The instructor may still have set points.
+func (f *filler) hasNoFiles(r *row) bool {
+	hasFiles := func(graded result.Result) bool { return graded.Program != "" || !graded.PointsSet }
+	return !slices.ContainsFunc(f.results[r.at], hasFiles)
 }
 
 // scored returns the results that have a final score.
@@ -82,6 +91,7 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	}
 	person.Grade, person.Base = &grade, f.nextBase(r)
 	person.IsRepeated = f.isRepeated(r)
+	person.Typed = f.typedGrade(r)
 	if r.isAccepted {
 		person.Accepted = new(f.acceptance(r))
 	} else if r.person.LastAccepted.IsAbout(grade) {
@@ -89,7 +99,10 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	}
 	for _, person.ID = range f.ids[r.at] {
 		f.filling.Rows = append(f.filling.Rows, person)
-		resubmission = cmp.Or(resubmission, f.conclusions[person.ID].Stale)
+		if concluded := f.conclusions[person.ID]; resubmission == "" {
+			resubmission = concluded.Stale
+			r.obstacle = concluded.Obstacle
+		}
 		if f.Resubmission != nil && resubmission == "" {
 			resubmission = f.Resubmission(person)
 		}

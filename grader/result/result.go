@@ -58,6 +58,8 @@ type Result struct {
 	GradedUpload int `json:"graded_upload,omitempty"`
 	// FolderSettings is nil unless an isrgrade.yaml was handed in with the program.
 	FolderSettings *FolderSettings `json:"folder_settings,omitempty"`
+	// Commit is the commit that a cloned repository had checked out. It is set only when grading a class.
+	Commit string `json:"commit,omitempty"`
 	// Prebuilt reports that the graded program was handed in as an executable.
 	Prebuilt bool `json:"prebuilt,omitempty"`
 	// Starter reports that the graded program prints what the starter prints, and so shows no work.

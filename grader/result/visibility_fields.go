@@ -38,6 +38,7 @@ func (r *Result) copySubmission(from Result) {
 	r.CommandDetails = from.CommandDetails
 	r.Build = from.Build
 	r.Prebuilt = from.Prebuilt
+	r.Commit = from.Commit
 }
 
 // copyGrade copies the points, the counts and the instructor's fields, which every level shows.

@@ -1,12 +1,16 @@
 package e2e
 
 import (
+	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/docs"
 	"isrgrade/internal/tier"
 )
 
@@ -28,10 +32,10 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 		{"canvas.md", []string{"lovelaceada_123_4567_leader.c"},
 			map[string]string{"grades.csv": "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n\"Lovelace, Ada\",123,ada,\n",
 				"new-export.csv": "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n\"Lovelace, Ada\",123,ada,100.00\n"},
-			map[string]string{"grades-changes.csv": "\"Lovelace, Ada\",123,ada,100\n"}},
+			map[string]string{
+				"grades-changes.csv": "\"Lovelace, Ada\",123,ada,100\n", "graded/students/123.html": "Lovelace, Ada",
+			}},
 		{"gradescope.md", nil, nil, map[string]string{"grading.yaml": "vary: true", "autograder.zip": "run_autograder"}},
-		{"github.md", nil, map[string]string{"leader.py": "print(1)\n"},
-			map[string]string{"template/.github/workflows/isrgrade.yml": "--format github", "isrgrade.sarif": "2.1.0"}},
 		{"student.md", nil, nil, map[string]string{"leader.py": "APPEND"}},
 		{"cases.md", nil, nil, map[string]string{"trace.txt": "STATUS", "my-traces/seed-7-01.trace": "STATUS"}},
 		{"course.md", nil, nil, map[string]string{"tests/99-isrgrade/1.out": "writable=", "more-tests/1.in": "STATUS"}},
@@ -58,5 +62,49 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// Ada's program is right at the deadline, and a later commit breaks it. Alan has one commit.
+const makeRepositories = `commit() {
+		git -C $1 add -A
+		GIT_COMMITTER_DATE=$2T12:00:00Z git -C $1 -c user.name=T -c user.email=t@example.invalid commit -qm work
+	}
+	for name in leader-octo1 leader-octo2; do
+		git init -q $name && cp right.c $name/leader.c && commit $name 2027-02-28 && echo $PWD/$name >>repositories.txt
+	done
+	echo broken >leader-octo1/leader.c && commit leader-octo1 2027-03-02`
+
+func TestIntegrationTheGitHubGuideLeadsFromRepositoriesToVerifiedGrades(t *testing.T) {
+	tier.Integration(t)
+	t.Parallel()
+	if _, err := exec.LookPath("git"); err != nil {
+		t.Skip("no git")
+	}
+	guide, err := docs.Handout("github")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const sheet = "Student,ID,SIS Login ID,Replication (123)\n    Points Possible,,,100.00\n" +
+		"\"Lovelace, Ada\",1,ada,%[1]s\n\"Turing, Alan\",2,alan,%[1]s\n"
+	dir := t.TempDir()
+	writeFile(t, dir, "roster.csv", regexp.MustCompile("github_username,[^`]*").FindString(string(guide)))
+	writeFile(t, dir, "grades.csv", fmt.Sprintf(sheet, ""))
+	writeFile(t, dir, "new-export.csv", fmt.Sprintf(sheet, "100.00"))
+	writeFile(t, dir, "leader.py", "print(1)\n")
+	writeFile(t, dir, "right.c", runCommand(t, root, "cat submissions/isr/accepted/leader.c"))
+	runCommand(t, dir, makeRepositories)
+
+	followGuide(t, dir, "github.md")
+
+	for name, want := range map[string]string{
+		"grades-changes.csv":                      fmt.Sprintf(sheet, "100"),
+		"graded/students/octo1.html":              runCommand(t, dir, "git -C leader-octo1 rev-parse HEAD~")[:7],
+		"template/.github/workflows/isrgrade.yml": "--format github",
+		"isrgrade.sarif":                          "2.1.0",
+	} {
+		if text, err := os.ReadFile(filepath.Join(dir, name)); err != nil || !strings.Contains(string(text), want) {
+			t.Errorf("%s is %.200q (%v); want %q in it", name, text, err, want)
+		}
 	}
 }

@@ -2,11 +2,12 @@ package intake
 
 import (
 	"cmp"
-	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/intake/gitrepo"
 	"isrgrade/grader/table"
 )
 
@@ -21,7 +22,7 @@ func readGitHubClassroom(folder string, items []dirItem) (layoutResult, error) {
 	if assignment, found := strings.CutSuffix(baseName(folder), "-submissions"); found {
 		prefix = assignment + "-"
 	} else if len(clones) > 1 {
-		prefix = sharedPrefix(clones, "-")
+		prefix = sharedPrefix(studentsClones(clones), "-")
 	}
 	return layoutResult{submissions: append(cloneSubmissions(folder, clones, prefix), plainSubmissions(folder, others)...), recognized: true}, nil
 }
@@ -47,7 +48,7 @@ func readClassroom50(folder string, items []dirItem) (layoutResult, error) {
 	if len(clones) <= len(others) {
 		return layoutResult{}, nil
 	}
-	prefix := sharedPrefix(clones, "-")
+	prefix := sharedPrefix(studentsClones(clones), "-")
 	if named && strings.HasPrefix(prefix, assignment+"-") {
 		prefix = assignment + "-"
 	} else if users == nil {
@@ -91,7 +92,7 @@ func prefixBefore(users []string, clone, prefix string) string {
 // splitClones separates the names of the Git repositories from the other items.
 func splitClones(folder string, items []dirItem) (clones []string, others []dirItem) {
 	for _, item := range items {
-		if _, err := os.Lstat(filepath.Join(folder, item.name, ".git")); err == nil && item.isDir {
+		if item.isDir && gitrepo.IsClone(filepath.Join(folder, item.name)) {
 			clones = append(clones, item.name)
 		} else {
 			others = append(others, item)
@@ -113,4 +114,26 @@ func baseName(folder string) string {
 		folder = absolute
 	}
 	return filepath.Base(folder)
+}
+
+// studentsClones leaves out the clones that are evidently no student's, such as the template, because their names need
+// not have the assignment's prefix.
+func studentsClones(clones []string) []string {
+	const minMajority = 3 // fewer user names may begin alike by chance
+	isTemplate := regexp.MustCompile(`(?i)\b(template|starter|solution)\b`).MatchString
+	if others := slices.DeleteFunc(slices.Clone(clones), isTemplate); len(others) > 1 {
+		clones = others
+	}
+	byFirstWord := map[string][]string{}
+	for _, clone := range clones {
+		if word, _, found := strings.Cut(clone, "-"); found {
+			byFirstWord[word] = append(byFirstWord[word], clone)
+		}
+	}
+	for _, alike := range byFirstWord {
+		if len(alike) >= minMajority && 2*len(alike) > len(clones) {
+			return alike
+		}
+	}
+	return clones
 }

@@ -189,7 +189,7 @@ func joinUploads(folder string, items []parsedItem) Submission {
 		// because it adds a version number to a file that is uploaded again.
 		uploads = append(uploads, Upload{
 			Path: filepath.Join(folder, item.fullName), As: cmp.Or(item.FileName, item.fullName), Item: item.fullName,
-			Attempt: attempt, Late: item.Late, Numbered: item.UploadID > 0,
+			Attempt: attempt, Late: item.Late, Numbered: item.UploadID > 0, Number: item.UploadID,
 		})
 	}
 	last := items[len(items)-1]

@@ -98,7 +98,12 @@ func run(c *console.Console, ctx *cli.Context) error {
 	roster := ctx.String("roster")
 	if roster != "" && result.OlderRoster != "" {
 		c.PrintNotes([]string{result.OlderRoster})
-		roster = "" // "grades fill" would refuse it
+	}
+	if !result.CanFillRoster {
+		roster = ""
+	}
+	if roster != "" {
+		result.Summary.Attention = result.Summary.Attention.WithFreshSheet()
 	}
 	err = c.Print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
@@ -112,6 +117,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 func batchPlan(
 	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class,
 ) (class.Plan, error) {
+	memory.KeepCloneIDs(found.Entries)
 	students, err := matchStudents(cfg, memory, found)
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)

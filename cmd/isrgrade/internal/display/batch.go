@@ -85,9 +85,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 			textfmt.Plural(summary.OtherSettings, "submission has", "submissions have"))
 	}
 	writeMistakes(w, summary.Mistakes)
-	for _, remark := range summary.Remarks {
-		fmt.Fprintln(w, "note:", remark)
-	}
+	writeRemarks(w, summary.Remarks)
 	writeAttention(w, summary.Attention, outDir)
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
@@ -166,7 +164,7 @@ const NextDownload = "Next, download the submissions again and run batch, or acc
 
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
 // only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
-// The argument roster is the value of --roster.
+// The argument roster names the worksheet to fill in, or is "" if a new download is needed.
 func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.Attention) {
 	fill := func(sheet string) string {
 		return suggest.Example("grades fill --results %s --sheet %s --write-changes", textfmt.Visible(plan.Out), sheet)
@@ -177,8 +175,8 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.A
 	case open.NeedsDownload():
 		fmt.Fprintln(w, NextDownload)
 	case layout == "Canvas":
-		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("grades.csv"))
-	case roster != "" && plan.Students.IsWorksheet():
+		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("NEW_EXPORT.csv"))
+	case roster != "":
 		fmt.Fprintf(w, "Next, fill in the grading worksheet:\n  %s\n", fill(textfmt.Visible(roster)))
 	default:
 		if !plan.Students.IsWorksheet() {

@@ -26,6 +26,12 @@ func writeAttention(w io.Writer, attention report.Attention, out string) {
 	}
 }
 
+func writeRemarks(w io.Writer, remarks []string) {
+	for _, remark := range remarks {
+		fmt.Fprintln(w, "note:", remark)
+	}
+}
+
 // writeEntries writes some entries of the list, and the choices that they share.
 func writeEntries(w io.Writer, group report.Concern, out string) {
 	for _, entry := range group.Lines() {
@@ -47,7 +53,9 @@ func Decisions(w io.Writer, book class.Gradebook) {
 	for _, person := range decisions {
 		fmt.Fprintf(w, "  %s\n", textfmt.Visible(person.Label()))
 	}
-	attention := report.NeedsAttention(book.Index(), report.SheetGaps{})
+	index := book.Index()
+	writeRemarks(w, index.Remarks())
+	attention := report.NeedsAttention(index, report.SheetGaps{})
 	writeAttention(w, attention, book.Folder())
 	if len(attention) == 0 {
 		fmt.Fprintln(w, "No entry is open.")

@@ -60,8 +60,9 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	for _, student := range book.Ungraded {
 		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
 	}
-	list := report.NeedsAttention(book.Index(), unstored)
-	writeAttention(out, list, book.Folder())
+	index := book.Index()
+	writeRemarks(out, index.Remarks())
+	writeAttention(out, report.NeedsAttention(index, unstored), book.Folder())
 }
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
@@ -142,8 +143,13 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 		line += " from " + d.Known
 	}
 	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
+	if d.CanUndo {
+		undo := report.DecideCommand(book.Folder(), d.ID, "--undo")
+		fmt.Fprintf(out, "    to remove your decision, so that the new files count: %s\n", undo)
+	}
 	if d.CanAccept {
-		fmt.Fprintf(out, "    or, to keep the score in the results: %s\n", report.DecideCommand(book.Folder(), d.ID, "--accept"))
+		accept := report.DecideCommand(book.Folder(), d.ID, "--accept")
+		fmt.Fprintf(out, "    or, to keep the score of %s: %s\n", d.Score, accept)
 	}
 	if d.AgreeingScore != nil {
 		fmt.Fprintf(out, "    if that grade is right, make it the final score: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
@@ -224,7 +230,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
-	case slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanAccept }):
+	case slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.IsInDoubt }):
 		// Such a cell may equal the score. The doubt is whether the right files were graded.
 		fmt.Fprintf(out, "The sheet may have a wrong grade for %d of its %s:\n", len(differences), students)
 	case len(differences) > 0:
@@ -271,7 +277,7 @@ func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Grade
 		fmt.Fprintf(out, "  to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
 	}
 	if filling.HasCorrections {
-		fmt.Fprintln(out, "Moodle may skip a row that already has a grade or feedback. Fill a fresh worksheet, and tick this box when you upload:")
+		fmt.Fprintln(out, "Moodle may skip a row that already has a grade or feedback. Tick this box when you upload:")
 		fmt.Fprintln(out, "  Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
 	}
 }

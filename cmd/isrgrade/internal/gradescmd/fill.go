@@ -61,7 +61,12 @@ func fill(c *console.Console, ctx *cli.Context) error {
 		fmt.Fprintf(c.Stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
 			textfmt.Visible(strings.Join(filling.OtherColumns, ", ")), textfmt.Visible(filling.Column))
 	}
-	if isOld {
+	printWarnings(c, filling)
+	if filling.MayBeOld && len(filling.Changes) > 0 {
+		const text = "warning: %s was read before, and a different sheet since. If it is an old export, do not upload " +
+			"the result: it could replace grades that were given since.\n"
+		fmt.Fprintf(c.Stderr, text, textfmt.Visible(ctx.String("sheet")))
+	} else if isOld {
 		fmt.Fprintf(c.Stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
 			"an old download does not show the grades that were given since.\n", textfmt.Visible(ctx.String("sheet")))
 	}
@@ -151,4 +156,10 @@ func removeOutdated(c *console.Console, inputs outfile.Inputs, book class.Gradeb
 		fmt.Fprintf(c.Stderr, "Removed %s, which is out of date.\n", textfmt.Visible(name))
 	}
 	return nil
+}
+
+func printWarnings(c *console.Console, filling gradebook.Filling) {
+	for _, warning := range filling.Warnings {
+		fmt.Fprintf(c.Stderr, "warning: %s.\n", textfmt.Visible(warning))
+	}
 }

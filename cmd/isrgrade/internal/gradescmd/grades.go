@@ -103,6 +103,7 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	err = c.Print(func(out io.Writer) {
 		agrees = display.Verification(out, verified, book, sameSheet(ctx, book, verified))
 	})
+	printWarnings(c, verified)
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
 		fmt.Fprintf(c.Stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", textfmt.Visible(file))
@@ -152,7 +153,9 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a row,
 	// the sheet is probably that of another assignment.
 	if err == nil && len(filling.Unknown) > 0 && len(filling.Names) == 0 {
-		err = fmt.Errorf("%s: no row matches any submission, such as %s; give the sheet of this assignment", file, textfmt.Visible(filling.Unknown[0]))
+		const advice = "give the sheet of this assignment or, if the submissions have other ids such as GitHub's " +
+			"user names, run batch with a --roster that has both (the columns id and github_username)"
+		err = fmt.Errorf("%s: no row matches any submission, such as %s; %s", file, textfmt.Visible(filling.Unknown[0]), advice)
 	}
 	return book, download, filling, usage.Wrap(err)
 }
@@ -172,6 +175,10 @@ func sameSheet(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling
 	return func(name string, flags ...string) string {
 		if name == "fill" {
 			flags = append(flags, writeFlag(filling))
+		}
+		if filling.MayBeOld && filling.Warnings != nil { // these ask for a new export
+			flags = append(sheetArgs(ctx, "NEW_DOWNLOAD"), flags...)
+			return suggest.Example("grades %s --results %s %s", name, ctx.String("results"), flags)
 		}
 		flags = append(sheetArgs(ctx, ctx.String("sheet")), flags...)
 		if book.Folder() == "" && slices.Contains(flags, "--accept") { // only an output folder can store that

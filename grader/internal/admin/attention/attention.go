@@ -7,9 +7,7 @@
 package attention
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/result"
@@ -105,6 +103,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		}
 	}
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
+	byKind[toUpload] = class.uploadReminder(sheet.IsFilling)
 	ofClass := classEntries(class, sheet)
 	var list Attention
 	for _, t := range allTopics() {
@@ -121,23 +120,27 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 
 // classEntries returns, by kind, the entries that are not about a single student.
 func classEntries(class Index, sheet SheetGaps) map[Kind][]string {
-	var rescored []string
-	for _, person := range class.Notices.Rescored {
-		rescored = append(rescored, person.Label())
-	}
-	if len(rescored) > 1 {
-		rescored = []string{fmt.Sprintf("%d submissions: %s", len(rescored), strings.Join(rescored, "; "))}
-	}
 	return map[Kind][]string{
-		toUpload:      class.staleSheets(sheet.IsFilling),
 		settings:      slices.Concat(class.Notices.Settings, class.otherTrackWarning()),
-		newScores:     rescored,
 		badCases:      class.Notices.Warnings,
 		unfilled:      sheet.Unfilled,
 		notInSheet:    sheet.Unknown,
 		emptyRow:      sheet.Missing,
 		doubtfulMatch: sheet.Matches,
 	}
+}
+
+// WithFreshSheet returns the list for an instructor who has just downloaded the sheet, and need not do so again.
+func (a Attention) WithFreshSheet() Attention {
+	a = slices.Clone(a)
+	for i, concern := range a {
+		if reminder := concern.Entries[0]; reminder.Kind == toUpload {
+			reminder.Advice = "run isrgrade grades fill"
+			reminder.Text = reminder.Line()
+			a[i].Entries = []AttentionEntry{reminder}
+		}
+	}
+	return a
 }
 
 // HasMissing reports whether the list has students of the roster who have no submission.

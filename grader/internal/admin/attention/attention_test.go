@@ -140,10 +140,15 @@ func TestWhatIsListedAboutTheClass(t *testing.T) {
 		{"Problems of the whole class come first, and cannot be accepted.", given(crashes, func(class *Index, _ *Summary) {
 			class.Notices.Settings, class.Notices.Warnings = []string{"no seed"}, []string{"no hidden cases"}
 		}), want("settings | no seed | stays", "cases | no hidden cases | stays", "zeros | Ada")},
-		{"Scores that changed with the settings share one entry.",
-			given(func(class *Index, _ *Summary) { class.Notices.Rescored = slices.Concat(personAda, personBen) }),
-			want("the settings changed | 2 submissions: Ada (ada); Ben (ben) | stays")},
 	})
+}
+
+func TestScoresThatChangedWithTheSettingsAreOnlyARemark(t *testing.T) {
+	var class Index
+	class.Notices.Rescored = slices.Concat(personAda, personBen)
+	if got := class.Remarks(); len(got) != 1 || !strings.HasSuffix(got[0], "2 submissions: Ada (ada); Ben (ben)") {
+		t.Errorf("got %q", got)
+	}
 }
 
 func TestAnEntryOffersTheCommandsThatSettleIt(t *testing.T) {

@@ -101,6 +101,7 @@ type Notices struct {
 	Decisions         map[string]decision.Decision // the decisions and overrides, by id
 	Sheets            decision.Sheets              // what the grade sheets have shown
 	Members           map[string][]students.Member // the members of each group, by the id of its submission
+	Versions          map[string]students.Version  // by the id of a submission
 	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
 	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
 

@@ -12,10 +12,14 @@ import (
 // A Conclusion is what follows from a [Record].
 type Conclusion struct {
 	Score *result.Points // the final score; nil if there is none
-	// Stale says why the graded files may not be the student's newest, or is "". IsHeld is set if they are known not to be,
-	// and the score comes from them. It must then not be uploaded.
+	// Stale says why the score may not be that of the student's newest submission, or is "". It stops "grades verify".
+	// IsHeld is set if the score is known to come from other files. It must then not be uploaded.
 	Stale  string
 	IsHeld bool
+	// Obstacle is the entry from which Stale comes.
+	Obstacle AttentionEntry
+	// Ungraded is the commit that a clone has fetched, if another one was graded.
+	Ungraded string
 	// Questions are those that no decision has settled, the most urgent first.
 	Questions []Question
 }
@@ -23,6 +27,7 @@ type Conclusion struct {
 // A Question is something that the instructor should check about one student.
 type Question struct {
 	AttentionEntry
+	topic topic
 	// key distinguishes the question from the student's others, and a decision records the keys that it settles. No
 	// decision can settle an empty key. Output folders store keys, so their text must not change.
 	key string
@@ -30,7 +35,7 @@ type Question struct {
 
 // Conclude returns a student's final score, whether it may be uploaded, and the open questions.
 func Conclude(r Record) Conclusion {
-	var c Conclusion
+	c := Conclusion{Ungraded: r.Version.Upstream}
 	if r.Result != nil && r.Result.hasScore() {
 		c.Score = new(r.Result.Score)
 	}
@@ -41,11 +46,12 @@ func Conclude(r Record) Conclusion {
 		}
 		closed = append(closed, q.key) // the members of a group, or a roster and a sheet, may raise the same question
 		q = r.withChoices(q)
-		isReplaced := q.Kind == newer || q.Kind == rollback && r.isRolledBack()
-		if isReplaced || q.Kind == undated {
-			c.Stale = cmp.Or(c.Stale, q.Reason)
+		stops := q.topic.passes == nil || !q.topic.passes(r)
+		if stops && c.Stale == "" {
+			c.Stale = cmp.Or(q.topic.lead+q.Reason, q.topic.title)
+			c.Obstacle = q.AttentionEntry
 		}
-		q.IsHeld = isReplaced && c.Score != nil && !r.Result.PointsSet
+		q.IsHeld = stops && q.topic.holds && c.Score != nil && !r.Result.PointsSet
 		c.IsHeld = c.IsHeld || q.IsHeld
 		c.Questions = append(c.Questions, q)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
@@ -23,6 +24,7 @@ func ask(r Record, topics []topic) (all []Question) {
 		}
 		for _, q := range t.ask(r) {
 			q.Kind = t.kind
+			q.topic = t
 			all = append(all, q)
 		}
 	}
@@ -70,6 +72,13 @@ func askOtherCases(r Record) []Question  { return r.askIf(r.IsOnOtherCases, "oth
 func askFlaky(r Record) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
 func askNotInRoster(r Record) []Question { return askAbout(r.NotInRoster, "not in the roster") }
 func askUngraded(r Record) []Question    { return askAbout(r.Ungraded, "") }
+
+func askUpstream(r Record) []Question {
+	v := r.Version
+	problem := fmt.Sprintf("the commit %.7s is graded, but %.7s was fetched", v.Commit, v.Upstream)
+	const advice = "pull, or check out the commit that counts, and run isrgrade batch"
+	return r.adviseIf(v.Upstream != "", "upstream"+decision.KeyDetail+v.Upstream, problem, advice)
+}
 
 func askNoWork(r Record) []Question {
 	problem := "it prints what the starter prints, and has " + r.program().Score.String() + " points"
@@ -125,7 +134,13 @@ func askMissing(r Record) []Question {
 		return nil
 	}
 	// A sheet's entry says more than the roster's, and a zero or an accepted row shows that the instructor knows.
-	isKnown := ofKind(decision.KindNoSubmission)(r) != nil || len(r.Rows) == 1 && (r.Rows[0].Grade.IsZero() || r.Rows[0].Accepted != nil)
+	isKnown := ofKind(decision.KindNoSubmission)(r) != nil || len(r.Rows) == 1 && r.Rows[0].Grade.IsZero()
+	if r.isHandedIn() { // those may be from before the student handed in
+		isKnown = slices.ContainsFunc(r.Entries, func(e decision.Entry) bool {
+			return e.Kind == decision.KindNoSubmission && e.Stays
+		})
+	}
+	isKnown = isKnown || len(r.Rows) == 1 && r.Rows[0].Accepted != nil
 	if isKnown && r.Missing.Note == "" && r.Result == nil {
 		return nil
 	}

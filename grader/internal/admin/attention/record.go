@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -17,8 +18,10 @@ type Record struct {
 	Result   *Summary           // of the present files, with the decision applied; nil if there is none
 	Decision *decision.Decision // nil if there is none
 	// Rows says what the platform last showed of each member, and which versions of the submission were graded.
-	Rows    uploaded.Rows
-	Status  decision.Status
+	Rows   uploaded.Rows
+	Status decision.Status
+	// Version is what the download says about the graded files. Moodle's says nothing; its dates are in Rows.
+	Version students.Version
 	Entries []decision.Entry // what runs, merges and sheets have noticed, such as a return to replaced files
 
 	// Each of these is nil, or names the student as the corresponding list of the roster or the run does.
@@ -74,6 +77,7 @@ func recordsOfRun(class Index) *recordSet {
 	set := &recordSet{byID: map[string]*Record{}}
 	for _, s := range class.Summaries {
 		r := &Record{ID: s.ID, Name: s.Name, Result: &s, Status: decision.Status{Late: s.Late}}
+		r.Version = class.Notices.Versions[s.ID]
 		set.all, set.byID[s.ID] = append(set.all, r), r
 	}
 	roster := cmp.Or(class.Roster, new(result.RosterGaps))

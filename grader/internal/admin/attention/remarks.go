@@ -2,6 +2,7 @@ package attention
 
 import (
 	"fmt"
+	"strings"
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -11,6 +12,14 @@ import (
 
 // Remarks returns what the instructor should know, although it calls for no action.
 func (class Index) Remarks() (remarks []string) {
+	var rescored []string
+	for _, person := range class.Notices.Rescored {
+		rescored = append(rescored, person.Label())
+	}
+	if rescored != nil {
+		remarks = append(remarks, "the settings changed, and with them scores; if you meant that, there is nothing to do: "+
+			textfmt.Plural(len(rescored), "submission", "submissions")+": "+strings.Join(rescored, "; "))
+	}
 	var prebuilt []string
 	for _, s := range class.Summaries {
 		if s.Prebuilt {

@@ -33,9 +33,14 @@ func (class Index) Scores() []uploaded.Score {
 // StaleSheets returns the reminder to upload grades, as a slice of at most one line. The line names everyone whose final score
 // differs from the grade that "grades fill" last wrote or "grades verify" last saw, or who has no such grade. StaleSheets
 // returns nil until one of these commands has been run.
-func (class Index) StaleSheets() []string { return class.staleSheets(false) }
+func (class Index) StaleSheets() (lines []string) {
+	for _, reminder := range class.uploadReminder(false) {
+		lines = append(lines, reminder.Text)
+	}
+	return lines
+}
 
-func (class Index) staleSheets(onlyWithoutRow bool) []string {
+func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 	sheets := class.Notices.Sheets
 	if !sheets.Rows.HasGrades() {
 		return nil
@@ -70,7 +75,8 @@ func (class Index) staleSheets(onlyWithoutRow bool) []string {
 	if len(labels) == 0 {
 		return nil
 	}
-	return []string{"the platform may lack the final score of " + countAndName(labels) + "; " + advice}
+	m := decision.Message{Problem: "the platform may lack the final score of " + countAndName(labels), Advice: advice}
+	return []AttentionEntry{{Kind: toUpload, Message: m, Text: m.Line(), Stays: true}}
 }
 
 const acceptKeeps = "; accepting keeps the old score instead, and leaves the new files ungraded"

@@ -12,13 +12,9 @@ type Kind string
 // These are the kinds that code outside the table of topics refers to.
 const (
 	toUpload       Kind = "upload"
-	newer          Kind = "newer"
-	undated        Kind = "undated"
 	settings       Kind = "settings"
-	newScores      Kind = "new-scores"
 	badCases       Kind = "cases"
 	outdated       Kind = "outdated"
-	rollback       Kind = "rollback"
 	missingProgram Kind = "missing-program"
 	unusedOverride Kind = "unused-override"
 	missing        Kind = "missing"
@@ -34,42 +30,46 @@ type topic struct {
 	kind  Kind
 	ask   func(Record) []Question
 	title string
+	lead  string // what must precede an entry's reason where the title is not shown
+	// An open question stops "grades verify", unless passes gives a reason why it need not; see passes.go.
+	passes func(Record) bool
+	// holds is set if the graded files are known not to be the newest, so that their score must not be uploaded.
+	holds bool
 }
 
 // allTopics returns the topics in the order of the list.
 func allTopics() []topic {
 	first := []topic{
-		{kind: toUpload,
+		{kind: toUpload, passes: checkedByVerify,
 			title: UploadTitle},
-		{kind: newer, ask: askNewer,
+		{kind: "newer", ask: askNewer, holds: true,
 			title: "submissions that are newer in Moodle than the graded files"},
-		{kind: undated, ask: askUndated,
+		{kind: "undated", ask: askUndated,
 			title: "files that have changed, although their date in Moodle has not"},
-		{kind: settings,
+		{kind: settings, passes: aboutTheClass,
 			title: "settings to check"},
-		{kind: newScores,
-			title: "the settings changed, and with them scores; if you meant that, there is nothing to do"},
-		{kind: badCases,
+		{kind: badCases, passes: aboutTheClass,
 			title: "problems with the cases"},
-		{kind: outdated, ask: askOutdated,
+		{kind: outdated, ask: askOutdated, passes: notForOtherFiles,
 			title: "decisions and overrides that are older than the submission, its score or its status; they still apply"},
-		{kind: "inherited", ask: ofDecision(decision.KindFromFirstRun),
+		{kind: "inherited", ask: ofDecision(decision.KindFromFirstRun), passes: setsNoPoints,
+			lead:  "the override is older than this output folder: ",
 			title: "overrides that predate this output folder, and may be of another assignment; they apply"},
-		{kind: "removed-override", ask: ofKind(decision.KindRemovedOverride),
+		{kind: "removed-override", ask: ofKind(decision.KindRemovedOverride), passes: newestGraded,
 			title: "overrides that were removed, and had changed a score"},
-		{kind: "one-member", ask: ofDecision(decision.KindOneMember),
+		{kind: "one-member", ask: ofDecision(decision.KindOneMember), passes: decided,
 			title: "overrides that name one member and change the whole group"},
 		{kind: "pending-program", ask: ofKind(decision.KindPendingProgram),
 			title: "choices of a program that wait for the next batch"},
 	}
 	last := []topic{
-		{kind: unfilled, ask: ofKind(decision.KindUnfilled),
+		{kind: unfilled, ask: ofKind(decision.KindUnfilled), passes: checkedByVerify,
 			title: "cells left unchanged"},
-		{kind: notInSheet, ask: askNotInSheet,
+		{kind: notInSheet, ask: askNotInSheet, passes: noRow,
 			title: "submissions that are not in the sheet"},
-		{kind: emptyRow, ask: ofKind(decision.KindNoSubmission),
+		{kind: emptyRow, ask: ofKind(decision.KindNoSubmission), passes: checkedByVerify,
 			title: "students of the sheet without a submission"},
-		{kind: doubtfulMatch, ask: ofKind(decision.KindMatch),
+		{kind: doubtfulMatch, ask: ofKind(decision.KindMatch), passes: displacesNothing,
 			title: "matches to check"},
 	}
 	return slices.Concat(first, runTopics(), last)
@@ -78,55 +78,58 @@ func allTopics() []topic {
 // runTopics returns the topics that need neither a sheet nor a decision.
 func runTopics() []topic {
 	return []topic{
-		{kind: rollback, ask: ofKind(decision.KindRollback),
+		{kind: "rollback", ask: ofKind(decision.KindRollback), passes: isReverted, holds: true,
 			title: "returns to files that were replaced, as in an old download"},
-		{kind: "judge-error", ask: askJudgeError,
+		{kind: "upstream", ask: askUpstream, holds: true,
+			title: "clones that differ from the branch that was fetched"},
+		{kind: "judge-error", ask: askJudgeError, passes: checkedByVerify,
 			title: "not graded until you run batch again or set points, because the grader failed"},
-		{kind: "zero", ask: askZero,
+		{kind: "zero", ask: askZero, passes: newestGraded,
 			title: "zeros"},
-		{kind: "one-fault", ask: askCostlyFault,
+		{kind: "one-fault", ask: askCostlyFault, passes: newestGraded,
 			title: "programs that lose at least 40 points to one fault"},
-		{kind: "crashes", ask: askCrashes,
+		{kind: "crashes", ask: askCrashes, passes: newestGraded,
 			title: "programs that crash in most cases"},
-		{kind: "other-track", ask: askOtherTrack,
+		{kind: "other-track", ask: askOtherTrack, passes: newestGraded,
 			title: "submissions that seem to be for another exercise"},
-		{kind: "no-work", ask: askNoWork,
+		{kind: "no-work", ask: askNoWork, passes: newestGraded,
 			title: "programs that show no work"},
-		{kind: "edited-cases", ask: askEditedCases,
+		{kind: "edited-cases", ask: askEditedCases, passes: newestGraded,
 			title: "programs that fail their cases after a small edit; this costs no points, so read the program"},
-		{kind: "hidden-cases", ask: askHiddenGap,
+		{kind: "hidden-cases", ask: askHiddenGap, passes: newestGraded,
 			title: "programs that score differently on the hidden cases than on the visible ones"},
-		{kind: "doubt", ask: askDoubts,
+		{kind: "doubt", ask: askDoubts, passes: isLoneExecutable,
 			title: "doubts about which file counts"},
-		{kind: "default-group", ask: askDefaultGroup,
+		{kind: "default-group", ask: askDefaultGroup, passes: newestGraded,
 			title: "submissions of Moodle's default group"},
-		{kind: "draft", ask: askDraft,
+		{kind: "draft", ask: askDraft, passes: newestGraded,
 			title: "drafts, which were never submitted in Moodle"},
-		{kind: "other-dialect", ask: askOtherDialect,
+		{kind: "other-dialect", ask: askOtherDialect, passes: newestGraded,
 			title: "programs that seem to use another dialect (see --dialect)"},
-		{kind: "other-cases", ask: askOtherCases,
+		{kind: "other-cases", ask: askOtherCases, passes: newestGraded,
 			title: "graded on other cases than the kept results (--regrade uses the same cases for all)"},
-		{kind: "unscored-trace", ask: askUnscoredTrace,
+		{kind: "unscored-trace", ask: askUnscoredTrace, passes: newestGraded,
 			title: "programs that pass every case and fail a further trace"},
-		{kind: "flaky", ask: askFlaky,
+		{kind: "flaky", ask: askFlaky, passes: newestGraded,
 			title: "programs that crash or answer differently from run to run, so that the score depends on chance"},
-		{kind: "conflict", ask: ofKind(decision.KindConflict),
+		{kind: "conflict", ask: ofKind(decision.KindConflict), passes: decided,
 			title: "decisions that differ between the merged folder and a shard or copy; that of the merged folder applies"},
-		{kind: "above-maximum", ask: askAboveMaximum,
+		{kind: "above-maximum", ask: askAboveMaximum, passes: decided,
 			title: "overrides above the maximum"},
 		{kind: missingProgram, ask: ofKind(decision.KindMissingProgram),
+			lead:  "the chosen program is not in the submission: ",
 			title: "chosen programs that are not in the submission, so that isrgrade chose another"},
-		{kind: unusedOverride, ask: askUnusedOverride,
+		{kind: unusedOverride, ask: askUnusedOverride, passes: checkedByVerify,
 			title: "overrides of students without a submission"},
-		{kind: "late", ask: askLate,
+		{kind: "late", ask: askLate, passes: newestGraded,
 			title: "late work; lateness itself costs no points"},
-		{kind: "not-in-roster", ask: askNotInRoster,
+		{kind: "not-in-roster", ask: askNotInRoster, passes: newestGraded,
 			title: "submissions that are not in the roster"},
-		{kind: missing, ask: askMissing,
+		{kind: missing, ask: askMissing, passes: checkedByVerify,
 			title: "students without a submission"},
-		{kind: "several", ask: askSeveral,
+		{kind: "several", ask: askSeveral, passes: checkedByVerify,
 			title: "students with several submissions; remove those that do not count"},
-		{kind: "ungraded", ask: askUngraded,
+		{kind: "ungraded", ask: askUngraded, passes: checkedByVerify,
 			title: "submissions without a current result"},
 	}
 }

@@ -124,17 +124,21 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 }
 
 func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
-	store := Store{Sheets: Sheets{SheetEntries: []Entry{{Kind: KindNotInSheet, ID: "ada"}}}}.Clone()
+	lacking := []Entry{{Kind: KindNotInSheet, ID: "ada"}, {Kind: KindNotInSheet, ID: "ben"}}
 	for _, test := range []struct {
 		rule          string
+		withoutRow    int
 		shown         Facts
 		accepts, want bool
 	}{
-		{"accepting settles it", Facts{}, true, true},
-		{"points do not", Facts{}, false, false},
-		{"nor does accepting late work", Facts{Status: Status{Late: "late"}}, true, false},
-		{"or a zero", Facts{Entries: []string{"zero"}}, true, false},
+		{"accepting settles it", 2, Facts{Files: "a"}, true, true},
+		{"points do not", 1, Facts{Files: "a"}, false, false},
+		{"nor does accepting late work of another section", 2, Facts{Files: "a", Status: Status{Late: "late"}}, true, false},
+		{"or a zero", 2, Facts{Files: "a", Entries: []string{"zero"}}, true, false},
+		{"one student is no section", 1, Facts{Files: "a", Entries: []string{"zero"}}, true, true},
+		{"a student without files loses nothing", 2, Facts{Entries: []string{"no submission"}}, true, true},
 	} {
+		store := Store{Sheets: Sheets{SheetEntries: lacking[:test.withoutRow]}}.Clone()
 		facts := store.CommandFacts("ada", test.shown, Override{Reviewed: test.accepts})
 		if got := slices.Contains(facts.SheetEntries, KeyNotInSheet); got != test.want {
 			t.Errorf("%s: that the student is not in the sheet is settled: %t", test.rule, got)

@@ -40,6 +40,7 @@ type Decision struct {
 	Confirmed      bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
 	Inherited      bool           // whether it is an override that the output folder's first run already had
 	CanUndo        bool           // whether a command changes the grade, so that "decide --undo" would revert that
+	ChoosesProgram bool           // whether it says which of the student's files is graded
 	Pending        bool           // whether it chooses a program that no run has graded yet
 }
 

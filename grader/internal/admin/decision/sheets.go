@@ -17,6 +17,8 @@ type Sheets struct {
 	Rows         uploaded.Rows     `json:"sheet_students,omitempty"`
 	Downloads    []string          `json:"filled_downloads,omitempty"` // the digests of the downloaded sheets that were filled in
 	Outputs      []string          `json:"written_sheets,omitempty"`   // the digests of the files that "grades fill" wrote
+	// Read holds the digests of the sheets without dates, in the order in which they were first filled or verified.
+	Read []string `json:"read_sheets,omitempty"`
 	// LateWarnings holds, by id, the deduction for which the instructor was warned that Moodle may add its own penalty.
 	LateWarnings map[string]result.Points `json:"late_warnings,omitempty"`
 }
@@ -27,6 +29,7 @@ type Sheet struct {
 	Statuses map[string]Status
 	Entries  []Entry
 	Rows     uploaded.Rows
+	Digest   string // the addition to [Sheets.Read], or ""
 	// IsPreview is set if the sheet was filled in only as a preview. The grades in Rows are then neither on the platform nor in
 	// a file to upload, so they are not remembered.
 	IsPreview bool
@@ -47,6 +50,9 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	if sheet.IsRoster {
 		return next
 	}
+	if sheet.Digest != "" {
+		next.Read = textfmt.AppendNew(slices.Clip(s.Read), sheet.Digest)
+	}
 	next.Statuses = map[string]Status{}
 	maps.Copy(next.Statuses, s.Statuses)
 	maps.Copy(next.Statuses, sheet.Statuses)
@@ -66,6 +72,10 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i, row := range sheet.Rows {
 			sheet.Rows[i] = uploaded.Row{Student: row.Student, Submission: row.Submission, Snapshot: row.Snapshot}
+			if row.Typed != nil {
+				sheet.Rows[i].Typed = row.Typed
+				sheet.Rows[i].Column = row.Column
+			}
 		}
 		next.Rows = s.Rows.With(sheet.Rows)
 	}

@@ -96,8 +96,9 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // have said. The parameter set is what the command sets.
 //
 // Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
-// student has handed in again, and that the student is not in the last grade sheet. "Not in the sheet" is settled only if it is
-// the student's only open entry. Otherwise, accepting the late work of a student from another course section would also end the
+// student has handed in again, and that the student is not in the last grade sheet. If several submissions are not in the sheet,
+// that is settled only if it is the student's only open entry.
+// Otherwise, accepting the late work of a student from another course section would also end the
 // reminder to upload that student's grade.
 func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
 	old, facts, accepts := s.Commands[id].Facts, s.WithSheet(id, shown), set.Reviewed
@@ -111,7 +112,9 @@ func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}
-	if !accepts || facts.Late != old.Late || slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther) {
+	hasOther := facts.Late != old.Late || slices.ContainsFunc(slices.Concat(facts.Entries, facts.SheetEntries), isOther)
+	mayBeInOtherSection := facts.Files != "" && s.countNotInSheet() > 1
+	if !accepts || hasOther && mayBeInOtherSection {
 		facts.SheetEntries = withoutKey(facts.SheetEntries, KeyNotInSheet)
 	}
 	if !accepts {
@@ -125,6 +128,15 @@ func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
 		}
 	}
 	return facts
+}
+
+func (s Store) countNotInSheet() (count int) {
+	for _, entry := range s.SheetEntries {
+		if entry.Kind == KindNotInSheet {
+			count++
+		}
+	}
+	return count
 }
 
 func withoutKey(keys []string, key string) []string {

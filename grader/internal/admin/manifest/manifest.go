@@ -61,8 +61,10 @@ type Run struct {
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone []students.Student `json:"gone,omitempty"`
 	// Rollbacks holds, by id, the submissions that have gone back to older files.
-	Rollbacks   map[string]Rollback `json:"returns,omitempty"`
-	HiddenCases int                 `json:"hidden_cases,omitempty"`
+	Rollbacks map[string]Rollback `json:"returns,omitempty"`
+	// Newest holds, by id, the newest version that any run has seen.
+	Newest      map[string]Seen `json:"newest,omitempty"`
+	HiddenCases int             `json:"hidden_cases,omitempty"`
 
 	Settings      []byte                  `json:"settings,omitempty"`       // the grading options, in an encoding that the caller chooses
 	Values        map[string]string       `json:"values,omitempty"`         // the value of each setting; see [Stated]

@@ -27,7 +27,9 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 		notices.ConfigFile = "your configuration file"
 	}
 	withoutResult := map[string]bool{}
+	notices.Versions = map[string]students.Version{}
 	for _, entry := range m.Entries {
+		notices.Versions[entry.ID] = entry.Version
 		ungraded := slices.Contains(m.Ungraded, entry.ID)
 		if ungraded {
 			notices.Ungraded = append(notices.Ungraded, entry.Person())
@@ -130,7 +132,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 		d := decision.Decision{
 			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
 			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), Inherited: inForce.FromFirstRun,
-			CanUndo: c.Override.ChangesGrade(),
+			CanUndo: c.Override.ChangesGrade(), ChoosesProgram: joint.Program != "",
 		}
 		if override == (decision.Override{}) && !joint.ChangesGrade() {
 			d.Does = c.Describe()

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/students"
 )
 
 // A Rollback records that a submission went back to older files, which newer ones had already replaced. Usually the instructor
@@ -38,6 +39,9 @@ func (m Run) rollbackEntries() []decision.Entry {
 			Problem: "the older files are graded",
 			Advice:  "if that is wrong, run batch on the newest download",
 		}
+		if student.IsAbsent() {
+			message.Problem = "the points that you set count, and this download lacks a submission that arrived since"
+		}
 		if r.Reverted {
 			message.Problem = "one of the merged folders went back to older files, and the newer ones are graded"
 			message.Advice = ""
@@ -61,21 +65,31 @@ type FileChange struct {
 	// SameFiles is set if the current files are those that the last reports showed. From and To may differ even then, because
 	// the digest also depends on the release and on the chosen program.
 	SameFiles bool
+	Version   students.Version // of the current files
 	Time      time.Time
 }
 
 // RollbackAfter returns the rollback to record for a submission in the run that follows m, and whether there is one. A rollback
-// from m is carried over as long as the files stay the same. Otherwise there is a rollback if the journal shows that the
-// current files are older than those that they replace.
+// from m is carried over as long as the files stay the same. Otherwise there is a rollback if the version or the journal shows
+// that the current files are older than those that they replace.
 func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *journal.Journal) (Rollback, bool) {
 	last, found := m.Rollbacks[change.ID]
+	newest := m.Newest[change.ID]
+	order, isOrdered := change.Version.Compare(newest.Version)
+	isNewest := order > 0 || isOrdered && newest.Files == change.To
+	if change.Version.IsPinned || isNewest && !last.Reverted {
+		return Rollback{}, false
+	}
 	if found && (last.Files == change.To || last.Files == change.From && change.SameFiles) {
 		last.Files = change.To
 		return last, true
 	}
 	next := Rollback{Files: change.To, Newer: change.From, Time: change.Time}
 	switch {
-	// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
+	case order < 0:
+		next.Newer = newest.Files
+		return next, true
+		// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
 	// those again ends the rollback.
 	case m.HasOpenRollback(change.ID, facts):
 		next.Newer = last.Newer
@@ -87,4 +101,46 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 		return next, true
 	}
 	return next, results.Precedes(change.ID, change.To, next.Newer)
+}
+
+// RollbackToNothing is like [Run.RollbackAfter] for a student who now has points, but no submission. There is a
+// rollback if the student has lost files that were newer than those points.
+func (m Run) RollbackToNothing(change FileChange, facts decision.Store) (Rollback, bool) {
+	if last := m.Rollbacks[change.ID]; last.Files == change.To {
+		return last, true
+	}
+	lost := facts.Shown[change.ID].Files
+	if lost == "" {
+		return Rollback{}, false
+	}
+	decided := m.Decisions(facts)[change.ID]
+	isOutdated := decided.Points != nil && decided.Seen.Files != lost
+	return Rollback{Files: change.To, Newer: lost, Time: change.Time}, isOutdated || m.HasOpenRollback(change.ID, facts)
+}
+
+// Seen is a version of a submission, with the digest of its files.
+type Seen struct {
+	Version students.Version `json:"version"`
+	Files   string           `json:"files"`
+}
+
+// Later returns the later of two versions. If their order is not known, it returns next, unless that has no version.
+func (s Seen) Later(next Seen) Seen {
+	if order, _ := next.Version.Compare(s.Version); order < 0 || next.Version == (students.Version{}) {
+		return s
+	}
+	return next
+}
+
+// JoinNewest combines several values of [Run.Newest].
+func JoinNewest(all ...map[string]Seen) map[string]Seen {
+	joined := map[string]Seen{}
+	for _, newest := range all {
+		for id, seen := range newest {
+			if later := joined[id].Later(seen); later != (Seen{}) {
+				joined[id] = later
+			}
+		}
+	}
+	return joined
 }

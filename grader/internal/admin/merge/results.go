@@ -20,6 +20,7 @@ type version struct {
 	since           time.Time // when the files were downloaded or found to be gone; zero if an earlier release did not store it
 	key             journal.Key
 	hasScore        bool
+	platform        students.Version  // what the download said about the files; unset if the instructor has chosen them
 	rollback        manifest.Rollback // the folder's rollback for this student, or the zero value
 	hasOpenRollback bool              // whether the files are the result of a rollback that nobody has accepted
 }
@@ -33,6 +34,9 @@ func (f *Source) versionOf(id string, entries map[string]students.Student) versi
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
 		v.hasOpenRollback = f.Run.HasOpenRollback(id, f.Facts)
+		if _, wentBack := f.Run.Rollbacks[id]; !entry.Version.IsPinned && (!wentBack || v.hasOpenRollback) {
+			v.platform = entry.Version
+		}
 		v.hasScore = isStored && !at.IsJudgeError && !slices.Contains(f.Run.Ungraded, id)
 	}
 	return v
@@ -87,6 +91,7 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		}
 	}
 	m.Run.Rollbacks = rollbacks
+	m.Run.Newest = manifest.JoinNewest(ours.Newest, theirs.Newest)
 }
 
 // prefersTheirs reports whether the other folder's version of a student's submission should replace ours. If the files differ,
@@ -108,7 +113,9 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	}
 	weHadTheirs := slices.ContainsFunc(append(slices.Clip(m.added), m.own.Source), func(f *Source) bool { return f.Journal.Had(id, other.files) })
 	theyHadOurs := own.files == "" || holder.Journal.Had(id, own.files)
-	switch {
+	switch order, _ := other.platform.Compare(own.platform); {
+	case order != 0:
+		return order > 0
 	case weHadTheirs != theyHadOurs:
 		return theyHadOurs
 	// Prefer the side without an open rollback. The time of a rollback is recent although its files are old, so comparing the

@@ -126,7 +126,7 @@ func (c Class) holderOf(id string) *Source {
 }
 
 // run combines the manifests of the shards into one manifest for the whole class. It starts from the first shard's, because
-// they differ only in their date and time, PageShow, Gone and Rollbacks.
+// they differ only in their date and time, PageShow, Gone, Rollbacks and Newest.
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
 	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
@@ -137,6 +137,7 @@ func (c Class) run() manifest.Run {
 			whole.Time = shard.Run.Time
 		}
 		maps.Copy(whole.Rollbacks, shard.Run.Rollbacks)
+		whole.Newest = manifest.JoinNewest(whole.Newest, shard.Run.Newest)
 		maps.Copy(whole.PageShow, shard.Run.PageShow)
 		whole.Gone = append(whole.Gone, shard.Run.Gone...)
 	}

@@ -23,6 +23,7 @@ type Student struct {
 	Name       string                `json:"name,omitempty"`
 	Members    []Member              `json:"members,omitempty"`
 	Program    string                `json:"program"`
+	Version    Version               `json:"version,omitzero"`
 	Email      string                `json:"email,omitempty"`
 	Keys       []string              `json:"keys,omitempty"`
 	Aliases    []string              `json:"aliases,omitempty"`

@@ -96,15 +96,19 @@ func (b Base) Protected(cell Grade) Base {
 // An Acceptance records that the instructor has accepted a person's cell on the platform as right, although it differs from the
 // results. Its fields describe the row at that time. It lasts until one of them changes, or the person hands in again.
 type Acceptance struct {
-	Cell   Grade           `json:"cell"`
-	Scores []result.Points `json:"scores,omitempty"` // the final scores of the person's submissions
-	Status string          `json:"status,omitempty"` // whether the row is locked and marked as handed in, as text
+	Cell     Grade           `json:"cell"`
+	Scores   []result.Points `json:"scores,omitempty"`   // the final scores of the person's submissions
+	Status   string          `json:"status,omitempty"`   // whether the row is locked and marked as handed in, as text
+	Ungraded string          `json:"ungraded,omitempty"` // a commit that was fetched, but not graded
 }
 
 // Covers reports whether the acceptance still holds, that is, whether the row's current cell, scores and status in now are
 // those that were accepted. The receiver may be nil.
 func (a *Acceptance) Covers(now Acceptance) bool {
-	return a.IsAbout(now.Cell) && slices.Equal(a.Scores, now.Scores) && a.Status == now.Status
+	if !a.IsAbout(now.Cell) || now.Ungraded != "" && now.Ungraded != a.Ungraded {
+		return false
+	}
+	return slices.Equal(a.Scores, now.Scores) && a.Status == now.Status
 }
 
 // IsAbout reports whether the accepted cell had the same content as the given one. The receiver may be nil.

@@ -33,8 +33,10 @@ type Row struct {
 	// LastAccepted is the instructor's latest acceptance of the cell's current content. Unlike Accepted, it is kept when the
 	// score or the submission changes, so that a message can say for which score the cell was accepted.
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
-	Submission   Submission  `json:"submission,omitzero"`
-	Snapshot     Snapshot    `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
+	// Typed is the grade that somebody had set on the platform, according to the last sheet that was certainly new.
+	Typed      *Grade     `json:"typed,omitempty"`
+	Submission Submission `json:"submission,omitzero"`
+	Snapshot   Snapshot   `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
 	// Column is the platform's id of the sheet's column that the remembered grade belongs to, or "" if the sheet gives no id.
 	Column       string          `json:"column,omitempty"`
 	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // what is remembered of other columns, by their ids
@@ -48,6 +50,7 @@ type Cell struct {
 	IsRepeated   bool        `json:"repeated,omitempty"`
 	Accepted     *Acceptance `json:"accepted,omitempty"`
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
+	Typed        *Grade      `json:"typed,omitempty"`
 }
 
 // inColumn returns the row switched to the given column: its grade, base and acceptances are those remembered for that column,
@@ -57,13 +60,14 @@ func (r Row) inColumn(column string) Row {
 		r.Column = cmp.Or(column, r.Column)
 		return r
 	}
-	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted, r.LastAccepted}}
+	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted, r.LastAccepted, r.Typed}}
 	maps.Copy(cells, r.OtherColumns)
 	cell := cells[column]
 	delete(cells, column)
 	r.Column, r.OtherColumns = column, cells
 	r.Grade, r.Base, r.IsRepeated, r.Accepted = cell.Grade, cell.Base, cell.IsRepeated, cell.Accepted
 	r.LastAccepted = cell.LastAccepted
+	r.Typed = cell.Typed
 	return r
 }
 
@@ -156,6 +160,7 @@ func (rows Rows) Updater() func(Row) Row {
 		if row.Grade == nil {
 			row.Grade, row.Base, row.IsRepeated, row.Accepted = old.Grade, old.Base, old.IsRepeated, old.Accepted
 			row.LastAccepted = old.LastAccepted
+			row.Typed = cmp.Or(row.Typed, old.Typed)
 		}
 		return row
 	}

@@ -82,8 +82,15 @@ func (s Submission) next(seen Submission) Submission {
 func (rows Rows) WithNewFiles(digests func(id string) (last, now string)) Rows {
 	rows = slices.Clone(rows)
 	for i, row := range rows {
-		if last, now := digests(row.ID); last != now {
-			rows[i].Submission = row.Submission.withFiles(last, now)
+		last, now := digests(row.ID)
+		if last == now {
+			continue
+		}
+		rows[i].Submission = row.Submission.withFiles(last, now)
+		// An acceptance ends when the person hands in again. If the sheets have no dates, only new files show that.
+		if len(row.Submission.Dates) == 0 && now != "" {
+			rows[i].LastAccepted = cmp.Or(row.Accepted, row.LastAccepted)
+			rows[i].Accepted = nil
 		}
 	}
 	return rows

@@ -10,4 +10,6 @@ type Upload struct {
 	// Numbered reports whether the platform may have added a version number to the file name in [Upload.As], as in
 	// leader-1.py.
 	Numbered bool `json:"-"`
+	// Number is Canvas's number of the file, which grows with each upload. It is 0 on other platforms.
+	Number int64 `json:"-"`
 }

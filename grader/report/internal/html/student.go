@@ -191,7 +191,7 @@ func Megabytes(kib int64) string {
 func facts(result result.Result) []fact {
 	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"Late", result.Late}}
 	all = append(all, usageFacts(result.Cases)...)
-	all = append(all, fact{"SHA-256", result.SHA256})
+	all = append(all, fact{"Commit", result.Commit}, fact{"SHA-256", result.SHA256})
 	if result.Seed != 0 {
 		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}

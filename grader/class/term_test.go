@@ -1,0 +1,242 @@
+package class
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"slices"
+	"testing"
+
+	"isrgrade/grader/gradebook"
+	"isrgrade/grader/result"
+	"isrgrade/internal/tier"
+)
+
+// enrolled are the students of a term. The last one has not handed in when it begins.
+var enrolled = []string{"1", "2", "3"}
+
+// A snapshot is what a platform offered at one moment: the sheet, and the version of each student's files, from 1.
+type snapshot struct {
+	sheet    []byte
+	versions map[string]int
+}
+
+// termModel is a term in which the instructor may take any earlier download for any command.
+type termModel struct {
+	*testing.T
+	random    *rand.Rand
+	class     *classroom
+	platform  termPlatform
+	downloads []snapshot       // the last one is fresh
+	earned    [3]result.Points // by version, modulo 3
+	deducted  map[string]result.Points
+	decided   map[string]int // the student's newest version when the instructor last decided
+}
+
+// programOf returns one version of a student's program. Successive versions earn different points.
+func programOf(version int) string {
+	return fmt.Sprintln(scriptWith([]string{"", "shrink-at-limit", "never-shrinks"}[version%3])+"#", version)
+}
+
+// fileOf returns its name, which the student changes once.
+func fileOf(version int) string {
+	if version >= 3 {
+		return "final.sh"
+	}
+	return "leader.sh"
+}
+
+func (m *termModel) must(err error) {
+	m.Helper()
+	if err != nil {
+		m.Fatal(err)
+	}
+}
+
+func (m *termModel) fresh() snapshot { return m.downloads[len(m.downloads)-1] }
+
+func (m *termModel) anyDownload() snapshot {
+	if m.random.IntN(2) == 0 {
+		return m.fresh()
+	}
+	return m.downloads[m.random.IntN(len(m.downloads))]
+}
+
+func (m *termModel) changed(versions map[string]int) {
+	m.downloads = append(m.downloads, snapshot{m.platform.export(), versions})
+}
+
+func (m *termModel) handIn(id string) {
+	versions := maps.Clone(m.fresh().versions)
+	versions[id]++
+	m.Log(id, "hands in version", versions[id])
+	m.platform.handIn(id, versions[id])
+	m.changed(versions)
+}
+
+func (m *termModel) typeGrade(id string) {
+	m.Log("somebody types a grade for", id)
+	m.platform.typeGrade(id, "55")
+	m.changed(m.fresh().versions)
+}
+
+// batch grades a download, which is unpacked into an empty folder or over the last one.
+func (m *termModel) batch(sheet, files snapshot, overLast bool) {
+	m.Log("batch of", files.versions, "with the sheet of", sheet.versions, "over the last:", overLast)
+	if !overLast {
+		m.must(os.RemoveAll(m.class.dir))
+	}
+	m.platform.noteRead(sheet)
+	for id, version := range files.versions {
+		m.platform.unpack(m.class, id, version)
+	}
+	found, err := Find(m.class.dir, nil)
+	roster, rosterErr := parseRoster("sheet.csv", sheet.sheet)
+	m.must(errors.Join(err, rosterErr))
+	plan := m.class.plan
+	plan.Entries = found.Entries
+	plan.Folder = found.Folder
+	plan.Students = roster
+	plan.Roster = roster.Join(found.Entries)
+	_, err = Run(m.Context(), plan)
+	m.must(err)
+}
+
+func (m *termModel) open() *moodleTerm {
+	book, err := ReadGradebook(m.class.plan.Out)
+	m.must(err)
+	return &moodleTerm{m, book}
+}
+
+func (m *termModel) fillAndUpload(d snapshot) {
+	term := m.open()
+	if _, err := term.read(d.sheet).Verify(term.book.Results, term.book.SheetOptions(gradebook.Options{})); err != nil {
+		return // it is an older one; verify shows that a fresh one is never refused
+	}
+	m.platform.noteRead(d)
+	filled := term.fill(d.sheet, gradebook.Options{ZeroMissing: true})
+	m.Log("fill of the sheet of", d.versions, filled.Changes)
+	if filled.Text != nil {
+		m.platform.upload(filled.Text)
+		m.changed(m.fresh().versions)
+	}
+}
+
+func (m *termModel) decide(id string, decision Override) {
+	_, err := Decide(m.class.plan.Out, Request{IDs: []string{id}, Override: decision}, m.class.plan.Tracks)
+	if errors.As(err, new(*RequestError)) { // there is no score to deduct from
+		return
+	}
+	m.must(err)
+	m.Log("decision for", id, decision.Describe())
+	m.decided[id] = m.fresh().versions[id]
+	if decision.Deduct != nil {
+		m.deducted[id] = *decision.Deduct
+	}
+}
+
+// verify checks the promise for each student of whom verify says nothing, and returns the number of the others. It
+// looks only at the platform and at the instructor's actions, and never at what isrgrade has graded.
+func (m *termModel) verify(accepted ...string) int {
+	m.Log("verify, accepting", accepted)
+	term, fresh := m.open(), m.fresh()
+	m.platform.noteRead(fresh)
+	options := term.book.SheetOptions(gradebook.Options{Accept: accepted})
+	verified, err := term.read(fresh.sheet).Verify(term.book.Results, options)
+	m.must(errors.Join(err, term.book.RememberVerified(verified, findTrack)))
+	for _, id := range accepted {
+		m.decided[id] = fresh.versions[id]
+	}
+	for id, newest := range fresh.versions {
+		grade := m.platform.gradeOf(id)
+		isNamed := slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.SheetID == id })
+		belongsToNewest := grade == max(0, m.earned[newest%3]-m.deducted[id]).String()
+		if grade != "" && !isNamed && !belongsToNewest && m.decided[id] != newest && !m.platform.isException(id, newest) {
+			m.Fatalf("%s has %s, but the newest version, %d, earns %s", id, grade, newest, m.earned[newest%3])
+		}
+	}
+	return len(verified.Differences)
+}
+
+// forEachTerm begins terms on each platform, and lets play continue them.
+func forEachTerm(t *testing.T, rounds int, play func(*termModel)) {
+	newTerm := func(t *testing.T, platform termPlatform) *termModel {
+		m := &termModel{T: t, class: newClassroom(t, nil), platform: platform}
+		m.class.plan.Grading.Options.ScoreOnly = true
+		m.downloads = []snapshot{{versions: map[string]int{}}}
+		m.decided = map[string]int{}
+		m.deducted = map[string]result.Points{}
+		return m
+	}
+	// A class of its own tells what each version earns.
+	sample := newTerm(t, newCanvasPlatform(t))
+	each := snapshot{sample.platform.export(), map[string]int{"1": 3, "2": 1, "3": 2}}
+	sample.batch(each, each, false)
+	for i, graded := range sample.open().book.Results {
+		if slices.Contains(sample.earned[:], graded.Score) {
+			t.Fatalf("the score %s does not identify a version", graded.Score)
+		}
+		sample.earned[i] = graded.Score
+	}
+
+	for name, newPlatform := range termPlatforms {
+		for round := range rounds {
+			t.Run(fmt.Sprint(name, "/", round), func(t *testing.T) {
+				t.Parallel()
+				m := newTerm(t, newPlatform(t))
+				m.earned = sample.earned
+				m.random = rand.New(rand.NewPCG(tier.SeedFrom(round), 0))
+				m.handIn("1")
+				m.handIn("2")
+				m.downloads = []snapshot{m.fresh()}
+				m.batch(m.fresh(), m.fresh(), false)
+				play(m)
+			})
+		}
+	}
+}
+
+func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
+	decisions := []Override{{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))}}
+	forEachTerm(t, tier.Rounds(t, 1, 12), func(m *termModel) {
+		for range 5 {
+			for _, id := range enrolled {
+				switch action := m.random.IntN(10); {
+				case action < 3:
+					m.decide(id, decisions[action])
+				case action == 3:
+					m.typeGrade(id)
+				case action == 4:
+					m.typeGrade(id)
+					m.verify(id)
+				}
+				for m.random.IntN(5) < 2 {
+					m.handIn(id)
+				}
+			}
+			if m.random.IntN(5) > 0 {
+				m.batch(m.anyDownload(), m.anyDownload(), m.random.IntN(3) == 0)
+			}
+			m.fillAndUpload(m.anyDownload())
+			m.verify()
+		}
+	})
+}
+
+func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
+	forEachTerm(t, tier.Rounds(t, 1, 3), func(m *termModel) {
+		for range 4 {
+			m.handIn(enrolled[m.random.IntN(len(enrolled))])
+			if m.random.IntN(2) == 0 {
+				m.fillAndUpload(m.fresh())
+			}
+			m.batch(m.fresh(), m.fresh(), false)
+			m.fillAndUpload(m.fresh())
+			if open := m.verify(); open > 0 {
+				m.Fatalf("verify lists %d students", open)
+			}
+		}
+	})
+}

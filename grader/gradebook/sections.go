@@ -1,0 +1,42 @@
+package gradebook
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
+)
+
+// warnOfEmptySections warns of each section that gets zeros although nobody in it has a submission. Canvas's download
+// follows the section that is selected, so it may simply lack them.
+func (f *filler) warnOfEmptySections(rows []*row) {
+	column := slices.IndexFunc(f.sheet.list.Header.Texts(), func(title string) bool {
+		return strings.EqualFold(title, "section") || strings.EqualFold(title, "sections")
+	})
+	if column < 0 {
+		return
+	}
+	zeros, hasSubmission := map[string]int{}, map[string]bool{}
+	for _, r := range rows {
+		section := r.Row.Text(column)
+		_, isWaiting := f.ungraded[r.at]
+		switch {
+		case isWaiting || slices.ContainsFunc(r.results, func(graded result.Result) bool { return graded.Program != "" }):
+			hasSubmission[section] = true
+		case len(r.results) == 0 && r.written != "":
+			zeros[section]++
+		}
+	}
+	for _, section := range slices.Sorted(maps.Keys(zeros)) {
+		if section == "" || hasSubmission[section] {
+			continue
+		}
+		const text = "nobody in the section %q has a submission, and %s 0. If your download lacks that section, " +
+			"do not upload this: grade it too, or omit --zero-missing"
+		students := textfmt.Plural(zeros[section], "student gets", "students get")
+		f.filling.Warnings = append(f.filling.Warnings, fmt.Sprintf(text, section, students))
+	}
+}

@@ -1,0 +1,41 @@
+package students
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// A Version is what a download tells about which of a student's submissions it holds. The zero value means that it
+// tells nothing, as in Moodle, where only the worksheet has a date.
+type Version struct {
+	Upload int64  `json:"upload,omitempty"` // Canvas's highest number of an uploaded file
+	Commit string `json:"commit,omitempty"` // the commit that a clone has checked out
+	// History holds the abbreviated ids of that commit and of its nearest ancestors, separated by spaces.
+	History string `json:"history,omitempty"`
+	// Upstream is the commit that was fetched for the clone's branch, if that is another one.
+	Upstream string `json:"upstream,omitempty"`
+	// IsPinned is set if the instructor has checked the commit out, so that it counts even if there are newer ones.
+	IsPinned bool `json:"pinned,omitempty"`
+}
+
+// Compare returns -1 if v was handed in before other, +1 if after, and 0 if they are the same. It reports false if
+// that is not known.
+func (v Version) Compare(other Version) (order int, isKnown bool) {
+	switch {
+	case v.Upload > 0 && other.Upload > 0:
+		return cmp.Compare(v.Upload, other.Upload), true
+	case v.Commit != "" && v.Commit == other.Commit:
+		return 0, true
+	case other.descendsFrom(v):
+		return -1, true
+	case v.descendsFrom(other):
+		return +1, true
+	}
+	return 0, false
+}
+
+func (v Version) descendsFrom(other Version) bool {
+	isOther := func(id string) bool { return strings.HasPrefix(other.Commit, id) }
+	return slices.ContainsFunc(strings.Fields(v.History), isOther)
+}
