@@ -1,4 +1,4 @@
-package tolerant
+package tolerant_test
 
 import (
 	"strings"
@@ -7,6 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/internal/tolerant"
 	"isrgrade/reference"
 )
 
@@ -20,7 +21,8 @@ func TestReplies(t *testing.T) {
 	for _, test := range []struct{ track, line, want string }{
 		{"isr", "Enter t: " + status, status},
 		{"isr", "T: 5, hw: 3.0, leo: 4n, isr: {'5', '6'}, writes: True", status},
-		{"isr", "5 LEO=4HW=3 IRS=5 6, WRITES=ok\\n", status},
+		{"isr", "5 LEO=4HW=3 ISR=5 6, WRITES=ok\\n", status},
+		{"isr", "t=5 LEO=4 HW=3 IRS=5,6 WRITES=OK", status},
 		{"isr", status + status, status + "|" + status},
 		{"isr", "t=5 LEO=4 HW=-3 ISR=5,6 WRITES=Ok", "t=5 LEO=4 HW=-3 ISR=5,6 WRITES=OK"},
 		{"isr", "t=5 LEO=4 HW=3 or 4 ISR=5,6 WRITES=OK", ""},
@@ -32,7 +34,7 @@ func TestReplies(t *testing.T) {
 		{"kafka", "t=1 APPEND 4", ""},
 		{"failover", "t=1 BROKER=7 STATE=down HW=0 LOG=[]", "t=1 BROKER=7 STATE=DOWN HW=0 LOG=-"},
 	} {
-		if got := strings.Join(Replies(modelOf(test.track), test.line), "|"); got != test.want {
+		if got := strings.Join(tolerant.Replies(modelOf(test.track), test.line), "|"); got != test.want {
 			t.Errorf("%q is read as %q, want %q", test.line, got, test.want)
 		}
 	}
@@ -46,7 +48,7 @@ func TestSeparatorsDoNotChangeAReply(t *testing.T) {
 		between := rapid.StringMatching(`[ ,;|\t]{1,3}`).Draw(t, "between")
 		sign := rapid.StringMatching(` ?[=:] ?`).Draw(t, "sign")
 		line := strings.NewReplacer(" ", between, ",", between, "=", sign).Replace(strings.ToLower(reply))
-		if got := Read(model, line).Reply; got != reply {
+		if got := tolerant.Read(model, line).Reply; got != reply {
 			t.Errorf("%q is read as %q", line, got)
 		}
 	})
@@ -60,7 +62,7 @@ func FuzzTolerantReplies(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, line string) {
 		for _, model := range models {
-			for _, reply := range Replies(model, line) {
+			for _, reply := range tolerant.Replies(model, line) {
 				if _, fits := model.Grammar.Fit(reply); !fits {
 					t.Errorf("%q is read as the malformed %q", line, reply)
 				}
