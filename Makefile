@@ -13,7 +13,7 @@ export GOGC ?= 400
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 .PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
-.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine race fuzz
+.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine race fuzz mutation
 .PHONY: image-check consumers lint lint-python lint-support verify
 
 list-targets = grep -E '^[a-z-]+:.*\#\# ' $(1) | sed -E 's/:.*\#\# /\t/' | expand -t 16
@@ -111,6 +111,9 @@ fuzz: ## run every fuzz target for FUZZTIME (default 20s)
 		dir=$$(dirname $$(grep -rlE "^func $$target\(" --include=*_test.go .)); \
 		echo "$$target in $$dir"; go test -run='^$$' -fuzz="^$$target$$" -fuzztime=$(FUZZTIME) $$dir || exit 1; \
 	done
+
+mutation: ## list the dropped conditions that the tests miss, in the code that decides grades or in PACKAGE
+	CGO_ENABLED=0 .ci/mutation $(PACKAGE)
 
 consumers: # fetch the JUnit schema and the TAP parser that the reports are tested against
 	mkdir -p out/consumers

@@ -74,7 +74,7 @@ func (d Decision) score() *result.Points {
 	switch {
 	case d.Points != nil:
 		return d.Points
-	case d.Now.Score == "" || measured.UnmarshalJSON([]byte(d.Now.Score)) != nil: // there is no submission, or the grader failed
+	case measured.UnmarshalJSON([]byte(d.Now.Score)) != nil: // there is no submission, or the grader failed
 		return nil
 	case d.Deduct != nil:
 		return new(max(0, measured-*d.Deduct))

@@ -240,7 +240,7 @@ func (r Record) String() string {
 		does = "note changed"
 	case r.ClearsNote:
 		does += ", note removed"
-	case r.Kind == Overridden && r.Set == Override{}:
+	case r.Set == Override{}:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), "removed"
 	case r.Kind == Overridden:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), r.Set.Describe()

@@ -80,7 +80,7 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 	if change.Version.IsPinned || isNewest && !last.Reverted {
 		return Rollback{}, false
 	}
-	if found && (last.Files == change.To || last.Files == change.From && change.SameFiles) {
+	if last.Files == change.To || found && last.Files == change.From && change.SameFiles {
 		last.Files = change.To
 		return last, true
 	}
@@ -97,7 +97,7 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 		return Rollback{}, false
 	// The instructor accepted the last rollback, so the files that it displaced now count as the old ones. Going back to them
 	// is a new rollback.
-	case found && !last.Reverted && last.Newer == change.To:
+	case !last.Reverted && last.Newer == change.To:
 		return next, true
 	}
 	return next, results.Precedes(change.ID, change.To, next.Newer)

@@ -30,7 +30,7 @@ const notGraded = "?"
 
 func (f *Source) versionOf(id string, entries map[string]students.Student) version {
 	v := version{since: f.Facts.Arrived[id]}
-	if entry, found := entries[id]; found && !entry.IsAbsent() {
+	if entry := entries[id]; !entry.IsAbsent() {
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
 		v.hasOpenRollback = f.Run.HasOpenRollback(id, f.Facts)
