@@ -49,3 +49,17 @@ func TestTiesGoToTheEarliestPart(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestWhatCasesAreWorth(t *testing.T) {
+	all := []cases.Case{{VariationOf: "a"}, {VariationOf: "b"}, {}}
+	if got := caseWeights(all, map[string]result.Points{"a": 1, "b": 3}); !slices.Equal(got, []int64{2, 6, 4}) {
+		t.Errorf("two variations and a random case weigh %v", got)
+	}
+	if got := caseWeights(all, nil); !slices.Equal(got, []int64{1, 1, 1}) {
+		t.Errorf("if the originals have no points, they weigh %v", got)
+	}
+	ran := []result.CaseResult{{Verdict: result.Accepted, MaxScore: 1}, {PassesIfFixed: true, MaxScore: 2}, {MaxScore: 4}}
+	if got := *scoreIfFixed(ran); got != 3 {
+		t.Errorf("a right, a badly formatted and a wrong answer give %d if fixed", got)
+	}
+}

@@ -38,3 +38,31 @@ func TestTallyStopsAtTheLimits(t *testing.T) {
 		}
 	}
 }
+
+func TestWhenNoFurtherCaseRuns(t *testing.T) {
+	verdicts := map[rune]result.Verdict{
+		'A': result.Accepted, 'W': result.WrongAnswer, 'T': result.TimeLimitExceeded, 'O': result.OutputLimitExceeded,
+	}
+	for _, test := range []struct {
+		situation string
+		options   Options
+		goesOn    string
+		stops     rune
+	}{
+		{"every case is endless", Options{HopelessAfter: 2}, "T", 'O'},
+		{"not every case", Options{HopelessAfter: 2, MostTimeouts: 3}, "WTT", 'T'},
+		{"until a timeout", Options{UntilTimeout: true}, "OW", 'T'},
+		{"until a failure", Options{FailFast: true}, "AA", 'W'},
+	} {
+		counts := newTally(test.options)
+		for i, letter := range test.goesOn + string(test.stops) {
+			if !counts.start() {
+				t.Errorf("%s: it stops after %d cases", test.situation, i)
+			}
+			counts.count(trial.Run{Verdict: verdicts[letter]})
+		}
+		if counts.start() {
+			t.Errorf("%s: it goes on", test.situation)
+		}
+	}
+}

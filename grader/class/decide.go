@@ -252,8 +252,10 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
 		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Override.Program),
 	}
-	if note := next.CombinedWith(override).Note; note == old.CombinedWith(override).Note && !reflect.DeepEqual(decided.Before, decided.After) {
-		decided.KeptNote = note
+	was, now := old.CombinedWith(override), next.CombinedWith(override)
+	hasOtherEffect := !reflect.DeepEqual(decided.Before, decided.After) || !reflect.DeepEqual(was.Deduct, now.Deduct)
+	if now.Note == was.Note && hasOtherEffect {
+		decided.KeptNote = now.Note
 	}
 	switch {
 	case old.Override.Points != nil && next.Override.Deduct != nil:

@@ -67,7 +67,7 @@ func (f *filler) compare(r *row) error {
 		agrees = agrees && grade.Agrees(scored.Score, scored.MaxScore)
 		scores, d.ID = append(scores, f.formatPoints(score)), scored.ID
 	}
-	isWaiting := len(scores) == 0 && (r.why == graderFailed || r.why == noCurrentResult)
+	isWaiting := r.why == graderFailed || r.why == noCurrentResult
 	if d.Score = strings.Join(scores, " or "); d.Score == "" {
 		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero())
 	}

@@ -167,7 +167,7 @@ func (f *filler) rowsOfName(name string) ([]int, error) {
 	}
 	if f.FindID != nil {
 		id, _ := f.FindID(name) // if this fails too, the error of the lookup in the sheet is more helpful
-		rows := f.rowsWhere(func(at int) bool { return id != "" && slices.Contains(f.idsOf(at), id) })
+		rows := f.rowsWhere(func(at int) bool { return slices.Contains(f.idsOf(at), id) })
 		if rows != nil {
 			return rows, nil
 		}

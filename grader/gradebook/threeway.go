@@ -129,7 +129,7 @@ func (f *filler) advise(d *Difference, r *row) {
 	rule, scored := rules[r.state], r.scored()
 	canWrite := len(scored) == 1 && f.whySkipped(r.Student, uploaded.Scale(scored[0].Score, scored[0].MaxScore, f.sheetMax.points)) == ""
 	// Moodle's penalty is not in the worksheet, so it cannot be the reason why an old grade is still there.
-	if f.filling.IsMoodle && !rule.isProtected && r.scoreIs(r.person.Base) && r.person.Base.HasSurvived(f.grade(r.cell)) {
+	if f.filling.IsMoodle && r.scoreIs(r.person.Base) && r.person.Base.HasSurvived(f.grade(r.cell)) {
 		rule.why = "the correction was written, but did not arrive"
 	}
 	d.Why = cmp.Or(r.why, rule.why)

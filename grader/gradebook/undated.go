@@ -59,7 +59,7 @@ func (f *filler) typedGrade(r *row) *uploaded.Grade {
 	switch {
 	case f.filling.IsMoodle || r.isReplaced:
 		return nil
-	case r.written == "" && (r.isAccepted || rules[r.state].isProtected || cell.IsExcused()):
+	case r.isAccepted || rules[r.state].isProtected || cell.IsExcused():
 		return &cell
 	case f.filling.MayBeOld:
 		return r.person.Typed

@@ -31,7 +31,7 @@ import (
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)
 	tools := t.TempDir() // without compilers, whose versions batch would ask for
-	for _, name := range []string{"sh", "cat", "grep", "cksum"} {
+	for _, name := range []string{"sh", "cat", "grep", "sed", "cksum"} {
 		path, err := exec.LookPath(name)
 		if err != nil {
 			t.Skipf("the fixtures need %s: %v", name, err)

@@ -129,7 +129,7 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 // nothing. It returns best if that program itself fails or looks like the student's own solution, or if no likely solution
 // fails.
 func preferFailing(candidates []Candidate, trials []Trial, best int) int {
-	if trials[best].mayBeOwn() || !trials[best].Answers && candidates[best].IsOwn() {
+	if trials[best].mayBeOwn() || candidates[best].IsOwn() {
 		return best
 	}
 	for i, trial := range trials {

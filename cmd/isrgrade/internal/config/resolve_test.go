@@ -78,3 +78,22 @@ func TestQuotedSeedsKeepTheirDigitsAlsoInUTF16(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichRosterAndTitleApply(t *testing.T) {
+	for _, test := range []struct {
+		situation, file, last, want string
+		isOfLastRun                 bool
+	}{
+		{"the file has a new one", "new", "old", "new", false},
+		{"the file has none", "", "old", "old", true},
+		{"there never was one", "", "", "", false},
+	} {
+		file := Config{Title: test.file, Roster: test.file}
+		c := Resolve(Inputs{File: &file, Last: LastRun{Title: test.last, Roster: test.last}})
+		for key, got := range map[string]string{"title": c.Title, "roster": c.Roster} {
+			if got != test.want || (c.Origin(key) == FromLastRun) != test.isOfLastRun {
+				t.Errorf("%s: the %s is %q, from %v", test.situation, key, got, c.Origin(key))
+			}
+		}
+	}
+}

@@ -19,6 +19,10 @@ func aboutTheClass(Record) bool { return true }
 // decided is for a question about the content of a decision. Whether it is for the present files is another topic.
 func decided(Record) bool { return true }
 
+// givenWithTheFiles is for an override that came with the folder's first run. A script that grades into a new folder
+// each time has no other way to set points.
+func givenWithTheFiles(Record) bool { return true }
+
 // checkedByVerify is for what verify finds out itself, by comparing a row with each of the student's results.
 func checkedByVerify(Record) bool { return true }
 

@@ -29,6 +29,16 @@ func (class Index) Remarks() (remarks []string) {
 	if len(prebuilt) > 0 && 2*len(prebuilt) < class.countPrograms() {
 		remarks = append(remarks, "most students handed in sources, but an executable was graded for "+countAndName(prebuilt))
 	}
+	pinned := 0
+	for _, version := range class.Notices.Versions {
+		if version.IsPinned {
+			pinned++
+		}
+	}
+	if pinned > 0 {
+		clones := textfmt.Plural(pinned, "clone", "clones")
+		remarks = append(remarks, "in "+clones+" you have checked out a commit, so later commits do not count")
+	}
 	return textfmt.MapStrings(remarks, textfmt.Visible)
 }
 

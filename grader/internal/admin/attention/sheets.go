@@ -84,8 +84,7 @@ const acceptKeeps = "; accepting keeps the old score instead, and leaves the new
 const acceptIfLeft = "for a student who has left the course, decide with --accept"
 
 func (class Index) isSettled(id, key string) bool {
-	decided, found := class.Notices.Decisions[id]
-	return found && slices.Contains(decided.Evaluate().Settled, key)
+	return slices.Contains(class.Notices.Decisions[id].Evaluate().Settled, key)
 }
 
 // countAndName returns the number of students followed by their labels, and shortens a long list.

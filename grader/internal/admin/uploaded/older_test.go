@@ -8,6 +8,8 @@ import (
 	_ "time/tzdata"
 
 	"pgregory.net/rapid"
+
+	"isrgrade/internal/tabletest"
 )
 
 // worksheet takes rows of the form "date of submission|date of grade|cell|group", separated by semicolons.
@@ -39,6 +41,9 @@ func TestOnlyAnEvidentlyOlderSheetIsFound(t *testing.T) {
 		{"unknown words for AM and PM", "2026년 3월 2일 오전 9:00|2026년 3월 6일 오전 11:00", "2026년 3월 2일 오전 9:00|2026년 3월 6일 오후 1:07", false},
 		{"the repeated hour", graded("25 October 2026, 02:50|1"), graded("25 October 2026, 02:10|2"), false},
 		{"summer time in London, then UTC", graded("2 April 2026, 15:00|1"), graded("2 April 2026, 14:10|2"), false},
+		{"a resubmission after a restore", graded(second) + ";" + graded("-"), graded("-") + ";" + third + "|-", false},
+		{"a student has left", graded("-") + ";" + graded(second), graded("-"), false},
+		{"two grades of a week before", "-|" + third + ";-|9 March 2026, 21:00", "-|2 March 2026, 21:11;-|" + first, true},
 		{"a new attempt", graded(second), third + "|-", false},
 		{"a removed submission", graded(second), "-|" + second, false},
 		{"another group", second + "|-||A", first + "|-||B", false},
@@ -52,6 +57,60 @@ func TestOnlyAnEvidentlyOlderSheetIsFound(t *testing.T) {
 	if got := sections.FindOlderDate(worksheet(graded(second) + ";" + graded(second))); got == nil || got.Row != 1 {
 		t.Errorf("newer than one section's sheet, and older than the other's: got %+v", got)
 	}
+}
+
+func TestHowTheDateOfAGradeMoves(t *testing.T) {
+	const first, second = "2 March 2026, 21:00", "6 March 2026, 21:07"
+	var old, now Snapshot
+	moves := tabletest.New(t, func() {
+		old = Snapshot{Submitted: first, Graded: second}
+		now = Snapshot{Submitted: first, Graded: NoDate}
+	}, func() direction {
+		c := rowChange{0, old, now, newDateChange(old.Submitted, now.Submitted), newDateChange(old.Graded, now.Graded)}
+		_, graded := c.directions(zoneDifference{})
+		return graded
+	})
+	submitted := func(before, after string) func() { return func() { old.Submitted, now.Submitted = before, after } }
+	empty := func() { now.IsEmpty = true }
+	reversed := func() { old, now = now, old }
+	moves("it is gone", back)
+	moves("in a calendar that we cannot read", back, submitted("some day", "some day"))
+	moves("from a student without a submission", back, submitted(NoDate, NoDate))
+	moves("who has handed in since", unknown, submitted(NoDate, first))
+	moves("with a new attempt", unknown, func() { now.IsReopened = true })
+	moves("that has no date", unknown, submitted(first, NoDate))
+	moves("before any attempt", back, submitted(first, NoDate), empty)
+	moves("an emptied submission", unknown, submitted(first, second), empty)
+	moves("in a new group", unknown, submitted(first, NoDate), empty, func() { now.Group = "B" })
+	moves("there never was one", unknown, func() { old.Graded = NoDate })
+	moves("the old sheet had no such column", unknown, func() { old.Graded = "" })
+	moves("it is new", forward, reversed)
+	moves("but of an earlier attempt", unknown, submitted(first, second), reversed)
+}
+
+func TestWhatDatesRevealAboutTheTimeZone(t *testing.T) {
+	const morning, evening = "2 June 2026, 09:00", "2 June 2026, 21:00"
+	for date, want := range map[string]bool{
+		evening: true, "2 June 2026, 09:07": false, "4 June 2026, 09:00": false, "2 maja 2026, 09:00": false,
+	} {
+		if newDateChange(morning, date).mayBeSame != want {
+			t.Errorf("another time zone explains %s: want %t", date, want)
+		}
+	}
+	for date, want := range map[string]bool{morning: true, "29 March 2026, 02:00": false, "9 maja 2026, 09:00": false} {
+		if (zoneDifference{}).season(newDateChange(date, date)).IsZero() == want {
+			t.Errorf("the season of %s is known: want %t", date, want)
+		}
+	}
+	var first rowChange
+	isClear := tabletest.New(t, func() { first = rowChange{} }, func() bool {
+		return compareZones([]rowChange{first, {}}).clockMargin == 0
+	})
+	late := func(date *string) func() { return func() { *date = evening } }
+	isClear("a submission in the evening", true, late(&first.old.Submitted), late(&first.now.Submitted))
+	isClear("a grade in the evening", true, late(&first.old.Graded), late(&first.now.Graded))
+	isClear("only in the old sheet", false, late(&first.old.Graded))
+	isClear("only in the new one", false, late(&first.now.Graded))
 }
 
 func TestANewerSheetIsNotOlderInAnyTimeZone(t *testing.T) {

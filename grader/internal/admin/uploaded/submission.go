@@ -55,7 +55,7 @@ func (s Submission) next(seen Submission) Submission {
 	wasDated := isDate(s.Date())
 	changed := seen.FollowUp && !s.FollowUp
 	switch date := seen.Date(); {
-	case seen.IsReopened && date == "" && len(s.Dates) == 0:
+	case seen.IsReopened && len(s.Dates) == 0:
 		s.Dates = []string{NoDate} // any date in a later sheet is then a change
 	case date == "" || slices.Contains(s.Dates, date):
 		// A date that was seen before is either unchanged, or comes from a sheet that was downloaded earlier.
@@ -120,7 +120,7 @@ func (s Submission) withFiles(last, now string) Submission {
 	}
 	mayBeSkipped := isDate(s.Date()) && len(files) < shown
 	s.IsExpected = isExtra && !mayBeSkipped
-	s.IsUndated = isExtra && mayBeSkipped || isKnown && version == undated && len(s.Dates) > 0
+	s.IsUndated = isExtra && mayBeSkipped || version == undated && len(s.Dates) > 0
 	s.IsNewer = isKnown && version != undated && version < s.Changes
 	s.Files, s.IsReopened, s.HadSameFiles = files, s.IsReopened && last == "", false
 	return s

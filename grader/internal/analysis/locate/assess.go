@@ -99,7 +99,7 @@ func (a *assessment) candidate(ctx context.Context, target Target) candidate {
 	case !rules.keepsRulesOf(a.unedited):
 	case stagesPass:
 		c.level = passesStages
-	case target.Rule != "" && rules.held[target.Rule] && !rules.weakensRuleOf(a.unedited):
+	case rules.held[target.Rule] && !rules.weakensRuleOf(a.unedited):
 		c.level = removesFinding
 	case target.Unaffected != nil && passesEach(target.Unaffected):
 		c.level = removesFinding

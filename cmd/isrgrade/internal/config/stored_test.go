@@ -1,0 +1,46 @@
+package config
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/class"
+)
+
+func TestWhichSettingsDifferFromTheDefaults(t *testing.T) {
+	for _, test := range []struct{ file, affectGrades, exportedFlags string }{
+		{"jobs: 3", "", ""},
+		{"strict: true", "strict", "--strict"},
+		{"strict: true\nlimits: {memory: 1GiB}", "limits strict", "-- --strict"},
+	} {
+		different := DifferentKeys(*parsed(t, "track: isr"), *parsed(t, test.file))
+		keys, err := NonDefaultKeys([]byte(test.file))
+		var flags []string
+		for _, key := range keys {
+			flags = append(flags, "--"+key.Flag)
+		}
+		slices.Sort(different)
+		slices.Sort(flags)
+		if err != nil || strings.Join(different, " ") != test.affectGrades || strings.Join(flags, " ") != test.exportedFlags {
+			t.Errorf("%q: got %q and %q (%v)", test.file, different, flags, err)
+		}
+	}
+}
+
+func TestWhenTheLastRunsFileHasChanged(t *testing.T) {
+	dir := t.TempDir()
+	for name, text := range map[string]string{"same": "jobs: 1", "edited": "jobs: 2", "damaged": "{"} {
+		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for name, want := range map[string]bool{"same": false, "edited": true, "damaged": true, "gone": false, ".": false} {
+		last := class.ConfigFile{Path: filepath.Join(dir, name), Digest: digest(parsed(t, "jobs: 1").file)}
+		if Recheck(last).Changed != want {
+			t.Errorf("%s: want %t", name, want)
+		}
+	}
+}
