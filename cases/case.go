@@ -84,7 +84,7 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 			leftovers[withoutExtension(original)] = append(leftovers[withoutExtension(original)], path.Join(root, name))
 			return nil
 		}
-		if isOutput(name) {
+		if IsOutputFile(name) {
 			return checkHasInput(files, name)
 		}
 		file, err := t.readCase(files, root, name)
@@ -153,8 +153,13 @@ func (t *Track) readCase(files fs.FS, root, name string) (*caseFile, error) {
 	if file.trace, err = t.Parse(file.path, text); err != nil {
 		return nil, cmp.Or(archiveError(name), err)
 	}
-	file.outputs, err = t.readOutputs(files, root, name)
-	return file, err
+	if file.outputs, err = t.readOutputs(files, root, name); err != nil {
+		return nil, err
+	}
+	if err := t.checkNotEmpty(file); err != nil {
+		return nil, err
+	}
+	return file, nil
 }
 
 // wrongReplies compares the replies that the case's author wrote with those of the correct program, and returns the

@@ -54,14 +54,14 @@ func isKeyword(word []byte, keyword string) bool { return strings.EqualFold(stri
 func (r *Reader) failCommand(line []byte) {
 	r.syntaxOnly = true
 	if len(r.model.Grammar.Verbs) > maxExamples {
-		r.fail(r.exampleFor(line), "%q is not a command", excerpt(line))
+		r.fail(r.exampleFor(line)+"; "+noteAdvice, "%q is not a command", excerpt(line))
 		return
 	}
 	var examples []string
 	for _, verb := range r.model.Grammar.Verbs {
 		examples = append(examples, `"`+verb.Example+`"`)
 	}
-	r.fail("write "+joinWords(examples, "or"), "%q is not a command", excerpt(line))
+	r.fail("write "+joinWords(examples, "or")+"; "+noteAdvice, "%q is not a command", excerpt(line))
 }
 
 // maxExamples is the maximum number of example commands that an error shows.

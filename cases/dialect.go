@@ -36,6 +36,7 @@ func (r *Reader) readDialectHeader() {
 			if r.line = max(1, lastLine); !r.stopped {
 				nameInDialect := r.model.Word(want.Name)
 				r.fail(`write it before the first command, as in "`+want.Example+`"`, "the header line %s is missing", nameInDialect)
+				r.lacksHeader = true
 			}
 			r.headersRead, r.stopped = len(r.model.Grammar.Header), true
 			return

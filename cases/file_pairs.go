@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/suggest"
 )
 
 // A case may be a pair of files: NAME.in is the input, NAME.out or NAME.ans the output.
@@ -19,7 +20,8 @@ const inputExtension = ".in"
 
 var outputExtensions = [...]string{".out", ".ans"}
 
-func isOutput(name string) bool { return slices.Contains(outputExtensions[:], path.Ext(name)) }
+// IsOutputFile reports whether a file is named like the output of a pair, and so holds no trace.
+func IsOutputFile(name string) bool { return slices.Contains(outputExtensions[:], path.Ext(name)) }
 
 // inputOf returns NAME.in for the name of an output file, NAME.out or NAME.ans.
 func inputOf(output string) string { return withoutExtension(output) + inputExtension }
@@ -61,6 +63,21 @@ func (t *Track) readOutputs(files fs.FS, root, name string) ([]outputFile, error
 		outputs = append(outputs, outputFile{path.Join(root, stem+extension), lines})
 	}
 	return outputs, nil
+}
+
+// checkNotEmpty returns an error if a case has replies, but its output file has none.
+func (t *Track) checkNotEmpty(file *caseFile) error {
+	for _, output := range file.outputs {
+		if len(output.lines) > 0 || len(file.trace.Output()) == 0 {
+			continue
+		}
+		advice := "fill it with `" + suggest.Command("expect --track %s %s -o %s", t.ID, file.path, output.path) + "`"
+		if t.Dialect != nil {
+			advice += ", and add your --dialect if that is a file"
+		}
+		return Problems{{File: output.path, Line: 1, What: "the file is empty", Want: advice}}
+	}
+	return nil
 }
 
 // outputLines splits a file into lines, without blanks at the end of a line or empty lines at the end.

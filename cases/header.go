@@ -3,6 +3,7 @@ package cases
 import (
 	"bytes"
 	"slices"
+	"strings"
 
 	"isrgrade/reference"
 )
@@ -13,6 +14,7 @@ func (r *Reader) readHeader(line []byte) {
 	word, rest, _ := bytes.Cut(line, []byte(" "))
 	if !isKeyword(word, want.Name) {
 		r.fail(r.headerAdvice(), "found %q where the header line %s belongs", excerpt(line), want.Name)
+		r.lacksHeader = true
 		r.headersRead, r.stopped = len(r.model.Grammar.Header), true
 		return
 	}
@@ -32,6 +34,22 @@ func (r *Reader) headerAdvice() string {
 		names = append(names, line.Name)
 	}
 	return "start with " + joinWords(names, "and") + ", in this order"
+}
+
+// noteAdvice is for text that may be a note, as the lesson has beside its commands. Only the author knows if it is one.
+const noteAdvice = "put # before a note"
+
+// HeaderAdvice returns lines with a whole header, ready to paste, if [Reader.Header] has missed a line, and otherwise
+// "". The rest of such a file is not read, so the advice also covers the likeliest next error.
+func (r *Reader) HeaderAdvice() string {
+	if !r.lacksHeader {
+		return ""
+	}
+	lines := []string{"Begin the trace with this header, with your own values, and " + noteAdvice + ":"}
+	for _, line := range r.model.Grammar.Header {
+		lines = append(lines, r.model.InDialect(line.Example))
+	}
+	return strings.Join(lines, "\n")
 }
 
 // beginValidator passes the complete header to the input validator, which checks the commands against it.
@@ -73,7 +91,8 @@ func (r *Reader) readHeaderArgs(want *reference.HeaderLine, rest []byte) {
 		words = laterWords
 	}
 	if len(words) > 0 {
-		r.failHeader(want, &want.Args[len(want.Args)-1], rest)
+		advice := adviceFor(&want.Args[len(want.Args)-1], want.Example)
+		r.fail(advice+"; "+noteAdvice, "%s is %q", want.Name, rest)
 	}
 }
 
@@ -102,7 +121,7 @@ func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 		}
 		id, ok := parseNumber(word)
 		if !ok {
-			r.fail(advice, "%q is not a broker id", word)
+			r.fail(advice+"; "+noteAdvice, "%q is not a broker id", word)
 			return
 		}
 		if slices.Contains(r.config.Brokers, id) {

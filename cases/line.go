@@ -87,7 +87,7 @@ func (r *Reader) checkCharacters(line []byte) bool {
 	for i, c := range line {
 		if c < ' ' || c > '~' {
 			character, _ := utf8.DecodeRune(line[i:])
-			r.failUnparsed("use printable ASCII", "the line contains %q", character)
+			r.failUnparsed("use printable ASCII; "+noteAdvice, "the line contains %q", character)
 			// If the header is not complete, count the rejected line as a header line, so that the next line is not reported
 			// as out of place.
 			r.headersRead = min(r.headersRead+1, len(r.model.Grammar.Header))

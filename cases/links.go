@@ -15,7 +15,7 @@ func skippedLinks(files fs.FS, root string) []string {
 		if err != nil || !isLink(files, name) || !isCaseName(name) {
 			return nil
 		}
-		if !isOutput(name) || checkHasInput(files, name) != nil {
+		if !IsOutputFile(name) || checkHasInput(files, name) != nil {
 			links = append(links, path.Join(root, name))
 		}
 		return nil
@@ -27,7 +27,7 @@ func skippedLinks(files fs.FS, root string) []string {
 // [Track.Load] skips both files. Code that copies the folder without its links must omit the output file too, because an
 // output without an input is an error.
 func HasLinkedInput(files fs.FS, name string) bool {
-	return isOutput(name) && isLink(files, inputOf(name))
+	return IsOutputFile(name) && isLink(files, inputOf(name))
 }
 
 func isLink(files fs.FS, name string) bool {

@@ -29,7 +29,7 @@ func (t *Track) pairingError(files fs.FS, root string) error {
 	ignored := regexp.MustCompile(output.String() + `|(?:std)?in(?:puts?)?|tests?|cases?|txt|dat|trace|\.i$|[-_./ ]`)
 	names := map[string][]string{} // the paths, by what remains of them without those words
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || !IsCaseFile(name, entry) || isOutput(name) && checkHasInput(files, name) == nil {
+		if err != nil || !IsCaseFile(name, entry) || IsOutputFile(name) && checkHasInput(files, name) == nil {
 			return nil
 		}
 		key := ignored.ReplaceAllString(name, "")

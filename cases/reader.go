@@ -23,6 +23,7 @@ type Reader struct {
 	lookahead   []byte // a line that was read too early, and that nextLine returns next
 	config      reference.Config
 	headersRead int      // how many header lines were read
+	lacksHeader bool     // whether one of them is missing or out of place
 	intro       []string // the comments before and within the header
 	comments    []string // the comments read since the last header line or command
 	stepSize    int      // bytes read since the last command
@@ -80,6 +81,7 @@ func (r *Reader) failTruncatedHeader() {
 	}
 	r.line++
 	r.fail(r.headerAdvice(), "the file ends before %s", r.model.Grammar.Header[r.headersRead].Name)
+	r.lacksHeader = true
 }
 
 // Next reads the next command with its replies. It returns false at the end of the trace

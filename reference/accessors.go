@@ -1,6 +1,6 @@
 package reference
 
-// The names of released fields cannot change. These methods give them under the terms of docs/development/architecture.md.
+// The names of released fields cannot change. These methods give them under the terms of docs/development/thresholds.md.
 
 // Variants returns the number of variants of an entry, including its main form.
 func (m *Model) Variants(entry int) int { return m.Ways[entry] }

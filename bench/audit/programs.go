@@ -37,7 +37,7 @@ const faultMark = "  @@"
 
 // The classes of faults, for the table of locations.
 const (
-	listedSlip    = "listed"        // a coding error of the kinds that docs/development/performance.md lists
+	listedSlip    = "listed"        // a coding error of a kind that the search was designed for
 	otherSlip     = "other"         // any other coding error on an existing line
 	misconception = "misconception" // a misunderstood rule, on an existing line
 	missingCode   = "missing"       // a misunderstood rule whose code is absent; the lines around the gap are marked

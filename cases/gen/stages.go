@@ -89,3 +89,16 @@ func limitsOfStage(track *cases.Track, stage string) stageLimits {
 	}
 	return limits
 }
+
+// StageNeeded returns the first stage, from that of a case on, at which a program has all the commands and rules to
+// pass the case. It reports whether that is a later stage than the case's own.
+func StageNeeded(track *cases.Track, c cases.Case) (stage cases.Stage, isLater bool) {
+	at := track.StageIndex(c.Stage)
+	if at < 0 {
+		return cases.Stage{}, false
+	}
+	for limitsOfStage(track, track.Stages[at].ID).areExceededBy(c.Trace) { // the last stage has no limits
+		at++
+	}
+	return track.Stages[at], track.Stages[at].ID != c.Stage
+}

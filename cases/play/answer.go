@@ -25,7 +25,7 @@ func NewDesk(tracks []cases.Track) *Desk {
 
 // request is a message from the page. Op determines which other fields are used.
 type request struct {
-	Op       string      `json:"op"` // "track", "play", "buttons", "quiz", "judge"
+	Op       string      `json:"op"` // "track", "play", "differ", "buttons", "quiz", "judge"
 	Track    string      `json:"track"`
 	Trace    string      `json:"trace"`
 	Mistakes []string    `json:"mistakes"`
@@ -95,6 +95,8 @@ func (d *Desk) answer(req *request) (any, error) {
 		return describeTrack(track)
 	case "play":
 		return Play(track, req.Trace, req.Mistakes), nil
+	case "differ":
+		return differingExample(track, req.Mistakes)
 	case "buttons":
 		time, err := cmp.Or(req.Time, "0").Int64()
 		if err != nil {

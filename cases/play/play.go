@@ -71,6 +71,9 @@ func Play(track *cases.Track, text string, ids []string) Session {
 		err = reader.Err()
 	}
 	session.Problems = append(session.Problems, problemsOf(err)...)
+	if advice := reader.HeaderAdvice(); advice != "" {
+		session.Problems[len(session.Problems)-1].Text += "\n" + advice
+	}
 	return session
 }
 

@@ -93,6 +93,8 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 func normalizeAnswer(lines []string) string {
 	var kept []string
 	for _, line := range lines {
+		line = strings.Join(strings.Fields(line), " ")
+		line = strings.NewReplacer(" , ", ",", ", ", ",", " ,", ",").Replace(line)
 		words := strings.Fields(strings.ToUpper(line))
 		if len(words) > 0 && strings.HasPrefix(words[0], "T=") {
 			words = words[1:]

@@ -59,7 +59,7 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 	verify("excused", "excused", s.cell("EX"))
 	verify("a locked cell with the score", "accept", s.cell("80"), s.locked)
 	verify("that is accepted", "accepted", s.cell("80"), s.locked, s.accept)
-	verify("a locked cell without it", "fill", s.locked)
+	verify("a locked cell without it", "accept", s.locked)
 	verify("nothing to accept", "", s.cell("80"), s.handedIn, s.accept)
 	verify("nor without a submission", "", s.absent, s.accept, func() { s.known.Submission.IsNewer = true })
 	verify("another grade is accepted", "accepted", s.cell("95"), s.accept)
@@ -138,7 +138,7 @@ func TestWhatADifferenceSays(t *testing.T) {
 
 	twice := rowsAbout(s, func(f Filling) bool { return first(f).LateDeduction > 0 })
 	twice("a late policy after a deduction", true, s.late, s.deducted, typed("70"))
-	twice("only the sheet says late", true, s.deducted, typed("70"), func() { s.ann.Late = "late" })
+	twice("only the sheet says late", true, s.moodle, s.deducted, typed("70"), func() { s.ann.Late = "late" })
 	twice("that is accepted", true, s.late, s.deducted, s.cell("70"), s.accept)
 	twice("an old grade", false, s.late, s.deducted, s.cell("70"), s.verify)
 	twice("a higher one", false, s.late, s.deducted, typed("95"))

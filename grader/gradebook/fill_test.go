@@ -3,8 +3,6 @@ package gradebook
 import (
 	"strings"
 	"testing"
-
-	"isrgrade/grader/result"
 )
 
 func TestWhatFillWrites(t *testing.T) {

@@ -187,7 +187,8 @@ func TestABadFileIsRefusedWithItsLine(t *testing.T) {
 func TestErrorsInATraceShowTheDialect(t *testing.T) {
 	track := exerciseInDialect(t, Course)
 	for text, want := range map[string]string{
-		"REPLICAS 1 2\nAPPEND 5\n":            `in:2: "APPEND 5" is not a command; write "APPEND 0 4", "FETCH 100 6 4" or "STATUS 130"`,
+		"REPLICAS 1 2\nAPPEND 5\n": `in:2: "APPEND 5" is not a command; write "APPEND 0 4", "FETCH 100 6 4" or "STATUS 130"` +
+			"; put # before a note",
 		"# why\nMIN_ISR 1\nSTATUS 0\n":        `in:3: the header line REPLICAS is missing; write it before the first command, as in "REPLICAS 5 6 7"`,
 		"REPLICAS 1 2\nSTATUS 0\nFETCH 1 2 9": `in:3: the offset is "9" and the leader's LEO is 0; ask for an offset from 0 to the leader's LEO, as in FETCH 0 6 4`,
 	} {

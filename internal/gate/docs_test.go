@@ -47,8 +47,6 @@ func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
 		accuracy(track, "held-out", 150, "")
 		mutants(track)
 	}
-	accuracy("isr", "held-out", 400, ",runs=400")
-	accuracy("isr", "tuning", 150, "")
 	exact := c["isr/mistakes/exact"]
 	has("isr", "catalogue", 150, exact.all, fmt.Sprint(exact.good, " exact |"), c["isr/mistakes/sound"].bad())
 	mutants("all")
@@ -57,7 +55,7 @@ func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
 		has(track, exam.all, exam.good)
 	}
 	locations("languages", "C C++ Go Java JavaScript Python Rust found")
-	locations("tracks", "isr produce kafka failover")
+	locations("tracks", "produce kafka failover")
 	has(c["claims/fresh/explained"])
 }
 
@@ -73,10 +71,13 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 	}
 	check := func(file string) string { return measured("accepted/" + file + "` \\| (\\S+ s) ") }
 	class := func(language string) string { return measured(language + ` \| (\S+ minutes) `) }
+	wholePercent := func(c count) string { return fmt.Sprintf("%.0f%%", 100*float64(c.good)/float64(c.all)) }
 	killed := c["mutants/all/killed"]
 	want := []string{
 		c["claims/fresh/explained"].String(),
 		measured(`a false claim.* \| (\d+ of \d+) `),
+		wholePercent(c["isr/heldout/precision"]),
+		wholePercent(c["isr/heldout/recall"]),
 		c["locations/languages/found"].String(),
 		count{good: killed.bad(), all: killed.all}.String(),
 		check("leader.js") + " in JavaScript",

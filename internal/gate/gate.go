@@ -1,5 +1,5 @@
 // Package gate decides whether a measurement shows a regression. The file counts.txt has the recorded result and the
-// target of each measurement. See "Gates" in docs/development/performance.md.
+// target of each measurement. See "Gates" in docs/development/contributing.md.
 package gate
 
 import (

@@ -61,7 +61,7 @@ func TestOtherSamplesHaveOnlyAFloor(t *testing.T) {
 }
 
 func TestFloor(t *testing.T) {
-	const name = "locations/languages/found" // docs/development/performance.md requires half of the programs
+	const name = "locations/languages/found" // docs/development/contributing.md requires half of the programs
 	if at, below := Floor(name, 21, 42), Floor(name, 20, 42); at != nil || below == nil {
 		t.Errorf("at the floor: %v; below it: %v", at, below)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"isrgrade/cases/play"
+	"isrgrade/cases/tracks"
 	"isrgrade/grader/report/browsertest"
 )
 
@@ -66,6 +67,18 @@ func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
 		}
 	}
 	b.CheckQuiet(t)
+}
+
+func fitsALaptop(t *testing.T, b browsertest.Tab, dir string) {
+	b.Do(t, chromedp.EmulateViewport(1280, 800))
+	for _, track := range tracks.IDs() {
+		visit(t, b, address(dir, "play.html", "track="+track))
+		waitFor(t, b, `document.querySelector("#buttons button")`)
+		b.Capture(t, "laptop-"+track)
+		if bottom := browsertest.Value[float64](t, b, `byID("buttons").getBoundingClientRect().bottom`); bottom > 800 {
+			t.Errorf("in %s, the buttons end %.0f pixels down", track, bottom)
+		}
+	}
 }
 
 func isLightAndDark(t *testing.T, b browsertest.Tab, dir string) {

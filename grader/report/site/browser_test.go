@@ -34,6 +34,8 @@ func TestIntegrationSite(t *testing.T) {
 		"scenes can be typed and chosen":                        typesEveryScene,
 		"an invalid line is reported with its number":           reportsAWrongLine,
 		"two programs are compared at their first divergence":   showsFirstDivergence,
+		"one click shows where the classic mistakes differ":     offersADifference,
+		"a laptop shows the next commands without scrolling":    fitsALaptop,
 		"buttons add commands":                                  buttonsAddCommands,
 		"the page works by keyboard":                            worksByKeyboard,
 		"the URL restores the trace, the step and the mistakes": urlRestoresState,
@@ -232,6 +234,15 @@ func showsFirstDivergence(t *testing.T, b browsertest.Tab, dir string) {
 		t.Errorf("broker 6 is shown as %q", lanes)
 	}
 	b.Capture(t, "play-divergence")
+	b.CheckQuiet(t)
+}
+
+func offersADifference(t *testing.T, b browsertest.Tab, dir string) {
+	b.Do(t, chromedp.EmulateViewport(1280, 800))
+	visit(t, b, address(dir, "play.html", "mistakes=shrink-at-limit,no-second-branch,early-rejoin"))
+	b.Do(t, chromedp.Click(".differ button", chromedp.ByQuery))
+	waitFor(t, b, `play.at > 0 && play.at === play.session.parts + 1 && document.querySelector(".differ").hidden`)
+	b.Capture(t, "play-offer")
 	b.CheckQuiet(t)
 }
 

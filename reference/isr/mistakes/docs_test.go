@@ -45,7 +45,13 @@ prints instead.
 
 func catalogueAsMarkdown(t *testing.T, all []example) []byte {
 	out := []byte(docsHead)
-	out = append(out, "| id | what is wrong | stage |\n|---|---|---|\n"...)
+	out = append(out, "| a classic mistake | its id |\n|---|---|\n"...)
+	for _, m := range mistakes.All() {
+		if m.CommonName != "" {
+			out = fmt.Appendf(out, "| %s | [%s](#%[2]s) |\n", m.CommonName, m.ID)
+		}
+	}
+	out = append(out, "\n| id | what is wrong | stage |\n|---|---|---|\n"...)
 	for _, m := range mistakes.All() {
 		out = fmt.Appendf(out, "| [%s](#%s) | %s | %s |\n", m.ID, m.ID, cell(m.Title), m.Stage)
 	}

@@ -26,7 +26,7 @@ func New(c *console.Console) *cli.Command {
 			"Example: isrgrade cases exactly-lag-max\n" +
 			"         isrgrade cases exactly-lag-max --input | python3 leader.py",
 		Flags: []cli.Flag{
-			cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(), cmdflag.Toggle("input", "print only the input of the case"),
+			cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(), cmdflag.Toggle("input", "print only the input of the case"),
 		},
 		Subcommands: []*cli.Command{matrixCommand(c)},
 		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.CaseNames), map[string]func() []string{

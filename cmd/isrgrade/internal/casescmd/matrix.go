@@ -28,7 +28,7 @@ func matrixCommand(c *console.Console) *cli.Command {
 			"tells apart. The exit status is 1 if there are any, or with --stage if a case needs a later rule.\n\n" +
 			"Example: isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{
-			cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(),
+			cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(),
 			&cli.StringFlag{Name: "stage", Usage: "only the cases and mistakes up to and including the stage `ID`"},
 			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
 		},

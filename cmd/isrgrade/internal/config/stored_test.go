@@ -12,7 +12,7 @@ import (
 
 func TestWhichSettingsDifferFromTheDefaults(t *testing.T) {
 	for _, test := range []struct{ file, affectGrades, exportedFlags string }{
-		{"jobs: 3", "", ""},
+		{"title: Replication", "", ""},
 		{"strict: true", "strict", "--strict"},
 		{"strict: true\nlimits: {memory: 1GiB}", "limits strict", "-- --strict"},
 	} {

@@ -138,8 +138,10 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 			return found, &course.Track, usage.Wrap(err)
 		}
 	}
-	if malformed && track.Dialect == nil {
-		err = SuggestTrack(err, readRegularFile(syntaxErr.File), track.ID)
+	if malformed && !cases.IsOutputFile(syntaxErr.File) {
+		if text := readRegularFile(syntaxErr.File); text != nil {
+			err = WithTraceAdvice(err, text, track)
+		}
 	}
 	return found, track, usage.Wrap(err)
 }

@@ -83,6 +83,7 @@ func Warnings(track *cases.Track, parts []grader.Part) []string {
 	var warnings []string
 	for _, part := range parts {
 		warnings = append(warnings, misspeltStages(track, part)...)
+		warnings = append(warnings, needLaterStages(track, part)...)
 	}
 	// Skip the hidden variations, because they would only repeat the warnings about their originals.
 	all := slices.DeleteFunc(casesIn(parts), isVariation)

@@ -1,10 +1,12 @@
 package config
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 	"sync"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/submission"
@@ -60,16 +62,22 @@ func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherD
 	})
 }
 
-// SuggestTrack adds advice to the syntax errors of a trace that is valid only in another track.
-func SuggestTrack(err error, text []byte, track string) error {
+// WithTraceAdvice adds advice to the syntax error of a trace: the track in which its text is valid, or else the header
+// that it lacks.
+func WithTraceAdvice(err error, text []byte, track *cases.Track) error {
 	var valid []string
 	for _, other := range tracks.All() {
 		if _, invalid := other.Parse("", text); invalid == nil {
 			valid = append(valid, other.ID)
 		}
 	}
-	if len(valid) == 0 || slices.Contains(valid, track) {
-		return err
+	if len(valid) > 0 && !slices.Contains(valid, track.ID) {
+		return fmt.Errorf("%w\nif this is a trace of the track %s, give --track %[2]s", err, valid[0])
 	}
-	return fmt.Errorf("%w\nif this is a trace of the track %s, give --track %[2]s", err, valid[0])
+	reader := cases.NewReader(track.Model, "", bytes.NewReader(text))
+	_, _ = reader.Header() // err has the problems already
+	if advice := reader.HeaderAdvice(); advice != "" {
+		return fmt.Errorf("%w\n%s", err, advice)
+	}
+	return err
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -33,6 +34,7 @@ func Mistakes(out io.Writer, track *cases.Track) {
 		}
 		fmt.Fprint(out, textfmt.Hanging(fmt.Sprintf("%s %-*s ", mark, idWidth, mistake.ID), mistake.Title))
 	}
+	writeCommonNames(out, track)
 	fmt.Fprintln(out)
 	if anyMarked {
 		fmt.Fprint(out, "* named by the lesson itself. ")
@@ -42,6 +44,19 @@ func Mistakes(out io.Writer, track *cases.Track) {
 		flags = []string{"--track", track.ID}
 	}
 	fmt.Fprintf(out, "`%s` explains one.\n", suggest.Example("mistakes %s ID", flags))
+}
+
+// writeCommonNames leads from what people call the classic mistakes to their ids.
+func writeCommonNames(out io.Writer, track *cases.Track) {
+	var names []string
+	for _, mistake := range track.Catalogue {
+		if mistake.CommonName != "" {
+			names = append(names, fmt.Sprintf("  %s is %s\n", mistake.CommonName, mistake.ID))
+		}
+	}
+	if names != nil {
+		fmt.Fprintf(out, "\n%s\n%s", bold("The classic mistakes"), strings.Join(names, ""))
+	}
 }
 
 // Mistake describes one mistake and explains a short trace that exposes it.

@@ -12,9 +12,14 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -29,10 +34,14 @@ func New(c *console.Console) *cli.Command {
 			"the course's are both recognized.\n\n" +
 			"With --mistake, the replies are those of a program that makes that mistake. A wrong reply in the " +
 			"trace gets a warning.\n\n" +
-			"Example: isrgrade expect --mistake no-second-branch trace.txt",
+			"Example: isrgrade expect --mistake no-second-branch trace.txt\n" +
+			"         isrgrade expect --inline trace.txt -o trace.txt",
 		Flags: []cli.Flag{
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
 			cmdflag.Toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
+			&cli.StringFlag{
+				Name: "output", Aliases: []string{"o"}, Usage: "write to `FILE`; with --inline, that may be the trace itself",
+			},
 			cmdflag.Track(), cmdflag.Dialect(),
 		},
 		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
@@ -55,15 +64,46 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	out := bufio.NewWriterSize(c.Stdout, console.BufferSize)
-	err = traceinput.Read(c, ctx, cfg, func(trace *traceinput.Stream) error {
-		printer := replyPrinter{trace: trace, out: out, warnings: c.Stderr, inline: ctx.Bool("inline")}
-		return printer.print(handout.NewPlayer(mutations...))
-	})
+	write := func(w io.Writer) error {
+		out := bufio.NewWriterSize(w, console.BufferSize)
+		err := traceinput.Read(c, ctx, cfg, func(trace *traceinput.Stream) error {
+			printer := replyPrinter{trace: trace, out: out, warnings: c.Stderr, inline: ctx.Bool("inline")}
+			return printer.print(handout.NewPlayer(mutations...))
+		})
+		if err != nil {
+			return err
+		}
+		return console.Flush(out)
+	}
+	name := ctx.String("output")
+	if name == "" || name == "-" {
+		return write(c.Stdout)
+	}
+	if err := save(ctx, cfg, name, write); err != nil {
+		return err
+	}
+	fmt.Fprintf(c.Stderr, "Written to %s.\n", textfmt.Visible(name))
+	return nil
+}
+
+// save writes the output to the named file, which stays as it was after any error.
+func save(ctx *cli.Context, cfg config.Config, name string, write func(io.Writer) error) error {
+	var traceErr error // it has its own message, unlike an error of the file system
+	keepError := func(w io.Writer) error {
+		traceErr = write(w)
+		return traceErr
+	}
+	trace := traceinput.File(ctx.Args().First())
+	if ctx.Bool("inline") && osfile.IsFile(trace) && osfile.SameFile(trace, name) {
+		err := outfile.Rewrite(name, keepError)
+		return cmp.Or(traceErr, usage.CannotWrite(name, err))
+	}
+	file, err := outfile.Inputs{trace, cfg.DialectFile()}.Report("--output", name)
 	if err != nil {
 		return err
 	}
-	return console.Flush(out)
+	err = file.Stream(keepError)
+	return cmp.Or(traceErr, usage.CannotWrite(name, err))
 }
 
 // maxWrongReplies limits the warnings about a trace file that states wrong replies. After this many warnings, the replies of

@@ -77,8 +77,8 @@ func exportTestsCommand(c *console.Console) *cli.Command {
 		Name: "tests", Usage: "write cases as 1.in, 1.out, 2.in, ...", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "In a course folder, the course's own test script can run these files. The file index.md gives the case and the stage of each number.\n\n" +
 			"Example: isrgrade export tests --dialect course tests/99-isrgrade\n" +
-			"         isrgrade export tests --cases my-traces tests",
-		Flags: []cli.Flag{cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect()},
+			"         isrgrade export tests --config grading.yaml tests",
+		Flags: []cli.Flag{cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect()},
 		Action: func(ctx *cli.Context) error {
 			destination, err := exportDestination(ctx, "isrgrade-tests")
 			if err != nil {

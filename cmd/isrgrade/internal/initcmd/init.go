@@ -46,6 +46,8 @@ track: %s
 %ssuites:
   # To add visible cases, put their files into a folder, and name it here:
   # extra: extra
+  # To add visible random cases:
+  # random: {count: 20}
   # Each visible case is graded once more, hidden and with other numbers.
   # With the default weights, the hidden cases give a third of the points.
   # Whoever has the seed can make them.

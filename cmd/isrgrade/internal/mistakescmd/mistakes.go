@@ -2,7 +2,9 @@
 package mistakescmd
 
 import (
+	"errors"
 	"io"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -12,6 +14,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/reference"
 )
 
 // New returns the command.
@@ -43,6 +46,12 @@ func showMistakes(_ *console.Console, ctx *cli.Context, out io.Writer) error {
 	case 1:
 		return display.MistakeByID(ctx.Context, out, track, ctx.Args().First())
 	default:
+		// The words may be a common name, such as "early rejoin".
+		_, err := track.ParseMutations(strings.Join(ctx.Args().Slice(), " "))
+		unknown, ok := errors.AsType[*reference.UnknownMistakeError](err)
+		if ok && unknown.Near != "" && track.Find(ctx.Args().First()) < 0 {
+			return err
+		}
 		return usage.Errorf("%d ids given; give one, or none to list all", ctx.NArg())
 	}
 }

@@ -1,6 +1,6 @@
 // Package outfile writes to the paths that a user names, and decides what they may replace:
 //
-//   - No command replaces or removes one of its [Inputs].
+//   - No command replaces or removes one of its [Inputs], except by [Rewrite].
 //   - A [Report] replaces an earlier report, a log or an empty file, but not a user's work.
 //   - A folder that is not an output folder loses no file; see [Inputs.CheckFolder].
 //   - [Create] replaces nothing.
@@ -10,6 +10,7 @@ package outfile
 
 import (
 	"errors"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -63,6 +64,19 @@ func (in Inputs) Remove(name string) error {
 		return err
 	}
 	return usage.CannotWrite(name, osfile.RemoveIfExists(name))
+}
+
+// Rewrite atomically replaces an input with a new version that loses nothing of it. The file keeps its permissions,
+// and a link to it stays a link.
+func Rewrite(name string, write func(io.Writer) error) error {
+	info, err := os.Stat(name)
+	if err != nil {
+		return err
+	}
+	if !info.Mode().IsRegular() {
+		return errors.New("it is not a regular file")
+	}
+	return osfile.Replace(osfile.RealPath(name), info.Mode().Perm(), write)
 }
 
 // Create writes a new file completely or not at all. If the file exists, the error ends with advice.

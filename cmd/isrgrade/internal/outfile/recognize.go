@@ -27,13 +27,23 @@ func kindOfWork(name string) string {
 	switch {
 	case err == nil && info.IsDir():
 		return "a folder"
-	case err != nil || info.Size() == 0:
+	case err != nil || isBlank(name, info.Size()):
 		return ""
 	case OutputFolderOf(name) != "":
 		return "a file of an output folder"
 	default:
 		return cmp.Or(kindByName(name), kindByName(osfile.RealPath(name)), kindByContent(head(name)))
 	}
+}
+
+// isBlank reports whether a file has at most what an editor or "echo" puts into an empty one.
+func isBlank(name string, size int64) bool {
+	const maxSize = 64
+	if size == 0 || size > maxSize {
+		return size == 0
+	}
+	text := head(name)
+	return text != nil && len(bytes.TrimSpace(text)) == 0
 }
 
 func kindByName(name string) string {

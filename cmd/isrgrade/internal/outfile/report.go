@@ -1,7 +1,9 @@
 package outfile
 
 import (
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
@@ -76,4 +78,16 @@ func (r *Report) Write(data []byte) error {
 	default:
 		return osfile.WriteFile(r.name, data, 0o644)
 	}
+}
+
+// Stream is like Write, for output of any length. If write fails, a regular file stays as it was.
+func (r *Report) Stream(write func(io.Writer) error) error {
+	if !r.isStream {
+		return osfile.Replace(r.name, 0o644, write)
+	}
+	file, err := os.OpenFile(r.name, os.O_WRONLY|os.O_APPEND, 0)
+	if err != nil {
+		return err
+	}
+	return errors.Join(write(file), file.Close())
 }

@@ -19,18 +19,27 @@ import (
 	"isrgrade/internal/suggest"
 )
 
-// VisibleCases returns the track and its visible cases: those that --cases or isrgrade.yaml names, or the built-in ones. It
-// prints any remarks on the cases of --cases.
+// VisibleCases returns the track and its visible cases: those that --cases or a settings file names, or the built-in
+// ones. It prints any remarks on the cases of --cases or --config, which are for their author.
 func VisibleCases(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
 	cfg, track, err := ReadExercise(ctx, Sources{Near: "."})
 	if err != nil {
 		return nil, nil, err
 	}
-	found, err := cfg.Suites.Visible(ctx.Context, track)
-	if err != nil || !ctx.IsSet("cases") {
-		return track, found, err
+	public, err := cfg.WithoutHidden()
+	if err != nil {
+		return nil, nil, err
 	}
-	c.PrintNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
+	found, err := public.Suites.Visible(ctx.Context, track)
+	if err != nil {
+		return nil, nil, err
+	}
+	if ctx.IsSet("cases") || ctx.IsSet("config") {
+		c.PrintNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
+	}
+	if cfg.HasHidden() {
+		c.PrintNotes([]string{"the hidden cases are left out."})
+	}
 	return track, found, nil
 }
 

@@ -52,7 +52,7 @@ func streamTrace(c *console.Console, cfg config.Config, name string, text io.Rea
 	start = bytes.Clone(start) // start points into the reader's buffer, which further reading overwrites
 	err = stream.read(consume)
 	if errors.As(err, new(*cases.SyntaxError)) && len(start) < sniffLength {
-		err = config.SuggestTrack(err, start, track.ID)
+		err = config.WithTraceAdvice(err, start, &track.Track)
 	}
 	if errors.As(err, new(*os.PathError)) {
 		return usage.CannotRead("trace", err)

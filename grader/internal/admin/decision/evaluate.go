@@ -74,7 +74,9 @@ func (d Decision) score() *result.Points {
 	switch {
 	case d.Points != nil:
 		return d.Points
-	case measured.UnmarshalJSON([]byte(d.Now.Score)) != nil: // there is no submission, or the grader failed
+	case d.Now.Score == "": // there is no submission
+		return nil
+	case measured.UnmarshalJSON([]byte(d.Now.Score)) != nil: // the grader failed
 		return nil
 	case d.Deduct != nil:
 		return new(max(0, measured-*d.Deduct))

@@ -84,6 +84,7 @@ function drawLines() {
   }));
   const summary = byID("parts");
   summary.hidden = !play.session.otherStart;
+  for (const offer of document.querySelectorAll(".differ")) offer.hidden = summary.hidden || firstDifference >= 0;
   summary.textContent = firstDifference < 0 ? "Both programs print the same output for this trace." :
     `The outputs first differ at command ${firstDifference + 1}: ${steps[firstDifference].command}`;
 }
@@ -241,6 +242,19 @@ function showScene(scene) {
   return replay(scene.step);
 }
 
+// showDifference opens a trace on which the selected mistakes change the output.
+async function showDifference() {
+  const scene = await engine.ask({ op: "differ", track: play.track.id, mistakes: selectedMistakes() });
+  if (scene.problem) {
+    byID("parts").textContent = `No trace was found: ${scene.problem}.`;
+  } else {
+    byID("scene").value = "";
+    await showScene(scene);
+  }
+  byID("slider").focus(); // the button that had the focus is hidden now
+  scrollTo(0, 0);
+}
+
 function fillMistakes(selected) {
   const topics = new Map();
   for (const mistake of play.track.mistakes) topics.set(mistake.topic, [...(topics.get(mistake.topic) || []), mistake]);
@@ -295,6 +309,7 @@ function listen() {
     for (const box of document.querySelectorAll("#mistakes input")) box.checked = false;
     changeMistakes();
   });
+  for (const button of document.querySelectorAll(".differ button")) button.addEventListener("click", showDifference);
   let typing;
   byID("trace").addEventListener("input", () => {
     clearTimeout(typing);

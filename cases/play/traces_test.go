@@ -1,0 +1,25 @@
+package play
+
+import (
+	"testing"
+
+	"isrgrade/cases/tracks"
+)
+
+func TestTheOfferedTraceOpensWhereTheProgramsDiffer(t *testing.T) {
+	for _, exercise := range tracks.All() {
+		for entry := 0; entry < len(exercise.Catalogue); entry += 8 {
+			ids := []string{exercise.Catalogue[entry].ID}
+			example, err := differingExample(&exercise, ids)
+			if err != nil || Play(&exercise, example.Trace, ids).Parts != example.Step-1 {
+				t.Errorf("%s %s: got %+v, %v", exercise.ID, ids, example, err)
+			}
+		}
+	}
+}
+
+func TestAnAnswerMayHaveSpacesAtItsCommas(t *testing.T) {
+	if got := normalizeAnswer([]string{"t=1 isr=5, 6 ,  7 WRITES=OK"}); got != "ISR=5,6,7 WRITES=OK" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -1,0 +1,62 @@
+package config
+
+import (
+	"fmt"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader"
+	"isrgrade/internal/textfmt"
+)
+
+// needLaterStages warns of the user's cases that break the handout's promise: a stage needs no rule of a later one.
+func needLaterStages(track *cases.Track, part grader.Part) (warnings []string) {
+	if part.Hidden || part.Public {
+		return nil
+	}
+	byStage := map[string][]string{}
+	for _, c := range part.Cases {
+		if !c.IsLoaded {
+			continue
+		}
+		if stage, isLater := gen.StageNeeded(track, c); isLater {
+			byStage[stage.ID] = append(byStage[stage.ID], c.Name)
+		}
+	}
+	for _, stage := range track.Stages {
+		names := byStage[stage.ID]
+		if names == nil {
+			continue
+		}
+		text := "The case %s needs a rule of a later stage (%s); move it to the folder %s."
+		if len(names) > 1 {
+			text = "The cases %s need a rule of a later stage (%s); move them to the folder %s."
+		}
+		warnings = append(warnings, fmt.Sprintf(text, someNames(names), stage.Title, stage.ID))
+	}
+	return warnings
+}
+
+// SecretFolderWarnings warns of visible cases in a folder whose name says that they are not meant for students.
+func (c *Config) SecretFolderWarnings(parts []grader.Part) (warnings []string) {
+	folders := []string{filepath.Base(c.Suites.Cases), filepath.Base(c.Suites.Extra)}
+	for _, part := range parts {
+		if part.Hidden {
+			continue
+		}
+		for _, one := range part.Cases {
+			folders = textfmt.AppendNew(folders, strings.Split(path.Dir(one.Name), "/")...)
+		}
+	}
+	for _, folder := range folders {
+		if strings.EqualFold(folder, "secret") || strings.EqualFold(folder, "hidden") {
+			const text = "students get the cases in the folder %q, with their answers; to hide them, move that folder " +
+				"away from the visible cases, and name it as suites.hidden.dir."
+			warnings = append(warnings, fmt.Sprintf(text, folder))
+		}
+	}
+	return warnings
+}
