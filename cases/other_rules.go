@@ -20,6 +20,9 @@ func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 	advice := []string{"The rules of a track are fixed, because every explanation rests on them; `" +
 		suggest.Command("handout --track %s", t.ID) +
 		"` states them. If these replies come from a solution with other rules, change that solution or leave out these cases."}
+	if !IsOutputFile(problems[0].File) {
+		advice = append(advice, "If you have edited a trace, `isrgrade expect --inline FILE -o FILE` saves its new replies.")
+	}
 	allowed, named := t.mistakesBehind(files)
 	switch {
 	case len(allowed) > 0:

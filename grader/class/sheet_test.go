@@ -171,6 +171,11 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 		m.remembered[d.ID] = d.Score
 		delete(cells, d.ID)
 	}
+	// An export that may be old leaves out, with a warning, each student whose typed grade it lacks.
+	maps.DeleteFunc(cells, func(id, cell string) bool {
+		isWarnedOf := strings.Contains(strings.Join(filling.Warnings, "\n"), platformStudents[id])
+		return filling.MayBeOld && isWarnedOf && cell == before[id]
+	})
 	for id, cell := range cells {
 		_, isKnown := m.remembered[id]
 		isOthers := isKnown && before[id] != "" && !slices.Contains(m.ours[id], before[id])
@@ -209,6 +214,9 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		r.Fatal(err)
 	}
 	differences, scores := slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool { return d.NoRow }), m.scores(r)
+	isSet := func(id string) bool {
+		return slices.ContainsFunc(book.Results, func(r result.Result) bool { return r.ID == id && r.PointsSet })
+	}
 	for id, cell := range file.cells() {
 		at := slices.IndexFunc(differences, func(d gradebook.Difference) bool { return d.ID == id })
 		_, isWaiting := m.waiting[id]
@@ -229,6 +237,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		case m.locked[id] && cell != "EX" && at < 0:
 			r.Fatalf("%s is locked, and is not named", id)
 		case m.locked[id], m.hasEmptyAttempt(id) && scores[id] == "" && at >= 0:
+		case at >= 0 && differences[at].CanUndo && isSet(id): // term_test.go has the oracle for points of other files
 		case at < 0 && !hasScore(cell, scores[id]):
 			r.Fatalf("%s has %q on the platform and %q in the results, and is not named", id, cell, scores[id])
 		case at >= 0 && hasScore(cell, scores[id]) && !(m.isMoodle && strings.Contains(differences[at].Why, "download the submissions again")):

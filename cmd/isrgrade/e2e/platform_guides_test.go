@@ -41,7 +41,7 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 		{"gradescope.md", nil, nil, map[string]string{"grading.yaml": "vary: true", "autograder.zip": "run_autograder"}},
 		{"student.md", nil, nil, map[string]string{"leader.py": "APPEND"}},
 		{"cases.md", nil, map[string]string{"my.trace": trace, "grading.yaml": "suites: {extra: extra}\n"},
-			map[string]string{"my.trace": reply, "pairs/index.md": "3-shrink/my", "my-traces/seed-7-01.trace": "STATUS"}},
+			map[string]string{"my.trace": reply, "pairs/index.md": "watermark/my", "my-traces/seed-7-01.trace": "STATUS"}},
 		{"course.md", nil, nil, map[string]string{"tests/99-isrgrade/1.out": "writable=", "more-tests/1.in": "STATUS"}},
 		{"site.md", nil, nil, map[string]string{"public/index.html": "<html"}},
 		{"formats.md", nil, map[string]string{"leader.py": "print(1)\n"}, map[string]string{"results.xml": "<testsuites", "result.json": "isrgrade/1"}},

@@ -240,7 +240,7 @@ func showsFirstDivergence(t *testing.T, b browsertest.Tab, dir string) {
 func offersADifference(t *testing.T, b browsertest.Tab, dir string) {
 	b.Do(t, chromedp.EmulateViewport(1280, 800))
 	visit(t, b, address(dir, "play.html", "mistakes=shrink-at-limit,no-second-branch,early-rejoin"))
-	b.Do(t, chromedp.Click(".differ button", chromedp.ByQuery))
+	browsertest.Value[bool](t, b, `document.querySelector(".differ:not([hidden]) button").click(), true`)
 	waitFor(t, b, `play.at > 0 && play.at === play.session.parts + 1 && document.querySelector(".differ").hidden`)
 	b.Capture(t, "play-offer")
 	b.CheckQuiet(t)

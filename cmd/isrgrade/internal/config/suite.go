@@ -88,6 +88,9 @@ func (s *Suites) Visible(ctx context.Context, exercise *gen.Exercise) ([]cases.C
 		return nil, err
 	}
 	random, err := s.Random.part(ctx, exercise, nil)
+	for i := range random.Cases {
+		random.Cases[i].Stage = RandomPart
+	}
 	return append(slices.Clip(found), random.Cases...), err
 }
 

@@ -40,8 +40,8 @@ func needLaterStages(track *cases.Track, part grader.Part) (warnings []string) {
 	return warnings
 }
 
-// SecretFolderWarnings warns of visible cases in a folder whose name says that they are not meant for students.
-func (c *Config) SecretFolderWarnings(parts []grader.Part) (warnings []string) {
+// SecrecyWarnings warns of visible cases whose name or folder shows that they are not meant for students.
+func (c *Config) SecrecyWarnings(parts []grader.Part) (warnings []string) {
 	folders := []string{filepath.Base(c.Suites.Cases), filepath.Base(c.Suites.Extra)}
 	for _, part := range parts {
 		if part.Hidden {
@@ -49,6 +49,10 @@ func (c *Config) SecretFolderWarnings(parts []grader.Part) (warnings []string) {
 		}
 		for _, one := range part.Cases {
 			folders = textfmt.AppendNew(folders, strings.Split(path.Dir(one.Name), "/")...)
+			if seed := c.Suites.Hidden.Seed; seed != nil && strings.Contains(one.Name, fmt.Sprintf("seed-%d-", *seed)) {
+				const text = "the names of visible cases show the hidden seed; generate them with another seed."
+				warnings = textfmt.AppendNew(warnings, text)
+			}
 		}
 	}
 	for _, folder := range folders {

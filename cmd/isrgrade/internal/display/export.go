@@ -35,7 +35,7 @@ func ExportChanges(out io.Writer, changes export.Changes, isUpdate bool) {
 		"move them elsewhere, and update again with --language", plan[export.LeaveStarter])
 	list(`missing; update with --language to get the starter back, or with --language "" to do without`, plan[export.LeaveMissing])
 	list("left alone although out of date, because "+why+"; to get the new ones, delete these and update again", plan[export.LeaveDifferent])
-	list("left alone, although they are not a part of this assignment; delete them unless you need them", plan[export.LeaveStray])
+	list("left alone, although they are not a part of this assignment; move them elsewhere", plan[export.LeaveStray])
 	wasVisible := func(name string) bool { return export.CaseFolder(name) != "" && export.CaseFolder(name) != "hidden/" }
 	if slices.ContainsFunc(slices.Concat(plan[export.Remove], plan[export.LeaveStray]), wasVisible) {
 		fmt.Fprintln(out, "note: a case that was handed out stays known when it is made hidden, from students' copies and from Git's history.")

@@ -53,7 +53,7 @@ func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 
 // WithoutHidden returns the assignment without its hidden cases, for an export that students can read.
 func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
-	a.Notes = slices.Concat(a.Notes, a.config.SecretFolderWarnings(a.settings.Parts))
+	a.Notes = slices.Concat(a.Notes, a.config.SecrecyWarnings(a.settings.Parts))
 	if !a.config.HasHidden() {
 		return a, nil
 	}

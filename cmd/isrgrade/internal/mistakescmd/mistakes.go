@@ -48,7 +48,7 @@ func showMistakes(_ *console.Console, ctx *cli.Context, out io.Writer) error {
 	default:
 		// The words may be a common name, such as "early rejoin".
 		_, err := track.ParseMutations(strings.Join(ctx.Args().Slice(), " "))
-		unknown, ok := errors.AsType[*reference.UnknownMistakeError](err)
+		unknown, ok := errors.AsType[reference.UnknownMistakeError](err)
 		if ok && unknown.Near != "" && track.Find(ctx.Args().First()) < 0 {
 			return err
 		}

@@ -36,6 +36,14 @@ func flagsFirst(app *cli.App, args []string) []string {
 		return args
 	}
 	moreGlobal, flags, positional := splitFlags(app, command.Flags, rest)
+	// In `cases --config FILE matrix`, the flags are meant for the subcommand.
+	if len(positional) > 0 && command.Command(positional[0]) != nil {
+		at := slices.Index(rest, positional[0])
+		for at > 0 && takesValue(command.Flags, rest[at-1]) && slices.Contains(rest[at+1:], positional[0]) {
+			at += 1 + slices.Index(rest[at+1:], positional[0]) // that was a flag's value
+		}
+		return flagsFirst(app, slices.Concat(global, names, positional[:1], rest[:at], rest[at+1:]))
+	}
 	return slices.Concat(global, moreGlobal, names, flags, positional)
 }
 
