@@ -53,22 +53,12 @@ type Difference struct {
 func (f *filler) compare(r *row) error {
 	cell := cmp.Or(r.written, r.cell)
 	grade := f.grade(cell)
-	d := Difference{Student: r.label(), ID: f.ids[r.at][0], SheetID: r.Keys[0], Why: r.why}
-	if !isBlank(cell) {
-		d.Cell = cell
-	}
-	var scores []string
-	agrees := true
-	for _, scored := range r.scored() {
-		score, err := f.score(scored)
-		if err != nil {
-			return err
-		}
-		agrees = agrees && grade.Agrees(scored.Score, scored.MaxScore)
-		scores, d.ID = append(scores, f.formatPoints(score)), scored.ID
+	d, agrees, err := f.newDifference(r, cell)
+	if err != nil {
+		return err
 	}
 	isWaiting := r.why == graderFailed || r.why == noCurrentResult
-	if d.Score = strings.Join(scores, " or "); d.Score == "" {
+	if d.Score == "" {
 		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero())
 	}
 	r.state = f.stateOf(r, agrees && r.written == "")
@@ -118,6 +108,27 @@ func (f *filler) compare(r *row) error {
 	}
 	f.filling.Differences = append(f.filling.Differences, d)
 	return nil
+}
+
+// newDifference returns a row's cell and scores as text, and reports whether the cell agrees with each score.
+func (f *filler) newDifference(r *row, cell string) (d Difference, agrees bool, err error) {
+	d = Difference{Student: r.label(), ID: f.ids[r.at][0], SheetID: r.Keys[0], Why: r.why}
+	if !isBlank(cell) {
+		d.Cell = cell
+	}
+	var scores []string
+	agrees = true
+	for _, scored := range r.scored() {
+		score, err := f.score(scored)
+		if err != nil {
+			return d, false, err
+		}
+		agrees = agrees && f.grade(cell).Agrees(scored.Score, scored.MaxScore)
+		scores = append(scores, f.formatPoints(score))
+		d.ID = scored.ID
+	}
+	d.Score = strings.Join(scores, " or ")
+	return d, agrees, nil
 }
 
 // hasZeroOfLostSubmission reports whether a student still has the zero of an earlier upload, and a submission that has

@@ -58,11 +58,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	cfg.MakePathsAbsolute()
 	if ctx.Bool("print-config") {
-		if out := ctx.String("output"); out != "" && memory.Settings() == nil && !cfg.StartsOver() {
-			c.PrintNotes([]string{out + " has no stored settings, so these are the defaults"})
-		}
-		cfg.Roster = config.Absolute(cfg.Roster)
-		return cfg.Print(c.Stdout)
+		return printConfig(c, cfg, memory, ctx.String("output"))
 	}
 	folder, err := submissionsFolder(c, ctx)
 	if err != nil {
@@ -110,6 +106,14 @@ func run(c *console.Console, ctx *cli.Context) error {
 		display.NextStep(out, plan, submissions.Layout, roster, result.Summary.Attention)
 	})
 	return cmp.Or(err, exit.ClassVerdict(result))
+}
+
+func printConfig(c *console.Console, cfg config.Config, memory *class.Memory, out string) error {
+	if out != "" && memory.Settings() == nil && !cfg.StartsOver() {
+		c.PrintNotes([]string{out + " has no stored settings, so these are the defaults"})
+	}
+	cfg.Roster = config.Absolute(cfg.Roster)
+	return cfg.Print(c.Stdout)
 }
 
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
