@@ -21,7 +21,8 @@ func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 		suggest.Command("handout --track %s", t.ID) +
 		"` states them. If these replies come from a solution with other rules, change that solution or leave out these cases."}
 	if !IsOutputFile(problems[0].File) {
-		advice = append(advice, "If you have edited a trace, `isrgrade expect --inline FILE -o FILE` saves its new replies.")
+		save := suggest.Example("expect --track %s --inline FILE -o FILE", t.ID)
+		advice = append(advice, "If you have edited a trace, `"+save+"` saves its new replies.")
 	}
 	allowed, named := t.mistakesBehind(files)
 	switch {
