@@ -7,6 +7,7 @@ import (
 	"maps"
 	"path/filepath"
 	"reflect"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -74,8 +75,8 @@ func (d termDecision) isAbout(now visibleFacts) bool {
 // know, and takes its scores from fresh runs of one submission. Its rules are the sentences of decisions.md and grading.md;
 // where those are silent, it allows either outcome.
 type historyModel struct {
-	// listOfMerge is set during a run that follows a merge, and so confirms the settings that the merge has listed.
-	listOfMerge report.Attention
+	// remarksOfMerge is set during a run that follows a merge, and so confirms the settings that the merge has listed.
+	remarksOfMerge []string
 
 	t               *testing.T
 	class           *classroom
@@ -316,8 +317,9 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		m.noteRun(id, now)
 		m.checkStudent(r, list, id, now)
 		rescored := m.lastSuite != m.inForce.suite && now.files != "" && last.files == now.files && last.score != now.score && len(m.files[id]) == 1
-		if rescored && !isListed(slices.Concat(list, m.listOfMerge), "the settings changed", id) {
-			r.Fatalf("other settings changed the score of %s, but the list is %v", id, list)
+		remarks := strings.Join(slices.Concat(done.Summary.Remarks, m.remarksOfMerge), "\n")
+		if rescored && !regexp.MustCompile(`the settings changed.*\(`+id+`\): `).MatchString(remarks) {
+			r.Fatalf("other settings changed the score of %s, but the remarks are %q", id, remarks)
 		}
 		all[id] = now
 	}

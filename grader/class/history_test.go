@@ -136,9 +136,9 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 		r.Fatalf("%s has other points in a shard, but the list is %v", id, done.Summary.Attention)
 	}
 	if len(done.KeptByMerge) > 0 { // a new shard cannot show that a submission was withdrawn, or is an earlier one again
-		m.listOfMerge = done.Summary.Attention
+		m.remarksOfMerge = done.Summary.Remarks
 		m.finishRun(r, m.plan(r, m.class.plan.Out, true))
-		m.listOfMerge = nil
+		m.remarksOfMerge = nil
 		return
 	}
 	clear(m.graded) // the shards know nothing of the merged folder's commands
