@@ -108,7 +108,11 @@ func (m *historyModel) only(r *rapid.T) {
 func (m *historyModel) shardAndMerge(r *rapid.T) {
 	m.runWithConfig(r) // so that the merged folder and the shards agree on the chosen programs
 	m.change(r)
+	overrides := len(m.file.overrides)
 	m.useConfig(r)
+	if len(m.file.overrides) < overrides { // the change has removed a chosen program, so they no longer agree
+		m.runWithConfig(r)
+	}
 	parent := filepath.Dir(m.class.plan.Out)
 	areNew := rapid.Bool().Draw(r, "new shard folders")
 	if areNew {
