@@ -186,6 +186,33 @@ func TestIntegrationTypeScriptRunsAsUnderNpxTsx(t *testing.T) {
 	}
 }
 
+// A wrapper has to be asked, so it shows which esbuild tsx really uses.
+func TestIntegrationALinkToTsxLeadsToTheSameEsbuildWithoutRunningIt(t *testing.T) {
+	tier.Integration(t)
+	needs(t, "node", "tsx", "sh")
+	tsx, _ := exec.LookPath("tsx")
+	esbuildIn := func(bin string) toolchain.FoundTool {
+		findings, err := toolchain.NewTools(bin).Survey(t.Context(), toolchain.OpenVersionCache(""))
+		for _, finding := range findings {
+			if finding.Language == "TypeScript" && len(finding.Tools) == 1 {
+				return finding.Tools[0]
+			}
+		}
+		t.Fatalf("no esbuild is found through %s: %v", bin, err)
+		return toolchain.FoundTool{}
+	}
+	wrapped, linked := t.TempDir(), t.TempDir()
+	wrapper := []byte("#!/bin/sh\nexec '" + tsx + "' \"$@\"\n")
+	if err := errors.Join(os.WriteFile(wrapped+"/tsx", wrapper, 0o755), os.Symlink(tsx, linked+"/tsx")); err != nil {
+		t.Fatal(err)
+	}
+	want := esbuildIn(wrapped)
+	t.Setenv("PATH", linked) // without Node.js, tsx cannot run
+	if got := esbuildIn(linked); got != want {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}
+
 func TestIntegrationNoexecTempFolderIsAvoided(t *testing.T) {
 	tier.Integration(t)
 	needs(t, "cc", "unshare")

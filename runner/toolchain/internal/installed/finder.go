@@ -161,11 +161,16 @@ func toolAt(ctx context.Context, n Need, path string) Tool {
 	return Tool{Path: resolved, Read: []string{resolved}}
 }
 
-// firstWorking returns the tool for the first of the candidates, which are paths of executables, that answers n.Probe. If
-// none does, the result's Path is empty.
+// firstWorking returns the tool for the first of the candidates, which are paths of executables, that leads to it
+// by n.FindFromCandidate or answers n.Probe. If none does, the result's Path is empty.
 func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) (Tool, error) {
 	var notFound Tool
 	for _, candidate := range candidates {
+		if n.FindFromCandidate != nil {
+			if found := toolAt(ctx, n, n.FindFromCandidate(candidate)); found.Path != "" {
+				return found, nil
+			}
+		}
 		found, err := f.probe(ctx, f.probeDir, n.Probe, candidate)
 		// A file in the user's project, such as .python-version, may ask for a version that is not installed. Try again
 		// outside the project.

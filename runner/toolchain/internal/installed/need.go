@@ -30,6 +30,9 @@ type Need struct {
 	// a program.
 	FindInProject func(folder string) string
 	FindFallback  func() string
+	// FindFromCandidate returns the tool's path if a candidate's files show it, which saves a slow Probe. Otherwise it
+	// returns "". It is optional too.
+	FindFromCandidate func(candidate string) string
 }
 
 // HasName reports whether name is one of n.Candidates. It ignores a version at the end of a name, as in python3.11.

@@ -89,13 +89,23 @@ const esbuildProbe = `const from = require("module").createRequire;
 const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
 console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
 
-// esbuildNeed describes how to find esbuild: by asking the tsx with which it is bundled.
+// esbuildNeed describes how to find esbuild: through the tsx with which it is bundled.
 func esbuildNeed() installed.Need {
 	return installed.Need{
 		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},
 		Probe:         installed.Probe{Args: []string{"-e", esbuildProbe}, Parse: installed.ParseToolAndFolders},
-		FindInProject: esbuildOfProject, FindFallback: esbuildOfNpx,
+		FindInProject: esbuildOfProject, FindFallback: esbuildOfNpx, FindFromCandidate: esbuildOfLink,
 	}
+}
+
+// esbuildOfLink returns the esbuild of a tsx command that is a link into its package, as npm installs it on Unix. It
+// returns "" for any other command, such as a wrapper, which has to be asked. Asking starts Node.js twice.
+func esbuildOfLink(command string) string {
+	script, err := filepath.EvalSymlinks(command)
+	if err != nil || !strings.HasSuffix(filepath.ToSlash(script), "/node_modules/tsx/dist/cli.mjs") {
+		return ""
+	}
+	return esbuildOf(script)
 }
 
 // esbuildOfProject returns the esbuild of a tsx in the project's node_modules, which is where npx
