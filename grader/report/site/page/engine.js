@@ -7,7 +7,10 @@ const engine = (() => {
   let started;
 
   async function moduleBytes() {
-    const packed = Uint8Array.from(atob(playgroundProgram), (c) => c.charCodeAt(0));
+    // For megabytes of text, a loop is many times faster than Uint8Array.from.
+    const text = atob(playgroundProgram);
+    const packed = new Uint8Array(text.length);
+    for (let i = 0; i < text.length; i++) packed[i] = text.charCodeAt(i);
     const plain = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
     return new Response(plain).arrayBuffer();
   }
