@@ -71,6 +71,9 @@ func (s *Suites) written(track *cases.Track) ([]cases.Case, error) {
 		return found, err
 	}
 	extra, err := s.Store.load(track, s.Extra)
+	if _, statErr := os.Stat(s.Extra); err != nil && errors.Is(statErr, os.ErrNotExist) {
+		return nil, usage.Errorf("suites.extra: there is no folder %s; put your cases there, or remove the key", s.Extra)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("suites.extra: %w", err)
 	}

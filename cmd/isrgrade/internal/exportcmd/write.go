@@ -70,7 +70,7 @@ func writeExport(
 	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
 	if export.IsRepository(d.Path) && d.IsTemplate() {
 		place = "the repository " + d.Path
-		next = "commit " + textfmt.Visible(strings.Join(append(export.WithCaseFolders(changed), export.RecordName), " and "))
+		next = "commit " + textfmt.Visible(strings.Join(namesToCommit(changed, files), " and "))
 	} else if d.IsTemplate() {
 		next = "make it the template repository"
 	}
@@ -88,6 +88,18 @@ func writeExport(
 		fmt.Fprintf(c.Stderr, "Updated %s, for %s; %s.\n", place, assignment, next)
 	}
 	return nil
+}
+
+// namesToCommit lists the changed files and every folder of cases. If the settings lie in the same repository, their
+// cases are already in place, but Git may not have them yet.
+func namesToCommit(changed []string, files []export.File) []string {
+	names := export.WithCaseFolders(changed)
+	for _, file := range files {
+		if folder := export.CaseFolder(file.Name); folder != "" {
+			names = textfmt.AppendNew(names, folder)
+		}
+	}
+	return append(names, export.RecordName)
 }
 
 // updateNotes names what an update has not carried over from the earlier export.
