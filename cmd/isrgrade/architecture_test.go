@@ -26,7 +26,8 @@ func layerOf(name string) int {
 // importRules are the limits on imports that the layers do not imply. No package that matches from may import one that
 // matches to.
 var importRules = []struct{ rule, from, to string }{
-	{"runner knows nothing of Kafka", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`, `^(reference|cases|internal/(dialect|limits|tolerant|vary))`},
+	{"runner knows nothing of Kafka", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`,
+		`^(reference|cases|internal/(dialect|limits|tolerant|vary))`},
 	{"the sandbox knows no language", `^runner(/internal/|$)`, `^runner/toolchain`},
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},

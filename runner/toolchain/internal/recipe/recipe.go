@@ -78,7 +78,8 @@ func noProgramError(folder, subject string) error {
 		Subject:   subject,
 		NoProgram: true,
 		What:      "there is no program in this folder; " + found,
-		Remedy:    "hand in a source file (" + strings.Join(lang.AllExtensions(), " ") + "), an executable, or a folder with a Makefile, go.mod, Cargo.toml, pom.xml, package.json or a main file",
+		Remedy: "hand in a source file (" + strings.Join(lang.AllExtensions(), " ") + "), an executable, " +
+			"or a folder with a Makefile, go.mod, Cargo.toml, pom.xml, package.json or a main file",
 	}
 }
 
