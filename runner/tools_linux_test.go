@@ -89,6 +89,7 @@ func resolveCommand(t *testing.T, command []string) (resolved, folders []string)
 	}
 	prefix := map[string][]string{
 		"python3": {path, "-c", "import sys; print(sys.prefix)"},
+		"node":    {path, "-p", "path.resolve(process.execPath, '../..')"},
 		"go":      {path, "env", "GOROOT"},
 		"rustc":   {path, "--print", "sysroot"},
 	}[command[0]]
