@@ -71,8 +71,9 @@ func runTests(m *testing.M) int {
 		return 1
 	}
 	binary = filepath.Join(dir, "isrgrade")
-	const logSuggestions = "-ldflags=-X isrgrade/internal/suggest.logVariable=" + suggestionsVariable
-	build := exec.Command("go", "build", "-trimpath", logSuggestions, "-o", binary, "..")
+	// Without its symbols the binary is smaller, which saves time because every batch hashes it.
+	const ldflags = "-ldflags=-s -w -X isrgrade/internal/suggest.logVariable=" + suggestionsVariable
+	build := exec.Command("go", "build", "-trimpath", ldflags, "-o", binary, "..")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0") // as make build does: exports take it to other machines
 	if out, err := build.CombinedOutput(); err != nil {
 		fmt.Fprintf(os.Stderr, "build the command: %s\n%s", err, out)
