@@ -2,6 +2,7 @@ package submission
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	lesson "isrgrade/cases/isr"
@@ -92,6 +93,17 @@ for line in sys.stdin:
 `
 	if d := locateWithTraces(t, source, nil, lagsExactly).Divergence; d != nil && d.Variable == "ids" {
 		t.Errorf("got %+v, but the list of all replicas is not the ISR", d)
+	}
+}
+
+// The word of the ISR never has a follower here, and so agrees with every list that has nothing to do with brokers.
+func TestIntegrationAnUnrelatedListIsNotTakenForTheISR(t *testing.T) {
+	tier.Integration(t)
+	source, _ := plant(t, readSubmission(t, "isr/accepted/leader.py"), `",".join`, `", ".join`)
+	source, _ = plant(t, source, "if follower.leo >= self.hw:", "if True:")
+	d := gradeAndLocate(t, "python3", "leader.py", source).Divergence
+	if d != nil && !strings.HasSuffix(d.Variable, ".in_sync") {
+		t.Errorf("got %+v, but only in_sync is wrong", d)
 	}
 }
 

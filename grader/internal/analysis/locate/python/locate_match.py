@@ -108,14 +108,16 @@ def candidates(samples: list[Sample], field: str) -> Iterator[Variable]:
 
 def always_agrees(samples: list[Sample], field: str, variable: Variable) -> bool:
     """Reports whether the variable always equals the field, which often changed."""
-    changed = []
+    changed, seen = [], set()
     for sample in samples:
         for reading in readings(sample, field, variable):
             if not reading.agrees():
                 return False
+            seen.add(reading.expected)
             if reading.expected != reading.initial:
                 changed.append(reading.expected)
-    varied = field.endswith(MEMBERSHIP) or len(set(changed)) >= MIN_DISTINCT
+    # An ISR that never has a follower would agree with any collection of other things.
+    varied = len(seen) > 1 if field.endswith(MEMBERSHIP) else len(set(changed)) >= MIN_DISTINCT
     return len(changed) >= MIN_CHANGED and varied
 
 
