@@ -33,15 +33,19 @@ func keySamples(t *testing.T) []keySample {
 		return strings.Replace(right, from, to, 1)
 	}
 	firstStage := []string{"--stage", "1"}
+	// Without this flag, releases up to 1.13.0 stop after two failed stages. "endless output" has the keys of a stop.
+	all := []string{"--all"}
 	return []keySample{
 		{"right", "leader.c", right, nil, []string{"cases[].verdict"}},
 		{"named mistake", "leader.c", sourceOf(t, "submissions/isr/wrong_answer/shrink-at-limit.c"), nil, []string{"mistakes[].counterexample.trace"}},
 		{"line of a mistake", "leader.py", sourceOf(t, "submissions/isr/wrong_answer/shrink-at-limit.py"), []string{"--show-fix"}, []string{"locations[].line"}},
 		{"wrong after one command", "leader.c", edited(appendCode, "leo[0] += a - a / 3;"), firstStage, []string{"remaining.after"}},
 		{"two equal fields", "leader.c", edited(printedOffsets, "now, leo[0] | 64, leo[0] | 64,"), firstStage, []string{"remaining.always"}},
-		{"lost offset", "leader.c", edited("leo[f] = offset;", ""), nil, []string{"behavior[].hint"}},
+		{"lost offset", "leader.c", edited("leo[f] = offset;", ""), all, []string{"behavior[].hint"}},
 		{"fault under a condition", "leader.c", edited(appendCode, "leo[0] += a + (count > 3 ? 17 : 0);"), nil, []string{"fails_when.slips"}},
-		{"starter", "leader.c", call(t, "starter", "c").out, nil, []string{"next_stage"}},
+		{"starter", "leader.c", call(t, "starter", "c").out, all, []string{"next_stage"}},
+		{"endless output", "leader.c", "#include <stdio.h>\nint main(void) { for (;;) puts(\"t=0\"); }\n", nil,
+			[]string{"not_run", "not_run_because", "stages[].not_run"}},
 		{"silent", "leader.c", "int main(void) { return 0; }\n", firstStage, []string{"io_error.id"}},
 		{"crash", "leader.py", "raise KeyError(7)\n", firstStage, []string{"cases[].evidence.stderr"}},
 		{"syntax error", "leader.c", "int main(\n", nil, []string{"build.output"}},
