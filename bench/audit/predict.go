@@ -34,8 +34,8 @@ func (a *claimAudit) makesMistake(claim result.Claim) bool {
 		return false
 	}
 	got, _ := a.process.output(trace) // ignore the exit code, since the program may crash after the wrong reply
-	// Beside another fault, the example of a likely mistake may show it in just one field.
-	if field := claim.Counterexample.Field + "="; !claim.Certain && field != "=" {
+	// Beside another fault, the example of a mistake may show it in just one field.
+	if field := claim.Counterexample.Field + "="; field != "=" {
 		last := func(words []string) string {
 			values := append([]string{""}, where(words, func(word string) bool { return strings.HasPrefix(word, field) })...)
 			return values[len(values)-1]

@@ -27,7 +27,7 @@ func (s *subject) renumberExamples(ctx context.Context, d Diagnosis, named diagn
 		isSame := func(c *result.Counterexample) bool { return c.Trace == text }
 		same := trial.Filter(left, isSame)
 		left = slices.DeleteFunc(left, isSame)
-		if err := s.renumber(ctx, same, s.mutants(named, d.Step), d.Rules); err != nil {
+		if err := s.renumber(ctx, same, s.mutants(named, d.Step), d); err != nil {
 			return err
 		}
 	}
@@ -65,7 +65,9 @@ func (s *subject) shownTraces(d Diagnosis) []*result.Counterexample {
 
 // renumber takes examples that all have the same trace. It looks for a version of that trace with more distinct numbers on
 // which the program fails in the same way, and updates the examples in place if it finds one.
-func (s *subject) renumber(ctx context.Context, examples []*result.Counterexample, mutants []reference.Simulator, rules []result.Rule) error {
+func (s *subject) renumber(
+	ctx context.Context, examples []*result.Counterexample, mutants []reference.Simulator, d Diagnosis,
+) error {
 	c, err := s.CounterexampleCase(examples[0])
 	if err != nil {
 		return err
@@ -80,7 +82,8 @@ func (s *subject) renumber(ctx context.Context, examples []*result.Counterexampl
 			return false
 		}
 		var run trial.Run
-		if run, err = s.runCached(ctx, trace); err != nil || !failsAlike(&original, &run, mutants) || !s.breaksSameRules(rules, &original, &run) {
+		run, err = s.runCached(ctx, trace)
+		if err != nil || !failsAlike(&original, &run, mutants) || !s.breaksSameRules(d.Rules, &original, &run) {
 			return false
 		}
 		best = run
@@ -90,7 +93,7 @@ func (s *subject) renumber(ctx context.Context, examples []*result.Counterexampl
 		return err
 	}
 	for _, example := range examples {
-		if err := s.replaceExample(ctx, example, &best, rules); err != nil {
+		if err := s.replaceExample(ctx, example, &best, d); err != nil {
 			return err
 		}
 	}
@@ -155,7 +158,10 @@ func (s *subject) brokenSteps(rules []result.Rule, run *trial.Run) []judgedStep 
 
 // replaceExample overwrites an example with the trace and output of run, a renumbered version on which the program fails in the
 // same way.
-func (s *subject) replaceExample(ctx context.Context, example *result.Counterexample, run *trial.Run, rules []result.Rule) error {
+func (s *subject) replaceExample(
+	ctx context.Context, example *result.Counterexample, run *trial.Run, d Diagnosis,
+) error {
+	rules := d.Rules
 	if at := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.Counterexample == example }); at >= 0 {
 		for _, step := range s.brokenSteps(rules, run) {
 			if step.Rule == rules[at].ID && step.Reply == example.Line-1 {
@@ -167,8 +173,11 @@ func (s *subject) replaceExample(ctx context.Context, example *result.Counterexa
 		return nil
 	}
 	replacement := newCounterexample(run, example.Minimal)
-	if example.Mistake != "" && example.Field != replacement.Field && replacement.Line == example.Line {
-		replacement = exampleAt(run, example.Line-1, example.Field) // another fault shows in the same reply
+	isOfField := func(claim result.Claim) bool { return claim.ID == example.Mistake && claim.Fields == example.Field }
+	if slices.ContainsFunc(d.Mistakes, isOfField) && replacement.Line == example.Line {
+		// Another fault may show in the same reply, but the sentence must stay with the mistake's field.
+		replacement = exampleAt(run, example.Line-1, example.Field)
+		replacement.Minimal = example.Minimal
 	}
 	if replacement.Line != example.Line || replacement.Verdict != example.Verdict || replacement.Trace == example.Trace {
 		// Keep the example if its wrong line or verdict differs, which means that it was made with other settings. Also keep it
