@@ -155,7 +155,11 @@ func failedVisibleCase(r result.Result) bool {
 func (g Grader) faultExamples(r result.Result, skipOutput bool) (faults []findings.Finding, traces []trial.Case) {
 	for _, f := range findings.List(r) {
 		e := f.Example
-		if e == nil || e.Case != nil && e.Case.Hidden || r.Step != nil && (f.IsMinor || f.Stage > r.Step.Stage) {
+		if e == nil || e.Case != nil && e.Case.Hidden {
+			continue
+		}
+		// A mistake in a later stage's rule is the next step if it is what fails the current stage.
+		if r.Step != nil && (f.IsMinor || f.Stage > r.Step.Stage && f.Key != result.FaultStep) {
 			continue
 		}
 		if skipOutput && f.IsAmong(r.AllHints().Overlookable()) {

@@ -205,3 +205,18 @@ func TestNoFaultIsNamedAfterAHiddenFailure(t *testing.T) {
 		t.Errorf("got %v, want only the rule, whose trace is not hidden", faults)
 	}
 }
+
+func TestIntegrationALaterRuleThatFailsTheCurrentStageGetsItsLine(t *testing.T) {
+	tier.Integration(t)
+	source := withMistake(t, "> lag_max", ">= lag_max", secondBranch, "")
+	step := &result.Step{Stage: "3-shrink", Counterexample: &result.Counterexample{Trace: lagsExactly}}
+	diagnose := func(g *Grader, r *result.Result) {
+		withTraces(step, lagsExactly)(g, r)
+		r.Mistakes[0].Stage = "7-min-isr"
+	}
+	r := locateAtLevel(t, runner.LevelAuto, "course", fileSubmission(t, "leader.py", source), "", diagnose)
+	edits := editsOf(r)
+	if len(edits) == 0 || edits[0].Line != lineOf(t, source, ">= lag_max") || edits[0].Fault != result.FaultStep {
+		t.Errorf("got %+v, want the comparison as the line of the next step", edits)
+	}
+}
