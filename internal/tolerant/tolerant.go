@@ -105,7 +105,7 @@ func Read(trace *cases.Trace, wanted int, printed Printed) *Output {
 func readLines(model *reference.Model, lines []string) (all []Reply) {
 	for at := 0; at < len(lines); {
 		replies, count := readLine(model, lines[at]), 1
-		if len(replies) == 1 && !replies[0].IsComplete {
+		if len(replies) == 1 && replies[0].mayContinue(model) {
 			replies[0], count = withNextLines(model, replies[0], lines[at:])
 		}
 		if last := len(all) - 1; last >= 0 && replies[0].takeStray(model, all[last]) {
@@ -123,6 +123,20 @@ func readLines(model *reference.Model, lines []string) (all []Reply) {
 	return all
 }
 
+// mayContinue reports whether the next lines may hold more of the reply. What was read as its last field under another
+// name may be debug text.
+func (r Reply) mayContinue(model *reference.Model) bool {
+	if !r.IsComplete {
+		return true
+	}
+	return len(r.Faults) > 0 && !slices.ContainsFunc(wordsOf(r.Printed), isLabel(model.Word(r.lastLabel(model))))
+}
+
+func (r Reply) lastLabel(model *reference.Model) string {
+	groups := groupsOf(model.Grammar.Replies[r.shape])
+	return groups[len(groups)-1][0].Label
+}
+
 // withNextLines completes the reply that lines[0] begins, if the next lines hold its other fields. It also returns the
 // number of its lines.
 func withNextLines(model *reference.Model, begun Reply, lines []string) (Reply, int) {
@@ -134,7 +148,15 @@ func withNextLines(model *reference.Model, begun Reply, lines []string) (Reply, 
 			break
 		}
 		text = strings.TrimSuffix(text, "\r") + " " + lines[n]
-		if reply := readReply(model, text); reply.IsComplete {
+		reply := readReply(model, text)
+		// A debug print inside a reply ends the line, and spoils the value before it.
+		label := reply.lastLabel(model)
+		_, isEnded := reply.Value(label)
+		if isEnded && reply.likeness == allLabels && strings.Contains(lines[n], model.Word(label)+"=") &&
+			!strings.Contains(lines[0], model.Word(label)+"=") {
+			return reply, n + 1
+		}
+		if reply.IsComplete && !begun.IsComplete {
 			split := Fault{Kind: Separator, Text: strings.Join(lines[:n+1], `\n`), Want: model.InDialect(reply.Text)}
 			reply.Faults = []Fault{split}
 			return reply, n + 1

@@ -58,6 +58,8 @@ func TestEachFaultHasItsKind(t *testing.T) {
 		"standard error":           {tolerant.Printed{Stderr: []byte("hello\n" + right)}, tolerant.WrongStream},
 		"an exit status":           {tolerant.Printed{Stdout: []byte(right), ExitStatus: 1}, tolerant.ExitStatus},
 		"no HW":                    {with(" HW=0", ""), tolerant.MissingField},
+		"a debug print in a reply": {with(" WRITES", "DEBUG\nx\n WRITES"), tolerant.UnreadableValue},
+		"a variable in a reply":    {with(" WRITES", "size=1\n WRITES"), tolerant.UnreadableValue},
 		"None":                     {with("OK", "None"), tolerant.UnreadableValue},
 	} {
 		t.Run(name, func(t *testing.T) {
