@@ -199,7 +199,7 @@ func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, 
 			return d, err
 		}
 		first, fresh := e.Latest(c.Input), &runs[0]
-		if fresh.Verdict == example.Verdict && (first == nil || slices.Equal(fresh.Lines, first.Lines)) {
+		if fresh.Verdict == example.Verdict && (first == nil || isRepeated(first, fresh, wasWarm)) {
 			continue
 		}
 		debuglog.Fallback(ctx, "a trace of the diagnosis", "it does not repeat in a fresh process")
@@ -213,4 +213,13 @@ func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, 
 		return Diagnosis{Flaky: explain.NewFlaky(result.UnscoredTrace, first, fresh)}, nil
 	}
 	return d, nil
+}
+
+// isRepeated reports whether a fresh process has repeated the output of an earlier run. After a warm run every byte
+// counts, because a difference may come from the shared interpreter.
+func isRepeated(first, fresh *trial.Run, wasWarm bool) bool {
+	if wasWarm {
+		return slices.Equal(fresh.Lines, first.Lines)
+	}
+	return fresh.AnswersLike(first)
 }

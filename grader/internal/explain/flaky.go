@@ -12,7 +12,7 @@ import (
 // program that picks one of two outputs at random goes undetected with a probability of 1 in 4,096.
 const flakyRepeats = 12
 
-// findFlaky checks whether the program prints different outputs for the same input, which would make every
+// findFlaky checks whether the program prints different replies for the same input, which would make every
 // other finding unreliable. It picks one failed case for each kind of failure and reruns these cases in
 // turn. It returns nil if every rerun that ends in time matches the first run.
 func (s *subject) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flaky, error) {
@@ -35,7 +35,7 @@ func (s *subject) findFlaky(ctx context.Context, runs []trial.Run) (*result.Flak
 		if trial.TimedOut(*second) { // a timeout may be due to a busy machine, so it does not show that the output varies
 			continue
 		}
-		if second.Verdict != first.Verdict || !slices.Equal(second.Lines, first.Lines) {
+		if second.Verdict != first.Verdict || !second.AnswersLike(first) {
 			return NewFlaky(first.Label(), first, second), nil
 		}
 	}

@@ -51,7 +51,8 @@ func (r *Run) isOnlyCutShort() bool {
 // AsRead returns the run as if the program had printed only the replies of r.Output, in the right format. Its Lines
 // still quote each reply as it was printed. Points are never computed from such a run.
 func (r Run) AsRead() Run {
-	if !r.IsRewritten() && !r.Output.Has(tolerant.ExtraLine) {
+	hasSplitReply := r.Output.Has(tolerant.UnreadableValue) && len(r.Lines) > len(r.Output.Replies)
+	if !r.IsRewritten() && !r.Output.Has(tolerant.ExtraLine) && !hasSplitReply {
 		return r
 	}
 	var repaired []byte
@@ -93,4 +94,26 @@ func (r *Run) ReadReplies() (replies []string) {
 		replies = append(replies, reply.Text)
 	}
 	return replies
+}
+
+// AnswersLike reports whether two runs of one case print the same replies. They may differ in what cannot change the
+// score: an order that the comparison accepts, or text that is wrong either way, such as the address of an object.
+func (r *Run) AnswersLike(other *Run) bool {
+	if r.isStrict {
+		return slices.Equal(r.Lines, other.Lines)
+	}
+	if slices.Equal(r.NormalizedLines, other.NormalizedLines) {
+		return true
+	}
+	replies := r.ReadReplies()
+	return r.Output != nil && len(replies) > 0 && slices.EqualFunc(replies, other.ReadReplies(), haveSameValues)
+}
+
+// haveSameValues compares two replies without regard to the order within their lists.
+func haveSameValues(a, b string) bool {
+	sorted := func(word string) []string {
+		return slices.Sorted(strings.FieldsFuncSeq(word, func(c rune) bool { return c == '=' || c == ',' }))
+	}
+	isSame := func(x, y string) bool { return slices.Equal(sorted(x), sorted(y)) }
+	return slices.EqualFunc(strings.Fields(a), strings.Fields(b), isSame)
 }
