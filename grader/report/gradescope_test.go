@@ -236,3 +236,13 @@ func TestGradescopeSaysTheVerdictOfAHiddenCaseOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestGradescopeCountsNoFailedCasesBesideADebugPrint(t *testing.T) {
+	r := wrongAnswer()
+	wantParts(t, gradescopeWith(t, r, result.ShowFull, "visible"), ", explains ")
+	r.Hints = []string{"a debug print"}
+	r.HintDetails = []result.Hint{{Kind: result.DebugPrint, Problem: "a debug print"}}
+	if text := gradescopeWith(t, r, result.ShowFull, "visible"); strings.Contains(text, ", explains ") {
+		t.Errorf("the count leaves out the cases that the debug print fails:\n%s", text)
+	}
+}

@@ -32,7 +32,8 @@ func diagnoses(r result.Result) (all []diagnosis) {
 		case findings.Mistake:
 			d.rule, d.description = f.ID, f.Does
 			d.summary = fmt.Sprintf("%s: %s (%s)", certaintyOf(f), f.Title, f.ID)
-			if f.Of > 0 { // the counts are 0 if they were removed so as not to reveal hidden cases
+			// The counts are 0 if they would reveal hidden cases. They omit the cases that fail only by faults of output.
+			if f.Of > 0 && r.AllHints().Overlookable() == nil {
 				d.summary += fmt.Sprintf(", explains %d of %s", f.Explains, textfmt.Plural(f.Of, "failed case", "failed cases"))
 			}
 			d.details = joinLines(f.Does, f.Should, f.Advice)
