@@ -53,6 +53,9 @@ func followReadme(t *testing.T, track, language string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	if wrong := regexp.MustCompile(`python3 \w+\.[^p]`).Find(text); wrong != nil {
+		t.Errorf("the README gives another language to Python: %s", wrong)
+	}
 	writeFile(t, dir, "example.trace", string(readmeTrace.FindSubmatch(text)[1]))
 	writeFile(t, dir, "trace.txt", string(readmeTrace.FindSubmatch(text)[1]))
 	// NAME is a placeholder, a check with --watch does not end, and a starter need not fail a whole exam.

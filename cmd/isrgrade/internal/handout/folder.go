@@ -11,14 +11,14 @@ var (
 	starterLine = regexp.MustCompile(`(?m)^    isrgrade starter .*\n`)
 	// exampleProgram matches the name by which a handout calls the student's program, and the spaces before a comment on it.
 	exampleProgram = regexp.MustCompile(`\b(?:leader|partition|main)\.py(?:  +)?`)
-	pipeToProgram  = regexp.MustCompile("`(isrgrade [^`]*) \\| python3 \\w+\\.py`")
+	fileToProgram  = regexp.MustCompile("`python3 \\w+\\.py (< [^`]*)`")
 )
 
 // ForFolder adapts the commands of a handout to a students' folder, whose README has already said to begin with the starter
 // in the given file.
 func ForFolder(markdown []byte, file string) []byte {
 	text := starterLine.ReplaceAllString(string(markdown), "")
-	text = pipeToProgram.ReplaceAllString(text, pipeTo(file))
+	text = fileToProgram.ReplaceAllString(text, commandsFor(file))
 	return []byte(exampleProgram.ReplaceAllStringFunc(text, func(name string) string {
 		if strings.HasSuffix(name, " ") {
 			return fmt.Sprintf("%-*s", len(name), file+"  ")
@@ -27,12 +27,12 @@ func ForFolder(markdown []byte, file string) []byte {
 	}))
 }
 
-// pipeTo returns the text that says how to run a starter on the output of the command $1.
-func pipeTo(file string) string {
+// commandsFor returns the text that says how to run a starter with the redirection $1.
+func commandsFor(file string) string {
 	extension := path.Ext(file)
 	if compiler, found := map[string]string{".c": "cc", ".cpp": "c++ -std=c++20", ".rs": "rustc --edition 2021"}[extension]; found {
-		return "`" + compiler + " -o leader " + file + "`, and then `$1 | ./leader`"
+		return "`" + compiler + " -o leader " + file + "`, and then `./leader $1`"
 	}
 	interpreter := map[string]string{".py": "python3", ".js": "node", ".java": "java", ".go": "go run"}[extension]
-	return "`$1 | " + interpreter + " " + file + "`"
+	return "`" + interpreter + " " + file + " $1`"
 }

@@ -184,3 +184,14 @@ func TestAHandoutSaysWhatItsDialectChanges(t *testing.T) {
 		}
 	}
 }
+
+func TestAFolderRunsItsProgramInItsOwnLanguage(t *testing.T) {
+	for file, want := range map[string]string{
+		"leader.c":  "run `cc -o leader leader.c`, and then `./leader < trace.txt`.",
+		"leader.js": "run `node leader.js < trace.txt`.",
+	} {
+		if got := string(handout.ForFolder([]byte("run `python3 leader.py < trace.txt`."), file)); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
