@@ -105,6 +105,8 @@ func (c Concern) effectOfAccepting() string {
 		return "to keep their scores:"
 	case len(scores) > 1:
 		return "to keep the scores (" + strings.Join(byStudent, ", ") + "):"
+	case scores[0] == "" && (c.Entries[0].Kind == missing || c.Entries[0].Kind == emptyRow):
+		return "to give no score (this does not prevent a 0 from --zero-missing):"
 	case scores[0] == "":
 		return "to give no score:"
 	}

@@ -205,3 +205,13 @@ func TestCommitsThatWereCheckedOutAreRemarkedOn(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestTheOneCloneWithoutACheckedOutCommitIsNamed(t *testing.T) {
+	var class Index
+	class.Notices.Versions = map[string]students.Version{
+		"ada": {Commit: "a", IsPinned: true}, "ben": {Commit: "b"}, "no-clone": {},
+	}
+	if got := class.Remarks(); len(got) != 1 || !strings.HasSuffix(got[0], "1 student: ben") {
+		t.Errorf("got %q", got)
+	}
+}

@@ -2,6 +2,7 @@ package attention
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/result"
@@ -17,7 +18,7 @@ func (class Index) Remarks() (remarks []string) {
 		rescored = append(rescored, person.Label())
 	}
 	if rescored != nil {
-		remarks = append(remarks, "the settings changed, and with them scores; if you meant that, there is nothing to do: "+
+		remarks = append(remarks, "the settings changed, and with them scores: "+
 			textfmt.Plural(len(rescored), "submission", "submissions")+": "+strings.Join(rescored, "; "))
 	}
 	var prebuilt []string
@@ -29,17 +30,31 @@ func (class Index) Remarks() (remarks []string) {
 	if len(prebuilt) > 0 && 2*len(prebuilt) < class.countPrograms() {
 		remarks = append(remarks, "most students handed in sources, but an executable was graded for "+countAndName(prebuilt))
 	}
+	return textfmt.MapStrings(append(remarks, class.pinnedRemark()...), textfmt.Visible)
+}
+
+// pinnedRemark counts the clones in which the instructor has checked out a commit. If those are at least half, it names
+// the others, because checking out the last commit before a deadline fails in a clone that has only later ones.
+func (class Index) pinnedRemark() []string {
 	pinned := 0
-	for _, version := range class.Notices.Versions {
+	var others []string
+	for id, version := range class.Notices.Versions {
 		if version.IsPinned {
 			pinned++
+		} else if version.Commit != "" {
+			others = append(others, id)
 		}
 	}
-	if pinned > 0 {
-		clones := textfmt.Plural(pinned, "clone", "clones")
-		remarks = append(remarks, "in "+clones+" you have checked out a commit, so later commits of its branch do not count")
+	if pinned == 0 {
+		return nil
 	}
-	return textfmt.MapStrings(remarks, textfmt.Visible)
+	clones := textfmt.Plural(pinned, "clone", "clones")
+	remark := "in " + clones + " you have checked out a commit, so later commits of its branch do not count"
+	if others != nil && len(others) <= pinned {
+		slices.Sort(others)
+		remark += "; you have not done so for " + countAndName(others)
+	}
+	return []string{remark}
 }
 
 // otherTrackWarning returns a warning if most programs answer the commands of one other track, or nil.

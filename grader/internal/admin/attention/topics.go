@@ -76,7 +76,10 @@ func allTopics() []topic {
 }
 
 // runTopics returns the topics that need neither a sheet nor a decision.
-func runTopics() []topic {
+func runTopics() []topic { return slices.Concat(versionTopics(), resultTopics()) }
+
+// versionTopics returns the topics that ask whether the graded files are a student's newest.
+func versionTopics() []topic {
 	return []topic{
 		{kind: "rollback", ask: ofKind(decision.KindRollback), passes: isReverted, holds: true,
 			title: "returns to files that were replaced, as in an old download"},
@@ -90,6 +93,12 @@ func runTopics() []topic {
 			title: "doubts about which repository counts"},
 		{kind: "unreadable-clone", ask: askUnreadable, passes: withoutVersion,
 			title: "clones whose commit cannot be read; their files are graded, but later work would go unnoticed"},
+	}
+}
+
+// resultTopics returns the topics about a student's result, or the lack of one.
+func resultTopics() []topic {
+	return []topic{
 		{kind: "judge-error", ask: askJudgeError, passes: checkedByVerify,
 			title: "not graded until you run batch again or set points, because the grader failed"},
 		// The next four share their keys, so a student is listed under only the first that applies.
