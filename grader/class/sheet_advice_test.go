@@ -23,7 +23,8 @@ func (m *platformModel) followAdvice(r *rapid.T) {
 			m.follow(r, section, differences, round == 0 && rapid.Bool().Draw(r, "--replace"))
 		}
 	}
-	if reminder := reminderOf(m.list(r)); reminder != "" && len(m.waiting) == 0 && len(slices.Concat(m.verify(r, 0), m.verify(r, 1))) == 0 {
+	if reminder := reminderOf(m.list(r)); reminder != "" && len(m.waiting) == 0 &&
+		len(slices.Concat(m.verify(r, 0), m.verify(r, 1))) == 0 {
 		r.Fatalf("both sections agree, but the list says: %s", reminder)
 	}
 }

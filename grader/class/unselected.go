@@ -12,7 +12,7 @@ import (
 )
 
 // withUnselected returns the plan of a run with Plan.Only, in which every other student keeps the row and the page of
-// the last run. If such a student's files have changed or are gone, the entry of the last run stands in for them.
+// the last run. If such a student's files have changed or are gone, the entry of the last run is used instead.
 // A shard cannot do that, because all shards must have the same entries.
 func (p Plan) withUnselected(last manifest.Run, facts decision.Store, results *journal.Journal) (Plan, error) {
 	isKnown := func(e Entry) bool { return students.Index(last.Entries, e.ID) >= 0 }

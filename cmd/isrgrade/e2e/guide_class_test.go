@@ -29,7 +29,7 @@ type exampleStudent struct {
 	grade                  string
 }
 
-// An exampleCourse stands in for Moodle or Canvas while a test follows a guide.
+// An exampleCourse simulates Moodle or Canvas while a test follows a guide.
 type exampleCourse struct {
 	students    []*exampleStudent
 	format      downloadFormat

@@ -21,7 +21,11 @@ func (b builder) completeFix() []result.Location {
 // loop that modifies a copy of each element.
 func (b builder) isLanguageMisuse() bool {
 	edits := b.completeFix()
-	return len(edits) == 1 && (edits[0].Change == result.ChangeGlobal || edits[0].Subject == result.SubjectLoop || edits[0].Subject == result.SubjectDeclaration)
+	if len(edits) != 1 {
+		return false
+	}
+	subject := edits[0].Subject
+	return edits[0].Change == result.ChangeGlobal || subject == result.SubjectLoop || subject == result.SubjectDeclaration
 }
 
 // withLocations gives each source line to the finding that it belongs to, if there is one. If a single edit makes every
