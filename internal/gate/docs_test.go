@@ -91,6 +91,7 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 		"a class of " + measured(`grades (\d+) submissions`),
 		class("Python") + " in Python",
 		class("Java") + " in Java",
+		class("mid-work"),
 	}
 
 	_, section, _ := strings.Cut(readFile(t, "README.md"), "\n## Figures\n")
