@@ -26,7 +26,7 @@ func mistakeTests() []gen.MistakeTest {
 // shrinkAtLimit looks for a follower that stays at LAG_MAX - 1 and leaves at LAG_MAX. If the limit is right in another
 // situation, it is not the comparison that is wrong, but a stored time.
 func (t tester) shrinkAtLimit() (found outcome) {
-	if !t.afterLeaving().last.out {
+	if !t.removesLateFollower() {
 		return outcome{}
 	}
 	for _, situation := range []struct {
@@ -63,7 +63,7 @@ func (t tester) equalityToStay() outcome {
 		equal, behind := withLog(records)
 		trigger := t.try(behind...)
 		if !trigger.last.out {
-			return outcome{isRefuted: trigger.last.in && t.afterLeaving().last.out}
+			return outcome{isRefuted: trigger.last.in && t.removesLateFollower()}
 		}
 		if t.try(equal...).last.in {
 			return trigger.showsIn(labelISR)
@@ -75,7 +75,7 @@ func (t tester) equalityToStay() outcome {
 // noSecondBranch looks for a follower that is always one fetch behind, and leaves as if it had never caught up. The
 // second, longer run is for a program whose limit is too high.
 func (t tester) noSecondBranch() outcome {
-	if !t.afterLeaving().last.out {
+	if !t.removesLateFollower() {
 		return outcome{}
 	}
 	for _, rounds := range []int64{3, 8} {
@@ -121,6 +121,12 @@ func (t tester) trail(rounds, ahead, caughtUpIn int64) experiment {
 		commands = append(commands, add(now-10, records), fetch(now, subject, offset), fetch(now, others, leo))
 	}
 	return t.try(append(commands, wait(rounds*period+10))...)
+}
+
+// removesLateFollower reports whether a follower that is far too late leaves the ISR. The second trace has a single
+// STATUS, for a program that crashes when it removes a follower again.
+func (t tester) removesLateFollower() bool {
+	return t.afterLeaving().last.out || t.try(add(10, 12), fetch(2000, others, 12), wait(2000)).last.out
 }
 
 // afterLeaving runs the commands once the subject should have left the ISR with the LEO 0, and the HW should be 12.

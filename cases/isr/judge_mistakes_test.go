@@ -2,6 +2,7 @@ package isr
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/cases"
@@ -45,6 +46,29 @@ func TestAnEarlyRejoinShowsWithoutTheSecondBranch(t *testing.T) {
 	mutations, err := exercise.ParseMutations(want...)
 	if got := confirmed(exercise, mutations...); err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %v and %v", got, err)
+	}
+}
+
+// In Python, removing a follower that has left already raises a KeyError.
+func TestTheMistakesOfShrinkingShowInAProgramThatCrashesAtTheNextCheck(t *testing.T) {
+	exercise := Exercise()
+	for _, id := range []string{"shrink-at-limit", "no-second-branch"} {
+		t.Run(id, func(t *testing.T) {
+			simulator := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find(id)})
+			untilOneLeaves := func(trace *cases.Trace) []string {
+				replies := slices.Concat(trace.RepliesOf(simulator)...)
+				for i, reply := range replies {
+					if members := strings.Count(reply, ",") + 1; members < len(trace.Config.Brokers) {
+						return replies[:i+1]
+					}
+				}
+				return replies
+			}
+			at := slices.IndexFunc(exercise.Judge.Mistakes, func(test gen.MistakeTest) bool { return test.ID == id })
+			if trigger, _ := exercise.Judge.Mistakes[at].Test(&exercise.Track, untilOneLeaves); trigger == nil {
+				t.Error("the mistake is not confirmed")
+			}
+		})
 	}
 }
 
