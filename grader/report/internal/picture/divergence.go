@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/textfmt"
+	"isrgrade/internal/tolerant"
 	"isrgrade/reference"
 )
 
@@ -76,9 +77,12 @@ type wrongField struct{ name, expected, actual string }
 // can be parsed.
 func newWrongLine(scene Scene, steps []step) wrongLine {
 	line := wrongLine{lane: laneOf(scene, steps), dialect: scene.Trace.Model.Dialect}
-	actual, _ := scene.Trace.Model.ReadReply(scene.Actual)
+	output := tolerant.Read(scene.Trace, 1 /* wanted */, tolerant.Printed{Stdout: []byte(scene.Actual)})
+	if output == nil || len(output.Replies) == 0 {
+		return line
+	}
 	expected, _ := scene.Trace.Model.ReadReply(scene.Expected)
-	reported, right := trial.FieldValues(actual), trial.FieldValues(expected)
+	reported, right := trial.FieldValues(output.Replies[0].Text), trial.FieldValues(expected)
 	for _, name := range trial.FieldNames(expected) {
 		// The field t is the reply's timestamp, which the picture does not mark.
 		if value, found := reported[name]; found && name != "t" && value != right[name] {

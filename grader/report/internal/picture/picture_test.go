@@ -106,6 +106,20 @@ func TestPictureMarksTheFirstDivergence(t *testing.T) {
 	}
 }
 
+func TestPictureMarksNoValueThatIsOnlyBadlyFormatted(t *testing.T) {
+	for _, isr := range []string{"ISR=5, 6", "ISR=5 6", "ISR=[5,6]", "isr=5,6"} {
+		t.Run(isr, func(t *testing.T) {
+			p := Draw(Scene{
+				Trace: parsed(t, lessonTrace), Line: 2,
+				Expected: "t=550 LEO=4 HW=4 ISR=5,6 WRITES=OK", Actual: "t=550 LEO=4 HW=2 " + isr + " WRITES=OK",
+			})
+			if d := p.Divergence; len(d.Members) != 0 || len(d.Offsets) != 1 {
+				t.Errorf("marked the members %+v and the offsets %+v; want only the HW", d.Members, d.Offsets)
+			}
+		})
+	}
+}
+
 // Badges must not overlap each other or leave their lane.
 func TestPictureBadgesDoNotOverlap(t *testing.T) {
 	for _, actual := range []string{
