@@ -307,7 +307,7 @@ type SuspectStep struct {
 	Of      int    `json:"of"`
 }
 
-// Crash describes the first visible case on which the program crashes.
+// Crash describes a visible case on which the program crashes.
 type Crash struct {
 	Case string `json:"case"`
 	// AfterWrongReply is set if the program prints a wrong reply when the case ends before the crashing command.

@@ -91,6 +91,9 @@ func (g Grader) crashLocation(ctx context.Context, rerun locate.Rerun, r result.
 	crashed := slices.DeleteFunc(slices.Clone(r.Cases), func(caseResult result.CaseResult) bool {
 		return caseResult.Hidden || caseResult.Verdict != result.RunTimeError || caseResult.Evidence == nil
 	})
+	// The report shows the crash that was examined, and an earlier case may crash on another line.
+	isExamined := func(c result.CaseResult) bool { return r.Crash != nil && c.Name == r.Crash.Case }
+	crashed = crashed[max(0, slices.IndexFunc(crashed, isExamined)):]
 	// If the program passed every case, it crashed on an extra trace that is worth no points. That trace is in rerun.Input.
 	if r.Verdict == result.Accepted {
 		trace := strings.Split(strings.TrimSuffix(string(rerun.Input), "\n"), "\n")

@@ -6,16 +6,21 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases"
+	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/source/sourceline"
 )
 
-// describeCrash examines the first visible case on which the program crashes, and returns nil if there is none. A program
-// that buffers its output loses it in a crash, so an earlier wrong reply shows only on a trace that ends in time. If there
+// describeCrash examines a visible case on which the program crashes, and returns nil if there is none. A program that
+// buffers its output loses it in a crash, so an earlier wrong reply shows only on a trace that ends in time. If there
 // is one, its run is the second result. The example, which may be nil, is reused if it shows the same crash.
-func (s *subject) describeCrash(ctx context.Context, runs []trial.Run, example *result.Counterexample) (*result.Crash, *trial.Run, error) {
-	at := slices.IndexFunc(runs, func(r trial.Run) bool { return r.Verdict == result.RunTimeError && !r.Hidden })
+func (s *subject) describeCrash(
+	ctx context.Context, runs []trial.Run, named diagnosis.Hypothesis, example *result.Counterexample,
+) (*result.Crash, *trial.Run, error) {
+	at, isSuitable := s.chooseCrash(runs, named)
 	if at < 0 || s.FailFast || !s.begin(ctx, "crash") {
 		return nil, nil, nil
 	}
@@ -30,13 +35,40 @@ func (s *subject) describeCrash(ctx context.Context, runs []trial.Run, example *
 	number := regexp.MustCompile(`0x[0-9a-f]+|\d+`) // values and addresses differ between runs with the same crash
 	outline := func(stderr []string) string { return number.ReplaceAllString(strings.Join(stderr, "\n"), "") }
 	want := outline(hints.StderrTail(runs[at].Outcome.Stderr, maxStderrLines))
-	isSame := func(r *trial.Run) bool { return outline(hints.StderrTail(r.Outcome.Stderr, maxStderrLines)) == want }
-	if example != nil && example.Verdict == result.RunTimeError && outline(example.Stderr) == want && !s.Scored.FailedHiddenCase() {
+	isSame := func(r *trial.Run) bool {
+		return outline(hints.StderrTail(r.Outcome.Stderr, maxStderrLines)) == want && isSuitable(r.Trace)
+	}
+	isReusable := example != nil && example.Verdict == result.RunTimeError && outline(example.Stderr) == want
+	if isReusable {
+		c, err := s.CounterexampleCase(example)
+		isReusable = err == nil && isSuitable(c.Trace)
+	}
+	if isReusable && !s.Scored.FailedHiddenCase() {
 		crash.Counterexample = example
 	} else if isSame(&crashed) {
 		crash.Counterexample, err = s.reduce(ctx, &crashed, s.exercise.Open.Fair, isSame)
 	}
 	return crash, nil, err
+}
+
+// chooseCrash returns the index of the first visible run that crashes, or -1, and a test for the traces that may serve
+// as its example.
+//
+// A mistake can lead a program to the stub of a later stage, as when it removes a follower that should stay. A stub's
+// stage is taken from its case, so a case is preferred in which the named mistakes change no reply.
+func (s *subject) chooseCrash(runs []trial.Run, named diagnosis.Hypothesis) (int, func(*cases.Trace) bool) {
+	crashes := func(r trial.Run) bool { return r.Verdict == result.RunTimeError && !r.Hidden }
+	isStub := func(r trial.Run) bool { return crashes(r) && sourceline.IsStub(string(r.Outcome.Stderr)) }
+	isUnaffected := func(trace *cases.Trace) bool {
+		return slices.Equal(s.Engine().Lines(named, trace), s.Engine().Lines(nil, trace))
+	}
+	first := slices.IndexFunc(runs, crashes)
+	if first >= 0 && isStub(runs[first]) {
+		if at := slices.IndexFunc(runs, func(r trial.Run) bool { return isStub(r) && isUnaffected(r.Trace) }); at >= 0 {
+			return at, isUnaffected
+		}
+	}
+	return first, func(*cases.Trace) bool { return true }
 }
 
 // bisectCrash returns the runs on the longest beginning of a trace that the program survives, which may be the zero Run, and

@@ -18,7 +18,7 @@ func TestACrashIsReducedUnlessAWrongReplyPrecedesIt(t *testing.T) {
 			}
 			return replies(trace)
 		})
-		crash, wrongReply, err := s.describeCrash(t.Context(), s.runs, nil)
+		crash, wrongReply, err := s.describeCrash(t.Context(), s.runs, nil /* named */, nil /* example */)
 		if err != nil || crash.AfterWrongReply != isWrong || (wrongReply != nil) != isWrong {
 			t.Fatalf("with a wrong reply: %t; got %+v, %v", isWrong, crash, err)
 		}

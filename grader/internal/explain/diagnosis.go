@@ -32,12 +32,12 @@ type Diagnosis struct {
 	Tolerance           trial.Tolerance
 	PassedWithTolerance []string
 
-	hints            *result.HintList // if not nil, these replace the hints in the scored result
-	absentHeader     *result.Hint
-	runRisks         []result.Risk    // if not nil, these replace the RunRisks of the scored result
-	residualEvidence *result.Evidence // the evidence to attach to the case that Remaining.Example names
-	hungCase         string
-	hungEvidence     *result.Evidence // replaces the evidence of hungCase
+	hints        *result.HintList // if not nil, these replace the hints in the scored result
+	absentHeader *result.Hint
+	runRisks     []result.Risk               // if not nil, these replace the RunRisks of the scored result
+	evidence     map[string]*result.Evidence // by name, for the cases that Remaining and Crash refer to
+	hungCase     string
+	hungEvidence *result.Evidence // replaces the evidence of hungCase
 }
 
 // AddTo returns a copy of r, a result that is already scored, with the findings of the diagnosis filled in.
@@ -71,8 +71,8 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 		if d.hungEvidence != nil && c.Name == d.hungCase {
 			r.Cases[i].Evidence = d.hungEvidence
 		}
-		if d.Remaining != nil && c.Name == d.Remaining.Example && c.Evidence == nil {
-			r.Cases[i].Evidence = d.residualEvidence
+		if r.Cases[i].Evidence == nil {
+			r.Cases[i].Evidence = d.evidence[c.Name]
 		}
 	}
 	return r

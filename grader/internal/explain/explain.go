@@ -8,7 +8,6 @@ package explain
 
 import (
 	"context"
-	"slices"
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
@@ -41,8 +40,11 @@ func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
 	}
 	if d.Remaining != nil {
 		d.Remaining.Field = s.exercise.Word(d.Remaining.Field) // as the dialect names it
-		if at := slices.IndexFunc(s.runs, func(r trial.Run) bool { return r.Name == d.Remaining.Example }); at >= 0 {
-			d.residualEvidence = s.EvidenceOf(&s.runs[at])
+	}
+	d.evidence = map[string]*result.Evidence{}
+	for i, run := range s.runs {
+		if d.Remaining != nil && run.Name == d.Remaining.Example || d.Crash != nil && run.Name == d.Crash.Case {
+			d.evidence[run.Name] = s.EvidenceOf(&s.runs[i])
 		}
 	}
 	if f.hung != nil {

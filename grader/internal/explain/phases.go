@@ -152,7 +152,7 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 		return err
 	}
 	var wrongReply *trial.Run
-	f.crash, wrongReply, err = s.describeCrash(ctx, runs, f.counterexample)
+	f.crash, wrongReply, err = s.describeCrash(ctx, runs, s.shownFaults(f.explanation), f.counterexample)
 	if wrongReply != nil && f.counterexample != nil && f.counterexample.Verdict == result.RunTimeError {
 		f.counterexample, err = s.reduce(ctx, wrongReply, s.exercise.Open.Fair, nil)
 	}

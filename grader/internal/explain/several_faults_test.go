@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/faults"
@@ -94,5 +95,29 @@ func TestADebugPrintInsideAReplyIsOneFaultAndHidesNoOtherField(t *testing.T) {
 	}
 	if got := shownClaim(t, r, "hw-decreases").Counterexample.Difference; !strings.Contains(got.Text, "HW has") {
 		t.Errorf("the difference is %+v; want a sentence about the HW", got)
+	}
+}
+
+// Removing a follower at the limit makes the program refuse writes in a case of the first stage.
+func TestAMistakeComesBeforeTheStubOfALaterStageToWhichItLeads(t *testing.T) {
+	refusal := regexp.MustCompile(`.*NOT_ENOUGH_REPLICAS`)
+	program := gradertest.ProgramOf(gradertest.RulesWith(t, "shrink-at-limit"))
+	program.Edit = func(_ int, output string) runner.Outcome {
+		at := refusal.FindStringIndex(output)
+		if at == nil {
+			return gradertest.Printed(output)
+		}
+		outcome := gradertest.Printed(output[:at[0]])
+		outcome.ExitCode = 1
+		outcome.Stderr = []byte("NotImplementedError\n")
+		return outcome
+	}
+	all := findings.List(gradeProgram(t, builtInSuite(t), program))
+	if all[0].ID != "shrink-at-limit" {
+		t.Errorf("the first finding is %q; want shrink-at-limit", all[0].Heading())
+	}
+	stubs := findings.OfKind(all, findings.Crash)
+	if len(stubs) != 1 || stubs[0].Example.Trace == nil || !refusal.MatchString(stubs[0].Example.Trace.Trace) {
+		t.Errorf("the stubs are %+v; want one, in whose example a right program refuses writes", stubs)
 	}
 }

@@ -181,6 +181,9 @@ func (b builder) crash() []Finding {
 		f.Title = "the program reaches a part that is not written yet"
 		f.rank = wrongRule
 		f.isUnwritten = true
+		if isExamined && b.Crash.AfterWrongReply {
+			f.rank = consequence
+		}
 	case isExamined && b.Crash.AfterWrongReply:
 		f.Title = "the program crashes after a wrong reply"
 		f.rank = consequence

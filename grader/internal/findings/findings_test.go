@@ -246,6 +246,12 @@ func TestAFaultOfTheEarliestStageComesBeforeAStub(t *testing.T) {
 	wantHeadings(t, r, false, "(a)", "not written yet")
 }
 
+func TestAWrongReplyComesBeforeTheStubThatFollowsIt(t *testing.T) {
+	r := crashingIn(withRules("a"), "1-log", "NotImplementedError")
+	r.Crash = &result.Crash{Case: "c", AfterWrongReply: true}
+	wantHeadings(t, r, false, "(a)", "not written yet")
+}
+
 func TestAllHintsOnOneEndingAreOneFinding(t *testing.T) {
 	r := crashingIn(withRules(), "1-log", "EOFError")
 	r.SetHints(result.HintList{
