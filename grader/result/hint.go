@@ -37,6 +37,7 @@ const (
 	HintMissingField    = "missing-field"
 	HintNotAValue       = "not-a-value"
 	HintExtraFirstLine  = "extra-first-line"
+	HintExtraReply      = "extra-reply"
 	HintReadsPastEnd    = "reads-past-end"
 	HintCannotStart     = "cannot-start"
 	HintCrash           = "crash"
@@ -66,6 +67,7 @@ func (h Hint) String() string {
 func (h Hint) IsAboutOutput() bool {
 	return h.isOverlookable() || slices.Contains([]string{
 		HintInexactFormat, HintMalformedReply, HintMissingField, HintNotAValue, HintExtraFirstLine, HintReadsPastEnd,
+		HintExtraReply,
 	}, h.Kind)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/internal/gradertest"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/faults"
 	"isrgrade/internal/tier"
@@ -43,8 +44,11 @@ func TestSampledAFaultOfOutputChangesNoName(t *testing.T) {
 	t.Run("course", func(t *testing.T) { test(t, courseSuite(t)) })
 }
 
-// chattyProgram prints a reply after every command.
-type chattyProgram struct{ faults.Runner }
+// chattyProgram also prints a reply after some commands other than STATUS.
+type chattyProgram struct {
+	faults.Runner
+	after []string
+}
 
 func (p chattyProgram) Run(
 	ctx context.Context, spec runner.Spec, input []byte, l runner.Limits,
@@ -53,11 +57,11 @@ func (p chattyProgram) Run(
 	replies := slices.Collect(strings.Lines(string(outcome.Stdout)))
 	var output strings.Builder
 	for line := range strings.Lines(string(input)) {
-		switch words := strings.Fields(line); words[1] {
-		case "STATUS":
+		switch words := strings.Fields(line); {
+		case words[1] == "STATUS":
 			output.WriteString(replies[0])
 			replies = replies[1:]
-		case "APPEND", "FETCH":
+		case slices.Contains(p.after, words[1]):
 			output.WriteString(words[0] + " LEO=0 HW=0 ISR=5 WRITES=OK\n")
 		}
 	}
@@ -70,13 +74,29 @@ func TestAReplyAfterEveryCommandIsAFaultOfOutput(t *testing.T) {
 		mistakes, _ := suite.exercise.ParseMutations(ids...)
 		plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mistakes...)}
 		want := gradeProgram(t, suite, plain)
-		got := gradeWith(t, suite, chattyProgram{plain}, grader.Options{ForInstructor: true})
+		got := gradeWith(t, suite, chattyProgram{plain, []string{"APPEND", "FETCH"}}, grader.Options{ForInstructor: true})
 		if len(got.Hints) != 1 || got.IOError.ID != result.HintUnaskedReply || got.Step != nil {
 			t.Errorf("%v: the hints are %q, and the step is %v", ids, got.Hints, got.Step)
 		}
 		if !slices.Equal(namesOf(got), namesOf(want)) || got.ScoreIfFixed == nil || *got.ScoreIfFixed != want.Score {
 			t.Errorf("%v: named %v, and %v points if fixed; want %s", ids, namesOf(got), got.ScoreIfFixed, want.Score)
 		}
+	}
+}
+
+// The instructor's list has every program with a fault of output whose cost is unknown.
+func TestAReplyAfterOneKindOfCommandIsAFaultOfOutput(t *testing.T) {
+	for _, command := range []string{"APPEND", "FETCH"} {
+		t.Run(command, func(t *testing.T) {
+			suite := builtInSuite(t)
+			plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer()}
+			r := gradeWith(t, suite, chattyProgram{plain, []string{command}}, grader.Options{ForInstructor: true})
+			got := report.Summarize(r)
+			if len(got.OutputFaults) != 1 || got.OutputFaults[0].ID != result.HintExtraReply || !got.IsIfFixedUnknown {
+				t.Errorf("the faults are %v, and score_if_fixed is %v; want an extra reply of unknown cost",
+					got.OutputFaults, r.ScoreIfFixed)
+			}
+		})
 	}
 }
 

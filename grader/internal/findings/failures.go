@@ -207,5 +207,5 @@ func errorOf(e *Example) string {
 }
 
 func addsLines(h result.Hint) bool {
-	return h.Kind == result.DebugPrint || h.Kind == result.HintUnaskedReply
+	return h.Kind == result.DebugPrint || h.Kind == result.HintUnaskedReply || h.Kind == result.HintExtraReply
 }

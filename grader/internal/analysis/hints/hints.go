@@ -95,6 +95,8 @@ func detectors(folder string, tolerance trial.Tolerance) []detector {
 			advice: "end each with a newline", asPrinted: true},
 		{id: result.HintUnaskedReply, title: "a reply after every command", detect: repliesUnasked,
 			disproved: (*trial.Run).SkipsSomeCommand, asPrinted: true},
+		{id: result.HintExtraReply, title: "a reply to a command that has none", detect: repliesToSilentCommand,
+			deferrable: true},
 		{id: "last-command-twice", title: "the last reply is printed twice", detect: lastCommandTwice, disproved: answersLastOnce},
 		{id: result.HintExtraFirstLine, title: "one extra line before the first reply", detect: extraFirstLine,
 			disproved: printsAllLines},

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/grader/internal/trial"
@@ -65,6 +66,26 @@ func repliesUnasked(r *trial.Run) (string, bool) {
 	status := r.Trace.Model.Word(tolerant.StateCommand(&r.Trace.Model.Grammar))
 	return "the program prints its state after every command; it must do so only for " + status,
 		r.Output.Has(tolerant.UnaskedReply)
+}
+
+// repliesToSilentCommand detects a surplus reply at a time when no command asks for one, as from a program that also
+// prints its state after one other kind of command. A surplus first or last reply has a hint of its own.
+func repliesToSilentCommand(r *trial.Run) (string, bool) {
+	if r.Output == nil || !r.HasFixedReplyCount() || len(r.Output.Replies) <= max(len(r.Expected), 2) {
+		return "", false
+	}
+	asks := map[string]bool{} // by the time of each command
+	for _, step := range r.Trace.Steps {
+		time := strconv.FormatInt(step.Command.Time, 10)
+		asks[time] = asks[time] || r.Trace.Model.Grammar.Verbs[step.Command.Verb].Speaks
+	}
+	isUnasked := func(reply tolerant.Reply) bool {
+		time, _ := reply.Value("t")
+		isAsked, hasCommand := asks[time]
+		return reply.IsComplete && hasCommand && !isAsked
+	}
+	problem := "the program prints too many replies; it must print " + requiredOutput(r)
+	return problem, slices.ContainsFunc(r.Output.Replies[1:len(r.Output.Replies)-1], isUnasked)
 }
 
 // allOnOneLine detects a program that prints no newline at all, unless another run has several lines.
