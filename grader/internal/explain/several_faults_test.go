@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/gradertest"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/faults"
 	"isrgrade/reference/isr"
@@ -119,5 +120,17 @@ func TestAMistakeComesBeforeTheStubOfALaterStageToWhichItLeads(t *testing.T) {
 	stubs := findings.OfKind(all, findings.Crash)
 	if len(stubs) != 1 || stubs[0].Example.Trace == nil || !refusal.MatchString(stubs[0].Example.Trace.Trace) {
 		t.Errorf("the stubs are %+v; want one, in whose example a right program refuses writes", stubs)
+	}
+}
+
+func TestAShortReportNamesTheMissingSecondBranchAfterAFaultOfOutput(t *testing.T) {
+	rules := gradertest.RulesWith(t, "no-second-branch", "never-rejoins")
+	r := gradeProgram(t, builtInSuite(t), replacing(rules, "REPLICAS", "REPLICA"))
+	var text strings.Builder
+	if err := report.WriteText(&text, r, report.TextOptions{}); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(text.String(), "(no-second-branch)") {
+		t.Errorf("the mistake is not named:\n%s", &text)
 	}
 }

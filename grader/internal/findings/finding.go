@@ -43,6 +43,8 @@ type Finding struct {
 	Rules []string
 	// Covers is the id of the mistake or behavior that shows in the example of a NextStage, or "".
 	Covers string
+	// CoveredHeading is the heading of that mistake, for a report that has no room for Text.
+	CoveredHeading string
 
 	// Title says what the program was seen to do. It begins in lower case.
 	Title string

@@ -42,7 +42,8 @@ func (b builder) withNextStage(all []Finding) []Finding {
 		all[same].IsMinor = true
 		next.Covers = all[same].ID
 		if all[same].Kind == Mistake {
-			next.Text = append(next.Text, all[same].Heading()+". "+labeled("Hint: ", all[same].Advice))
+			next.CoveredHeading = all[same].Heading()
+			next.Text = append(next.Text, next.CoveredHeading+". "+labeled("Hint: ", all[same].Advice))
 		}
 	case isWritten: // the stage's title is left out, because it would read like a description of the fault
 		next = Finding{Kind: Unexplained, Key: next.Key, Stage: stage, Example: next.Example, rank: nextStage}

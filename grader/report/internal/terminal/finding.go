@@ -1,6 +1,7 @@
 package terminal
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -176,7 +177,7 @@ func (p *printer) further(finding findings.Finding) {
 		lines = []string{lines[0], p.clipped(lines[1])}
 	}
 	p.line("%s", strings.Join(lines, "\n"))
-	if sentence := finding.Difference(); sentence != "" {
+	if sentence := cmp.Or(finding.CoveredHeading, finding.Difference()); sentence != "" {
 		fmt.Fprint(p, textfmt.WrapTo(p.width, "    ", "    ", textfmt.Visible(sentence)+"."))
 	}
 	if p.showsFix() {
