@@ -308,7 +308,7 @@ class Editor:
                         text = (
                             b"global %s\n" % name.encode() + indent[: first.col_offset]
                         )
-                        note = f"declare global {name}"
+                        note = f"and begin this function with: global {name}"
                         yield Edit(self.path, line, start, start, text, "global", note)
 
     def missing_self(self) -> Iterator[Edit]:
