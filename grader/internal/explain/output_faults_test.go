@@ -74,7 +74,8 @@ func TestAReplyAfterEveryCommandIsAFaultOfOutput(t *testing.T) {
 		mistakes, _ := suite.exercise.ParseMutations(ids...)
 		plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mistakes...)}
 		want := gradeProgram(t, suite, plain)
-		got := gradeWith(t, suite, chattyProgram{plain, []string{"APPEND", "FETCH"}}, grader.Options{ForInstructor: true})
+		chatty := chattyProgram{plain, []string{"APPEND", "FETCH"}}
+		got := gradeWith(t, suite, chatty, grader.Options{ForInstructor: true})
 		if len(got.Hints) != 1 || got.IOError.ID != result.HintUnaskedReply || got.Step != nil {
 			t.Errorf("%v: the hints are %q, and the step is %v", ids, got.Hints, got.Step)
 		}
