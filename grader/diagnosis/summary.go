@@ -48,8 +48,6 @@ func (e *Engine) worthNaming(named Hypothesis, mutation Mutation, certain bool, 
 	switch {
 	case entry.Nameless || !e.isBegunUpTo(named, e.exercise.Stages[0].ID):
 		return false
-	case certain && e.exercise.Metadata(mutation.Entry).Lesson: // these are named whatever else is wrong
-		return true
 	case entry.isMissingRule(): // entry.Unwritten is the id of the stage that introduces the missing rule
 		return !certain || e.isBegunUpTo(named, entry.Unwritten)
 	default:

@@ -14,7 +14,6 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/faults"
-	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
 
@@ -65,13 +64,6 @@ func TestOutputThatVariesWithoutChangingTheScoreHidesNoMistake(t *testing.T) {
 			shownClaim(t, r, "shrink-at-limit")
 		})
 	}
-}
-
-// A HW that never moves looks as if the second stage were not begun.
-func TestTheMissingSecondBranchIsNamedBesideAHWThatNeverMoves(t *testing.T) {
-	rules := gradertest.RulesWith(t, "no-second-branch")
-	rules.HighWatermark = func(*isr.Config, *isr.State, int64) int64 { return 0 }
-	shownClaim(t, gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules)), "no-second-branch")
 }
 
 // The follower that takes the HW back also leaves the ISR, so the example is wrong in both fields.
