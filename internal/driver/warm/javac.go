@@ -34,12 +34,11 @@ func (c *Recompiler) compile(ctx context.Context, spec runner.Spec, limits runne
 	if c.server == nil {
 		serverSpec, err := driver.JavacServer(ctx, c.Runner, c.Java, spec)
 		if err == nil {
-			c.server, err = startServer(ctx, c.Runner, serverSpec, limits, searchStartTimeout)
+			c.server, err = startServer(ctx, c.Runner, serverSpec, limits, searchStartTimeout, limits.Wall)
 		}
 		if err != nil {
 			return runner.Outcome{}, err
 		}
-		c.server.timeout = limits.Wall
 	}
 	return c.server.run(nil)
 }

@@ -39,11 +39,11 @@ func StartScreener(ctx context.Context, host runner.Runner, launch driver.Launch
 		return nil, err
 	}
 	serverSpec.Env = append(slices.Clip(serverSpec.Env), "ISRGRADE_SCREEN=1")
-	s, err := startServer(ctx, host, serverSpec, limits, searchStartTimeout)
+	// The first run loads most of the runtime, so it gets as much time as a start.
+	s, err := startServer(ctx, host, serverSpec, limits, searchStartTimeout, startTimeout)
 	if err != nil {
 		return nil, err
 	}
-	s.timeout = startTimeout // the first run loads most of the runtime
 	return &Screener{s}, nil
 }
 

@@ -38,15 +38,16 @@ type server struct {
 	exitStatus string        // how the driver ended, with its standard error; set when exited is closed
 }
 
+// startServer starts a driver, and waits until it is ready or patience has passed. Timeout is the limit for one run.
 func startServer(
-	ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits, patience time.Duration,
+	ctx context.Context, host runner.Runner, spec runner.Spec, limits runner.Limits, patience, timeout time.Duration,
 ) (*server, error) {
 	ours, theirs, err := driver.SocketPair()
 	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, timeout: runTimeout, exited: make(chan struct{})}
+	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, timeout: timeout, exited: make(chan struct{})}
 	spec.Stdin = theirs
 	// The time limits apply to the server's whole life, not to one input. Patience would shorten them, so it is
 	// cleared.

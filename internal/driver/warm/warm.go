@@ -16,6 +16,7 @@ import (
 	"errors"
 	"reflect"
 	"sync"
+	"time"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver"
@@ -31,6 +32,8 @@ type Session struct {
 	spec    runner.Spec
 	limits  runner.Limits
 	newPool func(secret bool) *pool
+	// A server that needs longer than this to start, or to run one input, has failed.
+	startTimeout, runTimeout time.Duration
 
 	mutex       sync.Mutex
 	servers     *pool // nil until a run needs a server, and after Close
@@ -53,6 +56,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 		return nil
 	}
 	session := &Session{spec: spec, limits: limits, ranWarm: map[string]bool{}}
+	session.startTimeout, session.runTimeout = startTimeout, runTimeout
 	session.newPool = func(secret bool) *pool {
 		return newPool(ctx, hosts, func(host runner.Runner) (*server, error) {
 			defer debuglog.Phase(ctx, "start warm driver")()
@@ -61,7 +65,7 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 				return nil, err
 			}
 			serverSpec.Secret = secret
-			return startServer(ctx, host, serverSpec, limits, startTimeout)
+			return startServer(ctx, host, serverSpec, limits, session.startTimeout, session.runTimeout)
 		})
 	}
 	return session
