@@ -45,7 +45,8 @@ func behaviorOf(o runner.Outcome) string {
 func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, spec runner.Spec, want int) {
 	r := openRunner(t, level)
 	session := NewSession(t.Context(), Hosts{First: openRunner(t, level), Level: r.Confinement().Level}, launch, spec, runner.Limits{})
-	if want > 0 { // a busy machine must not make a server fail; only an endless program needs the short limits
+	// A busy machine must not make a server fail. Only an endless program needs the short limits.
+	if want > 0 {
 		session.startTimeout, session.runTimeout = maxLifetime, maxLifetime
 	}
 	session.servers = session.newPool(false)

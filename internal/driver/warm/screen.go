@@ -39,7 +39,7 @@ func StartScreener(ctx context.Context, host runner.Runner, launch driver.Launch
 		return nil, err
 	}
 	serverSpec.Env = append(slices.Clip(serverSpec.Env), "ISRGRADE_SCREEN=1")
-	// The first run loads most of the runtime, so it gets as much time as a start.
+	// The first run loads most of the runtime, so it gets more time than the later ones.
 	s, err := startServer(ctx, host, serverSpec, limits, searchStartTimeout, startTimeout)
 	if err != nil {
 		return nil, err

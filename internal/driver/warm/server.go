@@ -47,7 +47,8 @@ func startServer(
 		return nil, err
 	}
 	ctx, cancel := context.WithCancel(ctx)
-	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, timeout: timeout, exited: make(chan struct{})}
+	s := &server{socket: ours, answers: bufio.NewReader(ours), cancel: cancel, exited: make(chan struct{})}
+	s.timeout = timeout
 	spec.Stdin = theirs
 	// The time limits apply to the server's whole life, not to one input. Patience would shorten them, so it is
 	// cleared.
