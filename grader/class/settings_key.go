@@ -1,10 +1,9 @@
 package class
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"io"
 	"os"
 	"sync"
@@ -64,9 +63,11 @@ func hashExecutable() (string, error) {
 		return "", fmt.Errorf("read the grader's own file: %w", err)
 	}
 	defer file.Close()
-	hash := sha256.New()
-	if _, err := io.Copy(hash, file); err != nil {
+	// The digest only has to tell one build from another. SHA-256 would take longer than a whole run that grades nobody.
+	first, second := crc32.NewIEEE(), crc32.New(crc32.MakeTable(crc32.Castagnoli))
+	size, err := io.Copy(io.MultiWriter(first, second), file)
+	if err != nil {
 		return "", fmt.Errorf("read the grader's own file: %w", err)
 	}
-	return hex.EncodeToString(hash.Sum(nil)), nil
+	return journal.HexDigest(fmt.Sprint(size, first.Sum32(), second.Sum32())), nil
 }
