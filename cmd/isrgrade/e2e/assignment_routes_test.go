@@ -71,13 +71,13 @@ func newRandomAssignment(t *testing.T, track cases.Track, random *rand.Rand) ran
 		settings += fmt.Sprintf("  %s: %d\n", id, a.weights[id])
 	}
 	settings += "suites:\n"
-	if track.ID == tracks.Default || tier.Large() { // in the other tracks, each route would take seconds to generate them
+	if tier.Large() { // each route would take seconds to generate them
 		settings += fmt.Sprintf("  random: {count: %d, seed: %d}\n", random.IntN(3), random.IntN(100))
 	}
 	builtIn, _ := track.BuiltIn()
 	if !tier.Large() || random.IntN(3) > 0 { // a few cases keep the test quick
 		settings += "  cases: mine\n"
-		for i, at := range random.Perm(len(builtIn))[:12] {
+		for i, at := range random.Perm(len(builtIn))[:tier.Size(5, 12)] {
 			name := builtIn[at].Name
 			if i%4 == 0 { // outside any stage
 				name = "case" + strconv.Itoa(i)

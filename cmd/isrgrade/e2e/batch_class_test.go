@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
+	"isrgrade/reference/isr/mistakes"
 )
 
 // classResults reads the results of a class by id.
@@ -45,11 +46,13 @@ const tightConfig = `limits:
   processes: 32
 `
 
+// The integration tier takes only the lesson's mistakes, since package explain tests the names of all others.
 func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
-	tier.Integration(t)
+	tier.IntegrationAndEval(t)
 	t.Parallel()
 	c := newTestClass(t)
-	c.addMistakes(t, "c-")
+	ofLesson := slices.DeleteFunc(mistakes.All(), func(m mistakes.Mistake) bool { return !m.Lesson })
+	c.addMistakes(t, "c-", tier.Size(ofLesson, mistakes.All()))
 	c.add(t, "twin", ".c", programWithMistake(t, "hw-decreases"), expectation{verdict: result.WrongAnswer, mistake: "hw-decreases"})
 	c.addFolder(t, "", "compile_error", ".c")
 	c.addFolder(t, "", "run_time_error", ".c")
@@ -90,7 +93,7 @@ func TestEvalALargeClassGetsTheSameResultsDespiteKills(t *testing.T) {
 		}
 	}
 	for round := 0; len(c.want) < size; round++ {
-		c.addMistakes(t, fmt.Sprintf("c%02d-", round))
+		c.addMistakes(t, fmt.Sprintf("c%02d-", round), mistakes.All())
 	}
 	c.keepOnly(t, tier.EveryNth(10, slices.Sorted(maps.Keys(c.want))))
 	config := writeFile(t, t.TempDir(), "grading.yaml", tightConfig)

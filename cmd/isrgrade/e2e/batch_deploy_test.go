@@ -89,7 +89,7 @@ func TestIntegrationThePodsGradeTheWholeClassInShards(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	c := smallClass(t, 6)
-	config := writeFile(t, t.TempDir(), "grading.yaml", "suites:\n  hidden:\n    seed: 7\n    count: 2\n")
+	config := writeFile(t, t.TempDir(), "grading.yaml", "suites:\n  hidden:\n    seed: 7\n    vary: true\n")
 	single := gradeInOneRun(t, c, "--config", config)
 	mergeAndCompare(t, single, gradeAsKubernetesPods(t, c, config))
 }

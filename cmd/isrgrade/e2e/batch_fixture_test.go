@@ -52,11 +52,11 @@ func programWithMistake(t testing.TB, mistake string) string {
 	return fmt.Sprintf("#define MISTAKE %q\n%s", mistake, text)
 }
 
-// addMistakes adds a C program with each mistake of the catalogue, and a right one.
-func (c *testClass) addMistakes(t testing.TB, prefix string) {
+// addMistakes adds a C program with each of the mistakes, and a right one.
+func (c *testClass) addMistakes(t testing.TB, prefix string, all []mistakes.Mistake) {
 	t.Helper()
 	c.add(t, prefix+"right", ".c", programWithMistake(t, ""), expectation{verdict: result.Accepted})
-	for _, mistake := range mistakes.All() {
+	for _, mistake := range all {
 		c.add(t, prefix+mistake.ID, ".c", programWithMistake(t, mistake.ID), expectation{verdict: result.WrongAnswer, mistake: mistake.ID})
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
 	"isrgrade/internal/tier"
+	"isrgrade/reference/isr/mistakes"
 )
 
 // runKilled restarts the command until it finishes. Each time the journal reaches the next
@@ -144,7 +145,7 @@ func TestIntegrationAKilledBatchResumesWithTheSameResults(t *testing.T) {
 func TestIntegrationAnInterruptedBatchSaysHowToResume(t *testing.T) {
 	tier.Integration(t)
 	c := newTestClass(t)
-	c.addMistakes(t, "")
+	c.addMistakes(t, "", mistakes.All())
 	out := filepath.Join(t.TempDir(), "out")
 	command := exec.Command(binary, "batch", c.dir, "-o", out)
 	var errOut bytes.Buffer

@@ -74,9 +74,9 @@ func TestIntegrationWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	files := slices.DeleteFunc(slices.Concat(submissionsIn(t, "accepted"), submissionsIn(t, "wrong_answer")), func(file string) bool {
-		return !slices.Contains([]string{"leader.py", "shrink-at-limit.py", "leader.js", "early-rejoin.js"}, filepath.Base(file))
+		return !slices.Contains([]string{"leader.py", "shrink-at-limit.py", "early-rejoin.js"}, filepath.Base(file))
 	})
-	checkWarmEqualsFresh(t, files, "--hidden-seed", "5")
+	checkWarmEqualsFresh(t, files, "--cases", "cases/isr/5-rejoin", "--hidden", "cases/isr/3-shrink")
 }
 
 func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {

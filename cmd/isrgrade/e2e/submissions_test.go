@@ -121,8 +121,8 @@ func TestIntegrationUnknownMistakesAreNeverClaimedForCertainAndGetAMinimalTrace(
 
 func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 	tier.IntegrationAndEval(t)
-	// One case is enough to see the verdict; every case would take minutes.
-	oneCase := []string{"--case", "6-high-watermark/lessons-worked-trace"}
+	// One case is enough to see the verdict, and --fail-fast saves the runs of the diagnosis.
+	oneCase := []string{"--fail-fast", "--case", "6-high-watermark/lessons-worked-trace"}
 	littleMemory := writeFile(t, t.TempDir(), "grading.yaml", "limits: {memory: 160MiB}\n")
 	for folder, flags := range map[string][]string{
 		"time_limit_exceeded":   append([]string{"--timeout", "500ms"}, oneCase...),
