@@ -29,7 +29,7 @@ func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*resu
 		return nil, err
 	}
 	fault := &result.Hint{Kind: "absent-header-line", Title: "the program fails only where a header line is absent"}
-	fault.Advice = "It must then act as with `" + strings.Join(omittedLines(first), "` and `") + "`"
+	fault.Advice = defaultsAdvice(first)
 	if first.Hidden { // do not report the assumed value, through which a program could leak the hidden input
 		return fault, nil
 	}
@@ -47,6 +47,26 @@ func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*resu
 		}
 	}
 	return fault, nil
+}
+
+// absentHeaderBeside returns a finding if the program has that fault beside the named ones. The search for mistakes
+// ignores the cases that omit a header line, so even a diagnosis that reproduces all other runs may not explain those.
+func (s *subject) absentHeaderBeside(e explanation) []result.Finding {
+	run := shortestRun(s.runs, func(r trial.Run) bool {
+		isCandidate := e.coverage.isExact() && !r.Hidden && isReducible(r) && len(omittedLines(&r)) > 0
+		return isCandidate && !slices.Equal(r.Replies, s.Engine().Lines(e.named, r.Trace))
+	})
+	if run == nil {
+		return nil
+	}
+	return []result.Finding{{
+		ID: "other-default", Title: "the program also goes wrong where a header line is absent",
+		Text: defaultsAdvice(run) + ".", Counterexample: newCounterexample(run, result.Reduced),
+	}}
+}
+
+func defaultsAdvice(run *trial.Run) string {
+	return "It must then act as with `" + strings.Join(omittedLines(run), "` and `") + "`"
 }
 
 // An absentLine is a header line that a trace may omit.

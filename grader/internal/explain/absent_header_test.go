@@ -3,17 +3,15 @@ package explain_test
 import (
 	"bytes"
 	"context"
-	"slices"
 	"strings"
 	"testing"
 
 	"isrgrade/cases"
 	"isrgrade/grader"
-	"isrgrade/grader/internal/gradertest"
 	"isrgrade/runner"
 )
 
-// defaultingRunner is a right program in the course's dialect that has its own values for absent header lines.
+// defaultingRunner is a program in the course's dialect that has its own values for absent header lines.
 type defaultingRunner struct {
 	courseRunner
 	lagMax, minISR int64
@@ -30,10 +28,11 @@ func (r *defaultingRunner) Run(_ context.Context, _ runner.Spec, input []byte, _
 	if !bytes.Contains(input, []byte("MIN_ISR")) {
 		trace.Config.Numbers[1] = r.minISR
 	}
-	return gradertest.Printed(strings.Join(slices.Concat(trace.Expected()...), "\n")), nil
+	return r.answer(trace)
 }
 
-func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
+// suiteWithBareCase returns the cases of the course, with a public one that has neither LAG_MAX nor MIN_ISR.
+func suiteWithBareCase(t *testing.T) *testSuite {
 	exercise := courseSuite(t).exercise
 	builtIn, err := exercise.BuiltIn()
 	if err != nil {
@@ -48,6 +47,11 @@ func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	return suite
+}
+
+func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
+	suite := suiteWithBareCase(t)
 	for _, test := range []struct {
 		lagMax, minISR int64
 		want           string
@@ -58,9 +62,25 @@ func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
 		{30000, 1000, "It must then act as with `MIN_ISR 1`"}, // no trace has enough replicas to measure that
 	} {
 		program := &defaultingRunner{lagMax: test.lagMax, minISR: test.minISR}
-		program.Exercise = exercise
+		program.Exercise = suite.exercise
 		if fault := gradeProgram(t, suite, program).IOError; fault == nil || !strings.Contains(fault.Hint, test.want) {
 			t.Errorf("LAG_MAX %d, MIN_ISR %d: got %+v, want %q", test.lagMax, test.minISR, fault, test.want)
+		}
+	}
+}
+
+func TestAWrongDefaultIsReportedBesideAMistake(t *testing.T) {
+	suite := suiteWithBareCase(t)
+	for lagMax, wantsFinding := range map[int64]bool{30000: false, 10: true} {
+		program := &defaultingRunner{lagMax: lagMax, minISR: 1}
+		program.Exercise, program.ids = suite.exercise, []string{"early-rejoin"}
+		r := gradeProgram(t, suite, program)
+		if len(r.Mistakes) != 1 || r.Mistakes[0].ID != "early-rejoin" {
+			t.Errorf("default %d: named %+v, want early-rejoin alone", lagMax, r.Mistakes)
+		}
+		hasFinding := len(r.Findings) == 1 && strings.Contains(r.Findings[0].Text, "`LAG_MAX 30000`")
+		if hasFinding != wantsFinding {
+			t.Errorf("default %d: the findings are %+v", lagMax, r.Findings)
 		}
 	}
 }

@@ -22,7 +22,9 @@ func (e explanation) hasLikelyMistake() bool {
 // findCondition looks for a [result.Condition] on the input, such as "a broker id is large", that all unexplained
 // failures share. A failure is unexplained if the program prints something else than the named mistakes
 // predict. It searches the given runs and the experimenter's, and returns nil if experiments confirm none.
-func (s *subject) findCondition(ctx context.Context, e explanation, runs []trial.Run, size sizeFault, others []result.Finding) (*result.Condition, error) {
+func (s *subject) findCondition(
+	ctx context.Context, e explanation, runs []trial.Run, size sizeFault,
+) (*result.Condition, error) {
 	if e.coverage.isExact() || e.hasLikelyMistake() || !s.begin(ctx, "condition") {
 		return nil, nil
 	}
@@ -41,7 +43,7 @@ func (s *subject) findCondition(ctx context.Context, e explanation, runs []trial
 	if found == nil {
 		return nil, err
 	}
-	hasOtherFaults := len(named) > 0 || len(others) > 0 || !s.Tolerance.IsZero()
+	hasOtherFaults := len(named) > 0 || len(size.findings) > 0 || !s.Tolerance.IsZero()
 	return &result.Condition{
 		ID: found.ID, Text: s.translate(found.Text), Failed: found.Failed, Of: found.Trials, Others: found.Controls,
 		Besides: hasOtherFaults, Slips: found.SlipsIn(s.Scored.Language),

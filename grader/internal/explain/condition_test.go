@@ -25,7 +25,7 @@ func wrongWhen(rules isr.Rules, test func(*isr.Config, *isr.State) bool) isr.Rul
 func conditionOf(t *testing.T, program program, budget int, named ...string) *result.Condition {
 	t.Helper()
 	p := newSubject(inputOf(t, program, budget))
-	found, err := p.findCondition(t.Context(), explanation{named: hypothesisOf(named...)}, p.runs, sizeFault{}, nil)
+	found, err := p.findCondition(t.Context(), explanation{named: hypothesisOf(named...)}, p.runs, sizeFault{})
 	if err != nil || p.runsLeft < 0 {
 		t.Fatalf("%d runs are left of %d: %v", p.runsLeft, budget, err)
 	}
@@ -68,7 +68,7 @@ func TestNoConditionIsClaimedBesideALikelyMistake(t *testing.T) {
 	for certain, want := range map[bool]bool{true: true, false: false} {
 		e := explanation{named: hypothesisOf("hw-decreases")}
 		e.claims = []result.Claim{{ID: "hw-decreases", Shown: new(true), Certain: certain}}
-		if got, err := p.findCondition(t.Context(), e, p.runs, sizeFault{}, nil); err != nil || (got != nil) != want {
+		if got, err := p.findCondition(t.Context(), e, p.runs, sizeFault{}); err != nil || (got != nil) != want {
 			t.Errorf("beside a mistake with certain = %t, found %+v, %v", certain, got, err)
 		}
 	}

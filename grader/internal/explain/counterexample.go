@@ -50,14 +50,6 @@ func exampleAt(run *trial.Run, reply int, field string) *result.Counterexample {
 	return example
 }
 
-// exampleOf returns a failed run as the example of a finding, or nil if it is hidden, has no wrong line or reached a limit.
-func exampleOf(run *trial.Run) *result.Counterexample {
-	if run.Hidden || !isReducible(*run) {
-		return nil
-	}
-	return newCounterexample(run, result.Reduced)
-}
-
 // reduce shrinks the trace of a failed run. It tries only the traces that allowed accepts, and keeps only the
 // failures that wanted accepts. A nil function accepts everything.
 func (s *subject) reduce(ctx context.Context, failing *trial.Run, allowed func(*cases.Trace) bool, wanted func(*trial.Run) bool) (*result.Counterexample, error) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/gradertest"
@@ -28,6 +29,10 @@ func (r *courseRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ run
 	if err != nil {
 		return runner.Outcome{}, err
 	}
+	return r.answer(trace)
+}
+
+func (r *courseRunner) answer(trace *cases.Trace) (runner.Outcome, error) {
 	handout := gradertest.Exercise()
 	mutations, err := handout.ParseMutations(r.ids...)
 	lines := slices.Concat(trace.RepliesOf(handout.NewPlayer(mutations...))...)

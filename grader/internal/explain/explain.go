@@ -7,6 +7,7 @@
 package explain
 
 import (
+	"cmp"
 	"context"
 
 	list "isrgrade/grader/internal/findings"
@@ -37,8 +38,8 @@ func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
 	f.claims = list.MistakesInOrder(f.diagnosis().AddTo(s.Scored))
 	d := f.diagnosis()
 	// The top-level counterexample is the trace of the first fault, unless it shows a crash that no other trace shows.
-	if examples := f.examples(); len(examples) > 0 && examples[len(examples)-1].Fault != result.FaultCrash {
-		d.Counterexample = examples[0].Counterexample
+	if d.Counterexample == nil || d.Counterexample.Verdict != result.RunTimeError {
+		d.Counterexample = cmp.Or(f.firstExample(), d.Counterexample)
 	}
 	if d.Remaining != nil {
 		d.Remaining.Field = s.exercise.Word(d.Remaining.Field) // as the dialect names it

@@ -63,8 +63,8 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	var all []string
 	want := map[string]string{
 		"right": "unscored traces",
-		"mistaken": "faults of output, probes, absent header, certain mistakes, exact hints, other default, traces of " +
-			"faults, next stage, distinct numbers",
+		"mistaken": "faults of output, probes, absent header, certain mistakes, exact hints, traces of faults, " +
+			"next stage, distinct numbers",
 		"crashing": "faults of output, absent header, varying output, size limits, next stage, smallest trace, " +
 			"condition, crash, distinct numbers, spectrum",
 		"chatty": "faults of output, smallest trace, distinct numbers",

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"slices"
 
 	"isrgrade/grader/internal/trial"
@@ -15,7 +16,7 @@ type findings struct {
 	flaky             *result.Flaky
 	size              sizeFault
 	hints             *result.HintList
-	independent       []result.Finding
+	general           []result.Finding // the faults, other than that of size, that have no field of their own in a result
 	rules             []result.Rule
 	step              *result.Step
 	residual          *result.Residual
@@ -26,13 +27,11 @@ type findings struct {
 	lastFindingIsGone bool
 }
 
-// general returns the findings that have no field of their own in a result.
-func (f *findings) general() []result.Finding { return slices.Concat(f.size.findings, f.independent) }
-
 func (f *findings) diagnosis() Diagnosis {
 	d := Diagnosis{
 		Mistakes: f.claims, Behavior: f.behaviors, NotBegun: f.notBegun, PrintsTheSame: f.printsTheSame,
-		Likeness: f.likeness, Explained: f.reproduced, Findings: f.general(), TooLarge: f.size.failedCases,
+		Likeness: f.likeness, Explained: f.reproduced,
+		Findings: slices.Concat(f.size.findings, f.general), TooLarge: f.size.failedCases,
 		Rules: f.rules, Step: f.step, Remaining: f.residual, Counterexample: f.counterexample, FailsWhen: f.condition,
 		Flaky: f.flaky, Crash: f.crash, LastFindingIsGone: f.lastFindingIsGone,
 		hints: f.hints, absentHeader: f.absentHeader, runRisks: f.risks,
@@ -43,11 +42,22 @@ func (f *findings) diagnosis() Diagnosis {
 	return d
 }
 
-// examples returns the example traces so far, except those of broken rules and of [findings.general].
-func (f *findings) examples() []result.Example {
-	r := f.diagnosis().AddTo(result.Result{})
-	r.Rules, r.Findings = nil, nil
-	return r.Examples()
+// firstExample returns the trace of the next stage, or else that of the first named fault, or else that of the residual.
+// It returns nil if none of them has one.
+func (f *findings) firstExample() (example *result.Counterexample) {
+	if f.step != nil {
+		example = f.step.Counterexample
+	}
+	for _, claim := range f.claims {
+		example = cmp.Or(example, claim.Counterexample)
+	}
+	for _, behavior := range f.behaviors {
+		example = cmp.Or(example, behavior.Counterexample)
+	}
+	if f.residual != nil {
+		example = cmp.Or(example, f.residual.Counterexample)
+	}
+	return example
 }
 
 // symptomExample returns the example of the failures that have no name, description or broken rule, or nil.

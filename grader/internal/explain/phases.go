@@ -27,7 +27,7 @@ func (s *subject) diagnose(ctx context.Context, f *findings) error {
 	if f.coverage.endsSearch() {
 		return s.finishExamples(ctx, f)
 	}
-	// 2. Name the mistakes, the independent findings and the broken rules, and find a trace for each.
+	// 2. Name the mistakes and the broken rules, and find a trace for each.
 	if err := s.nameFaults(ctx, search, f); err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (s *subject) tryFurtherTraces(ctx context.Context, f *findings) (err error)
 	if f.size, f.coverage, err = s.findSizeFault(ctx); err != nil || f.coverage == bySize {
 		return err
 	}
-	f.condition, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size, f.general())
+	f.condition, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size)
 	return err
 }
 
@@ -81,12 +81,6 @@ func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistak
 	return search, err
 }
 
-// independentAnalyses each return one finding, or nil. Every report format prints such a finding, so a new one needs
-// only its file and a line here.
-var independentAnalyses = []func(*subject, context.Context, explanation) (*result.Finding, error){
-	(*subject).findOtherDefault,
-}
-
 func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findings) (err error) {
 	if f.absentHeader != nil { // most runs then say nothing about the rules
 		f.explanation, err = s.withTestedMistakes(ctx, f.explanation)
@@ -96,15 +90,7 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findi
 		return err
 	}
 	f.hints = s.exactHints(ctx, f.coverage)
-	for _, analyze := range independentAnalyses {
-		finding, err := analyze(s, ctx, f.explanation)
-		if err != nil {
-			return err
-		}
-		if finding != nil {
-			f.independent = append(f.independent, *finding)
-		}
-	}
+	f.general = append(f.general, s.absentHeaderBeside(f.explanation)...)
 	s.reserve(0) // release the runs for the rules
 	if f.rules, err = s.judgeProgram(ctx, f.coverage, f.size); err != nil {
 		return err
@@ -136,7 +122,7 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 	if f.absentHeader == nil {
 		f.residual = s.findResidual(ctx, f.explanation, runs)
 	}
-	if len(f.examples()) == 0 {
+	if f.firstExample() == nil && f.counterexample == nil {
 		if f.counterexample, err = s.reduceSmallest(ctx, runs); err != nil {
 			return err
 		}
@@ -147,7 +133,7 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 	if f.residual, err = s.withResidualTrace(ctx, f.residual, s.shownFaults(f.explanation), f.size, f.counterexample); err != nil {
 		return err
 	}
-	f.condition, err = s.findCondition(ctx, f.explanation, slices.Concat(s.runs, s.probeRuns), f.size, f.general())
+	f.condition, err = s.findCondition(ctx, f.explanation, slices.Concat(s.runs, s.probeRuns), f.size)
 	if err != nil {
 		return err
 	}

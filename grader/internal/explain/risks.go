@@ -3,7 +3,6 @@ package explain
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"runtime"
 	"slices"
 	"strconv"
@@ -13,11 +12,8 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/reference"
 )
-
-// courseReply matches a reply in the format of the online course "Build Kafka". Its two submatches are the ids in the ISR
-// and the trailing blanks.
-var courseReply = regexp.MustCompile(`^t=\d+ isr=([\d,]+) hw=\S+ leo=\S+ writable=\w+([ \t]*)\r?$`)
 
 // RunRisks returns the risks in a program's output: the reasons for which the online course "Build Kafka" may
 // reject it. The course's own tests, the public cases, compare exactly. RunRisks ignores hidden cases, and
@@ -28,14 +24,14 @@ func (x *Exercise) RunRisks(runs []trial.Run) []result.Risk {
 	}
 	runs = trial.Filter(runs, trial.IsVisible)
 	var risks []result.Risk
-	if line := unorderedLine(runs); line != "" {
+	if line := x.unorderedLine(runs); line != "" {
 		risks = append(risks, result.Risk{ID: "isr-order", Text: "The ISR is not sorted by id: `" + trial.Shortened(line) + "`"})
 	}
 	// On Windows the language's runtime adds the \r, and it will not do so on the course's server.
 	if runtime.GOOS != "windows" && slices.ContainsFunc(runs, func(r trial.Run) bool { return r.CRLF }) {
 		risks = append(risks, result.Risk{ID: "crlf", Text: `Lines end with \r\n (CRLF), and the course compares exactly. Use \n.`})
 	}
-	if slices.ContainsFunc(runs, func(r trial.Run) bool { return slices.ContainsFunc(r.Lines, endsWithBlanks) }) {
+	if slices.ContainsFunc(runs, x.hasTrailingBlanks) {
 		risks = append(risks, result.Risk{ID: "trailing-blanks", Text: "Lines end with blanks, and the course compares exactly."})
 	}
 	if at := slices.IndexFunc(runs, func(r trial.Run) bool { return hints.OnlyExitCodeIsWrong(&r) }); at >= 0 {
@@ -56,22 +52,29 @@ func failsCourseTest(r trial.Run) bool {
 	return r.Public && r.Failed() && r.JudgeErr == nil && !hints.OnlyExitCodeIsWrong(&r)
 }
 
-func endsWithBlanks(line string) bool {
-	if !strings.HasSuffix(strings.TrimSuffix(line, "\r"), " ") && !strings.Contains(line, "\t") {
-		return false // most lines end here, which avoids the slower regular expression
+func (x *Exercise) hasTrailingBlanks(r trial.Run) bool {
+	return slices.ContainsFunc(r.Lines, func(line string) bool {
+		line = strings.TrimSuffix(line, "\r")
+		return strings.TrimRight(line, " \t") != line && x.printedISR(line) != ""
+	})
+}
+
+// printedISR returns the ISR of a reply as the program printed it, or "" if the line is no reply.
+func (x *Exercise) printedISR(line string) string {
+	if handout, isReply := x.exercise.ReadReply(strings.TrimRight(line, " \t\r")); isReply {
+		return trial.FieldValues(handout)[reference.LabelISR]
 	}
-	match := courseReply.FindStringSubmatch(line)
-	return match != nil && match[2] != ""
+	return ""
 }
 
 // unorderedLine returns an output line whose ISR is not sorted by id. It returns "" if the program always sorts the ISR by
 // id, or always lists it in the order of the trace's header. It prefers a short line that is in neither order.
-func unorderedLine(runs []trial.Run) string {
+func (x *Exercise) unorderedLine(runs []trial.Run) string {
 	var neither, unsorted string
 	keepsHeaderOrder := true
 	for i := range runs {
 		for _, line := range runs[i].Lines {
-			ids, positions := printedISR(line, runs[i].Trace.Config.Brokers)
+			ids, positions := membersOf(x.printedISR(line), runs[i].Trace.Config.Brokers)
 			ascending, asInHeader := slices.IsSorted(ids), slices.IsSorted(positions)
 			keepsHeaderOrder = keepsHeaderOrder && asInHeader
 			if !ascending {
@@ -88,14 +91,10 @@ func unorderedLine(runs []trial.Run) string {
 	return strings.TrimSpace(cmp.Or(neither, unsorted))
 }
 
-// printedISR returns the ids in a reply's ISR, and their positions in replicas. It returns nil unless the
-// line is a reply that lists only replicas, each once.
-func printedISR(line string, replicas []int64) (ids []int64, positions []int) {
-	match := courseReply.FindStringSubmatch(line)
-	if match == nil {
-		return nil, nil
-	}
-	for word := range strings.SplitSeq(match[1], ",") {
+// membersOf returns the ids in a list, and their positions in replicas. It returns nil unless the list has only
+// replicas, each once.
+func membersOf(list string, replicas []int64) (ids []int64, positions []int) {
+	for word := range strings.SplitSeq(list, ",") {
 		id, err := strconv.ParseInt(word, 10, 64)
 		if err != nil || !slices.Contains(replicas, id) || slices.Contains(ids, id) {
 			return nil, nil

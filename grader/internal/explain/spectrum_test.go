@@ -35,7 +35,7 @@ func TestTheSuspectStepIsTheMissingOne(t *testing.T) {
 	}
 	such := trial.Filter(s.runs, func(r trial.Run) bool { return !r.Hidden && hasRejoin(r.Trace) })
 	failed := trial.Filter(such, trial.IsFailure)
-	got := s.findSuspectStep(t.Context(), exampleOf(&failed[0]), nil)
+	got := s.findSuspectStep(t.Context(), newCounterexample(&failed[0], result.Reduced), nil)
 	if got == nil || !strings.HasSuffix(got.Note, "it rejoins the ISR") || got.Failed != len(failed) || got.Of != len(such) {
 		t.Errorf("got %+v; want the rejoin, in %d of %d visible cases", got, len(failed), len(such))
 	}
@@ -48,7 +48,7 @@ func TestTheSuspectStepIsTheMissingOne(t *testing.T) {
 func TestAProgramThatAlwaysFailsHasNoSuspectStep(t *testing.T) {
 	t.Parallel()
 	s := subjectOf(t, programOf(wrongWhen(rulesWith(), func(*isr.Config, *isr.State) bool { return true })))
-	if got := s.findSuspectStep(t.Context(), exampleOf(&s.runs[0]), nil); got != nil {
+	if got := s.findSuspectStep(t.Context(), newCounterexample(&s.runs[0], result.Reduced), nil); got != nil {
 		t.Errorf("got %+v", got)
 	}
 }

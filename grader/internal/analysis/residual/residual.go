@@ -153,16 +153,7 @@ func handoutLines(r *trial.Run) (lines []string, aligned bool) {
 
 // differingFields returns the fields in which two replies differ, or one of the pseudo-fields below.
 func differingFields(predicted, printed string) []string {
-	if !slices.Equal(trial.FieldNames(predicted), trial.FieldNames(printed)) {
-		return []string{kindOfReply}
-	}
-	var differing []string
-	values := trial.FieldValues(printed)
-	for word := range strings.FieldsSeq(predicted) {
-		if name, value, named := strings.Cut(word, "="); named && values[name] != value {
-			differing = append(differing, name)
-		}
-	}
+	differing := trial.DifferingFields(predicted, printed)
 	switch {
 	case len(differing) == 0:
 		return []string{kindOfReply}
