@@ -24,7 +24,7 @@ const (
 	LabelISR = "ISR"
 )
 
-// LabelWrites is the label of the field that says whether writes are accepted.
+// LabelWrites is the label of the field that reports whether writes are accepted.
 const LabelWrites = "WRITES"
 
 // BrokerView is the state of one broker, prepared for display.

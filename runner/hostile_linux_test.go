@@ -39,8 +39,9 @@ var tightLimits = Limits{
 var (
 	wantExited    = []Ending{Exited}
 	wantWallLimit = []Ending{WallLimit}
-	shortWall     = Limits{Wall: 400 * time.Millisecond}
-	shortCPU      = Limits{CPU: 250 * time.Millisecond}
+	// A test with these limits requires only that they are reached, which a busy machine does not prevent.
+	shortWall = Limits{Wall: 400 * time.Millisecond}
+	shortCPU  = Limits{CPU: 250 * time.Millisecond}
 )
 
 // hostilePrograms name their files and arguments; words in capitals are

@@ -42,7 +42,8 @@ crash: run time error; ended with exit code 1
 1 hidden case fails; --verbose shows the diffs
 1.5 of 100 points
 `
-	if got := render(t, func(w *strings.Builder) error { return report.WriteDiff(w, r, report.TextOptions{}) }); got != want {
+	got := render(t, func(w *strings.Builder) error { return report.WriteDiff(w, r, report.TextOptions{}) })
+	if got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }

@@ -166,7 +166,8 @@ func TestThePageOfAStoredResultQuotesItsLines(t *testing.T) {
 func TestTheFixOfAFurtherFindingIsShownIfItWasAskedFor(t *testing.T) {
 	r := twoFaults()
 	r.Locations = []result.Location{{
-		File: "main.py", Line: 2, Evidence: result.EvidenceEdit, Source: "if a < b:", Fault: "shrink-at-limit", Scope: &result.FixScope{},
+		File: "main.py", Line: 2, Evidence: result.EvidenceEdit, Source: "if a < b:",
+		Fault: "shrink-at-limit", Scope: &result.FixScope{},
 	}}
 	text := textOf(t, r, report.TextOptions{})
 	if wantParts(t, sectionOf(text, "Summary"), "(shrink-at-limit), at main.py:2"); strings.Contains(text, "a < b") {

@@ -195,7 +195,8 @@ func TestIntegrationLocatePythonLooksIntoTheModulesOfAPackage(t *testing.T) {
 func TestIntegrationLocatePythonFindsTheVariableOfMissingCode(t *testing.T) {
 	tier.Integration(t)
 	source, _ := plant(t, readSubmission(t, "isr/wrong_answer/no-second-branch.py"), "    for line in ", "    print(file=sys.stderr)\n    for line in ")
-	fewEdits := func(g *Grader, _ *result.Result) { g.LocateTime = 5 * time.Second }
+	// The limit is on CPU time, and only cuts the search for an edit short. The variable does not depend on that search.
+	fewEdits := func(g *Grader, _ *result.Result) { g.LocateTime = time.Second }
 	result := locateAtLevel(t, runner.LevelAuto, "handout", fileSubmission(t, "leader.py", source), "", fewEdits)
 	if result.Divergence == nil || !strings.Contains(result.Divergence.Variable, "caught_up") {
 		t.Errorf("got the divergence %+v, want one of the time when a follower was caught up", result.Divergence)

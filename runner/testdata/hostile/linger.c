@@ -3,14 +3,17 @@
 #include <sys/ipc.h>
 #include <sys/shm.h>
 
-static int sleeps(void) {
-    sleep(3);
+/* Long enough for the runner to stop it first, even on a busy machine. */
+enum { UNTIL_STOPPED = 30 };
+
+static int sleeps(unsigned seconds) {
+    sleep(seconds);
     return finished();
 }
 
 static int ignores_signals(void) {
     for (int s = 1; s < 65; s++) signal(s, SIG_IGN);
-    return sleeps();
+    return sleeps(UNTIL_STOPPED);
 }
 
 /* A daemon in a session of its own, holding stdout, found by its argument. */
@@ -19,7 +22,7 @@ static int daemonizes(char **argv) {
     setsid();
     if (fork() > 0) _exit(0);
     for (int s = 1; s < 65; s++) signal(s, SIG_IGN);
-    execl(argv[0], argv[0], "sleep", argv[2], (char *)NULL);
+    execl(argv[0], argv[0], "nap", argv[2], (char *)NULL);
     return 99;
 }
 
@@ -46,7 +49,7 @@ static int races_away(void) {
 static int closes_stdout(void) {
     close(1);
     close(2);
-    sleep(3);
+    sleep(UNTIL_STOPPED);
     return 0;
 }
 
@@ -83,7 +86,8 @@ static int shares_memory(void) {
 
 int main(int argc, char **argv) {
     (void)argc;
-    if (is_mode(argv, "sleep")) return sleeps();
+    if (is_mode(argv, "sleep")) return sleeps(UNTIL_STOPPED);
+    if (is_mode(argv, "nap")) return sleeps(3);
     if (is_mode(argv, "ignore-signals")) return ignores_signals();
     if (is_mode(argv, "daemon")) return daemonizes(argv);
     if (is_mode(argv, "run-away")) return runs_away();

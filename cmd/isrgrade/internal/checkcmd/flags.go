@@ -82,7 +82,8 @@ func parseCheckFlags(ctx *cli.Context) (format reportFormat, err error) {
 func diffFormat(ctx *cli.Context) (reportFormat, error) {
 	for _, other := range []string{"json", "show-fix"} {
 		if ctx.Bool(other) {
-			return reportFormat{}, usage.Errorf("--diff prints only diffs, so it does not work with --%s; omit one of them", other)
+			const text = "--diff prints only diffs, so it does not work with --%s; omit one of them"
+			return reportFormat{}, usage.Errorf(text, other)
 		}
 	}
 	if name := ctx.String("format"); name != "text" {

@@ -99,7 +99,8 @@ func chooseOutput(c *console.Console, ctx *cli.Context) error {
 	name, hasOutput := ctx.Args().First(), ctx.String("output") != ""
 	switch {
 	case ctx.String("output") == "-" || name == "-":
-		return usage.Errorf("gen writes several files, so it cannot write to standard output; name a folder, as in -o my-traces")
+		return usage.Errorf("gen writes several files, so it cannot write to standard output; " +
+			"name a folder, as in -o my-traces")
 	case ctx.NArg() == 0 && hasOutput:
 		return nil
 	case ctx.NArg() == 0:

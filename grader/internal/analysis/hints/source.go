@@ -133,8 +133,8 @@ func (s source) opensSecondReader(r *trial.Run) (string, bool) {
 	return "the program creates more than one Scanner or reader on System.in", s.contains(severalReaders, ".java")
 }
 
-const secondReaderAdvice = "The first one that reads takes a whole block of the input, so the next one misses those lines. " +
-	"Create one Scanner, and use it everywhere"
+const secondReaderAdvice = "The first one that reads takes a whole block of the input, " +
+	"so the next one misses those lines. Create one Scanner, and use it everywhere"
 
 // lineOfCrash returns the source line at which the program crashed, or "". If the source folder is not known, it falls back on
 // a line that uses sys.argv and is quoted in a Python traceback in stderr.

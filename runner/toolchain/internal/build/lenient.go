@@ -74,7 +74,8 @@ func wrapCompiler(w workspace.Dir, tools map[string]installed.Tool, flags string
 var (
 	// undeclaredCall matches what gcc and clang print about a call of an undeclared function, and captures its name.
 	undeclaredCall = regexp.MustCompile(
-		`(?:implicit declaration of|implicitly declaring library|call to undeclared(?: library)?) function \W{1,3}(\w{1,40})`)
+		`(?:implicit declaration of|implicitly declaring library|call to undeclared(?: library)?)` +
+			` function \W{1,3}(\w{1,40})`)
 	// suggestedHeader captures the header that they advise for a function or for the type bool.
 	suggestedHeader = regexp.MustCompile(
 		`note: (?:include \W{0,3}|include the header |.*is defined in header \W{0,3})(<[\w/]{1,30}\.h>)`)
