@@ -50,7 +50,7 @@ func checkToyMachine(t *testing.T, seeds int) {
 			t.Fatal(err)
 		}
 	}
-	students := min(70, tier.Rounds(t, 16, 70))
+	students := min(70, tier.Rounds(t, 16, 210))
 	checkMachineProperty(t, seeds, students, toySubmissions(), "# student %d\n", func(files map[string]string) *classroom {
 		s := newClassroomWith(t, &toy().Track, suite, files)
 		s.plan.Tracks = func(string) (cases.Track, bool) { return toy().Track, true }
@@ -63,7 +63,7 @@ func checkToyMachine(t *testing.T, seeds int) {
 }
 
 func TestSampledAFaultOfTheMachineIsNeverAScore(t *testing.T) {
-	checkToyMachine(t, tier.Rounds(t, 1, 2))
+	checkToyMachine(t, tier.Rounds(t, 1, 6))
 }
 
 func TestEvalAFaultOfTheMachineIsNeverAScoreWithARealCompiler(t *testing.T) {

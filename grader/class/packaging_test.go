@@ -221,7 +221,7 @@ func checkPackaging(t *testing.T, seeds int, class func(testing.TB) *classroom, 
 
 func TestSampledPackagingChangesNoScore(t *testing.T) {
 	t.Parallel()
-	checkPackaging(t, tier.Rounds(t, 3, 20), toyClass, drawToyProject)
+	checkPackaging(t, tier.Rounds(t, 3, 60), toyClass, drawToyProject)
 }
 
 // drawPlace draws a name for a program, of the kinds that suggest a test, a backup or build output.
@@ -249,5 +249,5 @@ func checkRightProgram(t *testing.T, seeds int) {
 }
 
 func TestSampledARightProgramAnywhereGetsFullPoints(t *testing.T) {
-	checkRightProgram(t, tier.Rounds(t, 4, 30))
+	checkRightProgram(t, tier.Rounds(t, 4, 90))
 }

@@ -28,7 +28,7 @@ func TestSampledCommentsAndStringsDoNotChangeTheChoiceOfFiles(t *testing.T) {
 			return strings.ReplaceAll(fmt.Sprint(toolchain.Programs(root), used), root, "")
 		}
 		want := choice(p.Files("", ""))
-		for seed := range tier.Rounds(t, 4, 40) {
+		for seed := range tier.Rounds(t, 4, 120) {
 			files := rapid.Custom(p.Draw).Example(int(tier.SeedFrom(seed)))
 			if got := choice(files); got != want {
 				t.Errorf("%q: got %s, want %s", files, got, want)

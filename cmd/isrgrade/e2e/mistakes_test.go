@@ -28,3 +28,11 @@ func TestIntegrationCheckDiagnosesMistakesSimulatedByExpect(t *testing.T) {
 		})
 	}
 }
+
+func TestIntegrationRandomCasesWithoutASeedGetOne(t *testing.T) {
+	tier.Integration(t)
+	t.Parallel()
+	if r, done := checkJSON(t, "--random", "1", "--", binary, "expect"); r.Seed == 0 || done.status != exit.Passed {
+		t.Errorf("the seed is %d, and the status %d\n%s", r.Seed, done.status, done.errOut)
+	}
+}
