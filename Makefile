@@ -101,7 +101,7 @@ race: # run the quick tests of the concurrent packages under the race detector
 		./grader/class ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./internal/driver/warm
 
 # In this order, since each pool is chosen for what the one before leaves.
-STORED := shortest probes long rare walks
+STORED := shortest long rare walks
 generate: ## search the stored traces and walks anew (generate-PART does one; TRACK=ID one track)
 	for part in $(STORED); do $(MAKE) generate-$$part || exit 1; done
 

@@ -27,7 +27,7 @@ type Track struct {
 	// RulesByTopic has, for a topic of the catalogue, the ids of the rules that reports mention and that belong to it.
 	RulesByTopic map[string][]string
 	Files        fs.FS // the built-in cases, in one folder for each stage
-	// Probes are extra traces for diagnosing a failed program; nil for none.
+	// Deprecated: The diagnosis chooses its own traces, and ignores Probes.
 	Probes fs.FS
 	// Scenes names the built-in cases that the playground offers as examples.
 	Scenes  []string

@@ -62,11 +62,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 // function uses the given runners.
 func (g *Grading) experimentsOn(runners []runner.Runner) explain.RunFunc {
 	return func(ctx context.Context, all []trial.Case, settings explain.Settings) ([]trial.Run, error) {
-		options := g.options
-		if !settings.LikeCases {
-			options = options.withoutEarlyStop()
-			options.Limits = settings.Limits
-		}
+		options := g.options.withoutEarlyStop()
+		options.Limits = settings.Limits
 		options.Strict = options.Strict && !settings.Lenient
 		runs, err := runAll(ctx, runners[:min(len(runners), len(all))], g.program, all, options, nil)
 		return trial.Map(runs, settings.Tolerance.Apply), err

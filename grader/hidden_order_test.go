@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
@@ -99,14 +98,8 @@ func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 		t.Fatal("no experiment was derived from a hidden case, so the test is vacuous")
 	}
 	for _, run := range w.started[len(found):] {
-		if !run.secret && !isProbe(t, run.input) {
+		if !run.secret {
 			t.Error("an experiment derived from a hidden case is not secret")
 		}
 	}
-}
-
-func isProbe(t *testing.T, input string) bool {
-	t.Helper()
-	probes := builtInSuite(t).analyzed.Probes
-	return slices.ContainsFunc(probes, func(probe trial.Case) bool { return string(probe.Input) == input })
 }

@@ -62,11 +62,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	for i, part := range parts {
 		weights[i] = part.Weight
 	}
-	analyzed, err := explain.NewExercise(exercise)
-	if err != nil {
-		return nil, err
-	}
-	suite := &Suite{exercise: exercise, analyzed: analyzed}
+	suite := &Suite{exercise: exercise, analyzed: explain.NewExercise(exercise)}
 	pointsOf := map[string]result.Points{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points, parts[i].Hidden})

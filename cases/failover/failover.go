@@ -12,12 +12,6 @@ import (
 //go:embed 1-copies 2-members 3-election 4-truncation 5-loss 6-operator 7-min-isr 8-elr
 var files embed.FS
 
-// probes holds up to twelve unscored traces that help to diagnose a failing program. They were
-// chosen from many generated traces because they tell the most pairs of mistakes apart.
-//
-//go:embed probes
-var probes embed.FS
-
 // Track returns the track.
 func Track() cases.Track {
 	return cases.Track{
@@ -25,7 +19,7 @@ func Track() cases.Track {
 		Praise: "In them, each election and each log was right.",
 		// The starter program lacks these stages or rules.
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
-		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
+		Model:   mistakes.Model(), Stages: stages(), Files: files,
 		Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }

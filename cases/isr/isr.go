@@ -13,12 +13,6 @@ import (
 //go:embed 1-log 2-fetch 3-shrink 4-caught-up 5-rejoin 6-high-watermark 7-min-isr
 var files embed.FS
 
-// probes holds twelve unscored traces that help to diagnose a failing program. They were chosen
-// from many generated traces because they tell the most pairs of mistakes apart.
-//
-//go:embed probes
-var probes embed.FS
-
 // dialects holds the built-in dialect files, which describe other formats for this exercise. Its
 // folder fair/ holds replacement cases for dialects that leave some behaviour unspecified.
 //
@@ -33,7 +27,7 @@ func Track() cases.Track {
 		ID: "isr", Title: "the leader of one Kafka partition",
 		Usual:  true, // the default track
 		Praise: "In them, each ISR and each high watermark was right.",
-		Model:  mistakes.Model(), Stages: stages(), Files: files, Probes: probes, RulesByTopic: rulesByTopic(),
+		Model:  mistakes.Model(), Stages: stages(), Files: files, RulesByTopic: rulesByTopic(),
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
 		Scenes:  playgroundExamples(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,

@@ -12,12 +12,6 @@ import (
 //go:embed 1-log 2-fetch 3-acks 4-shrink 5-expand 6-min-isr 7-refusals 8-epochs
 var files embed.FS
 
-// probes holds up to twelve unscored traces that help to diagnose a failing program. They were
-// chosen from many generated traces because they tell the most pairs of mistakes apart.
-//
-//go:embed probes
-var probes embed.FS
-
 // Track returns the track.
 func Track() cases.Track {
 	return cases.Track{
@@ -25,7 +19,7 @@ func Track() cases.Track {
 		Praise: "In them, each answer and each request was right.",
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "3-acks", "4-shrink", "5-expand", "6-min-isr", "8-epochs"},
-		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes, Scenes: playgroundExamples(), Buttons: buttons(),
+		Model:   mistakes.Model(), Stages: stages(), Files: files, Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }
 

@@ -12,12 +12,6 @@ import (
 //go:embed 1-answers 2-wait 3-shrink 4-min-isr 5-after-append 6-timeout 7-consume 8-resign
 var files embed.FS
 
-// probes holds up to twelve unscored traces that help to diagnose a failing program. They were
-// chosen from many generated traces because they tell the most pairs of mistakes apart.
-//
-//go:embed probes
-var probes embed.FS
-
 // Track returns the track.
 func Track() cases.Track {
 	return cases.Track{
@@ -25,7 +19,7 @@ func Track() cases.Track {
 		Praise: "In them, each answer was right and came on time.",
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},
-		Model:   mistakes.Model(), Stages: stages(), Files: files, Probes: probes,
+		Model:   mistakes.Model(), Stages: stages(), Files: files,
 		Scenes: playgroundExamples(), Buttons: buttons(),
 	}
 }

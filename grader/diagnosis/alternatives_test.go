@@ -16,7 +16,7 @@ func verified(t *testing.T, session *Session, h Hypothesis) bool {
 	return len(hypotheses) > 0
 }
 
-// An alternative of a mistake is a rule that the cases and probes do not distinguish from it.
+// An alternative of a mistake is a rule that the cases do not distinguish from it.
 // verify must accept a program with the mistake, and reject one with the alternative even though
 // its output has matched so far.
 func TestVerifyRequiresAlternativesToBeRefuted(t *testing.T) {
@@ -40,7 +40,7 @@ func TestVerifyRequiresAlternativesToBeRefuted(t *testing.T) {
 				return
 			}
 		}
-		t.Errorf("only %d mistakes have an alternative that the cases and probes do not refute", refuted)
+		t.Errorf("only %d mistakes have an alternative that the cases do not refute", refuted)
 	})
 }
 

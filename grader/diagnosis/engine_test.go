@@ -2,7 +2,6 @@ package diagnosis
 
 import (
 	"context"
-	"io/fs"
 	"slices"
 	"sync"
 	"testing"
@@ -53,21 +52,11 @@ func builtIn(engine *Engine) (traces []*cases.Trace) {
 	return traces
 }
 
-// sessionOf begins a diagnosis with the runs of the cases and the probes.
+// sessionOf begins a diagnosis with the runs of the cases.
 func sessionOf(t *testing.T, engine *Engine, h Hypothesis) *Session {
 	t.Helper()
-	traces := builtIn(engine)
-	names, _ := fs.Glob(engine.exercise.Probes, "probes/*")
-	for _, name := range names {
-		text, _ := fs.ReadFile(engine.exercise.Probes, name)
-		trace, err := engine.exercise.Parse(name, text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		traces = append(traces, trace)
-	}
 	program := simulated{engine.Track, h}
-	runs, _ := program.Run(t.Context(), traces)
+	runs, _ := program.Run(t.Context(), builtIn(engine))
 	return engine.NewSession(program, runs)
 }
 

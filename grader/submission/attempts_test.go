@@ -68,9 +68,9 @@ func TestSampledAGradingEndsAndAProgramThatPassesKeepsItsPoints(t *testing.T) {
 		t.Fatal(err)
 	}
 	// In each of four attempts, a case is run at most 3 times, and twice 3 more for each of two programs to choose from.
-	// The diagnosis has its budget, and at most 60 runs besides: probes, the rules' traces and the unscored ones.
+	// The diagnosis has its budget, and at most 60 runs besides: the rules' traces and the unscored ones.
 	maxRuns := 4*(3+2*2*3)*g.Suite.Len() + g.Options.ExperimentRuns + 60
-	if err := flag.Set("rapid.checks", strconv.Itoa(tier.Rounds(t, 20, 100))); err != nil {
+	if err := flag.Set("rapid.checks", strconv.Itoa(tier.Rounds(t, 20, 300))); err != nil {
 		t.Fatal(err)
 	}
 	defer func() { _ = flag.Set("rapid.checks", "100") }()

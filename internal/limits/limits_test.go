@@ -85,16 +85,6 @@ func TestTheCasesComeNearEveryLimitInEveryField(t *testing.T) {
 	})
 }
 
-func TestTheProbesKeepTheLimits(t *testing.T) {
-	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
-		probes, err := exercise.Load("../../cases/" + exercise.ID + "/probes")
-		if err != nil {
-			t.Fatal(err)
-		}
-		checkWithinLimits(t, exercise.ID, "the probes", slices.Collect(tracktest.TracesOf(probes))...)
-	})
-}
-
 // A trace of more than 100 commands may leave more requests waiting. Its bytes must not change, so gen warns of it.
 func TestSampledSeedsKeepTheLimits(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
@@ -131,9 +121,13 @@ func TestGenOffersAsManyFollowersAsTheHandoutAllows(t *testing.T) {
 	})
 }
 
-func TestEvalTheExamKeepsTheLimits(t *testing.T) {
-	tier.Eval(t)
+// The integration tier takes only kafka, whose whole exam no other test builds.
+func TestIntegrationTheExamKeepsTheLimits(t *testing.T) {
+	tier.IntegrationAndEval(t)
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
+		if exercise.ID != "kafka" && !tier.Large() {
+			return
+		}
 		exam, err := gen.NewExam(t.Context(), exercise)
 		if err != nil {
 			t.Fatal(err)

@@ -103,7 +103,7 @@ func wrongPrograms(t *testing.T, track string) []string {
 }
 
 // flagsForMistake returns the flags for the track and, in a sample, for the cases of the
-// mistake's stage: with the probes they suffice to name it.
+// mistake's stage: with the experiments they suffice to name it.
 func flagsForMistake(t *testing.T, track cases.Track, id string) []string {
 	t.Helper()
 	flags := []string{"--track", track.ID}

@@ -153,7 +153,7 @@ func (s *subject) assumedValue(ctx context.Context, line absentLine, runs []tria
 // separatingTrace returns a trace without the line on which two values for it give different output, or nil.
 func (s *subject) separatingTrace(line absentLine, low, high int64) *cases.Trace {
 	var traces []*cases.Trace
-	for _, c := range slices.Concat(s.Cases, s.Probes) {
+	for _, c := range s.Cases {
 		if !c.Hidden && !c.Long {
 			traces = append(traces, c.Trace)
 		}

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -93,31 +94,6 @@ func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 	}
 }
 
-func TestAProgramThatFailedIsRunOnTheProbesToo(t *testing.T) {
-	t.Parallel()
-	wrong, silent := programOf(rulesWith("hw-decreases")), func(*cases.Trace) []string { return []string{} }
-	for _, row := range []struct {
-		program  program
-		failFast bool
-		probes   int
-		why      string
-	}{
-		{wrong, false, len(theExercise().Probes), "wrong replies"},
-		{wrong, true, 0, "fail-fast"},
-		{silent, false, 0, "no replies"},
-	} {
-		p := subjectOf(t, row.program)
-		p.FailFast = row.failFast
-		runs, err := p.withProbes(t.Context(), p.UsableRuns(p.runs))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if further := len(runs) - len(p.UsableRuns(p.runs)); further != row.probes || len(p.Probes) == 0 {
-			t.Errorf("%s: %d probes were run of %d", row.why, further, len(p.Probes))
-		}
-	}
-}
-
 func TestTheLastFindingIsGoneOnlyIfItsTracePasses(t *testing.T) {
 	t.Parallel()
 	const atLimit = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
@@ -163,5 +139,30 @@ func TestNoNumberOfAReducedTraceCanBeLowered(t *testing.T) {
 				t.Errorf("number %d can be lowered in\n%s", i, found.Trace)
 			}
 		}
+	}
+}
+
+func TestABrokenRuleIsGoneOnlyIfItsTraceKeepsIt(t *testing.T) {
+	t.Parallel()
+	const input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=0 APPEND 3\nt=0 STATUS\nt=1 APPEND 2\nt=1 STATUS\n"
+	right := programOf(rulesWith())
+	for wrongField, want := range map[string]bool{"LEO=5": false, "HW=0": true} {
+		wrong := wrongField[:len(wrongField)-1] + "1"
+		p := subjectOf(t, func(trace *cases.Trace) []string { return replaced(right(trace), wrongField, wrong) })
+		p.LastFinding = result.FirstFinding{Input: input, Rule: "leo"}
+		if isGone, err := p.recheckLastFinding(t.Context()); err != nil || isGone != want {
+			t.Errorf("with a wrong %s the rule leo is gone: %t, error %v", wrongField, isGone, err)
+		}
+	}
+}
+
+// Both mistakes are versions of the rule on leaving, so a program cannot make both.
+func TestADirectTestRefutesAGuessAboutTheSameRule(t *testing.T) {
+	t.Parallel()
+	p := subjectOf(t, programOf(rulesWith("shrink-at-limit")))
+	e := explanation{named: hypothesisOf("late-by-half-more"), claims: []result.Claim{{ID: "late-by-half-more"}}}
+	e, err := p.withTestedMistakes(t.Context(), e)
+	if got := ids(e.claims); err != nil || !slices.Equal(got, []string{"shrink-at-limit"}) {
+		t.Errorf("named %v, error %v; want shrink-at-limit alone", got, err)
 	}
 }

@@ -21,7 +21,7 @@ func (s *subject) searchCatalogue(ctx context.Context) (search mistakeSearch, er
 	if !s.canName() || !s.begin(ctx, "certain mistakes") {
 		return search, nil
 	}
-	search.session = s.newSession(s.probeRuns)
+	search.session = s.newSession(s.usableRuns)
 	search.verdict, search.found, err = search.session.Explain(ctx)
 	return search, err
 }

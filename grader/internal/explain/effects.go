@@ -59,7 +59,7 @@ func (s *subject) hasExampleOf(claim result.Claim, effect gen.Effect) bool {
 
 // findEffect returns a visible run that shows an effect, or nil. The effect's own traces come first.
 func (s *subject) findEffect(ctx context.Context, effect gen.Effect, limit sizeFault) (*trial.Run, error) {
-	runs := slices.Concat(s.UsableRuns(s.runs), s.probeRuns)
+	runs := s.usableRuns
 	if s.passed() {
 		runs = s.visibleRuns()
 	}

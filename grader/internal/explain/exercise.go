@@ -2,7 +2,6 @@ package explain
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sync"
 
@@ -17,22 +16,17 @@ import (
 type Exercise struct {
 	exercise  *gen.Exercise
 	Engine    func() *diagnosis.Engine
-	Probes    []trial.Case                 // extra traces that help to diagnose a failing program
 	Unscored  func() ([]trial.Case, error) // extra traces for a program that passes every case
 	caseCache *sync.Map                    // maps each trace that the diagnosis has run to its trial.Case
 }
 
-// NewExercise loads what the analyses need of an exercise.
-func NewExercise(exercise *gen.Exercise) (*Exercise, error) {
-	probes, err := loadProbes(&exercise.Track)
-	if err != nil {
-		return nil, fmt.Errorf("read the embedded probes: %w", err)
-	}
+// NewExercise returns an exercise that loads what the analyses need on first use.
+func NewExercise(exercise *gen.Exercise) *Exercise {
 	return &Exercise{
-		exercise: exercise, Probes: probes, caseCache: new(sync.Map),
+		exercise: exercise, caseCache: new(sync.Map),
 		Engine:   sync.OnceValue(func() *diagnosis.Engine { return diagnosis.NewEngine(exercise) }),
 		Unscored: sync.OnceValues(func() ([]trial.Case, error) { return unscoredCases(exercise, listsIDsAscending(exercise)) }),
-	}, nil
+	}
 }
 
 // translate translates the commands and fields that a sentence quotes into the dialect.
@@ -90,8 +84,7 @@ func (x *Exercise) CounterexampleCase(example *result.Counterexample) (trial.Cas
 }
 
 // VisibleCases returns every trace that may be revealed to the student, shortest first. Besides the visible
-// cases, these are the extra traces that are worth no points: those that help to diagnose a failing program
-// (the probes), and the long ones that are run on a passing program. A correct program passes them all.
+// cases, these are the unscored traces that are run on a passing program. A correct program passes them all.
 func (x *Exercise) VisibleCases(scored []trial.Case) ([]trial.Case, error) {
 	// Do not reorder the ids: a correct program may then print them in either of two orders, and a strict comparison accepts
 	// only one.
@@ -99,9 +92,7 @@ func (x *Exercise) VisibleCases(scored []trial.Case) ([]trial.Case, error) {
 	if err != nil {
 		return nil, err
 	}
-	// A probe is fair if it depends on nothing that the exercise leaves unspecified.
-	probes := trial.Filter(x.Probes, func(c trial.Case) bool { return x.exercise.Open.Fair(c.Trace) })
-	all := slices.Concat(scored, probes, unscored)
+	all := slices.Concat(scored, unscored)
 	slices.SortStableFunc(all, func(a, b trial.Case) int { return cmp.Compare(len(a.Input), len(b.Input)) })
 	return slices.DeleteFunc(all, func(c trial.Case) bool { return c.Hidden }), nil
 }

@@ -19,7 +19,6 @@ type Settings struct {
 	Limits    runner.Limits
 	Lenient   bool            // accept any format, even if the cases do not
 	Tolerance trial.Tolerance // the faults of output to overlook in each run
-	LikeCases bool            // ignore Limits; stop a run as early as the run of a case would be stopped
 }
 
 // A RunFunc runs the program on traces. It returns an error only if ctx ends.

@@ -63,12 +63,12 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	var all []string
 	want := map[string]string{
 		"right": "unscored traces",
-		"mistaken": "faults of output, probes, absent header, certain mistakes, exact hints, traces of faults, " +
+		"mistaken": "faults of output, absent header, certain mistakes, exact hints, traces of faults, " +
 			"next stage, distinct numbers",
 		"crashing": "faults of output, absent header, varying output, size limits, next stage, smallest trace, " +
 			"condition, crash, distinct numbers, spectrum",
 		"chatty": "faults of output, smallest trace, distinct numbers",
-		"flaky":  "faults of output, probes, absent header, certain mistakes, varying output",
+		"flaky":  "faults of output, absent header, certain mistakes, varying output",
 	}
 	for name, program := range samplePrograms() {
 		var log strings.Builder

@@ -73,7 +73,7 @@ func (s *subject) newExplanation(verdict diagnosis.Verdict, account *diagnosis.A
 		e.coverage = byMistakes
 	}
 	e.named = verdict.Named
-	runs := s.probeRuns
+	runs := s.usableRuns
 	// Use the experiments too, unless the suite has hidden cases, from which an experiment might have been derived.
 	if !slices.ContainsFunc(s.Cases, func(c trial.Case) bool { return c.Hidden }) {
 		runs = slices.Concat(runs, s.visibleRuns())

@@ -19,11 +19,7 @@ import (
 
 var theExercise = sync.OnceValue(func() *Exercise {
 	exercise := lesson.Exercise()
-	loaded, err := NewExercise(&exercise)
-	if err != nil {
-		panic(err)
-	}
-	return loaded
+	return NewExercise(&exercise)
 })
 
 // A program returns the lines that it prints for a trace. It crashes if it returns nil.

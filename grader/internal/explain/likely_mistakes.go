@@ -15,7 +15,7 @@ func (s *subject) nameMistakes(ctx context.Context, search mistakeSearch) (_ exp
 		return explanation{}, nil
 	}
 	if session == nil {
-		session = s.newSession(s.probeRuns)
+		session = s.newSession(s.usableRuns)
 	}
 	if !search.found {
 		if verdict, err = session.Approximate(ctx); err != nil {

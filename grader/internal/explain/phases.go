@@ -2,7 +2,6 @@ package explain
 
 import (
 	"context"
-	"slices"
 
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
@@ -58,9 +57,7 @@ func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistak
 		f.counterexample, err = s.reduceSmallest(ctx, s.runs)
 		return search, err
 	}
-	if s.probeRuns, err = s.withProbes(ctx, s.UsableRuns(s.runs)); err != nil {
-		return search, err
-	}
+	s.usableRuns = s.UsableRuns(s.runs)
 	s.reserve(s.runsForRules())
 	if f.absentHeader, err = s.findAbsentHeader(ctx, s.runs); err != nil {
 		return search, err
@@ -133,7 +130,7 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 	if f.residual, err = s.withResidualTrace(ctx, f.residual, s.shownFaults(f.explanation), f.size, f.counterexample); err != nil {
 		return err
 	}
-	f.condition, err = s.findCondition(ctx, f.explanation, slices.Concat(s.runs, s.probeRuns), f.size)
+	f.condition, err = s.findCondition(ctx, f.explanation, s.runs, f.size)
 	if err != nil {
 		return err
 	}

@@ -12,9 +12,9 @@ import (
 // A subject is the program under diagnosis: its runs, and the means to run it again. It holds no findings.
 type subject struct {
 	Input
-	runs      []trial.Run // Input.Runs, without faults of output once those are recognized
-	probeRuns []trial.Run // the runs that UsableRuns keeps, followed by the runs on the probes
-	skip      string      // the name of an analysis to leave out; a test uses it to show that the others work without it
+	runs       []trial.Run // Input.Runs, without faults of output once those are recognized
+	usableRuns []trial.Run // the runs that UsableRuns keeps
+	skip       string      // the name of an analysis to leave out; a test uses it to show that the others work without it
 }
 
 func newSubject(in Input) *subject {
@@ -38,8 +38,8 @@ func (s *subject) passed() bool { return s.Scored.Verdict == result.Accepted }
 // cannot with --fail-fast, which leaves too few of them. Nor can they if the program times out, which the student must
 // fix first.
 func (s *subject) hasUsableFailures() bool {
-	return !s.FailFast && !slices.ContainsFunc(s.probeRuns, trial.TimedOut)
+	return !s.FailFast && !slices.ContainsFunc(s.usableRuns, trial.TimedOut)
 }
 
 // canName reports whether mistakes can be searched for. A program that only crashes has no reply to compare them with.
-func (s *subject) canName() bool { return s.hasUsableFailures() && hasWrongReply(s.probeRuns) }
+func (s *subject) canName() bool { return s.hasUsableFailures() && hasWrongReply(s.usableRuns) }

@@ -39,8 +39,8 @@ func newSuite(exercise *gen.Exercise, parts []grader.Part) (_ *testSuite, err er
 	if s.Suite, err = grader.NewSuite(exercise, parts); err != nil {
 		return nil, err
 	}
-	s.analyzed, err = explain.NewExercise(exercise)
-	return s, err
+	s.analyzed = explain.NewExercise(exercise)
+	return s, nil
 }
 
 // makeSuites builds each track's suite of built-in cases once, so that the tests share its caches.

@@ -1,7 +1,7 @@
 // Generate searches for the traces and walks that the repository stores. Run it in the repository's
 // root, one part at a time: later parts read the embedded results of earlier ones.
 //
-//	go run ./grader/internal/analysis/stored/generate [-track ID] shortest|probes|long|rare|walks
+//	go run ./grader/internal/analysis/stored/generate [-track ID] shortest|long|rare|walks
 package main
 
 import (
@@ -30,10 +30,10 @@ func main() {
 	track := flag.String("track", "", "only this exercise")
 	flag.Parse()
 	generate, known := map[string]func(context.Context, *gen.Exercise) error{
-		"shortest": writeShortest, "probes": writeProbes, "long": writeLongPool, "rare": writeRarePool, "walks": writeWalks,
+		"shortest": writeShortest, "long": writeLongPool, "rare": writeRarePool, "walks": writeWalks,
 	}[flag.Arg(0)]
 	if _, found := tracks.Find(*track); !known || *track != "" && !found {
-		log.Fatal("usage: generate [-track ID] shortest|probes|long|rare|walks")
+		log.Fatal("usage: generate [-track ID] shortest|long|rare|walks")
 	}
 	for _, exercise := range tracks.Exercises() {
 		if *track != "" && *track != exercise.ID {

@@ -133,3 +133,18 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 	}
 	return writePool(exercise, stored.Rare, kept)
 }
+
+// singleMutations returns the hypotheses that consist of a single mutation: one for each variant of each
+// mistake, and one for each stage that a program may leave unimplemented.
+func singleMutations(track *diagnosis.Track) []diagnosis.Hypothesis {
+	var all []diagnosis.Hypothesis
+	for entry, e := range track.Entries {
+		if isDecoy, isRewrite := e.Unlisted, e.Spelling; isDecoy || isRewrite {
+			continue
+		}
+		for variant := range e.Ways {
+			all = append(all, diagnosis.Hypothesis{{Entry: entry, Way: variant}})
+		}
+	}
+	return all
+}
