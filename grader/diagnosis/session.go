@@ -45,13 +45,18 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 		if len(s.best) == 0 { // the program behaves like a correct one
 			return Verdict{}, true, nil
 		}
-		hypotheses, err := s.verify(ctx, s.decoysLast(best))
+		proposed := s.decoysLast(best)
+		hypotheses, err := s.verify(ctx, proposed)
 		switch {
 		case err != nil:
 			return Verdict{}, false, err
 		case len(hypotheses) == 0: // all were refuted, so search again
 		case s.engine.HasDecoy(hypotheses[0]):
 			return s.engine.verdictWithDecoy(hypotheses), true, nil
+		case !slices.Equal(hypotheses[0], proposed[0]):
+			// The likeliest hypothesis was refuted, but with one more mutation it may fit as well as the survivor.
+			// The search left that one out as needlessly large, so search again, starting at the survivor.
+			s.search.lastWithoutDecoy = hypotheses[0]
 		default:
 			// A run is noisy if it has a problem that no wrong rule explains, such as a crash. The verdict is then not
 			// certain.

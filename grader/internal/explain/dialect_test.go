@@ -127,3 +127,10 @@ func TestSampledUnspecifiedBehaviorIsNoMistake(t *testing.T) {
 		}
 	}
 }
+
+// Early rejoin alone reproduces this program's cases, and only a long trace shows when it raises the HW. A variant of
+// rejoin-in-check prints the same, and must not win just because the simplest hypothesis was refuted.
+func TestARefutedHypothesisIsTriedAgainWithAnEquivalentRewrite(t *testing.T) {
+	t.Parallel()
+	gradeInCourse(t, courseSuite(t), "hw-only-at-status", "early-rejoin")
+}
