@@ -109,6 +109,28 @@ func TestAMistakeBreaksItsOwnRulesAndNoOthers(t *testing.T) {
 	}
 }
 
+// A follower that a program wrongly considers late is absent after its fetch, as if it had not been let in.
+func TestAnEditOfTheSecondBranchIsNotBlamedOnRejoining(t *testing.T) {
+	suite := builtInSuite(t)
+	tried := 0
+	for entry, e := range suite.engine().Entries {
+		for variant := 0; e.Edit && variant < e.Ways; variant++ {
+			edit := suite.exercise.Metadata(entry).Describe(variant)
+			if !strings.Contains(edit.Does, "took the second branch") {
+				continue
+			}
+			tried++
+			runs := simulatedRuns(suite, suite.RuleCases(), unchanged, reference.Mutation{Entry: entry, Variant: variant})
+			if broken := rulesIn(suite.JudgeRules(runs), result.RuleBroken); slices.Contains(broken, "joins-at-hw") {
+				t.Errorf("%s, and breaks %v", edit.Does, broken)
+			}
+		}
+	}
+	if tried == 0 {
+		t.Error("no edit changes the second branch")
+	}
+}
+
 func TestOneFaultDoesNotHideTheNextAndNeitherDoesTheFormOfAReply(t *testing.T) {
 	suite := courseSuite(t)
 	mutations, err := suite.exercise.ParseMutations("shrink-at-limit", "rejoin-at-leader-leo", "hw-decreases", "min-isr-ignored")
