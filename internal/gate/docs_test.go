@@ -72,7 +72,7 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 		}
 		return found[0][1]
 	}
-	killed := c["mutants/all/killed"]
+	killed := c["mutants/isr/killed"]
 	want := []string{
 		c["isr/lesson/recall"].String(),
 		c["locations/languages/found"].String(),
