@@ -85,7 +85,8 @@ func (l Limit) Evidence() string {
 		sizes = append(sizes, part.clause("is "+failing, failing))
 		changes = append(changes, fmt.Sprintf("from %d to %d", part.failing, part.below))
 	}
-	return "In this example, " + strings.Join(sizes, ", and ") + ". The program passes if the input is changed to lower that " + strings.Join(changes, ", or ") + "."
+	return fmt.Sprintf("In this example, %s. The program passes if that is reduced %s.",
+		strings.Join(sizes, ", and "), strings.Join(changes, ", or "))
 }
 
 // wideTypes says how to store an integer of 64 bits in each language.
