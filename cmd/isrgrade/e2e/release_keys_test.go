@@ -126,7 +126,9 @@ func (s keySample) keys(t *testing.T, isrgrade string) []string {
 	}
 	paths := map[string]bool{}
 	addKeyPaths(paths, "", result)
-	delete(paths, "search_note") // it depends on the speed of the machine
+	// These keys depend on the speed of the machine.
+	delete(paths, "search_note")
+	delete(paths, "search_timed_out")
 	return slices.Sorted(maps.Keys(paths))
 }
 
