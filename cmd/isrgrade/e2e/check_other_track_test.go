@@ -23,16 +23,20 @@ func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 	}
 }
 
-// A solution to the lesson is diagnosed with the ways in which Kafka differs. The diagnosis looks
-// for at most six or seven mistakes at once, so two stages are graded separately.
+// A solution to the lesson is diagnosed with the ways in which Kafka differs. There are more of them than
+// a hypothesis can hold (diagnosis.MaxMistakes), so each stage is graded separately.
 func TestEvalTheLessonsLeaderIsDiagnosedOnTheKafkaTrack(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()
 	const file = lessonLeader
 	needTools(t, file)
 	truth, named := describedBy(t, filepath.FromSlash(file)), map[string]bool{}
-	for _, stage := range []string{"6-min-isr", "7-refusals"} {
-		result := gradeInInterpreter(t, "kafka", file, stage)
+	suites, err := builtInSuites()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, stage := range suites["kafka"].Stages() {
+		result := gradeInInterpreter(t, "kafka", file, stage.ID)
 		for _, mistake := range result.Mistakes {
 			named[mistake.ID] = true
 			if !slices.Contains(slices.Concat(truth.expect, truth.partly), mistake.ID) {
