@@ -29,8 +29,10 @@ func ruleTraces(track *cases.Track) []*cases.Trace {
 		// STATUS comes when a follower's lag is just below LAG_MAX, exactly LAG_MAX, and above it.
 		trace(2, []int64{5, 6}, add(1, 2), fetch(3, 1, 2), wait(12), wait(13), wait(14)),
 		trace(2, three, fetch(4, 1, 0), wait(10), wait(11), fetch(13, 1, 0), wait(20), wait(23), wait(24)),
-		// A follower is always one fetch behind, exactly or by less. Another falls further behind.
-		trace(1, two, add(1, 2), fetch(4, 1, 0), add(5, 2), fetch(8, 1, 2), wait(11), add(11, 2), fetch(12, 1, 5), wait(17), wait(19)),
+		// A follower stays behind the leader, but first reaches and then passes the leader's LEO of its previous fetch.
+		trace(1, two, add(1, 2), fetch(4, 1, 0), add(5, 2), fetch(8, 1, 2), wait(11),
+			add(11, 2), fetch(12, 1, 5), wait(17), wait(19)),
+		// A follower keeps fetching, but never reaches that LEO.
 		trace(1, two, add(1, 5), fetch(2, 1, 1), fetch(6, 1, 2), fetch(9, 1, 3), fetch(12, 1, 4), fetch(14, 1, 4)),
 		// A follower rejoins the ISR by fetching at the leader's LEO or at the HW, but not by fetching below the HW. If it
 		// is still late when it rejoins, the next STATUS removes it again.
