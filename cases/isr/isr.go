@@ -10,8 +10,15 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
+// files holds the newest edition of the cases.
+//
 //go:embed 1-log 2-fetch 3-shrink 4-caught-up 5-rejoin 6-high-watermark 7-min-isr
 var files embed.FS
+
+// edition1 holds the first edition: its cases in cases/, and its replacement cases in fair/.
+//
+//go:embed edition1
+var edition1 embed.FS
 
 // dialects holds the built-in dialect files, which describe other formats for this exercise. Its
 // folder fair/ holds replacement cases for dialects that leave some behaviour unspecified.
@@ -23,6 +30,8 @@ var dialects embed.FS
 func Track() cases.Track {
 	dialectFiles, _ := fs.Sub(dialects, "dialects") // Sub fails only for an invalid path
 	fairFiles, _ := fs.Sub(dialects, "dialects/fair")
+	firstFiles, _ := fs.Sub(edition1, "edition1/cases")
+	firstFairFiles, _ := fs.Sub(edition1, "edition1/fair")
 	return cases.Track{
 		ID: "isr", Title: "the leader of one Kafka partition",
 		Usual:  true, // the default track
@@ -31,6 +40,7 @@ func Track() cases.Track {
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
 		Scenes:  playgroundExamples(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
+		Editions: []cases.Edition{{Files: firstFiles, FairFiles: firstFairFiles}, {Files: files, FairFiles: fairFiles}},
 	}
 }
 

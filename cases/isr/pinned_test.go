@@ -4,28 +4,97 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io/fs"
-	"os"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/cases/tracktest"
+	"isrgrade/internal/dialect"
+	"isrgrade/internal/vary"
+	"isrgrade/reference"
 )
 
-// Any change of a scored case moves the scores of wrong programs. Only comments may change.
-func TestScoredCasesAreThoseOfRelease1_12(t *testing.T) {
-	names, _ := fs.Glob(os.DirFS("."), "[1-9]-*/*.trace")
+// digestOf hashes the names and the texts of some trace files, without their comments.
+func digestOf(texts map[string]string) string {
 	digest := sha256.New()
-	for _, name := range names {
-		text, err := os.ReadFile(name)
-		if err != nil {
-			t.Fatal(err)
-		}
+	for _, name := range slices.Sorted(maps.Keys(texts)) {
 		fmt.Fprintln(digest, name)
-		for line := range strings.Lines(string(text)) {
+		for line := range strings.Lines(texts[name]) {
 			if !strings.HasPrefix(line, "#") {
 				fmt.Fprint(digest, line)
 			}
 		}
 	}
-	if fmt.Sprintf("%x", digest.Sum(nil)) != "48ce97f7b5f88abb0b7ebae1b58a499a8e9f40df97d00a70437e71c96f5f30f5" {
-		t.Error("the scored cases have changed; add what they miss to the unscored traces instead")
+	return fmt.Sprintf("%x", digest.Sum(nil))
+}
+
+func digestOfFiles(t *testing.T, files fs.FS) string {
+	names, _ := fs.Glob(files, "[1-9]-*/*.trace")
+	texts := map[string]string{}
+	for _, name := range names {
+		text, err := fs.ReadFile(files, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts[name] = string(text)
+	}
+	return digestOf(texts)
+}
+
+// Any change of a scored case moves the scores of wrong programs. Only comments may change.
+func TestTheCasesOfAReleasedEditionNeverChange(t *testing.T) {
+	released := [][2]string{ // the cases, and the replacement cases for dialects
+		{
+			"48ce97f7b5f88abb0b7ebae1b58a499a8e9f40df97d00a70437e71c96f5f30f5",
+			"745370ed98a592d5a1ec1006f68846ce00c98308a9c23bf4739c57427f568af7",
+		},
+		{
+			"244f8913dae0c5661c09c475af7a7217710ad9dc81b8d3db7c173a5b92325946",
+			"b720458df4946b9c68936520545eb6a7296c9e84470f5019932cc278ea4b2446",
+		},
+	}
+	if len(track.Editions) != len(released) {
+		t.Fatalf("there are %d editions, and %d are pinned", len(track.Editions), len(released))
+	}
+	for i, want := range released {
+		edition := track.InEdition(i + 1)
+		if got := [2]string{digestOfFiles(t, edition.Files), digestOfFiles(t, edition.FairFiles)}; got != want {
+			t.Errorf("edition %d has changed; add what its cases miss to the unscored traces instead", i+1)
+		}
+	}
+}
+
+// The digests are those of the variations that release 1.16.0 makes with the seed 7.
+func TestEdition1KeepsItsVariations(t *testing.T) {
+	for name, want := range map[string]string{
+		reference.Handout: "f8ae3f1f45660cdd9e0f45d8f4aeee2697e90b53f015412461912e08a3f73a03",
+		dialect.Course:    "3cf51206db17b0af140120218a34d135828bcdbbbbd5ac8335c1dc1f9b6545df",
+	} {
+		first := inDialect(t, track.InEdition(1), name)
+		variations, err := vary.Cases(t.Context(), first, tracktest.BuiltIn(t, first), 7)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts := map[string]string{}
+		for _, c := range variations {
+			texts[c.Name+".trace"] = c.Trace.String()
+		}
+		if digestOf(texts) != want {
+			t.Errorf("the variations in the dialect %s have changed", name)
+		}
+	}
+}
+
+// Scripts and dialect files name cases.
+func TestEveryCaseOfEdition1KeepsItsName(t *testing.T) {
+	for _, name := range []string{reference.Handout, dialect.Course} {
+		newest := tracktest.BuiltIn(t, inDialect(t, track, name))
+		for _, old := range tracktest.BuiltIn(t, inDialect(t, track.InEdition(1), name)) {
+			if !slices.ContainsFunc(newest, func(c cases.Case) bool { return c.Name == old.Name }) {
+				t.Errorf("the dialect %s has lost %s", name, old.Name)
+			}
+		}
 	}
 }
