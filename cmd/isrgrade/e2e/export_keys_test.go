@@ -23,6 +23,7 @@ import (
 const everyKey = `track: TRACK
 weights: {random: 7}
 suites:
+  edition: 1
   cases: cases
   extra: extra
   random: {count: 30, seed: 5}
@@ -61,7 +62,7 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 	tier.IntegrationAndEval(t)
 	needAutograder(t)
 	t.Parallel()
-	const public = "track dialect weights suites.cases suites.extra suites.random.count suites.random.seed " +
+	const public = "track dialect weights suites.edition suites.cases suites.extra suites.random.count suites.random.seed " +
 		"strict limits output-penalty"
 	exports := []struct{ kind, file, keys string }{
 		{"student", "isrgrade.yaml", public},

@@ -16,13 +16,10 @@ import (
 )
 
 func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *testing.T) {
-	joinsLate, substrings := isr.CorrectRules(), isr.CorrectRules()
-	joinsLate.CaughtUp = func(s *isr.State, i int, t, offset int64) int64 {
-		s.Replicas[i].Noted = s.Replicas[i].LastFetchLeaderLEO
-		return isr.CorrectRules().CaughtUp(s, i, t, offset)
-	}
-	joinsLate.Joins = func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
-		return s.Replicas[i].LEO >= max(s.HW, s.Replicas[i].Noted)
+	earlier, substrings := isr.CorrectRules(), isr.CorrectRules()
+	// This shows only if the second branch puts a follower on the limit, which no case does.
+	earlier.Remember = func(s *isr.State, i int, t, offset int64) {
+		isr.CorrectRules().Remember(s, i, t-1, offset)
 	}
 	leaves := substrings.Leaves
 	substrings.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
@@ -34,7 +31,9 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 	smallIDs.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {
 		return slices.Min(c.Replicas) <= 127 && leaves(c, s, i, t)
 	}
-	for name, rules := range map[string]isr.Rules{"joins late": joinsLate, "all ids above 127": smallIDs, "ids as substrings": substrings} {
+	for name, rules := range map[string]isr.Rules{
+		"lastFetchTime is one less": earlier, "all ids above 127": smallIDs, "ids as substrings": substrings,
+	} {
 		r := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 		if c := r.Counterexample; r.Verdict != result.Accepted || r.Score != totalPoints || c == nil || c.Commands > 10 {
 			t.Errorf("%s: %s, %s points, counterexample %+v", name, r.Verdict, r.Score, c)

@@ -136,6 +136,7 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
+	editionNotes := cfg.KeepStoredEdition()
 	grading, err := setup.NewGrader(ctx.Context, cfg, settings, setup.Request{Command: setup.Batch, Fresh: ctx.Bool("fresh")})
 	if err != nil {
 		return class.Plan{}, err
@@ -156,7 +157,7 @@ func batchPlan(
 	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.Stderr, folder, found)
 	fmt.Fprintf(c.Stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
-	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.Suites.Hidden.Advice()))
+	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, editionNotes, cfg.Suites.Hidden.Advice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,

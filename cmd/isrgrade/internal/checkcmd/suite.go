@@ -100,7 +100,7 @@ func narrowSuite(ctx *cli.Context, cfg config.Config, whole *grader.Suite, track
 // check does not use: the handout's or the course's. A program that answers in that dialect is graded in
 // it, unless the settings or the manifest of a course folder has fixed the dialect.
 func otherDialect(ctx *cli.Context, s checkSettings) (submission.OtherDialect, error) {
-	track, found := config.InOtherDialect(s.cases.trackID, s.cases.suite.Model())
+	track, found := config.InOtherDialect(s.cases.suite.Track())
 	if !found {
 		return submission.OtherDialect{}, nil
 	}

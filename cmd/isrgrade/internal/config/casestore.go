@@ -22,6 +22,8 @@ type CaseStore struct {
 	Out   string          // the output folder
 	Sets  []class.CaseSet // the cases that this run should save in the output folder
 	Notes []string        // remarks to show to the user
+
+	edition int // that of the built-in cases that grade, or 0 if none do
 }
 
 // loadOrCreate returns the cases that an earlier run saved for origin, a description of where they came
@@ -69,8 +71,13 @@ func (s *CaseStore) vary(ctx context.Context, track *cases.Track, originals []ca
 // since the instructor may have corrected a case. Its saved copy is used only if the folder no longer
 // exists.
 func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
-	if s == nil || dir == "" {
-		return s.loadOrCreate(track, "built-in", func() ([]cases.Case, error) { return LoadCases(track, dir) })
+	if s == nil {
+		return LoadCases(track, dir)
+	}
+	if dir == "" {
+		found, err := s.loadOrCreate(track, "built-in", track.BuiltIn)
+		s.edition = editionOf(track, found)
+		return found, err
 	}
 	origin := storageKey(track, fmt.Sprintf("folder %q", Absolute(dir)))
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {

@@ -69,6 +69,9 @@ func (w weight) MarshalYAML() ([]byte, error) { return []byte(w), nil }
 
 // Suites lists the sources of cases.
 type Suites struct {
+	// Edition is the edition of the built-in cases, or 0 if a settings file names none; see edition.go.
+	Edition int `yaml:"edition,omitempty"`
+
 	Cases  string `yaml:"cases,omitempty"` // a folder of cases to use instead of the built-in ones
 	Extra  string `yaml:"extra,omitempty"` // a folder of further visible cases
 	Random Random `yaml:"random,omitempty"`
@@ -134,7 +137,7 @@ func Default(track *cases.Track) Config {
 			Stdout: textfmt.Size(limits.Stdout, ""),
 			Stderr: textfmt.Size(limits.Stderr, ""), Scratch: textfmt.Size(limits.Scratch, ""), Processes: limits.Processes,
 		},
-		Suites:  Suites{Random: Random{Seed: DefaultSeed}},
+		Suites:  Suites{Edition: defaultEdition(track), Random: Random{Seed: DefaultSeed}},
 		Confine: runner.LevelAuto.String(),
 	}
 	for _, stage := range track.Stages {
@@ -143,19 +146,31 @@ func Default(track *cases.Track) Config {
 	return cfg
 }
 
-// Exercise returns the configured track in the configured dialect.
+// Exercise returns the configured track in the configured edition and dialect.
 func (c *Config) Exercise() (*gen.Exercise, error) {
-	exercise, found := tracks.Find(c.Track)
-	if !found {
-		return nil, c.valueError("track", c.Track, fmt.Errorf("no track is called %q; there are %s", c.Track, strings.Join(tracks.IDs(), ", ")))
+	exercise, err := c.findExercise()
+	if err != nil {
+		return nil, err
 	}
 	name := c.Dialect
 	if name == "" && exercise.Dialects != nil {
 		name = c.DefaultDialect
 	}
-	var err error
+	if exercise.Track, err = c.inEdition(exercise.Track); err != nil {
+		return nil, err
+	}
 	if exercise.Track, err = dialect.Open(exercise.Track, name); err != nil {
 		return nil, c.valueError("dialect", c.Dialect, err)
+	}
+	return exercise, nil
+}
+
+// findExercise returns the configured track in its newest edition and the handout's dialect.
+func (c *Config) findExercise() (*gen.Exercise, error) {
+	exercise, found := tracks.Find(c.Track)
+	if !found {
+		err := fmt.Errorf("no track is called %q; there are %s", c.Track, strings.Join(tracks.IDs(), ", "))
+		return nil, c.valueError("track", c.Track, err)
 	}
 	return &exercise, nil
 }

@@ -61,6 +61,7 @@ func (c Config) publicDigests() map[string]string {
 			add(key.Name, c.field(key))
 		}
 	}
+	add(editionKey, c.Suites.editionInUse())
 	weights, _ := c.weights()
 	delete(weights, HiddenPart)
 	for id, weight := range weights {

@@ -46,6 +46,7 @@ func Keys() []Key {
 		{Name: "track", Flag: "track", Traits: public},
 		{Name: "dialect", Flag: "dialect", Traits: public},
 		{Name: "weights", Traits: public},
+		{Name: editionKey, Traits: public},
 		{Name: "suites.cases", Flag: "cases", Traits: public, Folder: "cases"},
 		{Name: "suites.extra", Traits: public, Folder: "extra"},
 		{Name: "suites.random.count", Flag: "random", Traits: public},

@@ -34,13 +34,14 @@ func load(file yamlfile.File, track string) (Config, error) {
 	}
 	_ = yaml.Unmarshal(file.Text, &trackOnly) // Config.parse below reports any error in the file
 	cfg := Config{Track: cmp.Or(track, trackOnly.Track, tracks.Default), file: file}
-	exercise, err := cfg.Exercise()
+	exercise, err := cfg.findExercise()
 	if err != nil {
 		return cfg, err
 	}
 	cfg = Default(&exercise.Track)
 	err = cfg.parse(file)
 	cfg.Track = exercise.ID // the argument track takes precedence over the track in the file
+	cfg.dropEditionOfOtherTrack()
 	return cfg, err
 }
 
@@ -65,6 +66,9 @@ func readYAML(name string) (yamlfile.File, error) {
 func (c *Config) parse(file yamlfile.File) error {
 	defaults := c.Weights
 	c.file, c.Weights = file, nil
+	if c.hasFile() {
+		c.Suites.Edition = 0 // a file does not get the newest edition by default
+	}
 	if err := file.Decode(c); err != nil {
 		return usage.Wrap(err)
 	}
@@ -89,6 +93,9 @@ func (c *Config) parse(file yamlfile.File) error {
 	}
 	return c.readClassKeys()
 }
+
+// hasFile reports whether the settings were read from a file, which may be empty.
+func (c *Config) hasFile() bool { return c.file.Name != "" }
 
 // readSeeds reads the seeds again from their text, because the YAML library rounds a quoted number to a float64.
 func (c *Config) readSeeds() {

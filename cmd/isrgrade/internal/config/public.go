@@ -45,9 +45,10 @@ type publicConfig struct {
 }
 
 type publicSuites struct {
-	Cases  string `yaml:"cases,omitempty"`
-	Extra  string `yaml:"extra,omitempty"`
-	Random Random `yaml:"random,omitempty"`
+	Edition int    `yaml:"edition,omitempty"`
+	Cases   string `yaml:"cases,omitempty"`
+	Extra   string `yaml:"extra,omitempty"`
+	Random  Random `yaml:"random,omitempty"`
 }
 
 // publicKeys returns the advice for an isrgrade.yaml that has another key.
@@ -112,6 +113,7 @@ func LoadPublic(name, track string) (Config, error) {
 	}
 	other, err := Load("", track)
 	cfg.Track, cfg.Weights, cfg.Dialect = other.Track, other.Weights, ""
+	cfg.dropEditionOfOtherTrack()
 	return cfg, err
 }
 
@@ -219,7 +221,7 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 	if c.Suites.Random.Count == 0 {
 		c.Suites.Random = Random{}
 	}
-	suites := publicSuites{c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
+	suites := publicSuites{c.Suites.Edition, c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
 	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
 	text, err := yamlfile.Marshal(public)
 	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"

@@ -45,8 +45,9 @@ func LoadStored(name, track, text string) (Config, error) {
 }
 
 // Values returns the settings that [Config.Stored] would store, as a map from a dotted key, such as "limits.cpu", to its
-// value in YAML syntax. Settings without a value are absent.
+// value in YAML syntax. Settings without a value are absent, and so is the edition, which an output folder cannot lose.
 func (c Config) Values() (map[string]string, error) {
+	c.Suites.Edition = 0
 	text, err := c.Stored()
 	if err != nil {
 		return nil, err
@@ -120,6 +121,10 @@ func DifferentKeys(run, file Config) []string {
 	if run.Track != file.Track { // another track has other stages anyway
 		run.Weights = file.Weights
 	}
+	hasOtherCases := run.Track != file.Track || run.Suites.Cases+file.Suites.Cases != ""
+	if hasOtherCases || run.Suites.edition() == file.Suites.edition() {
+		run.Suites.Edition = file.Suites.Edition
+	}
 	if run.Suites.Extra != file.Suites.Extra { // extra cases bring another default for weights.own
 		run.Weights = withoutDefaultOwn(run.Weights)
 		file.Weights = withoutDefaultOwn(file.Weights)
@@ -158,6 +163,7 @@ func NonDefaultKeys(text []byte) ([]Key, error) {
 	}
 	defaults, err := Load("", cfg.Track)
 	defaults.Track = tracks.Default
+	defaults.Suites.Edition = cfg.Suites.Edition // an update keeps it; see [Config.KeepExportedEdition]
 	if cfg.Dialect == reference.Handout {
 		cfg.Dialect = ""
 	}

@@ -140,7 +140,7 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 	}
 	if malformed && track.DialectName() != dialect.Course && RecognizeDialect(track.ID, readRegularFile(syntaxErr.File)) == dialect.Course {
 		handout, _ := FindTrack(track.ID) // the track in its default dialect
-		course, _ := InOtherDialect(track.ID, handout.Model)
+		course, _ := InOtherDialect(&handout)
 		// The cases seem to be in the course's dialect, so load them in it. If that fails too, report this second error,
 		// unless the track is in a dialect other than the handout's. The user chose that dialect, so the first error is the
 		// relevant one.

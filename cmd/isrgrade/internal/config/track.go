@@ -39,12 +39,13 @@ func RecognizeDialect(trackID string, start []byte) string {
 	return dialect.Recognize(track, start)
 }
 
-// InOtherDialect returns the track in the built-in dialect that model does not use. If model uses the
+// InOtherDialect returns the track, in the same edition, in the built-in dialect that it does not use. If it uses the
 // handout's dialect, that is the course's dialect; otherwise it is the handout's dialect. The second
 // result is false if the track supports no dialects.
-func InOtherDialect(trackID string, model *reference.Model) (other gen.Exercise, found bool) {
-	other, _ = tracks.Find(trackID)
-	if model.Dialect != nil { // nil means the handout's dialect
+func InOtherDialect(track *cases.Track) (other gen.Exercise, found bool) {
+	other, _ = tracks.Find(track.ID)
+	other.Files, other.FairFiles = track.Files, track.FairFiles
+	if track.Dialect != nil { // nil means the handout's dialect
 		return other, true
 	}
 	var err error

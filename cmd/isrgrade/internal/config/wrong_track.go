@@ -53,9 +53,9 @@ func OtherCommands(checkedID string) []string {
 
 // OtherDialect returns a function that builds the track's built-in suite in the built-in dialect that
 // suite does not use. The function does the work only once.
-func OtherDialect(trackID string, suite *grader.Suite) func() (submission.OtherDialect, error) {
+func OtherDialect(suite *grader.Suite) func() (submission.OtherDialect, error) {
 	return sync.OnceValues(func() (other submission.OtherDialect, err error) {
-		if track, found := InOtherDialect(trackID, suite.Model()); found {
+		if track, found := InOtherDialect(suite.Track()); found {
 			other.Suite, err = BuiltInSuite(&track)
 		}
 		return other, err

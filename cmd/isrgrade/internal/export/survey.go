@@ -76,14 +76,24 @@ func (d Destination) NamedStarter() string {
 	return ""
 }
 
+func (d Destination) settingsName() string {
+	name := map[Kind]string{"gradescope": exportedConfig, "classroom50": "autograder/" + exportedConfig}[d.Kind]
+	return cmp.Or(name, config.PublicName)
+}
+
+// SettingsText returns the text of the settings file that is in the destination, or nil.
+func (d Destination) SettingsText() []byte {
+	text, _ := d.read(d.settingsName())
+	return text
+}
+
 // LastSettings returns the settings of the earlier export that do not have their default values. It reports false if the
 // export's settings file cannot tell, because it is missing, damaged or known to be edited.
 func (d Destination) LastSettings() ([]config.Key, bool) {
 	if d.Kind == "github" && d.LastFlags() != nil {
 		return nil, false // The isrgrade.yaml beside a workflow need not be from the same export.
 	}
-	name := map[Kind]string{"gradescope": exportedConfig, "classroom50": "autograder/" + exportedConfig}[d.Kind]
-	name = cmp.Or(name, config.PublicName)
+	name := d.settingsName()
 	text, exists := d.read(name)
 	if last, isRecorded := d.record.Files[name]; !exists || isRecorded && last.SHA256 != digest(text) {
 		return nil, false

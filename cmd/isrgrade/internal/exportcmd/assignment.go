@@ -11,11 +11,12 @@ import (
 
 // readAssignment reads the settings of an export command, from its flags and --config, and returns the assignment that they
 // describe.
-func readAssignment(ctx *cli.Context) (export.Assignment, error) {
+func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, error) {
 	cfg, err := setup.ReadConfig(ctx, setup.Sources{})
 	if err != nil {
 		return export.Assignment{}, err
 	}
+	cfg.KeepExportedEdition(d.SettingsText())
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
 	if unread := setup.UnreadConfig(cfg); unread != "" {
 		assignment.Notes = append(assignment.Notes, unread)
@@ -25,8 +26,8 @@ func readAssignment(ctx *cli.Context) (export.Assignment, error) {
 
 // publicAssignment is like readAssignment, for an export that students can read. It returns the assignment twice: graded is
 // the whole assignment, as the instructor grades it, and public lacks the hidden cases.
-func publicAssignment(ctx *cli.Context) (graded, public export.Assignment, err error) {
-	if graded, err = readAssignment(ctx); err != nil {
+func publicAssignment(ctx *cli.Context, d export.Destination) (graded, public export.Assignment, err error) {
+	if graded, err = readAssignment(ctx, d); err != nil {
 		return graded, public, err
 	}
 	public, err = graded.WithoutHidden(ctx.Context)

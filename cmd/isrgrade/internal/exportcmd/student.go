@@ -35,7 +35,7 @@ func exportStudent(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	graded, public, err := publicAssignment(ctx)
+	graded, public, err := publicAssignment(ctx, d)
 	if err != nil {
 		return err
 	}

@@ -76,7 +76,7 @@ func NewGrader(ctx context.Context, cfg config.Config, settings config.Settings,
 	}
 	if !isLocal {
 		g.Seed, g.PublicDigests = settings.Seed, cfg.PublicDigests(settings)
-		g.OtherDialect = config.OtherDialect(cfg.Track, settings.Suite)
+		g.OtherDialect = config.OtherDialect(settings.Suite)
 		g.Toolchain, err = sharedToolchain(cfg.AllowRead)
 	}
 	if err == nil && r.Command != Autograde {

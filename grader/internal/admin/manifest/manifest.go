@@ -17,7 +17,7 @@ import (
 // one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 11
+	SchemaNumber = 12
 )
 
 // Run describes a run. It has enough information to write the reports from the journal (the file
