@@ -130,7 +130,11 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 		{"A program that seems to use another dialect is listed.",
 			given(func(_ *Index, ada *Summary) { ada.OtherDialect = "course" }), want("another dialect | Ada (ada): course")},
 		{"A result from other cases is listed.", given(func(class *Index, _ *Summary) { class.OtherCases = []string{"ada"} }), want("other cases | Ada")},
-		{"A failure on an unscored trace is listed.", given(func(_ *Index, ada *Summary) { ada.FailsUnscored = true }), want("further trace | Ada")},
+		{
+			"A failure on an unscored trace is listed with its fault.",
+			given(func(_ *Index, ada *Summary) { ada.FailsUnscored, ada.FirstFinding = true, "it rejoins early" }),
+			want("a trace that gives none | Ada (ada): it rejoins early"),
+		},
 		{"A score that depends on chance is listed.", given(flaky), want("depends on chance | Ada")},
 		{"A student is listed once for each reason.", given(late, crashes),
 			want("under 30 | Ada", "late work | Ada (ada): 2 days late")},

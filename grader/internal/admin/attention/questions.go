@@ -106,7 +106,8 @@ func askDefaultGroup(r Record) []Question {
 
 func askUnscoredTrace(r Record) []Question {
 	// The question about edited cases is more specific.
-	return r.askIf(r.program().FailsUnscored && r.program().EditedCases == "", "fails a further trace", "")
+	s := r.program()
+	return r.askIf(s.FailsUnscored && s.EditedCases == "", "fails a further trace", s.FirstFinding)
 }
 
 func askUnusedOverride(r Record) []Question {

@@ -131,7 +131,7 @@ func resultTopics() []topic {
 		{kind: "other-cases", ask: askOtherCases, passes: newestGraded,
 			title: "graded on other cases than the kept results (--regrade uses the same cases for all)"},
 		{kind: "unscored-trace", ask: askUnscoredTrace, passes: newestGraded,
-			title: "programs that pass every case and fail a further trace"},
+			title: "programs that have all points, but are wrong on a trace that gives none"},
 		{kind: "flaky", ask: askFlaky, passes: newestGraded,
 			title: "programs that crash or answer differently from run to run, so that the score depends on chance"},
 		{kind: "conflict", ask: ofKind(decision.KindConflict), passes: decided,
