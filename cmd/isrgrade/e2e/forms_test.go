@@ -2,7 +2,6 @@ package e2e
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -26,10 +25,7 @@ func TestEvalOtherFormsOfTheLessonsMistakesAreFlagged(t *testing.T) {
 		if words := strings.Fields(line); words[0] != "#" {
 			id := "form" + words[0]
 			names[id] = strings.Split(words[1], ",")
-			compile := exec.Command("cc", "-DFORM="+words[0], "-o", filepath.Join(class, id), "testdata/forms/leader.c")
-			if err := compile.Run(); err != nil {
-				t.Fatal(err)
-			}
+			compileForm(t, words[0], filepath.Join(class, id))
 		}
 	}
 	flagged := 0
