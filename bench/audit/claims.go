@@ -26,6 +26,7 @@ const (
 	claimSize      = "size"      // the reported size is enough to make the program fail, and nothing smaller does
 	claimAccount   = "account"   // the faults that are described without a name predict the program's output
 	claimName      = "name"      // the mistakes that are called certain predict the program's output
+	claimSole      = "sole"      // the one fault that batch names predicts the output of every failed case
 	claimLine      = "line"      // a reported line is one of the known faulty lines; other lines are not judged
 	claimFix       = "fix"       // a patch makes the cases in its scope pass; if it has a scope, it breaks no rule that held
 	claimRule      = "rule"      // the program breaks a rule as described
@@ -47,7 +48,10 @@ func auditClaims(binary string, programs []program, wholeSet string) error {
 		if err := a.checkCommands(binary); err != nil || a.dialect != "handout" {
 			return a, err
 		}
-		return a, a.run()
+		if err := a.run(); err != nil {
+			return a, err
+		}
+		return a, a.checkSoleFault(binary)
 	})
 	if err != nil {
 		return err

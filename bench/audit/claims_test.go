@@ -78,6 +78,16 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	if a.refutePrediction(result.Result{}) == "" || a.refutePrediction(result.Result{Mistakes: []result.Claim{{ID: "hw-decreases"}}}) != "" {
 		t.Error("want the output to be predicted with hw-decreases, and only with it")
 	}
+	a.refuted = nil
+	a.result.Mistakes = []result.Claim{{ID: "hw-decreases"}, {ID: "early-rejoin", ByEffect: true}}
+	for _, fault := range []string{"it falls (hw-decreases)", "it rejoins (early-rejoin)"} {
+		if err := a.checkSoleSentence(fault); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if len(a.refuted) != 1 || !strings.Contains(a.refutations, "every failed case: it rejoins") {
+		t.Errorf("want only hw-decreases to explain every failed case:%s", a.refutations)
+	}
 	// On the last trace two mistakes print a wrong HW, but not the same one.
 	for _, test := range []struct {
 		id, trace string

@@ -68,6 +68,11 @@ func (a *claimAudit) makesMistake(claim result.Claim) bool {
 func (a *claimAudit) refutePrediction(r result.Result) string {
 	const count = 15
 	traces := append(faults.Random(a.exercise, shortSeed, count, shortCommands), faults.Random(a.exercise, longSeed, count, longCommands)...)
+	return a.refuteOn(traces, r)
+}
+
+// refuteOn is like refutePrediction, for the given traces.
+func (a *claimAudit) refuteOn(traces []*cases.Trace, r result.Result) string {
 	outputs := map[*cases.Trace][]string{}
 	for _, trace := range traces {
 		outputs[trace], _ = a.process.output(trace) // ignore the exit code, since a crash shows as missing output

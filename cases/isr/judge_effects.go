@@ -12,18 +12,18 @@ func effects() []gen.Effect {
 	return []gen.Effect{
 		{
 			ID: "lenient-shrink", Field: labelISR, Rules: []string{"leaves-silent", "leaves-behind"},
-			Traces: lenientShrinkTraces, Reply: firstReply(interval.keepsSilent),
+			EditedRule: "shrink", Traces: lenientShrinkTraces, Reply: firstReply(interval.keepsSilent),
 			Precondition: func(trace *cases.Trace, lines []string) bool {
 				return firstReply(interval.removesLate)(trace, lines) >= 0
 			},
 		},
 		{
 			ID: "early-rejoin", Field: labelISR, Rules: []string{"no-early-join"},
-			Traces: earlyRejoinTraces, Reply: firstReply(interval.rejoinsEarly),
+			EditedRule: "join", Traces: earlyRejoinTraces, Reply: firstReply(interval.rejoinsEarly),
 		},
 		{
 			ID: "hw-decreases", Field: labelHW, Rules: []string{"hw-never-falls"},
-			Traces: fallingHWTraces, Reply: firstReply(interval.lowersHW),
+			EditedRule: "high-watermark", Traces: fallingHWTraces, Reply: firstReply(interval.lowersHW),
 		},
 	}
 }

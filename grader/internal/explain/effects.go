@@ -27,7 +27,7 @@ func (s *subject) nameEffects(ctx context.Context, f *findings) error {
 		if err != nil {
 			return err
 		}
-		if run == nil || s.hasCloserName(f.explanation, effect, run.Trace) {
+		if run == nil || s.isSymptom(f.explanation, effect, run.Trace) {
 			continue
 		}
 		if *run, err = s.shortenEffect(ctx, effect, *run); err != nil {
@@ -99,11 +99,31 @@ func (s *subject) runOwnTraces(ctx context.Context, effect gen.Effect) (runs []t
 	return runs, nil
 }
 
-// hasCloserName reports whether other named mistakes explain the effect on a trace.
-func (s *subject) hasCloserName(e explanation, effect gen.Effect, trace *cases.Trace) bool {
+// isSymptom reports whether the effect on a trace has a known cause that goes by another name: a named mistake, or an
+// exact description of another rule.
+func (s *subject) isSymptom(e explanation, effect gen.Effect, trace *cases.Trace) bool {
+	if e.indexOf(effect.ID) >= 0 {
+		return false
+	}
 	shown := s.shownMistakes(e)
 	hasEffect := func(m diagnosis.Mutation) bool { return s.modelShows(diagnosis.Hypothesis{m}, effect, trace) }
-	return e.indexOf(effect.ID) < 0 && (s.modelShows(shown, effect, trace) || slices.ContainsFunc(shown, hasEffect))
+	if s.modelShows(shown, effect, trace) || slices.ContainsFunc(shown, hasEffect) {
+		return true
+	}
+	return e.coverage == byEdits && s.modelShows(e.named, effect, trace) && s.formOf(e, effect, trace) < 0
+}
+
+// formOf returns the index of the behavior that is a form of the effect's mistake, or -1. Such a behavior changes the
+// mistake's own rule, and the effect shows on the trace because of it.
+func (s *subject) formOf(e explanation, effect gen.Effect, trace *cases.Trace) int {
+	for i, edit := range e.edits {
+		alone := diagnosis.Hypothesis{edit}
+		isNeeded := s.modelShows(e.named, effect, trace) && !s.modelShows(e.named.Except(alone), effect, trace)
+		if e.behaviors[i].Rule == effect.EditedRule && (isNeeded || s.modelShows(alone, effect, trace)) {
+			return i
+		}
+	}
+	return -1
 }
 
 func (s *subject) modelShows(model diagnosis.Hypothesis, effect gen.Effect, trace *cases.Trace) bool {
@@ -149,10 +169,7 @@ func (s *subject) addEffect(f *findings, effect gen.Effect, run *trial.Run) {
 		claim.Fields = example.Field
 		f.claims = append(f.claims, claim)
 		f.likeness = slices.DeleteFunc(f.likeness, func(id string) bool { return id == effect.ID })
-		isCause := func(edit diagnosis.Mutation) bool {
-			return !s.modelShows(f.named.Except(diagnosis.Hypothesis{edit}), effect, run.Trace)
-		}
-		if at := slices.IndexFunc(f.edits, isCause); at >= 0 && s.modelShows(f.named, effect, run.Trace) {
+		if at := s.formOf(f.explanation, effect, run.Trace); at >= 0 {
 			f.behaviors[at].Mistake = effect.ID
 		}
 	}

@@ -84,3 +84,39 @@ func TestAShrinkThatIsExplainedOrMissingIsNotCalledLenient(t *testing.T) {
 		})
 	}
 }
+
+func TestAnEffectIsNotNamedIfItsCauseLiesInAnotherRule(t *testing.T) {
+	sharesOneObject, overOutsiders := rulesWith(), rulesWith()
+	remember := sharesOneObject.Remember
+	sharesOneObject.Remember = func(s *isr.State, follower int, now, offset int64) {
+		remember(s, follower, now, offset)
+		for i := 1; i < len(s.Replicas); i++ {
+			inISR := s.Replicas[i].InISR
+			s.Replicas[i] = s.Replicas[follower]
+			s.Replicas[i].InISR = inISR
+		}
+	}
+	overOutsiders.HighWatermark = func(_ *isr.Config, s *isr.State, _ int64) int64 {
+		smallest := s.LeaderLEO()
+		for _, replica := range s.Replicas {
+			if !replica.InISR {
+				smallest = min(smallest, replica.LEO)
+			}
+		}
+		return smallest
+	}
+	for cause, rules := range map[string]isr.Rules{"shared one object": sharesOneObject, "outside the ISR": overOutsiders} {
+		t.Run(cause, func(t *testing.T) {
+			t.Parallel()
+			in := inputOf(t, programOf(rules), 0)
+			d, err := Explain(t.Context(), in)
+			if err != nil {
+				t.Fatal(err)
+			}
+			all := list.List(d.AddTo(in.Scored))
+			if len(d.Mistakes) > 0 || len(all) != 1 || !strings.Contains(all[0].Heading(), cause) {
+				t.Errorf("the mistakes are %v, and the first of %d findings is %q", ids(d.Mistakes), len(all), all[0].Heading())
+			}
+		})
+	}
+}

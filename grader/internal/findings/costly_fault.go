@@ -21,12 +21,13 @@ func CostlyFaultOf(r result.Result) wording.CostlyFault {
 	}
 	cause, seen := "one wrong rule", "one fault explains every failed visible case"
 	line := slices.IndexFunc(r.Locations, result.Location.FixesAllAlone)
-	named := OfKind(List(r), Mistake, Behavior)
+	// The sentence names the hypothesis that reproduced the failures, and not an effect, which reproduces nothing.
+	simulated := r.SimulatedMistakes()
 	switch evidence := r.SoleFault.Evidence; {
-	case evidence != result.EvidenceEdit && len(named) == 1 && named[0].Kind == Mistake:
-		seen += ": " + named[0].withName(named[0].Label)
-	case evidence == result.SoleBehavior && len(named) == 1:
-		seen += ": the program " + named[0].Label
+	case evidence == result.SoleMistake && len(simulated) == 1:
+		seen += ": " + simulated[0].Title + " (" + simulated[0].ID + ")"
+	case evidence == result.SoleBehavior && len(r.Behavior) == 1:
+		seen += ": the program behaves as if " + r.Behavior[0].Does
 	case evidence == result.EvidenceEdit && line >= 0:
 		cause = "one wrong line"
 		seen = fmt.Sprintf("a change of %s:%d makes every visible case pass", r.Locations[line].File, r.Locations[line].Line)
