@@ -180,12 +180,15 @@ func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	}
 }
 
-// keepDiffs attaches to each wrong answer an evidence that has only the diff.
+// keepDiffs attaches to each wrong answer an evidence that has only the diff, and to each crash one that has its error.
 func keepDiffs(r *result.Result, runs []trial.Run) {
 	const maxLines = 20_000
 	for i := range runs {
-		if runs[i].Verdict == result.WrongAnswer {
+		switch runs[i].Verdict {
+		case result.WrongAnswer:
 			r.Cases[i].Evidence = &result.Evidence{Diff: runs[i].Diff(maxLines)}
+		case result.RunTimeError:
+			r.Cases[i].Evidence = explain.InputAndStderr(&runs[i])
 		}
 	}
 }

@@ -303,3 +303,20 @@ func TestAStageThatOneEditCompletesIsNotCalledNext(t *testing.T) {
 	r.Locations[0].Scope = &result.FixScope{Stages: []string{"1-log", "2-fetch"}}
 	wantParts(t, sectionOf(textOf(t, r, report.TextOptions{}), "fails cases of stage 2-fetch"), "47 | hw = low")
 }
+
+func TestALongRuleDoesNotPushTheExampleOfTheNextStageOffTheScreen(t *testing.T) {
+	rapid.Check(t, func(r *rapid.T) {
+		unfinished := wrongAnswer()
+		words := rapid.IntRange(1, 300).Draw(r, "words")
+		unfinished.Step = &result.Step{Stage: unfinished.NextStage, Rule: strings.Repeat("Word ", words)}
+		unfinished.Step.Counterexample, unfinished.Mistakes = unfinished.Counterexample, nil
+		text := textOf(t, unfinished, report.TextOptions{})
+		above, rest, _ := strings.Cut(text, "\n  input ")
+		if rest == "" || strings.Count(rest, "\n") > 24 || strings.Count(text, "Word") != words {
+			r.Fatalf("want the whole rule, and the input in the last 24 rows:\n%s", text)
+		}
+		if words == 1 && strings.Contains(above, "Word") {
+			r.Fatalf("want a short rule below the example:\n%s", text)
+		}
+	})
+}

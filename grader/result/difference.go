@@ -27,6 +27,8 @@ type Difference struct {
 type Note struct {
 	Step int // the position of the command in the trace, from 1
 	Text string
+	// IsDeciding marks the note on the command at which a named mistake acts. A short report always shows it.
+	IsDeciding bool
 }
 
 // The kinds of difference.

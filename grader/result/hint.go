@@ -20,6 +20,8 @@ type Hint struct {
 	IsHeading bool `json:"is_heading,omitempty"`
 	// FailsFrom is the stage of the first visible case that shows the fault, or "" if that is not known.
 	FailsFrom string `json:"fails_from,omitempty"`
+	// FailsMost is set if more than half of the visible cases show the fault.
+	FailsMost bool `json:"fails_most,omitempty"`
 	// FixFirst marks the one hint that the student should follow before working on the rules.
 	FixFirst bool `json:"fix_first,omitempty"`
 }

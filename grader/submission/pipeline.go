@@ -52,9 +52,6 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		return outcome{result: result, scored: true, warm: ran.RanWarm(ran.runs)}, err
 	}
 	found.scored = ran.Score(ran.runs)
-	if p.Options.DiffOnly {
-		return outcome{result: p.assemble(found), scored: true}, nil
-	}
 	if p.Options.Scored != nil && found.scored.Verdict != result.JudgeError {
 		p.Options.Scored(p.assemble(found))
 	}

@@ -111,6 +111,9 @@ func checkSummary(t *testing.T, report string, last, now result.Result) {
 		want = append(want, fmt.Sprintf("Last time: %s points. %d more case", last.Score, passesOnlyIn(now, last)))
 	}
 	checkContains(t, summary, want...)
+	if _, example, _ := strings.Cut(report, "\n  input "); now.Step != nil && strings.Count(example, "\n") > 24 {
+		t.Errorf("the example of the next stage is not within the last 24 rows:\n%s", report)
+	}
 	complete := slices.IndexFunc(now.Stages, func(s result.StageResult) bool { return s.Passed < s.Cases })
 	said := regexp.MustCompile(`(\d+) stages? \w+ complete`).FindStringSubmatch(summary)
 	if said != nil && said[1] != strconv.Itoa(complete) {

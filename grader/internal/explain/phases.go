@@ -160,6 +160,9 @@ func (s *subject) finishExamples(ctx context.Context, f *findings) (err error) {
 	if err := s.nameEffects(ctx, f); err != nil {
 		return err
 	}
+	if err := s.markDecidingNotes(f); err != nil {
+		return err
+	}
 	f.lastFindingIsGone, err = s.recheckLastFinding(ctx)
 	return err
 }

@@ -21,7 +21,7 @@ type Example struct {
 	// the reference's explanation of what that command does. It has no entries for the commands after the wrong one.
 	Wrong   int
 	Reasons map[int][]string
-	// Notes is the part of Reasons that a short report chooses from, the most important last.
+	// Notes is the part of Reasons that a short report chooses from; see [Example.MainNotes].
 	Notes []InputNote
 
 	// Line is the number of the wrong output line, from 1. It is 0 if there is no line to compare.
@@ -37,13 +37,24 @@ type Example struct {
 
 // An InputNote explains the command with an index in [Example.Input].
 type InputNote struct {
-	Index int
-	Text  string
+	Index      int
+	Text       string
+	IsDeciding bool // see [result.Note]
 }
 
 // Exception returns the error with which the run ended, or "".
 func (e *Example) Exception() string {
 	return strings.TrimPrefix(sourceline.ExceptionIn(strings.Join(e.Stderr, "\n")), `Exception in thread "main" `)
+}
+
+// MainNotes returns the most important notes, at most limit many, in the order of their commands.
+func (e *Example) MainNotes(limit int) []InputNote {
+	first := max(0, len(e.Notes)-limit)
+	deciding := slices.IndexFunc(e.Notes, func(note InputNote) bool { return note.IsDeciding })
+	if deciding < 0 || deciding >= first {
+		return e.Notes[first:]
+	}
+	return slices.Concat(e.Notes[deciding:deciding+1], e.Notes[first+1:])
 }
 
 // InputText returns the input as the program reads it.
@@ -88,7 +99,9 @@ func exampleOfTrace(c *result.Counterexample) *Example {
 			isImportant := i == e.Wrong || slices.Contains(c.Changes, step) || e.suspect != nil && e.suspect.Step == step
 			return !isImportant && slices.Contains(answered, i)
 		})
+		return e
 	}
+	e.setNotes(trial.Filter(c.Notes, func(note result.Note) bool { return note.IsDeciding }), header)
 	return e
 }
 
@@ -136,7 +149,7 @@ func ExampleOfCase(c *result.CaseResult) *Example {
 // setNotes fills in e.Notes. The argument header is the number of lines in e.Input before the first command.
 func (e *Example) setNotes(notes []result.Note, header int) {
 	for _, note := range notes {
-		e.Notes = append(e.Notes, InputNote{header + note.Step - 1, note.Text})
+		e.Notes = append(e.Notes, InputNote{header + note.Step - 1, note.Text, note.IsDeciding})
 	}
 }
 

@@ -95,6 +95,7 @@ func (b builder) hint(hint result.Hint, seenIn *result.CaseResult) Finding {
 	f := Finding{Kind: Hint, ID: hint.Kind, Key: hint.Kind, rank: otherHint, failsFrom: hint.FailsFrom}
 	f.Title, f.Text = describeHint(hint)
 	f.Label = hint.Title
+	f.failsMost = hint.FailsMost
 	f.Example = ExampleOfCase(seenIn)
 	f.Cause = cmp.Or(labeled("crashes: ", hint.Quote), hint.Text())
 	f.notes = []string{hint.String()}
@@ -236,6 +237,15 @@ func (b builder) crash() []Finding {
 func errorOf(e *Example) string {
 	const maxBytes = 110
 	return wording.Shortened(e.Exception(), maxBytes)
+}
+
+// ErrorOfCase returns the error with which the program crashed in a case, or "".
+func ErrorOfCase(c result.CaseResult) string {
+	if c.Verdict != result.RunTimeError || c.Evidence == nil {
+		return ""
+	}
+	const maxBytes = 200
+	return wording.Shortened(sourceline.ErrorIn(strings.Join(c.Evidence.Stderr, "\n")), maxBytes)
 }
 
 func addsLines(h result.Hint) bool {

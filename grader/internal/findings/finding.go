@@ -53,6 +53,8 @@ type Finding struct {
 	Likely bool // the mistake in Name is neither certain nor proven
 	// IsMinor is set if the fault is only a symptom of another.
 	IsMinor bool
+	// HasLesson is set if Text has the whole rule of the stage to write next.
+	HasLesson bool
 
 	Lines  []wording.LocationNote // Locations in words
 	Places []Place                // a short form of Lines, for where there is no room to quote the source
@@ -74,6 +76,7 @@ type Finding struct {
 	rank    rank
 	// failsFrom is the stage of the first case that the fault is known to fail, or "".
 	failsFrom string
+	failsMost bool // see [result.Hint.FailsMost]
 	// isUnwritten is set for a stub, and for a missing rule of a stage that is not begun.
 	isUnwritten bool
 	// isClassic and isByEffect are those of the [result.Claim] of a mistake.

@@ -11,7 +11,6 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/reference"
 )
 
 // List returns all faults of a result. Conceal the result first if a student will see them. List escapes nothing, so a
@@ -28,55 +27,12 @@ func List(r result.Result) []Finding {
 	all = b.withNextStage(all)
 	all = b.withConditionalFailures(b.withUnexplained(all))
 	slices.SortStableFunc(all, compare)
-	all = b.withLocations(b.withEarliestFirst(all))
+	all = b.withBlockingOutputFirst(b.withEarliestFirst(all))
+	all = b.withMemoryFaultFirst(b.withLocations(all))
 	b.markSymptoms(all)
 	b.describeLocations(all)
 	b.describeCondition(all)
 	return all
-}
-
-// A rank is the first key by which findings are ordered.
-type rank int
-
-const (
-	graderFailure rank = iota
-	blocking           // a fault of input or output that fails the earliest incomplete stage
-	varying            // flaky output
-	nextStage
-	crashing
-	otherHint
-	wrongRule   // these are ordered by their stages
-	unexplained // the wrong replies that no finding of the rank wrongRule explains
-	consequence // a crash after a wrong reply, whose line may well be right
-	largeInput
-)
-
-func compare(a, b Finding) int {
-	if a.rank == wrongRule && b.rank == wrongRule {
-		// A stage's id begins with its number.
-		return cmp.Or(cmp.Compare(a.Stage, b.Stage), cmp.Compare(reference.Bit(a.isUnwritten), reference.Bit(b.isUnwritten)))
-	}
-	return cmp.Compare(a.rank, b.rank)
-}
-
-// withEarliestFirst moves a finding that fails a case of the earliest incomplete stage to the front. If none is known
-// to, it takes one that may.
-func (b builder) withEarliestFirst(all []Finding) []Finding {
-	fails := func(f Finding) bool { return f.failsFrom == b.NextStage && f.rank != consequence }
-	mayFail := func(f Finding) bool { return f.failsFrom == "" && f.Stage <= b.NextStage }
-	if len(all) == 0 || b.NextStage == "" || all[0].Alarm() || fails(all[0]) || mayFail(all[0]) {
-		return all
-	}
-	for _, isWanted := range []func(Finding) bool{fails, mayFail} {
-		if at := slices.IndexFunc(all, func(f Finding) bool { return !f.IsMinor && isWanted(f) }); at >= 0 {
-			return withFirst(all, at)
-		}
-	}
-	return all
-}
-
-func withFirst(all []Finding, at int) []Finding {
-	return slices.Concat(all[at:at+1], all[:at], all[at+1:])
 }
 
 // Report holds the findings that a report shows, and the remarks that follow them.

@@ -288,3 +288,37 @@ func TestACompileErrorBeginsWithTheErrorAndNotWithAWarning(t *testing.T) {
 		t.Errorf("the report shows %q, and points to %+v", lines, f.Places)
 	}
 }
+
+func TestTheSentenceAboutEveryFailedCaseNamesWhatReproducedThem(t *testing.T) {
+	r := result.Result{Verdict: result.WrongAnswer, Score: 1000, MaxScore: 10000}
+	r.Mistakes = []result.Claim{{ID: "early-rejoin", Title: "the program rejoins early", ByEffect: true}}
+	r.Behavior = []result.Behavior{{Does: "it added 1", Mistake: "early-rejoin"}}
+	r.SoleFault = &result.SoleFault{Evidence: result.SoleBehavior}
+	if got := CostlyFaultOf(r).Evidence; !strings.HasSuffix(got, "case: the program behaves as if it added 1") {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestTheDecidingNoteIsAlwaysAmongTheMainOnes(t *testing.T) {
+	c := traceWith("500")
+	c.Commands = 1
+	c.Notes = []result.Note{{Step: 1, Text: "a"}, {Step: 1, Text: "b", IsDeciding: true}, {Step: 1, Text: "c"}, {Step: 1, Text: "d"}}
+	texts := func(limit int) (all string) {
+		for _, note := range exampleOfTrace(c).MainNotes(limit) {
+			all += note.Text
+		}
+		return all
+	}
+	for limit, want := range map[int]string{1: "b", 2: "bd", 3: "bcd", 9: "abcd"} {
+		if got := texts(limit); got != want {
+			t.Errorf("with room for %d, got %q, want %q", limit, got, want)
+		}
+	}
+	// Another fault has made an earlier reply wrong, so the other notes may not describe the program's state.
+	c.Line = 2
+	c.Trace += "> " + rightReply + "\n"
+	c.Expected = append(c.Expected, rightReply)
+	if got := texts(9); got != "b" {
+		t.Errorf("after a wrong reply, got %q", got)
+	}
+}

@@ -64,3 +64,56 @@ func TestUnwrittenStagesShareOneEntry(t *testing.T) {
 		t.Errorf("the detailed report has %q", headings(got))
 	}
 }
+
+func TestAFaultOfOutputThatFailsMostCasesComesBeforeAWrongRule(t *testing.T) {
+	wrong := result.CaseResult{Name: "1-log/a", Stage: "1-log", Verdict: result.WrongAnswer, Evidence: &result.Evidence{}}
+	crashed := wrong
+	crashed.Verdict = result.RunTimeError
+	for _, test := range []struct {
+		name      string
+		first     result.CaseResult
+		kind      string
+		failsMost bool
+		want      Kind
+	}{
+		{"a debug print in most cases", wrong, result.DebugPrint, true, Output},
+		{"a debug print in a few cases", wrong, result.DebugPrint, false, Mistake},
+		{"a malformed reply, which a wrong rule may cause", wrong, result.HintMalformedReply, true, Mistake},
+		{"a debug print, and a crash in the first stage", crashed, result.DebugPrint, true, Crash},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			r := result.Result{Verdict: result.WrongAnswer, NextStage: "1-log", Cases: []result.CaseResult{test.first}}
+			r.Mistakes = []result.Claim{{ID: "a", Stage: "7-min-isr", FailsFrom: "1-log"}}
+			r.SetHints(result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch", FailsMost: test.failsMost}})
+			if all := List(r); all[0].Kind != test.want {
+				t.Errorf("got %q", headings(all))
+			}
+		})
+	}
+}
+
+func TestACrashThatMayHaveDamagedMemoryComesBeforeStrayOutput(t *testing.T) {
+	for _, test := range []struct {
+		name, language, kind string
+		hasLine              bool
+		want                 Kind
+	}{
+		{"C", "C", result.DebugPrint, true, Crash},
+		{"C++", "C++", result.HintMalformedReply, true, Crash},
+		{"a language that checks its arrays", "Java", result.DebugPrint, true, Output},
+		{"a crash without a line", "C", result.DebugPrint, false, Output},
+		{"a wrong format", "C", result.HintFormat, true, Output},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			r := result.Result{Verdict: result.RunTimeError, NextStage: "2-fetch", Language: test.language}
+			r.Cases = []result.CaseResult{{Stage: "2-fetch", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
+			r.SetHints(result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch"}})
+			if test.hasLine {
+				r.Locations = []result.Location{{File: "f", Line: 1, Evidence: result.EvidenceCrash}}
+			}
+			if all := List(r); len(all) != 2 || all[0].Kind != test.want {
+				t.Errorf("got %q", headings(all))
+			}
+		})
+	}
+}

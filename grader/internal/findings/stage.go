@@ -24,6 +24,7 @@ func (b builder) withNextStage(all []Finding) []Finding {
 	next.Title = "Next: stage " + name + state
 	next.short = name + state
 	next.Text = RuleLabel.of(b.Step.Rule)
+	next.HasLesson = true
 	next.Example = cmp.Or(exampleOfTrace(b.Step.Counterexample),
 		ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return c.Stage == stage })))
 
@@ -40,6 +41,7 @@ func (b builder) withNextStage(all []Finding) []Finding {
 	case same >= 0 && all[same].Kind == Crash:
 		all[same].rank = nextStage
 		all[same].Text = append(all[same].Text, next.Text...)
+		all[same].HasLesson = true
 		return all
 	case same >= 0 && (isWritten || !slices.Contains(b.NotBegun, stage)):
 		all[same].Key = result.FaultStep

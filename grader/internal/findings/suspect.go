@@ -19,8 +19,8 @@ func (b builder) withSuspectStep(f Finding) Finding {
 		return f
 	}
 	e.Reasons[command][at] = "=> " + e.Reasons[command][at]
-	isSuspect := func(note InputNote) bool { return note == InputNote{command, e.suspect.Note} }
-	e.Notes = append(slices.DeleteFunc(e.Notes, isSuspect), InputNote{command, "=> " + e.suspect.Note})
+	isSuspect := func(note InputNote) bool { return note.Index == command && note.Text == e.suspect.Note }
+	e.Notes = append(slices.DeleteFunc(e.Notes, isSuspect), InputNote{Index: command, Text: "=> " + e.suspect.Note})
 	count := fmt.Sprintf("The program fails %d of the %d cases with such a step", e.suspect.Failed, e.suspect.Of)
 	if b.HiddenCases > 0 {
 		count += ", not counting hidden ones"

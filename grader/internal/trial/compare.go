@@ -62,6 +62,8 @@ type Comparison struct {
 	// format in use) into the handout's format, and a broker that occurs twice in a list is kept only once.
 	Replies            []string
 	FieldWithDuplicate string // the name of the first field that lists a broker twice, or ""
+
+	isCut bool // the output has more lines than Lines; see [maxLines]
 }
 
 // replyFormat is the format of a trace's replies.
@@ -82,6 +84,7 @@ func Compare(trace *cases.Trace, expected []string, output []byte, strict bool) 
 func (f replyFormat) compare(expected []string, output []byte, strict bool) Comparison {
 	var result Comparison
 	result.Lines = splitLines(output, maxLines(len(expected)), maxLineBytes(expected))
+	result.isCut = bytes.Count(bytes.TrimSuffix(output, []byte("\n")), []byte("\n")) >= maxLines(len(expected))
 	result.NormalizedLines = make([]string, len(result.Lines))
 	for i, line := range result.Lines {
 		// Most lines are exactly right, and need no normalization.

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -39,10 +40,24 @@ func (r *Run) Diff(maxLines int) (lines []string) {
 			}
 		}
 	}
+	if r.isCut {
+		return append(withoutLastMissing(lines), fmt.Sprintf(`\ Only the first %d lines of the output were compared`, len(r.Lines)))
+	}
 	if lacksNewline {
 		lines = append(lines, `\ No newline at end of file`)
 	}
 	return lines
+}
+
+// withoutLastMissing removes the missing lines after the last common one. If the output was cut, the program may have
+// printed them later.
+func withoutLastMissing(diff []string) []string {
+	end := len(diff)
+	for end > 0 && !strings.HasPrefix(diff[end-1], " ") {
+		end--
+	}
+	rest := Filter(diff[end:], func(line string) bool { return !strings.HasPrefix(line, "-") })
+	return append(diff[:end], rest...)
 }
 
 func (r *Run) withoutLenientEnd(line string) string {

@@ -2,6 +2,7 @@ package trial
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/cases"
@@ -29,6 +30,33 @@ func TestADiffAcceptsWhatTheComparisonAccepts(t *testing.T) {
 		run.Judge([]byte(test.output), test.strict)
 		if got := run.Diff(10); !slices.Equal(got, test.want) {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+func TestADiffSaysIfItComparedOnlyTheStartOfTheOutput(t *testing.T) {
+	track := isr.Track()
+	trace, err := track.Parse("a", []byte("LAG_MAX 9\nMIN_ISR 1\nREPLICAS 5 6\nt=0 STATUS\nt=1 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	const compared = 2*20 + 200
+	const first, second = "t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK\n", "t=1 LEO=0 HW=0 ISR=5,6 WRITES=OK\n"
+	for _, test := range []struct {
+		name, output string
+		missing      int
+		last         string
+	}{
+		{"just short enough", first + strings.Repeat("x\n", compared-1), 1, "+x"},
+		{"one line more", first + strings.Repeat("x\n", compared-1) + second, 0, `\ Only the first 240 lines`},
+		{"a reply is missing in the compared part", second + strings.Repeat("x\n", compared), 1, `\ Only the first`},
+	} {
+		run := Run{Case: NewCase(cases.Case{Trace: trace})}
+		run.Judge([]byte(test.output), false)
+		diff := run.Diff(1000)
+		missing := Filter(diff, func(line string) bool { return strings.HasPrefix(line, "-") })
+		if len(missing) != test.missing || !strings.HasPrefix(diff[len(diff)-1], test.last) {
+			t.Errorf("%s: %q are missing, and the last line is %q", test.name, missing, diff[len(diff)-1])
 		}
 	}
 }

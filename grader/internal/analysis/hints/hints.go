@@ -210,7 +210,9 @@ func (d detector) hint(read, printed []trial.Run) (result.Hint, bool) {
 		}
 		if !r.Hidden {
 			hint.Case = r.Name
-			hint.FailsFrom = runs[slices.IndexFunc(runs, d.showsVisibly)].Stage
+			showing := trial.Filter(runs, d.showsVisibly)
+			hint.FailsFrom = showing[0].Stage
+			hint.FailsMost = 2*len(showing) > len(trial.Filter(runs, trial.IsVisible))
 		}
 		if d.quotesError && !r.Hidden {
 			hint.Quote = errorOf(r)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -24,7 +25,7 @@ func WriteDiff(w io.Writer, r result.Result, options TextOptions) error {
 		case c.Hidden && !options.Verbose:
 			hidden++
 		case c.Verdict != result.WrongAnswer:
-			p.line("%s", red.Sprint(textfmt.Visible(caseTitle(c))))
+			p.line("%s", red.Sprint(textfmt.Visible(wording.JoinWith(": ", caseTitle(c), findings.ErrorOfCase(c)))))
 		default:
 			p.caseDiff(c)
 		}
@@ -32,13 +33,27 @@ func WriteDiff(w io.Writer, r result.Result, options TextOptions) error {
 	if hidden > 0 {
 		p.line("%s", textfmt.Plural(hidden, "hidden case fails", "hidden cases fail")+"; --verbose shows the diffs")
 	}
-	for _, text := range wording.NonEmpty(wording.PenaltyText(p.result), wording.UnreadableText(p.result),
-		wording.NotRunText(p.result)) {
-		p.line("%s", text)
-	}
+	p.aboutPoints()
 	p.line("%s of %s points", r.Score, r.MaxScore)
 	_, err := io.WriteString(w, p.String())
 	return err
+}
+
+// aboutPoints writes what the reader of a diff needs in order to understand the points. It says what was graded only if
+// the command line may not tell.
+func (p *printer) aboutPoints() {
+	r := p.result
+	if r.Chosen != "" || wording.UsesOtherDialect(r) {
+		p.program()
+	}
+	texts := slices.Clone(r.Notes)
+	if r.Chosen != "" {
+		texts = textfmt.AppendNew(texts, r.ChosenNote())
+	}
+	texts = append(texts, wording.PenaltyText(r), wording.UnreadableText(r), wording.NotRunText(r))
+	for _, text := range wording.NonEmpty(texts...) {
+		p.line("%s", textfmt.Visible(text))
+	}
 }
 
 func (p *printer) caseDiff(c result.CaseResult) {

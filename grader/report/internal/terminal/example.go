@@ -77,7 +77,7 @@ func (p *printer) input(e *findings.Example) {
 	var lines []string
 	skipped := 0
 	for i, line := range input {
-		if from <= i && i < to && i != e.Wrong {
+		if from <= i && i < to && i != e.Wrong && notes[i] == nil {
 			skipped++
 			continue
 		}
@@ -96,7 +96,7 @@ func (p *printer) notesOf(e *findings.Example) map[int][]string {
 		return e.Reasons
 	}
 	notes := map[int][]string{}
-	for _, note := range e.Notes[max(0, len(e.Notes)-p.detail.notes):] {
+	for _, note := range e.MainNotes(p.detail.notes) {
 		notes[note.Index] = append(notes[note.Index], note.Text)
 	}
 	return notes

@@ -17,8 +17,19 @@ func (p *printer) finding(f findings.Finding) {
 	p.closing(f)
 }
 
-func (p *printer) opening(f findings.Finding) {
+// lead writes what precedes the example: the heading, and the lesson of a stage if that does not fit below. It returns
+// the paragraphs that are left to write.
+func (p *printer) lead(f findings.Finding) []findings.Paragraph {
 	p.title("%s", textfmt.Visible(f.Heading()))
+	if !p.detail.lessonFirst || !f.HasLesson {
+		return f.Text
+	}
+	p.labeled(f.Text)
+	return nil
+}
+
+func (p *printer) opening(f findings.Finding) {
+	text := p.lead(f)
 	for _, quote := range f.Quotes {
 		p.quote(quote)
 	}
@@ -33,7 +44,12 @@ func (p *printer) opening(f findings.Finding) {
 		}
 		p.example(e)
 	}
-	text := slices.SortedStableFunc(slices.Values(f.Text),
+	p.labeled(text)
+}
+
+// labeled writes paragraphs in the order of their labels.
+func (p *printer) labeled(text []findings.Paragraph) {
+	text = slices.SortedStableFunc(slices.Values(text),
 		func(a, b findings.Paragraph) int { return int(a.Label - b.Label) })
 	for i, paragraph := range text {
 		label := paragraph.Label.String()

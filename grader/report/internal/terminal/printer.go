@@ -64,6 +64,8 @@ type detail struct {
 	extras bool
 	// takesPromptRow lets the report have one more row, because the next level would lose too much.
 	takesPromptRow bool
+	// lessonFirst puts the text about the next stage above its example, where it may scroll off the screen.
+	lessonFirst bool
 }
 
 // details lists the levels of detail for a report that is not verbose, from the most to the least detailed. A report uses the
@@ -74,6 +76,8 @@ var details = [...]detail{
 	{notes: 2, input: 25, stderr: 2, compiler: 10, extras: true},
 	{notes: 2, input: 25, stderr: 1, compiler: 8, takesPromptRow: true},
 	{notes: 1, input: 18, stderr: 1, compiler: 8},
+	{notes: 2, input: 18, stderr: 1, compiler: 8, lessonFirst: true},
+	{notes: 1, input: 18, stderr: 1, compiler: 8, lessonFirst: true},
 }
 
 // Write writes parts of a report. Color carries no information of its own, so the report can be read
@@ -109,6 +113,9 @@ func newPrinter(r result.Result, options TextOptions, rows int) *printer {
 	isUnlimited := options.FirstHidden || slices.ContainsFunc(r.Locations, hasFix) || r.OnlyCase != nil
 	for _, p.detail = range details {
 		excess := p.rowsOf(p.text(p.firstOpening, p.rest, p.summary)) - rows
+		if p.detail.lessonFirst && len(p.short) > 0 && p.short[0].HasLesson {
+			excess -= p.rowsOf(p.text(func() { p.lead(p.short[0]) }))
+		}
 		if isUnlimited || excess <= 0 || excess == 1 && p.detail.takesPromptRow {
 			break
 		}
@@ -186,6 +193,18 @@ const fullConfinement = "full"
 // header writes the first part of a report: the program's name, the sandbox level and the table of points per stage. None of
 // it depends on the diagnosis, so it can be written as soon as the cases have run.
 func (p *printer) header() {
+	p.program()
+	result := p.result
+	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
+		p.line("%s", faint.Sprint(line))
+	}
+	if result.Build == nil { // the program compiled
+		p.stages(result)
+	}
+}
+
+// program writes the line that says what was graded.
+func (p *printer) program() {
 	result := p.result
 	about := wording.JoinWith(", ", result.Language, wording.Exercise(result), textfmt.Plural(len(result.Cases), "case", "cases"))
 	if wording.UsesOtherDialect(result) {
@@ -195,12 +214,6 @@ func (p *printer) header() {
 		about += fmt.Sprintf(", seed %d", result.Seed)
 	}
 	p.line("%s (%s)", bold.Sprint(textfmt.Visible(cmp.Or(chosenFile(result), result.Program))), about)
-	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
-		p.line("%s", faint.Sprint(line))
-	}
-	if result.Build == nil { // the program compiled
-		p.stages(result)
-	}
 }
 
 // chosenFile returns the path of the main file of a program that is a folder, or "" if the result does not name it.
