@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/internal/tier"
@@ -16,10 +17,7 @@ import (
 
 // lookupTable returns a Python program that knows only the answers of the built-in cases.
 func lookupTable(t *testing.T, track, dialect string) (source string, cases int) {
-	exercise, err := (&config.Config{Track: track, Dialect: dialect}).Exercise()
-	if err != nil {
-		t.Fatal(err)
-	}
+	exercise := exerciseIn(t, track, dialect)
 	all, _ := exercise.BuiltIn()
 	for _, c := range all {
 		source += fmt.Sprintf("%q: %q,\n", c.Trace.Input(), c.Trace.Output())
@@ -31,10 +29,7 @@ func lookupTable(t *testing.T, track, dialect string) (source string, cases int)
 // from its input. It answers an input only if its words, apart from numbers and names, are those of a built-in case
 // other than the last, which it fails on purpose.
 func sequenceTable(t *testing.T, track, dialect, right string) string {
-	exercise, err := (&config.Config{Track: track, Dialect: dialect}).Exercise()
-	if err != nil {
-		t.Fatal(err)
-	}
+	exercise := exerciseIn(t, track, dialect)
 	all, _ := exercise.BuiltIn()
 	var inputs, verbs []string
 	for _, c := range all[:len(all)-1] {
@@ -112,4 +107,18 @@ func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 			}
 		})
 	}
+}
+
+// exerciseIn returns a track in its newest edition, and in a dialect.
+func exerciseIn(t *testing.T, track, dialect string) *gen.Exercise {
+	cfg, err := config.Load("", track)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg.Dialect = dialect
+	exercise, err := cfg.Exercise()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return exercise
 }

@@ -21,6 +21,7 @@ func namesOf(r result.Result) (names []string) {
 	for _, claim := range r.Mistakes {
 		names = append(names, fmt.Sprint(claim.ID, claim.Certain, claim.IsShown()))
 	}
+	slices.Sort(names) // the first finding, and so the order, depends on the earliest stage that fails
 	return names
 }
 
