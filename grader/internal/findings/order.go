@@ -61,10 +61,7 @@ func (b builder) withBlockingOutputFirst(all []Finding) []Finding {
 // withMemoryFaultFirst moves a crash of C or C++ at a known line before stray output. A write beyond an array can cause
 // both, and the student would look in vain for a debug print.
 func (b builder) withMemoryFaultFirst(all []Finding) []Finding {
-	isCrashLine := func(l result.Location) bool { return l.Evidence == result.EvidenceCrash }
-	at := slices.IndexFunc(all, func(f Finding) bool {
-		return f.Kind == Crash && slices.ContainsFunc(f.Locations, isCrashLine)
-	})
+	at := slices.IndexFunc(all, func(f Finding) bool { return f.Kind == Crash && len(f.Locations) > 0 })
 	if at <= 0 || b.Language != "C" && b.Language != "C++" || !all[0].isStrayOutput() {
 		return all
 	}

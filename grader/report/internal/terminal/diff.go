@@ -131,6 +131,8 @@ func paintedDiff(diff []string) (lines []string) {
 		mark := line[:min(1, len(line))]
 		text := mark + textfmt.VisibleBlanks(line[len(mark):])
 		switch mark {
+		case `\`: // This is a remark of ours, and not a line of output.
+			text = textfmt.Visible(line)
 		case "-":
 			text = green.Sprint(text)
 		case "+":
