@@ -50,6 +50,8 @@ type Result struct {
 	Risks  []portability.Risk // reasons why the course "Build Kafka" may reject the program
 	// Rejection is the output of the usual build, if the program builds only with lenient flags.
 	Rejection []byte
+	// firstRejection is the output of the first build, if that failed. Another standard may have accepted the program.
+	firstRejection []byte
 }
 
 // Stats summarizes a successful build. Steps is 0 if there was nothing to compile or check.

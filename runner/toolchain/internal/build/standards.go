@@ -36,7 +36,7 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 		}
 		debuglog.Fallback(ctx, "the standard "+standard, err)
 		if firstErr == nil && b.hasStandard(ctx, r.Language, tools, standard) {
-			firstErr = err
+			firstErr, built.firstRejection = err, Rejection(err).Output
 		}
 	}
 	return r, cmp.Or(firstErr, err)

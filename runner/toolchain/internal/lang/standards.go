@@ -12,8 +12,8 @@ import (
 // the math library is linked: the course's script run_tests.sh omits -lm, and all other builds pass it.
 func cStandards() Standards {
 	// These turn back into warnings what gcc 14 and clang 15 and 16 made errors. For gcc, -fpermissive suffices; clang
-	// ignores it, and needs the others.
-	const warnings = "-fpermissive -Wno-error=implicit-function-declaration -Wno-error=implicit-int " +
+	// ignores it, and needs the others. With -fcommon, a header may define a variable, as it could before gcc 10.
+	const warnings = "-fcommon -fpermissive -Wno-error=implicit-function-declaration -Wno-error=implicit-int " +
 		"-Wno-error=int-conversion -Wno-error=incompatible-pointer-types -Wno-error=return-type"
 	return Standards{
 		// From gcc 15 on, the default is C23. It rejects a program's own type bool and a call with arguments of a function
@@ -30,7 +30,13 @@ func cStandards() Standards {
 // cxxStandards returns the standards of C++. It mostly spells C++20 and C++23 as 2a and 2b, because
 // more compilers know those names.
 func cxxStandards() Standards {
+	// Some releases of the standard library include these headers as part of others. The small ones are tried alone
+	// first, because the names in the others can clash with a program's own.
+	const small = " -include cstdint -include cstdio -include cstdlib -include cstring -include climits -include cctype"
+	const large = " -include algorithm -include array -include functional -include iterator -include limits" +
+		" -include memory -include optional -include stdexcept -include string -include tuple -include utility"
 	return Standards{
+		Lenient:     []string{"-std=gnu++2a" + small, "-std=gnu++2b" + small + large},
 		Defaults:    []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
 		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
 		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
