@@ -25,6 +25,17 @@ func (r Result) ScoreOfCases() (score Points) {
 	return score
 }
 
+// UnreadablePoints returns the points of the failed cases whose replies cannot be read. If there are any,
+// Result.ScoreIfFixed is only a lower bound.
+func (r Result) UnreadablePoints() (points Points) {
+	for _, c := range r.Cases {
+		if c.Unreadable != "" {
+			points += c.MaxScore
+		}
+	}
+	return points
+}
+
 // PenaltyShare returns the most that faults of output cost in this result. The penalty is out of 100 points, so a
 // result with only some of the cases bears only its share.
 func (r Result) PenaltyShare() Points {

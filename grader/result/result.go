@@ -357,6 +357,12 @@ type Build struct {
 	Note    string `json:"note,omitempty"`
 }
 
+// The values of Build.Command for a submission of which nothing could be built.
+const (
+	FindingProgram = "find the program"
+	OpeningUpload  = "open what was handed in"
+)
+
 // ClassSchema names the format of a Class.
 const ClassSchema = "isrgrade-class/1"
 

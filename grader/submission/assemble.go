@@ -82,6 +82,9 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 		r.Doubts = nil
 	}
 	r.Notes, r.Duplicates = slices.Concat(r.Notes, p.staged.Notes), prepared.Duplicates
+	if choice.Note != "" {
+		r.Notes = append(r.Notes, choice.Note)
+	}
 	for _, text := range prepared.Duplicates {
 		if !p.Local {
 			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtUnused, Text: text})

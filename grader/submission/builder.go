@@ -34,6 +34,7 @@ type builder struct {
 
 	latest        *toolchain.Compiled
 	latestProgram *toolchain.Program // the program of the latest build
+	scriptErr     error              // why [Grader.callScriptIfSilent] failed for the latest build
 	// silentPrograms holds, for each language, one candidate that printed no reply. [pipeline.checkSilentPrograms] later tests
 	// whether that language's tools work on this machine. The files of these builds may already be deleted.
 	silentPrograms []toolchain.Prepared
@@ -65,6 +66,7 @@ func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Co
 		b.close()
 		compiled := toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain)
 		b.latest, b.latestProgram = &compiled, c.Submission.Program
+		b.scriptErr = b.callScriptIfSilent(ctx, b.runners[0], compiled)
 	}
 	return b.latest
 }
@@ -72,6 +74,7 @@ func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Co
 // build makes a candidate ready to run.
 func (b *builder) build(ctx context.Context, c intake.Candidate) builtProgram {
 	p, err := b.compile(ctx, c).Prepare(ctx, c.Product)
+	err = cmp.Or(err, b.scriptErr)
 	return builtProgram{p, err, grader.Program{Name: b.name, SHA256: p.SHA256, Language: p.Language, Spec: p.Spec, Launch: p.Launch, Folder: p.Folder}}
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"isrgrade/grader"
+	"isrgrade/grader/internal/intake"
 	"isrgrade/runner/toolchain"
 )
 
@@ -12,19 +13,19 @@ import (
 // crashed case with more access to the sources. If that changes the outcome, later builds get this access too, and the
 // result is true.
 func (p *pipeline) addMissingSources(
-	ctx context.Context, submitted toolchain.Submission, built toolchain.Prepared, runs grader.Runs,
+	ctx context.Context, c intake.Candidate, built toolchain.Prepared, runs grader.Runs,
 ) bool {
 	input, stderr := runs.FirstCrash()
 	if input == nil {
 		return false
 	}
-	for _, options := range built.WithMoreSources(p.Toolchain, submitted.Path, stderr) {
-		extended, err := toolchain.Prepare(ctx, p.runners[0], submitted, options)
-		if err != nil {
-			return false // for example, the sources exceed the limits of a submission
-		}
-		helps := p.outputOf(ctx, built, input) != p.outputOf(ctx, extended, input)
-		_ = extended.Close() // if this fails, a later build removes the leftover files
+	for _, options := range built.WithMoreSources(p.Toolchain, c.Submission.Path, stderr) {
+		second := builder{Grader: p.Grader, runners: p.runners}
+		second.Toolchain = options
+		// The build fails if, for example, the sources exceed the limits of a submission.
+		extended := second.build(ctx, c)
+		helps := extended.err == nil && p.outputOf(ctx, built, input) != p.outputOf(ctx, extended.Prepared, input)
+		second.close()
 		if helps {
 			p.Toolchain = options
 			return true

@@ -41,7 +41,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	if ran.err != nil {
 		return unscored(p.stopped(ran, found, built, ran.err))
 	}
-	if p.addMissingSources(ctx, choice.Submission, built.Prepared, ran.runs) {
+	if p.addMissingSources(ctx, choice.Candidate, built.Prepared, ran.runs) {
 		ran.close()
 		p.close()
 		p.progress = nil

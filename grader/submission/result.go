@@ -56,7 +56,7 @@ func (g Grader) WithoutProgram(name string, problem *toolchain.UsageError) resul
 	if problem.Inside != "" {
 		reason = fmt.Sprintf("%q %s", problem.Inside, problem.What)
 	}
-	build := result.Build{Command: "find the program", Reason: reason, Note: "Please " + problem.Remedy + "."}
+	build := result.Build{Command: result.FindingProgram, Reason: reason, Note: "Please " + problem.Remedy + "."}
 	return g.withVersionAndSeed(g.Suite.CompileErrorResult(grader.Program{Name: name}, build))
 }
 
@@ -68,7 +68,7 @@ func (g Grader) Refused(name, reason, remedy string) result.Result {
 // RefusedBuild describes a submission that is unsafe to open as a failed build, with the reason and what the student should
 // do. [Grader.Refused] puts it into its result.
 func RefusedBuild(reason, remedy string) result.Build {
-	return result.Build{Command: "open what was handed in", Reason: reason, Note: "Please " + remedy + "."}
+	return result.Build{Command: result.OpeningUpload, Reason: reason, Note: "Please " + remedy + "."}
 }
 
 // Faulty returns the result, with the verdict judge_error, for a submission that could not be graded

@@ -1,6 +1,7 @@
 package submission
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"os"
@@ -11,6 +12,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // explainSilence is for a program that prints nothing. It returns a copy of its first hint that also reports whether
@@ -20,12 +22,33 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 	if hint.Kind != hints.NoOutput {
 		return nil
 	}
-	if read, known := g.readsInput(ctx, r, program); known && read {
+	switch g.probe(ctx, r, program.Spec) {
+	case silentAfterReading:
 		hint.Advice += ". It does read standard input"
-	} else if known {
+	case silentWithoutReading:
 		hint.Advice += ". It ends without reading standard input"
 	}
 	return &hint
+}
+
+// callScriptIfSilent makes a Python program call the function that its project names as the script, if the plain file
+// prints nothing. A file that reads its input may have called that function already, so it keeps the call only if it
+// then prints something.
+func (g Grader) callScriptIfSilent(ctx context.Context, r runner.Runner, compiled toolchain.Compiled) error {
+	if !compiled.HasScript() {
+		return nil
+	}
+	prepared, err := compiled.Prepare(ctx, "")
+	if err != nil {
+		return err
+	}
+	plain := g.probe(ctx, r, prepared.Spec)
+	if plain != silentAfterReading && plain != silentWithoutReading {
+		return nil
+	}
+	return compiled.TryScript(func() bool {
+		return plain == silentWithoutReading || g.probe(ctx, r, prepared.Spec) == prints
+	})
 }
 
 func hasIOError(r result.Result, id string) bool {
@@ -35,31 +58,57 @@ func hasIOError(r result.Result, id string) bool {
 // pipeSize is the number of bytes that can be written to a pipe without blocking, on every supported system.
 const pipeSize = 4096
 
-// readsInput runs the program on the shortest visible case that has a reply, and reports whether it read any of
-// its input. The input is in a pipe, because the offset of a file does not move if the program opens /dev/stdin
-// or seeks back. The result known is false if the run fails, or if the program now prints something.
-func (g Grader) readsInput(ctx context.Context, r runner.Runner, program grader.Program) (read, known bool) {
-	visible, _ := g.Suite.VisibleCases() // after an error the list is empty
+// A probeResult says how a program treats a short input.
+type probeResult int
+
+const (
+	inconclusive probeResult = iota // it printed nothing and failed, or could not be run
+	prints
+	silentAfterReading
+	silentWithoutReading
+)
+
+// probeInput returns the first visible case that has a reply and fits a pipe. It does not depend on which cases were
+// selected, and is nil if there is no such case.
+func (g Grader) probeInput() []byte {
+	visible, _ := cmp.Or(g.Whole, g.Suite).VisibleCases() // after an error the list is empty
 	at := slices.IndexFunc(visible, func(c trial.Case) bool { return len(c.Expected) > 0 && len(c.Input) < pipeSize })
 	if at < 0 {
-		return false, false
+		return nil
+	}
+	return visible[at].Input
+}
+
+// probe runs a program on a short case. The input is in a pipe, because the offset of a file does not move if the
+// program opens /dev/stdin or seeks back.
+func (g Grader) probe(ctx context.Context, r runner.Runner, spec runner.Spec) probeResult {
+	input := g.probeInput()
+	if input == nil {
+		return inconclusive
 	}
 	reader, writer, err := os.Pipe()
 	if err != nil {
-		return false, false
+		return inconclusive
 	}
 	defer reader.Close()
-	written, err := writer.Write(visible[at].Input)
+	written, err := writer.Write(input)
 	if writer.Close() != nil || err != nil {
-		return false, false
+		return inconclusive
 	}
-	program.Spec.Stdin = reader
-	limits := g.Options.Limits
-	limits.Wall = limits.CPU
-	outcome, err := r.Run(ctx, program.Spec, nil, limits)
-	if err != nil || trial.VerdictOf(outcome) != result.Accepted || outcome.StdoutBytes > 0 {
-		return false, false
+	spec.Stdin = reader
+	outcome, err := r.Run(ctx, spec, nil, g.Options.Limits)
+	if outcome.StdoutBytes > 0 {
+		return prints
+	}
+	if err != nil || trial.VerdictOf(outcome) != result.Accepted {
+		return inconclusive
 	}
 	left, err := io.ReadAll(io.LimitReader(reader, pipeSize))
-	return len(left) < written, err == nil
+	switch {
+	case err != nil:
+		return inconclusive
+	case len(left) < written:
+		return silentAfterReading
+	}
+	return silentWithoutReading
 }

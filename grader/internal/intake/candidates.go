@@ -96,6 +96,13 @@ func (c Candidate) isMinor() bool { return c.Submission.Program != nil && c.Subm
 // name and place: it is a project, or a source named main or leader, at the top of its folder.
 func (c Candidate) IsOwn() bool { return c.Submission.Program != nil && c.Submission.Program.Own }
 
+// isMainOf reports whether the candidate is the only main file of a project.
+func (c Candidate) isMainOf(project Candidate) bool {
+	program := c.Submission.Program
+	return program != nil && program.InProject && !program.Prebuilt && !program.TestOrBackup &&
+		project.Submission.Program.IsProject()
+}
+
 func (c Candidate) isTestOrBackup() bool {
 	return c.Submission.Program != nil && c.Submission.Program.TestOrBackup
 }

@@ -64,6 +64,8 @@ type Choice struct {
 	Doubts      []result.Doubt
 	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
+	// Note tells the user why the chosen program was built without its project's build tool. It is usually "".
+	Note string
 	// Alternatives lists the other programs that tied with the chosen one on the visible cases, or were not tried because the chosen
 	// one passed them all. One of them might do better on the hidden cases.
 	Alternatives []Candidate

@@ -1,7 +1,9 @@
 package intake
 
 import (
+	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"isrgrade/internal/textfmt"
@@ -26,6 +28,9 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 		if !trial.mayBeOwn() {
 			continue
 		}
+		if choice, found, err := s.withoutBuildTool(ctx, tester, c, trial); found || err != nil {
+			return choice, err
+		}
 		if products := tester.Products(ctx, c); len(products) > 0 {
 			return s.localChoice(c, products[0]), nil
 		}
@@ -40,6 +45,25 @@ func (s Staged) ChooseLocal(ctx context.Context, tester Tester) (Choice, error) 
 		return s.localChoice(*best.failsBesideStarter, ""), err
 	}
 	return s.localChoice(best.Candidate, best.Product), err
+}
+
+// withoutBuildTool chooses the main file of a project, as grading does, if that file answers and the project does not.
+func (s Staged) withoutBuildTool(
+	ctx context.Context, tester Tester, project Candidate, failed Trial,
+) (choice Choice, found bool, err error) {
+	at := slices.IndexFunc(s.Candidates, func(c Candidate) bool { return c.isMainOf(project) })
+	if failed.Answers || at < 0 {
+		return Choice{}, false, nil
+	}
+	main := s.Candidates[at]
+	trial, err := tester.Try(ctx, main, false /* score */)
+	if err != nil || !trial.Answers {
+		return Choice{}, false, err
+	}
+	choice = Choice{Candidate: main}
+	choice.Note = fmt.Sprintf("%s was built without %s. With that file, %s",
+		main.Name, project.Name, cmp.Or(failed.Problem, "it cannot run here"))
+	return choice, true, nil
 }
 
 // localChoice returns the [Choice] of the given candidate and product for [Staged.ChooseLocal]. Its list of other programs

@@ -54,9 +54,11 @@ type Language struct {
 	// two more placeholders: {stem} is the main file without its extension, and {./main} is the main
 	// file written as a command.
 	ManualBuild, ManualRun string
-	Standards              Standards // the versions of the language to try
-	FailsIfRestricted      bool      // set if the runtime cannot run at runner.LevelRestricted
-	VendoringAdvice        string    // advice on including libraries, shown if a build needs the network
+	// ScriptFunction is the function of the main file that the project names as its script, or "". Adapt sets it.
+	ScriptFunction    string
+	Standards         Standards // the versions of the language to try
+	FailsIfRestricted bool      // set if the runtime cannot run at runner.LevelRestricted
+	VendoringAdvice   string    // advice on including libraries, shown if a build needs the network
 	// KeepsByteOrderMark is set if the interpreter takes a byte order mark for part of the program.
 	KeepsByteOrderMark bool
 	// ConvertEncoding converts a source to the encoding that the compiler expects.

@@ -2,7 +2,6 @@ package lang
 
 import (
 	"cmp"
-	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -51,13 +50,7 @@ func importsOwnPackage(text, dir, name string) bool {
 func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Language, error) {
 	main := filepath.Join(w.ProgramDir, source)
 	text := l.Code(fileinfo.TextOf(main))
-	isCalled, err := callScript(main, filepath.Join(origin, fileinfo.Relative(w.Src, main)), text)
-	if err != nil {
-		return Language{}, fmt.Errorf("changing the copy: %w", err)
-	}
-	if isCalled {
-		l.ManualRun = "" // the original file does nothing when it is run
-	}
+	l.ScriptFunction = ScriptFunction(filepath.Join(origin, fileinfo.Relative(w.Src, main)))
 	root, needed := pythonPackageRoot(main, text)
 	// If the package's root is outside the copy, the copied folder is itself the package. Copying has dropped the folder's
 	// name, so move the files into a subfolder that has it.

@@ -1,8 +1,6 @@
 package lang
 
 import (
-	"fmt"
-	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -14,7 +12,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// This file runs the function that a pyproject.toml names as the project's script.
+// This file finds the function that a pyproject.toml names as the project's script.
 
 // PythonManifest is the name of a Python project's manifest.
 const PythonManifest = "pyproject.toml"
@@ -47,25 +45,17 @@ func PythonScript(folder string) (file, function string) {
 	return files[at], target[2]
 }
 
-// callScript appends a call to the copy of a main file, if its original is a project's script and does not start
-// itself. The program then runs like any other, and its lines keep their numbers. It reports whether it has added the
-// call. The string code is the file's text without comments.
-func callScript(copied, original, code string) (bool, error) {
-	original = osfile.AbsPath(original)
-	project, found := fileinfo.FindUpward(filepath.Dir(original), PythonManifest)
+// ScriptFunction returns the function that a pyproject.toml names as its project's script, if that function is in the
+// given file. Otherwise it returns "".
+func ScriptFunction(file string) string {
+	file = osfile.AbsPath(file)
+	project, found := fileinfo.FindUpward(filepath.Dir(file), PythonManifest)
 	if !found {
-		return false, nil
+		return ""
 	}
-	file, function := PythonScript(project)
-	// A call that is not indented, and does not follow "def", runs when the file does.
-	startsItself := regexp.MustCompile(`(?m)^if\b.*__name__|^(?:[\w.]+\()*` + regexp.QuoteMeta(function) + `\(`)
-	if file == "" || filepath.Join(project, file) != original || startsItself.MatchString(code) {
-		return false, nil
+	script, function := PythonScript(project)
+	if filepath.Join(project, script) != file {
+		return ""
 	}
-	text, err := os.ReadFile(copied)
-	if err == nil {
-		text = fmt.Appendf(text, "\nif __name__ == '__main__':\n    raise SystemExit(%s())\n", function)
-		err = os.WriteFile(copied, text, 0o644)
-	}
-	return true, err
+	return function
 }
