@@ -76,10 +76,6 @@ func isSilent(r *trial.Run) bool {
 	return r.Verdict == result.WrongAnswer && r.Outcome.StdoutBytes == 0 && r.Denied == nil
 }
 
-func nothingPrinted(r *trial.Run) (string, bool) {
-	return "the program prints nothing yet", isSilent(r)
-}
-
 func firstReplyAdvice(r *trial.Run) string {
 	text := "on standard output it must print " + requiredOutput(r)
 	if !r.Hidden && len(r.Expected) > 0 {

@@ -59,27 +59,7 @@ func (s source) contains(pattern *regexp.Regexp, extensions ...string) bool {
 	return found
 }
 
-// callArguments matches the arguments of a call, with parentheses nested up to three deep.
-const callArguments = `\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)`
-
-var (
-	voidMain = regexp.MustCompile(`(?m)^\s*void\s+main\s*\(`)
-	// closeListener matches a listener for the event "close" of stdin itself, also at the end of a chain of calls.
-	closeListener = regexp.MustCompile(`(?m)^[^/\n]*\bstdin(?:\s*\.\w+` + callArguments + `)*\s*\.(?:on|once|addListener)\(\s*["'\x60]close\b`)
-)
-
-// waitsForClose detects a Node.js program that prints nothing because it waits for the event "close" of standard input.
-// Node.js emits that event for a pipe, but not for a file, which is what the program gets.
-func (s source) waitsForClose(r *trial.Run) (string, bool) {
-	if !isSilent(r) {
-		return "", false
-	}
-	const text = `the program prints nothing, and listens for "close" on process.stdin`
-	return text, s.contains(closeListener, ".js", ".cjs", ".mjs", ".ts")
-}
-
-const closeAdvice = "Node.js emits that event for a pipe, but not for a file, which is what the program gets here. " +
-	`Listen for "end" instead`
+var voidMain = regexp.MustCompile(`(?m)^\s*void\s+main\s*\(`)
 
 var (
 	// commandLine matches the code with which various languages index their command-line arguments.
