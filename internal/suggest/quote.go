@@ -22,6 +22,17 @@ func ShellWord(word string) string {
 // Windows, except in Git Bash, which is recognized by its variable MSYSTEM.
 func UsesPowerShell() bool { return runtime.GOOS == "windows" && os.Getenv("MSYSTEM") == "" }
 
+// Then joins two commands so that the user's shell runs the second only if the first succeeds.
+func Then(first, second string) string {
+	if UsesPowerShell() {
+		return PowerShellThen(first, second)
+	}
+	return first + " && " + second
+}
+
+// PowerShellThen is [Then] for Windows PowerShell 5, which has no &&.
+func PowerShellThen(first, second string) string { return first + "; if ($?) { " + second + " }" }
+
 // PowerShellWord quotes a word, if necessary, so that PowerShell passes it to a program unchanged.
 func PowerShellWord(word string) string {
 	const plain = `abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./\=:+`

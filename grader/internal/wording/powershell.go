@@ -29,7 +29,7 @@ func powerShellPaste(compile, run, input []string) string {
 func powerShellPipe(compile, run []string, source string) string {
 	command := source + " | " + powerShellLine(run)
 	if len(compile) > 0 {
-		command = powerShellLine(compile) + "; if ($?) { " + command + " }"
+		command = suggest.PowerShellThen(powerShellLine(compile), command)
 	}
 	return command
 }

@@ -5,7 +5,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 
@@ -47,12 +46,8 @@ func currentCourse() (string, error) {
 		return "", usage.Errorf("no program given, and this is not a course folder (it has no %s or %s); name the program, as in: %s", toolchain.CourseManifest, config.PublicName,
 			suggest.Example("check leader.py"))
 	case 1:
-		then := " &&"
-		if runtime.GOOS == "windows" { // PowerShell 5 has no &&
-			then = ";"
-		}
-		return "", usage.Errorf("no program given, but the folder %s has an exercise; run: cd %s%s %s",
-			below[0], below[0], then, suggest.Example("check"))
+		return "", usage.Errorf("no program given, but the folder %s has an exercise; run: %s",
+			below[0], suggest.Then("cd "+below[0], suggest.Example("check")))
 	default:
 		return "", usage.Errorf("no program given, but %d folders here have an exercise, such as %s and %s; name one, as in: %s",
 			len(below), below[0], below[1], suggest.Command("check %s", suggest.Quoted(below[0])))

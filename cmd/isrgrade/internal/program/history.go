@@ -221,5 +221,5 @@ func describeBuildFailure(before map[string]bool) string {
 	if lost == 0 {
 		return ""
 	}
-	return textfmt.Plural(lost, "case that passed fails", "cases that passed fail") + ": it no longer compiles."
+	return textfmt.Plural(lost, "case that passed fails", "cases that passed fail") + ": it no longer builds."
 }

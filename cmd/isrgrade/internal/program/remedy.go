@@ -21,19 +21,23 @@ func remedyFor(path string) string {
 	}
 	file, folder := suggest.ShellWord(path), suggest.ShellWord(stem)
 	check := func(args ...string) string { return suggest.Example("check %s", args) } // each needs another tool
-	// The command mkdir fails if the folder exists, so that no file of the user is replaced.
-	inNewFolder := func(command string) string { return "(mkdir " + folder + " && " + command + " " + folder + ")" }
+	mkdir, unzip := "mkdir ", "unzip "+file+" -d"
+	if suggest.UsesPowerShell() { // Windows has no unzip, but its tar reads that format.
+		mkdir, unzip = "New-Item -ItemType Directory ", "tar -xf "+file+" -C"
+	}
+	// Making the folder fails if it exists, so that no file of the user is replaced.
+	inNewFolder := func(command string) string { return "(" + suggest.Then(mkdir+folder, command+" "+folder) + ")" }
 	unpack := func(command string) string {
 		return "unpack it " + inNewFolder(command) + ", then check the folder: " + check(stem)
 	}
-	export := inNewFolder("jupyter nbconvert --to script " + file + " --output-dir")
+	export := inNewFolder("jupyter nbconvert --to python " + file + " --output-dir")
 	return map[string]string{
 		".r":     "run it with its interpreter: " + check("--", "Rscript", path),
 		".jl":    "run it with its interpreter: " + check("--", "julia", path),
 		".ipynb": "export the notebook as a program " + export + ", then: " + check(stem),
 		".class": "run it with Java: " + check("--", "java", "-cp", filepath.Dir(path), filepath.Base(stem)),
 		".jar":   "run it with Java: " + check("--", "java", "-jar", path),
-		".zip":   unpack("unzip " + file + " -d"),
+		".zip":   unpack(unzip),
 		".tar":   unpack("tar -xf " + file + " -C"),
 		".gz":    unpack("tar -xf " + file + " -C"),
 		".7z":    "unpack it, then check the folder: " + check(stem),

@@ -66,7 +66,7 @@ func (c Course) unsupported() error {
 	withFile := strings.NewReplacer("FILE", textfmt.POSIXWord(fileinfo.AsArgument(c.Entrypoint))).Replace
 	line := suggest.Example("check -- %s", suggest.Quoted(withFile(known.run)))
 	if known.build != "" {
-		line = withFile(known.build) + " && " + line
+		line = suggest.Then(withFile(known.build), line)
 	}
 	// The missing language is a limitation of isrgrade. Machine is set so that it does not cost the
 	// student points when a class is graded.
