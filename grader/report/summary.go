@@ -32,6 +32,8 @@ func Summarize(r result.Result) Summary {
 	summary.CostlyFault = findings.CostlyFaultOf(r)
 	summary.IfFixed = findings.IfFixedText(r)
 	summary.ScoreIfFixed = r.ScoreIfFixed
+	summary.UnreadablePoints = r.UnreadablePoints()
+	summary.PenaltyShare = r.PenaltyShare()
 	summary.HasOutputPenalty = r.OutputPenalty != nil
 	summary.PredatesIfFixed = r.PredatesScoreIfFixed()
 	summary.Crashes = frequentEnding(r, result.RunTimeError, "crashes")

@@ -41,7 +41,7 @@ func IfFixedText(r result.Result) string {
 		return ""
 	}
 	return fmt.Sprintf("%s points, but %s without its faults of output (%s)", wording.GradedScore(r),
-		r.ScoreIfFixed, outputFault(r))
+		wording.ScoreIfFixedText(r), outputFault(r))
 }
 
 // outputFault names the most important of the program's faults of output.

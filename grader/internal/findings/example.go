@@ -62,7 +62,7 @@ func (e *Example) InputText() string { return strings.Join(e.Input, "\n") + "\n"
 
 // Sentence returns the capitalized sentence that says how the output differs from the expected one, or "" if the example's
 // Difference has no Text.
-func (e *Example) Sentence() string { return capitalized(e.Text) }
+func (e *Example) Sentence() string { return wording.Capitalized(e.Text) }
 
 // exampleOfTrace converts a counterexample to an Example. It returns nil if c is nil.
 func exampleOfTrace(c *result.Counterexample) *Example {

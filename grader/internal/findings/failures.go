@@ -17,7 +17,7 @@ import (
 // (a fault in how the program reads, prints or exits), flaky output and a crash.
 
 func buildFailure(build result.Build) Finding {
-	finding := Finding{Kind: Build, short: "the program does not compile",
+	finding := Finding{Kind: Build, short: "the program " + wording.BuildProblem(&build),
 		Text: NoteLabel.of(build.Reason, build.Note)}
 	finding.Title = finding.short + ", so no case could be run"
 	output := errorsFirst(build.Output)

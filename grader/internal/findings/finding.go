@@ -125,7 +125,7 @@ func (p Paragraph) String() string {
 	if p.Label == NoteLabel {
 		return p.Text
 	}
-	return capitalized(p.Label.String()) + ": " + p.Text
+	return wording.Capitalized(p.Label.String()) + ": " + p.Text
 }
 
 // A Quote is text that a program or a compiler printed.
@@ -142,7 +142,7 @@ func (f Finding) Is(kinds ...Kind) bool { return slices.Contains(kinds, f.Kind) 
 func (f Finding) Alarm() bool { return f.Is(JudgeError, Flaky) || f.Kind == Build && f.Quotes != nil }
 
 // Heading returns the title, followed by the name.
-func (f Finding) Heading() string { return f.withName(capitalized(f.Title)) }
+func (f Finding) Heading() string { return f.withName(wording.Capitalized(f.Title)) }
 
 // Brief returns the finding in a few words.
 func (f Finding) Brief() string {
@@ -167,16 +167,7 @@ func (f Finding) withName(title string) string {
 func asSentence(text string) string {
 	last := text[strings.LastIndexByte(text, ' ')+1:]
 	if strings.ContainsAny(last, ".?!:/=") || strings.Contains(text, "isrgrade ") || strings.Contains(text, " --") {
-		return capitalized(text)
+		return wording.Capitalized(text)
 	}
-	return capitalized(text) + "."
-}
-
-// capitalized returns a sentence with a capital letter, unless it begins with a label such as t= or with a file's name.
-func capitalized(text string) string {
-	first, _, _ := strings.Cut(text, " ")
-	if first == "" || strings.Trim(first, "abcdefghijklmnopqrstuvwxyz,:") != "" {
-		return text
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
+	return wording.Capitalized(text) + "."
 }

@@ -8,6 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -274,7 +275,7 @@ func TestAllHintsOnOneEndingAreOneFinding(t *testing.T) {
 func TestALabelKeepsItsLetterCase(t *testing.T) {
 	for text, want := range map[string]string{"t= is missing": "t= is missing", "a.py is empty": "a.py is empty",
 		"it is": "It is"} {
-		if got := capitalized(text); got != want {
+		if got := wording.Capitalized(text); got != want {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

@@ -61,7 +61,7 @@ func (b builder) certainty() []string {
 	var all []string
 	switch {
 	case len(b.Behavior) > 0 || slices.ContainsFunc(claims, func(c result.Claim) bool { return c.Rivalled }):
-		all = []string{capitalized(same)}
+		all = []string{wording.Capitalized(same)}
 	case len(claims) > 0 && claims[0].Certain:
 		all = []string{"Certain: " + same}
 	case len(claims) > 0 && !slices.ContainsFunc(claims, result.Claim.IsLikely):

@@ -49,7 +49,7 @@ func (b builder) wrongRules() (all []Finding) {
 // withDescription returns the finding of a mistake with the behavior that describes it more closely.
 func withDescription(mistake, behavior Finding) Finding {
 	mistake.Key = behavior.Key
-	mistake.Does = capitalized(behavior.Title) + "."
+	mistake.Does = wording.Capitalized(behavior.Title) + "."
 	mistake.Advice = behavior.Should
 	mistake.Text = slices.Concat(NoteLabel.of(mistake.Does), behavior.Text)
 	mistake.failsFrom = behavior.failsFrom

@@ -20,14 +20,35 @@ var (
 	errorMessage = regexp.MustCompile(`(?i)error(\[\w+\]| \w+\d)?[:\]]|syntax error`)
 	filePosition = regexp.MustCompile(`^\S+:\d+:| line \d+`)
 	toolMessage  = regexp.MustCompile(`^\S+: `) // a message that begins with a tool's name, such as "make: ..."
+
+	buildTool     = regexp.MustCompile(`^\S*make(\.exe)?( |$)`)
+	compilerError = regexp.MustCompile(`(?m)^.+\.\w+:\d+(:\d+)?: (fatal )?error|^\S+\.go:\d+:\d+: |^error(\[E\d+\])?: `)
 )
+
+// BuildProblem completes a sentence about a program that was not built. It says "does not compile" only if a compiler
+// has failed.
+func BuildProblem(build *result.Build) string {
+	switch {
+	case build.Command == result.FindingProgram:
+		return "was not found"
+	case build.Command == result.OpeningUpload:
+		return "could not be opened"
+	case buildTool.MatchString(build.Command) && !hasCompilerError(build.Output):
+		return "does not build"
+	}
+	return "does not compile"
+}
+
+func hasCompilerError(output string) bool {
+	return compilerError.MatchString(output) || linkerError.MatchString(output)
+}
 
 // BuildNote explains a failed build in one line, quoting the compiler if it printed anything.
 func BuildNote(build *result.Build) string {
 	if strings.TrimSpace(build.Output) == "" {
-		return JoinNonEmpty("does not compile: "+build.Reason, build.Note)
+		return JoinNonEmpty(BuildProblem(build)+": "+build.Reason, build.Note)
 	}
-	return "does not compile: " + Clip(strings.TrimSpace(causeIn(build.Output)), MaxExcerpt)
+	return BuildProblem(build) + ": " + Clip(strings.TrimSpace(causeIn(build.Output)), MaxExcerpt)
 }
 
 // causeIn returns the line of a build's output that best says why it failed. It prefers a compiler's error,

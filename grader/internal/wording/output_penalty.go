@@ -9,14 +9,22 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// PenaltyText shows the arithmetic of a score that the output penalty has raised, or returns "". It holds nothing that
-// does not follow from the score and the public setting.
+// PenaltyText shows the arithmetic of a score that the output penalty has raised, or returns "". Its numbers follow
+// from the score and the public setting.
 func PenaltyText(r result.Result) string {
 	if r.RestoredPoints() == 0 {
 		return ""
 	}
 	const text = "%s without faults of output - %s for those faults = %s points"
-	return fmt.Sprintf(text, r.ScoreIfFixed, r.PenaltyShare(), GradedScore(r))
+	return fmt.Sprintf(text, ScoreIfFixedText(r), r.PenaltyShare(), GradedScore(r))
+}
+
+// ScoreIfFixedText returns Result.ScoreIfFixed, which must be set, and says if that is only a lower bound.
+func ScoreIfFixedText(r result.Result) string {
+	if r.UnreadablePoints() > 0 {
+		return "at least " + r.ScoreIfFixed.String()
+	}
+	return r.ScoreIfFixed.String()
 }
 
 // UnreadableText says how many cases the output penalty cannot cover, and why, or returns "".

@@ -72,3 +72,12 @@ func Shortened(text string, maxBytes int) string {
 	}
 	return kept + " …"
 }
+
+// Capitalized returns a sentence with a capital letter, unless it begins with a label such as t= or with a file's name.
+func Capitalized(text string) string {
+	first, _, _ := strings.Cut(text, " ")
+	if first == "" || strings.Trim(first, "abcdefghijklmnopqrstuvwxyz,:") != "" {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}

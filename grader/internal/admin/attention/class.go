@@ -50,6 +50,8 @@ type Summary struct {
 	Restored              result.Points    // what the output penalty adds to the points of the stages
 	IfFixed               string           // see [findings.IfFixedText]
 	ScoreIfFixed          *result.Points   // see [result.Result.ScoreIfFixed]
+	UnreadablePoints      result.Points    // see [result.Result.UnreadablePoints]
+	PenaltyShare          result.Points    // see [result.Result.PenaltyShare]
 	HasOutputPenalty      bool             // whether it was scored with that setting
 	PredatesIfFixed       bool             // see [result.Result.PredatesScoreIfFixed]
 	CostlyFault           wording.CostlyFault

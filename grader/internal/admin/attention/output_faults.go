@@ -43,6 +43,24 @@ func askWouldGain(r Record) []Question {
 	return []Question{q}
 }
 
+// askUnreadableReplies lists a program whose faults of output may cost more than the output penalty, which does not
+// cover replies that cannot be read. It leaves out a low score, which has its own entry, and points that are set.
+func askUnreadableReplies(r Record) []Question {
+	s := r.program()
+	if !s.HasOutputPenalty || s.UnreadablePoints == 0 || s.isLow() || s.PointsSet {
+		return nil
+	}
+	best := s.measured() + s.UnreadablePoints
+	if s.ScoreIfFixed != nil {
+		best = *s.ScoreIfFixed + s.UnreadablePoints
+	}
+	if best-s.measured() <= s.PenaltyShare {
+		return nil
+	}
+	const problem = "%s points; its replies cannot be read in cases that are worth %s more"
+	return r.askForPoints(decision.KeyUnreadable, fmt.Sprintf(problem, s.measured(), s.UnreadablePoints))
+}
+
 // oldResultsWarning returns a warning if some results are too old for the output penalty, or nil.
 func (class Index) oldResultsWarning() []string {
 	var old []string

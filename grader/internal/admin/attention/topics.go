@@ -108,6 +108,8 @@ func resultTopics() []topic {
 			title: "scores under " + strconv.Itoa(lowPercent)},
 		{kind: "one-fault", ask: askCostlyFault, passes: newestGraded,
 			title: "programs that lose at least 40 points to one fault"},
+		{kind: "unreadable-replies", ask: askUnreadableReplies, passes: newestGraded,
+			title: "programs whose unreadable replies may cost more than output-penalty"},
 		{kind: "crashes", ask: askCrashes, passes: newestGraded,
 			title: "programs that crash in most cases"},
 		{kind: "hangs", ask: askHangs, passes: newestGraded,

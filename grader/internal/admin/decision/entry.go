@@ -80,6 +80,7 @@ func (e Entry) Key() string {
 const (
 	KeyZero            = "zero"
 	KeyCostlyFault     = "costly" + KeyDetail + "one fault"
+	KeyUnreadable      = "costly" + KeyDetail + "unreadable replies"
 	KeyZeroByDeduction = KeyZero + KeyDetail + "by deduction"
 	KeyCrashes         = "crashes"
 	KeyHangs           = "hangs"

@@ -139,7 +139,8 @@ func annotations(result result.Result) []annotation {
 		all = append(all, annotation{"error", "The grader failed", result.Error})
 	}
 	if build := result.Build; build != nil {
-		all = append(all, annotation{"error", "Does not compile: " + build.Reason, buildText(build)})
+		title := wording.Capitalized(wording.BuildProblem(build)) + ": " + build.Reason
+		all = append(all, annotation{"error", title, buildText(build)})
 	}
 	for _, d := range diagnoses(result) {
 		all = append(all, annotation{"error", d.summary, joinLines(d.details, d.example)})

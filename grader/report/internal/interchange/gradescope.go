@@ -207,7 +207,8 @@ func gradescopeOutput(result result.Result, total result.Points) string {
 	parts := []string{fmt.Sprintf("%s: %s of %s", wording.VerdictText(result.Verdict), result.Score, result.MaxScore) + unit}
 	parts = append(parts, nextStageText(result))
 	if result.Build != nil {
-		parts = append(parts, "does not compile: "+result.Build.Reason+"\n"+strings.TrimRight(buildText(result.Build), "\n"))
+		problem := wording.BuildProblem(result.Build) + ": " + result.Build.Reason
+		parts = append(parts, problem+"\n"+strings.TrimRight(buildText(result.Build), "\n"))
 	}
 	for _, d := range diagnoses(result) {
 		parts = append(parts, joinLines(d.summary, d.details, d.example))
