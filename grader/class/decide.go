@@ -56,6 +56,7 @@ type Decided struct {
 	StaleSheets string
 	// ChangedPages is [Report.ChangedPages]. It too is set only for the last student.
 	ChangedPages int
+	EditedCSV    string // the same for [Report.EditedCSV]
 }
 
 // RequestError reports why a decision is refused.
@@ -93,6 +94,7 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	if len(decided) > 0 {
 		decided[len(decided)-1].StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
 		decided[len(decided)-1].ChangedPages = done.ChangedPages
+		decided[len(decided)-1].EditedCSV = done.EditedCSV
 	}
 	return decided, err
 }

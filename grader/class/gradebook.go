@@ -29,6 +29,8 @@ type Gradebook struct {
 	// Ungraded are the submissions that have no result because the run graded only a part of the class. Only
 	// the fields that identify the student are set.
 	Ungraded []result.Result
+	// EditedCSV is [Report.EditedCSV]. The methods that store something in the output folder set it.
+	EditedCSV string
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone    []result.Person
 	Notices report.Notices

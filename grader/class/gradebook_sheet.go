@@ -69,7 +69,7 @@ func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	if b.out == "" {
 		return nil
 	}
-	_, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
+	done, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.
 		s.facts.Observe(sheet, scores)
 		if b.Notices.Rescored == nil && m.Time.Equal(b.run.Time) {
@@ -77,6 +77,7 @@ func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 		}
 		return m, nil
 	})
+	b.EditedCSV = done.EditedCSV
 	return err
 }
 

@@ -43,11 +43,15 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 			return Report{}, err
 		}
 	}
-	if !record.IsCurrent(s.plan.Out, s.reportInputs(m)) {
-		var err error
-		if record, err = s.rewriteReports(m, record); err != nil {
-			return Report{}, err
-		}
+	editedCSV, err := record.KeepEditedCSV(s.plan.Out)
+	if err == nil && !record.IsCurrent(s.plan.Out, s.reportInputs(m)) {
+		record, err = s.rewriteReports(m, record)
+	}
+	if err != nil && editedCSV != "" {
+		return Report{}, fmt.Errorf("%w; the edited %s is now %s", err, CSVFile, editedCSV)
+	}
+	if err != nil {
+		return Report{}, err
 	}
 	oldPages := pages.FeedbackChecksums(s.plan.Out)
 	noFeedback, err := pages.WriteFeedback(s.plan.Out, s.plan.Feedback, m, s.isGraded)
@@ -55,7 +59,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 		return Report{}, err
 	}
 	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnNewCases(), NoFeedback: noFeedback}
-	done.Feedback = s.plan.Feedback
+	done.Feedback, done.EditedCSV = s.plan.Feedback, editedCSV
 	for name, checksum := range pages.FeedbackChecksums(s.plan.Out) {
 		if oldPages != nil && oldPages[name] != checksum {
 			done.ChangedPages++
@@ -81,6 +85,8 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 	}
 	record, err := pages.Write(s.forReports(m), last)
 	if err != nil {
+		// A spreadsheet that has results.csv open can cause this error, and may yet save an edit.
+		_ = s.writer.WriteReports(pages.Record{CSV: pages.CSVDigest(s.plan.Out)}) // The first error says more.
 		return pages.Record{}, err
 	}
 	if err := s.writer.WriteDecisions(s.facts); err != nil {

@@ -117,6 +117,8 @@ type Report struct {
 	Feedback Platform
 	// ChangedPages counts the pages in FeedbackFile that its last version lacked, or had with other content.
 	ChangedPages int
+	// EditedCSV is the path under which a CSVFile that somebody had edited was kept, or "".
+	EditedCSV string
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
 	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".

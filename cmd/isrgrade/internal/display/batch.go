@@ -91,6 +91,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if len(summary.Attention) > 0 {
 		fmt.Fprintln(w)
 	}
+	EditedCSV(w, r.EditedCSV)
 	if r.RemovedFeedback != "" {
 		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), r.RemovedFeedback)
 	}
@@ -107,6 +108,15 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	} else if r.Feedback != "" {
 		fmt.Fprintln(w, "do not upload the feedback yet: some pages are for files that have been replaced")
 	}
+}
+
+// EditedCSV says where an edited results.csv was kept. It prints nothing if kept is "".
+func EditedCSV(w io.Writer, kept string) {
+	if kept == "" {
+		return
+	}
+	fmt.Fprintf(w, "%s had been edited, and is kept as %s; edits there change no grade\n", class.CSVFile, textfmt.Visible(kept))
+	fmt.Fprintf(w, "  to change a grade: %s\n", textfmt.Visible(suggest.Example("decide %s ID --points N", filepath.Dir(kept))))
 }
 
 func writeChangedPages(w io.Writer, outDir string, count int) {

@@ -107,6 +107,7 @@ func Decided(w io.Writer, outDir string, all []class.Decided) {
 			fmt.Fprintln(w, textfmt.Visible(strings.TrimSuffix(stale, "\n")))
 		}
 		writeChangedPages(w, outDir, decided.ChangedPages)
+		EditedCSV(w, decided.EditedCSV)
 	}
 }
 

@@ -54,6 +54,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	} else {
 		noteIfNotStored(c, book.RememberPreview(filling, config.FindTrack))
 	}
+	display.EditedCSV(c.Stderr, book.EditedCSV)
 	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, book, filling)) }); err != nil {
 		return err
 	}

@@ -100,6 +100,7 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	noteIfNotStored(c, book.RememberVerified(verified, config.FindTrack))
+	display.EditedCSV(c.Stderr, book.EditedCSV)
 	err = c.Print(func(out io.Writer) {
 		agrees = display.Verification(out, verified, book, sameSheet(ctx, book, verified))
 	})

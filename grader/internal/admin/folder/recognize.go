@@ -2,6 +2,7 @@ package folder
 
 import (
 	"bytes"
+	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -18,6 +19,14 @@ const (
 	PageFolder   = "students"
 	FeedbackFile = "feedback.zip" // the students' pages, under the names that a learning platform expects
 )
+
+// EditedCSVFormat gives the name under which an edited CSVFile is kept. Its argument counts from 1.
+const EditedCSVFormat = "results-edited-%d.csv"
+
+func isEditedCSV(name string) bool {
+	_, err := fmt.Sscanf(name, EditedCSVFormat, new(int))
+	return err == nil
+}
 
 // HoldsOtherFiles reports whether a folder is neither empty nor an output folder.
 func HoldsOtherFiles(dir string) bool {
@@ -54,7 +63,8 @@ func IsOutput(dir string) bool {
 	}
 	outputNames := append(reportNames(), StateName, PageFolder)
 	return !slices.ContainsFunc(found, func(entry os.DirEntry) bool {
-		return !slices.Contains(outputNames, entry.Name()) && !strings.HasPrefix(entry.Name(), ".")
+		name := entry.Name()
+		return !slices.Contains(outputNames, name) && !strings.HasPrefix(name, ".") && !isEditedCSV(name)
 	})
 }
 

@@ -14,6 +14,8 @@ type Record struct {
 	Pages   map[string]string `json:"pages,omitempty"` // a digest of the inputs of each student's page, by id
 	Files   map[string]int64  `json:"files"`           // the size of each report in bytes, by path in the output folder
 	Summary Summary           `json:"summary"`
+	// CSV is the digest of results.csv as it was written. Releases before 1.17.0 did not record it.
+	CSV string `json:"csv,omitempty"`
 }
 
 // LastRecord returns the record of the current reports. If it cannot be read, the zero value has them rewritten.
@@ -27,7 +29,7 @@ func LastRecord(out folder.Folder) (record Record) {
 // Version is hashed with the inputs of the reports, so changing it forces the reports to be rewritten. "batch" does not
 // need it, because it notices a new release by the digest of its own executable. "merge" and "decide" do, because they
 // know only the digest of the executable that graded the class.
-const Version = "14"
+const Version = "15"
 
 // IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.
 func (r Record) IsCurrent(out, inputs string) bool {

@@ -92,7 +92,7 @@ func Write(class Class, last Record) (Record, error) {
 		return Record{}, err
 	}
 	sizes, err := fileSizes(class.Out)
-	return Record{Files: sizes, Pages: w.digests, Summary: summarize(index)}, err
+	return Record{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
 }
 
 // stageIDs returns the stage ids of the first result. All results of a run have the same stages.
