@@ -15,15 +15,12 @@ import (
 //
 //   - Default is set for the program that [Prepare] chooses by file names and manifests alone.
 //   - Minor is set for a file that is probably a test, a module or a part of a project.
-//   - InProject is set for the only main file of a project, which is then built without the project's build tool.
+//   - Project is set for the only main file of a project, and is that project's Name.
 //   - Own is set for what is probably the student's own solution: a project, or a source named main or leader, at the
 //     top of the folder.
 //   - TestOrBackup is set if the path says that it is a test, a copy or build output.
 //   - Prebuilt is set for a binary, and for a program that may use the binaries and object files in its folder.
 type Program programs.Program
-
-// IsProject reports whether the program is built as a manifest or a Makefile says.
-func (p Program) IsProject() bool { return programs.Program(p).IsProject() }
 
 // Programs lists the programs in a folder, the likeliest first. For a file it returns that file, if
 // it is a program. It runs nothing.

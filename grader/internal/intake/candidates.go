@@ -98,9 +98,7 @@ func (c Candidate) IsOwn() bool { return c.Submission.Program != nil && c.Submis
 
 // isMainOf reports whether the candidate is the only main file of a project.
 func (c Candidate) isMainOf(project Candidate) bool {
-	program := c.Submission.Program
-	return program != nil && program.InProject && !program.Prebuilt && !program.TestOrBackup &&
-		project.Submission.Program.IsProject()
+	return c.isMinor() && !c.isTestOrBackup() && c.Submission.Program.Project == project.Submission.Program.Name
 }
 
 func (c Candidate) isTestOrBackup() bool {

@@ -21,8 +21,8 @@ var (
 	filePosition = regexp.MustCompile(`^\S+:\d+:| line \d+`)
 	toolMessage  = regexp.MustCompile(`^\S+: `) // a message that begins with a tool's name, such as "make: ..."
 
-	buildTool     = regexp.MustCompile(`^\S*make(\.exe)?( |$)`)
-	compilerError = regexp.MustCompile(`(?m)^.+\.\w+:\d+(:\d+)?: (fatal )?error|^\S+\.go:\d+:\d+: |^error(\[E\d+\])?: `)
+	buildTool     = regexp.MustCompile(`^\S*(make|cargo|\bgo)(\.exe)?( |$)`)
+	compilerError = regexp.MustCompile(`(?m)^.+\.\w+:\d+(:\d+)?: (fatal )?error|^\S+\.go:\d+:\d+: |^ *--> .+\.rs:`)
 )
 
 // BuildProblem completes a sentence about a program that was not built. It says "does not compile" only if a compiler

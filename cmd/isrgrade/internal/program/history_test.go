@@ -31,7 +31,7 @@ func TestChanges(t *testing.T) {
 		{"two more", map[string]bool{"a": false, "b": false}, ran(passed, passed), "2 more cases pass now."},
 		{"some lost", map[string]bool{"a": false, "b": true}, ran(passed, failed), "1 more case passes now, and 1 case that passed fails (b)."},
 		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, result.TimeLimitExceeded), "4 cases that passed fail (a, b, …)."},
-		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false}, result.Result{Build: &result.Build{}}, "2 cases that passed fail: it no longer compiles."},
+		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false}, result.Result{Build: &result.Build{}}, "2 cases that passed fail: it no longer builds."},
 		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, "1 case that passed fails (a)."},
 		{"the last check had --all", map[string]bool{"a": false, "b": true}, result.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, ""},
 		{"it never compiled", map[string]bool{}, result.Result{Build: &result.Build{}}, ""},

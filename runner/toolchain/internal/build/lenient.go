@@ -42,6 +42,9 @@ func (b Builder) compileLeniently(
 			built.firstRejection = built.Rejection
 			return lenient, err
 		}
+		if goVersionError.Match(Rejection(usualErr).Output) { // That error would hide those that cost the points.
+			usualErr = err
+		}
 	}
 	return usual, usualErr
 }

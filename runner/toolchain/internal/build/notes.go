@@ -25,7 +25,7 @@ var (
 // Notes tells the student what some compilers reject in a program that has been built.
 func (r Result) Notes() []string {
 	const someCompilers = "Only some compilers accept this program. "
-	output := string(r.Stats.Output) + string(r.Rejection)
+	output := string(r.Stats.Output) + string(r.firstRejection)
 	include := "the missing #include"
 	header := suggestedHeader.FindStringSubmatch(output)
 	if header != nil {
@@ -39,7 +39,7 @@ func (r Result) Notes() []string {
 	if match := unknownAlgorithm.FindSubmatch(r.firstRejection); match != nil {
 		notes = append(notes, fmt.Sprintf(someCompilers+"Add #include <algorithm> for %s.", match[1]))
 	}
-	if header != nil && r.Rejection != nil && header[1] != "<algorithm>" {
+	if header != nil && r.firstRejection != nil && header[1] != "<algorithm>" {
 		notes = append(notes, someCompilers+"Add "+include+".")
 	}
 	if match := repeatedDefinition.FindSubmatch(r.Rejection); match != nil {

@@ -29,8 +29,9 @@ type Program struct {
 	Default bool
 	// Minor is set for a file that is probably a test, a module or a part of a project.
 	Minor bool
-	// InProject is set for the only main file of a project. This program is built without the project's build tool.
-	InProject bool
+	// Project is set for the only main file of a project, and is that project's Name. This program is built without the
+	// project's build tool.
+	Project string
 	// Own is set for a program that is probably the student's own solution: a project, or a source named main or leader,
 	// that is at the top of the folder (see ranked).
 	Own bool
@@ -243,7 +244,7 @@ func (s *programSearch) markMinor(mains []Program) {
 			}
 		}
 		if len(inside) == 1 {
-			mains[inside[0]].Minor, mains[inside[0]].InProject = true, true
+			mains[inside[0]].Minor, mains[inside[0]].Project = true, project.Name
 		}
 	}
 }

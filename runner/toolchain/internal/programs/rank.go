@@ -53,8 +53,5 @@ func ranked(programs []Program) []Program {
 	return programs
 }
 
-// IsProject reports whether the program is built as a manifest or a Makefile says.
-func (p Program) IsProject() bool { return p.projectDir != "" }
-
 // folder returns the folder of the program's project or main file.
 func (p Program) folder() string { return cmp.Or(p.projectDir, path.Dir(p.Name)) }

@@ -1,0 +1,32 @@
+package intake
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestWhichProgramALocalCheckTakesBesideAProject(t *testing.T) {
+	// In these names, "main" marks the project, and "test" a minor program; see [stagedOf].
+	for _, row := range []struct {
+		name, programs, project string
+		isBackup                bool
+		want                    string
+	}{
+		{"the Makefile works", "main 50, test 80", "Makefile", false, "main 50"},
+		{"only the file works", "main crashes, test 80", "Makefile", false, "test 80"},
+		{"neither works", "main crashes, test crashes", "Makefile", false, "main crashes"},
+		{"the file belongs to another project", "main crashes, test 80", "old/Makefile", false, "main crashes"},
+		{"the file is a backup", "main crashes, test 80", "Makefile", true, "main crashes"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			s := stagedOf(row.programs)
+			s.Candidates[0].Submission.Program.Name = "Makefile"
+			s.Candidates[1].Submission.Program.Project = row.project
+			s.Candidates[1].Submission.Program.TestOrBackup = row.isBackup
+			got, err := s.ChooseLocal(t.Context(), new(testerByName))
+			if err != nil || got.Name != row.want || (got.Note != "") != strings.HasPrefix(row.want, "test") {
+				t.Errorf("got %q with the note %q and the error %v, want %q", got.Name, got.Note, err, row.want)
+			}
+		})
+	}
+}
