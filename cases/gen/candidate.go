@@ -10,11 +10,12 @@ import (
 // candidate is one of the random traces from which [Suite] selects its cases. Candidates are
 // numbered from 0, and each depends only on its number and the options, which include the seed.
 type candidate struct {
-	description string // what happens in the trace, for its opening comment
-	config      reference.Config
-	commands    []reference.Command
-	outputs     fingerprints // a hash of the output of the reference and of each mutant; set by grow
-	selected    bool         // whether the trace is in the suite
+	isFromSearch bool   // It is false for a random trace.
+	description  string // what happens in the trace, for its opening comment
+	config       reference.Config
+	commands     []reference.Command
+	outputs      fingerprints // a hash of the output of the reference and of each mutant; set by grow
+	selected     bool         // whether the trace is in the suite
 }
 
 // Candidate returns the random trace with the given index, without replies. It is one of the traces from which [Suite]

@@ -22,18 +22,18 @@ type completion struct {
 }
 
 // complete looks at each pair of simulated programs that print the same on all the traces selected in s. It searches for a
-// trace on which they differ, and adds it to s unless the suite already has Options.Count traces. It returns the ids of the
+// trace on which they differ, and adds it to s unless the suite already has count traces. It returns the ids of the
 // pairs of mistakes for which an exhaustive search found no such trace within the limits of the stage.
-func complete(ctx context.Context, pool *candidatePool, s *selection) (inseparable map[[2]string]bool, err error) {
+func complete(ctx context.Context, pool *candidatePool, s *selection, count int) (map[[2]string]bool, error) {
 	c := completion{pool.generator, pool.programs, maxCompletionStates}
-	inseparable = map[[2]string]bool{}
+	inseparable := map[[2]string]bool{}
 	for a := range s.partition {
 		for b := a + 1; b < len(s.partition); b++ {
 			unexposed := a != correctProgram && s.partition[a] == s.partition[correctProgram]
 			if c.options.RandomOnly || c.statesLeft <= 0 || s.partition[a] != s.partition[b] || unexposed {
 				continue
 			}
-			full := c.options.Count > 0 && len(s.traces) >= c.options.Count
+			full := count > 0 && len(s.traces) >= count
 			// No trace can be added and a mistake is not exposed, so the suite is incomplete whatever further searches would
 			// find.
 			if full && a == correctProgram {
@@ -144,7 +144,10 @@ func (c *completion) separating(trace *cases.Trace, a, b int) *candidate {
 	if outputs[a] == outputs[b] {
 		return nil
 	}
-	return &candidate{description: "found by search, for what the random traces miss", config: draft.Config, commands: draft.commands, outputs: outputs}
+	return &candidate{
+		description: "found by search, for what the random traces miss", isFromSearch: true,
+		config: draft.Config, commands: draft.commands, outputs: outputs,
+	}
 }
 
 // scaled returns the trace with other broker ids, and with its times and its offsets each multiplied

@@ -74,8 +74,13 @@ func (s *selection) removeRedundant() {
 			kept = others
 		}
 	}
+	s.replace(kept)
+}
+
+// replace makes the selection consist of the given traces.
+func (s *selection) replace(traces []*candidate) {
 	s.reset()
-	for _, c := range kept {
+	for _, c := range traces {
 		s.add(c)
 	}
 }

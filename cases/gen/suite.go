@@ -23,8 +23,47 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 		return Result{}, err
 	}
 	options = options.withDefaults(&exercise.Track)
+	result, err := suiteOf(ctx, exercise, options, selectCount)
+	// The traces that selectCount adds leave no room for those of the search. It is tried first all the same, because a
+	// seed must keep the bytes of a complete suite.
+	if err == nil && !result.Complete() && options.Count > 0 && !options.RandomOnly {
+		return suiteOf(ctx, exercise, options, selectNeededFirst)
+	}
+	return result, err
+}
+
+// A strategy selects the traces of a suite from a pool. It also returns the result of [complete].
+type strategy func(context.Context, *candidatePool) (*selection, map[[2]string]bool, error)
+
+// selectCount selects Options.Count random traces, or as few as needed, and searches for more if there is room.
+func selectCount(ctx context.Context, pool *candidatePool) (*selection, map[[2]string]bool, error) {
+	selected, err := selectFrom(ctx, pool, pool.generator.options.Count)
+	if err != nil {
+		return nil, nil, err
+	}
+	inseparable, err := complete(ctx, pool, selected, pool.generator.options.Count)
+	return selected, inseparable, err
+}
+
+// selectNeededFirst selects the traces of a suite without a count, and then cuts or extends that list to Options.Count.
+func selectNeededFirst(ctx context.Context, pool *candidatePool) (*selection, map[[2]string]bool, error) {
+	const noCount = 0
+	selected, err := selectFrom(ctx, pool, noCount)
+	if err != nil {
+		return nil, nil, err
+	}
+	inseparable, err := complete(ctx, pool, selected, noCount)
+	if err != nil {
+		return nil, nil, err
+	}
+	count := pool.generator.options.Count
+	selected.replace(selected.traces[:min(count, len(selected.traces))])
+	return selected, inseparable, fill(ctx, pool, selected, count)
+}
+
+func suiteOf(ctx context.Context, exercise *Exercise, options Options, choose strategy) (Result, error) {
 	pool := &candidatePool{generator: newGenerator(exercise, options), programs: newPrograms(exercise.Model, options.Mistakes)}
-	selected, err := selectFrom(ctx, pool, options)
+	selected, inseparable, err := choose(ctx, pool)
 	if err != nil {
 		return Result{}, err
 	}
@@ -32,12 +71,7 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 	for i, entry := range options.Mistakes {
 		mistakes[i] = exercise.Catalogue[entry]
 	}
-	random := len(selected.traces)
-	inseparable, err := complete(ctx, pool, selected)
-	if err != nil {
-		return Result{}, err
-	}
-	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces, random)}
+	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces)}
 	// Report the mistakes that no trace exposes, and the pairs of mistakes that none tells apart.
 	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
 	if options.Variants != nil {
@@ -72,45 +106,61 @@ func withVariants(model *reference.Model, options Options) *reference.Model {
 
 // selectFrom selects the traces of a suite from a pool of random candidates. It grows the pool
 // until the selected traces expose every mistake and tell all mistakes apart, or the pool is full.
-// If options.Count asks for more traces than that takes, it then adds extra ones.
-func selectFrom(ctx context.Context, pool *candidatePool, options Options) (*selection, error) {
-	s := &selection{numMistakes: len(options.Mistakes)}
+// If count asks for more traces than that takes, it then adds extra ones.
+func selectFrom(ctx context.Context, pool *candidatePool, count int) (*selection, error) {
+	s := &selection{numMistakes: len(pool.generator.options.Mistakes)}
 	for len(pool.candidates) < maxPoolSize {
 		if err := pool.grow(ctx); err != nil {
 			return nil, err
 		}
-		s.selectGreedily(pool.candidates, cmp.Or(options.Count, MaxTraces))
+		s.selectGreedily(pool.candidates, cmp.Or(count, MaxTraces))
 		if s.partition.unseparatedPairs() == 0 {
 			break
 		}
 	}
 	s.removeRedundant()
-	for len(s.traces) < options.Count {
+	return s, fill(ctx, pool, s, count)
+}
+
+// fill adds random traces to s until it has count traces. It gives up if no random trace exposes a mistake.
+func fill(ctx context.Context, pool *candidatePool, s *selection, count int) error {
+	for len(s.traces) < count {
 		if s.addExtra(pool.candidates) {
 			continue
 		}
-		if len(s.traces) == 0 && len(pool.candidates) >= maxUselessPoolSize {
+		if numRandom(s.traces) == 0 && len(pool.candidates) >= maxUselessPoolSize {
 			break
 		}
 		if err := pool.grow(ctx); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	return s, nil
+	return nil
 }
 
-// newCases turns the selected candidates into cases, each with its comment and its replies. The candidates in
-// selected[:random] are random traces, and the rest were found by search.
-func newCases(exercise *Exercise, options Options, selected []*candidate, random int) []cases.Case {
+// numRandom counts the traces that were not found by search.
+func numRandom(traces []*candidate) (count int) {
+	for _, c := range traces {
+		if !c.isFromSearch {
+			count++
+		}
+	}
+	return count
+}
+
+// newCases turns the selected candidates into cases, each with its comment and its replies.
+func newCases(exercise *Exercise, options Options, selected []*candidate) []cases.Case {
 	suite := make([]cases.Case, len(selected))
 	exposedBefore := make([]bool, len(options.Mistakes))
+	random, searched := numRandom(selected), 0
 	for i, c := range selected {
 		trace := cases.NewTrace(exercise.Model, c.config, c.commands).WithReplies()
-		place := fmt.Sprintf("trace %d of %d", i+1, random)
+		place := fmt.Sprintf("trace %d of %d", i+1-searched, random)
 		// The traces found by search are numbered separately, so that they do not change the N in the "trace i of N" of the
 		// random traces.
-		if i >= random {
-			place = fmt.Sprintf("additional trace %d", i+1-random)
+		if c.isFromSearch {
+			searched++
+			place = fmt.Sprintf("additional trace %d", searched)
 		}
 		trace.Intro = describe(&exercise.Track, options, c, place, exposedBefore)
 		suite[i] = cases.Case{Name: caseName(options, i+1), Stage: cmp.Or(options.Stage, cases.OwnStage), Trace: trace}

@@ -55,9 +55,45 @@ func SuiteFiles(suite []cases.Case, pairs bool) []File {
 // WriteSuite writes the files of a generated suite, each atomically. If ctx is canceled, it removes
 // the files that it added, since a partial suite would look complete.
 func WriteSuite(ctx context.Context, dir string, files []File, track *cases.Track) error {
-	if err := checkOverwrite(dir, files, track); err != nil {
-		return err
+	_, err := ExtendSuite(ctx, dir, files, nil, track)
+	return err
+}
+
+// ExtendSuite is like [WriteSuite] for a folder that holds an earlier, smaller suite. It replaces the files of that suite,
+// except those that have been edited, whose paths it returns.
+func ExtendSuite(ctx context.Context, dir string, files, earlier []File, track *cases.Track) (edited []string, err error) {
+	if err := checkOverwrite(dir, files, len(earlier), track); err != nil {
+		return nil, err
 	}
+	var replaced []File
+	for i, file := range earlier[:min(len(earlier), len(files))] {
+		if HasAny(dir, []File{file}) {
+			replaced = append(replaced, files[i])
+		} else if name := filepath.Join(dir, file.Name); osfile.IsFile(name) {
+			edited = append(edited, name)
+		}
+	}
+	if err := addFiles(ctx, dir, files); err != nil {
+		return nil, err
+	}
+	for _, file := range replaced {
+		if err := osfile.WriteFile(filepath.Join(dir, file.Name), file.Data, file.Mode); err != nil {
+			return nil, usage.CannotWrite(file.Name, err)
+		}
+	}
+	return edited, nil
+}
+
+// HasAny reports whether a folder has one of the files, with the same content.
+func HasAny(dir string, files []File) bool {
+	return slices.ContainsFunc(files, func(file File) bool {
+		text, err := os.ReadFile(filepath.Join(dir, file.Name))
+		return err == nil && bytes.Equal(text, file.Data)
+	})
+}
+
+// addFiles writes those of the files that a folder lacks.
+func addFiles(ctx context.Context, dir string, files []File) error {
 	var added []string
 	for _, file := range files {
 		if ctx.Err() != nil {
@@ -103,8 +139,9 @@ func UnusedName(name string) string {
 
 // checkOverwrite returns an error if dir holds other files than the given ones, because two suites in one folder would be
 // read as one. As an exception, files that go into a stage's folder may be added beside the folders of other stages and
-// beside dot files. It also returns an error if one of the files exists with different content.
-func checkOverwrite(dir string, files []File, track *cases.Track) error {
+// beside dot files. It also returns an error if one of the files exists with different content, unless it is among
+// the first numEarlier.
+func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track) error {
 	written, isStage := map[string]bool{}, false
 	for _, file := range files {
 		first, _, _ := strings.Cut(file.Name, "/")
@@ -123,7 +160,7 @@ func checkOverwrite(dir string, files []File, track *cases.Track) error {
 			return usage.Errorf("--output %s: it has other files already, such as %s; %w", dir, entry.Name(), ErrOtherFiles)
 		}
 	}
-	for _, file := range files {
+	for _, file := range files[min(numEarlier, len(files)):] {
 		name := filepath.Join(dir, filepath.FromSlash(file.Name))
 		if text, err := os.ReadFile(name); !os.IsNotExist(err) && !bytes.Equal(text, file.Data) {
 			return usage.Errorf("--output %s: %s already exists with different content; %w", dir, name, ErrOtherFiles)

@@ -50,7 +50,7 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringFlag{Name: "stage", Usage: "use only the rules up to and including the stage `ID`"},
 			&cli.StringSliceFlag{
 				Name: "mistakes", Aliases: []string{"mistake"},
-				Usage: "choose the cases for the mistakes `ID,...` only; they may expose others too",
+				Usage: "aim at these mistakes or groups of mistakes, `ID,...`; the cases may expose others too",
 			},
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
@@ -87,7 +87,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if errors.Is(err, export.ErrOtherFiles) {
 		return fmt.Errorf("%w, as in: %s", err, commandForNewFolder(ctx, options))
 	}
-	if !ctx.IsSet("seed") && (err == nil || errors.Is(err, exit.ErrNotPassed)) {
+	if err != nil && !errors.Is(err, exit.ErrNotPassed) {
+		return err
+	}
+	c.PrintNotes(unusedFolderNote(ctx, cfg))
+	if !ctx.IsSet("seed") {
 		fmt.Fprintf(c.Stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
 	return err
@@ -152,7 +156,7 @@ func genVariations(
 	if err != nil {
 		return err
 	}
-	if err := writeCases(c, ctx, exercise, variations); err != nil {
+	if err := writeCases(c, ctx, exercise, variations, nil); err != nil {
 		return err
 	}
 	unchanged := vary.Unchanged(originals, variations)
@@ -177,7 +181,11 @@ func genForCatalogue(c *console.Console, ctx *cli.Context, track *gen.Exercise, 
 	if err != nil {
 		return fmt.Errorf("generate the cases: %w", err)
 	}
-	if err := writeCases(c, ctx, track, result.Cases); err != nil {
+	earlier, err := earlierSuite(ctx, track, options, result.Cases)
+	if err != nil {
+		return err
+	}
+	if err := writeCases(c, ctx, track, result.Cases, earlier); err != nil {
 		return err
 	}
 	written := textfmt.Plural(len(result.Cases), "trace", "traces")
@@ -197,7 +205,8 @@ func genForCatalogue(c *console.Console, ctx *cli.Context, track *gen.Exercise, 
 	return nil
 }
 
-func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all []cases.Case) error {
+// writeCases writes a suite into --output. The argument earlier is the result of [earlierSuite].
+func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all, earlier []cases.Case) error {
 	defer c.DelayExit()()                                // Ctrl-C waits for this function to return
 	asPairs := ctx.Bool("pairs") || track.Dialect != nil // whether to write N.in and N.out instead of trace files
 	files := export.SuiteFiles(all, asPairs)
@@ -205,7 +214,11 @@ func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all [
 	if asPairs && ctx.Bool("vary") {
 		files = append(files, export.PairIndex(all))
 	}
-	return export.WriteSuite(ctx.Context, ctx.String("output"), files, &track.Track)
+	edited, err := export.ExtendSuite(ctx.Context, ctx.String("output"), files, export.SuiteFiles(earlier, asPairs), &track.Track)
+	for _, name := range edited {
+		fmt.Fprintf(c.Stderr, "%s was edited, and is left as it is\n", textfmt.Visible(name))
+	}
+	return err
 }
 
 func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
@@ -231,14 +244,7 @@ func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {
 		options.Stage = stages[0]
 	}
 	if ids := strings.Join(ctx.StringSlice("mistakes"), ","); ids != "" {
-		for id := range strings.SplitSeq(ids, ",") {
-			mutations, err := track.ParseMutations(id)
-			if err != nil {
-				return options, err
-			}
-			options.Mistakes = append(options.Mistakes, mutations[0].Entry) // the mistake's index in the catalogue
-			options.Variants = append(options.Variants, mutations[0].Variant)
-		}
+		return withMistakes(options, track, strings.Split(ids, ","))
 	}
 	return options, nil
 }

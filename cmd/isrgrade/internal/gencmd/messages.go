@@ -10,7 +10,9 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -22,6 +24,32 @@ func whatWasWritten(ctx *cli.Context, track *cases.Track, seed uint64, what stri
 		text += " in the dialect " + track.DialectName()
 	}
 	return textfmt.Visible(text)
+}
+
+// unusedFolderNote returns a note if --output is not among the folders of cases that --config names.
+func unusedFolderNote(ctx *cli.Context, cfg config.Config) []string {
+	output := ctx.String("output")
+	for _, folder := range cfg.CaseFolders() {
+		if *folder != "" && osfile.Within(osfile.RealPath(output), osfile.RealPath(*folder)) {
+			return nil
+		}
+	}
+	if !ctx.IsSet("config") {
+		return nil
+	}
+	problem := fmt.Sprintf("%s does not use the cases in %s", ctx.String("config"), output)
+	if cfg.Suites.Extra != "" {
+		return []string{problem + "; to make them count, move them into " + cfg.Suites.Extra + "."}
+	}
+	folder, err := filepath.Rel(filepath.Dir(osfile.AbsPath(ctx.String("config"))), osfile.AbsPath(output))
+	if err != nil {
+		folder = osfile.AbsPath(output)
+	}
+	folder = filepath.ToSlash(folder)
+	if strings.HasPrefix(folder, "extra/") {
+		folder = "extra"
+	}
+	return []string{problem + "; to make them count, add this line under suites: `extra: " + folder + "`"}
 }
 
 // commandForNewFolder returns the command that writes the same cases into a new folder.

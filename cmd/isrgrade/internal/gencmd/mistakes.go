@@ -1,0 +1,55 @@
+package gencmd
+
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+)
+
+// withMistakes returns the options with the mistakes that --mistakes names. A name is that of a mistake or a group.
+func withMistakes(options gen.Options, track *cases.Track, names []string) (gen.Options, error) {
+	var inGroups []int
+	for _, name := range names {
+		mutations, err := track.ParseMutations(name)
+		if err == nil {
+			options.Mistakes = append(options.Mistakes, mutations[0].Entry)
+			options.Variants = append(options.Variants, mutations[0].Variant)
+			continue
+		}
+		group := groupOf(track, name, options.Stage)
+		if group == nil {
+			return options, err
+		}
+		inGroups = append(inGroups, group...)
+	}
+	for _, entry := range inGroups {
+		if !slices.Contains(options.Mistakes, entry) {
+			options.Mistakes = append(options.Mistakes, entry)
+			options.Variants = append(options.Variants, 0)
+		}
+	}
+	return options, nil
+}
+
+// groupOf returns the catalogue indices of the mistakes under a heading of "isrgrade mistakes", in which a hyphen may
+// stand for a space. It omits those of a stage after the given one, unless that leaves none: the generator then explains
+// why it refuses them.
+func groupOf(track *cases.Track, name, stage string) []int {
+	spaced := strings.NewReplacer("-", " ").Replace
+	var all, upToStage []int
+	for entry, mistake := range track.Catalogue {
+		if !strings.EqualFold(spaced(mistake.Topic), spaced(name)) {
+			continue
+		}
+		all = append(all, entry)
+		if track.StageIndex(mistake.Stage) <= track.StageIndex(stage) {
+			upToStage = append(upToStage, entry)
+		}
+	}
+	if upToStage == nil {
+		return all
+	}
+	return upToStage
+}
