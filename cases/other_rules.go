@@ -20,10 +20,11 @@ func (t *Track) withAdvice(problems Problems, files []*caseFile) error {
 	advice := []string{"The rules of a track are fixed, because every explanation rests on them; `" +
 		suggest.Command("handout --track %s", t.ID) +
 		"` states them. If these replies come from a solution with other rules, change that solution or leave out these cases."}
-	if !IsOutputFile(problems[0].File) {
-		save := suggest.Example("expect --track %s --inline FILE -o FILE", t.ID)
-		advice = append(advice, "If you have edited a trace, `"+save+"` saves its new replies.")
+	save := suggest.Example("expect --track %s --inline FILE -o FILE", t.ID)
+	if IsOutputFile(problems[0].File) {
+		save = suggest.Example("expect --track %s NAME.in -o NAME.out", t.ID)
 	}
+	advice = append(advice, "If you have edited a trace, `"+save+"` saves its new replies.")
 	allowed, named := t.mistakesBehind(files)
 	switch {
 	case len(allowed) > 0:

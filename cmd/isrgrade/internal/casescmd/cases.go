@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
@@ -53,6 +54,12 @@ func showCases(c *console.Console, ctx *cli.Context, out io.Writer) error {
 		chosen, err := config.ChooseCases(&track.Track, found, []string{ctx.Args().First()})
 		if err != nil && ctx.Args().First() == "example" {
 			chosen, err = exampleOf(track)
+		}
+		if err != nil {
+			cfg, _ := setup.ReadConfig(ctx, setup.Sources{Near: "."}) // VisibleCases has read it without an error.
+			if ofCheck, ok := traceinput.FindCase(ctx, cfg, ctx.Args().First()); ok {
+				chosen, err = []cases.Case{ofCheck}, nil
+			}
 		}
 		if err != nil {
 			return err

@@ -112,11 +112,11 @@ func (s *checkSettings) chooseLocalCases(ctx *cli.Context) (settings config.Sett
 		return settings, err
 	}
 	s.config.DefaultDialect = config.DialectOfFolder(s.course)
-	if err := chooseRandomSeed(ctx, &s.config); err != nil {
-		return settings, err
-	}
 	track, err := s.config.Exercise()
 	if err != nil {
+		return settings, err
+	}
+	if err := chooseRandomCases(ctx, &s.config, &track.Track); err != nil {
 		return settings, err
 	}
 	if s.cases, err = selectCases(ctx, s.config, track, s.course); err != nil {

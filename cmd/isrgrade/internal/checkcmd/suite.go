@@ -30,8 +30,9 @@ type caseSelection struct {
 	praise  string             // what to say if all cases pass; "" unless all built-in cases are run
 }
 
-// chooseRandomSeed gives the random cases of a local check a new seed, unless a flag or a settings file has fixed one.
-func chooseRandomSeed(ctx *cli.Context, cfg *config.Config) error {
+// chooseRandomCases gives the random cases of a local check a new seed, unless a flag or a settings file has fixed one.
+// Those that --random asks for also follow --stage.
+func chooseRandomCases(ctx *cli.Context, cfg *config.Config, track *cases.Track) error {
 	random := &cfg.Suites.Random
 	switch {
 	case random.Count == 0 && ctx.IsSet("seed"):
@@ -40,6 +41,9 @@ func chooseRandomSeed(ctx *cli.Context, cfg *config.Config) error {
 		random.Seed = 0
 	case !slices.ContainsFunc(cfg.Named(), func(path string) bool { return strings.HasPrefix(path, "suites.random.") }):
 		random.Seed = cmdflag.SeedOf(ctx)
+	}
+	if random.Count > 0 && (ctx.IsSet("random") || ctx.IsSet("seed")) {
+		random.ForLocalCheck(track, ctx.StringSlice("stage"))
 	}
 	return nil
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
 	"isrgrade/reference"
@@ -36,6 +37,9 @@ func hasName(full, name string) bool { return full != "" && (full == name || pat
 func nearestCase(track *cases.Track, all []cases.Case, name string) string {
 	if _, err := ChooseStages(track, []string{name}); err == nil {
 		return " (it is a stage)"
+	}
+	if strings.HasPrefix(name, RandomPart+"/") {
+		return " (of the cases of --random, only those of the last check are known; repeat it with its --seed)"
 	}
 	const minWordLength = 3
 	for word := range strings.FieldsFuncSeq(path.Base(name), func(r rune) bool { return r == '-' || r == '_' }) {
@@ -99,11 +103,20 @@ func Filter(suite *grader.Suite, track *cases.Track, parts []grader.Part, caseNa
 		return suite, err
 	}
 	return suite.Only(func(c cases.Case) bool {
-		// --stage keeps the random cases and the exam, because the user has asked for them too.
-		extra := c.Stage == RandomPart || c.Stage == ExamPart
-		return slices.Contains(stages, c.Stage) || extra && len(stages) > 0 ||
+		return isInStages(track, c, stages) ||
 			slices.ContainsFunc(chosen, func(named cases.Case) bool { return named.Name == c.Name })
 	}), nil
+}
+
+// isInStages reports whether --stage selects a case. It keeps the exam, because the user has asked for that too, and
+// the random cases that need no later rule.
+func isInStages(track *cases.Track, c cases.Case, stages []string) bool {
+	if len(stages) == 0 || c.Stage != RandomPart {
+		return slices.Contains(stages, c.Stage) || c.Stage == ExamPart && len(stages) > 0
+	}
+	c.Stage = slices.Max(stages) // A stage's id begins with its number.
+	_, needsLater := gen.StageNeeded(track, c)
+	return !needsLater
 }
 
 // sortNames moves a stage that was given as a case to the stages, and the other way round. A bare number stays a case,

@@ -84,6 +84,8 @@ type Suites struct {
 type Random struct {
 	Count int    `yaml:"count"`
 	Seed  uint64 `yaml:"seed"`
+
+	stage string // The cases need no rule of a later stage. It is not a setting; see [Random.ForLocalCheck].
 }
 
 // Hidden configures the hidden cases. They are read from a folder, generated from a seed, or both.

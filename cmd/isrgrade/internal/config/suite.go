@@ -78,8 +78,13 @@ func (s *Suites) written(track *cases.Track) ([]cases.Case, error) {
 		return nil, fmt.Errorf("suites.extra: %w", err)
 	}
 	taken := CaseNames([]grader.Part{{Cases: found}})
-	if at := slices.IndexFunc(extra, func(c cases.Case) bool { return taken[c.Name] }); at >= 0 {
-		return nil, usage.Errorf("suites.extra: there is already a case %q; rename its file in %s", extra[at].Name, s.Extra)
+	extra = slices.Clone(extra)
+	isExtra := CaseNames([]grader.Part{{Cases: extra}})
+	for i := range extra { // A variation has the name of its original.
+		for name := extra[i].Name; taken[extra[i].Name] || isExtra[extra[i].Name] && extra[i].Name != name; {
+			extra[i].Name += "-extra"
+		}
+		taken[extra[i].Name] = true
 	}
 	return casesIn(grader.StageParts(track, slices.Concat(found, extra))), nil
 }
@@ -180,7 +185,7 @@ func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 		return part, nil
 	}
 	var err error
-	part.Cases, err = store.generate(ctx, exercise, RandomPart, r.Seed, r.Count)
+	part.Cases, err = store.generate(ctx, exercise, RandomPart, gen.Options{Seed: r.Seed, Count: r.Count, Stage: r.stage})
 	return part, err
 }
 
@@ -203,7 +208,7 @@ func (h *Hidden) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 	if h.Vary {
 		seeded, err = store.vary(ctx, &exercise.Track, visible, *h.Seed)
 	} else {
-		seeded, err = store.generate(ctx, exercise, HiddenPart, *h.Seed, h.Count)
+		seeded, err = store.generate(ctx, exercise, HiddenPart, gen.Options{Seed: *h.Seed, Count: h.Count})
 	}
 	taken := CaseNames([]grader.Part{part})
 	// The folder h.Dir may hold cases that "isrgrade gen" wrote with the same seed, and so with the same names.

@@ -3,9 +3,12 @@ package expectcmd
 
 import (
 	"bufio"
+	"bytes"
 	"cmp"
 	"fmt"
 	"io"
+	"path/filepath"
+	"strings"
 
 	"github.com/urfave/cli/v2"
 
@@ -18,6 +21,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
@@ -40,7 +44,7 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
 			cmdflag.Toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
 			&cli.StringFlag{
-				Name: "output", Aliases: []string{"o"}, Usage: "write to `FILE`; with --inline, that may be the trace itself",
+				Name: "output", Aliases: []string{"o"}, Usage: "write to `FILE`; that may be NAME.out for NAME.in or, with --inline, the trace itself",
 			},
 			cmdflag.Config(), cmdflag.Track(), cmdflag.Dialect(),
 		},
@@ -95,7 +99,7 @@ func save(ctx *cli.Context, cfg config.Config, name string, write func(io.Writer
 		return traceErr
 	}
 	trace := traceinput.File(ctx.Args().First())
-	if ctx.Bool("inline") && osfile.IsFile(trace) && osfile.SameFile(trace, name) {
+	if isOwnOutput(ctx, trace, name) {
 		err := outfile.Rewrite(name, keepError)
 		return cmp.Or(traceErr, usage.CannotWrite(name, err))
 	}
@@ -105,6 +109,20 @@ func save(ctx *cli.Context, cfg config.Config, name string, write func(io.Writer
 	}
 	err = file.Stream(keepError)
 	return cmp.Or(traceErr, usage.CannotWrite(name, err))
+}
+
+// isOwnOutput reports whether the existing file name is where the replies to a trace belong. With --inline, that is the
+// trace itself. Otherwise it is NAME.out for NAME.in, unless a compiler has written that file.
+func isOwnOutput(ctx *cli.Context, trace, name string) bool {
+	if ctx.Bool("inline") {
+		return osfile.IsFile(trace) && osfile.SameFile(trace, name)
+	}
+	stem, isPair := strings.CutSuffix(trace, ".in")
+	if !isPair || ctx.IsSet("mistake") || !cases.IsOutputFile(name) || !osfile.IsFile(name) {
+		return false
+	}
+	text, err := inputfile.Read(name, cases.MaxFileSize)
+	return err == nil && !bytes.ContainsRune(text, 0) && osfile.SameFile(stem+filepath.Ext(name), name)
 }
 
 // maxWrongReplies limits the warnings about a trace file that states wrong replies. After this many warnings, the replies of

@@ -13,9 +13,11 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
+	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
@@ -74,13 +76,30 @@ func FindCase(ctx *cli.Context, cfg config.Config, name string) (cases.Case, boo
 	if !strings.HasPrefix(path.Base(name), "seed-") {
 		cfg.Suites.Random.Count = 0
 	}
-	visible, err := cfg.Suites.Visible(ctx.Context, track)
-	if err != nil {
-		return cases.Case{}, false
-	}
+	// A list that cannot be made has no case of that name.
+	visible, _ := cfg.Suites.Visible(ctx.Context, track)
+	visible = append(visible, casesOfChecks(ctx, track, name)...)
 	chosen, err := config.ChooseCases(&track.Track, visible, []string{name})
 	if err != nil {
 		return cases.Case{}, false
 	}
 	return chosen[0], true
+}
+
+// casesOfChecks returns the cases that a check can add to those of the settings, if name may be one of them.
+func casesOfChecks(ctx *cli.Context, track *gen.Exercise, name string) []cases.Case {
+	if strings.HasPrefix(name, config.ExamPart+"/") {
+		exam, _, _ := config.Exam(ctx.Context, track)
+		return exam.Cases
+	}
+	if strings.HasPrefix(path.Base(name), "seed-") {
+		last := config.Suites{Random: config.LastRandom(&track.Track)}
+		found, _ := last.Visible(ctx.Context, track)
+		return found
+	}
+	if course := toolchain.CourseAround("."); course != "" {
+		tests, _ := dialect.CourseTests(&track.Track, course)
+		return tests
+	}
+	return nil
 }
