@@ -131,6 +131,15 @@ func (s *Suite) Stages() []result.StageResult {
 	return r.Stages
 }
 
+// PointsByCase returns the points that each case is worth, by its name.
+func (s *Suite) PointsByCase() map[string]result.Points {
+	points := map[string]result.Points{}
+	for _, c := range s.cases {
+		points[c.Name] = result.Points(c.Max)
+	}
+	return points
+}
+
 // Len returns the number of cases.
 func (s *Suite) Len() int { return len(s.cases) }
 

@@ -10,11 +10,13 @@ type Metadata struct {
 	Title string
 	// CommonName is what people call a classic mistake. It is "" for all others.
 	CommonName string
-	Topic      string // the part of the exercise that the mistake belongs to
-	Stage      string // the id of the stage that introduces the rule that this mistake breaks
-	Lesson     bool   // whether the course lesson on which the exercise is based mentions this mistake
-	Seen       string // where the mistake has occurred, printed after "seen in"; may be empty
-	Often      int    // the prior: an estimate of how common the mistake is, relative to the other entries
+	// Form is set for a mistake that only its effect defines. It is the id of a mistake of the catalogue with that effect.
+	Form   string
+	Topic  string // the part of the exercise that the mistake belongs to
+	Stage  string // the id of the stage that introduces the rule that this mistake breaks
+	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
+	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
+	Often  int    // the prior: an estimate of how common the mistake is, relative to the other entries
 
 	Does string // a description of the mistake, which begins "The program"
 	// OtherWays holds a description for each element of Mistake.Variants, in the same order. Where an element is empty

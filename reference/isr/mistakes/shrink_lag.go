@@ -177,7 +177,7 @@ func neverCaughtUpExempt() Mistake {
 func lenientShrink() reference.Metadata {
 	return reference.Metadata{
 		ID: "lenient-shrink", Title: "the program keeps a follower beyond LAG_MAX",
-		CommonName: "lenient shrink", Topic: string(ShrinkRule), Stage: "3-shrink",
+		CommonName: "lenient shrink", Form: "late-by-half-more", Topic: string(ShrinkRule), Stage: "3-shrink",
 		Does: "The program does remove followers, but keeps one that has been silent for longer than LAG_MAX, " +
 			"even if no other is late.",
 		Tempting: "Removing a follower seems harsh, so it gets a margin or a second chance. Rounding the times " +

@@ -23,14 +23,17 @@ import (
 func matrixCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "matrix",
-		Usage: "show which case exposes which mistake",
-		Description: "Also lists the mistakes that pass every case, and the pairs of mistakes that no case " +
-			"tells apart. The exit status is 1 if there are any, or with --stage if a case needs a later rule.\n\n" +
-			"Example: isrgrade cases matrix --cases my-traces --format csv",
+		Usage: "show how good the cases are: what each mistake costs",
+		Description: "Shows the points that the classic mistakes would get, the mistakes that cost least, and what " +
+			"your own cases add. CSV and JSON have the whole table of which visible case exposes which mistake.\n\n" +
+			"The exit status is 1 if a mistake passes every visible case, if no case tells two mistakes apart, " +
+			"or with --stage if a case needs a later rule.\n\n" +
+			"Example: isrgrade cases matrix --config grading.yaml\n" +
+			"         isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{
 			cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(),
 			&cli.StringFlag{Name: "stage", Usage: "only the cases and mistakes up to and including the stage `ID`"},
-			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the table: text, csv or json"},
+			&cli.StringFlag{Name: "format", Value: "text", Usage: "`FORMAT` of the output: text, csv or json"},
 		},
 		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
 			"format": cmdflag.FixedWords("text", "csv", "json"),
@@ -45,13 +48,17 @@ func matrix(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("cases matrix takes no argument, but %q is given; name the folder with --cases", ctx.Args().First())
 	}
-	write, known := map[string]func(io.Writer, gen.Table) error{
-		"text": report.WriteMatrixText, "csv": report.WriteMatrixCSV, "json": report.WriteMatrixJSON,
+	writeTable, known := map[string]func(io.Writer, gen.Table) error{
+		"text": nil, "csv": report.WriteMatrixCSV, "json": report.WriteMatrixJSON,
 	}[ctx.String("format")]
 	if !known {
 		return usage.Errorf("--format is %q; give text, csv or json", ctx.String("format"))
 	}
-	track, found, err := setup.VisibleCases(c, ctx)
+	cfg, track, err := setup.ReadExercise(c, ctx, setup.Sources{Near: "."})
+	if err != nil {
+		return err
+	}
+	found, err := setup.VisibleCasesOf(c, ctx, cfg, track)
 	if err != nil {
 		return err
 	}
@@ -60,22 +67,19 @@ func matrix(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	var text strings.Builder
-	if err := write(&text, table.Table); err != nil {
-		return err
+	if writeTable == nil {
+		err = writeReview(&text, ctx, cfg, track, table)
+	} else {
+		setup.NoteHiddenCases(c, cfg)
+		err = writeTable(&text, table.Table)
 	}
-	// The notes go before the summary, which is the last paragraph of the text format.
-	body, summary := text.String(), ""
-	if ctx.String("format") == "text" {
-		at := strings.LastIndex(body, "\n\n") + 1
-		body, summary = body[:at], body[at:]
-	}
-	if err := c.Print(func(out io.Writer) { fmt.Fprint(out, body) }); err != nil {
+	if err != nil {
 		return err
 	}
 	for _, note := range matrixNotes(track, found, table) {
 		fmt.Fprint(c.Stderr, textfmt.Wrapped(textfmt.Visible(note), ""))
 	}
-	if err := c.Print(func(out io.Writer) { fmt.Fprint(out, summary) }); err != nil {
+	if err := c.Print(func(out io.Writer) { fmt.Fprint(out, text.String()) }); err != nil {
 		return err
 	}
 	if !table.Complete() {
@@ -105,11 +109,11 @@ func matrixNotes(track *gen.Exercise, found []cases.Case, table gen.StageTable) 
 	if _, passed := config.AllowedMistakes(&track.Track, found); len(passed) > 0 {
 		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(passed, ", ")+".")
 	}
-	for _, pair := range table.Inseparable {
-		notes = append(notes, fmt.Sprintf("No trace of this stage tells %s from %s, within the bounds of the search.", pair[0].ID, pair[1].ID))
+	if len(table.Inseparable) > 0 {
+		notes = append(notes, "No trace of this stage tells "+firstPairs(table.Inseparable)+", within the bounds of the search.")
 	}
 	if len(table.NeedLater) > 0 {
-		notes = append(notes, "These cases need a rule of a later stage: "+strings.Join(table.NeedLater, ", ")+".")
+		notes = append(notes, "These cases need a rule of a later stage: "+firstFew(table.NeedLater)+".")
 	}
 	return notes
 }

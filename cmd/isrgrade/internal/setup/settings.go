@@ -26,21 +26,34 @@ func VisibleCases(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.
 	if err != nil {
 		return nil, nil, err
 	}
+	found, err := VisibleCasesOf(c, ctx, cfg, track)
+	if err == nil {
+		NoteHiddenCases(c, cfg)
+	}
+	return track, found, err
+}
+
+// VisibleCasesOf is like [VisibleCases] for settings that have been read. It does not mention the hidden cases.
+func VisibleCasesOf(c *console.Console, ctx *cli.Context, cfg config.Config, track *gen.Exercise) ([]cases.Case, error) {
 	public, err := cfg.WithoutHidden()
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	found, err := public.Suites.Visible(ctx.Context, track)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	if ctx.IsSet("cases") || ctx.IsSet("config") {
 		c.PrintNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
 	}
+	return found, nil
+}
+
+// NoteHiddenCases says that a list of cases omits the hidden ones, if the settings have any.
+func NoteHiddenCases(c *console.Console, cfg config.Config) {
 	if cfg.HasHidden() {
 		c.PrintNotes([]string{"the hidden cases are left out."})
 	}
-	return track, found, nil
 }
 
 // ConfigName is the instructor's settings file, which init writes.

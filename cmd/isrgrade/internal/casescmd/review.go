@@ -1,0 +1,268 @@
+package casescmd
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+	"isrgrade/reference"
+)
+
+// maxNamed limits each list of a review, so that the review fits a terminal of 24 rows.
+const maxNamed = 3
+
+// A review is the text format of "cases matrix".
+type review struct {
+	io.Writer
+	ctx   *cli.Context
+	cfg   config.Config
+	track *gen.Exercise
+	table gen.StageTable
+
+	now     scoring
+	builtIn scoring      // the same settings with only the built-in cases
+	own     []cases.Case // the visible cases that are not built in
+}
+
+func writeReview(w io.Writer, ctx *cli.Context, cfg config.Config, track *gen.Exercise, table gen.StageTable) (err error) {
+	r := review{Writer: w, ctx: ctx, cfg: cfg, track: track, table: table}
+	if r.now, err = r.scoringOf(cfg); err != nil {
+		return err
+	}
+	plain := cfg
+	plain.Suites.Cases, plain.Suites.Extra, plain.Suites.Random = "", "", config.Random{}
+	if r.builtIn, err = r.scoringOf(plain); err != nil { // The weights may leave the built-in cases no points.
+		r.builtIn = r.now
+	}
+	r.own = slices.DeleteFunc(r.now.visible(), func(c cases.Case) bool {
+		_, isBuiltIn := r.builtIn.points[c.Name]
+		return isBuiltIn && cfg.Suites.Cases == ""
+	})
+	r.classicMistakes()
+	if err := r.cheapestMistakes(); err != nil {
+		return err
+	}
+	r.ownCases()
+	r.summary()
+	return nil
+}
+
+func (r review) scoringOf(cfg config.Config) (scoring, error) {
+	parts, err := cfg.Parts(r.ctx.Context, r.track)
+	if err != nil {
+		return scoring{}, err
+	}
+	return newScoring(r.track, parts)
+}
+
+func (r review) paragraph(format string, args ...any) {
+	fmt.Fprint(r, textfmt.Wrapped(textfmt.Visible(fmt.Sprintf(format, args...)), ""))
+}
+
+// classicMistakes writes the points of the mistakes that have a common name or that the lesson mentions. In a track
+// with few of those, the most frequent others fill the table.
+func (r review) classicMistakes() {
+	const rows = 7
+	rank := func(m reference.Metadata) int64 { return reference.Bit(m.Lesson || m.CommonName != "") }
+	mistakes := slices.DeleteFunc(slices.Clone(r.track.Names()), func(m reference.Metadata) bool {
+		return !slices.ContainsFunc(r.table.Mistakes, func(row reference.Metadata) bool { return row.ID == cmp.Or(m.Form, m.ID) })
+	})
+	slices.SortStableFunc(mistakes, func(a, b reference.Metadata) int {
+		return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(b.Often, a.Often))
+	})
+	heading := fmt.Sprintf("%-42s %7s", "A program with only this mistake gets", "points")
+	if r.cfg.HasHidden() {
+		heading = fmt.Sprintf("%-42s %7s", "With the hidden cases, this mistake gets", "points")
+	}
+	if len(r.own) > 0 {
+		heading += " built-in cases only"
+	}
+	fmt.Fprintln(r, heading)
+	for _, m := range mistakes[:min(rows, len(mistakes))] {
+		id, label := m.ID, m.ID
+		if m.Form != "" {
+			id, label = m.Form, m.ID+", as "+m.Form
+		}
+		line := fmt.Sprintf("  %-40s %7s", label, r.now.scores[id])
+		if len(r.own) > 0 {
+			line += fmt.Sprintf(" %19s", r.builtIn.scores[id])
+		}
+		fmt.Fprintln(r, line)
+	}
+}
+
+// cheapestMistakes names the mistakes that cost least, and a command that makes them cost more.
+func (r review) cheapestMistakes() error {
+	cheapest := r.now.cheapestFirst(r.table.Mistakes)
+	cheapest = cheapest[:min(maxNamed, len(cheapest))]
+	var entries []string
+	for _, m := range cheapest {
+		entries = append(entries, fmt.Sprintf("%s (%s)", m.ID, r.now.scores[m.ID]))
+	}
+	fmt.Fprintln(r)
+	r.paragraph("These mistakes get the most points: %s.", strings.Join(entries, ", "))
+	for count := len(cheapest); count > 0; count-- {
+		command, err := r.commandAgainst(cheapest[:count])
+		if err != nil {
+			return err
+		}
+		if command == "" {
+			continue
+		}
+		which := []string{"the first", "the first two"}
+		fmt.Fprintf(r, "To make %s cost more:\n  %s\n", append(which[:len(cheapest)-1], "them")[count-1], textfmt.Visible(command))
+		break
+	}
+	return nil
+}
+
+// commandAgainst returns a gen command whose cases lower the score of each of the mistakes, or "" if it finds none. It
+// generates and scores those cases to be sure.
+func (r review) commandAgainst(mistakes []reference.Metadata) (string, error) {
+	const count, seeds = 10, 3
+	options := gen.Options{Count: count}
+	var ids []string
+	for _, m := range mistakes {
+		ids = append(ids, m.ID)
+		options.Mistakes = append(options.Mistakes, r.track.Find(m.ID))
+		options.Stage = max(options.Stage, m.Stage) // A stage's id begins with its number.
+	}
+	// The number of cases gives a seed that the last such command has not used.
+	first := uint64(len(r.table.Cases))
+	for options.Seed = first; options.Seed < first+seeds; options.Seed++ {
+		generated, err := gen.Suite(r.ctx.Context, r.track, options)
+		if err != nil {
+			return "", err
+		}
+		after, err := r.now.with(r.track, options.Stage, generated.Cases)
+		if err != nil {
+			return "", err
+		}
+		if !generated.Complete() || slices.ContainsFunc(ids, func(id string) bool { return after.scores[id] >= r.now.scores[id] }) {
+			continue
+		}
+		folder := export.UnusedName(filepath.Join(r.authorsFolder(), options.Stage, "more"))
+		return suggest.Command("gen %s --seed %s --count %s --stage %s --mistakes %s -o %s",
+			cmdflag.Given(r.ctx, "config", "track", "dialect"), fmt.Sprint(options.Seed), fmt.Sprint(count), options.Stage,
+			strings.Join(ids, ","), folder), nil
+	}
+	return "", nil
+}
+
+// authorsFolder returns the folder whose cases count, or else the one that the manual suggests.
+func (r review) authorsFolder() string {
+	usual := filepath.Join(filepath.Dir(r.ctx.String("config")), "extra")
+	folder := cmp.Or(r.cfg.Suites.Extra, r.cfg.Suites.Cases, usual)
+	if osfile.IsFile(folder) { // --cases may name a single case.
+		return usual
+	}
+	if relative, err := filepath.Rel(osfile.AbsPath("."), folder); err == nil && filepath.IsLocal(relative) {
+		return relative
+	}
+	return folder
+}
+
+// ownCases says what the author's cases change, and which of them repeat another case.
+func (r review) ownCases() {
+	fmt.Fprintln(r)
+	if len(r.own) == 0 {
+		r.paragraph("All visible cases are built in. Your own count if grading.yaml names their folder as suites.extra.")
+		return
+	}
+	var worth result.Points
+	for _, c := range r.own {
+		worth += r.now.points[c.Name]
+	}
+	gain := func(m reference.Metadata) result.Points { return r.now.scores[m.ID] - r.builtIn.scores[m.ID] }
+	var dearer, cheaper int64
+	for _, m := range r.table.Mistakes {
+		dearer += reference.Bit(gain(m) < 0)
+		cheaper += reference.Bit(gain(m) > 0)
+	}
+	text := fmt.Sprintf("%s worth %s points. Of the mistakes, %d now cost more and %d less",
+		textfmt.Plural(len(r.own), "case of yours is", "cases of yours are"), worth, dearer, cheaper)
+	if cheaper > 0 {
+		most := slices.MaxFunc(r.table.Mistakes, func(a, b reference.Metadata) int { return cmp.Compare(gain(a), gain(b)) })
+		text += fmt.Sprintf("; %s gains most (%s points)", most.ID, gain(most))
+	}
+	r.paragraph("%s.", text)
+	repeats := r.repeats()
+	if len(repeats) == 0 {
+		r.paragraph("None of them exposes the same mistakes as another case.")
+		return
+	}
+	r.paragraph("%s the same mistakes as another case: %s.",
+		textfmt.Plural(len(repeats), "of them exposes", "of them expose"), firstOf(repeats, 2))
+}
+
+// repeats describes each of the author's cases that exposes the same mistakes as a built-in or an earlier case.
+func (r review) repeats() (repeats []string) {
+	first := map[string]string{}
+	key := func(c cases.Case) string { return strings.Join(r.now.exposed[c.Name], " ") }
+	for _, c := range r.now.visible() {
+		if !slices.ContainsFunc(r.own, func(own cases.Case) bool { return own.Name == c.Name }) {
+			first[key(c)] = cmp.Or(first[key(c)], c.Name)
+		}
+	}
+	for _, c := range r.own {
+		if other := first[key(c)]; other != "" {
+			repeats = append(repeats, fmt.Sprintf("%s (as %s)", c.Name, other))
+			continue
+		}
+		first[key(c)] = c.Name
+	}
+	return repeats
+}
+
+// summary writes the facts that decide the exit status.
+func (r review) summary() {
+	t := r.table
+	var unexposed []string
+	for _, m := range t.Unexposed {
+		unexposed = append(unexposed, m.ID)
+	}
+	text := fmt.Sprintf("%s %d of %d mistakes", textfmt.Plural(len(t.Cases), "case exposes", "cases expose"),
+		len(t.Mistakes)-len(unexposed), len(t.Mistakes))
+	if len(unexposed) > 0 {
+		text += "; no case exposes " + firstFew(unexposed)
+	}
+	fmt.Fprintln(r)
+	r.paragraph("%s", text)
+	if len(t.Unseparated) == 0 {
+		r.paragraph("the cases distinguish all exposed mistakes")
+		return
+	}
+	r.paragraph("no case distinguishes %s", firstPairs(t.Unseparated))
+}
+
+func firstPairs(pairs []gen.Pair) string {
+	var texts []string
+	for _, pair := range pairs {
+		texts = append(texts, pair[0].ID+" from "+pair[1].ID)
+	}
+	return firstOf(texts, 1)
+}
+
+func firstFew(items []string) string { return firstOf(items, maxNamed) }
+
+// firstOf lists at most limit items, and counts the others.
+func firstOf(items []string, limit int) string {
+	if len(items) <= limit {
+		return strings.Join(items, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:limit], ", "), len(items)-limit)
+}

@@ -1,0 +1,79 @@
+package casescmd
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader"
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// A scoring says what a set of cases gives to programs that each make one mistake of the catalogue.
+type scoring struct {
+	parts   []grader.Part
+	scores  map[string]result.Points // by the id of the mistake
+	points  map[string]result.Points // what each case is worth, by its name
+	exposed map[string][]string      // the ids of the mistakes that each case exposes, by its name
+}
+
+func newScoring(track *gen.Exercise, parts []grader.Part) (scoring, error) {
+	suite, err := grader.NewSuite(track, parts)
+	if err != nil {
+		return scoring{}, fmt.Errorf("divide the points among the cases: %w", err)
+	}
+	s := scoring{parts, map[string]result.Points{}, suite.PointsByCase(), map[string][]string{}}
+	for _, part := range parts {
+		table := gen.Matrix(track.Model, part.Cases)
+		for m, mistake := range table.Mistakes {
+			for c, name := range table.Cases {
+				if table.Exposed[m][c] {
+					s.exposed[name] = append(s.exposed[name], mistake.ID)
+				} else {
+					s.scores[mistake.ID] += s.points[name]
+				}
+			}
+		}
+	}
+	return s, nil
+}
+
+// visible returns the cases that students see.
+func (s scoring) visible() (all []cases.Case) {
+	for _, part := range s.parts {
+		if !part.Hidden {
+			all = append(all, part.Cases...)
+		}
+	}
+	return all
+}
+
+// cheapestFirst returns the mistakes in the order of their scores, the highest first.
+func (s scoring) cheapestFirst(mistakes []reference.Metadata) []reference.Metadata {
+	return slices.SortedStableFunc(slices.Values(mistakes), func(a, b reference.Metadata) int {
+		return cmp.Compare(s.scores[b.ID], s.scores[a.ID])
+	})
+}
+
+// with returns the scoring after more cases have joined a stage. Each is also added to hidden variations, if there are
+// any, since its variation would expose the same mistakes.
+func (s scoring) with(track *gen.Exercise, stage string, more []cases.Case) (scoring, error) {
+	parts := slices.Clone(s.parts)
+	for i, part := range parts {
+		isVaried := slices.ContainsFunc(part.Cases, func(c cases.Case) bool { return c.VariationOf != "" })
+		if part.ID != stage && !isVaried {
+			continue
+		}
+		for k, c := range more {
+			c.Name = fmt.Sprintf("new case %d", k) // No file has such a name.
+			if isVaried {
+				c.Name, c.VariationOf = "varied "+c.Name, c.Name
+			}
+			parts[i].Cases = append(slices.Clip(parts[i].Cases), c)
+		}
+	}
+	return newScoring(track, parts)
+}
