@@ -54,17 +54,17 @@ func TestIntegrationTheRecipeForCasesWorksInEveryExercise(t *testing.T) {
 	}
 }
 
-func TestIntegrationFurtherCasesMakeAMistakeCostMore(t *testing.T) {
+func TestIntegrationTheMatrixGivesThePointsThatAProgramGets(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	needTools(t, "leader.py")
 	dir := t.TempDir()
-	check := "isrgrade check --config grading.yaml " + editedLeader(t, dir, "if follower.leo >= self.hw:", "if True:")
-	runCommand(t, dir, "echo 'track: isr' >grading.yaml")
-	wantTexts(t, runCommand(t, dir, check), "11 of 12 cases", "\n  92.")
-	followSection(t, dir, sectionOf(t, "docs/instructors/cases.md", "Make one mistake cost more"))
-	runCommand(t, dir, "echo 'suites: {extra: extra}' >grading.yaml")
-	wantTexts(t, runCommand(t, dir, check), "11 of 24 cases", "\n  85.")
+	program := editedLeader(t, dir, "if follower.leo >= self.hw:", "if True:")
+	writeFile(t, dir, "grading.yaml", "suites: {edition: 2, extra: extra, hidden: {seed: 918273, vary: true}}\n")
+	followSection(t, dir, sectionOf(t, "docs/instructors/cases.md", "Cases for one topic"))
+	matrix := runCommand(t, dir, "isrgrade cases matrix --config grading.yaml")
+	points := regexp.MustCompile(`early-rejoin +(\S+)`).FindStringSubmatch(matrix)[1]
+	wantTexts(t, runCommand(t, dir, "isrgrade check --diff --config grading.yaml "+program+" || true"), points+" of 100")
 }
 
 func TestIntegrationTheDebuggingExampleFindsTheVariable(t *testing.T) {
