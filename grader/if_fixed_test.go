@@ -138,6 +138,47 @@ func suitesOfAllExercises(t *testing.T) map[string]*Suite {
 	return suites
 }
 
+// scoreByHand follows decisions.md for a program that prints in the right format: a case counts if its replies are
+// right, a wrong exit status costs at most the penalty, and a signal or a limit costs the case.
+func scoreByHand(suite *Suite, penalty result.Points, m mishap, mistakes ...reference.Mutation) result.Points {
+	var passed, withAnyStatus result.Points
+	for _, c := range suite.cases {
+		replies := slices.Concat(c.Trace.RepliesOf(suite.exercise.NewPlayer(mistakes...))...)
+		outcome := runner.Outcome{Ending: runner.Exited}
+		if m != nil && len(c.Input)%3 == 0 {
+			replies, outcome = m(replies)
+		}
+		if outcome.Ending != runner.Exited || !slices.Equal(replies, c.Expected) {
+			continue
+		}
+		withAnyStatus += result.Points(c.Max)
+		if outcome.ExitCode == 0 {
+			passed += result.Points(c.Max)
+		}
+	}
+	return max(passed, withAnyStatus-penalty)
+}
+
+func TestThePenaltyForgivesAnExitStatusButNoSignalOrLimit(t *testing.T) {
+	const penalty result.Points = 1000
+	suite := builtInSuite(t).WithOutputPenalty(new(penalty))
+	for name, m := range mishaps {
+		if got, want := measureWithMishap(t, suite, noFault, m).Score, scoreByHand(suite, penalty, m); got != want {
+			t.Errorf("%s: got %s points, want %s", name, got, want)
+		}
+	}
+}
+
+func TestAnotherPenaltyMakesStoredScoresOutdated(t *testing.T) {
+	digests := map[string]bool{}
+	for _, penalty := range []*result.Points{nil, new(result.Points(0)), new(result.Points(1000))} {
+		digests[builtInSuite(t).WithOutputPenalty(penalty).WeightsDigest()] = true
+	}
+	if len(digests) != 3 {
+		t.Errorf("three penalties have %d digests", len(digests))
+	}
+}
+
 func TestSampledAReadableFaultOfOutputCostsAtMostThePenaltyAndGainsNothing(t *testing.T) {
 	const penalty result.Points = 1000
 	names := slices.Sorted(maps.Keys(mishaps))
@@ -147,7 +188,7 @@ func TestSampledAReadableFaultOfOutputCostsAtMostThePenaltyAndGainsNothing(t *te
 		for round := range tier.Rounds(t, 1, 3*len(names)) {
 			name := names[(round+len(id))%len(names)]
 			mistakes := []reference.Mutation{{Entry: random.IntN(len(suite.exercise.Catalogue))}}[:round%2]
-			want := measureWithMishap(t, suite, noFault, mishaps[name], mistakes...).Score
+			want := scoreByHand(suite, penalty, mishaps[name], mistakes...)
 			for _, fault := range outputFaults {
 				got := measureWithMishap(t, suite, fault, mishaps[name], mistakes...)
 				// A repeat may complete an output that lacks the second of two equal replies, and the case then passes

@@ -320,3 +320,23 @@ func TestALongRuleDoesNotPushTheExampleOfTheNextStageOffTheScreen(t *testing.T) 
 		}
 	})
 }
+
+func TestAVerboseReportRepeatsTheMoreImportantFindingLater(t *testing.T) {
+	r := twoFaults()
+	third := wrongAnswer().Mistakes[0]
+	third.ID, third.Title, third.Stage = "never-rejoins", "the program lets nobody rejoin", "5-rejoin"
+	third.Counterexample = wrongAnswer().Counterexample
+	third.Counterexample.Trace += "t=700 STATUS\n"
+	r.Mistakes = append(r.Mistakes, third)
+	for range 10 { // The failed cases push the findings off the screen.
+		r.Cases = append(r.Cases, wrongShrinkCase())
+	}
+	text := textOf(t, r, report.TextOptions{Verbose: true})
+	body, repeated, _ := strings.Cut(text, "The further findings again")
+	repeated, _, _ = strings.Cut(repeated, "\nSummary")
+	const least = "The program lets nobody rejoin"
+	headings := regexp.MustCompile(`(?m)^The program .*`).FindAllString(repeated, -1)
+	if len(headings) < 2 || !strings.HasPrefix(headings[0], least) || !strings.Contains(body, least) {
+		t.Errorf("the least important finding is not repeated first:\n%s", text)
+	}
+}

@@ -32,8 +32,7 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 }
 
 // callScriptIfSilent makes a Python program call the function that its project names as the script, if the plain file
-// prints nothing. A file that reads its input may have called that function already, so it keeps the call only if it
-// then prints something.
+// prints nothing.
 func (g Grader) callScriptIfSilent(ctx context.Context, r runner.Runner, compiled toolchain.Compiled) error {
 	if !compiled.HasScript() {
 		return nil
@@ -43,12 +42,14 @@ func (g Grader) callScriptIfSilent(ctx context.Context, r runner.Runner, compile
 		return err
 	}
 	plain := g.probe(ctx, r, prepared.Spec)
-	if plain != silentAfterReading && plain != silentWithoutReading {
-		return nil
-	}
-	return compiled.TryScript(func() bool {
-		return plain == silentWithoutReading || g.probe(ctx, r, prepared.Spec) == prints
-	})
+	called := func() probeResult { return g.probe(ctx, r, prepared.Spec) }
+	return compiled.TryScript(func() bool { return needsCall(plain, called) })
+}
+
+// needsCall reports whether a file needs the call of its script, given how it behaves without that call and with it. A
+// file that reads its input may have made the call itself, so it needs another only if it then prints something.
+func needsCall(plain probeResult, called func() probeResult) bool {
+	return plain == silentWithoutReading || plain == silentAfterReading && called() == prints
 }
 
 func hasIOError(r result.Result, id string) bool {

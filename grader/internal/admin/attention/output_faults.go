@@ -47,7 +47,7 @@ func askWouldGain(r Record) []Question {
 // cover replies that cannot be read. It leaves out a low score, which has its own entry, and points that are set.
 func askUnreadableReplies(r Record) []Question {
 	s := r.program()
-	if !s.HasOutputPenalty || s.UnreadablePoints == 0 || s.isLow() || s.PointsSet {
+	if !s.HasOutputPenalty || s.isLow() || s.PointsSet {
 		return nil
 	}
 	best := s.measured() + s.UnreadablePoints
