@@ -145,10 +145,12 @@ func withoutFolder(r result.Result, folder string) result.Result {
 	}
 	for _, c := range r.Cases {
 		if c.Evidence != nil {
+			makeRelative(c.Evidence.EarlierStderr)
 			makeRelative(c.Evidence.Stderr)
 		}
 	}
 	for _, example := range counterexamples(r) {
+		makeRelative(example.EarlierStderr)
 		makeRelative(example.Stderr)
 	}
 	return r

@@ -106,7 +106,7 @@ func (c Concern) effectOfAccepting() string {
 	case len(scores) > 1:
 		return "to keep the scores (" + strings.Join(byStudent, ", ") + "):"
 	case scores[0] == "" && (c.Entries[0].Kind == missing || c.Entries[0].Kind == emptyRow):
-		return "to give no score (this does not prevent a 0 from --zero-missing):"
+		return "to leave the grade empty (--zero-missing would still fill in 0):"
 	case scores[0] == "":
 		return "to give no score:"
 	}

@@ -103,7 +103,8 @@ func (sheet Sheet) notInSheetEntries(people []result.Person) []Entry {
 	}
 	var entries []Entry
 	for _, person := range people {
-		if len(sheet.Rows) > 0 && !hasRow[person] && !hasRow[result.Person{ID: person.ID}] && !hasReason[person.ID] {
+		isInSheet := hasRow[person] || hasRow[result.Person{ID: person.ID}]
+		if len(sheet.Rows) > 0 && !isInSheet && !hasReason[person.ID] {
 			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID}.Saying(About(person, "")))
 		}
 	}

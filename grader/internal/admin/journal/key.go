@@ -5,8 +5,8 @@ import (
 	"strings"
 )
 
-// Key identifies everything that a result depends on. Each field but Versions is a SHA-256 digest in hex. Equal keys
-// yield the same result, apart from time and memory use.
+// Key identifies everything that a result depends on. Each field but Versions is a SHA-256 digest in hex, or empty if
+// unused. Equal keys yield the same result, apart from time and memory use.
 type Key struct {
 	Content string `json:"content"` // the files that were handed in
 	Suite   string `json:"suite"`   // cases and right answers

@@ -40,14 +40,14 @@ func (s *search) tryAsPartial(ctx context.Context, c candidate) error {
 	disables := func(deletion tally) bool {
 		return s.files.overlap(deletion.edits[0], c.edits[0]) && t.fixed <= deletion.fixed
 	}
-	switch {
-	case err != nil || t.fixed < needed || slices.ContainsFunc(s.partial.deletions, disables):
-	case c.edits[0].isDeletion():
-		s.partial.deletions = append(s.partial.deletions, t)
-	default:
-		return s.confirmPartial(ctx, c, needed)
+	if err != nil || t.fixed < needed || slices.ContainsFunc(s.partial.deletions, disables) {
+		return err
 	}
-	return err
+	if c.edits[0].isDeletion() {
+		s.partial.deletions = append(s.partial.deletions, t)
+		return nil
+	}
+	return s.confirmPartial(ctx, c, needed)
 }
 
 // confirmPartial stores c in s.partial.best if it also fixes the needed number of cases in exact runs.
