@@ -10,7 +10,8 @@ type Metadata struct {
 	Title string
 	// CommonName is what people call a classic mistake. It is "" for all others.
 	CommonName string
-	// Form is set for a mistake that only its effect defines. It is the id of a mistake of the catalogue with that effect.
+	// Form is set for a mistake that only its effect defines. It is the id of a mistake of the catalogue with that
+	// effect.
 	Form   string
 	Topic  string // the part of the exercise that the mistake belongs to
 	Stage  string // the id of the stage that introduces the rule that this mistake breaks

@@ -26,8 +26,8 @@ type Effect struct {
 	ID    string   // the id of one of [reference.Model.Names]
 	Field string   // the label of the field that shows the mistake
 	Rules []string // the ids of the rules that the mistake breaks
-	// EditedRule is the [reference.Edit.Rule] of the edits that are forms of the mistake. An edit of another rule may have
-	// the same effect, but the effect is then only its symptom.
+	// EditedRule is the [reference.Edit.Rule] of the edits that are forms of the mistake. An edit of another rule may
+	// have the same effect, but the effect is then only its symptom.
 	EditedRule string
 	// Traces returns short traces on which most forms of the mistake show, the clearest first.
 	Traces func(track *cases.Track) []*cases.Trace

@@ -71,7 +71,8 @@ func suiteOf(ctx context.Context, exercise *Exercise, options Options, choose st
 	for i, entry := range options.Mistakes {
 		mistakes[i] = exercise.Catalogue[entry]
 	}
-	result := Result{Aim: mistakes, Candidates: len(pool.candidates), Cases: newCases(exercise, options, selected.traces)}
+	result := Result{Aim: mistakes, Candidates: len(pool.candidates),
+		Cases: newCases(exercise, options, selected.traces)}
 	// Report the mistakes that no trace exposes, and the pairs of mistakes that none tells apart.
 	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
 	if options.Variants != nil {

@@ -57,7 +57,8 @@ func TestTheDiffSaysWhatWasGradedIfTheCommandMayNotTell(t *testing.T) {
 		want   string
 	}{
 		"one program in the handout's format": {func(*result.Result) {}, points},
-		"a note":                              {func(r *result.Result) { r.Notes = []string{"A\nB."} }, "A␊B.\n" + points},
+		"a note": {func(r *result.Result) { r.Notes = []string{"A\nB."} },
+			"A␊B.\n" + points},
 		"another dialect": {
 			func(r *result.Result) { r.Dialect = "course" }, program + ", dialect course)\n" + points,
 		},
@@ -66,7 +67,8 @@ func TestTheDiffSaysWhatWasGradedIfTheCommandMayNotTell(t *testing.T) {
 			program + ")\nThere are several programs: graded a.py.\n" + points,
 		},
 	} {
-		r := result.Result{Program: "work", Language: "Python", Track: "isr", Dialect: "handout", Verdict: result.Accepted}
+		r := result.Result{Program: "work", Language: "Python", Track: "isr", Dialect: "handout",
+			Verdict: result.Accepted}
 		test.change(&r)
 		got := render(t, func(w *strings.Builder) error { return report.WriteDiff(w, r, report.TextOptions{}) })
 		if got != test.want {

@@ -21,7 +21,8 @@ func (c Compiled) TryScript(helps func() bool) error {
 	if err != nil {
 		return err
 	}
-	called := fmt.Sprintf("%s\nif __name__ == '__main__':\n    raise SystemExit(%s())\n", plain, r.Language.ScriptFunction)
+	called := fmt.Sprintf("%s\nif __name__ == '__main__':\n    raise SystemExit(%s())\n", plain,
+		r.Language.ScriptFunction)
 	if err := os.WriteFile(main, []byte(called), 0o644); err != nil {
 		return err
 	}

@@ -43,7 +43,8 @@ func TestIntegrationTheGuideSaysWhatEachClassicMistakeCosts(t *testing.T) {
 		compileForm(t, form, filepath.Join(class, id))
 	}
 	for _, r := range gradeFolder(t, class) {
-		lowest := slices.MinFunc(r.Stages, func(a, b result.StageResult) int { return a.Passed*b.Cases - b.Passed*a.Cases })
+		lowest := slices.MinFunc(r.Stages,
+			func(a, b result.StageResult) int { return a.Passed*b.Cases - b.Passed*a.Cases })
 		cells := fmt.Sprintf("(`%s`) | %s | %s: %d of %d |", r.ID, r.Score, lowest.ID, lowest.Passed, lowest.Cases)
 		if !bytes.Contains(guide, []byte(cells)) {
 			t.Errorf("instructor.md has no row that ends in %s", cells)

@@ -64,7 +64,8 @@ func TestIntegrationTheMatrixGivesThePointsThatAProgramGets(t *testing.T) {
 	followSection(t, dir, sectionOf(t, "docs/instructors/cases.md", "Cases for one topic"))
 	matrix := runCommand(t, dir, "isrgrade cases matrix --config grading.yaml")
 	points := regexp.MustCompile(`early-rejoin +(\S+)`).FindStringSubmatch(matrix)[1]
-	wantTexts(t, runCommand(t, dir, "isrgrade check --diff --config grading.yaml "+program+" || true"), points+" of 100")
+	wantTexts(t, runCommand(t, dir, "isrgrade check --diff --config grading.yaml "+program+" || true"),
+		points+" of 100")
 }
 
 func TestIntegrationTheDebuggingExampleFindsTheVariable(t *testing.T) {

@@ -9,8 +9,8 @@ import (
 	"isrgrade/reference"
 )
 
-// markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage if
-// it is the same trace.
+// markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage
+// if it is the same trace.
 func (s *subject) markDecidingNotes(f *findings) error {
 	for _, claim := range f.claims {
 		if claim.Counterexample == nil || s.Engine().Find(claim.ID) < 0 {

@@ -29,7 +29,8 @@ func TestTheShortestReportKeepsTheNoteOnTheCommandWhereAMistakeActs(t *testing.T
 					continue
 				}
 				note := f.Example.MainNotes(1)[0]
-				if !strings.Contains(f.Example.Input[note.Index], test.command) || !strings.Contains(note.Text, test.note) {
+				if !strings.Contains(f.Example.Input[note.Index], test.command) ||
+					!strings.Contains(note.Text, test.note) {
 					t.Errorf("%q has the note %q", f.Example.Input[note.Index], note.Text)
 				}
 				return

@@ -105,7 +105,8 @@ func TestAnEffectIsNotNamedIfItsCauseLiesInAnotherRule(t *testing.T) {
 		}
 		return smallest
 	}
-	for cause, rules := range map[string]isr.Rules{"shared one object": sharesOneObject, "outside the ISR": overOutsiders} {
+	for cause, rules := range map[string]isr.Rules{"shared one object": sharesOneObject,
+		"outside the ISR": overOutsiders} {
 		t.Run(cause, func(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(rules), 0)
@@ -115,7 +116,8 @@ func TestAnEffectIsNotNamedIfItsCauseLiesInAnotherRule(t *testing.T) {
 			}
 			all := list.List(d.AddTo(in.Scored))
 			if len(d.Mistakes) > 0 || len(all) != 1 || !strings.Contains(all[0].Heading(), cause) {
-				t.Errorf("the mistakes are %v, and the first of %d findings is %q", ids(d.Mistakes), len(all), all[0].Heading())
+				t.Errorf("the mistakes are %v, and the first of %d findings is %q", ids(d.Mistakes), len(all),
+					all[0].Heading())
 			}
 		})
 	}

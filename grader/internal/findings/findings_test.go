@@ -303,7 +303,8 @@ func TestTheSentenceAboutEveryFailedCaseNamesWhatReproducedThem(t *testing.T) {
 func TestTheDecidingNoteIsAlwaysAmongTheMainOnes(t *testing.T) {
 	c := traceWith("500")
 	c.Commands = 1
-	c.Notes = []result.Note{{Step: 1, Text: "a"}, {Step: 1, Text: "b", IsDeciding: true}, {Step: 1, Text: "c"}, {Step: 1, Text: "d"}}
+	c.Notes = []result.Note{{Step: 1, Text: "a"}, {Step: 1, Text: "b", IsDeciding: true}, {Step: 1, Text: "c"},
+		{Step: 1, Text: "d"}}
 	texts := func(limit int) (all string) {
 		for _, note := range exampleOfTrace(c).MainNotes(limit) {
 			all += note.Text

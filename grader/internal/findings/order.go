@@ -27,7 +27,8 @@ const (
 func compare(a, b Finding) int {
 	if a.rank == wrongRule && b.rank == wrongRule {
 		// A stage's id begins with its number.
-		return cmp.Or(cmp.Compare(a.Stage, b.Stage), cmp.Compare(reference.Bit(a.isUnwritten), reference.Bit(b.isUnwritten)))
+		return cmp.Or(cmp.Compare(a.Stage, b.Stage),
+			cmp.Compare(reference.Bit(a.isUnwritten), reference.Bit(b.isUnwritten)))
 	}
 	return cmp.Compare(a.rank, b.rank)
 }

@@ -41,7 +41,8 @@ func (r *Run) Diff(maxLines int) (lines []string) {
 		}
 	}
 	if r.isCut {
-		return append(withoutLastMissing(lines), fmt.Sprintf(`\ Only the first %d lines of the output were compared`, len(r.Lines)))
+		return append(withoutLastMissing(lines),
+			fmt.Sprintf(`\ Only the first %d lines of the output were compared`, len(r.Lines)))
 	}
 	if lacksNewline {
 		lines = append(lines, `\ No newline at end of file`)

@@ -31,7 +31,7 @@ func TestWhichRunsPassWithoutTheirFaultsOfOutput(t *testing.T) {
 		{"a missing reply", first, func(*Run) {}, fails},
 		{"a wrong reply", "hello\n" + first + "t=2 LEO=1 HW=0 ISR=5 WRITES=OK\n", func(*Run) {}, fails},
 		{"a missing field", first + "t=2 LEO=0 ISR=5 WRITES=OK\n", func(*Run) {}, incomplete},
-		{"another line in place of a reply", first + "5 0 0\n", func(*Run) {}, incomplete},
+		{"only a line that is no reply", "5 0 0\n", func(*Run) {}, incomplete},
 		{"two candidates", first + "t=2 LEO=1 HW=0 ISR=5 WRITES=OK\n" + second, func(*Run) {},
 			Reading{Unreadable: result.SeveralCandidates}},
 		{"a reply on standard error only", "", func(r *Run) { r.Outcome.Stderr = []byte(first + second) }, passes},

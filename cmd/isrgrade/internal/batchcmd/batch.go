@@ -157,7 +157,8 @@ func batchPlan(
 	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.Stderr, folder, found)
 	fmt.Fprintf(c.Stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
-	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, editionNotes, cfg.Suites.Hidden.Advice()))
+	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, editionNotes,
+		cfg.Suites.Hidden.Advice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,

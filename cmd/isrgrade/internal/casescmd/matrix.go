@@ -110,7 +110,8 @@ func matrixNotes(track *gen.Exercise, found []cases.Case, table gen.StageTable) 
 		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(passed, ", ")+".")
 	}
 	if len(table.Inseparable) > 0 {
-		notes = append(notes, "No trace of this stage tells "+firstPairs(table.Inseparable)+", within the bounds of the search.")
+		notes = append(notes,
+			"No trace of this stage tells "+firstPairs(table.Inseparable)+", within the bounds of the search.")
 	}
 	if len(table.NeedLater) > 0 {
 		notes = append(notes, "These cases need a rule of a later stage: "+firstFew(table.NeedLater)+".")

@@ -38,7 +38,9 @@ type review struct {
 	own     []cases.Case // the visible cases that are not built in
 }
 
-func writeReview(w io.Writer, ctx *cli.Context, cfg config.Config, track *gen.Exercise, table gen.StageTable) (err error) {
+func writeReview(
+	w io.Writer, ctx *cli.Context, cfg config.Config, track *gen.Exercise, table gen.StageTable,
+) (err error) {
 	r := review{Writer: w, ctx: ctx, cfg: cfg, track: track, table: table}
 	if r.now, err = r.scoringOf(cfg); err != nil {
 		return err
@@ -79,7 +81,8 @@ func (r review) classicMistakes() {
 	const rows = 7
 	rank := func(m reference.Metadata) int64 { return reference.Bit(m.Lesson || m.CommonName != "") }
 	mistakes := slices.DeleteFunc(slices.Clone(r.track.Names()), func(m reference.Metadata) bool {
-		return !slices.ContainsFunc(r.table.Mistakes, func(row reference.Metadata) bool { return row.ID == cmp.Or(m.Form, m.ID) })
+		return !slices.ContainsFunc(r.table.Mistakes,
+			func(row reference.Metadata) bool { return row.ID == cmp.Or(m.Form, m.ID) })
 	})
 	slices.SortStableFunc(mistakes, func(a, b reference.Metadata) int {
 		return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(b.Often, a.Often))
@@ -123,8 +126,11 @@ func (r review) cheapestMistakes() error {
 		if command == "" {
 			continue
 		}
-		which := []string{"the first", "the first two"}
-		fmt.Fprintf(r, "To make %s cost more:\n  %s\n", append(which[:len(cheapest)-1], "them")[count-1], textfmt.Visible(command))
+		which := "them"
+		if count < len(cheapest) {
+			which = []string{"the first", "the first two"}[count-1]
+		}
+		fmt.Fprintf(r, "To make %s cost more:\n  %s\n", which, textfmt.Visible(command))
 		break
 	}
 	return nil
@@ -152,13 +158,14 @@ func (r review) commandAgainst(mistakes []reference.Metadata) (string, error) {
 		if err != nil {
 			return "", err
 		}
-		if !generated.Complete() || slices.ContainsFunc(ids, func(id string) bool { return after.scores[id] >= r.now.scores[id] }) {
+		if !generated.Complete() ||
+			slices.ContainsFunc(ids, func(id string) bool { return after.scores[id] >= r.now.scores[id] }) {
 			continue
 		}
 		folder := export.UnusedName(filepath.Join(r.authorsFolder(), options.Stage, "more"))
 		return suggest.Command("gen %s --seed %s --count %s --stage %s --mistakes %s -o %s",
-			cmdflag.Given(r.ctx, "config", "track", "dialect"), fmt.Sprint(options.Seed), fmt.Sprint(count), options.Stage,
-			strings.Join(ids, ","), folder), nil
+			cmdflag.Given(r.ctx, "config", "track", "dialect"), fmt.Sprint(options.Seed), fmt.Sprint(count),
+			options.Stage, strings.Join(ids, ","), folder), nil
 	}
 	return "", nil
 }
@@ -180,7 +187,7 @@ func (r review) authorsFolder() string {
 func (r review) ownCases() {
 	fmt.Fprintln(r)
 	if len(r.own) == 0 {
-		r.paragraph("All visible cases are built in. Your own count if grading.yaml names their folder as suites.extra.")
+		r.paragraph("All visible cases are built in. To add yours, name their folder as suites.extra.")
 		return
 	}
 	var worth result.Points
@@ -196,7 +203,8 @@ func (r review) ownCases() {
 	text := fmt.Sprintf("%s worth %s points. Of the mistakes, %d now cost more and %d less",
 		textfmt.Plural(len(r.own), "case of yours is", "cases of yours are"), worth, dearer, cheaper)
 	if cheaper > 0 {
-		most := slices.MaxFunc(r.table.Mistakes, func(a, b reference.Metadata) int { return cmp.Compare(gain(a), gain(b)) })
+		most := slices.MaxFunc(r.table.Mistakes,
+			func(a, b reference.Metadata) int { return cmp.Compare(gain(a), gain(b)) })
 		text += fmt.Sprintf("; %s gains most (%s points)", most.ID, gain(most))
 	}
 	r.paragraph("%s.", text)

@@ -44,7 +44,9 @@ func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func(
 
 // generate returns the cases generated from a seed, using the saved copy if there is one. The argument
 // part is RandomPart or HiddenPart.
-func (s *CaseStore) generate(ctx context.Context, exercise *gen.Exercise, part string, options gen.Options) ([]cases.Case, error) {
+func (s *CaseStore) generate(
+	ctx context.Context, exercise *gen.Exercise, part string, options gen.Options,
+) ([]cases.Case, error) {
 	options.RandomOnly = true
 	origin := fmt.Sprintf("%s seed %d count %d", part, options.Seed, options.Count)
 	return s.loadOrCreate(&exercise.Track, origin, func() ([]cases.Case, error) {

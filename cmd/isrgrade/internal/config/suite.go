@@ -185,7 +185,8 @@ func (r *Random) part(ctx context.Context, exercise *gen.Exercise, store *CaseSt
 		return part, nil
 	}
 	var err error
-	part.Cases, err = store.generate(ctx, exercise, RandomPart, gen.Options{Seed: r.Seed, Count: r.Count, Stage: r.stage})
+	part.Cases, err = store.generate(ctx, exercise, RandomPart,
+		gen.Options{Seed: r.Seed, Count: r.Count, Stage: r.stage})
 	return part, err
 }
 

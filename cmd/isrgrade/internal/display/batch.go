@@ -115,8 +115,10 @@ func EditedCSV(w io.Writer, kept string) {
 	if kept == "" {
 		return
 	}
-	fmt.Fprintf(w, "%s had been edited, and is kept as %s; edits there change no grade\n", class.CSVFile, textfmt.Visible(kept))
-	fmt.Fprintf(w, "  to change a grade: %s\n", textfmt.Visible(suggest.Example("decide %s ID --points N", filepath.Dir(kept))))
+	fmt.Fprintf(w, "%s had been edited, and is kept as %s; edits there change no grade\n", class.CSVFile,
+		textfmt.Visible(kept))
+	fmt.Fprintf(w, "  to change a grade: %s\n",
+		textfmt.Visible(suggest.Example("decide %s ID --points N", filepath.Dir(kept))))
 }
 
 func writeChangedPages(w io.Writer, outDir string, count int) {

@@ -44,7 +44,8 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringSliceFlag{Name: "mistake", Usage: "make the mistake `ID` (repeatable; see isrgrade mistakes)"},
 			cmdflag.Toggle("inline", "print the whole trace, with its comments and its replies as > lines: a case"),
 			&cli.StringFlag{
-				Name: "output", Aliases: []string{"o"}, Usage: "write to `FILE`; that may be NAME.out for NAME.in or, with --inline, the trace itself",
+				Name: "output", Aliases: []string{"o"},
+				Usage: "write to `FILE`; that may be NAME.out for NAME.in or, with --inline, the trace itself",
 			},
 			cmdflag.Config(), cmdflag.Track(), cmdflag.Dialect(),
 		},

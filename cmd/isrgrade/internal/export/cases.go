@@ -59,9 +59,11 @@ func WriteSuite(ctx context.Context, dir string, files []File, track *cases.Trac
 	return err
 }
 
-// ExtendSuite is like [WriteSuite] for a folder that holds an earlier, smaller suite. It replaces the files of that suite,
-// except those that have been edited, whose paths it returns.
-func ExtendSuite(ctx context.Context, dir string, files, earlier []File, track *cases.Track) (edited []string, err error) {
+// ExtendSuite is like [WriteSuite] for a folder that holds an earlier, smaller suite. It replaces the files of that
+// suite, except those that have been edited, whose paths it returns.
+func ExtendSuite(
+	ctx context.Context, dir string, files, earlier []File, track *cases.Track,
+) (edited []string, err error) {
 	if err := checkOverwrite(dir, files, len(earlier), track); err != nil {
 		return nil, err
 	}

@@ -90,8 +90,9 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	}
 	files = append(files, binary)
 	if ctx.Bool("update") && !public.HasConfigFile() && d.SettingsText() == nil && public.Track().NewestEdition() > 1 {
-		public.Notes = append(public.Notes, "without an isrgrade.yaml, the workflow uses the newest edition of the cases; "+
-			"to keep those of releases before 1.17.0, give --config with a file that has suites: {edition: 1}")
+		public.Notes = append(public.Notes,
+			"without an isrgrade.yaml, the workflow uses the newest edition of the cases; "+
+				"to keep those of releases before 1.17.0, give --config with a file that has suites: {edition: 1}")
 	}
 	if !d.IsTemplate() {
 		return writeExport(c, ctx, d, public, files, seeREADME)

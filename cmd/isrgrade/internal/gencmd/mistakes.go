@@ -34,8 +34,8 @@ func withMistakes(options gen.Options, track *cases.Track, names []string) (gen.
 }
 
 // groupOf returns the catalogue indices of the mistakes under a heading of "isrgrade mistakes", in which a hyphen may
-// stand for a space. It omits those of a stage after the given one, unless that leaves none: the generator then explains
-// why it refuses them.
+// stand for a space. It omits those of a stage after the given one, unless that leaves none: the generator then
+// explains why it refuses them.
 func groupOf(track *cases.Track, name, stage string) []int {
 	spaced := strings.NewReplacer("-", " ").Replace
 	var all, upToStage []int

@@ -122,5 +122,6 @@ func editionLines(edition int) string {
 	if edition == 0 {
 		return ""
 	}
-	return fmt.Sprintf("  # The edition of the built-in cases. Keep it while the assignment runs.\n  edition: %d\n", edition)
+	return fmt.Sprintf("  # The edition of the built-in cases. Keep it while the assignment runs.\n  edition: %d\n",
+		edition)
 }

@@ -61,7 +61,8 @@ func NewGrader(ctx context.Context, cfg config.Config, settings config.Settings,
 		Local: isLocal, MissingIsZero: r.Command == CheckAsBatch, ReadSettings: config.ReadHandedIn,
 		Toolchain: toolchain.Options{AllowRead: cfg.AllowRead},
 
-		Locate: isCheck && !r.DiffOnly || r.Command == Batch && cfg.Locate, ShowFix: r.ShowFix, AllowEdits: r.AllowEdits,
+		Locate:  isCheck && !r.DiffOnly || r.Command == Batch && cfg.Locate,
+		ShowFix: r.ShowFix, AllowEdits: r.AllowEdits,
 		Starter: StarterTexts(*settings.Suite.Track()),
 
 		TrackIsChosen: isLocal && cfg.Origin("track") != config.FromDefault, OtherDialect: r.OtherDialect,

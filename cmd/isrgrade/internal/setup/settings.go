@@ -34,7 +34,9 @@ func VisibleCases(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.
 }
 
 // VisibleCasesOf is like [VisibleCases] for settings that have been read. It does not mention the hidden cases.
-func VisibleCasesOf(c *console.Console, ctx *cli.Context, cfg config.Config, track *gen.Exercise) ([]cases.Case, error) {
+func VisibleCasesOf(
+	c *console.Console, ctx *cli.Context, cfg config.Config, track *gen.Exercise,
+) ([]cases.Case, error) {
 	public, err := cfg.WithoutHidden()
 	if err != nil {
 		return nil, err

@@ -16,7 +16,8 @@ func (s source) printsNothing(r *trial.Run) (string, bool) {
 	if !isSilent(r) {
 		return "", false
 	}
-	for _, cause := range []check{repliesOnStderr, s.opensSecondReader, s.waitsForClose, s.awaitsQuestion, s.neverCallsMain} {
+	causes := []check{repliesOnStderr, s.opensSecondReader, s.waitsForClose, s.awaitsQuestion, s.neverCallsMain}
+	for _, cause := range causes {
 		if _, found := cause(r); found {
 			return "", false
 		}

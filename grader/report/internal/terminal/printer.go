@@ -195,7 +195,8 @@ const fullConfinement = "full"
 func (p *printer) header() {
 	p.program()
 	result := p.result
-	if line := wording.ConfinementText(result); line != "" && (result.Confinement != fullConfinement || p.options.Verbose) {
+	if line := wording.ConfinementText(result); line != "" &&
+		(result.Confinement != fullConfinement || p.options.Verbose) {
 		p.line("%s", faint.Sprint(line))
 	}
 	if result.Build == nil { // the program compiled

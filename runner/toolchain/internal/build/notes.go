@@ -15,8 +15,9 @@ var (
 		`note: (?:include \W{0,3}|include the header |.*is defined in header \W{0,3})(<[\w/]{1,30}(?:\.h)?>)`)
 	// unknownAlgorithm captures a function of <algorithm> in an error. The compilers often advise no header for these.
 	unknownAlgorithm = regexp.MustCompile(`error: (?:no matching function for call to |no member named |` +
-		`use of undeclared identifier )?\W{1,3}((?:find|count|remove|copy)(?:_if)?|(?:stable_)?sort|(?:min|max)_element|` +
-		`(?:all|any|none)_of|(?:lower|upper)_bound|binary_search|reverse|unique|transform|for_each)\b`)
+		`use of undeclared identifier )?\W{1,3}((?:find|count|remove|copy)(?:_if)?|(?:stable_)?sort|` +
+		`(?:min|max)_element|(?:all|any|none)_of|(?:lower|upper)_bound|binary_search|reverse|unique|` +
+		`transform|for_each)\b`)
 	repeatedDefinition = regexp.MustCompile(`(?:multiple definition of |duplicate symbol:? )\W{0,3}_?(\w{1,40})`)
 	goVersionError     = regexp.MustCompile(`go\.mod requires go >=|check go\.mod\)`)
 	firstError         = regexp.MustCompile(`(?m)^(?:\./)?(.{1,80}?:\d+):\d+: error: (.{1,120}?)(?: \[-W.*)?\r?$`)
@@ -32,7 +33,8 @@ func (r Result) Notes() []string {
 		include = "#include " + header[1]
 	}
 	if match := undeclaredCall.FindStringSubmatch(output); match != nil {
-		const note = "%s is called before it is declared, which newer compilers reject. Add %s, or declare the function."
+		const note = "%s is called before it is declared, which newer compilers reject. " +
+			"Add %s, or declare the function."
 		return []string{fmt.Sprintf(note, match[1], include)}
 	}
 	var notes []string
@@ -43,7 +45,8 @@ func (r Result) Notes() []string {
 		notes = append(notes, someCompilers+"Add "+include+".")
 	}
 	if match := repeatedDefinition.FindSubmatch(r.Rejection); match != nil {
-		const note = "The variable %s is defined in several files. Declare it with extern in a header, and define it once."
+		const note = "The variable %s is defined in several files. " +
+			"Declare it with extern in a header, and define it once."
 		notes = append(notes, fmt.Sprintf(someCompilers+note, match[1]))
 	}
 	if goVersionError.Match(r.Rejection) {
