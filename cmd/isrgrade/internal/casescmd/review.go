@@ -35,7 +35,7 @@ type review struct {
 
 	now     scoring
 	builtIn scoring      // the same settings with only the built-in cases
-	own     []cases.Case // the visible cases that are not built in
+	own     []cases.Case // the visible cases that are not built in, up to --stage
 }
 
 func writeReview(
@@ -52,7 +52,7 @@ func writeReview(
 	}
 	r.own = slices.DeleteFunc(r.now.visible(), func(c cases.Case) bool {
 		_, isBuiltIn := r.builtIn.points[c.Name]
-		return isBuiltIn && cfg.Suites.Cases == ""
+		return isBuiltIn && cfg.Suites.Cases == "" || !slices.Contains(table.Cases, c.Name)
 	})
 	r.classicMistakes()
 	if err := r.cheapestMistakes(); err != nil {
@@ -187,7 +187,7 @@ func (r review) authorsFolder() string {
 func (r review) ownCases() {
 	fmt.Fprintln(r)
 	if len(r.own) == 0 {
-		r.paragraph("All visible cases are built in. To add yours, name their folder as suites.extra.")
+		r.paragraph("These cases are all built in. To add yours, name their folder as suites.extra.")
 		return
 	}
 	var worth result.Points
@@ -222,7 +222,8 @@ func (r review) repeats() (repeats []string) {
 	first := map[string]string{}
 	key := func(c cases.Case) string { return strings.Join(r.now.exposed[c.Name], " ") }
 	for _, c := range r.now.visible() {
-		if !slices.ContainsFunc(r.own, func(own cases.Case) bool { return own.Name == c.Name }) {
+		isOwn := slices.ContainsFunc(r.own, func(own cases.Case) bool { return own.Name == c.Name })
+		if !isOwn && slices.Contains(r.table.Cases, c.Name) {
 			first[key(c)] = cmp.Or(first[key(c)], c.Name)
 		}
 	}

@@ -14,6 +14,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/osfile"
 )
 
 // Parts returns the parts of the suite that the configuration describes, with their configured
@@ -77,16 +78,26 @@ func (s *Suites) written(track *cases.Track) ([]cases.Case, error) {
 	if err != nil {
 		return nil, fmt.Errorf("suites.extra: %w", err)
 	}
-	taken := CaseNames([]grader.Part{{Cases: found}})
+	if s.Cases != "" && osfile.SameFile(s.Cases, s.Extra) {
+		return nil, usage.Errorf("suites.extra: there is already a case %q, because suites.cases names the same folder; "+
+			"remove one of the two keys", extra[0].Name)
+	}
+	extra = withOtherNames(extra, found)
+	return casesIn(grader.StageParts(track, slices.Concat(found, extra))), nil
+}
+
+// withOtherNames adds a suffix to each extra case that has the name of one in found, as a variation does.
+func withOtherNames(extra, found []cases.Case) []cases.Case {
+	clashes := CaseNames([]grader.Part{{Cases: found}})
+	taken := CaseNames([]grader.Part{{Cases: found}, {Cases: extra}})
 	extra = slices.Clone(extra)
-	isExtra := CaseNames([]grader.Part{{Cases: extra}})
-	for i := range extra { // A variation has the name of its original.
-		for name := extra[i].Name; taken[extra[i].Name] || isExtra[extra[i].Name] && extra[i].Name != name; {
+	for i, c := range extra {
+		for clashes[c.Name] && taken[extra[i].Name] {
 			extra[i].Name += "-extra"
 		}
 		taken[extra[i].Name] = true
 	}
-	return casesIn(grader.StageParts(track, slices.Concat(found, extra))), nil
+	return extra
 }
 
 // Visible returns the cases that students may see: the written ones, and the random ones.
