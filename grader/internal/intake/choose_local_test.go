@@ -30,3 +30,19 @@ func TestWhichProgramALocalCheckTakesBesideAProject(t *testing.T) {
 		})
 	}
 }
+
+func TestALocalCheckStopsAtAFaultOfTheMachine(t *testing.T) {
+	s := stagedOf("main crashes, test error")
+	if _, err := s.ChooseLocal(t.Context(), new(testerByName)); err == nil {
+		t.Error("the error of the project's main file is lost")
+	}
+}
+
+func TestALocalCheckListsOtherProgramsButNoModules(t *testing.T) {
+	s := stagedOf("main 50, 80, test module, test backup")
+	s.Candidates[3].Submission.Program.TestOrBackup = true
+	got, err := s.ChooseLocal(t.Context(), new(testerByName))
+	if others := strings.Join(got.Others, ", "); err != nil || others != "80, test backup" {
+		t.Errorf("got %q and the error %v", others, err)
+	}
+}

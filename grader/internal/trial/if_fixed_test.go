@@ -28,6 +28,8 @@ func TestWhichRunsPassWithoutTheirFaultsOfOutput(t *testing.T) {
 		{"a signal", first + second, func(r *Run) { r.Outcome.Ending = runner.Signaled }, fails},
 		{"the time limit", first + second, func(r *Run) { r.Outcome.Ending = runner.CPULimit }, fails},
 		{"a fault of the grader", "hello\n" + first + second, func(r *Run) { r.JudgeErr = errors.New("full") }, fails},
+		{"no output", "", func(*Run) {}, fails},
+		{"a debug print and a missing reply", "hello\n" + first, func(*Run) {}, fails},
 		{"a missing reply", first, func(*Run) {}, fails},
 		{"a wrong reply", "hello\n" + first + "t=2 LEO=1 HW=0 ISR=5 WRITES=OK\n", func(*Run) {}, fails},
 		{"a missing field", first + "t=2 LEO=0 ISR=5 WRITES=OK\n", func(*Run) {}, incomplete},

@@ -33,3 +33,36 @@ func TestWhoIsListedForUnreadableReplies(t *testing.T) {
 		})
 	}
 }
+
+func TestWhoWouldGainFromThePenaltyAndWhomItCovers(t *testing.T) {
+	fixed := new(result.Points(10000))
+	for _, row := range []struct {
+		name             string
+		summary          Summary
+		gains, isCovered bool
+	}{
+		{"a debug print costs 80 points", Summary{Score: 2000, ScoreIfFixed: fixed}, true, false},
+		{"it costs no more than the penalty", Summary{Score: 9000, ScoreIfFixed: fixed}, false, false},
+		{"the class has a penalty", Summary{Score: 2000, ScoreIfFixed: fixed, HasOutputPenalty: true}, false, true},
+		{"the instructor has set the points", Summary{Score: 2000, ScoreIfFixed: fixed, PointsSet: true}, false, false},
+		{"the fault is a wrong rule", Summary{Score: 2000, HasOutputPenalty: true}, false, false},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			gains, isCovered := row.summary.wouldGain(), row.summary.isCoveredByPenalty()
+			if gains != row.gains || isCovered != row.isCovered {
+				t.Errorf("would gain: %t; is covered: %t", gains, isCovered)
+			}
+		})
+	}
+}
+
+func TestOnlyAnOldResultWithAPenaltyGetsAWarning(t *testing.T) {
+	for _, s := range []Summary{
+		{HasOutputPenalty: true}, {PredatesIfFixed: true}, {HasOutputPenalty: true, PredatesIfFixed: true},
+	} {
+		warning := Index{Summaries: []Summary{s}}.oldResultsWarning()
+		if (warning != nil) != (s.HasOutputPenalty == s.PredatesIfFixed) {
+			t.Errorf("with a penalty: %t; old: %t; got %q", s.HasOutputPenalty, s.PredatesIfFixed, warning)
+		}
+	}
+}
