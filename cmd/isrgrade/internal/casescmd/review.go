@@ -46,7 +46,7 @@ func writeReview(
 		return err
 	}
 	plain := cfg
-	plain.Suites.Cases, plain.Suites.Extra, plain.Suites.Random = "", "", config.Random{}
+	plain.Suites = config.Suites{Edition: cfg.Suites.Edition, Hidden: cfg.Suites.Hidden}
 	if r.builtIn, err = r.scoringOf(plain); err != nil { // The weights may leave the built-in cases no points.
 		r.builtIn = r.now
 	}
