@@ -43,7 +43,8 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 	defaults, _ := load(yamlfile.File{Name: "empty.yaml"}, "")
 	for want, texts := range map[string][]string{
 		"suites.edition": {"suites: {edition: 2}"},
-		"track":          {"track: kafka"}, "dialect": {"dialect: course"}, "weights": {"weights: {hidden: 1}"}, "strict": {"strict: true"},
+		"track":          {"track: kafka"}, "dialect": {"dialect: course"},
+		"weights": {"weights: {hidden: 1}"}, "strict": {"strict: true"},
 		"suites.cases": {"suites: {cases: a}", "suites: {cases: a, edition: 2}"},
 		"suites.extra": {"suites: {extra: a}"}, "overrides": {"overrides: {ada: {points: 1}}"},
 		"weights suites.extra": {"suites: {extra: a}\nweights: {own: 5}"},
