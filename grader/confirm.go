@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -79,7 +80,7 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	if !slices.ContainsFunc(failures, func(i int) bool { return mayBeMistake(runs[i]) }) {
 		return failures
 	}
-	known := g.suite.analyzed.ClosestMistakes(trial.Filter(g.suite.analyzed.UsableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
+	known := g.suite.analyzed.ClosestMistakes(lists.Filter(g.suite.analyzed.UsableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
 	return slices.DeleteFunc(failures, func(i int) bool {
 		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
 	})

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -38,7 +39,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	defer g.Close()
 	suite := g.suite
 	if g.options.DiagnoseVisibleOnly && scored.Verdict != result.JudgeError {
-		suite, runs.all, scored = suite.Visible(), trial.Filter(runs.all, trial.IsVisible), result.WithoutHiddenCases(scored)
+		suite, runs.all, scored = suite.Visible(), lists.Filter(runs.all, trial.IsVisible), result.WithoutHiddenCases(scored)
 	}
 	if scored.Verdict == result.JudgeError || g.options.DiffOnly || scored.Verdict != result.Accepted &&
 		g.options.ScoreOnly {

@@ -8,6 +8,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/vary"
 )
 
@@ -74,6 +75,6 @@ func (g *Grading) countEdited(ctx context.Context, edited []trial.Case) *result.
 		return nil
 	}
 	runs = slices.DeleteFunc(runs, func(r trial.Run) bool { return r.Verdict == result.JudgeError })
-	failed := trial.Filter(trial.ReadAll(runs), func(r trial.Reading) bool { return !r.Passes })
+	failed := lists.Filter(trial.ReadAll(runs), func(r trial.Reading) bool { return !r.Passes })
 	return &result.EditedCases{Run: len(runs), Failed: len(failed)}
 }

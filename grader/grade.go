@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // score returns the result of the runs, without a diagnosis. If some cases were not run, the argument
@@ -24,7 +25,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	r.Starter = s.isStarter(runs)
 	diagnosed := runs
 	if options.DiagnoseVisibleOnly {
-		diagnosed = trial.Filter(runs, trial.IsVisible)
+		diagnosed = lists.Filter(runs, trial.IsVisible)
 		r.DiagnosedVisibleOnly = true
 	}
 	r.SetHints(hints.For(diagnosed, program.Folder))

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/driver/warm"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -132,7 +133,7 @@ func (r Runs) HaveReplies() bool {
 // failed without a reply. The input is nil if there is no such case.
 func (r Runs) FirstCrash() (input, stderr []byte) {
 	hasReplies := r.HaveReplies()
-	for _, run := range trial.Filter(r.all, trial.IsVisible) {
+	for _, run := range lists.Filter(r.all, trial.IsVisible) {
 		if run.Verdict == result.RunTimeError || run.Verdict == result.WrongAnswer && !hasReplies {
 			return run.Input, run.Outcome.Stderr
 		}

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // This file scores a program as if it had no faults of output.
@@ -24,7 +25,7 @@ func (s *Suite) OutputPenalty() *result.Points { return s.outputPenalty }
 func (s *Suite) withScoreIfFixed(r result.Result, runs []trial.Run) result.Result {
 	if s.outputPenalty != nil && r.HiddenCases > 0 {
 		visible := result.WithoutHiddenCases(r).Cases
-		markReadings(visible, trial.Filter(runs, trial.IsVisible))
+		markReadings(visible, lists.Filter(runs, trial.IsVisible))
 		r.VisibleScoreIfFixed = scoreIfFixed(visible)
 	}
 	markReadings(r.Cases, runs)

@@ -16,6 +16,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/tier"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
@@ -32,7 +33,7 @@ func pairedSuite(t *testing.T) *Suite {
 	if err != nil {
 		t.Fatal(err)
 	}
-	found = trial.Filter(found, func(c cases.Case) bool { return len(c.Trace.Steps) < 12 })
+	found = lists.Filter(found, func(c cases.Case) bool { return len(c.Trace.Steps) < 12 })
 	visible, hidden := found[:pairs], found[pairs:2*pairs+1]
 	for i, original := range visible {
 		hidden[i+1].VariationOf = original.Name

@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )
@@ -60,7 +61,7 @@ func (s *Suite) newStarter() reference.Simulator {
 // and some of them are wrong. Hidden cases play no part, because the answer affects which program
 // is graded.
 func (s *Suite) isStarter(runs []trial.Run) bool {
-	runs = trial.Filter(runs, trial.IsVisible)
+	runs = lists.Filter(runs, trial.IsVisible)
 	if len(s.exercise.Starter) == 0 || trial.CountFailures(runs) == 0 {
 		return false
 	}

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/internal/explain"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // Suite is a set of cases and their points. It is safe for concurrent use.
@@ -144,5 +145,5 @@ func (s *Suite) PointsByCase() map[string]result.Points {
 func (s *Suite) Len() int { return len(s.cases) }
 
 func (s *Suite) casesOf(stage string) []trial.Case {
-	return trial.Filter(s.cases, func(c trial.Case) bool { return c.Stage == stage })
+	return lists.Filter(s.cases, func(c trial.Case) bool { return c.Stage == stage })
 }

@@ -12,7 +12,7 @@ import (
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -101,7 +101,7 @@ func (b *batch) manifest() manifest.Run {
 	// This run reuses the stored settings, so those that the user gave explicitly in an earlier run still count as explicit.
 	// Otherwise a later merge would report them as changed by accident.
 	if s.plan.SettingsKept {
-		named = textfmt.AppendNew(slices.Clone(s.previous.Named), named...)
+		named = lists.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
 		Time:     s.stamp.Time,

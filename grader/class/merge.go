@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // Merge adds the results and decisions of other output folders to the folder out, which need not exist. These are either
@@ -131,7 +131,7 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	done.KeptByMerge, done.TakenByMerge = merged.Kept, merged.Taken
 	for _, entry := range s.entries {
 		if s.journal.ByID[entry.ID].IsJudgeError {
-			done.FailedIn = textfmt.AppendNew(done.FailedIn, merged.HolderOf(entry.ID).Path)
+			done.FailedIn = lists.AppendNew(done.FailedIn, merged.HolderOf(entry.ID).Path)
 		}
 	}
 	return done, err

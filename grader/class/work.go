@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // This file decides what a batch grades. It does no I/O, and changes nothing.
@@ -87,7 +87,7 @@ func (w *work) addKept(c candidate, settings workSettings) {
 	}
 	for _, part := range t.key.Diff(settings.key) {
 		if isSetting(part) {
-			w.keptDiffers = textfmt.AppendNew(w.keptDiffers, part)
+			w.keptDiffers = lists.AppendNew(w.keptDiffers, part)
 		}
 	}
 	w.kept++
@@ -113,7 +113,7 @@ func (w *work) addCurrent(c candidate, settings workSettings) {
 func (w *work) checkTools(stored journal.Key, settings workSettings) bool {
 	change := stored.Versions.Or(settings.lastTools).ChangeTo(settings.tools)
 	if change != "" {
-		w.toolChanges = textfmt.AppendNew(w.toolChanges, change)
+		w.toolChanges = lists.AppendNew(w.toolChanges, change)
 	}
 	return change == ""
 }

@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain"
 )
 
@@ -101,7 +101,7 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	// (executables or main classes) was chosen, and it has no known source file or there are no other names, name the build's
 	// main file and its unused sources instead.
 	if choice.Product != "" && (prepared.Source == "" || len(others) == 0) {
-		graded, others = prepared.Main, textfmt.AppendNew(slices.Clone(prepared.Unused), others...)
+		graded, others = prepared.Main, lists.AppendNew(slices.Clone(prepared.Unused), others...)
 	}
 	if len(others) == 0 {
 		return r

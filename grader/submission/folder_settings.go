@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // settingsOf returns what the nearest isrgrade.yaml in or above a candidate's folder says, or nil. It looks only within the
@@ -49,7 +49,7 @@ func (p *pipeline) passOverOtherExercises() {
 			return false
 		}
 		note := fmt.Sprintf("%s is for the exercise %s, so the programs that belong to it were passed over.", found.File, found.Track)
-		p.staged.Notes = textfmt.AppendNew(slices.Clip(p.staged.Notes), note)
+		p.staged.Notes = lists.AppendNew(slices.Clip(p.staged.Notes), note)
 		p.passedOver = append(p.passedOver, c)
 		return true
 	})

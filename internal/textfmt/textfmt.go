@@ -3,7 +3,6 @@ package textfmt
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 )
@@ -14,16 +13,6 @@ func Plural[N int | int64](n N, singular, plural string) string {
 		return "1 " + singular
 	}
 	return fmt.Sprintf("%d %s", n, plural)
-}
-
-// AppendNew appends the values that list does not contain yet, so that a message names each of them once.
-func AppendNew[T comparable](list []T, values ...T) []T {
-	for _, value := range values {
-		if !slices.Contains(list, value) {
-			list = append(list, value)
-		}
-	}
-	return list
 }
 
 // QuoteAll quotes untrusted names, and joins them with commas.

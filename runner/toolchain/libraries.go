@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/source/portability"
-	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -21,7 +21,7 @@ func libraryNote(boundary, folder string, files ...string) []string {
 	var names []string
 	for _, file := range files {
 		if main, err := filepath.Abs(file); err == nil {
-			names = textfmt.AppendNew(names, librariesOf(main, boundary)...)
+			names = lists.AppendNew(names, librariesOf(main, boundary)...)
 		}
 	}
 	if len(names) > 0 && folder != "" {

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/programs"
@@ -66,7 +66,7 @@ func LanguagesOf(paths ...string) (names []string) {
 	for _, path := range paths {
 		for _, file := range append(Sources(path, "", nil), path) {
 			if l, known := lang.OfFile(file); known {
-				names = textfmt.AppendNew(names, l.Name)
+				names = lists.AppendNew(names, l.Name)
 			}
 		}
 	}

@@ -9,12 +9,13 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
 // of those cases once the line is added. Otherwise it returns nil.
 func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.Hint, error) {
-	failed := trial.Filter(runs, trial.IsFailure)
+	failed := lists.Filter(runs, trial.IsFailure)
 	hasFullHeader := func(r trial.Run) bool { return len(omittedLines(&r)) == 0 }
 	if !s.begin(ctx, "absent header") || len(failed) == 0 || slices.ContainsFunc(failed, hasFullHeader) {
 		return nil, nil

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // withCauses returns the rules, each broken one with the shown mistakes and the edits that break it on its trace.
@@ -18,7 +19,7 @@ func (s *subject) withCauses(ctx context.Context, rules []result.Rule, e explana
 	rules = slices.Clone(rules)
 	var keys []string
 	var mutations diagnosis.Hypothesis
-	for _, claim := range trial.Filter(e.claims, result.Claim.IsShown) {
+	for _, claim := range lists.Filter(e.claims, result.Claim.IsShown) {
 		keys, mutations = append(keys, claim.ID), append(mutations, s.mutationOf(claim))
 	}
 	for i, edit := range e.edits {

@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -28,7 +28,7 @@ func newCounterexample(run *trial.Run, minimal string) *result.Counterexample {
 	// failure, even one that only updates what the leader has recorded about that broker.
 	for i, command := range run.Trace.Commands() {
 		if args := run.Trace.Model.Grammar.Verbs[command.Verb].Args; len(args) > 0 && args[0].Kind == reference.Broker {
-			c.Changes = textfmt.AppendNew(c.Changes, i+1)
+			c.Changes = lists.AppendNew(c.Changes, i+1)
 		}
 	}
 	slices.Sort(c.Changes)

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -25,7 +26,7 @@ func (s *subject) renumberExamples(ctx context.Context, d Diagnosis, named diagn
 	for len(left) > 0 && s.timeouts == 0 && !s.expired {
 		text := left[0].Trace
 		isSame := func(c *result.Counterexample) bool { return c.Trace == text }
-		same := trial.Filter(left, isSame)
+		same := lists.Filter(left, isSame)
 		left = slices.DeleteFunc(left, isSame)
 		if err := s.renumber(ctx, same, s.mutants(named, d.Step), d); err != nil {
 			return err
@@ -153,7 +154,7 @@ func (s *subject) brokenSteps(rules []result.Rule, run *trial.Run) []judgedStep 
 	if !anyBroken(rules) {
 		return nil
 	}
-	return trial.Filter(s.stepsOf(*run), func(step judgedStep) bool { return step.Broken != "" })
+	return lists.Filter(s.stepsOf(*run), func(step judgedStep) bool { return step.Broken != "" })
 }
 
 // replaceExample overwrites an example with the trace and output of run, a renumbered version on which the program fails in the

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/internal/analysis/size"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // nameEffects adds the mistakes that a [gen.Effect] recognizes. It runs outside the budget, so that check and batch
@@ -44,7 +45,7 @@ func (s *subject) openEffects(e explanation) []gen.Effect {
 		return nil
 	}
 	isComplete := e.coverage == byMistakes && len(s.shownMistakes(e)) == len(e.claims)
-	return trial.Filter(s.exercise.Judge.Effects, func(effect gen.Effect) bool {
+	return lists.Filter(s.exercise.Judge.Effects, func(effect gen.Effect) bool {
 		if at := e.indexOf(effect.ID); at >= 0 {
 			return !e.claims[at].Certain || !s.hasExampleOf(e.claims[at], effect)
 		}
@@ -63,14 +64,14 @@ func (s *subject) findEffect(ctx context.Context, effect gen.Effect, limit sizeF
 	if s.passed() {
 		runs = s.visibleRuns()
 	}
-	runs = trial.Filter(limit.within(runs), func(r trial.Run) bool {
+	runs = lists.Filter(limit.within(runs), func(r trial.Run) bool {
 		return !r.Hidden && r.Failed() && !size.HasLargeValue(s.exercise.ID, r.Trace)
 	})
 	shows := func(r trial.Run) bool { return effect.Reply(r.Trace, r.Lines) >= 0 && s.exercise.Open.Fair(r.Trace) }
 	found := shortestRun(runs, shows)
 	// The report on a selection of cases is about their failures and their stages.
 	mistake, _ := s.exercise.Named(effect.ID)
-	inStage := trial.Filter(s.Cases, func(c trial.Case) bool { return c.Stage == mistake.Stage })
+	inStage := lists.Filter(s.Cases, func(c trial.Case) bool { return c.Stage == mistake.Stage })
 	if s.IsSubset && found == nil && len(inStage) < 2 {
 		return nil, nil
 	}

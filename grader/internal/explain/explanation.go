@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -78,7 +79,7 @@ func (s *subject) newExplanation(verdict diagnosis.Verdict, account *diagnosis.A
 	if !slices.ContainsFunc(s.Cases, func(c trial.Case) bool { return c.Hidden }) {
 		runs = slices.Concat(runs, s.visibleRuns())
 	}
-	e.wrongRuns = trial.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
+	e.wrongRuns = lists.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
 	return s.withClaims(e, verdict, s.runs)
 }
 

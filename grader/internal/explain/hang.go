@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 )
 
@@ -22,7 +23,7 @@ func (s *subject) findHang(ctx context.Context, runs []trial.Run) (*trial.Run, e
 	usual := s.Limits
 	defer func() { s.Limits = usual }()
 
-	if neverEnds := len(trial.Filter(runs, trial.TimedOut)) == len(runs); neverEnds {
+	if neverEnds := len(lists.Filter(runs, trial.TimedOut)) == len(runs); neverEnds {
 		if len(hung.Replies) >= len(hung.Expected) { // the hints already say that it does not exit
 			return nil, nil
 		}

@@ -7,6 +7,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // RuleCases returns the traces by which the rules are judged. They are the same for every program, and so may be shown.
@@ -73,7 +74,7 @@ func (x *Exercise) JudgeRules(runs []trial.Run) []result.Rule {
 	var rules []result.Rule
 	for _, judged := range x.exercise.Judge.Rules {
 		rule := result.Rule{ID: judged.ID, State: result.RuleUntested, Text: x.translate(judged.Text)}
-		broken := trial.Filter(steps[rule.ID], func(step judgedStep) bool { return step.Broken != "" })
+		broken := lists.Filter(steps[rule.ID], func(step judgedStep) bool { return step.Broken != "" })
 		if len(broken) > 0 {
 			rule = x.brokenRule(judged, slices.MinFunc(broken, clearerStep))
 		} else if len(steps[rule.ID]) >= minRuleTests {
@@ -125,7 +126,7 @@ func (x *Exercise) brokenRule(judged gen.Rule, step judgedStep) result.Rule {
 func (x *Exercise) KeptSteps(runs []trial.Run) map[string]int {
 	kept := map[string]int{}
 	for id, steps := range x.stepsOfRules(runs) {
-		kept[id] = len(trial.Filter(steps, func(step judgedStep) bool { return step.Broken == "" }))
+		kept[id] = len(lists.Filter(steps, func(step judgedStep) bool { return step.Broken == "" }))
 	}
 	return kept
 }

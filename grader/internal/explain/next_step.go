@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // findNextStep returns the stage that an unfinished program needs next, or nil. It also returns e, revised to agree with it.
@@ -18,7 +19,7 @@ import (
 // failing stage, with a trace that needs no later rule. An unwritten stage or rule is simulated like a mistake, by a
 // mutation that leaves it out; the field Unwritten of that mutation's entry is the id of the stage.
 func (s *subject) findNextStep(ctx context.Context, e explanation, hasIOError bool, runs []trial.Run) (*result.Step, explanation, error) {
-	runs = trial.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
+	runs = lists.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
 	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, hasIOError, firstFailed, runs) {
 		return nil, e, nil
@@ -77,7 +78,7 @@ func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, 
 	if hasOtherCause || s.IsSubset || s.FailFast {
 		return false
 	}
-	later := trial.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= firstFailed })
+	later := lists.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= firstFailed })
 	return (firstFailed > 0 || hasWrongReply(runs)) && 100*trial.CountFailures(later) > unfinishedPercent*len(later)
 }
 
@@ -129,8 +130,8 @@ func (s *subject) stepTrace(ctx context.Context, e explanation, stage string, ru
 			return claim.Counterexample, nil, nil
 		}
 	}
-	runs = trial.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Stage == stage })
-	failing := smallestFailure(trial.Filter(runs, func(r trial.Run) bool { return s.needsNoLaterStage(stage, r.Trace) }))
+	runs = lists.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Stage == stage })
+	failing := smallestFailure(lists.Filter(runs, func(r trial.Run) bool { return s.needsNoLaterStage(stage, r.Trace) }))
 	if failing == nil {
 		failing = smallestFailure(runs)
 	}
@@ -196,7 +197,7 @@ func (s *subject) needsAny(rules []int, trace *cases.Trace) bool {
 // seemsImplemented reports whether the program passes most of the cases that need the rules that the
 // diagnosis finds missing in the stage.
 func (s *subject) seemsImplemented(stage string, named diagnosis.Hypothesis, runs []trial.Run) bool {
-	missing := trial.Filter(named, func(m diagnosis.Mutation) bool { return s.Engine().Entries[m.Entry].Unwritten == stage })
-	affected := trial.Filter(runs, func(r trial.Run) bool { return s.Engine().Shows(missing, r.Trace) })
+	missing := lists.Filter(named, func(m diagnosis.Mutation) bool { return s.Engine().Entries[m.Entry].Unwritten == stage })
+	affected := lists.Filter(runs, func(r trial.Run) bool { return s.Engine().Shows(missing, r.Trace) })
 	return 2*trial.CountFailures(affected) < len(affected)
 }

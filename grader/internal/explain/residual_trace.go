@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // maxResidualTraces limits the random traces that are run in search of a failure that none of the named mistakes explains.
@@ -57,7 +58,7 @@ func (s *subject) residualTrace(ctx context.Context, named diagnosis.Hypothesis,
 	isResidual := func(r trial.Run) bool {
 		return r.Verdict == result.WrongAnswer && r.FirstDiff != nil && !r.Long && !r.Hidden && triggersNone(r.Trace)
 	}
-	failing := smallestFailure(trial.Filter(size.within(s.runs), isResidual))
+	failing := smallestFailure(lists.Filter(size.within(s.runs), isResidual))
 	if failing == nil {
 		randomRuns, err := s.runRandom(ctx, triggersNone)
 		if err != nil {

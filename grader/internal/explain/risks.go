@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -22,7 +23,7 @@ func (x *Exercise) RunRisks(runs []trial.Run) []result.Risk {
 	if x.exercise.DialectName() != dialect.Course {
 		return nil
 	}
-	runs = trial.Filter(runs, trial.IsVisible)
+	runs = lists.Filter(runs, trial.IsVisible)
 	var risks []result.Risk
 	if line := x.unorderedLine(runs); line != "" {
 		risks = append(risks, result.Risk{ID: "isr-order", Text: "The ISR is not sorted by id: `" + trial.Shortened(line) + "`"})
@@ -37,7 +38,7 @@ func (x *Exercise) RunRisks(runs []trial.Run) []result.Risk {
 	if at := slices.IndexFunc(runs, func(r trial.Run) bool { return hints.OnlyExitCodeIsWrong(&r) }); at >= 0 {
 		risks = append(risks, result.Risk{ID: "exit-code", Text: fmt.Sprintf("It ends with status %d, which the hosted grader may reject.", runs[at].Outcome.ExitCode)})
 	}
-	switch failed := trial.Filter(runs, failsCourseTest); {
+	switch failed := lists.Filter(runs, failsCourseTest); {
 	case len(failed) == 1:
 		risks = append(risks, result.Risk{ID: result.RiskCourseTest, Text: "It fails the course's test " + failed[0].Name + "."})
 	case len(failed) > 1:

@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/internal/analysis/size"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // A sizeFault describes the sizes of input beyond which a program fails. The zero value means that none is known.
@@ -29,7 +29,7 @@ func (f sizeFault) isTooLarge(trace *cases.Trace) bool {
 
 // within drops the runs that exceed a limit. In those, the failure due to size would mask the program's other faults.
 func (f sizeFault) within(runs []trial.Run) []trial.Run {
-	return trial.Filter(runs, func(r trial.Run) bool { return !f.isTooLarge(r.Trace) })
+	return lists.Filter(runs, func(r trial.Run) bool { return !f.isTooLarge(r.Trace) })
 }
 
 // findSizeFault finds the sizes beyond which the program fails. Its runs are outside the budget.
@@ -39,7 +39,7 @@ func (s *subject) findSizeFault(ctx context.Context) (sizeFault, coverage, error
 	}
 	// Start from the visible cases only, because the experiments so far may derive from hidden ones. For a program that
 	// passed, the experiments come from the unscored traces, and can be used too.
-	search := &size.Search{Exercise: s.exercise, Runs: trial.Filter(s.runs, trial.IsVisible)}
+	search := &size.Search{Exercise: s.exercise, Runs: lists.Filter(s.runs, trial.IsVisible)}
 	if s.passed() {
 		search.Runs = append(search.Runs, s.visibleRuns()...)
 	}
@@ -112,7 +112,7 @@ func (s *subject) nextLimits(ctx context.Context, search *size.Search, found []s
 		if err != nil {
 			return nil, err
 		}
-		runs, err := e.tryCases(ctx, trial.Filter(long, func(c trial.Case) bool { return s.exercise.Open.Fair(c.Trace) }))
+		runs, err := e.tryCases(ctx, lists.Filter(long, func(c trial.Case) bool { return s.exercise.Open.Fair(c.Trace) }))
 		if err != nil {
 			return nil, err
 		}
@@ -133,7 +133,7 @@ func (s *subject) nextLimits(ctx context.Context, search *size.Search, found []s
 // have a number of more than 31 bits, and either show rounding or fail in a way that no ordinary trace does. The last resort is
 // a failed case that the program passes once its numbers are lowered to ordinary sizes.
 func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) (failing *trial.Run, failsOrdinary bool, err error) {
-	failures := trial.Filter(search.Runs, func(r trial.Run) bool { return r.Failed() && !search.Exceeds(r.Trace, found...) })
+	failures := lists.Filter(search.Runs, func(r trial.Run) bool { return r.Failed() && !search.Exceeds(r.Trace, found...) })
 	ordinary := map[string]bool{}
 	for _, r := range failures {
 		if !search.IsLarge(r) {
@@ -147,7 +147,7 @@ func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) 
 		return isReducible(r) && (len(ordinary) == 0 || search.IsWide(r) && (!ordinary[r.FailureKind()] || hints.RoundsNumbers([]trial.Run{r})))
 	})
 	if failing == nil {
-		failures = trial.Filter(failures, func(r trial.Run) bool { return r.Stage != "" && isReducible(r) })
+		failures = lists.Filter(failures, func(r trial.Run) bool { return r.Stage != "" && isReducible(r) })
 		slices.SortStableFunc(failures, func(a, b trial.Run) int { return len(a.Input) - len(b.Input) })
 		failing, err = search.FirstDueToValues(ctx, failures)
 	}
@@ -175,7 +175,7 @@ func (s *subject) describeLimits(search *size.Search, found []size.Limit) (sizeF
 	var texts []string
 	for _, limit := range found {
 		texts = append(texts, s.translate(limit.String()))
-		condition.Slips = textfmt.AppendNew(condition.Slips, limit.Hint(s.Scored.Language))
+		condition.Slips = lists.AppendNew(condition.Slips, limit.Hint(s.Scored.Language))
 	}
 	condition.Text = strings.Join(texts, ", or when ")
 	finding := result.Finding{

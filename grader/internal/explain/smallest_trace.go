@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/analysis/size"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // reduceSmallest reduces the smallest failing case of the first failed stage. It returns nil if there is no
@@ -19,7 +20,7 @@ func (s *subject) reduceSmallest(ctx context.Context, runs []trial.Run) (*result
 	s.Tell("looking for the smallest trace")
 	stage := trial.FirstFailedStage(runs)
 	// Prefer a failing case without very large values, because its trace is easier to understand.
-	ordinary := trial.Filter(runs, func(r trial.Run) bool {
+	ordinary := lists.Filter(runs, func(r trial.Run) bool {
 		return r.Stage == stage && r.Failed() && !size.HasLargeValue(s.exercise.ID, r.Trace)
 	})
 	smallest := cmp.Or(smallestFailure(ordinary), smallestFailure(runs))

@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -83,7 +84,7 @@ func (sp spectrum) score(kind caseCounts) float64 {
 
 func (s *subject) spectrumOf(named diagnosis.Hypothesis) spectrum {
 	sp := spectrum{byKind: map[stepKind]caseCounts{}}
-	for _, run := range trial.Filter(s.runs, trial.IsVisible) {
+	for _, run := range lists.Filter(s.runs, trial.IsVisible) {
 		lastBlamed := len(run.Trace.Steps) // a crash may have lost replies, so any command may be the wrong one
 		if difference := run.Difference(); difference != nil && difference.Step > 0 {
 			lastBlamed = difference.Step

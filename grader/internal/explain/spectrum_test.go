@@ -7,6 +7,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
@@ -33,8 +34,8 @@ func TestTheSuspectStepIsTheMissingOne(t *testing.T) {
 	for i := range s.runs {
 		s.runs[i].Hidden = i%3 == 0
 	}
-	such := trial.Filter(s.runs, func(r trial.Run) bool { return !r.Hidden && hasRejoin(r.Trace) })
-	failed := trial.Filter(such, trial.IsFailure)
+	such := lists.Filter(s.runs, func(r trial.Run) bool { return !r.Hidden && hasRejoin(r.Trace) })
+	failed := lists.Filter(such, trial.IsFailure)
 	got := s.findSuspectStep(t.Context(), newCounterexample(&failed[0], result.Reduced), nil)
 	if got == nil || !strings.HasSuffix(got.Note, "it rejoins the ISR") || got.Failed != len(failed) || got.Of != len(such) {
 		t.Errorf("got %+v; want the rejoin, in %d of %d visible cases", got, len(failed), len(such))

@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // withTestedMistakes tests the mistakes that have a [gen.MistakeTest], and returns e with those that the program makes.
@@ -57,7 +58,7 @@ func (s *subject) openTests(e explanation) []gen.MistakeTest {
 	if !s.canTest() {
 		return nil
 	}
-	return trial.Filter(s.exercise.Judge.Mistakes, func(test gen.MistakeTest) bool {
+	return lists.Filter(s.exercise.Judge.Mistakes, func(test gen.MistakeTest) bool {
 		at := e.indexOf(test.ID)
 		if e.coverage.isExact() && at >= 0 {
 			return !e.claims[at].IsShown() || e.claims[at].IsLikely()
@@ -112,7 +113,7 @@ func (s *subject) withoutLikely(e explanation, matches func(result.Claim) bool) 
 	if e.coverage.isExact() {
 		return e
 	}
-	for _, claim := range trial.Filter(e.claims, matches) {
+	for _, claim := range lists.Filter(e.claims, matches) {
 		e.named = e.named.Except(diagnosis.Hypothesis{s.mutationOf(claim)})
 	}
 	e.claims = slices.DeleteFunc(slices.Clone(e.claims), matches)
@@ -148,11 +149,11 @@ func (s *subject) withMistake(
 		// A program cannot have two versions of one rule, so the test refutes what the search has guessed about that rule.
 		fits := func(other diagnosis.Mutation) bool { return s.Engine().Compatible(other.Entry, mutation.Entry) }
 		e = s.withoutLikely(e, func(other result.Claim) bool { return !fits(s.mutationOf(other)) })
-		e.named = diagnosis.Hypothesis(trial.Filter(e.named, fits)).With(mutation)
-		e.likeness = trial.Filter(e.likeness, func(other string) bool { return other != id })
+		e.named = diagnosis.Hypothesis(lists.Filter(e.named, fits)).With(mutation)
+		e.likeness = lists.Filter(e.likeness, func(other string) bool { return other != id })
 		e.reproduced = s.explainedBy(e.named, s.runs)
 	}
-	others := trial.Filter(e.claims, func(other result.Claim) bool { return other.ID != id })
-	e.claims = slices.Insert(others, len(trial.Filter(others, result.Claim.IsShown)), claim)
+	others := lists.Filter(e.claims, func(other result.Claim) bool { return other.ID != id })
+	e.claims = slices.Insert(others, len(lists.Filter(others, result.Claim.IsShown)), claim)
 	return e, nil
 }

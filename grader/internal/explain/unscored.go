@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/lists"
 )
 
 // A program that passes every case is also run on a few long traces. They are worth no points, but a
@@ -103,7 +104,7 @@ func (s *subject) tryUnscored(ctx context.Context) (*result.Counterexample, []re
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, trace := range trial.Filter(wide, s.exercise.Open.Fair) {
+	for _, trace := range lists.Filter(wide, s.exercise.Open.Fair) {
 		all = append(slices.Clip(all), newExperimentCase(trace, trial.Visible))
 	}
 	// Some of these traces list the replicas out of order. A program may then print ids in ascending order or in that of the
@@ -116,7 +117,7 @@ func (s *subject) tryUnscored(ctx context.Context) (*result.Counterexample, []re
 		return nil, nil, err
 	}
 	risks := s.RunRisks(slices.Concat(s.runs, runs))
-	runs = trial.Filter(runs, isReducible)
+	runs = lists.Filter(runs, isReducible)
 	if len(runs) == 0 {
 		return nil, risks, nil
 	}

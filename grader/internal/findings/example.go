@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/source/sourceline"
 )
 
@@ -101,7 +102,7 @@ func exampleOfTrace(c *result.Counterexample) *Example {
 		})
 		return e
 	}
-	e.setNotes(trial.Filter(c.Notes, func(note result.Note) bool { return note.IsDeciding }), header)
+	e.setNotes(lists.Filter(c.Notes, func(note result.Note) bool { return note.IsDeciding }), header)
 	return e
 }
 

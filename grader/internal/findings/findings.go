@@ -8,9 +8,9 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // List returns all faults of a result. Conceal the result first if a student will see them. List escapes nothing, so a
@@ -50,7 +50,7 @@ func Of(r result.Result, detailed bool) Report {
 		report.Remarks = b.remarks(all, detailed)
 	}
 	if !detailed {
-		report.Findings = b.withUnwrittenJoined(trial.Filter(all, func(f Finding) bool { return !f.IsMinor }))
+		report.Findings = b.withUnwrittenJoined(lists.Filter(all, func(f Finding) bool { return !f.IsMinor }))
 		return report
 	}
 	for _, f := range all {
@@ -62,7 +62,7 @@ func Of(r result.Result, detailed bool) Report {
 
 // OfKind returns the findings that have one of the kinds.
 func OfKind(all []Finding, kinds ...Kind) []Finding {
-	return trial.Filter(all, func(f Finding) bool { return f.Is(kinds...) })
+	return lists.Filter(all, func(f Finding) bool { return f.Is(kinds...) })
 }
 
 // Named returns the mistakes that some findings name, in their order.
@@ -81,9 +81,9 @@ func Named(all []Finding) (named []Finding) {
 // MistakesInOrder returns r.Mistakes in the order of their findings. Those without a finding come last.
 func MistakesInOrder(r result.Result) (ordered []result.Claim) {
 	for _, f := range Named(List(r)) {
-		ordered = append(ordered, trial.Filter(r.Mistakes, func(c result.Claim) bool { return c.ID == f.ID })...)
+		ordered = append(ordered, lists.Filter(r.Mistakes, func(c result.Claim) bool { return c.ID == f.ID })...)
 	}
-	return append(ordered, trial.Filter(r.Mistakes, func(c result.Claim) bool { return !c.IsShown() })...)
+	return append(ordered, lists.Filter(r.Mistakes, func(c result.Claim) bool { return !c.IsShown() })...)
 }
 
 // builder builds the findings of one result.

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -50,7 +50,7 @@ func (b builder) ownerOf(all []Finding, l result.Location) int {
 		return at
 	}
 	overlooked := b.hints.OverlookedBy(l)
-	others := trial.Filter(all, func(f Finding) bool { return !f.IsMinor && !f.IsAmong(overlooked) })
+	others := lists.Filter(all, func(f Finding) bool { return !f.IsMinor && !f.IsAmong(overlooked) })
 	hasPartner := func(f Finding) bool { return l.Joint && len(f.Locations) > 0 && f.Locations[0].Joint }
 	if at := slices.IndexFunc(all, hasPartner); at >= 0 {
 		return at
@@ -115,7 +115,7 @@ func (b builder) addLines(f *Finding, isFirst bool) {
 		}
 		place.Lines = append(place.Lines, l.File+":"+strconv.Itoa(l.Line))
 	}
-	f.Places = trial.Filter([]Place{confirmed, suspected}, func(p Place) bool { return p.Lines != nil })
+	f.Places = lists.Filter([]Place{confirmed, suspected}, func(p Place) bool { return p.Lines != nil })
 }
 
 // ExampleName returns the words for the finding's example in a text that does not show it.

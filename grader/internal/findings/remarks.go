@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -55,7 +55,7 @@ func (b builder) otherWarnings(found []Finding) (all []string) {
 // certainty returns the remarks of a detailed report on how sure the diagnosis is: whether the reported faults reproduce all
 // of the program's output, and whether other mistakes fit that output too.
 func (b builder) certainty() []string {
-	claims := trial.Filter(b.Mistakes, result.Claim.IsShown)
+	claims := lists.Filter(b.Mistakes, result.Claim.IsShown)
 	unshown := len(b.Mistakes) - len(claims)
 	const same = "your program prints exactly what a program with these faults prints."
 	var all []string

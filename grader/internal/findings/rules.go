@@ -7,13 +7,14 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // wrongRules returns the findings about the rules of the exercise. A result can describe one fault twice: as a cause,
 // which is a mistake or a behavior, and as a rule that this cause breaks. A rule gets a finding only if it has no
 // cause.
 func (b builder) wrongRules() (all []Finding) {
-	for _, claim := range trial.Filter(b.Mistakes, result.Claim.IsShown) {
+	for _, claim := range lists.Filter(b.Mistakes, result.Claim.IsShown) {
 		all = append(all, b.mistake(claim))
 	}
 	for i, behavior := range b.Behavior {

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // ChooseLocal is like [Staged.Choose] for a user who checks a folder on their own machine, and wants to see the program that
@@ -73,7 +73,7 @@ func (s Staged) localChoice(chosen Candidate, product string) Choice {
 	choice.Product = product
 	for _, other := range s.Candidates {
 		if other.Name != chosen.Name && (!other.isMinor() || other.isTestOrBackup()) {
-			choice.Others = textfmt.AppendNew(choice.Others, other.Name)
+			choice.Others = lists.AppendNew(choice.Others, other.Name)
 		}
 	}
 	return choice

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/lists"
+
 	"github.com/sergi/go-diff/diffmatchpatch"
 )
 
@@ -57,7 +59,7 @@ func withoutLastMissing(diff []string) []string {
 	for end > 0 && !strings.HasPrefix(diff[end-1], " ") {
 		end--
 	}
-	rest := Filter(diff[end:], func(line string) bool { return !strings.HasPrefix(line, "-") })
+	rest := lists.Filter(diff[end:], func(line string) bool { return !strings.HasPrefix(line, "-") })
 	return append(diff[:end], rest...)
 }
 

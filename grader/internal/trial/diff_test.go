@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
+	"isrgrade/internal/lists"
 )
 
 func TestADiffAcceptsWhatTheComparisonAccepts(t *testing.T) {
@@ -54,7 +55,7 @@ func TestADiffSaysIfItComparedOnlyTheStartOfTheOutput(t *testing.T) {
 		run := Run{Case: NewCase(cases.Case{Trace: trace})}
 		run.Judge([]byte(test.output), false)
 		diff := run.Diff(1000)
-		missing := Filter(diff, func(line string) bool { return strings.HasPrefix(line, "-") })
+		missing := lists.Filter(diff, func(line string) bool { return strings.HasPrefix(line, "-") })
 		if len(missing) != test.missing || !strings.HasPrefix(diff[len(diff)-1], test.last) {
 			t.Errorf("%s: %q are missing, and the last line is %q", test.name, missing, diff[len(diff)-1])
 		}

@@ -4,12 +4,8 @@ import (
 	"slices"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
-
-// Filter returns a new slice with the elements for which keep reports true.
-func Filter[T any](all []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
-}
 
 // IsFailure reports whether a run failed.
 func IsFailure(r Run) bool { return r.Failed() }
@@ -21,7 +17,7 @@ func TimedOut(r Run) bool { return r.Verdict == result.TimeLimitExceeded }
 func IsVisible(r Run) bool { return !r.Hidden }
 
 // CountFailures returns the number of failed runs.
-func CountFailures(runs []Run) int { return len(Filter(runs, IsFailure)) }
+func CountFailures(runs []Run) int { return len(lists.Filter(runs, IsFailure)) }
 
 // FirstFailedStage returns the id of the first stage with a failed case, or "".
 func FirstFailedStage(runs []Run) string {

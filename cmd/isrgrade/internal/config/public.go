@@ -14,8 +14,8 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/textfmt"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
@@ -56,7 +56,7 @@ func publicKeys() string {
 	var names []string
 	for _, key := range Keys() {
 		if key.Has(Public) {
-			names = textfmt.AppendNew(names, key.group())
+			names = lists.AppendNew(names, key.group())
 		}
 	}
 	return "this file can have only " + strings.Join(names, ", ")

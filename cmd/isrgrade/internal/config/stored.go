@@ -16,7 +16,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
 )
@@ -135,7 +135,7 @@ func DifferentKeys(run, file Config) []string {
 	var keys []string
 	for _, key := range Keys() {
 		if key.Has(AffectsGrades) && !reflect.DeepEqual(run.Field(key), file.Field(key)) {
-			keys = textfmt.AppendNew(keys, key.group())
+			keys = lists.AppendNew(keys, key.group())
 		}
 	}
 	return keys

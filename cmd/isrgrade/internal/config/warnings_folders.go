@@ -9,7 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/grader"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // needLaterStages warns of the user's cases that break the handout's promise: a stage needs no rule of a later one.
@@ -48,10 +48,10 @@ func (c *Config) SecrecyWarnings(parts []grader.Part) (warnings []string) {
 			continue
 		}
 		for _, one := range part.Cases {
-			folders = textfmt.AppendNew(folders, strings.Split(path.Dir(one.Name), "/")...)
+			folders = lists.AppendNew(folders, strings.Split(path.Dir(one.Name), "/")...)
 			if seed := c.Suites.Hidden.Seed; seed != nil && strings.Contains(one.Name, fmt.Sprintf("seed-%d-", *seed)) {
 				const text = "the names of visible cases show the hidden seed; generate them with another seed."
-				warnings = textfmt.AppendNew(warnings, text)
+				warnings = lists.AppendNew(warnings, text)
 			}
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/inputfile"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
@@ -105,7 +106,7 @@ func (a Assignment) Secrets(otherFile string) []string {
 	var paths []string
 	for _, path := range []string{a.config.GivenFile(), otherFile, a.hiddenDir} {
 		if _, err := os.Stat(path); err == nil {
-			paths = textfmt.AppendNew(paths, osfile.RealPath(path))
+			paths = lists.AppendNew(paths, osfile.RealPath(path))
 		}
 	}
 	return paths

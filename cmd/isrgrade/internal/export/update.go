@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // Changes says what an export has done to the files of its destination.
@@ -125,7 +125,7 @@ func CaseFolder(name string) string {
 // WithCaseFolders shortens a list of files for a message, by giving only the folder of the cases.
 func WithCaseFolders(names []string) (short []string) {
 	for _, name := range names {
-		short = textfmt.AppendNew(short, cmp.Or(CaseFolder(name), name))
+		short = lists.AppendNew(short, cmp.Or(CaseFolder(name), name))
 	}
 	return short
 }

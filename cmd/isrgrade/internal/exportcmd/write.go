@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -96,7 +97,7 @@ func namesToCommit(changed []string, files []export.File) []string {
 	names := export.WithCaseFolders(changed)
 	for _, file := range files {
 		if folder := export.CaseFolder(file.Name); folder != "" {
-			names = textfmt.AppendNew(names, folder)
+			names = lists.AppendNew(names, folder)
 		}
 	}
 	return append(names, export.RecordName)

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/lists"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -43,7 +44,7 @@ func DecideCommand(out, flags string, ids ...string) string {
 func (c Concern) idsWhere(matches func(AttentionEntry) bool) (ids []string) {
 	for _, e := range c.Entries {
 		if matches(e) {
-			ids = textfmt.AppendNew(ids, e.ID)
+			ids = lists.AppendNew(ids, e.ID)
 		}
 	}
 	return ids
@@ -96,8 +97,8 @@ func (c Concern) effectOfAccepting() string {
 	var scores, byStudent []string
 	for _, e := range c.Entries {
 		if !e.Stays {
-			scores = textfmt.AppendNew(scores, e.Score)
-			byStudent = textfmt.AppendNew(byStudent, cmp.Or(e.Score, "none")+" for "+e.ID)
+			scores = lists.AppendNew(scores, e.Score)
+			byStudent = lists.AppendNew(byStudent, cmp.Or(e.Score, "none")+" for "+e.ID)
 		}
 	}
 	switch {

@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // A Record holds all that is known about one student or group. Only [Conclude] draws conclusions from it.
@@ -187,7 +187,7 @@ func EntryKeys(class Index) map[string][]string {
 func (r Record) entryKeys() (keys []string) {
 	for _, q := range ask(r, runTopics()) {
 		if q.key != "" && q.key != decision.KeyLate && q.key != decision.KeyAboveMaximum {
-			keys = textfmt.AppendNew(keys, q.key)
+			keys = lists.AppendNew(keys, q.key)
 		}
 	}
 	return keys

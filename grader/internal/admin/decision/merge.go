@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // A Conflict describes another folder's decision that a merge rejected, because this folder had made a different decision about
@@ -87,8 +87,8 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
 		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
 		// folder showed, so the merged command settles both sets.
-		own.Facts.Entries = textfmt.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
-		own.Facts.SheetEntries = textfmt.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
+		own.Facts.Entries = lists.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
+		own.Facts.SheetEntries = lists.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
 		r = own.Record(Merged, Stamp{})
 		r.Replaces = true
 	}

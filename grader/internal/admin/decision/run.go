@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/students"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // A Run is the input of [Store.After]. It describes the class as the new reports show it, at the end of a batch, a merge or a
@@ -37,7 +37,7 @@ func (s Store) After(run Run) Store {
 	next.Shown = maps.Clone(run.Facts)
 	for _, id := range run.Ungraded {
 		last := s.Shown[id]
-		last.Entries = textfmt.AppendNew(slices.Clone(last.Entries), current[id].Entries...)
+		last.Entries = lists.AppendNew(slices.Clone(last.Entries), current[id].Entries...)
 		next.Shown[id] = last
 		delete(current, id)
 	}

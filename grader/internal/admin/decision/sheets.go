@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // Sheets holds what an output folder remembers from all grade sheets that any command has read. The list
@@ -51,7 +51,7 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 		return next
 	}
 	if sheet.Digest != "" {
-		next.Read = textfmt.AppendNew(slices.Clip(s.Read), sheet.Digest)
+		next.Read = lists.AppendNew(slices.Clip(s.Read), sheet.Digest)
 	}
 	next.Statuses = map[string]Status{}
 	maps.Copy(next.Statuses, s.Statuses)
@@ -86,8 +86,8 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 // remembers from the platform, and the digests of the sheets that were filled in there.
 func (s Sheets) Joined(other Sheets) Sheets {
 	s.Rows = s.Rows.Joined(other.Rows)
-	s.Downloads = textfmt.AppendNew(slices.Clip(s.Downloads), other.Downloads...)
-	s.Outputs = textfmt.AppendNew(slices.Clip(s.Outputs), other.Outputs...)
+	s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), other.Downloads...)
+	s.Outputs = lists.AppendNew(slices.Clip(s.Outputs), other.Outputs...)
 	return s
 }
 
@@ -115,10 +115,10 @@ func (sheet Sheet) notInSheetEntries(people []result.Person) []Entry {
 // Outputs. An empty argument is ignored.
 func (s Sheets) WithFiles(download, output string) Sheets {
 	if download != "" {
-		s.Downloads = textfmt.AppendNew(slices.Clip(s.Downloads), download)
+		s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), download)
 	}
 	if output != "" {
-		s.Outputs = textfmt.AppendNew(slices.Clip(s.Outputs), output)
+		s.Outputs = lists.AppendNew(slices.Clip(s.Outputs), output)
 	}
 	return s
 }
@@ -170,7 +170,7 @@ func (s Sheets) WithSheet(id string, facts Facts) Facts {
 		if entry.ID == id && !entry.Stays {
 			// Add the bare kind as well as the full key, so that a decision also settles the same kind of entry without a
 			// detail.
-			facts.SheetEntries = textfmt.AppendNew(facts.SheetEntries, entry.Key(), string(entry.Kind))
+			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, entry.Key(), string(entry.Kind))
 		}
 	}
 	return facts

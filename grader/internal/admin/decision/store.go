@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // A Store holds what an output folder remembers about decisions: the log, the facts that the reports last showed of each
@@ -137,10 +137,10 @@ func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
 		old.SheetEntries = withoutKey(old.SheetEntries, KeyNotInSheet)
 	}
 	// Keep the sheet entries that the student's previous command settled, because a later sheet may raise them again.
-	facts.SheetEntries = textfmt.AppendNew(facts.SheetEntries, old.SheetEntries...)
+	facts.SheetEntries = lists.AppendNew(facts.SheetEntries, old.SheetEntries...)
 	for _, row := range s.Rows {
 		if accepts && row.ID == id && row.Submission.IsNewer {
-			facts.SheetEntries = textfmt.AppendNew(facts.SheetEntries, ResubmissionKey(row))
+			facts.SheetEntries = lists.AppendNew(facts.SheetEntries, ResubmissionKey(row))
 		}
 	}
 	return facts

@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // State is what an output folder stores, in today's form, whichever release wrote it.
@@ -36,7 +36,7 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	}
 	// A manifest without Values may not say which submissions --only left ungraded.
 	if err == nil && run.Values == nil && !f.Has(Unfinished) {
-		run.Ungraded = textfmt.AppendNew(run.Ungraded, upgrader.Unreported(f, run)...)
+		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run)...)
 	}
 	results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
 	results.Recognize(upgrader.Cases)

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn of
@@ -107,7 +107,7 @@ func (m Run) SettingsToCheck() []string {
 			continue
 		}
 		name := m.nameOfDropped(path)
-		names = textfmt.AppendNew(names, name)
+		names = lists.AppendNew(names, name)
 		groups[name] = append(groups[name], path)
 	}
 	if m.UnreadConfig != "" && len(names) > 0 { // a forgotten file is one change, however many settings it has

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 )
 
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
@@ -102,11 +102,11 @@ func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []
 		}
 		group = group || match.ByGroupName
 		entry.Aliases = append(entry.Aliases, author.Name)
-		known = textfmt.AppendNew(known, match.Students...)
+		known = lists.AppendNew(known, match.Students...)
 		for _, at := range match.Students {
 			student, person := r.list.Students[at], r.person(at)
 			entry.Late = cmp.Or(entry.Late, lateText(student.Late))
-			entry.Keys = textfmt.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
+			entry.Keys = lists.AppendNew(entry.Keys, student.Keys...) // ids, logins and email addresses
 			people = append(people, Member{ID: person.ID, Name: cmp.Or(person.Name, author.Name), Email: student.Email})
 		}
 	}

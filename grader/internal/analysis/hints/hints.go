@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // The ids of the hints that other packages act on.
@@ -163,7 +164,7 @@ func detect(runs []trial.Run, folder string, isWanted func(detector) bool) (foun
 	for i := range printed {
 		printed[i].Output = read[i].Output
 	}
-	for _, d := range trial.Filter(detectors(folder, tolerance), isWanted) {
+	for _, d := range lists.Filter(detectors(folder, tolerance), isWanted) {
 		if d.asPrinted && !d.isWhole {
 			d.detect = unless(replyInsideReply, d.detect)
 		}
@@ -213,9 +214,9 @@ func (d detector) hint(read, printed []trial.Run) (result.Hint, bool) {
 		}
 		if !r.Hidden {
 			hint.Case = r.Name
-			showing := trial.Filter(runs, d.showsVisibly)
+			showing := lists.Filter(runs, d.showsVisibly)
 			hint.FailsFrom = showing[0].Stage
-			hint.FailsMost = 2*len(showing) > len(trial.Filter(runs, trial.IsVisible))
+			hint.FailsMost = 2*len(showing) > len(lists.Filter(runs, trial.IsVisible))
 		}
 		if d.quotesError && !r.Hidden {
 			hint.Quote = errorOf(r)

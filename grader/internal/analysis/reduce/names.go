@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -34,7 +34,7 @@ func withPlainNames(trace *cases.Trace, keepOrder bool) *cases.Trace {
 func renumber(args []*int64, first int64, keepOrder bool) {
 	var values []int64
 	for _, arg := range args {
-		values = textfmt.AppendNew(values, *arg)
+		values = lists.AppendNew(values, *arg)
 	}
 	if keepOrder {
 		slices.Sort(values)

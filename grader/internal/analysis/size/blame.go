@@ -9,6 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/limits"
+	"isrgrade/internal/lists"
 )
 
 // This file decides which sizes of a shrunk run are to blame for its failure.
@@ -35,7 +36,7 @@ func (s *Search) Limits(ctx context.Context, example trial.Run, shrunk []trial.R
 		needs = append(needs, found)
 	}
 	needs = append(needs, s.countLimits(example, shrunk, limits.Brokers), s.countLimits(example, shrunk, commands, limits.Waiting))
-	needs = trial.Filter(needs, func(alternatives []Limit) bool { return len(alternatives) > 0 })
+	needs = lists.Filter(needs, func(alternatives []Limit) bool { return len(alternatives) > 0 })
 	line, err := s.lineLimit(ctx, example, needs)
 	switch {
 	case err != nil || s.Spent():
@@ -45,7 +46,7 @@ func (s *Search) Limits(ctx context.Context, example trial.Run, shrunk []trial.R
 	case len(needs) == 0:
 		return nil, nil
 	case len(needs) == 1:
-		return trial.Filter(needs[0], func(l Limit) bool { return !l.IsCount() || s.failsMostCases(l) }), nil
+		return lists.Filter(needs[0], func(l Limit) bool { return !l.IsCount() || s.failsMostCases(l) }), nil
 	}
 	together := s.Best(needs[0])
 	for _, alternatives := range needs[1:] {
@@ -132,7 +133,7 @@ func (s *Search) valueLimits(ctx context.Context, example trial.Run, quantity li
 	// the limits on the two terms of a sum, for example, would be different for another pair of terms.
 	found = slices.DeleteFunc(found, func(l Limit) bool { return isSum(l.Field) && !l.isRound() })
 	if slices.ContainsFunc(found, Limit.isRound) {
-		return trial.Filter(found, Limit.isRound), true, nil
+		return lists.Filter(found, Limit.isRound), true, nil
 	}
 	// A limit that is not round is trusted only if lowering kept the order of the numbers. Otherwise the program might pass the
 	// lowered trace merely because it no longer triggers a wrong rule.
@@ -222,7 +223,7 @@ func (s *Search) countLimits(example trial.Run, shrunk []trial.Run, quantities .
 // failsMostCases reports whether the program fails at least half of the cases that exceed a limit. This tells a real limit,
 // such as a full array, from a wrong rule that shows only in large traces: with a wrong rule, most large cases still pass.
 func (s *Search) failsMostCases(l Limit) bool {
-	larger := trial.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && s.Exceeds(r.Trace, l) })
+	larger := lists.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && s.Exceeds(r.Trace, l) })
 	return 2*trial.CountFailures(larger) >= len(larger)
 }
 

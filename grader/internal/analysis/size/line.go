@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/limits"
+	"isrgrade/internal/lists"
 )
 
 // If a program's buffer is too short for a line of input, the program seems to have a limit on whichever quantity makes the
@@ -96,7 +97,7 @@ func (s *Search) shortened(trace *cases.Trace) []*cases.Trace {
 			all = append(all, s.changed(trace, quantity, withDigitLess(old, quantity, used)))
 		}
 	}
-	return trial.Filter(all, func(t *cases.Trace) bool { return t != nil && len(t.Input()) < len(trace.Input()) })
+	return lists.Filter(all, func(t *cases.Trace) bool { return t != nil && len(t.Input()) < len(trace.Input()) })
 }
 
 // withDigitLess returns a function for [Search.changed] that replaces the value old with the largest one that has a digit less.

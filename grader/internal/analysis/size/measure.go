@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/limits"
+	"isrgrade/internal/lists"
 )
 
 // These two quantities are measured in addition to those of package limits, which has only the ones that a handout limits.
@@ -119,5 +119,5 @@ func (s sizes) fields(quantities ...limits.Quantity) []limits.Field {
 	all := slices.SortedFunc(maps.Keys(s), func(a, b limits.Field) int {
 		return cmp.Or(cmp.Compare(a.Quantity, b.Quantity), cmp.Compare(a.Name, b.Name))
 	})
-	return trial.Filter(all, func(f limits.Field) bool { return slices.Contains(quantities, f.Quantity) })
+	return lists.Filter(all, func(f limits.Field) bool { return slices.Contains(quantities, f.Quantity) })
 }

@@ -21,6 +21,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/limits"
+	"isrgrade/internal/lists"
 )
 
 // A Limit is a size beyond which a program fails.
@@ -125,7 +126,7 @@ func (s *Search) Exceeds(trace *cases.Trace, all ...Limit) bool {
 
 // Count returns how many of the runs that exceed one of the limits failed, and how many passed.
 func (s *Search) Count(all ...Limit) (failed, passed int) {
-	beyond := trial.Filter(s.Runs, func(r trial.Run) bool { return s.Exceeds(r.Trace, all...) })
+	beyond := lists.Filter(s.Runs, func(r trial.Run) bool { return s.Exceeds(r.Trace, all...) })
 	failed = trial.CountFailures(beyond)
 	return failed, len(beyond) - failed
 }
@@ -203,7 +204,7 @@ func (s *Search) tryScaled(ctx context.Context, l Limit) error {
 	if l.Name != "" || l.Quantity != limits.Time && l.Quantity != limits.Offset {
 		return nil
 	}
-	passed := trial.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && !r.Failed() && !s.sizes(r.Trace).hasLargeValue() })
+	passed := lists.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && !r.Failed() && !s.sizes(r.Trace).hasLargeValue() })
 	for i := 0; i < len(passed) && !s.Spent(); i += 1 + len(passed)/maxCases {
 		factor := int64(l.Max / max(1, s.sizes(passed[i].Trace)[l.Field]))
 		if _, err := s.run(ctx, s.changed(passed[i].Trace, l.Quantity, func(value int64) int64 { return value * max(1, factor) })); err != nil {
@@ -217,7 +218,7 @@ func (s *Search) tryScaled(ctx context.Context, l Limit) error {
 // a run by lowering all of those to ordinary sizes, and checking that the program then passes.
 func (s *Search) FirstDueToValues(ctx context.Context, failures []trial.Run) (*trial.Run, error) {
 	const maxTries = 12
-	failures = trial.Filter(failures, func(r trial.Run) bool { return s.sizes(r.Trace).hasLargeValue() })
+	failures = lists.Filter(failures, func(r trial.Run) bool { return s.sizes(r.Trace).hasLargeValue() })
 	for i, failure := range failures[:min(len(failures), maxTries)] {
 		trace := failure.Trace
 		for _, quantity := range values {

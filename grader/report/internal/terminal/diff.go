@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -48,7 +49,7 @@ func (p *printer) aboutPoints() {
 	}
 	texts := slices.Clone(r.Notes)
 	if r.Chosen != "" {
-		texts = textfmt.AppendNew(texts, r.ChosenNote())
+		texts = lists.AppendNew(texts, r.ChosenNote())
 	}
 	texts = append(texts, wording.PenaltyText(r), wording.UnreadableText(r), wording.NotRunText(r))
 	for _, text := range wording.NonEmpty(texts...) {

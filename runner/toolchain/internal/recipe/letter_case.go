@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"isrgrade/internal/textfmt"
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -24,7 +24,7 @@ func (r Recipe) LinkMiscased(w workspace.Dir) (notes []string) {
 	defer copied.Close()
 	const note = "The program loads %s, but the name is %s. Correct it: Linux needs the exact letter case."
 	for _, name := range refs.Referenced(r.SourcePaths(w)[0], w.Src).Miscased {
-		notes = textfmt.AppendNew(notes, fmt.Sprintf(note, name.Written, name.Actual))
+		notes = lists.AppendNew(notes, fmt.Sprintf(note, name.Written, name.Actual))
 		if !r.IsCourseEntryPoint {
 			// This fails if the file system ignores letter case, and no link is needed then.
 			_ = copied.Symlink(name.Actual, fileinfo.Relative(w.Src, filepath.Join(name.Folder, name.Written)))

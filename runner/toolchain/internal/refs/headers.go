@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 )
@@ -30,10 +30,10 @@ var systemHeader = regexp.MustCompile(`^(?:assert|ctype|errno|inttypes|limits|ma
 func Headers(root string, sources []string) (headers []string, folders []IncludeFolder) {
 	for _, include := range includes(root, sources) {
 		if !slices.Contains(sources, include.header) {
-			headers = textfmt.AppendNew(headers, include.header)
+			headers = lists.AppendNew(headers, include.header)
 		}
 		if include.folder.Path != "" {
-			folders = textfmt.AppendNew(folders, include.folder)
+			folders = lists.AppendNew(folders, include.folder)
 		}
 	}
 	return headers, folders[:min(len(folders), maxIncludeFolders)]
@@ -46,7 +46,7 @@ func CompetingHeaders(root string, sources []string) (pairs [][2]string) {
 	for _, include := range includes(root, sources) {
 		for _, other := range all {
 			if _, fits := folderOf(other, include.name, root); fits && include.folder.Path != "" && fileinfo.TextOf(other) != fileinfo.TextOf(include.header) {
-				pairs = textfmt.AppendNew(pairs, [2]string{include.header, other})
+				pairs = lists.AppendNew(pairs, [2]string{include.header, other})
 			}
 		}
 	}
@@ -69,7 +69,7 @@ func includes(root string, sources []string) (found []include) {
 	for i := 0; i < min(len(files), maxReferenced) && len(found) < maxReferenced; i++ {
 		for _, match := range includeLine.FindAllStringSubmatch(lang.CodeOf(files[i]), maxReferenced) {
 			if include, ok := resolveInclude(root, files[i], match[1], match[2], all); ok {
-				found, files = textfmt.AppendNew(found, include), textfmt.AppendNew(files, include.header)
+				found, files = lists.AppendNew(found, include), lists.AppendNew(files, include.header)
 			}
 		}
 	}
@@ -141,7 +141,7 @@ func WithPortableIncludes(root, file string, all []string) (text string, changes
 func Included(root string, sources []string) (files []string) {
 	for _, source := range sources {
 		if lang.OfSource(source).HasHeaders() {
-			files = textfmt.AppendNew(files, Referenced(source, root).WithoutMain()...)
+			files = lists.AppendNew(files, Referenced(source, root).WithoutMain()...)
 		}
 	}
 	return files
