@@ -89,10 +89,15 @@ func (e *Experimenter) visibleRuns() []trial.Run {
 	return runs
 }
 
-// reserve holds back n runs of the budget, and releases those that were held back before.
+// reserve holds back n runs of the budget until releaseReserved is called.
 func (e *Experimenter) reserve(n int) {
-	e.runsLeft += e.reserved - n
-	e.reserved = n
+	e.runsLeft -= n
+	e.reserved += n
+}
+
+func (e *Experimenter) releaseReserved() {
+	e.runsLeft += e.reserved
+	e.reserved = 0
 }
 
 // Spent reports whether the budget is exhausted, and records whether the deadline was the cause.

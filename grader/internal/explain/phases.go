@@ -58,12 +58,12 @@ func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistak
 		return search, err
 	}
 	s.usableRuns = s.UsableRuns(s.runs)
-	s.reserve(s.runsForRules())
+	s.reserve(s.runsForRules()) // so that the search leaves runs for judgeProgram
 	if f.absentHeader, err = s.findAbsentHeader(ctx, s.runs); err != nil {
 		return search, err
 	}
 	if f.absentHeader != nil {
-		s.reserve(0) // no rule will be judged
+		s.releaseReserved() // no rule will be judged
 	} else if search, err = s.searchCatalogue(ctx); err != nil || search.verdict.Certain {
 		return search, err
 	}
@@ -88,7 +88,7 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findi
 	}
 	f.hints = s.exactHints(ctx, f.coverage)
 	f.general = append(f.general, s.absentHeaderBeside(f.explanation)...)
-	s.reserve(0) // release the runs for the rules
+	s.releaseReserved()
 	if f.rules, err = s.judgeProgram(ctx, f.coverage, f.size); err != nil {
 		return err
 	}
