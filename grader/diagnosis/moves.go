@@ -127,7 +127,9 @@ func (s *Search) tabuMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 		// them.
 		other := *s
 		other.banned, other.successorCache, other.shared, other.sharedFor = Hypothesis{mutation}, map[successorKey][]Hypothesis{}, nil, nil
-		results = append(results, other.improve(other.climb(other.Score(stuck.Without(i))), other.exchangeMove(dropOne, nonDecoys)))
+		start := other.climb(other.Score(stuck.Without(i)))
+		// The wide move is needed because the mistakes that the banned one resembles may hide each other in most runs.
+		results = append(results, other.improve(start, other.exchangeMove(dropOne, nonDecoys), other.wideMove))
 	}
 	return results
 }

@@ -47,6 +47,7 @@ func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 	for _, wanted := range [][]string{
 		{"equality-to-stay", "hw-over-all-replicas"},
 		{"equality-to-stay", "never-rejoins", "hw-not-on-shrink"},
+		{"no-second-branch", "check-on-every-command", "never-rejoins"},
 	} {
 		var hypothesis diagnosis.Hypothesis
 		for _, id := range wanted {
