@@ -20,6 +20,7 @@ type version struct {
 	since           time.Time // when the files were downloaded or found to be gone; zero if an earlier release did not store it
 	key             journal.Key
 	hasScore        bool
+	program         string            // the program that "decide --program" had chosen when the folder was graded
 	platform        students.Version  // what the download said about the files; unset if the instructor has chosen them
 	rollback        manifest.Rollback // the folder's rollback for this student, or the zero value
 	hasOpenRollback bool              // whether the files are the result of a rollback that nobody has accepted
@@ -29,7 +30,7 @@ type version struct {
 const notGraded = "?"
 
 func (f *Source) versionOf(id string, entries map[string]students.Student) version {
-	v := version{since: f.Facts.Arrived[id]}
+	v := version{since: f.Facts.Arrived[id], program: f.Run.Programs[id]}
 	if entry := entries[id]; !entry.IsAbsent() {
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
@@ -116,6 +117,10 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	switch order, _ := other.platform.Compare(own.platform); {
 	case order != 0:
 		return order > 0
+	// Choosing a program changes the digest of the files, but does not make them newer. Keep the result for the cases
+	// that apply after the merge. The next batch grades the chosen program on them.
+	case own.program != other.program && own.files != "" && own.key.Suite != other.key.Suite:
+		return theyAreLater
 	case weHadTheirs != theyHadOurs:
 		return theyHadOurs
 	// Prefer the side without an open rollback. The time of a rollback is recent although its files are old, so comparing the

@@ -67,6 +67,26 @@ func TestTheNewestFilesAreTaken(t *testing.T) {
 			"the copy went back from files that we never saw",
 			twoFolders{ours: "0", theirs: "1 2 1", wentBack: true}, true,
 		},
+		{
+			"an earlier copy chose another program",
+			twoFolders{ours: "1", theirs: "1 2", weAreLater: true, choseProgram: true}, true,
+		},
+		{
+			"an earlier copy chose another program, and has the old cases",
+			twoFolders{ours: "1", theirs: "1 2", weAreLater: true, choseProgram: true, otherCases: true}, false,
+		},
+		{
+			"a later copy chose another program, and has the new cases",
+			twoFolders{ours: "2 1", theirs: "2", choseProgram: true, otherCases: true}, true,
+		},
+		{
+			"an earlier copy has newer files and the old cases",
+			twoFolders{ours: "1", theirs: "1 2", weAreLater: true, otherCases: true}, true,
+		},
+		{
+			"only an earlier copy has Ada, with a chosen program and the old cases",
+			twoFolders{theirs: "1", weAreLater: true, weRemovedAda: true, choseProgram: true, otherCases: true}, true,
+		},
 		{"only the copy has Ada", twoFolders{theirs: "1", weAreLater: true, weRemovedAda: true}, true},
 		{
 			"we removed Ada after the copy was graded",

@@ -25,7 +25,7 @@ type twoFolders struct {
 
 	// These fields describe the copy.
 	otherCases, otherSettings, otherSection bool
-	ungraded, pinned                        bool
+	ungraded, pinned, choseProgram          bool
 	wentBack                                bool // Ada's files went back from version 2 to version 1.
 	settled                                 bool // A step back has been dealt with.
 }
@@ -53,6 +53,9 @@ func (s twoFolders) theirRun() manifest.Run {
 	}
 	if s.otherSection {
 		run.Gone = s.ourRun().Entries
+	}
+	if s.choseProgram {
+		run.Programs = map[string]string{"ada": "other.c"}
 	}
 	if s.ungraded {
 		run.Ungraded = []string{"ada"}
