@@ -76,7 +76,7 @@ func TestEvalReleaseKeepsTheJSONKeysOfEarlierReleases(t *testing.T) {
 	for _, sample := range keySamples(t) {
 		t.Run(sample.name, func(t *testing.T) {
 			t.Parallel()
-			now := sample.keys(t, binary)
+			now := sample.withFirstEdition(t).keys(t, binary)
 			var released []string
 			for version, isrgrade := range earlier {
 				before := sample.keys(t, isrgrade)
@@ -101,6 +101,15 @@ func TestEvalReleaseKeepsTheKeyLikeness(t *testing.T) {
 	if !slices.Contains(keys, "likeness") {
 		t.Errorf("got the keys %q, want likeness among them", keys)
 	}
+}
+
+// withFirstEdition selects the cases of the earlier releases. The cases decide whether some optional keys appear.
+func (s keySample) withFirstEdition(t *testing.T) keySample {
+	t.Helper()
+	dir := t.TempDir()
+	writeFile(t, dir, "grading.yaml", "suites: {edition: 1}\n")
+	s.flags = slices.Concat(s.flags, []string{"--config", filepath.Join(dir, "grading.yaml")})
+	return s
 }
 
 // keys checks the program with the given binary, and returns the paths of the result's keys.
