@@ -145,9 +145,9 @@ func (in interval) keepsSilent(follower int) bool {
 // rejoinsEarly requires that the program's HW has had no reason to decrease since it was printed. The follower could
 // otherwise have rejoined by the right rule.
 func (in interval) rejoinsEarly(follower int) bool {
-	hw, hasHW := in.before.numbers[labelHW]
+	hw := in.before.numbers[labelHW]
 	isBack := !in.lists(in.before, follower) && in.lists(in.now, follower) && !in.end.Replicas[follower].InISR
-	if !isBack || !hasHW || hw != in.start.HW || in.start.Replicas[follower].LEO >= hw {
+	if !isBack || hw != in.start.HW || in.start.Replicas[follower].LEO >= hw {
 		return false
 	}
 	for replica, state := range in.start.Replicas {
