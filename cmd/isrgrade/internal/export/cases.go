@@ -54,14 +54,9 @@ func SuiteFiles(suite []cases.Case, pairs bool) []File {
 
 // WriteSuite writes the files of a generated suite, each atomically. If ctx is canceled, it removes
 // the files that it added, since a partial suite would look complete.
-func WriteSuite(ctx context.Context, dir string, files []File, track *cases.Track) error {
-	_, err := ExtendSuite(ctx, dir, files, nil, track)
-	return err
-}
-
-// ExtendSuite is like [WriteSuite] for a folder that holds an earlier, smaller suite. It replaces the files of that
-// suite, except those that have been edited, whose paths it returns.
-func ExtendSuite(
+// If the folder holds an earlier, smaller suite, it replaces the files of that suite, except those that have been
+// edited, whose paths it returns.
+func WriteSuite(
 	ctx context.Context, dir string, files, earlier []File, track *cases.Track,
 ) (edited []string, err error) {
 	if err := checkOverwrite(dir, files, len(earlier), track); err != nil {

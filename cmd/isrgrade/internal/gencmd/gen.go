@@ -214,7 +214,7 @@ func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all, 
 	if asPairs && ctx.Bool("vary") {
 		files = append(files, export.PairIndex(all))
 	}
-	edited, err := export.ExtendSuite(ctx.Context, ctx.String("output"), files, export.SuiteFiles(earlier, asPairs),
+	edited, err := export.WriteSuite(ctx.Context, ctx.String("output"), files, export.SuiteFiles(earlier, asPairs),
 		&track.Track)
 	for _, name := range edited {
 		fmt.Fprintf(c.Stderr, "%s was edited, and is left as it is\n", textfmt.Visible(name))
