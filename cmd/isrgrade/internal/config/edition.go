@@ -66,7 +66,7 @@ func (c *Config) KeepStoredEdition() []string {
 		c.Suites.Edition = 0
 	}
 	const text = "%s keeps its stored cases, which are of edition %d; to grade with edition %d, " +
-		"use a new output folder, and merge this one into it to keep your decisions"
+		"next run batch with a new output folder, and then merge this one into it to keep your decisions"
 	return []string{fmt.Sprintf(text, store.Out, store.edition, wanted)}
 }
 

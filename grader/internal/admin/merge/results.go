@@ -43,6 +43,12 @@ func (f *Source) versionOf(id string, entries map[string]students.Student) versi
 	return v
 }
 
+// hasOtherChoiceAndCases reports whether two results differ in the chosen program and in the cases. Choosing a program
+// changes the digest of the files, but does not make them newer.
+func (v version) hasOtherChoiceAndCases(other version) bool {
+	return v.files != "" && v.program != other.program && v.key.Suite != other.key.Suite
+}
+
 // HolderOf returns the folder whose result counts for a student after the merge.
 func (m *Merger) HolderOf(id string) *Source { return cmp.Or(m.holders[id], m.own.Source) }
 
@@ -87,7 +93,7 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		if takes {
 			m.holders[id], m.Arrived[id] = holder, other.since
 		}
-		if !takes && own.files != other.files {
+		if !takes && own.files != other.files && !own.hasOtherChoiceAndCases(other) {
 			m.Kept = append(m.Kept, describeKept(student, own, other, name))
 		}
 	}
@@ -117,9 +123,8 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	switch order, _ := other.platform.Compare(own.platform); {
 	case order != 0:
 		return order > 0
-	// Choosing a program changes the digest of the files, but does not make them newer. Keep the result for the cases
-	// that apply after the merge. The next batch grades the chosen program on them.
-	case own.program != other.program && own.files != "" && own.key.Suite != other.key.Suite:
+	// Keep the result for the cases that apply after the merge. The next batch grades the chosen program on them.
+	case own.hasOtherChoiceAndCases(other):
 		return theyAreLater
 	case weHadTheirs != theyHadOurs:
 		return theyHadOurs

@@ -118,6 +118,10 @@ func TestAMergeSaysWhenItKeptNewerFiles(t *testing.T) {
 	}{
 		{"our files are newer", twoFolders{ours: "1 2", theirs: "1"}, 1},
 		{"the copy's files are newer", twoFolders{ours: "1", theirs: "1 2"}, 0},
+		{
+			"an earlier copy with the old cases only chose another program",
+			twoFolders{ours: "1", theirs: "1 2", weAreLater: true, choseProgram: true, otherCases: true}, 0,
+		},
 		{"both folders have the same files", twoFolders{ours: "1", theirs: "1", weAreLater: true}, 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
