@@ -120,3 +120,30 @@ func TestACrashThatMayHaveDamagedMemoryComesBeforeStrayOutput(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichFindingMovesToTheFront(t *testing.T) {
+	later := Finding{ID: "later", Stage: "5-rejoin", failsFrom: "5-rejoin"}
+	fails := Finding{ID: "fails", Stage: "7-min-isr", failsFrom: "2-fetch"}
+	mayFail := Finding{ID: "may-fail", Stage: "2-fetch"}
+	for _, test := range []struct {
+		situation     string
+		first, second Finding
+		want          string
+	}{
+		{"one fails the earliest stage", later, fails, "fails"},
+		{"one may fail it", later, mayFail, "may-fail"},
+		{"the first may fail it", mayFail, fails, "may-fail"},
+		{"the first is a remark that fails it", Finding{ID: "a", failsFrom: "2-fetch", IsMinor: true}, fails, "a"},
+		{"the first is varying output", Finding{ID: "a", Kind: Flaky, failsFrom: "5-rejoin"}, fails, "a"},
+		{"the second is a remark", later, Finding{failsFrom: "2-fetch", IsMinor: true}, "later"},
+		{"the second follows from a wrong reply", later, Finding{failsFrom: "2-fetch", rank: consequence}, "later"},
+		{"the second is of a later stage", later, Finding{Stage: "6-high-watermark"}, "later"},
+	} {
+		t.Run(test.situation, func(t *testing.T) {
+			b := builder{Result: result.Result{NextStage: "2-fetch"}}
+			if got := b.withEarliestFirst([]Finding{test.first, test.second})[0].ID; got != test.want {
+				t.Errorf("got %q first, want %q", got, test.want)
+			}
+		})
+	}
+}

@@ -47,6 +47,7 @@ func TestWhichCasesANameSelects(t *testing.T) {
 		{"given as a case", "shrink", "", 14, ""},
 		{"a number as a case", "3", "", 15, "it is a stage"},
 		{"a word of a case", "a-wrong-shrink", "", 15, "3-shrink/a"},
+		{"a word between underscores", "a_wrong_shrink", "", 15, "3-shrink/a"},
 		{"an unknown stage beside a case", "b", "none", 15, "no stage"},
 	} {
 		chosen, err := Filter(suite, &defaultTrack().Track, parts, strings.Fields(test.asCase), strings.Fields(test.asStage))
