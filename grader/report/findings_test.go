@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -338,5 +339,35 @@ func TestAVerboseReportRepeatsTheMoreImportantFindingLater(t *testing.T) {
 	headings := regexp.MustCompile(`(?m)^The program .*`).FindAllString(repeated, -1)
 	if len(headings) < 2 || !strings.HasPrefix(headings[0], least) || !strings.Contains(body, least) {
 		t.Errorf("the least important finding is not repeated first:\n%s", text)
+	}
+}
+
+func TestTheSummaryOfAnUnfinishedProgramCutsALongListShort(t *testing.T) {
+	for _, test := range []struct {
+		situation           string
+		unfinished, verbose bool
+		further, listed     int
+	}{
+		{"many further findings", true, false, 6, 3},
+		{"only one more than fit", true, false, 4, 4},
+		{"with --verbose", true, true, 6, 6},
+		{"a finished program", false, false, 6, 6},
+	} {
+		t.Run(test.situation, func(t *testing.T) {
+			r := result.Result{Verdict: result.WrongAnswer, NextStage: "2-fetch"}
+			if test.unfinished {
+				r.Step = &result.Step{Stage: "2-fetch"}
+			} else {
+				r.Mistakes = []result.Claim{{ID: "first", Stage: "2-fetch", Certain: true}}
+			}
+			for i := range test.further {
+				r.Mistakes = append(r.Mistakes, result.Claim{ID: fmt.Sprint("further-", i), Stage: "5-rejoin"})
+			}
+			summary := sectionOf(textOf(t, r, report.TextOptions{Verbose: test.verbose}), "Summary")
+			isCut := strings.Contains(summary, fmt.Sprintf("and %d more findings", test.further-test.listed))
+			if strings.Count(summary, "further-") != test.listed || isCut != (test.listed < test.further) {
+				t.Errorf("want %d entries, got:\n%s", test.listed, summary)
+			}
+		})
 	}
 }

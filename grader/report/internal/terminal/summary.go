@@ -13,6 +13,9 @@ import (
 // maxSummaryLines limits the lines of a summary below its heading, apart from the further findings.
 const maxSummaryLines = 7
 
+// maxLaterEntries limits the further findings that the summary of an unfinished program lists.
+const maxLaterEntries = 3
+
 // summary writes the end of a report: the score, what to do next, the source line to look at, the further findings,
 // and the risks, which are reasons why the course "Build Kafka" may reject the program. If the risks have to be
 // shortened to fit into the summary, their full text is written above it.
@@ -57,6 +60,10 @@ func (p *printer) summary() {
 func (p *printer) later(entries []string) {
 	if len(entries) == 0 {
 		return
+	}
+	// An unfinished program may have many findings, which must not push the example of its next stage off the screen.
+	if more := len(entries) - maxLaterEntries; more > 1 && !p.options.Verbose && p.short[0].Kind == findings.NextStage {
+		entries = append(entries[:maxLaterEntries:maxLaterEntries], fmt.Sprintf("and %d more findings", more))
 	}
 	hasInput := func(f findings.Finding) bool { return f.Example != nil }
 	if p.options.Verbose || !slices.ContainsFunc(p.short[1:], hasInput) {
