@@ -314,8 +314,7 @@ func (t tag) IsPhrase() bool { return strings.Contains(string(t), " ") }
 func faultIDs(s Summary) []tag {
 	var ids []tag
 	for _, mistake := range faultsOf(s) {
-		label := cmp.Or(mistake.ID, strings.TrimPrefix(mistake.Title, "the program "))
-		ids = append(ids, tag(wording.MistakeID(label, mistake.Certain)))
+		ids = append(ids, tag(wording.MistakeID(cmp.Or(mistake.ID, mistake.Title), mistake.Certain)))
 	}
 	if ids == nil && s.FirstFinding != "" {
 		return []tag{tag(s.FirstFinding)}
