@@ -37,3 +37,22 @@ func TestWhichLastRepliesAreOnlyARepeat(t *testing.T) {
 		})
 	}
 }
+
+func TestAStateThatIsAskedForTwiceIsNoRepeatBesideAnExtraReply(t *testing.T) {
+	const header = "LAG_MAX 9\nMIN_ISR 1\nREPLICAS 5\nt=2 PRODUCE 1 acks 1 records 1 timeout 9\n"
+	const answer, state = "t=2 PRODUCE=1 ERROR=NONE OFFSET=0\n", "t=2 LEO=1 HW=1 ISR=5 WRITES=OK\n"
+	exercise, _ := tracks.Find("produce")
+	trace, err := exercise.Parse("input", []byte(header+"t=2 STATUS\nt=2 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for printed, want := range map[string]bool{
+		answer + answer + state + state: false,
+		state + state + answer + answer: true,
+	} {
+		output := tolerant.Read(trace, 3, tolerant.Printed{Stdout: []byte(printed)})
+		if got := output.Has(tolerant.RepeatedReply); got != want {
+			t.Errorf("got %t for\n%s", got, printed)
+		}
+	}
+}

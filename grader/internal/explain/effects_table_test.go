@@ -155,3 +155,30 @@ func TestWhichRulesAnEffectExplains(t *testing.T) {
 		})
 	}
 }
+
+// The rows use mistakes of the catalogue as edits, because only their output matters here.
+func TestWhenAnExactDescriptionIsTheCauseOfAnEffect(t *testing.T) {
+	for _, test := range []struct {
+		situation, rule   string
+		coverage          coverage
+		named             []string // the first is the edit
+		isForm, isSymptom bool
+	}{
+		{"the edit changes the effect's rule", "join", byEdits, []string{"early-rejoin"}, true, false},
+		{"it changes another rule", "shrink", byEdits, []string{"early-rejoin"}, false, true},
+		{"it does not reproduce every run", "shrink", incomplete, []string{"early-rejoin"}, false, false},
+		{"it does not have the effect", "join", byEdits, []string{"min-isr-ignored"}, false, false},
+		{"another change has the effect", "join", byEdits, []string{"min-isr-ignored", "early-rejoin"}, false, true},
+	} {
+		t.Run(test.situation, func(t *testing.T) {
+			s, effect := rejoiningEarly(t)
+			trace := effect.Traces(&s.exercise.Track)[0]
+			e := explanation{coverage: test.coverage, behaviors: []result.Behavior{{Rule: test.rule}}}
+			e.named, e.edits = hypothesisOf(test.named...), hypothesisOf(test.named[0])
+			isForm, isSymptom := s.formOf(e, effect, trace) == 0, s.isSymptom(e, effect, trace)
+			if isForm != test.isForm || isSymptom != test.isSymptom {
+				t.Errorf("the edit is a form of the mistake: %t; the effect is a symptom: %t", isForm, isSymptom)
+			}
+		})
+	}
+}
