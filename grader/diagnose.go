@@ -39,7 +39,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	defer g.Close()
 	suite := g.suite
 	if g.options.DiagnoseVisibleOnly && scored.Verdict != result.JudgeError {
-		suite, runs.all, scored = suite.Visible(), lists.Filter(runs.all, trial.IsVisible), result.WithoutHiddenCases(scored)
+		suite, scored = suite.Visible(), result.WithoutHiddenCases(scored)
+		runs.all = lists.Filter(runs.all, trial.IsVisible)
 	}
 	if scored.Verdict == result.JudgeError || g.options.DiffOnly || scored.Verdict != result.Accepted &&
 		g.options.ScoreOnly {
