@@ -80,7 +80,8 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	if !slices.ContainsFunc(failures, func(i int) bool { return mayBeMistake(runs[i]) }) {
 		return failures
 	}
-	known := g.suite.analyzed.ClosestMistakes(lists.Filter(g.suite.analyzed.UsableRuns(runs), func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }))
+	isEvidence := func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }
+	known := g.suite.analyzed.ClosestMistakes(lists.Filter(g.suite.analyzed.UsableRuns(runs), isEvidence))
 	return slices.DeleteFunc(failures, func(i int) bool {
 		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
 	})

@@ -204,7 +204,9 @@ func (s *Search) tryScaled(ctx context.Context, l Limit) error {
 	if l.Name != "" || l.Quantity != limits.Time && l.Quantity != limits.Offset {
 		return nil
 	}
-	passed := lists.Filter(s.Runs, func(r trial.Run) bool { return r.Stage != "" && !r.Failed() && !s.sizes(r.Trace).hasLargeValue() })
+	passed := lists.Filter(s.Runs, func(r trial.Run) bool {
+		return r.Stage != "" && !r.Failed() && !s.sizes(r.Trace).hasLargeValue()
+	})
 	for i := 0; i < len(passed) && !s.Spent(); i += 1 + len(passed)/maxCases {
 		factor := int64(l.Max / max(1, s.sizes(passed[i].Trace)[l.Field]))
 		if _, err := s.run(ctx, s.changed(passed[i].Trace, l.Quantity, func(value int64) int64 { return value * max(1, factor) })); err != nil {
