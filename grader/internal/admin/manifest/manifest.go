@@ -17,7 +17,7 @@ import (
 // one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 12
+	SchemaNumber = 13
 )
 
 // Run describes a run. It has enough information to write the reports from the journal (the file
