@@ -27,7 +27,7 @@ type Track struct {
 	// RulesByTopic has, for a topic of the catalogue, the ids of the rules that reports mention and that belong to it.
 	RulesByTopic map[string][]string
 	Files        fs.FS // the built-in cases, in one folder for each stage
-	// Editions holds every edition of the built-in cases, the oldest first. It is nil if there is only one. Files and
+	// Editions holds every edition of the built-in cases, the oldest first. It is nil if they never changed. Files and
 	// FairFiles are those of the newest, unless the track comes from [Track.InEdition].
 	Editions []Edition
 	// Deprecated: The diagnosis chooses its own traces, and ignores Probes.

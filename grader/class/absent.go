@@ -89,6 +89,7 @@ func absentResult(other result.Result) result.Result {
 	r := result.Result{
 		Schema: other.Schema, Grader: other.Grader, Track: other.Track, Dialect: other.Dialect, DialectFile: other.DialectFile, Seed: other.Seed,
 		Verdict: result.CompileFailed, MaxScore: other.MaxScore, HiddenCases: other.HiddenCases, Mistakes: []result.Claim{}, Build: &build,
+		Edition: other.Edition,
 	}
 	for _, stage := range other.Stages {
 		r.Stages = append(r.Stages, result.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})

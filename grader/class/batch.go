@@ -126,6 +126,7 @@ func (b *batch) manifest() manifest.Run {
 		Key:           s.key,
 		Versions:      b.versions.Or(s.previous.Versions),
 		HiddenCases:   hiddenCases(s.plan.Grading.Suite),
+		Edition:       s.plan.Grading.Edition,
 		Warnings:      b.caseWarnings(),
 		EarlierScores: b.update.earlierScores,
 
@@ -135,6 +136,7 @@ func (b *batch) manifest() manifest.Run {
 		Dropped:       manifest.DroppedSettings(s.previous, s.plan.Stated),
 		Config:        s.plan.Stated.File,
 		UnreadConfig:  s.plan.Stated.Unread,
+		OtherEdition:  s.plan.Stated.OtherEdition,
 		PublicDigests: s.plan.Grading.PublicDigests,
 
 		Overrides:       s.plan.Overrides,

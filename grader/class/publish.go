@@ -58,7 +58,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnNewCases(), NoFeedback: noFeedback}
+	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count, OtherCases: s.idsOnOtherCases(), NoFeedback: noFeedback}
 	done.Feedback, done.EditedCSV = s.plan.Feedback, editedCSV
 	for name, checksum := range pages.FeedbackChecksums(s.plan.Out) {
 		if oldPages != nil && oldPages[name] != checksum {
@@ -98,7 +98,7 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 
 // forReports returns the input for writing the reports: the class's results, with the instructor's decisions applied.
 func (s *session) forReports(m manifest.Run) pages.Class {
-	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: m.Index(s.facts, s.idsOnNewCases())}
+	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: m.Index(s.facts, s.idsOnOtherCases())}
 	decisions, entries := m.Decisions(s.facts), map[string]Entry{}
 	class.Index.Notices.Decisions = decisions
 	for _, entry := range s.entries {
@@ -109,6 +109,10 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	}
 	class.Result = func(id string) (result.Result, error) {
 		result, err := s.measuredResult(entries[id])
+		// A kept result may be too old to have an edition, or have another number for the same cases.
+		if s.keys[id].Suite == m.Key.Suite {
+			result.Edition = cmp.Or(m.Edition, result.Edition)
+		}
 		result = m.WithoutSeed(result).WithSettingsCompared(m.PublicDigests)
 		return s.overrideOf(entries[id]).Decided(result, decisions[id].Outdated()), err
 	}
@@ -118,7 +122,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	}
 	class.Inputs = func(id string) string {
 		at := s.journal.ByID[id]
-		return digestOf(s.key.Grader, m.PublicDigests, m.HasSeed(), at.KeyDigest, at.Offset,
+		return digestOf(s.key.Grader, m.PublicDigests, m.HasSeed(), m.Edition, at.KeyDigest, at.Offset,
 			toStored([]Entry{entries[id]}), s.overrideOf(entries[id]), decisions[id].Outdated())
 	}
 	return class
@@ -161,7 +165,7 @@ func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, e
 // the student's entries on the list "Needs your attention".
 func (s *session) currentFacts(m manifest.Run, entries []Entry) (map[string]report.Facts, error) {
 	all := map[string]report.Facts{}
-	index := m.Index(s.facts, s.idsOnNewCases())
+	index := m.Index(s.facts, s.idsOnOtherCases())
 	for _, entry := range entries {
 		if !s.hasResult(entry.ID) {
 			continue

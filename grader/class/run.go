@@ -110,8 +110,8 @@ type Report struct {
 	// MayGain names the students whose results of an older release may gain from the output penalty if they are regraded.
 	MayGain []result.Person
 	// OtherCases warns that the gradebook mixes two sets of cases, because results that a different build
-	// of isrgrade produced on different cases were kept. It then lists the ids of the submissions that were
-	// graded on this run's cases. Otherwise it is nil.
+	// of isrgrade produced on different cases were kept. It then lists the ids of the smaller group.
+	// Otherwise it is nil.
 	OtherCases []string
 	// Feedback is the platform for which FeedbackFile was written, or "".
 	Feedback Platform

@@ -93,25 +93,28 @@ func (s *session) overrideOf(entry Entry) Override {
 	return override
 }
 
-// idsOnNewCases detects a gradebook that mixes different sets of cases. If some kept results were graded
-// on cases other than this run's, it returns the ids of the submissions that were graded on this run's
-// cases. Otherwise it returns nil.
-func (s *session) idsOnNewCases() []string {
-	var ids []string
-	mixed := false
+// idsOnOtherCases detects a gradebook that mixes results on this run's cases with results that were kept from other
+// cases. It returns the ids of one of the two groups.
+func (s *session) idsOnOtherCases() []string {
+	var onThese, kept []string
 	for _, entry := range s.entries {
 		switch {
 		case !s.isGraded(entry.ID):
 		case s.keys[entry.ID].Suite == s.key.Suite:
-			ids = append(ids, entry.ID)
+			onThese = append(onThese, entry.ID)
 		default:
-			mixed = true
+			kept = append(kept, entry.ID)
 		}
 	}
-	if !mixed {
-		return nil
+	return exceptionalGroup(onThese, kept)
+}
+
+// exceptionalGroup returns the smaller group, or the kept results if the groups have the same size.
+func exceptionalGroup(onThese, kept []string) []string {
+	if len(onThese) < len(kept) {
+		return onThese
 	}
-	return ids
+	return kept
 }
 
 // anyResult returns the first current result of the class. Callers use it for what all results share, such as the maximum

@@ -30,6 +30,7 @@ func WriteIndex(w io.Writer, index Index) error {
 type indexView struct {
 	html.Frame
 	Exercise         string // the track's id; "" for an empty class
+	Edition          int
 	Count            int    // the number of submissions
 	Hidden           string // see [wording.HiddenCount]
 	Confinement      string // the sandbox levels that were used
@@ -143,7 +144,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 			func(kib int64) string { return html.Megabytes(kib) + " MiB" }),
 	}
 	if len(class) > 0 { // all submissions of a class are graded on the same track
-		view.Exercise = class[0].Track
+		view.Exercise, view.Edition = class[0].Track, index.Edition
 	}
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()

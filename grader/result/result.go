@@ -15,6 +15,8 @@ type Result struct {
 	ID     string `json:"id,omitempty"`     // the submission's id; set only when grading a class
 	Name   string `json:"name,omitempty"`   // the name of the student or of the group's members
 	Track  string `json:"track"`            // id of the exercise
+	// Edition is that of the built-in cases. It is 0 if other cases have replaced them, or if it is not known.
+	Edition int `json:"edition,omitempty"`
 	// Dialect names the format of the traces and replies: "handout", "course", or that of a dialect
 	// file. DialectFile is the text of that file, and DialectFlag is how the user named it.
 	Dialect     string `json:"dialect"`

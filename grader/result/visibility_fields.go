@@ -9,6 +9,7 @@ func (r *Result) copySubmission(from Result) {
 	r.ID = from.ID
 	r.Name = from.Name
 	r.Track = from.Track
+	r.Edition = from.Edition
 	r.Dialect = from.Dialect
 	r.DialectFile = from.DialectFile
 	r.DialectFlag = from.DialectFlag

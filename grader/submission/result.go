@@ -78,7 +78,7 @@ func (g Grader) Faulty(name string, fault error) result.Result {
 }
 
 func (g Grader) withVersionAndSeed(r result.Result) result.Result {
-	r.Grader, r.Seed = g.Version, g.Seed
+	r.Grader, r.Seed, r.Edition = g.Version, g.Seed, g.Edition
 	return r
 }
 

@@ -26,8 +26,8 @@ import (
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
-// and with hidden variations were made, penalty.txtar those with faults of output, and exports.txtar and
-// edition.txtar the exports.
+// and with hidden variations were made, penalty.txtar those with faults of output, and exports.txtar,
+// edition.txtar and edition2.txtar the exports.
 // Remove /tmp/course after writing an archive, because the folders remember that path and would read its files.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)

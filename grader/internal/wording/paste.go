@@ -9,13 +9,13 @@ import (
 	"isrgrade/reference"
 )
 
-// Exercise names the exercise on which a result was graded, as the first line of a report does. It returns "" for a
-// result without a track.
-func Exercise(result result.Result) string {
-	if result.Track == "" {
+// Exercise names the exercise on which a result was graded, and its edition, as the first line of a report does. It
+// returns "" for a result without a track.
+func Exercise(r result.Result) string {
+	if r.Track == "" {
 		return ""
 	}
-	return "exercise " + textfmt.Visible(result.Track)
+	return result.WithEdition("exercise "+textfmt.Visible(r.Track), r.Edition)
 }
 
 // UsesOtherDialect reports whether a result was graded in a dialect other than

@@ -22,6 +22,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
@@ -136,7 +137,6 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
-	editionNotes := cfg.KeepStoredEdition()
 	grading, err := setup.NewGrader(ctx.Context, cfg, settings, setup.Request{Command: setup.Batch, Fresh: ctx.Bool("fresh")})
 	if err != nil {
 		return class.Plan{}, err
@@ -156,9 +156,9 @@ func batchPlan(
 	notes := settingsNotes(ctx.String("output"), cfg, memory, stated)
 	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
 	display.Submissions(c.Stderr, folder, found)
-	fmt.Fprintf(c.Stderr, "exercise: %s (%s)\n%s\n", cfg.Track, grading.Suite.Track().Title, settings.PointsLine())
-	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, editionNotes,
-		cfg.Suites.Hidden.Advice()))
+	exercise := result.WithEdition(fmt.Sprintf("%s (%s)", cfg.Track, grading.Suite.Track().Title), grading.Edition)
+	fmt.Fprintf(c.Stderr, "exercise: %s\n%s\n", exercise, settings.PointsLine())
+	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.EditionNotes(), cfg.HiddenAdvice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,

@@ -95,6 +95,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	if cfg.GivenFile() != "" {
 		stated.File = cfg.File()
 	}
+	stated.OtherEdition = otherEdition(cfg, stated.File)
 	if slices.Contains(stated.Named, "suites.extra") { // this key changes the default of that weight
 		stated.Named = append(stated.Named, "weights."+cases.OwnStage)
 	}
@@ -120,6 +121,22 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 		stated.Unread = "the settings file of an earlier run is not used; to use it, give --config " + suggest.ShellWord(lastFile)
 	}
 	return stated, err
+}
+
+// otherEdition returns a warning if the settings file has another edition than the output folder. A run without
+// --config looks at the file that was last given, because the exports were probably made from it.
+func otherEdition(cfg config.Config, last class.ConfigFile) string {
+	if given := cfg.AsWritten(); given != nil {
+		return cfg.DisagreementWith(given)
+	}
+	if !osfile.IsFile(last.Path) {
+		return ""
+	}
+	file, err := config.Load(last.Path, "")
+	if err != nil { // The reports say that the file has changed.
+		return ""
+	}
+	return cfg.DisagreementWith(&file)
 }
 
 // studentRecords holds the instructor's roster and overrides, matched with the submissions of a class.

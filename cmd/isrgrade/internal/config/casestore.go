@@ -22,9 +22,10 @@ type CaseStore struct {
 	Out   string          // the output folder
 	Sets  []class.CaseSet // the cases that this run should save in the output folder
 	Notes []string        // remarks to show to the user
-
-	edition int // that of the built-in cases that grade, or 0 if none do
 }
+
+// builtInOrigin describes the origin of the built-in cases; see [storageKey].
+const builtInOrigin = "built-in"
 
 // loadOrCreate returns the cases that an earlier run saved for origin, a description of where they came
 // from. If there are none, it calls create and records the new cases for saving.
@@ -79,9 +80,7 @@ func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
 		return LoadCases(track, dir)
 	}
 	if dir == "" {
-		found, err := s.loadOrCreate(track, "built-in", track.BuiltIn)
-		s.edition = editionOf(track, found)
-		return found, err
+		return s.loadOrCreate(track, builtInOrigin, track.BuiltIn)
 	}
 	origin := storageKey(track, fmt.Sprintf("folder %q", Absolute(dir)))
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {

@@ -54,7 +54,8 @@ type Config struct {
 	isPublic bool // whether file is the isrgrade.yaml of a students' folder
 
 	// [Resolve] sets the rest.
-	base       Origin // of the settings to which the flags were applied
+	base       Origin  // of the settings to which the flags were applied
+	asWritten  *Config // see [Config.AsWritten]
 	origins    map[string]Origin
 	startsOver bool
 }
@@ -69,8 +70,8 @@ func (w weight) MarshalYAML() ([]byte, error) { return []byte(w), nil }
 
 // Suites lists the sources of cases.
 type Suites struct {
-	// Edition is the edition of the built-in cases, or 0 if a settings file names none; see edition.go.
-	Edition int `yaml:"edition,omitempty"`
+	// Edition is nil if the key is absent. [Config.Edition] returns the number.
+	Edition *int `yaml:"edition,omitempty"`
 
 	Cases  string `yaml:"cases,omitempty"` // a folder of cases to use instead of the built-in ones
 	Extra  string `yaml:"extra,omitempty"` // a folder of further visible cases
@@ -126,7 +127,7 @@ const (
 	ownWeight    = 100 // of the cases outside the stages, unless there are extra cases; see [averageWeight]
 )
 
-// Default returns the default configuration of a track.
+// Default returns the default configuration of a track. It has no edition, which [Resolve] chooses.
 func Default(track *cases.Track) Config {
 	limits := runner.DefaultLimits()
 	cfg := Config{
@@ -139,7 +140,7 @@ func Default(track *cases.Track) Config {
 			Stdout: textfmt.Size(limits.Stdout, ""),
 			Stderr: textfmt.Size(limits.Stderr, ""), Scratch: textfmt.Size(limits.Scratch, ""), Processes: limits.Processes,
 		},
-		Suites:  Suites{Edition: defaultEdition(track), Random: Random{Seed: DefaultSeed}},
+		Suites:  Suites{Random: Random{Seed: DefaultSeed}},
 		Confine: runner.LevelAuto.String(),
 	}
 	for _, stage := range track.Stages {
@@ -158,10 +159,10 @@ func (c *Config) Exercise() (*gen.Exercise, error) {
 	if name == "" && exercise.Dialects != nil {
 		name = c.DefaultDialect
 	}
-	if exercise.Track, err = c.inEdition(exercise.Track); err != nil {
+	if err := c.checkEdition(); err != nil {
 		return nil, err
 	}
-	if exercise.Track, err = dialect.Open(exercise.Track, name); err != nil {
+	if exercise.Track, err = dialect.Open(exercise.InEdition(c.Edition()), name); err != nil {
 		return nil, c.valueError("dialect", c.Dialect, err)
 	}
 	return exercise, nil

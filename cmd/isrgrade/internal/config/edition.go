@@ -4,99 +4,122 @@ import (
 	"fmt"
 
 	"isrgrade/cases"
-	"isrgrade/internal/yamlfile"
+	"isrgrade/grader/class"
+	"isrgrade/internal/dialect"
+	"isrgrade/reference"
 )
 
-// The key suites.edition works like the go line of go.mod. Without a settings file, the newest edition of the built-in
-// cases applies. A file without the key is older than editions, and has edition 1. What is written from such a file
-// lacks the key too, so that releases without editions can read it.
+// The key suites.edition works like the go line of go.mod. A file without the key is older than editions, and has
+// edition 1. What is written from such a file lacks the key too, so that releases without editions can read it.
 
 const editionKey = "suites.edition"
 
-// edition returns the number of the configured edition.
-func (s *Suites) edition() int { return max(1, s.Edition) }
-
-// editionInUse is like edition, but returns 0 if a folder of cases replaces the built-in ones.
-func (s *Suites) editionInUse() int {
-	if s.Cases != "" {
-		return 0
+// Edition returns the number of the edition.
+func (c *Config) Edition() int {
+	if c.Suites.Edition == nil {
+		return 1
 	}
-	return s.edition()
+	return *c.Suites.Edition
 }
 
-// defaultEdition returns the value of the key if there is no settings file. A track with one edition needs no key.
-func defaultEdition(track *cases.Track) int { return len(track.Editions) }
-
-// inEdition returns the track with the cases of the configured edition.
-func (c *Config) inEdition(track cases.Track) (cases.Track, error) {
-	isGiven := c.Suites.Edition != 0 || c.file.Root().Get("suites").Get("edition").Text == "0"
-	newest := track.NewestEdition()
-	if !isGiven || 1 <= c.Suites.Edition && c.Suites.Edition <= newest {
-		return track.InEdition(c.Suites.edition()), nil
-	}
-	advice := fmt.Sprintf("give a number from 1 to %d; a later edition needs a later release of isrgrade", newest)
-	if newest == 1 {
-		advice = "it has only edition 1, so remove the key"
-	}
-	return track, c.errorAt(editionKey, advice, "the exercise %s has no edition %d", track.ID, c.Suites.Edition)
-}
-
-// EditionAdvice returns a note for the instructor if the settings have an old edition only because they name none.
-func (c *Config) EditionAdvice() []string {
-	track, _ := FindTrack(c.Track)
-	if c.Suites.Edition != 0 || c.Suites.Cases != "" || track.NewestEdition() == 1 {
+// keyFor returns the value of the key for an edition that no file has named.
+func keyFor(edition int) *int {
+	if edition == 1 {
 		return nil
 	}
-	const text = "these settings have edition 1 of the cases; for fairer grades, " +
-		"a new assignment should use edition %d (the key %s)"
-	return []string{fmt.Sprintf(text, track.NewestEdition(), editionKey)}
+	return &edition
 }
 
-// KeepStoredEdition sets the edition to that of the cases that the output folder has stored, because those are the ones
-// that grade. Call it after [Config.Settings]. It returns a note if that changes the edition, and else the advice of
-// [Config.EditionAdvice].
-func (c *Config) KeepStoredEdition() []string {
-	store := c.Suites.Store
-	wanted := c.Suites.edition()
-	if store.edition == 0 || store.edition == wanted {
-		return c.EditionAdvice()
+// usesBuiltInCases reports false if a folder of cases replaces the built-in ones. The edition then has no effect.
+func (c *Config) usesBuiltInCases() bool { return c.Suites.Cases == "" }
+
+// EditionInUse returns the value of [result.Result.Edition].
+func (c *Config) EditionInUse() int {
+	if !c.usesBuiltInCases() {
+		return 0
 	}
-	c.Suites.Edition = store.edition
-	if store.edition == 1 {
-		c.Suites.Edition = 0
-	}
-	const text = "%s keeps its stored cases, which are of edition %d; to grade with edition %d, " +
-		"next run batch with a new output folder, and then merge this one into it to keep your decisions"
-	return []string{fmt.Sprintf(text, store.Out, store.edition, wanted)}
+	return c.Edition()
 }
 
-// editionOf returns the edition of the built-in cases that an output folder has stored. Cases that match no edition are
-// from before the first one was fixed, and count as that one.
+// resolveEdition is the part of [Resolve] that returns the value of the key, and its origin.
+func (c *Config) resolveEdition(in Inputs) (*int, Origin) {
+	wanted, origin := *c, c.base
+	switch {
+	case c.base != FromDefault:
+	case in.Exported != nil:
+		wanted.Suites.Edition, origin = in.Exported.Suites.Edition, FromExport
+	default:
+		wanted.Suites.Edition = new(cases.NewestEdition)
+	}
+	switch stored := in.Last.Edition; {
+	case stored == 0 || wanted.checkEdition() != nil: // [Config.Validate] must see a wrong number
+		return wanted.Suites.Edition, origin
+	case wanted.hasCasesOf(stored):
+		return wanted.Suites.Edition, FromStoredCases
+	default:
+		return keyFor(stored), FromStoredCases
+	}
+}
+
+// checkEdition returns an error if the settings name an edition that does not exist.
+func (c *Config) checkEdition() error {
+	if 1 <= c.Edition() && c.Edition() <= cases.NewestEdition {
+		return nil
+	}
+	const advice = "give a number from 1 to %d; a later edition needs a later release of isrgrade"
+	return c.errorAt(editionKey, fmt.Sprintf(advice, cases.NewestEdition),
+		"the exercise %s has no edition %d", c.Track, c.Edition())
+}
+
+// lowestEdition returns the lowest edition with the same cases as the given one in the configured track.
+func (c *Config) lowestEdition(edition int) int {
+	track, _ := FindTrack(c.Track)
+	return track.LowestEdition(edition)
+}
+
+// hasCasesOf reports whether the configured edition has the same cases as the given one.
+func (c *Config) hasCasesOf(edition int) bool {
+	return c.lowestEdition(c.Edition()) == c.lowestEdition(edition)
+}
+
+// HasOtherEditionThan reports whether the edition gives two configurations other cases of the same track.
+func (c *Config) HasOtherEditionThan(other *Config) bool {
+	isComparable := c.Track == other.Track && c.usesBuiltInCases() && other.usesBuiltInCases()
+	return isComparable && !c.hasCasesOf(other.Edition())
+}
+
+// HasNewestCases reports whether the built-in cases are those that a command without settings uses.
+func (c *Config) HasNewestCases() bool { return c.hasCasesOf(cases.NewestEdition) }
+
+// StoredEdition returns the value of [LastRun.Edition] for the output folder out. Of cfg, only the track and the
+// dialect matter. It ignores damaged cases, which [CaseStore] reports.
+func StoredEdition(out string, cfg Config) int {
+	newest, found := FindTrack(cfg.Track)
+	if out == "" || !found || !cfg.usesBuiltInCases() {
+		return 0
+	}
+	// The cases are stored in the dialect of their run, which may not be the configured one.
+	for _, name := range []string{cfg.Dialect, reference.Handout, dialect.Course} {
+		track, err := dialect.Open(newest, name)
+		if err != nil {
+			continue
+		}
+		if stored, _ := class.StoredCases(out, storageKey(&track, builtInOrigin), &track); stored != nil {
+			return editionOf(&track, stored)
+		}
+	}
+	return 0
+}
+
+// editionOf returns the lowest edition that has the stored cases. Cases that match no edition are from before the
+// first one was fixed, and count as that one.
 func editionOf(track *cases.Track, stored []cases.Case) int {
-	for n := track.NewestEdition(); n > 1; n-- {
+	digest := digestOfCases(stored)
+	for n := track.LowestEdition(cases.NewestEdition); n > 1; n = track.LowestEdition(n - 1) {
 		edition := track.InEdition(n)
-		if found, err := edition.BuiltIn(); err == nil && digestOfCases(found) == digestOfCases(stored) {
+		if found, err := edition.BuiltIn(); err == nil && digestOfCases(found) == digest {
 			return n
 		}
 	}
 	return 1
-}
-
-// KeepExportedEdition takes the edition from the text of an earlier export's settings, unless a settings file is given
-// or the track has changed. An update thus does not change the cases of a running assignment.
-func (c *Config) KeepExportedEdition(text []byte) {
-	file, err := yamlfile.New(PublicName, text, "")
-	if err != nil || len(text) == 0 || c.base != FromDefault {
-		return
-	}
-	if last, err := load(file, ""); err == nil && last.Track == c.Track {
-		c.Suites.Edition = last.Suites.Edition
-	}
-}
-
-// dropEditionOfOtherTrack removes the edition if the flag --track has replaced the track to which it belongs.
-func (c *Config) dropEditionOfOtherTrack() {
-	if c.hasFile() && c.Track != c.TrackWithoutFlag() {
-		c.Suites.Edition = 0
-	}
 }

@@ -1,87 +1,187 @@
 package config
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/cases/tracks"
+	"isrgrade/internal/yamlfile"
 )
 
 // The tests in this file follow the section "Editions" of grading.md.
 
-func TestWhichEditionsASettingsFileMayName(t *testing.T) {
-	for text, isValid := range map[string]bool{
-		"track: isr":            true,
-		"suites: {edition: 1}":  true,
-		"suites: {edition: 2}":  true,
-		"suites: {edition: 0}":  false,
-		"suites: {edition: -1}": false,
-		"suites: {edition: 3}":  false,
-	} {
-		t.Run(text, func(t *testing.T) {
-			if _, err := parsed(t, text).inEdition(defaultTrack().Track); (err == nil) != isValid {
-				t.Errorf("got the error %v", err)
-			}
-		})
+// settingsFile returns the settings of a grading.yaml with the given text, or nil for "".
+func settingsFile(t *testing.T, text string) *Config {
+	t.Helper()
+	if text == "" {
+		return nil
 	}
+	file, err := yamlfile.New("grading.yaml", []byte(text), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	cfg, err := load(file, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return &cfg
 }
 
-func TestWhoIsToldAboutTheEdition(t *testing.T) {
-	for _, test := range []struct {
-		situation, file string
-		stored, want    int
-		hasNote         bool
-	}{
-		{"a file without the key", "track: isr", 0, 1, true},
-		{"a file that chooses edition 1", "suites: {edition: 1}", 0, 1, false},
-		{"a folder of own cases", "suites: {cases: mine}", 0, 1, false},
-		{"a track with one edition", "track: kafka", 0, 1, false},
-		{"a new output folder", "suites: {edition: 2}", 0, 2, false},
-		{"an output folder with the same edition", "suites: {edition: 2}", 2, 2, false},
-		{"an output folder with the old edition", "suites: {edition: 2}", 1, 1, true},
-		{"an output folder with the new edition", "suites: {edition: 1}", 2, 2, true},
-	} {
-		t.Run(test.situation, func(t *testing.T) {
-			cfg := parsed(t, test.file)
-			cfg.Suites.Store = &CaseStore{edition: test.stored}
-			notes := cfg.KeepStoredEdition()
-			if got := cfg.Suites.edition(); got != test.want || (notes != nil) != test.hasNote {
-				t.Errorf("got edition %d and the notes %q", got, notes)
-			}
-		})
-	}
+// editionInputs describes what a command finds. The strings are the texts of settings files.
+type editionInputs struct {
+	file, lastRun, exported string
+	stored                  int
 }
 
-func TestStoredCasesTellTheirEdition(t *testing.T) {
-	track := defaultTrack().Track
-	for want := 1; want <= track.NewestEdition(); want++ {
-		edition := track.InEdition(want)
-		stored, err := edition.BuiltIn()
-		if got := editionOf(&track, stored); err != nil || got != want {
-			t.Errorf("got edition %d (%v), want %d", got, err, want)
+func (e editionInputs) resolve(t *testing.T) Config {
+	defaults, _ := Load("", "")
+	return Resolve(Inputs{
+		Defaults: defaults, File: settingsFile(t, e.file), Exported: settingsFile(t, e.exported),
+		Last: LastRun{Settings: settingsFile(t, e.lastRun), Edition: e.stored},
+	})
+}
+
+const (
+	noKey  = "track: isr"
+	first  = "suites: {edition: 1}"
+	second = "suites: {edition: 2}"
+	newest = cases.NewestEdition
+)
+
+func TestEveryTrackHasEveryEdition(t *testing.T) {
+	for _, track := range tracks.IDs() {
+		for edition := -1; edition <= newest+1; edition++ {
+			for _, stored := range []int{0, 1} {
+				file := fmt.Sprintf("{track: %s, suites: {edition: %d}}", track, edition)
+				cfg := editionInputs{file: file, stored: stored}.resolve(t)
+				if _, err := cfg.Exercise(); (err == nil) != (1 <= edition && edition <= newest) {
+					t.Errorf("%s with stored cases of edition %d: got the error %v", file, stored, err)
+				}
+			}
 		}
 	}
 }
 
-func TestWhichEditionAnUpdatedExportHas(t *testing.T) {
+func TestWhichEditionApplies(t *testing.T) {
+	const produce = "{track: produce, suites: {edition: 2}}"
 	for _, test := range []struct {
-		situation, exported string
-		base                Origin
-		want                int
+		situation string
+		given     editionInputs
+		want      int
+		origin    Origin
+		note      string
 	}{
-		{"the export has the old edition", "track: isr", FromDefault, 1},
-		{"the export has no settings", "", FromDefault, 2},
-		{"its settings are damaged", "{", FromDefault, 2},
-		{"its settings have an unknown key", "colour: red", FromDefault, 2},
-		{"it was for another track", "track: kafka", FromDefault, 2},
-		{"a settings file is given", "track: isr", FromFile, 2},
+		{"anything new", editionInputs{}, newest, FromDefault, "without a settings file, batch takes"},
+		{"a file with the key", editionInputs{file: first}, 1, FromFile, ""},
+		{"a file without it", editionInputs{file: noKey}, 1, FromFile, "a new assignment should"},
+		{"own cases", editionInputs{file: "suites: {cases: mine}"}, 1, FromFile, ""},
+		{"an export with the key", editionInputs{exported: second}, 2, FromExport, ""},
+		{"an export without it", editionInputs{exported: noKey}, 1, FromExport, ""},
+		{"a file and an export", editionInputs{file: second, exported: first}, 2, FromFile, ""},
+		{"a last run without built-in cases", editionInputs{lastRun: noKey}, 1, FromLastRun, ""},
+		{"a second run with the same file", editionInputs{file: noKey, stored: 1}, 1, FromStoredCases, ""},
+		{"a second run without a file", editionInputs{stored: newest}, newest, FromStoredCases, ""},
+		{"a newer file", editionInputs{file: second, stored: 1}, 1, FromStoredCases, ""},
+		{"an older file", editionInputs{file: noKey, stored: 2}, 2, FromStoredCases, ""},
+		{"old cases without a file", editionInputs{stored: 1}, 1, FromStoredCases, "keeps its cases of edition 1"},
+		{"two editions with the same cases", editionInputs{file: produce, stored: 1}, 2, FromStoredCases, ""},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			cfg := parsed(t, "suites: {edition: 2}")
-			cfg.base = test.base
-			cfg.KeepExportedEdition([]byte(test.exported))
-			if got := cfg.Suites.edition(); got != test.want {
-				t.Errorf("got edition %d, want %d", got, test.want)
+			cfg := test.given.resolve(t)
+			if cfg.Edition() != test.want || cfg.Origin(editionKey) != test.origin {
+				t.Errorf("got edition %d from the origin %d", cfg.Edition(), cfg.Origin(editionKey))
+			}
+			notes := strings.Join(cfg.EditionNotes(), "\n")
+			if !strings.Contains(notes, test.note) || test.note == "" && notes != "" {
+				t.Errorf("got the notes %q", notes)
 			}
 		})
+	}
+}
+
+func TestStoredCasesHaveTheLowestEditionThatMatches(t *testing.T) {
+	for _, track := range tracks.All() {
+		var digests []string
+		for n := 1; n <= newest; n++ {
+			edition := track.InEdition(n)
+			stored, err := edition.BuiltIn()
+			digests = append(digests, digestOfCases(stored))
+			if got, want := editionOf(&track, stored), 1+slices.Index(digests, digests[n-1]); err != nil || got != want {
+				t.Errorf("%s: got edition %d (%v), want %d", track.ID, got, err, want)
+			}
+		}
+	}
+}
+
+func TestADisagreementNamesTheEditThatEndsIt(t *testing.T) {
+	for file, want := range map[string]string{
+		noKey:                          `add the line "suites: {edition: 2}" to grading.yaml`,
+		"suites: {random: {count: 1}}": `add "edition: 2" under "suites:" in grading.yaml`,
+		"suites:":                      `add "edition: 2" under "suites:" in grading.yaml`,
+		first:                          `write "edition: 2" instead in grading.yaml`,
+		second:                         "",
+	} {
+		t.Run(file, func(t *testing.T) {
+			cfg := editionInputs{file: file, stored: 2}.resolve(t)
+			if got := cfg.DisagreementWith(cfg.AsWritten()); !strings.Contains(got, want) || want == "" && got != "" {
+				t.Errorf("got %q", got)
+			}
+		})
+	}
+}
+
+func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
+	for _, test := range []struct {
+		situation            string
+		given                editionInputs
+		isRefused, isChanged bool
+	}{
+		{"a new export", editionInputs{file: noKey}, false, false},
+		{"the file lacks the key", editionInputs{file: noKey, exported: second}, true, true},
+		{"both lack it", editionInputs{file: noKey, exported: noKey}, false, false},
+		{"the file chooses another edition", editionInputs{file: first, exported: second}, false, true},
+		{"there is no file", editionInputs{exported: second}, false, false},
+		{"the file has own cases", editionInputs{file: "suites: {cases: mine}", exported: second}, false, false},
+		{"the export had own cases", editionInputs{file: noKey, exported: "suites: {cases: a, edition: 2}"}, false, false},
+		{"it was for another track", editionInputs{file: noKey, exported: "track: kafka\n" + second}, false, false},
+		{"the cases are the same", editionInputs{file: "track: kafka", exported: "track: kafka\n" + second}, false, false},
+	} {
+		t.Run(test.situation, func(t *testing.T) {
+			cfg, exported := test.given.resolve(t), settingsFile(t, test.given.exported)
+			err, notes := cfg.CheckUpdate(exported, "folder"), cfg.ChangeOfEdition(exported)
+			if (err != nil) != test.isRefused || (notes != nil) != test.isChanged {
+				t.Errorf("got the error %v and the notes %q", err, notes)
+			}
+		})
+	}
+}
+
+func TestWhichReleaseSettingsNeed(t *testing.T) {
+	for file, want := range map[string]Release{
+		noKey:                          0,
+		"suites: {extra: a}":           11,
+		"output-penalty: 5":            15,
+		first:                          17,
+		second + "\noutput-penalty: 5": 17,
+		"track: produce\n" + first:     17,
+		"track: produce\n" + second:    18,
+	} {
+		t.Run(file, func(t *testing.T) {
+			if got, _ := settingsFile(t, file).NeededRelease(); got != want {
+				t.Errorf("got %s, want %s", got, want)
+			}
+		})
+	}
+}
+
+func TestWhichEditionAReleaseUsesWithoutSettings(t *testing.T) {
+	for release, want := range map[Release]int{0: 1, 16: 1, 17: 2, 18: newest} {
+		if got := DefaultsOf(release, "isr").Edition(); got != want {
+			t.Errorf("%s: got edition %d, want %d", release, got, want)
+		}
 	}
 }
 
@@ -90,15 +190,13 @@ func TestWhenTheEditionsOfARunAndAFileDiffer(t *testing.T) {
 		situation, run, file string
 		want                 bool
 	}{
-		{"another edition", "track: isr", "suites: {edition: 2}", true},
-		{"edition 1, with and without the key", "track: isr", "suites: {edition: 1}", false},
-		{"another track", "track: kafka", "suites: {edition: 2}", false},
+		{"another edition", noKey, second, true},
+		{"edition 1, with and without the key", noKey, first, false},
+		{"another track", "track: kafka", second, false},
 		{"own cases in both", "suites: {cases: /mine}", "suites: {cases: /mine, edition: 2}", false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			file := parsed(t, test.file)
-			file.MakePathsAbsolute()
-			keys := DifferentKeys(*parsed(t, test.run), *file)
+			keys := DifferentKeys(*settingsFile(t, test.run), *settingsFile(t, test.file))
 			if got := slices.Contains(keys, editionKey); got != test.want {
 				t.Errorf("got the keys %q", keys)
 			}

@@ -61,7 +61,10 @@ func (c Config) publicDigests() map[string]string {
 			add(key.Name, c.field(key))
 		}
 	}
-	add(editionKey, c.Suites.editionInUse())
+	add(editionKey, c.lowestEdition(c.Edition()))
+	if !c.usesBuiltInCases() {
+		add(editionKey, 0) // as release 1.17.0 stored it
+	}
 	weights, _ := c.weights()
 	delete(weights, HiddenPart)
 	for id, weight := range weights {

@@ -41,8 +41,20 @@ func load(file yamlfile.File, track string) (Config, error) {
 	cfg = Default(&exercise.Track)
 	err = cfg.parse(file)
 	cfg.Track = exercise.ID // the argument track takes precedence over the track in the file
-	cfg.dropEditionOfOtherTrack()
 	return cfg, err
+}
+
+// LoadExported returns the settings in the text of an export's settings file, or nil if it is damaged.
+func LoadExported(text []byte) *Config {
+	file, err := yamlfile.New("", text, "")
+	if err != nil {
+		return nil
+	}
+	cfg, err := load(file, "")
+	if err != nil {
+		return nil
+	}
+	return &cfg
 }
 
 // maxConfigSize is the size limit for a settings file. A file with all the default settings has about 1 KiB.
@@ -66,9 +78,6 @@ func readYAML(name string) (yamlfile.File, error) {
 func (c *Config) parse(file yamlfile.File) error {
 	defaults := c.Weights
 	c.file, c.Weights = file, nil
-	if c.hasFile() {
-		c.Suites.Edition = 0 // a file does not get the newest edition by default
-	}
 	if err := file.Decode(c); err != nil {
 		return usage.Wrap(err)
 	}
@@ -93,9 +102,6 @@ func (c *Config) parse(file yamlfile.File) error {
 	}
 	return c.readClassKeys()
 }
-
-// hasFile reports whether the settings were read from a file, which may be empty.
-func (c *Config) hasFile() bool { return c.file.Name != "" }
 
 // readSeeds reads the seeds again from their text, because the YAML library rounds a quoted number to a float64.
 func (c *Config) readSeeds() {

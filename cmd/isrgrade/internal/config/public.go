@@ -1,6 +1,7 @@
 package config
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"io/fs"
@@ -45,7 +46,7 @@ type publicConfig struct {
 }
 
 type publicSuites struct {
-	Edition int    `yaml:"edition,omitempty"`
+	Edition *int   `yaml:"edition,omitempty"`
 	Cases   string `yaml:"cases,omitempty"`
 	Extra   string `yaml:"extra,omitempty"`
 	Random  Random `yaml:"random,omitempty"`
@@ -113,7 +114,6 @@ func LoadPublic(name, track string) (Config, error) {
 	}
 	other, err := Load("", track)
 	cfg.Track, cfg.Weights, cfg.Dialect = other.Track, other.Weights, ""
-	cfg.dropEditionOfOtherTrack()
 	return cfg, err
 }
 
@@ -224,6 +224,10 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 	suites := publicSuites{c.Suites.Edition, c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
 	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
 	text, err := yamlfile.Marshal(public)
+	// An older release refuses the key, and a student who then deleted it would silently get other cases.
+	line := fmt.Appendf(nil, "\n  edition: %d", c.Edition())
+	const comment = "%s # needs isrgrade %s or later; if yours refuses this line, upgrade, and do not delete it"
+	text = bytes.Replace(text, line, fmt.Appendf(nil, comment, line, c.releaseForEdition()), 1)
 	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"
 	return append([]byte(heading), text...), err
 }

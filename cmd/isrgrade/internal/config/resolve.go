@@ -13,9 +13,11 @@ type Origin int
 // The origins, from the weakest to the strongest.
 const (
 	FromDefault Origin = iota
+	FromExport         // only the edition
 	FromLastRun
 	FromFile
 	FromFlag
+	FromStoredCases // only the edition
 )
 
 // Inputs holds everything that decides the settings of a command.
@@ -23,6 +25,7 @@ type Inputs struct {
 	Defaults Config
 	File     *Config        // that of --config, or else a student's isrgrade.yaml; nil if there is neither
 	Last     LastRun        // only batch has one
+	Exported *Config        // the settings of the export that is updated, whose edition is kept; nil if there is none
 	Flags    map[string]any // the flags that were given, by name; each has the type of its value
 }
 
@@ -31,6 +34,7 @@ type LastRun struct {
 	Settings      *Config // nil if it has none
 	Title, Roster string
 	Overrides     Overrides
+	Edition       int // the lowest edition that has the folder's built-in cases; 0 if it has stored none
 }
 
 // StartsOver reports whether a file or a flag says how to grade, so that the settings of the last run do not apply.
@@ -49,7 +53,7 @@ func Resolve(in Inputs) Config {
 	case in.Last.Settings != nil && !in.StartsOver():
 		c, origin = *in.Last.Settings, FromLastRun
 	}
-	c.Weights = maps.Clone(c.Weights)
+	c.Weights, c.asWritten = maps.Clone(c.Weights), in.File
 	c.base, c.startsOver, c.origins = origin, in.StartsOver(), map[string]Origin{}
 	for _, path := range c.Named() {
 		c.origins[path] = origin
@@ -75,6 +79,7 @@ func Resolve(in Inputs) Config {
 			c.setFromFlag(key, value)
 		}
 	}
+	c.Suites.Edition, c.origins[editionKey] = c.resolveEdition(in)
 	return c
 }
 
@@ -98,6 +103,9 @@ func (c Config) Origin(path string) Origin { return c.origins[path] }
 // Explicit returns the dotted keys that a flag or a file has set, in order.
 func (c Config) Explicit() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.origins)), func(path string) bool {
+		if path == editionKey { // a file decides it even without the key
+			return !slices.Contains(c.Named(), path) || c.base != FromFile
+		}
 		return c.origins[path] < FromFile || slices.ContainsFunc(Keys(), func(key Key) bool { return key.Name == path && !key.Has(Stored) })
 	})
 }
@@ -107,6 +115,9 @@ func (c Config) StartsOver() bool { return c.startsOver }
 
 // KeepsLastRun reports whether the settings are based on those that the output folder has stored.
 func (c Config) KeepsLastRun() bool { return c.base == FromLastRun }
+
+// AsWritten returns the settings of the file alone, or nil if there is none.
+func (c Config) AsWritten() *Config { return c.asWritten }
 
 // GivenFile returns the file that --config names, or "".
 func (c Config) GivenFile() string {

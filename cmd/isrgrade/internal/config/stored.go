@@ -47,7 +47,7 @@ func LoadStored(name, track, text string) (Config, error) {
 // Values returns the settings that [Config.Stored] would store, as a map from a dotted key, such as "limits.cpu", to its
 // value in YAML syntax. Settings without a value are absent, and so is the edition, which an output folder cannot lose.
 func (c Config) Values() (map[string]string, error) {
-	c.Suites.Edition = 0
+	c.Suites.Edition = nil
 	text, err := c.Stored()
 	if err != nil {
 		return nil, err
@@ -102,8 +102,10 @@ func (c Config) File() class.ConfigFile {
 // Recheck reads again the settings file that an earlier run used, and returns last with Changed set if the file's content
 // differs now. A file that no longer exists counts as unchanged.
 func Recheck(last class.ConfigFile) class.ConfigFile {
+	info, err := os.Stat(last.Path)
 	last.Changed = false
-	if info, err := os.Stat(last.Path); err == nil && info.Mode().IsRegular() { // a pipe cannot be read again
+	last.IsGone = last.Path != "" && err != nil
+	if err == nil && info.Mode().IsRegular() { // a pipe cannot be read again
 		now, err := readYAML(last.Path)
 		last.Changed = err != nil || digest(now) != last.Digest
 	}
@@ -121,8 +123,7 @@ func DifferentKeys(run, file Config) []string {
 	if run.Track != file.Track { // another track has other stages anyway
 		run.Weights = file.Weights
 	}
-	hasOtherCases := run.Track != file.Track || run.Suites.Cases+file.Suites.Cases != ""
-	if hasOtherCases || run.Suites.edition() == file.Suites.edition() {
+	if !run.HasOtherEditionThan(&file) {
 		run.Suites.Edition = file.Suites.Edition
 	}
 	if run.Suites.Extra != file.Suites.Extra { // extra cases bring another default for weights.own
@@ -163,7 +164,7 @@ func NonDefaultKeys(text []byte) ([]Key, error) {
 	}
 	defaults, err := Load("", cfg.Track)
 	defaults.Track = tracks.Default
-	defaults.Suites.Edition = cfg.Suites.Edition // an update keeps it; see [Config.KeepExportedEdition]
+	defaults.Suites.Edition = cfg.Suites.Edition // an update keeps it; see [Inputs.Exported]
 	if cfg.Dialect == reference.Handout {
 		cfg.Dialect = ""
 	}

@@ -251,13 +251,20 @@ func (s *Suites) revealHiddenSeed() bool {
 // students can look it up.
 const publicSeed = 20260131
 
-// Advice returns notes for the instructor if the settings of the hidden cases make grades less fair: if there is a seed
-// without vary, or if the seed is publicly known.
-func (h *Hidden) Advice() []string {
+// HiddenAdvice returns notes for the instructor if the settings of the hidden cases make grades less fair: if there is a
+// seed without vary, or if the seed is publicly known.
+func (c *Config) HiddenAdvice() []string {
+	h := c.Suites.Hidden
 	var notes []string
 	if h.Seed != nil && !h.Vary {
-		notes = append(notes, "a seed's hidden cases are few and long, so one mistake can cost many points; for fairer grades, set suites.hidden.vary "+
-			"to true, as isrgrade init does (this changes scores)")
+		note := "a seed's hidden cases are few and long, so one mistake can cost many points; " +
+			"for fairer grades, set suites.hidden.vary to true, as isrgrade init does (this changes scores)"
+		if c.base != FromFile {
+			const file = "; without a settings file, write one with " +
+				"{track: %s, suites: {edition: %d, hidden: {vary: true}}}, and give it with --config beside your flags"
+			note += fmt.Sprintf(file, c.Track, c.Edition())
+		}
+		notes = append(notes, note)
 	}
 	if h.Seed != nil && *h.Seed == publicSeed {
 		notes = append(notes, fmt.Sprintf("the hidden seed %d is public, so students can make the hidden cases; choose a secret one", publicSeed))

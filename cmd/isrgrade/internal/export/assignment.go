@@ -14,6 +14,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
@@ -46,7 +47,6 @@ func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 	settings, err := cfg.Settings(ctx)
 	a := Assignment{Notes: settings.Notes, config: cfg.Only(config.Exported), settings: settings, hiddenDir: cfg.Suites.Hidden.Dir}
 	a.Inputs = cfg.Files()
-	a.Notes = append(a.Notes, cfg.EditionAdvice()...)
 	if len(cfg.Overrides) > 0 {
 		a.Notes = append(a.Notes, "the overrides are left out of the export; only batch applies them.")
 	}
@@ -88,13 +88,14 @@ func (a Assignment) IsFor(track *cases.Track) bool {
 	return track.ID == a.Track().ID && name == ownName && reflect.DeepEqual(files, ownFiles)
 }
 
-// String names the exercise for a message, and its dialect unless that is the handout's.
+// String names the exercise and its edition for a message, and its dialect unless that is the handout's.
 func (a Assignment) String() string {
 	track := a.Track()
-	if track.Dialect == nil {
-		return "the exercise " + track.ID
+	exercise := "the exercise " + track.ID
+	if track.Dialect != nil {
+		exercise += " in the dialect " + textfmt.Visible(track.DialectName())
 	}
-	return "the exercise " + track.ID + " in the dialect " + textfmt.Visible(track.DialectName())
+	return result.WithEdition(exercise, a.config.EditionInUse())
 }
 
 // HasConfigFile reports whether the settings come from the file of --config.

@@ -6,11 +6,18 @@ import (
 	"debug/elf"
 	"fmt"
 	"os"
+	"regexp"
 	"runtime/debug"
 	"slices"
+	"strconv"
+
+	"isrgrade/cmd/isrgrade/internal/config"
 )
 
 const (
+	// BinaryName is the name of the executable in an export.
+	BinaryName = "isrgrade"
+
 	mainPackage   = "isrgrade/cmd/isrgrade"
 	platform      = "linux/amd64"
 	maxBinarySize = 256 << 20
@@ -20,7 +27,8 @@ const (
 
 // Binary is an isrgrade executable for linux/amd64.
 type Binary struct {
-	Data []byte
+	Data    []byte
+	Release config.Release // 0 if it is not known
 	// Warnings are reasons why the executable may fail on the grading platform although it passed the
 	// checks.
 	Warnings []string
@@ -51,7 +59,7 @@ func ReadBinary(name string) (Binary, error) {
 	if err := checkBuild(info); err != nil {
 		return Binary{}, fmt.Errorf("%s %w; %s", subject, err, remedy)
 	}
-	binary := Binary{Data: data}
+	binary := Binary{Data: data, Release: releaseOf(data)}
 	if isDynamic(data) {
 		binary.Warnings = append(binary.Warnings, subject+" needs the C library of the machine it was built on; `make build`, or CGO_ENABLED=0 go build, makes one that runs anywhere")
 	}
@@ -59,6 +67,29 @@ func ReadBinary(name string) (Binary, error) {
 		binary.Warnings = append(binary.Warnings, subject+" was not built from the same commit as this isrgrade; an older one cannot run the exported scripts")
 	}
 	return binary, nil
+}
+
+// versionText matches the line that "isrgrade version" prints, which the compiler stores as one constant.
+var versionText = regexp.MustCompile(`isrgrade 1\.(\d{1,3})\.\d`)
+
+// releaseOf returns the release of an executable, or 0 if it does not tell. The executable is not run, because it may
+// be for another system, or come from a student's repository.
+func releaseOf(executable []byte) (release config.Release) {
+	for _, match := range versionText.FindAllSubmatch(executable, -1) {
+		number, _ := strconv.Atoi(string(match[1])) // it has at most three digits
+		release = max(release, config.Release(number))
+	}
+	return release
+}
+
+// TooOld returns a clause that says why a release cannot read the assignment's settings, or "" if it can. An unknown
+// release, which is 0, may be able to.
+func (a Assignment) TooOld(release config.Release) string {
+	needed, key := a.config.NeededRelease()
+	if release == 0 || release >= needed {
+		return ""
+	}
+	return fmt.Sprintf("is isrgrade %s, but the setting %s needs %s or later", release, key, needed)
 }
 
 func checkBuild(info *debug.BuildInfo) error {

@@ -49,8 +49,9 @@ func fillIn(files []File, pairs ...string) {
 func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds()) }
 
 // GitHub returns the files of a GitHub Actions workflow, without the executable. With --config, they include the
-// assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository.
-func GitHub(a Assignment) ([]File, error) {
+// assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository. They also do if the
+// destination has no such file, and the workflow would otherwise lose its edition.
+func GitHub(a Assignment, d Destination) ([]File, error) {
 	files, err := templateFiles("templates/github")
 	if err != nil {
 		return nil, err
@@ -59,7 +60,7 @@ func GitHub(a Assignment) ([]File, error) {
 	// output.
 	dialectName, settingsFiles := dialectExport(a.Track().Model)
 	fillIn(files, "check --format github", "check --track "+a.Track().ID+" --format github --dialect "+dialectName)
-	if a.HasConfigFile() {
+	if a.HasConfigFile() || !d.HasSettingsFile() && !a.config.HasNewestCases() {
 		settingsFiles, err = a.PublicFiles()
 	}
 	return append(files, settingsFiles...), err

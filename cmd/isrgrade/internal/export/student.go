@@ -28,6 +28,7 @@ type StudentFolder struct {
 type readmeData struct {
 	config.Config
 	Version, Starter string
+	Edition          int // 0 if it has no effect
 	Language         string
 	OmitsStarter     bool
 	Stages           []result.StageResult     // the visible parts, with the points that a student's check gives them
@@ -59,7 +60,7 @@ func (s StudentFolder) readme() ([]byte, error) {
 	data := readmeData{
 		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
-		Language: s.Language, OmitsStarter: s.OmitsStarter,
+		Language: s.Language, OmitsStarter: s.OmitsStarter, Edition: s.Public.config.EditionInUse(),
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

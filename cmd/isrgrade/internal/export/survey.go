@@ -81,10 +81,31 @@ func (d Destination) settingsName() string {
 	return cmp.Or(name, config.PublicName)
 }
 
-// SettingsText returns the text of the settings file that is in the destination, or nil.
-func (d Destination) SettingsText() []byte {
-	text, _ := d.read(d.settingsName())
-	return text
+// HasSettingsFile reports whether the destination has the file with the settings of this kind of export.
+func (d Destination) HasSettingsFile() bool {
+	_, exists := d.read(d.settingsName())
+	return exists
+}
+
+// Settings returns the settings with which the destination grades, or nil if there are none or they cannot be read. A
+// workflow without a settings file has the defaults of its executable.
+func (d Destination) Settings() *config.Config {
+	if text, exists := d.read(d.settingsName()); exists {
+		return config.LoadExported(text)
+	}
+	if release, found := d.WorkflowRelease(); found {
+		return config.DefaultsOf(release, d.record.Flags["github"]["track"])
+	}
+	return nil
+}
+
+// WorkflowRelease returns the release of the executable that a workflow in the destination runs, if there is one.
+func (d Destination) WorkflowRelease() (release config.Release, found bool) {
+	if _, exists := d.read(Kind("github").signature()); !exists || !d.Kind.sharesFolder() {
+		return 0, false
+	}
+	executable, _ := d.read(BinaryName)
+	return releaseOf(executable), executable != nil
 }
 
 // LastSettings returns the settings of the earlier export that do not have their default values. It reports false if the

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/internal/textfmt"
 )
 
 // This file has the steps that the exports of an assignment share: the students' folder and the three autograders.
@@ -12,12 +13,19 @@ import (
 // readAssignment reads the settings of an export command, from its flags and --config, and returns the assignment that they
 // describe.
 func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, error) {
-	cfg, err := setup.ReadConfig(ctx, setup.Sources{})
+	exported := d.Settings()
+	cfg, err := setup.ReadConfig(ctx, setup.Sources{Exported: exported})
+	if err == nil && ctx.Bool("update") {
+		err = cfg.CheckUpdate(exported, textfmt.Visible(d.Path))
+	}
 	if err != nil {
 		return export.Assignment{}, err
 	}
-	cfg.KeepExportedEdition(d.SettingsText())
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
+	assignment.Notes = append(assignment.Notes, cfg.ChangeOfEdition(exported)...)
+	if exported == nil && !d.Exists() {
+		assignment.Notes = append(assignment.Notes, cfg.NewAssignmentAdvice()...)
+	}
 	if unread := setup.UnreadConfig(cfg); unread != "" {
 		assignment.Notes = append(assignment.Notes, unread)
 	}

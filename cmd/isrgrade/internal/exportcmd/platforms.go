@@ -14,6 +14,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 )
 
 const seeREADME = "see its README.md for the next steps"
@@ -52,7 +53,7 @@ func exportGradescope(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := platformBinary(c, ctx)
+	binary, err := platformBinary(c, ctx, assignment)
 	if err != nil {
 		return err
 	}
@@ -80,20 +81,15 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	files, err := export.GitHub(public)
+	files, err := export.GitHub(public, d)
 	if err != nil {
 		return err
 	}
-	binary, err := platformBinary(c, ctx)
+	binary, err := platformBinary(c, ctx, public)
 	if err != nil {
 		return err
 	}
 	files = append(files, binary)
-	if ctx.Bool("update") && !public.HasConfigFile() && d.SettingsText() == nil && public.Track().NewestEdition() > 1 {
-		public.Notes = append(public.Notes,
-			"without an isrgrade.yaml, the workflow uses the newest edition of the cases; "+
-				"to keep those of releases before 1.17.0, give --config with a file that has suites: {edition: 1}")
-	}
 	if !d.IsTemplate() {
 		return writeExport(c, ctx, d, public, files, seeREADME)
 	}
@@ -154,7 +150,7 @@ func exportClassroom50(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := platformBinary(c, ctx)
+	binary, err := platformBinary(c, ctx, public)
 	if err != nil {
 		return err
 	}
@@ -170,11 +166,15 @@ func binaryFlag() cli.Flag {
 	return &cli.StringFlag{Name: "binary", Usage: "export the linux/amd64 isrgrade in `FILE` (default: this executable)"}
 }
 
-// platformBinary returns the executable that goes into an export.
-func platformBinary(c *console.Console, ctx *cli.Context) (export.File, error) {
+// platformBinary returns the executable that goes into the export of an assignment.
+func platformBinary(c *console.Console, ctx *cli.Context, assignment export.Assignment) (export.File, error) {
 	binary, err := export.ReadBinary(ctx.String("binary"))
+	if problem := assignment.TooOld(binary.Release); problem != "" {
+		return export.File{}, usage.Errorf("--binary %s %s; give the isrgrade from the linux/amd64 archive of release %s",
+			textfmt.Visible(ctx.String("binary")), problem, console.Version)
+	}
 	for _, warning := range binary.Warnings {
 		fmt.Fprintln(c.Stderr, "note: "+warning)
 	}
-	return export.File{Name: "isrgrade", Data: binary.Data, Mode: 0o755}, usage.Wrap(err)
+	return export.File{Name: export.BinaryName, Data: binary.Data, Mode: 0o755}, usage.Wrap(err)
 }

@@ -1,6 +1,7 @@
 package exportcmd
 
 import (
+	"fmt"
 	"path"
 
 	"github.com/urfave/cli/v2"
@@ -11,6 +12,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/starter"
+	"isrgrade/internal/suggest"
 )
 
 func exportStudentCommand(c *console.Console) *cli.Command {
@@ -56,6 +58,11 @@ func exportStudent(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	graded.Notes = public.Notes // the points of the grade are shown, as in the README
+	if release, _ := d.WorkflowRelease(); public.TooOld(release) != "" {
+		const text = "the workflow's executable %s; the workflow fails until you update it too, with %s"
+		command := suggest.Example("export github --update")
+		graded.Notes = append(graded.Notes, fmt.Sprintf(text, public.TooOld(release), command))
+	}
 	return writeExport(c, ctx, d, graded, files, "hand it out to your students")
 }
 

@@ -46,7 +46,9 @@ track: %s
 %s# To let faults of output, such as a debug print, cost at most 10 of the 100 points:
 # output-penalty: 10
 suites:
-%s  # To add visible cases, put their files into a folder, and name it here:
+  # The edition of the built-in cases. Keep it while the assignment runs.
+  edition: %d
+  # To add visible cases, put their files into a folder, and name it here:
   # extra: extra
   # To add visible random cases:
   # random: {count: 20}
@@ -75,8 +77,8 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return fmt.Errorf("draw a seed: %w", err)
 	}
-	dialectKey, editionKey := dialectLine(ctx.String("dialect")), editionLines(cfg.Suites.Edition)
-	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectKey, editionKey, seed)
+	dialectKey := dialectLine(ctx.String("dialect"))
+	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectKey, cfg.Edition(), seed)
 	defer c.DelayExit()()
 	const advice = "for another assignment, run isrgrade init in a new folder"
 	if err := outfile.Create(setup.ConfigName, text, export.SecretMode, advice); err != nil {
@@ -116,12 +118,4 @@ func dialectLine(value string) string {
 		value = report.YAMLString(value)
 	}
 	return "dialect: " + value + "\n"
-}
-
-func editionLines(edition int) string {
-	if edition == 0 {
-		return ""
-	}
-	return fmt.Sprintf("  # The edition of the built-in cases. Keep it while the assignment runs.\n  edition: %d\n",
-		edition)
 }

@@ -108,6 +108,9 @@ func New(c *console.Console) *cli.App {
 	}
 	for _, command := range app.Commands {
 		command.HideHelpCommand = true // in "isrgrade check help", "help" is the program to check
+		for _, subcommand := range command.Subcommands {
+			subcommand.HideHelpCommand = true
+		}
 	}
 	explainUsageErrors(c, app.Commands)
 	return app

@@ -58,7 +58,8 @@ func NewGrader(ctx context.Context, cfg config.Config, settings config.Settings,
 	isCheck := isLocal || r.Command == CheckAsBatch
 	g = submission.Grader{
 		Suite: settings.Suite, Options: r.options(ctx, settings), Version: console.Version,
-		Local: isLocal, MissingIsZero: r.Command == CheckAsBatch, ReadSettings: config.ReadHandedIn,
+		Edition: cfg.EditionInUse(),
+		Local:   isLocal, MissingIsZero: r.Command == CheckAsBatch, ReadSettings: config.ReadHandedIn,
 		Toolchain: toolchain.Options{AllowRead: cfg.AllowRead},
 
 		Locate:  isCheck && !r.DiffOnly || r.Command == Batch && cfg.Locate,

@@ -69,6 +69,8 @@ type Sources struct {
 	Near string
 	// Memory is set by batch. It holds the settings of the last run in the output folder.
 	Memory *class.Memory
+	// Exported is set by the exports; see [config.Inputs].
+	Exported *config.Config
 }
 
 // ReadConfig returns the validated settings of a command. All commands that grade use it, so that they give the same points.
@@ -85,7 +87,7 @@ func ReadConfig(ctx *cli.Context, from Sources) (config.Config, error) {
 
 // ReadInputs reads the flags and the files from which [config.Resolve] computes the settings.
 func ReadInputs(ctx *cli.Context, from Sources) (in config.Inputs, err error) {
-	in.Flags = readFlags(ctx)
+	in.Flags, in.Exported = readFlags(ctx), from.Exported
 	track, _ := in.Flags["track"].(string) // the defaults depend on it
 	if name := ctx.String("config"); name != "" {
 		in.File = new(config.Config)
@@ -106,6 +108,7 @@ func ReadInputs(ctx *cli.Context, from Sources) (in config.Inputs, err error) {
 		in.Last.Settings = new(config.Config)
 		*in.Last.Settings, err = reusableLastConfig(ctx.String("output"), from.Memory)
 	}
+	in.Last.Edition = config.StoredEdition(ctx.String("output"), config.Resolve(in))
 	return in, err
 }
 

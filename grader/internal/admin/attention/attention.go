@@ -42,10 +42,11 @@ type AttentionEntry struct {
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none
 	Offer              PointsOffer
-	WouldGain          bool   // whether the setting output-penalty would raise the score
-	IsHeld             bool   // see [Conclusion]
-	Reason             string // Text without the student
-	Also               string // the student's further entries, one on each line; see [Attention.ByStudent]
+	WouldGain          bool    // whether the setting output-penalty would raise the score
+	NewFile            NewFile // for that setting
+	IsHeld             bool    // see [Conclusion]
+	Reason             string  // Text without the student
+	Also               string  // the student's further entries, one on each line; see [Attention.ByStudent]
 }
 
 // A PointsOffer is the choice to set a student's points. The zero value means that it is not offered.
@@ -119,7 +120,13 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 			list = append(list, Concern{t.title, entries})
 		}
 	}
-	return textfmt.MapStrings(list, textfmt.Visible)
+	list = textfmt.MapStrings(list, textfmt.Visible)
+	for _, concern := range list {
+		for i := range concern.Entries {
+			concern.Entries[i].NewFile = class.Notices.NewFile // it keeps its line breaks
+		}
+	}
+	return list
 }
 
 // classEntries returns, by kind, the entries that are not about a single student.

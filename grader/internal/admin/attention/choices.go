@@ -65,8 +65,7 @@ type Choice struct{ Text, Command string }
 func (c Concern) Choices(out string) (all []Choice) {
 	accept, undo := c.Commands(out)
 	if c.idsWhere(func(e AttentionEntry) bool { return e.WouldGain }) != nil {
-		const text = "to treat all faults of output alike, add this line to grading.yaml, and run batch with --config:"
-		all = append(all, Choice{Text: text}, Choice{Command: examplePenaltyLine()})
+		all = penaltyChoices(c.Entries[0].NewFile, out)
 	}
 	if accept != "" {
 		all = append(all, Choice{Text: c.effectOfAccepting()}, Choice{Command: accept}) // both can be long
@@ -107,11 +106,24 @@ func (c Concern) effectOfAccepting() string {
 	case len(scores) > 1:
 		return "to keep the scores (" + strings.Join(byStudent, ", ") + "):"
 	case scores[0] == "" && (c.Entries[0].Kind == missing || c.Entries[0].Kind == emptyRow):
-		return "to leave the grade empty (--zero-missing would still fill in 0):"
+		return c.effectOfNoGrade()
 	case scores[0] == "":
 		return "to give no score:"
 	}
 	return "to keep the score of " + scores[0] + ":"
+}
+
+// effectOfNoGrade is [Concern.effectOfAccepting] for students without a submission.
+func (c Concern) effectOfNoGrade() string {
+	open := c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })
+	zeroed := c.idsWhere(func(e AttentionEntry) bool { return !e.Stays && e.CanZero })
+	switch len(zeroed) {
+	case 0:
+		return "to leave the grade as it is:"
+	case len(open):
+		return "to leave the grade empty (--zero-missing would still fill in 0):"
+	}
+	return "to leave the grades as they are (--zero-missing would still give 0 to " + strings.Join(zeroed, ", ") + "):"
 }
 
 // pointsChoice returns the choice to set points, if an entry offers it.

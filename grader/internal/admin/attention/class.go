@@ -83,6 +83,7 @@ type ClaimedMistake struct {
 type Index struct {
 	Title     string
 	Date      string    // date of the grading; "" for none
+	Edition   int       // see [result.Result.Edition]
 	Summaries []Summary // in the order of the table
 	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
 	// has none. If Page is nil, there are no links.
@@ -117,11 +118,19 @@ type Notices struct {
 	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
 	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
 
+	NewFile NewFile
+
 	// Deprecated: Filled is not used.
 	Filled []decision.FilledSheet
 
 	SupersededBy       map[string]string             // by id; see [students.Student]
 	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]
+}
+
+// A NewFile describes the settings file that an instructor must write in order to add a setting.
+type NewFile struct {
+	IsNeeded bool   // the instructor has no settings file
+	Text     string // the lines that keep the settings of the run; "" if its edition is not known
 }
 
 // IsAbsent reports whether the student has no submission, and is in the results only because the instructor set points.

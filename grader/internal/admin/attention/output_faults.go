@@ -1,10 +1,14 @@
 package attention
 
 import (
+	"cmp"
 	"fmt"
+	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // This file has the questions about faults of output. The setting output-penalty answers them for the whole class, so
@@ -15,6 +19,25 @@ const examplePenalty result.Points = 1000
 
 // examplePenaltyLine returns the line that the list suggests for grading.yaml.
 func examplePenaltyLine() string { return result.OutputPenaltyKey + ": " + examplePenalty.String() }
+
+// penaltyChoices says how to add that line to the settings of the output folder out.
+func penaltyChoices(file NewFile, out string) []Choice {
+	const purpose = "to treat all faults of output alike, "
+	line := Choice{Command: examplePenaltyLine()}
+	if !file.IsNeeded {
+		return []Choice{{Text: purpose + "add this line to grading.yaml, and run batch with --config:"}, line}
+	}
+	if file.Text == "" {
+		const text = "write a grading.yaml with what the first command prints and this line, and run batch with --config:"
+		printing := textfmt.Visible(suggest.Example("batch --print-config -o %s", cmp.Or(out, "OUTPUT_FOLDER")))
+		return []Choice{{Text: purpose + text}, {Command: printing}, line}
+	}
+	all := []Choice{{Text: purpose + "write a grading.yaml with these lines, and run batch with --config:"}}
+	for kept := range strings.SplitSeq(file.Text, "\n") {
+		all = append(all, Choice{Command: textfmt.Visible(kept)})
+	}
+	return append(all, line)
+}
 
 // wouldGain reports whether adding that line would raise the score.
 func (s Summary) wouldGain() bool {

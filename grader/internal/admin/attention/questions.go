@@ -127,6 +127,14 @@ func ofKind(kind decision.EntryKind) func(Record) []Question {
 	}
 }
 
+// askPendingProgram asks for a run that grades the chosen program, unless isrgrade has graded that one anyway.
+func askPendingProgram(r Record) []Question {
+	r.Entries = slices.DeleteFunc(slices.Clone(r.Entries), func(e decision.Entry) bool {
+		return e.Detail != "" && path.Clean(e.Detail) == r.program().GradedFile
+	})
+	return ofKind(decision.KindPendingProgram)(r)
+}
+
 func ofDecision(kind decision.EntryKind) func(Record) []Question {
 	return func(r Record) []Question {
 		r.Entries = r.outcome().Listed

@@ -59,7 +59,7 @@ func allTopics() []topic {
 			title: "overrides that were removed, and had changed a score"},
 		{kind: "one-member", ask: ofDecision(decision.KindOneMember), passes: decided,
 			title: "overrides that name one member and change the whole group"},
-		{kind: "pending-program", ask: ofKind(decision.KindPendingProgram),
+		{kind: "pending-program", ask: askPendingProgram,
 			title: "choices of a program that wait for the next batch"},
 	}
 	last := []topic{
@@ -82,7 +82,7 @@ func runTopics() []topic { return slices.Concat(versionTopics(), resultTopics())
 func versionTopics() []topic {
 	return []topic{
 		{kind: "rollback", ask: ofKind(decision.KindRollback), passes: isReverted, holds: true,
-			title: "returns to files that were replaced, as in an old download"},
+			title: "returns to files that were replaced"},
 		{kind: "upstream", ask: askUpstream, holds: true,
 			title: "clones that differ from the branch that was fetched"},
 		{kind: "superseded", ask: askSuperseded, holds: true,
@@ -131,7 +131,7 @@ func resultTopics() []topic {
 		{kind: "other-dialect", ask: askOtherDialect, passes: newestGraded,
 			title: "programs that seem to use another dialect (see --dialect)"},
 		{kind: "other-cases", ask: askOtherCases, passes: newestGraded,
-			title: "graded on other cases than the kept results (--regrade uses the same cases for all)"},
+			title: "graded on other cases than the rest of the class (--regrade uses the same cases for all)"},
 		{kind: "unscored-trace", ask: askUnscoredTrace, passes: newestGraded,
 			title: "programs that have all points, but are wrong on a trace that gives none"},
 		{kind: "flaky", ask: askFlaky, passes: newestGraded,

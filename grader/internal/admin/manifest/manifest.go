@@ -62,9 +62,16 @@ type Run struct {
 	Gone []students.Student `json:"gone,omitempty"`
 	// Rollbacks holds, by id, the submissions that have gone back to older files.
 	Rollbacks map[string]Rollback `json:"returns,omitempty"`
+	// LostByFileTime holds, by id, the digest of the files that a merge has rejected only because their times are the
+	// earlier ones. They may be a resubmission all the same. The next batch clears it.
+	LostByFileTime map[string]string `json:"lost_by_file_time,omitempty"`
 	// Newest holds, by id, the newest version that any run has seen.
 	Newest      map[string]Seen `json:"newest,omitempty"`
 	HiddenCases int             `json:"hidden_cases,omitempty"`
+	// Edition is that of the run's cases; see [result.Result.Edition]. Releases before 1.18.0 did not store it.
+	Edition int `json:"edition,omitempty"`
+	// OtherEdition is a warning that the settings file has another one; see [Stated].
+	OtherEdition string `json:"other_edition,omitempty"`
 
 	Settings      []byte                  `json:"settings,omitempty"`       // the grading options, in an encoding that the caller chooses
 	Values        map[string]string       `json:"values,omitempty"`         // the value of each setting; see [Stated]

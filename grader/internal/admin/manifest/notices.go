@@ -26,6 +26,7 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	case len(m.Overrides) > 0: // earlier releases stored the overrides, but not the name of their file
 		notices.ConfigFile = "your configuration file"
 	}
+	notices.NewFile = m.newFile()
 	withoutResult := map[string]bool{}
 	notices.Versions = map[string]students.Version{}
 	notices.SupersededBy = map[string]string{}
@@ -45,7 +46,7 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 			notices.Members[entry.ID] = entry.Members
 		}
 	}
-	index := attention.Index{Title: m.Title, Date: m.Date, OtherCases: otherCases, Notices: notices}
+	index := attention.Index{Title: m.Title, Date: m.Date, Edition: m.Edition, OtherCases: otherCases, Notices: notices}
 	// Omit the roster's mismatches for the students who have no result in this folder, for example because another shard grades
 	// them. The folder that has the result lists them.
 	if m.Roster != nil {
@@ -98,7 +99,8 @@ func (m Run) entriesWithoutEffect(facts decision.Store) []decision.Entry {
 	for _, entry := range m.Entries {
 		switch wanted := facts.Commands[entry.ID].Override.Program; {
 		case m.IsPending(entry.ID, wanted):
-			add(decision.Entry{Kind: decision.KindPendingProgram, ID: entry.ID, Stays: true}, "run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
+			add(decision.Entry{Kind: decision.KindPendingProgram, ID: entry.ID, Detail: wanted, Stays: true},
+				"run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
 		case wanted != "" && entry.Choice == "":
 			add(decision.Entry{Kind: decision.KindMissingProgram, ID: entry.ID, Detail: wanted}, wanted)
 		}

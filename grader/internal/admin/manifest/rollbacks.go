@@ -23,6 +23,8 @@ type Rollback struct {
 	Time  time.Time `json:"time"`  // the time of the run that found the rollback
 	// Reverted is set if a merge has undone the rollback, by taking the newer files from another folder.
 	Reverted bool `json:"reverted,omitempty"`
+	// ByFileTime is set if a merge had replaced the files only because of their times; see [Run.LostByFileTime].
+	ByFileTime bool `json:"by_file_time,omitempty"`
 }
 
 func (r Rollback) entry(id string) decision.Entry {
@@ -38,12 +40,16 @@ func (m Run) rollbackEntries() []decision.Entry {
 		}
 		message := decision.Message{
 			Student: student.Person().Label(),
-			Problem: "the older files are graded",
+			Problem: "the older files are graded, as in an old download",
 			Advice:  "if that is wrong, run batch on the newest download",
 		}
 		newest := m.Newest[student.ID].Version
 		if order, _ := student.Version.Compare(newest); order < 0 && newest.Commit != "" {
 			message.Problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)", student.Version.Commit, newest.Commit)
+		}
+		if r.ByFileTime {
+			message.Problem = "a merge had taken other files, only because their times are later, and this run has undone that"
+			message.Advice = "accept the score if these files are a resubmission, and otherwise run batch on the newest download"
 		}
 		if student.Version.IsOfClone() {
 			message.Advice = "if that is wrong, " + attention.CheckOut
@@ -94,6 +100,7 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 		return last, true
 	}
 	next := Rollback{Files: change.To, Newer: change.From, Time: change.Time}
+	next.ByFileTime = m.LostByFileTime[change.ID] == change.To
 	switch {
 	case order < 0:
 		next.Newer = newest.Files

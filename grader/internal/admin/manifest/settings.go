@@ -25,6 +25,8 @@ type Stated struct {
 	// Unread is the text of a warning that the working directory has a grading.yaml which this run did not read, and whose
 	// settings differ from the run's. It is "" if there is nothing to warn of.
 	Unread string
+	// OtherEdition is the text of a warning that File has another edition than the output folder, or "".
+	OtherEdition string
 }
 
 const hiddenSeed = "suites.hidden.seed"
@@ -46,6 +48,7 @@ type ConfigFile struct {
 	Path    string `json:"path"`              // an absolute path
 	Digest  string `json:"digest"`            // the digest of the content that was read
 	Changed bool   `json:"changed,omitempty"` // whether the file has been edited since it was last read
+	IsGone  bool   `json:"gone,omitempty"`    // whether it has been deleted since
 }
 
 // DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path. A
@@ -110,8 +113,14 @@ func (m Run) SettingsToCheck() []string {
 		names = lists.AppendNew(names, name)
 		groups[name] = append(groups[name], path)
 	}
+	if m.OtherEdition != "" {
+		texts = append(texts, m.OtherEdition)
+	}
 	if m.UnreadConfig != "" && len(names) > 0 { // a forgotten file is one change, however many settings it has
 		return append(texts, fmt.Sprintf("a run dropped %s: %s", strings.Join(names, ", "), m.UnreadConfig))
+	}
+	if m.lacksConfigFile() && m.knowsEdition() && len(names) > 0 {
+		return append(texts, m.droppedWithoutFile(names))
 	}
 	for _, name := range names {
 		text := fmt.Sprintf("a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
@@ -146,17 +155,11 @@ func (m Run) nameOfDropped(path string) string {
 
 const whereSecretIs = `; SECRET is under "dropped" in the output folder's state/run.json`
 
-// inlineYAML returns some settings of one table in one line of YAML, such as "limits: {cpu: 2s}". It is the only way in
-// which a value reaches a report, and so it hides the secret ones.
+// inlineYAML returns some settings of one table in one line of YAML, such as "limits: {cpu: 2s}".
 func inlineYAML(paths []string, values map[string]string) string {
-	table := paths[0][:strings.LastIndex(paths[0], ".")+1]
-	var entries []string
+	chosen := map[string]string{}
 	for _, path := range paths {
-		value := values[path]
-		if value != "" && isSecret(path) {
-			value = "SECRET"
-		}
-		entries = append(entries, strings.TrimPrefix(path, table)+": "+cmp.Or(value, "null"))
+		chosen[path] = values[path]
 	}
-	return strings.ReplaceAll(table, ".", ": {") + strings.Join(entries, ", ") + strings.Repeat("}", strings.Count(table, "."))
+	return strings.Join(yamlEntries(chosen, ""), ", ")
 }

@@ -124,7 +124,7 @@ func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPag
 		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedText(stage)})
 	}
 	if track, found := tracks.Tracks(r.Track); found {
-		page.Exercise = track.Title
+		page.Exercise = result.WithEdition(track.Title, r.Edition)
 	}
 	if r.Build != nil {
 		return page // the build failed and no case was run, so the table of cases would show only zeros

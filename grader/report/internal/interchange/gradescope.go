@@ -215,7 +215,7 @@ func gradescopeOutput(result result.Result, total result.Points) string {
 	}
 	result.Build = nil // the failed build is already in parts, so keep findings.Note from repeating it
 	parts = append(parts, smallestTraceText(result), findings.Note(result), wording.HiddenText(result),
-		wording.ConfinementText(result))
+		editionText(result), wording.ConfinementText(result))
 	return strings.Join(wording.NonEmpty(parts...), "\n\n") + "\n"
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"iter"
+	"strconv"
 
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
@@ -188,6 +189,9 @@ func properties(result result.Result) []xmlProperty {
 	all := points(result.Score, result.MaxScore)
 	for _, d := range diagnoses(result) {
 		all = append(all, xmlProperty{string(d.Kind), d.summary})
+	}
+	if result.Edition != 0 {
+		all = append(all, xmlProperty{"track", result.Track}, xmlProperty{"edition", strconv.Itoa(result.Edition)})
 	}
 	for _, property := range []xmlProperty{{"hidden_cases", wording.HiddenText(result)}, {"late", result.Late}, {"confinement", result.Confinement}} {
 		if property.Value != "" {

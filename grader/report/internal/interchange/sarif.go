@@ -26,7 +26,7 @@ func WriteSARIF(w io.Writer, result result.Result) error {
 		Tool:        sarifTool{sarifDriver{Name: "isrgrade", Version: result.Grader, Rules: sarifRules(result)}},
 		Invocations: []sarifInvocation{{Successful: result.Error == "", Notifications: sarifFaults(result)}},
 		Results:     []sarifResult{},
-		Properties:  sarifProperties{result.Score, result.MaxScore, result.Confinement, result.HiddenCases},
+		Properties:  propertiesOf(result),
 	}
 	for _, f := range problems(result) {
 		region := sarifRegion{StartLine: f.line, StartColumn: 1, EndLine: f.line, EndColumn: 2}
@@ -141,6 +141,16 @@ type sarifProperties struct {
 	MaxScore    result.Points `json:"max_score"`
 	Confinement string        `json:"confinement,omitempty"`
 	HiddenCases int           `json:"hidden_cases"`
+	Track       string        `json:"track,omitempty"` // only together with the edition
+	Edition     int           `json:"edition,omitempty"`
+}
+
+func propertiesOf(r result.Result) sarifProperties {
+	p := sarifProperties{Score: r.Score, MaxScore: r.MaxScore, Confinement: r.Confinement, HiddenCases: r.HiddenCases}
+	if r.Edition != 0 {
+		p.Track, p.Edition = r.Track, r.Edition
+	}
+	return p
 }
 
 // sarifRules returns each rule that the findings refer to, once.

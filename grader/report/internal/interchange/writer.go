@@ -8,6 +8,8 @@ import (
 	"fmt"
 	"io"
 
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -54,4 +56,13 @@ func writeDocument(w io.Writer, name string, v any) error {
 	out.json(v, "")
 	out.text("\n")
 	return out.wrapError("write " + name)
+}
+
+// editionText names the exercise and its edition in a format that has no heading for them. It returns "" if the result
+// has no edition.
+func editionText(r result.Result) string {
+	if r.Edition == 0 {
+		return ""
+	}
+	return "Graded on the " + wording.Exercise(r) + "."
 }

@@ -1,0 +1,52 @@
+package e2e
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/export"
+)
+
+// withRelease returns a copy of the binary under test that claims to be another release.
+func withRelease(t *testing.T, version string) string {
+	data, err := os.ReadFile(binary)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := strings.ReplaceAll(string(data), "isrgrade "+console.Version, "isrgrade "+version)
+	return writeFile(t, t.TempDir(), export.BinaryName, text)
+}
+
+func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
+	needAutograder(t)
+	t.Parallel()
+	dir, old := t.TempDir(), withRelease(t, "1.16.0")
+	withKey, without := writeFile(t, dir, "key.yaml", "suites: {edition: 1}"), writeFile(t, dir, "none.yaml", "")
+	workflow := filepath.Join(dir, "workflow")
+
+	got := call(t, "export", "github", "--binary", old, "--config", withKey, workflow)
+	checkContains(t, got.errOut, "is isrgrade 1.16.0", "suites.edition needs 1.17.0")
+	if _, err := os.Stat(workflow); got.status != exit.Usage || err == nil {
+		t.Fatalf("the export has the status %d", got.status)
+	}
+
+	// Make the workflow that release 1.16.0 wrote without --config.
+	checkContains(t, call(t, "export", "github", "--binary", old, "--config", without, workflow).errOut, "Written")
+	if err := errors.Join(os.Remove(filepath.Join(workflow, "isrgrade.yaml")), os.Mkdir(filepath.Join(workflow, ".git"), 0o755),
+		os.Remove(filepath.Join(workflow, export.RecordName)), os.Remove(filepath.Join(workflow, "README.md"))); err != nil {
+		t.Fatal(err)
+	}
+	copied := filepath.Join(dir, "copy")
+	if err := os.CopyFS(copied, os.DirFS(workflow)); err != nil {
+		t.Fatal(err)
+	}
+	checkContains(t, call(t, "export", "github", "--update", workflow).errOut, "edition 1")
+	program := writeFile(t, workflow, "leader.sh", "#!/bin/sh\nexit 0\n")
+	checkContains(t, call(t, "check", "--fail-fast", program).out, "edition 1")
+	checkContains(t, call(t, "export", "student", "--config", withKey, copied).errOut, "the workflow fails until")
+}

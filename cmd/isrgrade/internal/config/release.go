@@ -1,0 +1,56 @@
+package config
+
+import (
+	"fmt"
+
+	"isrgrade/cases"
+	"isrgrade/cases/tracks"
+)
+
+// A Release is a release of isrgrade, identified by the second number of its version.
+type Release int
+
+func (r Release) String() string { return fmt.Sprintf("1.%d.0", int(r)) }
+
+// Release 1.17.0 introduced editions. It had edition 1, and edition 2 only for the default track.
+const (
+	firstWithEditions       Release = 17
+	firstWithSharedEditions Release = 18
+)
+
+// releaseForEdition returns the first release that accepts the key suites.edition with its present value.
+func (c *Config) releaseForEdition() Release {
+	if c.Edition() == 1 || c.Edition() == 2 && c.Track == tracks.Default {
+		return firstWithEditions
+	}
+	return firstWithSharedEditions
+}
+
+// NeededRelease returns the first release that can read the settings, and the key that needs it. It returns 0 if they
+// have no key with a [Key.Since].
+func (c *Config) NeededRelease() (needed Release, name string) {
+	for _, key := range Keys() {
+		since := key.Since
+		if key.Name == editionKey {
+			since = c.releaseForEdition()
+		}
+		if since > needed && !c.field(key).IsZero() {
+			needed, name = since, key.Name
+		}
+	}
+	return needed, name
+}
+
+// DefaultsOf returns the settings with which a release checks a program of a track if it finds no settings file.
+func DefaultsOf(release Release, track string) *Config {
+	cfg, _ := Load("", track) // An unknown track only keeps the edition from being compared.
+	edition := cases.NewestEdition
+	switch {
+	case release < firstWithEditions:
+		edition = 1
+	case release == firstWithEditions:
+		edition = cfg.lowestEdition(2)
+	}
+	cfg.Suites.Edition = keyFor(edition)
+	return &cfg
+}
