@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // A forgotten flag changes the settings, and with them the scores. The instructor must learn of that
@@ -43,8 +44,13 @@ func (u *update) lastResult(entry Entry, content string) (*storedResult, error) 
 // settings changed it.
 func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 	s := u.session
+	// A choice of program changes the digest of the files too, which then cannot tell whether they are the same.
+	hasOtherChoice := u.hasOtherChoice(entry)
 	earlier, pending := s.previous.EarlierScores[entry.ID]
-	pending = pending && earlier.Content == key.Content
+	pending = pending && (earlier.Content == key.Content || hasOtherChoice)
+	if hasOtherChoice {
+		earlier.Content, earlier.Changed = key.Content, lists.AppendNew(slices.Clip(earlier.Changed), "program")
+	}
 	// pending means that the last run saved an earlier score for these files. If that run finished, its reports warned of the
 	// change. If the user now gives the settings again for the whole class, that confirms them, and the earlier score is
 	// dropped. Otherwise it is carried over.
@@ -57,13 +63,15 @@ func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 		return nil
 	}
 	last, err := u.lastResult(entry, key.Content)
-	if err != nil || last == nil || !last.sameContent {
+	if err != nil || last == nil || !last.sameContent && !hasOtherChoice {
 		return err
 	}
 	if changed := slices.DeleteFunc(key.Diff(last.key), func(part journal.Part) bool { return !isSetting(part) }); len(changed) > 0 {
-		u.earlierScores[entry.ID] = manifest.EarlierScore{
-			Content: key.Content, Score: last.result.Score, Changed: s.settingNames(changed, last.result),
+		names := s.settingNames(changed, last.result)
+		if hasOtherChoice {
+			names = append(names, "program")
 		}
+		u.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: names}
 	}
 	return nil
 }
@@ -108,8 +116,8 @@ func (u *update) rescoredStudents() ([]result.Person, error) {
 		if err != nil {
 			return nil, err
 		}
-		if r.Score != earlier.Score {
-			before, after := u.finalScores(entry, result.Result{Score: earlier.Score}, r)
+		before, after := u.finalScores(entry, result.Result{Score: earlier.Score}, r)
+		if r.Score != earlier.Score && before != after {
 			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
 			people = append(people, result.Person{ID: entry.ID, Name: entry.Name, Note: note})
 		}

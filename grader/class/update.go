@@ -143,12 +143,18 @@ func (u *update) updateFilesDigest(entry Entry, content, digest string) error {
 	return nil
 }
 
+// hasOtherChoice reports whether the last run had a submission with another choice of program.
+func (u *update) hasOtherChoice(entry Entry) bool {
+	last := u.session.previous.Entries
+	at := students.Index(last, entry.ID)
+	return at >= 0 && last[at].Choice != entry.Choice
+}
+
 // differsOnlyInChoice reports whether the instructor's choice of program is all that has changed in a submission since the
 // last run, when it had the given digest.
 func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
 	s := u.session
-	at := students.Index(s.previous.Entries, entry.ID)
-	if at < 0 || s.previous.Entries[at].Choice == entry.Choice {
+	if !u.hasOtherChoice(entry) {
 		return false
 	}
 	// A merge cannot read the submitted files. The run that graded the other folder has compared them, and if they were
@@ -156,7 +162,7 @@ func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
 	if s.inShards != nil {
 		return s.inShards[entry.ID].Facts.Files == s.keys[entry.ID].Content
 	}
-	entry.Choice = s.previous.Entries[at].Choice
+	entry.Choice = s.previous.Entries[students.Index(s.previous.Entries, entry.ID)].Choice
 	before, err := entry.digest()
 	return err == nil && before == digest
 }

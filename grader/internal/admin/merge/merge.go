@@ -37,6 +37,8 @@ type Merger struct {
 	own     Target
 	holders map[string]*Source // the folder whose result counts for each student; no key means the target
 	added   []*Source
+
+	lostByFileTime map[string]string // see [manifest.Run.LostByFileTime]
 }
 
 // Into returns a Merger that starts with the state of the target folder.
@@ -44,6 +46,7 @@ func Into(own Target) *Merger {
 	return &Merger{
 		Run: own.Source.Run, Facts: own.Source.Facts, Settings: own.Source, own: own,
 		InShards: map[string]decision.OverrideWithFacts{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
+		lostByFileTime: map[string]string{},
 	}
 }
 

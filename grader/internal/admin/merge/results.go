@@ -46,7 +46,7 @@ func (f *Source) versionOf(id string, entries map[string]students.Student) versi
 // hasOtherChoiceAndCases reports whether two results differ in the chosen program and in the cases. Choosing a program
 // changes the digest of the files, but does not make them newer.
 func (v version) hasOtherChoiceAndCases(other version) bool {
-	return v.files != "" && v.program != other.program && v.key.Suite != other.key.Suite
+	return v.files != "" && other.files != "" && v.program != other.program && v.key.Suite != other.key.Suite
 }
 
 // HolderOf returns the folder whose result counts for a student after the merge.
@@ -98,6 +98,7 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 		}
 	}
 	m.Run.Rollbacks = rollbacks
+	m.Run.LostByFileTime = m.lostByFileTime
 	m.Run.Newest = manifest.JoinNewest(ours.Newest, theirs.Newest)
 }
 
@@ -132,8 +133,12 @@ func (m *Merger) prefersTheirs(id string, own, other version, holder *Source, th
 	// times would mislead.
 	case own.hasOpenRollback != other.hasOpenRollback && own.files != "" && weHadTheirs:
 		return own.hasOpenRollback
-	case !own.since.Equal(other.since):
-		return other.since.After(own.since)
+	case other.since.After(own.since):
+		m.lostByFileTime[id] = own.files
+		return true
+	case own.since.After(other.since):
+		m.lostByFileTime[id] = other.files
+		return false
 	}
 	return theyAreLater
 }
