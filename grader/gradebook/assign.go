@@ -60,7 +60,7 @@ func matches(matcher gradesheet.Matcher, result result.Result) iter.Seq2[gradesh
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
 func (f *filler) exemptFromZero(r result.Result, person gradesheet.Submission, match gradesheet.Match, what string) {
-	if !f.ZeroMissing {
+	if !f.ZeroMissing && !f.verifies {
 		return
 	}
 	label := result.Person{ID: person.ID, Name: r.Name}.Label()

@@ -45,6 +45,10 @@ type Difference struct {
 	// AgreeingScore is the final score with which the student's page would agree with a changed or accepted cell. It is nil if the two
 	// agree, or if the student has no page of their own.
 	AgreeingScore *result.Points
+	// IsLocked is set if the grade is locked or overridden in Moodle's gradebook. Cell then need not be that grade.
+	IsLocked bool
+	// LacksZero is set if Options.ZeroMissing has written a zero that has not arrived.
+	LacksZero bool
 }
 
 // compare compares a student's cell, as it is after filling, with the final score. It records the row, and adds a [Difference]
@@ -59,7 +63,8 @@ func (f *filler) compare(r *row) error {
 	}
 	isWaiting := r.why == graderFailed || r.why == noCurrentResult
 	if d.Score == "" {
-		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero())
+		d.LacksZero = f.lacksWrittenZero(r)
+		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero()) && !d.LacksZero
 	}
 	r.state = f.stateOf(r, agrees && r.written == "")
 	d.LateDeduction = f.lateDeduction(r, grade)
@@ -95,6 +100,9 @@ func (f *filler) compare(r *row) error {
 	case f.verifies && f.hasZeroOfLostSubmission(r):
 		d.Why = "a submission was graded, but the last download lacks it; " + uploaded.DownloadAgain
 		d.PlatformMayBeRight = true
+	case d.LacksZero:
+		d.Why = "there is no submission, and the 0 that was written did not arrive"
+		d.CanFill, d.PlatformMayBeRight = true, true
 	case agrees && f.verifies && r.Locked:
 		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
@@ -112,7 +120,7 @@ func (f *filler) compare(r *row) error {
 
 // newDifference returns a row's cell and scores as text, and reports whether the cell agrees with each score.
 func (f *filler) newDifference(r *row, cell string) (d Difference, agrees bool, err error) {
-	d = Difference{Student: r.label(), ID: f.ids[r.at][0], SheetID: r.Keys[0], Why: r.why}
+	d = Difference{Student: r.label(), ID: f.ids[r.at][0], SheetID: r.Keys[0], Why: r.why, IsLocked: r.Locked}
 	if !isBlank(cell) {
 		d.Cell = cell
 	}
@@ -141,6 +149,16 @@ func (f *filler) hasZeroOfLostSubmission(r *row) bool {
 	return slices.ContainsFunc(f.Gone, func(gone result.Person) bool {
 		return slices.Contains(f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: gone.ID, Name: gone.Name}), r.at)
 	})
+}
+
+// lacksWrittenZero reports whether a verified cell is empty, although Options.ZeroMissing has written a zero into it,
+// and would do so again. A zero that was seen on the platform, and was removed later, does not count.
+func (f *filler) lacksWrittenZero(r *row) bool {
+	if !f.verifies || r.why != noSubmission || !isBlank(r.cell) || !r.person.Base.HasUnseenZero() {
+		return false
+	}
+	why, _ := f.whyNoZero(r.at, r.Student)
+	return why == ""
 }
 
 // noteForMoodle records what Moodle may do with a row's score, without showing it in the worksheet.
@@ -176,6 +194,9 @@ func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
 func (f *filler) agreeingScore(r *row, cell uploaded.Grade) *result.Points {
 	scored := r.scored()
 	if len(scored) != 1 || cell.Points == nil || *cell.Points < 0 || cell.Agrees(scored[0].Score, scored[0].MaxScore) {
+		return nil
+	}
+	if r.Locked { // the cell need not be the platform's grade
 		return nil
 	}
 	authors := f.rowsWhere(func(at int) bool { return slices.Contains(f.ids[at], scored[0].ID) })

@@ -218,6 +218,10 @@ func (f *filler) listMissing(r *row, person result.Person, advice string) {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
+	// An extension only explains why there is no submission yet, so a decision about the latter covers it.
+	if isBlank(r.cell) && student.NoSubmission && cmp.Or(student.Extension, student.OwnDueDate) != "" {
+		entry.Detail = ""
+	}
 	if why, _ := f.whyNoZero(at, student); isBlank(r.cell) && why == "" {
 		if !f.ZeroMissing {
 			entry.CanZero = true

@@ -154,7 +154,15 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 	if d.AgreeingScore != nil {
 		fmt.Fprintf(out, "    if that grade is right, make it the final score: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
 	}
+	adviseLookingUp(out, d)
 	warnOfTwoDeductions(out, d, book)
+}
+
+// adviseLookingUp warns of a row in Moodle's worksheet that does not show a grade that was typed in the gradebook.
+func adviseLookingUp(out io.Writer, d gradebook.Difference) {
+	if d.IsLocked {
+		fmt.Fprintln(out, "    the worksheet does not show a grade that was typed in Moodle's gradebook; look the grade up there")
+	}
 }
 
 func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Gradebook) {
@@ -181,6 +189,7 @@ func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebo
 		if d.AgreeingScore != nil {
 			fmt.Fprintf(out, "    to show that grade on the student's page too: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
 		}
+		adviseLookingUp(out, d)
 	}
 }
 
@@ -276,10 +285,21 @@ func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Grade
 		fmt.Fprintf(out, "%s is late, and has your deduction of %s. A late penalty in Moodle would come on top of that, and the worksheet does not show it.\n", textfmt.Visible(d.Student), d.LateDeduction)
 		fmt.Fprintf(out, "  to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
 	}
-	if filling.HasCorrections {
-		fmt.Fprintln(out, "Moodle may skip a row that already has a grade or feedback. Tick this box when you upload:")
-		fmt.Fprintln(out, "  Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
+	writeTick(out, filling)
+}
+
+// writeTick names the box without which Moodle may skip rows of an upload, if there is something to upload.
+func writeTick(out io.Writer, filling gradebook.Filling) {
+	canFill := slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanFill })
+	if !filling.IsMoodle || len(filling.Changes) == 0 && !canFill && !filling.HasCorrections {
+		return
 	}
+	fmt.Fprintln(out, "Moodle skips a student who was opened in its grader, or got a feedback file, after your download.")
+	if filling.HasCorrections {
+		fmt.Fprintln(out, "It may also skip a row that already has a grade or feedback.")
+	}
+	fmt.Fprintln(out, "Tick this box when you upload; Moodle then also replaces grades that were typed since your download:")
+	fmt.Fprintln(out, "  Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
 }
 
 // writeCaveats is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot

@@ -174,6 +174,10 @@ func noteIfNotStored(c *console.Console, err error) {
 
 func sameSheet(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) display.SheetCommand {
 	return func(name string, flags ...string) string {
+		lacksZero := slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.LacksZero })
+		if name == "fill" && (lacksZero || ctx.Bool("zero-missing")) {
+			flags = append(flags, "--zero-missing")
+		}
 		if name == "fill" {
 			flags = append(flags, writeFlag(filling))
 		}

@@ -48,6 +48,7 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	next := s
 	next.Rows = s.Rows.With(sheet.Rows)
 	if sheet.IsRoster {
+		next.SheetEntries = s.entriesAfterRoster(sheet.Rows, next.Rows)
 		return next
 	}
 	if sheet.Digest != "" {
@@ -143,6 +144,22 @@ func (s Sheets) remainingEntries(sheet Sheet, rows uploaded.Rows) []Entry {
 		}
 	}
 	return entries
+}
+
+// entriesAfterRoster returns the entries that remain when batch has matched the submissions with a worksheet, whose
+// rows are in matched. A submission that now has a row is no longer missing from the sheet, and that row no longer
+// lacks a submission. The argument rows holds the rows of all sheets.
+func (s Sheets) entriesAfterRoster(matched, rows uploaded.Rows) []Entry {
+	return slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
+		isOwn := func(row uploaded.Row) bool { return row.ID == entry.ID }
+		switch entry.Kind {
+		case KindNotInSheet:
+			return slices.ContainsFunc(matched, isOwn)
+		case KindNoSubmission:
+			return !slices.ContainsFunc(rows, isOwn)
+		}
+		return false
+	})
 }
 
 // afterRun returns s without the information that a run has made obsolete. The arguments hold each student's facts before and

@@ -82,6 +82,9 @@ func (b Base) HasSurvived(cell Grade) bool {
 	return len(b) > 1 && cell.Points != nil && cell.shows(b[1])
 }
 
+// HasUnseenZero reports whether "grades fill" last wrote a zero, which no sheet has shown since.
+func (b Base) HasUnseenZero() bool { return len(b) > 1 && b[0].IsZero() }
+
 // Protected returns the base without the cell's grade. [Base.IsChanged] then treats that grade as set on the platform, so that
 // "grades fill" does not overwrite it. If nothing else remains, the result holds one empty grade, because an empty base would
 // mean that nothing is known.
