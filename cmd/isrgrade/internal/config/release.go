@@ -43,14 +43,18 @@ func (c *Config) NeededRelease() (needed Release, name string) {
 
 // DefaultsOf returns the settings with which a release checks a program of a track if it finds no settings file.
 func DefaultsOf(release Release, track string) *Config {
-	cfg, _ := Load("", track) // An unknown track only keeps the edition from being compared.
-	edition := cases.NewestEdition
 	switch {
 	case release < firstWithEditions:
-		edition = 1
+		return OfEdition(track, 1)
 	case release == firstWithEditions:
-		edition = cfg.lowestEdition(2)
+		return OfEdition(track, 2)
 	}
+	return OfEdition(track, cases.NewestEdition)
+}
+
+// OfEdition returns the default settings of a track with the cases of an edition.
+func OfEdition(track string, edition int) *Config {
+	cfg, _ := Load("", track) // An unknown track only keeps the edition from being compared.
 	cfg.Suites.Edition = keyFor(edition)
 	return &cfg
 }

@@ -122,6 +122,16 @@ func (a Assignment) ConfinementNotes() []string {
 		"set confine: auto to use the strongest level available.", a.settings.Confine)}
 }
 
+// TemplateNotes returns a warning if the executable in a template without settings would check other cases.
+func (a Assignment) TemplateNotes() []string {
+	if a.config.EditionInUse() == 0 || a.config.HasNewestCases() {
+		return nil
+	}
+	const text = "the autograder has edition %d; unless the template repository has the files of isrgrade export student " +
+		"for that edition, a student's check uses edition %d, and shows other points."
+	return []string{fmt.Sprintf(text, a.config.Edition(), cases.NewestEdition)}
+}
+
 // GradingFiles returns the grading.yaml of an autograder, and the cases and the dialect file that it refers to.
 func (a Assignment) GradingFiles() ([]File, error) {
 	cfg, files, err := a.copyFiles()

@@ -44,9 +44,21 @@ type record struct {
 	Schema string                     `json:"schema"`
 	Flags  map[Kind]map[string]string `json:"flags"`
 	Files  map[string]recordedFile    `json:"files"`
+	// Cases keeps the edition for an update after the settings file was deleted. Releases before 1.18.0 wrote none.
+	Cases recordedCases `json:"cases,omitzero"`
+}
+
+// recordedCases identifies built-in cases. The edition is 0 if other cases have replaced them.
+type recordedCases struct {
+	Track   string `json:"track"`
+	Edition int    `json:"edition"`
 }
 
 const recordSchema = "isrgrade-export/1"
+
+func newRecord() record {
+	return record{Schema: recordSchema, Flags: map[Kind]map[string]string{}, Files: map[string]recordedFile{}}
+}
 
 type recordedFile struct {
 	Owner  Kind   `json:"owner"`
@@ -74,7 +86,7 @@ type Destination struct {
 
 // OpenDestination reads what an earlier export has left at a path.
 func OpenDestination(path string, kind Kind) (Destination, error) {
-	d := Destination{Path: path, Kind: kind, record: record{recordSchema, map[Kind]map[string]string{}, map[string]recordedFile{}}}
+	d := Destination{Path: path, Kind: kind, record: newRecord()}
 	if entries, _ := os.ReadDir(path); len(entries) > 0 && !isZip(path) {
 		d.files = os.DirFS(path)
 	}
@@ -131,3 +143,9 @@ func (d Destination) IsInStudentsFolder() bool {
 
 // LastFlags returns the flags that [Destination.Write] was given for the earlier export.
 func (d Destination) LastFlags() map[string]string { return d.record.Flags[d.Kind] }
+
+// ForAssignment returns the destination with which [Destination.Write] records the cases of an assignment.
+func (d Destination) ForAssignment(a Assignment) Destination {
+	d.record.Cases = recordedCases{a.config.Track, a.config.EditionInUse()}
+	return d
+}

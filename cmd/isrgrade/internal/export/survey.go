@@ -87,11 +87,18 @@ func (d Destination) HasSettingsFile() bool {
 	return exists
 }
 
-// Settings returns the settings with which the destination grades, or nil if there are none or they cannot be read. A
-// workflow without a settings file has the defaults of its executable.
+// Settings returns the settings with which the destination grades, or nil if they are not known. If its settings file
+// is lost, they have only the track and the edition. A workflow that never had one has the defaults of its executable.
 func (d Destination) Settings() *config.Config {
-	if text, exists := d.read(d.settingsName()); exists {
-		return config.LoadExported(text)
+	text, exists := d.read(d.settingsName())
+	if settings := config.LoadExported(text); exists && settings != nil {
+		return settings
+	}
+	if recorded := d.record.Cases; recorded.Edition != 0 {
+		return config.OfEdition(recorded.Track, recorded.Edition)
+	}
+	if _, isLost := d.record.Files[d.settingsName()]; isLost || exists {
+		return nil
 	}
 	if release, found := d.WorkflowRelease(); found {
 		return config.DefaultsOf(release, d.record.Flags["github"]["track"])

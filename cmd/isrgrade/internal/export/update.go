@@ -44,7 +44,7 @@ func (d Destination) Write(files []File, flags map[string]string, update bool) (
 
 // nextRecord returns the record as it will be after the export.
 func (d Destination) nextRecord(states []fileState, rules policy, flags map[string]string) record {
-	next := record{recordSchema, maps.Clone(d.record.Flags), maps.Clone(d.record.Files)}
+	next := record{recordSchema, maps.Clone(d.record.Flags), maps.Clone(d.record.Files), d.record.Cases}
 	next.Flags[d.Kind] = flags
 	for _, state := range states {
 		delete(next.Files, state.name)

@@ -23,8 +23,12 @@ func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, 
 	}
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
 	assignment.Notes = append(assignment.Notes, cfg.ChangeOfEdition(exported)...)
-	if exported == nil && !d.Exists() {
+	switch {
+	case exported == nil && !d.Exists():
 		assignment.Notes = append(assignment.Notes, cfg.NewAssignmentAdvice()...)
+	case exported == nil && cfg.EditionInUse() != 0:
+		assignment.Notes = append(assignment.Notes, "the earlier export's settings are missing or damaged; "+
+			"if they had another edition than this one, students will see other points.")
 	}
 	if unread := setup.UnreadConfig(cfg); unread != "" {
 		assignment.Notes = append(assignment.Notes, unread)

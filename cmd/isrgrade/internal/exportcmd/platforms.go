@@ -158,7 +158,7 @@ func exportClassroom50(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	public.Notes = append(public.Notes, public.ConfinementNotes()...)
+	public.Notes = slices.Concat(public.Notes, public.ConfinementNotes(), public.TemplateNotes())
 	return writeExport(c, ctx, d, public, files, seeREADME)
 }
 

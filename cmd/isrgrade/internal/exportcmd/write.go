@@ -54,7 +54,7 @@ func writeExport(
 ) error {
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	d.Inputs = append(assignment.Inputs, ctx.String("binary"))
-	changes, err := d.Write(files, flagsToRecord(ctx), ctx.Bool("update"))
+	changes, err := d.ForAssignment(assignment).Write(files, flagsToRecord(ctx), ctx.Bool("update"))
 	if err != nil {
 		return err
 	}
