@@ -112,7 +112,9 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
 		f.addEntry(entry, person, "")
 		if r.Verdict != result.JudgeError || r.GradedScore != nil {
 			student := result.Person{ID: id, Name: r.Name}.Label()
-			f.filling.Differences = append(f.filling.Differences, Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches", NoRow: true})
+			d := Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches"}
+			d.NoRow, d.Mismatch = true, match.Note
+			f.filling.Differences = append(f.filling.Differences, d)
 		}
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)

@@ -45,6 +45,8 @@ type Difference struct {
 	// AgreeingScore is the final score with which the student's page would agree with a changed or accepted cell. It is nil if the two
 	// agree, or if the student has no page of their own.
 	AgreeingScore *result.Points
+	// Mismatch is set with NoRow if a row nearly matches, and says why it does not.
+	Mismatch string
 	// IsLocked is set if the grade is locked or overridden in Moodle's gradebook. Cell then need not be that grade.
 	IsLocked bool
 	// LacksZero is set if Options.ZeroMissing has written a zero that has not arrived.

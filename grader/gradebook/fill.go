@@ -122,6 +122,9 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		if student.HandedIn {
 			person.Note = fmt.Sprintf("the status is %q", student.Status)
 		}
+		if student.Extension != "" && f.hasPoints(student.Row, "0") {
+			person.Note = fmt.Sprintf("the grade is 0, but the status is %q", cmp.Or(student.Status, student.Extension))
+		}
 		advice := ""
 		if why, remedy := f.whyNoZero(at, student); f.ZeroMissing && why != "" {
 			person.Note = "no zero: " + why
@@ -219,7 +222,7 @@ func (f *filler) listMissing(r *row, person result.Person, advice string) {
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
 	// An extension only explains why there is no submission yet, so a decision about the latter covers it.
-	if isBlank(r.cell) && student.NoSubmission && cmp.Or(student.Extension, student.OwnDueDate) != "" {
+	if f.grade(r.cell).AgreesWithNoScore() && student.NoSubmission && cmp.Or(student.Extension, student.OwnDueDate) != "" {
 		entry.Detail = ""
 	}
 	if why, _ := f.whyNoZero(at, student); isBlank(r.cell) && why == "" {

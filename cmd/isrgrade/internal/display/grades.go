@@ -257,6 +257,11 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 	}
 	writeAccepted(out, verified.Accepted, book)
 	writeWithoutRow(out, withoutRow)
+	for _, d := range withoutRow {
+		if d.Mismatch != "" { // after fill, the list of entries says this
+			fmt.Fprintf(out, "  %s\n", textfmt.Visible(d.Student+": "+d.Mismatch))
+		}
+	}
 	writeChoice(out, differences, verified.IsMoodle, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
 		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", textfmt.Visible(command("fill")))

@@ -118,7 +118,7 @@ type Notices struct {
 	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
 	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
 
-	NewFile NewFile
+	SettingsFile SettingsFile
 
 	// Deprecated: Filled is not used.
 	Filled []decision.FilledSheet
@@ -127,10 +127,11 @@ type Notices struct {
 	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]
 }
 
-// A NewFile describes the settings file that an instructor must write in order to add a setting.
-type NewFile struct {
-	IsNeeded bool   // the instructor has no settings file
-	Text     string // the lines that keep the settings of the run; "" if its edition is not known
+// A SettingsFile describes the file to which an instructor can add a setting.
+type SettingsFile struct {
+	Name      string // "" if it is not known
+	IsMissing bool   // the instructor has no such file
+	NewText   string // then, the lines that keep the settings of the run; "" if its edition is not known
 }
 
 // IsAbsent reports whether the student has no submission, and is in the results only because the instructor set points.

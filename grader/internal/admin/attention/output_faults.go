@@ -21,19 +21,20 @@ const examplePenalty result.Points = 1000
 func examplePenaltyLine() string { return result.OutputPenaltyKey + ": " + examplePenalty.String() }
 
 // penaltyChoices says how to add that line to the settings of the output folder out.
-func penaltyChoices(file NewFile, out string) []Choice {
+func penaltyChoices(file SettingsFile, out string) []Choice {
 	const purpose = "to treat all faults of output alike, "
 	line := Choice{Command: examplePenaltyLine()}
-	if !file.IsNeeded {
-		return []Choice{{Text: purpose + "add this line to grading.yaml, and run batch with --config:"}, line}
+	if !file.IsMissing {
+		name := textfmt.Visible(cmp.Or(file.Name, "grading.yaml"))
+		return []Choice{{Text: purpose + "add this line to " + name + ", and run batch with --config:"}, line}
 	}
-	if file.Text == "" {
+	if file.NewText == "" {
 		const text = "write a grading.yaml with what the first command prints and this line, and run batch with --config:"
 		printing := textfmt.Visible(suggest.Example("batch --print-config -o %s", cmp.Or(out, "OUTPUT_FOLDER")))
 		return []Choice{{Text: purpose + text}, {Command: printing}, line}
 	}
 	all := []Choice{{Text: purpose + "write a grading.yaml with these lines, and run batch with --config:"}}
-	for kept := range strings.SplitSeq(file.Text, "\n") {
+	for kept := range strings.SplitSeq(file.NewText, "\n") {
 		all = append(all, Choice{Command: textfmt.Visible(kept)})
 	}
 	return append(all, line)

@@ -154,6 +154,6 @@ func resultTopics() []topic {
 		{kind: "several", ask: askSeveral, passes: checkedByVerify,
 			title: "students with several submissions; remove those that do not count"},
 		{kind: "ungraded", ask: askUngraded, passes: checkedByVerify,
-			title: "submissions without a current result"},
+			title: "left out until batch grades them with the present settings: submissions without a current result"},
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -22,15 +23,18 @@ func (m Run) lacksConfigFile() bool {
 // knowsEdition reports false if a release before 1.18.0 has graded the built-in cases.
 func (m Run) knowsEdition() bool { return m.Edition != 0 || m.Values["suites.cases"] != "" }
 
-// newFile returns the file that the instructor must write in order to add a setting.
-func (m Run) newFile() attention.NewFile {
-	file := attention.NewFile{IsNeeded: m.lacksConfigFile()}
-	if !file.IsNeeded || !m.knowsEdition() {
+// settingsFile returns the file to which the instructor can add a setting.
+func (m Run) settingsFile() attention.SettingsFile {
+	file := attention.SettingsFile{IsMissing: m.lacksConfigFile()}
+	if !file.IsMissing && m.Config.Path != "" {
+		file.Name = filepath.Base(m.Config.Path)
+	}
+	if !file.IsMissing || !m.knowsEdition() {
 		return file
 	}
-	file.Text = strings.Join(m.wholeFile(nil), "\n")
+	file.NewText = strings.Join(m.wholeFile(nil), "\n")
 	if m.Values[hiddenSeed] != "" {
-		file.Text += "\n# " + secretIsSeed
+		file.NewText += "\n# " + secretIsSeed
 	}
 	return file
 }

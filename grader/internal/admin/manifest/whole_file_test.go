@@ -8,35 +8,35 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 )
 
-func TestWhichFileAnInstructorMustWriteToAddASetting(t *testing.T) {
+func TestWhichFileAnInstructorAddsASettingTo(t *testing.T) {
 	values := map[string]string{"track": "isr", "strict": "true", "limits.cpu": "2s", "suites.random.count": "5"}
 	for _, test := range []struct {
 		situation string
 		run       Run
-		want      attention.NewFile
+		want      attention.SettingsFile
 	}{
-		{"there is a file", Run{Edition: 2, Config: ConfigFile{Path: "/a.yaml"}}, attention.NewFile{}},
-		{"an old release had overrides", Run{Overrides: decision.Overrides{"ada": {}}}, attention.NewFile{}},
-		{"an old release had no file", Run{Values: values}, attention.NewFile{IsNeeded: true}},
+		{"there is a file", Run{Edition: 2, Config: ConfigFile{Path: "/a.yaml"}}, attention.SettingsFile{Name: "a.yaml"}},
+		{"an old release had overrides", Run{Overrides: decision.Overrides{"ada": {}}}, attention.SettingsFile{}},
+		{"an old release had no file", Run{Values: values}, attention.SettingsFile{IsMissing: true}},
 		{
 			"flags gave two settings", Run{Edition: 2, Values: values, Named: []string{"strict", "suites.random.count"}},
-			attention.NewFile{IsNeeded: true, Text: "strict: true\nsuites: {edition: 2, random: {count: 5}}\ntrack: isr"},
+			attention.SettingsFile{IsMissing: true, NewText: "strict: true\nsuites: {edition: 2, random: {count: 5}}\ntrack: isr"},
 		},
 		{
 			"the file is deleted", Run{Edition: 1, Values: values, Config: ConfigFile{Path: "/a.yaml", IsGone: true}},
-			attention.NewFile{IsNeeded: true, Text: "suites: {edition: 1}\ntrack: isr"},
+			attention.SettingsFile{IsMissing: true, NewText: "suites: {edition: 1}\ntrack: isr"},
 		},
 		{
 			"own cases have no edition", Run{Values: map[string]string{"suites.cases": "a"}, Named: []string{"suites.cases"}},
-			attention.NewFile{IsNeeded: true, Text: "suites: {cases: a}"},
+			attention.SettingsFile{IsMissing: true, NewText: "suites: {cases: a}"},
 		},
 		{
 			"there is a hidden seed", Run{Edition: 2, Values: map[string]string{hiddenSeed: "918273"}},
-			attention.NewFile{IsNeeded: true, Text: "suites: {edition: 2, hidden: {seed: SECRET}}\n# " + secretIsSeed},
+			attention.SettingsFile{IsMissing: true, NewText: "suites: {edition: 2, hidden: {seed: SECRET}}\n# " + secretIsSeed},
 		},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			if got := test.run.newFile(); got != test.want {
+			if got := test.run.settingsFile(); got != test.want {
 				t.Errorf("got %+v", got)
 			}
 		})
