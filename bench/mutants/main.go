@@ -3,7 +3,7 @@
 // which are wrong mutants that pass all cases or all variations, and then the table for docs/development/performance.md. The exit status
 // is 1 if a count fails its gate; see package gate.
 //
-//	go run ./bench/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N]
+//	go run ./bench/mutants [-tuning] [-track ID [-program FILE]] [-sample N] [-traces N] [-seed N] [-unexposed N]
 package main
 
 import (
@@ -53,6 +53,7 @@ func main() {
 	flag.IntVar(&o.sample, "sample", defaultSample, "try at most this many edits from each of a program's five rounds of edits")
 	flag.IntVar(&o.traces, "traces", defaultTraces, "the number of random traces")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample and of the random traces")
+	flag.IntVar(&o.unexposed, "unexposed", 0, "also print up to this many mutants of each program that no trace exposes")
 	flag.Parse()
 	patterns := heldOutPrograms
 	if *tuning {

@@ -22,6 +22,9 @@ type options struct {
 	sample int
 	traces int
 	seed   uint64
+	// unexposed is the number of mutants to print although they pass every trace. Each is either equivalent to the
+	// program, or shows a gap in the cases and in the random traces. Only reading can tell which.
+	unexposed int
 }
 
 // A tally counts the wrong mutants of one program, or of several. It is one row of the table that the command prints.
@@ -82,10 +85,14 @@ func measure(p program, o options) (tally, error) {
 	if err != nil {
 		return t, err
 	}
+	var unexposed []string
 	for _, m := range sample(rounds, o) {
 		a, err := process.ask(m)
 		if err != nil {
 			return t, err
+		}
+		if a.Verdict == equivalent {
+			unexposed = append(unexposed, fmt.Sprintf("not exposed: %s, %s\n\n", p.path, a.Edit))
 		}
 		if a.Verdict != wrong {
 			continue
@@ -100,7 +107,17 @@ func measure(p program, o options) (tally, error) {
 		}
 		t.report += fmt.Sprintf("%s, %s\n\n%s\n", p.path, a.Edit, indented(trace.WithReplies().String()))
 	}
+	t.report += strings.Join(evenlySpaced(unexposed, o.unexposed), "")
 	return t, nil
+}
+
+// evenlySpaced returns at most count of the items, from all parts of the list.
+func evenlySpaced(items []string, count int) (chosen []string) {
+	count = min(count, len(items))
+	for i := range count {
+		chosen = append(chosen, items[i*len(items)/count])
+	}
+	return chosen
 }
 
 // load sends the program's source and all traces to the process that runs mutants.py, and checks that the unedited program

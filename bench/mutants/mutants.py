@@ -102,7 +102,7 @@ class Program:
         case, variation = first_failed(code, self.cases), first_failed(code, self.variations)
         failed = case or variation or first_failed(code, self.random)
         if not failed:
-            return {"verdict": "equivalent"}
+            return {"verdict": "equivalent", "edit": self.describe(edits)}
         return {
             "verdict": "wrong",
             "input": failed["input"],

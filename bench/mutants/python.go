@@ -59,7 +59,7 @@ type mutant struct {
 // An answer is what mutants.py reports about one mutant.
 type answer struct {
 	Verdict                       string
-	Edit                          string // for a wrong mutant, the edited line and the change
+	Edit                          string // the edited line and the change
 	Input                         string // for a wrong mutant, a trace that it fails
 	PassesCases, PassesVariations bool
 	Gain                          float64 // for a graded mutant, its score on the variations minus its score on the cases
