@@ -3,7 +3,7 @@ package cases
 import "io/fs"
 
 // NewestEdition is the number of the newest edition. Editions are numbered from 1, and alike in all tracks.
-const NewestEdition = 2
+const NewestEdition = 3
 
 // An Edition is one version of a track's built-in cases. A released edition never changes, so that an assignment keeps
 // its points. All editions of a track have the same stages. The fields are those of [Track]. The zero value stands for

@@ -54,7 +54,8 @@ func TestAnEndlessLoopGetsAShortLimit(t *testing.T) {
 	used := checkScoreIsKept(t, builtInSuite(t), func(input string) time.Duration {
 		return time.Millisecond + time.Hour*time.Duration(strings.Count(input, "FETCH"))
 	})
-	if used > time.Minute {
+	// Each of the three generated cases is long, and so gets the full limit of five seconds.
+	if used > time.Minute+15*time.Second {
 		t.Errorf("the simulated runs took %v", used)
 	}
 }

@@ -6,11 +6,17 @@ import (
 	"embed"
 
 	"isrgrade/cases"
+	"isrgrade/internal/editionfs"
 	"isrgrade/reference/failover/mistakes"
 )
 
 //go:embed 1-copies 2-members 3-election 4-truncation 5-loss 6-operator 7-min-isr 8-elr
 var files embed.FS
+
+// older holds how the first two editions, which have the same cases, differ from the third.
+//
+//go:embed edition1
+var older embed.FS
 
 // Track returns the track.
 func Track() cases.Track {
@@ -20,7 +26,8 @@ func Track() cases.Track {
 		// The starter program lacks these stages or rules.
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files,
-		Scenes: playgroundExamples(), Buttons: buttons(),
+		Editions: []cases.Edition{{Files: editionfs.Older(files, older, "edition1")}, {}, {Files: files}},
+		Scenes:   playgroundExamples(), Buttons: buttons(),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"io/fs"
 
 	"isrgrade/cases"
+	"isrgrade/internal/editionfs"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -15,10 +16,11 @@ import (
 //go:embed 1-log 2-fetch 3-shrink 4-caught-up 5-rejoin 6-high-watermark 7-min-isr
 var files embed.FS
 
-// edition1 holds the first edition: its cases in cases/, and its replacement cases in fair/.
+// older holds how each earlier edition differs from the next: in cases/ for the cases, and in fair/ for the replacement
+// cases.
 //
-//go:embed edition1
-var edition1 embed.FS
+//go:embed edition1 edition2
+var older embed.FS
 
 // dialects holds the built-in dialect files, which describe other formats for this exercise. Its
 // folder fair/ holds replacement cases for dialects that leave some behaviour unspecified.
@@ -30,8 +32,8 @@ var dialects embed.FS
 func Track() cases.Track {
 	dialectFiles, _ := fs.Sub(dialects, "dialects") // Sub fails only for an invalid path
 	fairFiles, _ := fs.Sub(dialects, "dialects/fair")
-	firstFiles, _ := fs.Sub(edition1, "edition1/cases")
-	firstFairFiles, _ := fs.Sub(edition1, "edition1/fair")
+	third := cases.Edition{Files: files, FairFiles: fairFiles}
+	second := editionBefore(third, "edition2")
 	return cases.Track{
 		ID: "isr", Title: "the leader of one Kafka partition",
 		Usual:  true, // the default track
@@ -40,7 +42,15 @@ func Track() cases.Track {
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
 		Scenes:  playgroundExamples(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,
-		Editions: []cases.Edition{{Files: firstFiles, FairFiles: firstFairFiles}, {Files: files, FairFiles: fairFiles}},
+		Editions: []cases.Edition{editionBefore(second, "edition1"), second, third},
+	}
+}
+
+// editionBefore returns the edition whose differences from newer are in the folder dir.
+func editionBefore(newer cases.Edition, dir string) cases.Edition {
+	return cases.Edition{
+		Files:     editionfs.Older(newer.Files, older, dir+"/cases"),
+		FairFiles: editionfs.Older(newer.FairFiles, older, dir+"/fair"),
 	}
 }
 

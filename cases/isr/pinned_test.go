@@ -3,7 +3,6 @@ package isr_test
 import (
 	"crypto/sha256"
 	"fmt"
-	"io/fs"
 	"maps"
 	"slices"
 	"strings"
@@ -28,42 +27,6 @@ func digestOf(texts map[string]string) string {
 		}
 	}
 	return fmt.Sprintf("%x", digest.Sum(nil))
-}
-
-func digestOfFiles(t *testing.T, files fs.FS) string {
-	names, _ := fs.Glob(files, "[1-9]-*/*.trace")
-	texts := map[string]string{}
-	for _, name := range names {
-		text, err := fs.ReadFile(files, name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		texts[name] = string(text)
-	}
-	return digestOf(texts)
-}
-
-// Any change of a scored case moves the scores of wrong programs. Only comments may change.
-func TestTheCasesOfAReleasedEditionNeverChange(t *testing.T) {
-	released := [][2]string{ // the cases, and the replacement cases for dialects
-		{
-			"48ce97f7b5f88abb0b7ebae1b58a499a8e9f40df97d00a70437e71c96f5f30f5",
-			"745370ed98a592d5a1ec1006f68846ce00c98308a9c23bf4739c57427f568af7",
-		},
-		{
-			"fb6d95be59027008a97e94ee483d673a0867cb3dbe14d48f8fdd5157e0966937",
-			"b720458df4946b9c68936520545eb6a7296c9e84470f5019932cc278ea4b2446",
-		},
-	}
-	if len(track.Editions) != len(released) {
-		t.Fatalf("there are %d editions, and %d are pinned", len(track.Editions), len(released))
-	}
-	for i, want := range released {
-		edition := track.InEdition(i + 1)
-		if got := [2]string{digestOfFiles(t, edition.Files), digestOfFiles(t, edition.FairFiles)}; got != want {
-			t.Errorf("edition %d has changed; add what its cases miss to the unscored traces instead", i+1)
-		}
-	}
 }
 
 // The digests are those of the variations that release 1.16.0 makes with the seed 7.

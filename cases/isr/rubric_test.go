@@ -7,6 +7,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/tracktest"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
@@ -71,8 +72,9 @@ func TestAMistakeOfTheLessonCostsHalfOfItsOwnStageAndLessOfEveryOther(t *testing
 	}
 }
 
+// The generated cases are left out, because they are meant to expose the mistakes of every stage.
 func TestMostMistakesOfTheCatalogueCostMostInTheirOwnStage(t *testing.T) {
-	suite := tracktest.BuiltIn(t, &track)
+	suite := slices.DeleteFunc(tracktest.BuiltIn(t, &track), tracktest.HasAllRules)
 	var cheap, misplaced []string
 	for entry, mistake := range track.Catalogue {
 		l := lossOf(suite, mistake.Stage, track.NewPlayer(reference.Mutation{Entry: entry}))
@@ -86,6 +88,32 @@ func TestMostMistakesOfTheCatalogueCostMostInTheirOwnStage(t *testing.T) {
 	if len(cheap) > 8 || len(misplaced) > 12 {
 		t.Errorf("under a quarter of their own stage (at most 8): %v\nmore in another stage (at most 12): %v",
 			cheap, misplaced)
+	}
+}
+
+// pointsOf returns the score of a program with the given mistakes.
+func pointsOf(t *testing.T, ids ...string) (points float64) {
+	suite, rules := tracktest.BuiltIn(t, &track), gapFromMistakes(t, ids...).rules()
+	for _, stage := range track.Stages {
+		own := lists.Filter(suite, func(tc cases.Case) bool { return tc.Stage == stage.ID })
+		passed := lists.Filter(own, func(tc cases.Case) bool { return !exposes(tc, rules) })
+		points += float64(stage.Weight*len(passed)) / float64(len(own))
+	}
+	return points
+}
+
+// A student who tries a rule, and slips by one character, must not get less than one who leaves it out.
+func TestASlipAtABoundaryCostsLessThanTheMissingRule(t *testing.T) {
+	const minPoints = 87.5
+	for slip, worse := range map[string]string{
+		"min-isr-strict":       "min-isr-ignored",
+		"second-branch-strict": "no-second-branch",
+		"rejoin-above-hw":      "early-rejoin",
+		"shrink-at-limit":      "hw-decreases",
+	} {
+		if got := pointsOf(t, slip); got < minPoints || got < pointsOf(t, worse) {
+			t.Errorf("%s gets %.2f points, and %s %.2f", slip, got, worse, pointsOf(t, worse))
+		}
 	}
 }
 
@@ -131,12 +159,16 @@ func TestACaseHasTheSituationOfAnotherStageOnlyIfItNeedsIt(t *testing.T) {
 		// Only a lost tail or the second branch can show that a follower was removed between two checks.
 		"3-shrink/the-check-runs-at-status-only": lostTail,
 		// A follower that rejoins below the leader's LEO survives the next check only by the second branch.
-		"5-rejoin/caught-up-while-outside":    secondBranch,
-		"5-rejoin/late-and-back-all-the-same": secondBranch,
-		"5-rejoin/remembered-while-outside":   secondBranch,
-		"5-rejoin/the-hw-is-enough":           secondBranch,
+		"5-rejoin/back-with-little-of-the-log": secondBranch,
+		"5-rejoin/caught-up-while-outside":     secondBranch,
+		"5-rejoin/late-and-back-all-the-same":  secondBranch,
+		"5-rejoin/remembered-while-outside":    secondBranch,
+		"5-rejoin/the-hw-is-enough":            secondBranch,
 	}
 	for _, tc := range tracktest.BuiltIn(t, &track) {
+		if tracktest.HasAllRules(tc) {
+			continue
+		}
 		for _, situation := range situationsIn(t, tc) {
 			if tc.Stage != stageOf[situation] && needs[tc.Name] != situation {
 				t.Errorf("%s has %s, which belongs to %s", tc.Name, situation, stageOf[situation])

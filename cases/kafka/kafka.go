@@ -6,11 +6,17 @@ import (
 	"embed"
 
 	"isrgrade/cases"
+	"isrgrade/internal/editionfs"
 	"isrgrade/reference/kafka/mistakes"
 )
 
 //go:embed 1-log 2-fetch 3-acks 4-shrink 5-expand 6-min-isr 7-refusals 8-epochs
 var files embed.FS
+
+// older holds how the first two editions, which have the same cases, differ from the third.
+//
+//go:embed edition1
+var older embed.FS
 
 // Track returns the track.
 func Track() cases.Track {
@@ -20,6 +26,7 @@ func Track() cases.Track {
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "3-acks", "4-shrink", "5-expand", "6-min-isr", "8-epochs"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Scenes: playgroundExamples(), Buttons: buttons(),
+		Editions: []cases.Edition{{Files: editionfs.Older(files, older, "edition1")}, {}, {Files: files}},
 	}
 }
 

@@ -6,11 +6,17 @@ import (
 	"embed"
 
 	"isrgrade/cases"
+	"isrgrade/internal/editionfs"
 	"isrgrade/reference/produce/mistakes"
 )
 
 //go:embed 1-answers 2-wait 3-shrink 4-min-isr 5-after-append 6-timeout 7-consume 8-resign
 var files embed.FS
+
+// older holds how the first two editions, which have the same cases, differ from the third.
+//
+//go:embed edition1
+var older embed.FS
 
 // Track returns the track.
 func Track() cases.Track {
@@ -20,7 +26,8 @@ func Track() cases.Track {
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files,
-		Scenes: playgroundExamples(), Buttons: buttons(),
+		Editions: []cases.Edition{{Files: editionfs.Older(files, older, "edition1")}, {}, {Files: files}},
+		Scenes:   playgroundExamples(), Buttons: buttons(),
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -158,12 +159,14 @@ func TestEveryCaseHasAUniqueTitle(t *testing.T) {
 	})
 }
 
-// The exception is one long case in each track, which a program with a small array or buffer fails.
+// The exceptions are the generated cases, and one long case in each track, which a program with a small array or buffer
+// fails.
 func TestEveryCaseIsShortAndExplainsAStep(t *testing.T) {
 	const limit, minLong, maxLong = 25, 300, 450
 	explained := func(step cases.Step) bool { return len(step.Comments) > 0 }
 	forEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
 		want := limitsOf(track)
+		suite = slices.DeleteFunc(suite, tracktest.HasAllRules)
 		long := slices.IndexFunc(suite, func(tc cases.Case) bool {
 			return minLong <= len(tc.Trace.Steps) && len(tc.Trace.Steps) <= maxLong
 		})
@@ -177,6 +180,21 @@ func TestEveryCaseIsShortAndExplainsAStep(t *testing.T) {
 			if !want.titleSuffices && !slices.ContainsFunc(tc.Trace.Steps, explained) {
 				t.Errorf("%s: no step has a comment", tc.Name)
 			}
+		}
+	})
+}
+
+func TestTheLastStageHasGeneratedCasesWithDifferentHeaders(t *testing.T) {
+	forEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
+		headers := map[string]bool{}
+		for _, tc := range lists.Filter(suite, tracktest.HasAllRules) {
+			headers[strings.Join(tc.Trace.Header(), "\n")] = true
+			if last := track.Stages[len(track.Stages)-1].ID; tc.Stage != last {
+				t.Errorf("%s is not in the stage %s", tc.Name, last)
+			}
+		}
+		if len(headers) < 3 {
+			t.Errorf("the generated cases have %d headers, want 3 or more", len(headers))
 		}
 	})
 }

@@ -29,7 +29,7 @@ type Account struct {
 const (
 	maxEdits = 2
 	// When the search adds two mutations, it ranks the choices for the first one on at most rankedRuns runs.
-	rankedRuns = 24
+	rankedRuns = 48
 	// Only this many of the best choices for the first mutation are combined with each possible second one.
 	firstMutations = 24
 	accountRounds  = 4 // how often search and experiments alternate

@@ -17,9 +17,9 @@ import (
 
 func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *testing.T) {
 	earlier, substrings := isr.CorrectRules(), isr.CorrectRules()
-	// This shows only if the second branch puts a follower on the limit, which no case does.
+	// This shows only if the second branch puts a fifth follower on the limit, which no case does.
 	earlier.Remember = func(s *isr.State, i int, t, offset int64) {
-		isr.CorrectRules().Remember(s, i, t-1, offset)
+		isr.CorrectRules().Remember(s, i, t-int64(i/5), offset)
 	}
 	leaves := substrings.Leaves
 	substrings.Leaves = func(c *isr.Config, s *isr.State, i int, t int64) bool {

@@ -136,7 +136,8 @@ def fetch(p, b):
     if offset > 0:
         epoch, end = look_up(p, p.leader, p.epochs[b][-1])
         if epoch != p.epochs[b][-1] or end < offset:
-            truncate(p, b, min(end, look_up(p, b, epoch)[1]))
+            own, own_end = look_up(p, b, epoch)
+            truncate(p, b, min(end, own_end) if own == epoch else own_end)
             return
     told = p.hw[p.leader]
     p.reported[b] = offset
