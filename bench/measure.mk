@@ -49,8 +49,8 @@ eval-release: ## the JSON keys of all earlier releases
 bench: ## ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...
 
-bench-class: build ## batch on classes of 200; BASE=PATH compares with another build
-	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' class
+bench-class: build ## batch on classes of 200; BASE=PATH compares with another build; EDITION=N
+	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' $(if $(EDITION),-edition $(EDITION)) class
 
 PROGRAMS ?= 30
 bench-check: build ## wall time and lines of check on PROGRAMS wrong programs, against the build BASE=PATH

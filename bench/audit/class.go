@@ -39,7 +39,7 @@ func benchmarkClasses(o options) error {
 	}
 	for _, kind := range kinds {
 		dir := filepath.Join("out", ".class."+kind)
-		if err := writeClass(dir, kind, cmp.Or(o.sample, 200), o.seed); err != nil {
+		if err := writeClass(dir, kind, o); err != nil {
 			return err
 		}
 		cpu, scores, err := gradeClass(o.binary, dir)
@@ -105,7 +105,8 @@ func programsOfClass(kind string) (right, wrong []sources, err error) {
 }
 
 // writeClass writes a class in which every second program is wrong. No program is repeated before all have been used.
-func writeClass(dir, kind string, size int, seed uint64) error {
+func writeClass(dir, kind string, o options) error {
+	size := cmp.Or(o.sample, 200)
 	right, wrong, err := programsOfClass(kind)
 	if err = cmp.Or(err, os.RemoveAll(dir)); err != nil {
 		return err
@@ -114,8 +115,9 @@ func writeClass(dir, kind string, size int, seed uint64) error {
 		return fmt.Errorf("there is no class %q; give py, java or midwork", kind)
 	}
 	fmt.Printf("%d submissions from %d right and %d wrong programs in %s\n", size, len(right), len(wrong), kind)
-	rand.New(rand.NewPCG(seed, 0)).Shuffle(len(wrong), reflect.Swapper(wrong))
-	files := []txtar.File{{Name: "grading.yaml", Data: []byte("suites: {hidden: {seed: 7, vary: true}}\n")}}
+	rand.New(rand.NewPCG(o.seed, 0)).Shuffle(len(wrong), reflect.Swapper(wrong))
+	settings := fmt.Appendf(nil, "suites: {edition: %d, hidden: {seed: 7, vary: true}}\n", o.edition)
+	files := []txtar.File{{Name: "grading.yaml", Data: settings}}
 	for i := range size {
 		programs := [][]sources{right, wrong}[i%2]
 		for name, text := range programs[i/2%len(programs)] {

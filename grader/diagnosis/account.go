@@ -29,9 +29,9 @@ type Account struct {
 const (
 	maxEdits = 2
 	// When the search adds two mutations, it ranks the choices for the first one on at most rankedRuns runs.
-	rankedRuns = 48
+	rankedRuns = 24
 	// Only this many of the best choices for the first mutation are combined with each possible second one.
-	firstMutations = 24
+	firstMutations = 48
 	accountRounds  = 4 // how often search and experiments alternate
 	freshTraces    = 8 // the number of new random traces on which an account is tested
 	maxAccounts    = 200
