@@ -29,7 +29,7 @@ var (
 	otherProcessCalls = []string{
 		"ptrace", "process_vm_readv", "process_vm_writev", "process_madvise", "process_mrelease",
 		"kcmp", "pidfd_getfd", "get_robust_list", "migrate_pages", "move_pages",
-		"sched_setaffinity", "sched_setscheduler", "sched_setparam", "sched_setattr", "setpriority", "ioprio_set",
+		"sched_setscheduler", "sched_setparam", "sched_setattr", "setpriority", "ioprio_set",
 	}
 
 	// These calls use System V and POSIX IPC objects. Such objects outlive their process, and their memory does not
@@ -129,6 +129,8 @@ func denials(self threadIdentity, rules Rules) []denial {
 		}},
 		// Deny access to the resource limits of other processes of the same user.
 		{"prlimit64", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: 0}}},
+		// A thread may choose only its own processors, which .NET does for each thread that it starts.
+		{"sched_setaffinity", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: 0}}},
 		// Deny signals to the thread that starts programs.
 		{"kill", lowWordIs(0, thread)},
 		{"tkill", lowWordIs(0, thread)},
