@@ -17,6 +17,7 @@ import (
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/reference"
+	"isrgrade/runner/toolchain"
 )
 
 // joinSplitPaths undoes the forgotten quotes around a path with spaces, if the path exists and its first and last word do not.
@@ -37,13 +38,18 @@ func joinSplitPaths(args []string) []string {
 // It returns an error if several cases follow the flag, but not a whole folder.
 func joinCaseFiles(args []string) ([]string, error) {
 	caseName := regexp.MustCompile(`\.(trace|in|out|ans|txt|md)$|^\d-[a-z-]+$`) // such as 1.in, or the stage 3-shrink
+	isCase := func(arg string) bool {
+		if !caseName.MatchString(filepath.Base(arg)) || strings.HasPrefix(arg, "-") {
+			return false
+		}
+		return !osfile.IsFile(arg) || len(toolchain.Programs(arg)) == 0 // a.out is a program
+	}
 	for at := 0; at < len(args) && args[at] != "--"; at++ {
 		if args[at] != "--cases" && args[at] != "--hidden" {
 			continue
 		}
 		end := at + 1
-		for end < len(args) && caseName.MatchString(filepath.Base(args[end])) && !strings.HasPrefix(args[end], "-") &&
-			filepath.Dir(args[end]) == filepath.Dir(args[at+1]) {
+		for end < len(args) && isCase(args[end]) && filepath.Dir(args[end]) == filepath.Dir(args[at+1]) {
 			end++
 		}
 		files := cmdflag.ExpandWildcards(args[at+1 : end])
