@@ -34,7 +34,7 @@ type builder struct {
 
 	latest        *toolchain.Compiled
 	latestProgram *toolchain.Program // the program of the latest build
-	scriptErr     error              // why [Grader.callScriptIfSilent] failed for the latest build
+	scriptErr     error              // why [builder.callScriptIfBetter] failed for the latest build
 	// silentPrograms holds, for each language, one candidate that printed no reply. [pipeline.checkSilentPrograms] later tests
 	// whether that language's tools work on this machine. The files of these builds may already be deleted.
 	silentPrograms []toolchain.Prepared
@@ -66,7 +66,7 @@ func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Co
 		b.close()
 		compiled := toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain)
 		b.latest, b.latestProgram = &compiled, c.Submission.Program
-		b.scriptErr = b.callScriptIfSilent(ctx, b.runners[0], compiled)
+		b.scriptErr = b.callScriptIfBetter(ctx, c, compiled)
 	}
 	return b.latest
 }
@@ -75,7 +75,13 @@ func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Co
 func (b *builder) build(ctx context.Context, c intake.Candidate) builtProgram {
 	p, err := b.compile(ctx, c).Prepare(ctx, c.Product)
 	err = cmp.Or(err, b.scriptErr)
-	return builtProgram{p, err, grader.Program{Name: b.name, SHA256: p.SHA256, Language: p.Language, Spec: p.Spec, Launch: p.Launch, Folder: p.Folder}}
+	return builtProgram{p, err, b.programOf(p)}
+}
+
+func (b *builder) programOf(p toolchain.Prepared) grader.Program {
+	return grader.Program{
+		Name: b.name, SHA256: p.SHA256, Language: p.Language, Spec: p.Spec, Launch: p.Launch, Folder: p.Folder,
+	}
 }
 
 // Products returns the names of the executables or main classes that the candidate's build makes.

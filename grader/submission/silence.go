@@ -12,7 +12,6 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
-	"isrgrade/runner/toolchain"
 )
 
 // explainSilence is for a program that prints nothing. It returns a copy of its first hint that also reports whether
@@ -23,33 +22,12 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 		return nil
 	}
 	switch g.probe(ctx, r, program.Spec) {
-	case silentAfterReading:
+	case endsAfterReading:
 		hint.Advice += ". It does read standard input"
-	case silentWithoutReading:
+	case endsWithoutReading:
 		hint.Advice += ". It ends without reading standard input"
 	}
 	return &hint
-}
-
-// callScriptIfSilent makes a Python program call the function that its project names as the script, if the plain file
-// prints nothing.
-func (g Grader) callScriptIfSilent(ctx context.Context, r runner.Runner, compiled toolchain.Compiled) error {
-	if !compiled.HasScript() {
-		return nil
-	}
-	prepared, err := compiled.Prepare(ctx, "")
-	if err != nil {
-		return err
-	}
-	plain := g.probe(ctx, r, prepared.Spec)
-	called := func() probeResult { return g.probe(ctx, r, prepared.Spec) }
-	return compiled.TryScript(func() bool { return needsCall(plain, called) })
-}
-
-// needsCall reports whether a file needs the call of its script, given how it behaves without that call and with it. A
-// file that reads its input may have made the call itself, so it needs another only if it then prints something.
-func needsCall(plain probeResult, called func() probeResult) bool {
-	return plain == silentWithoutReading || plain == silentAfterReading && called() == prints
 }
 
 func hasIOError(r result.Result, id string) bool {
@@ -63,10 +41,9 @@ const pipeSize = 4096
 type probeResult int
 
 const (
-	inconclusive probeResult = iota // it printed nothing and failed, or could not be run
-	prints
-	silentAfterReading
-	silentWithoutReading
+	inconclusive probeResult = iota // it failed, or could not be run
+	endsAfterReading
+	endsWithoutReading
 )
 
 // probeInput returns the first visible case that has a reply and fits a pipe. It does not depend on which cases were
@@ -98,9 +75,6 @@ func (g Grader) probe(ctx context.Context, r runner.Runner, spec runner.Spec) pr
 	}
 	spec.Stdin = reader
 	outcome, err := r.Run(ctx, spec, nil, g.Options.Limits)
-	if outcome.StdoutBytes > 0 {
-		return prints
-	}
 	if err != nil || trial.VerdictOf(outcome) != result.Accepted {
 		return inconclusive
 	}
@@ -109,7 +83,7 @@ func (g Grader) probe(ctx context.Context, r runner.Runner, spec runner.Spec) pr
 	case err != nil:
 		return inconclusive
 	case len(left) < written:
-		return silentAfterReading
+		return endsAfterReading
 	}
-	return silentWithoutReading
+	return endsWithoutReading
 }
