@@ -69,10 +69,11 @@ func InPlace(submission toolchain.Submission) Staged {
 	part := Part{Path: submission.Path}
 	staged := Staged{Parts: []Part{part}}
 	if info, err := os.Stat(part.Path); err == nil && info.IsDir() && submission.Program == nil {
-		// The user is working on the sources, so an old binary beside them is of no interest.
+		// The user is working on the sources, so an old binary or a backup beside them is of no interest.
 		programs := toolchain.Programs(part.Path)
 		staged.Candidates = slices.DeleteFunc(attempt{parts: staged.Parts}.candidates(), func(c Candidate) bool {
-			return !slices.ContainsFunc(programs, func(p toolchain.Program) bool { return p.Name == c.Name })
+			isFallback := !slices.ContainsFunc(programs, func(p toolchain.Program) bool { return p.Name == c.Name })
+			return isFallback && (c.IsPrebuilt() || c.isTestOrBackup())
 		})
 	}
 	for i := range staged.Candidates {

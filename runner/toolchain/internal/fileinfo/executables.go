@@ -5,6 +5,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"time"
 )
@@ -30,15 +31,22 @@ func ExecutablesBelow(folder string) (map[string]time.Time, error) {
 			return nil
 		}
 		info, err := entry.Info()
-		if err != nil || !IsExecutable(info) {
+		if err != nil {
 			return err
 		}
-		if head, err := headIn(root, path); err == nil && IsProgram(head) {
+		head, err := headIn(root, path)
+		if err == nil && (IsExecutable(info) && IsProgram(head) || LacksPermission(info, head)) {
 			found[path] = info.ModTime()
 		}
 		return nil
 	})
 	return found, err
+}
+
+// LacksPermission reports whether a file is a script that has lost its permission to execute, as it does in many
+// archives.
+func LacksPermission(info fs.FileInfo, head []byte) bool {
+	return runtime.GOOS != "windows" && !IsExecutable(info) && KindOf(head) == ScriptFile
 }
 
 // graderName is the name of isrgrade's own executable. ExecutablesBelow skips it, because a student's

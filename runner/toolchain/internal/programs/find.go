@@ -152,7 +152,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	case original == name && len(s.sources) < maxSources:
 		s.sources = append(s.sources, name)
 	case original != name && len(s.backups) < maxBackups && fileinfo.HasContent(file) && l.HasMain(fileinfo.TextOf(file)):
-		s.backups = append(s.backups, Program{Name: name, Minor: true})
+		s.backups = append(s.backups, Program{Name: name, Minor: true, TestOrBackup: true})
 	}
 	return nil
 }

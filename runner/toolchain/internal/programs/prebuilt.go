@@ -25,7 +25,10 @@ func Fallbacks(folder string, programs []Program) []Program {
 	for _, name := range s.executables() {
 		_, isSource := lang.OfFile(fileinfo.WithoutBackupSuffix(name))
 		if !isSource && !s.isOldBuild(name) && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
-			found = append(found, Program{Name: name, Minor: true, Prebuilt: isBinary(filepath.Join(folder, name))})
+			found = append(found, Program{
+				Name: name, Minor: true,
+				TestOrBackup: fileinfo.IsTestBackupOrOutput(name), Prebuilt: isBinary(filepath.Join(folder, name)),
+			})
 		}
 	}
 	if len(buildOutput(folder)) == 0 {

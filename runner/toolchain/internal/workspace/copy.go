@@ -194,12 +194,18 @@ func (c *copier) copyFile(name, target string) error {
 	if info.Size() > c.limits.bytes-c.bytes {
 		return c.tooBigError()
 	}
-	return c.copyContent(in, info, target)
+	head := make([]byte, 256)
+	length, _ := in.ReadAt(head, 0) // copying reports a file that cannot be read
+	permissions := 0o644 | info.Mode().Perm()&0o111
+	if fileinfo.LacksPermission(info, head[:length]) {
+		permissions = 0o755
+	}
+	return c.copyContent(in, permissions, target)
 }
 
 // copyContent copies an open file.
-func (c *copier) copyContent(in io.Reader, info fs.FileInfo, name string) error {
-	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
+func (c *copier) copyContent(in io.Reader, permissions fs.FileMode, name string) error {
+	out, err := c.to.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, permissions)
 	if err != nil {
 		return fmt.Errorf("making a file of the copy: %w", err)
 	}
@@ -216,7 +222,7 @@ func (c *copier) copyContent(in io.Reader, info fs.FileInfo, name string) error 
 	}
 	hash.Sum(item.Sum[:0])
 	c.items = append(c.items, item)
-	if info.Mode().Perm()&0o111 != 0 {
+	if permissions&0o111 != 0 {
 		err = closeProgram(out)
 	} else {
 		err = out.Close()
@@ -273,4 +279,13 @@ func CopyPaths(root string, paths []string, target string) ([]Item, error) {
 		}
 	}
 	return items, nil
+}
+
+// Replace makes the folder target a copy of the folder source, whatever target holds.
+func Replace(target, source string) error {
+	if err := errors.Join(tempfolder.RemoveAll(target), os.Mkdir(target, 0o755)); err != nil {
+		return fmt.Errorf("making a fresh copy: %w", err)
+	}
+	_, err := CopyFolder(source, target)
+	return err
 }
