@@ -40,6 +40,8 @@ func (u *unpacker) cleanCopy(part Part) (archives, txtSources []string, err erro
 		case !writtenByStudent:
 		case archive.Extension(name) != "":
 			archives = append(archives, name)
+		case strings.EqualFold(path.Ext(name), ".jar"):
+			u.jars = append(u.jars, jar{file, Part{Label: path.Join(part.Label, name), upload: part.upload}})
 		case withoutTxt(name) != name:
 			txtSources = append(txtSources, name)
 			// The student has added .txt to a source file, as in leader.py.txt. The caller also tries it under its name without

@@ -44,6 +44,7 @@ type attempt struct {
 	unopened []refusal // the uploads and archives that were refused as a whole
 	leftOut  []refusal // the single files that were left out of an archive or a folder
 	notes    []string
+	jars     []jar
 }
 
 // unpacker copies the attempts of one submission. Its limits hold for all of them together.
@@ -94,7 +95,8 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 			return attempt{}, err
 		}
 	}
-	return u.attempt, nil
+	err := u.openJars()
+	return u.attempt, err
 }
 
 // recordRefusal records err and returns nil if err is an *archive.RefusedError, so that the other uploads
