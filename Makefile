@@ -13,7 +13,7 @@ export GOGC ?= 400
 export GOFLAGS := $(filter-out -trimpath,$(shell go env GOFLAGS)) -trimpath
 
 .PHONY: help help-measure build install install-check dist dist-check demo playground generate golden screenshot clean
-.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-wine race fuzz mutation
+.PHONY: test integration integration-tests integration-oracle integration-kotlin integration-dotnet integration-wine race fuzz mutation
 .PHONY: student-check image-check consumers lint lint-python lint-support verify
 
 list-targets = grep -E '^[a-z-]+:.*\#\# ' $(1) | sed -E 's/:.*\#\# /\t/' | expand -t 16
@@ -87,6 +87,9 @@ integration-oracle:
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|HarmlessChanges|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs
 	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '$(KOTLIN_TESTS)' ./cmd/isrgrade/e2e ./grader/class ./runner/toolchain
+
+integration-dotnet: # only the tests that need the .NET SDK
+	CGO_ENABLED=0 ISRGRADE_TIER=integration $(GOTEST) -- -vet=off -run '^TestIntegrationDotnet$$' ./cmd/isrgrade/e2e
 
 integration-wine: # check programs with the Windows builds of their tools under Wine; needs micromamba
 	test -d out/.windows || .ci/wine-tools "$$PWD/out/.windows"

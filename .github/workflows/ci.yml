@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [checks, windows, quick, commands, packages, slurm, release] # see .ci/run
+        part: [checks, windows, dotnet, quick, commands, packages, slurm, release] # see .ci/run
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
@@ -25,7 +25,7 @@ jobs:
         with:
           go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
-      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin and Windows' tools with it
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin, .NET and Windows' tools with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the part, as root because it installs packages

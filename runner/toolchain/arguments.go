@@ -11,6 +11,7 @@ import (
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/refs"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
@@ -62,13 +63,20 @@ func withLinks(spec runner.Spec, folder string, paths []string) runner.Spec {
 
 // withScriptFiles lets a script, copied into the build folder w, find the files that it starts or loads by a
 // path relative to the working directory.
-func (p *preparer) withScriptFiles(ctx context.Context, spec runner.Spec, script string, w workspace.Dir) (runner.Spec, error) {
+func (p *preparer) withScriptFiles(
+	ctx context.Context, spec runner.Spec, r recipe.Recipe, w workspace.Dir,
+) (runner.Spec, error) {
+	script := filepath.Join(w.ProgramDir, r.Sources[0])
 	if w.CheckPathsStayInside([]string{script}) != nil {
 		return spec, nil
 	}
 	var err error
 	if lang.OfSource(script).References.IsShellScript {
 		spec, err = p.withInterpretersOf(ctx, spec, script)
+	}
+	if root := r.StartDir(w); r.StartLevel > 0 {
+		files := fileinfo.FilesBelow(root, fileinfo.Recursive, func(string) bool { return true })
+		return withLinks(spec, root, files), err
 	}
 	loaded := refs.LoadedFromWorkDir(script, w.Src)
 	if p.linkSources {

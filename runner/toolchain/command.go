@@ -37,8 +37,11 @@ func (p *preparer) prepareCommand(ctx context.Context, words []string) (Prepared
 		spec.Read, args = append(spec.Read, fileinfo.PathToExpose(script)), args[at+1:]
 	}
 	spec, linked := withArguments(spec, args)
-	if filepath.Base(found.Path) == "mono" {
+	switch filepath.Base(found.Path) {
+	case "mono":
 		spec.Env = append(spec.Env, lang.MonoEnv()...)
+	case "dotnet":
+		spec.Env = append(spec.Env, lang.DotnetEnv()...)
 	}
 	items, err := workspace.HashFiles(words[1:])
 	if err != nil {

@@ -116,7 +116,7 @@ func (c Compiled) prepareProduct(ctx context.Context, product string) (Prepared,
 	command := spec.Argv
 	spec, argumentFiles := withArguments(spec, args)
 	if len(r.Sources) > 0 {
-		if spec, err = p.withScriptFiles(ctx, spec, filepath.Join(w.ProgramDir, r.Sources[0]), w); err != nil {
+		if spec, err = p.withScriptFiles(ctx, spec, r, w); err != nil {
 			return prepared, err
 		}
 	}

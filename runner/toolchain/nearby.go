@@ -10,7 +10,8 @@ import (
 
 // WithMoreSources is for a script that was prepared from path with the given options, and has failed with the given
 // standard error. Reading a script does not reveal all that it loads, so WithMoreSources returns other options to try:
-// with the sources near the user's own file, and with its modules in the working directory.
+// with the sources near the user's own file, with its modules in the working directory, and with the files of the
+// project's root there.
 func (p Prepared) WithMoreSources(options Options, path string, stderr []byte) (tries []Options) {
 	if p.build == nil || p.build.recipe.Language.CompileTogether || p.build.recipe.Language.IsNative() {
 		return nil
@@ -22,6 +23,11 @@ func (p Prepared) WithMoreSources(options Options, path string, stderr []byte) (
 	if hasModules := len(tries) > 0 || len(p.build.scripts()) > 1; hasModules && !options.linkSources {
 		options.linkSources = true
 		tries = append(tries, options)
+	}
+	if r := p.build.recipe; r.StartLevel == 0 {
+		for _, options.startLevel = range r.HigherStartLevels(p.build.dir) {
+			tries = append(tries, options)
+		}
 	}
 	return tries
 }

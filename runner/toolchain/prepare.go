@@ -203,6 +203,9 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 // buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
 func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
 	r, doubt, advice := p.chooseScript(ctx, w, r)
+	if slices.Contains(r.HigherStartLevels(w), p.startLevel) {
+		r.StartLevel = p.startLevel
+	}
 	if p.isRelease && r.Language.HasHeaders() {
 		r.Language.Build += " -DNDEBUG"
 		r.Language.ManualBuild += " -DNDEBUG"

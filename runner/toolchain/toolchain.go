@@ -83,6 +83,7 @@ type Options struct {
 type sourceAccess struct {
 	extraSources []string // files to copy with a single source file, although it is not seen to need them
 	linkSources  bool     // the working directory gets links to all sources
+	startLevel   int      // see [recipe.Recipe.StartLevel]
 }
 
 // Prepared is a program that can be run any number of times until Close.

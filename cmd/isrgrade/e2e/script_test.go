@@ -29,6 +29,14 @@ func TestIntegrationScripts(t *testing.T) {
 	runScripts(t, advice, "testdata/integration")
 }
 
+func TestIntegrationDotnet(t *testing.T) {
+	tier.Integration(t)
+	if _, err := exec.LookPath("dotnet"); err != nil {
+		t.Skip("no .NET SDK")
+	}
+	runScripts(t, new(follower), "testdata/dotnet")
+}
+
 // scriptCopies copies the scripts in dir, with "run isrgrade" in place of "exec isrgrade", because a built-in command
 // such as exec cannot be extended.
 func scriptCopies(t *testing.T, dir string) (copies []string) {

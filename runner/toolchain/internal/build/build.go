@@ -65,7 +65,29 @@ type Stats struct {
 
 // Build compiles the program that r describes in the build folder w, if its language has a build command. The argument
 // subject is the submission's path, for error messages.
-func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (built Result, err error) {
+func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (Result, error) {
+	built, err := b.buildWithTools(ctx, w, r, subject)
+	if err == nil || r.Language.OlderTools == nil {
+		return built, err
+	}
+	debuglog.Fallback(ctx, "the usual tools of "+r.Language.Name, err)
+	r.Language = r.Language.OlderTools(r.Language)
+	older, olderErr := b.buildWithTools(ctx, w, r, subject)
+	if olderErr == nil {
+		return older, nil
+	}
+	// The usual tools know the whole language, so their error is the true one.
+	if errors.As(err, new(*CompileError)) || Rejection(olderErr) == nil {
+		return built, err
+	}
+	Rejection(olderErr).Remark = r.Language.RejectionRemark
+	return older, olderErr
+}
+
+// buildWithTools builds r with the tools that its language needs.
+func (b Builder) buildWithTools(
+	ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string,
+) (built Result, err error) {
 	tools, err := b.Finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
 		return built, err
@@ -79,6 +101,11 @@ func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, su
 	}
 	if r, err = b.withDownloadedPackages(ctx, w, r, tools); err != nil {
 		return built, err
+	}
+	if configure := r.Language.Configure; configure != nil {
+		if err := configure(w, r.Sources, tools); err != nil {
+			return built, err
+		}
 	}
 	if r.Language.Build != "" {
 		if r, err = b.compileLeniently(ctx, w, r, tools, &built); err != nil {
@@ -222,10 +249,10 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 	}
 	values := Placeholders(w, r, tools)
 	if len(r.Sources) > 0 {
-		values["{main}"] = "./" + r.Sources[0]
+		values["{main}"] = "./" + fileinfo.Relative(r.StartDir(w), values["{main}"])
 	}
 	words := Expand(r.Language.Build, values, withDotSlash(r.Sources))
-	spec := commandInFolder(w.ProgramDir, slices.Concat(words, r.IncludeFlags("."), r.HiddenFlags))
+	spec := commandInFolder(r.StartDir(w), slices.Concat(words, r.IncludeFlags("."), r.HiddenFlags))
 	spec.Env = slices.Concat(env, []string{"PATH=" + installed.SearchPath(tools)}, ReplacePlaceholders(r.Language.BuildEnv, values))
 	spec.Read = fileinfo.MinimalPaths(slices.Concat(reads, r.ReadPaths, r.BuildReadPaths, b.AllowRead, []string{w.Root}))
 	spec.Write = []string{w.Src, w.Out, w.Cache}

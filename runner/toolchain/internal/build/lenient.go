@@ -20,17 +20,27 @@ import (
 
 // This file builds a program that only older or newer compilers accept.
 
-// compileLeniently builds r in any standard and, if the compiler rejects it, with the language's lenient flags. If those
-// fail too, it returns the first error, which is the one that the student's own compiler would print.
+// compileLeniently builds r in any standard and, if the compiler rejects it, in the lenient ways of its language. If
+// those fail too, it returns the error that costs the points. A failed build leaves the copy as it was.
 func (b Builder) compileLeniently(
 	ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, built *Result,
 ) (recipe.Recipe, error) {
+	restore, err := keepCopy(w, r)
+	if err != nil {
+		return r, err
+	}
 	usual, usualErr := b.compileInAnyStandard(ctx, w, r, tools, built)
-	// Every compiler takes a .C file for C++, and the error advises another name.
-	hasCapitalC := slices.ContainsFunc(r.Sources, func(name string) bool { return filepath.Ext(name) == ".C" })
-	if Rejection(usualErr) == nil || hasCapitalC {
+	if Rejection(usualErr) == nil {
 		return usual, usualErr
 	}
+	if err := restore(); err != nil {
+		return r, err
+	}
+	// Every compiler takes a .C file for C++, and the error advises another name.
+	if slices.ContainsFunc(r.Sources, func(name string) bool { return filepath.Ext(name) == ".C" }) {
+		return usual, usualErr
+	}
+	rejections := []*CompileError{Rejection(usualErr)}
 	for lenient, err := range lenientRecipes(w, r, tools) {
 		if err != nil {
 			return r, err
@@ -38,15 +48,32 @@ func (b Builder) compileLeniently(
 		stats, err := b.Compile(ctx, w, lenient, tools)
 		if Rejection(err) == nil {
 			built.Stats = stats
-			built.Rejection = Rejection(usualErr).Output
+			built.Rejection = rejections[0].Output
 			built.firstRejection = built.Rejection
 			return lenient, err
 		}
-		if goVersionError.Match(Rejection(usualErr).Output) { // That error would hide those that cost the points.
-			usualErr = err
+		rejections = append(rejections, Rejection(err))
+		if err := restore(); err != nil {
+			return r, err
 		}
 	}
-	return usual, usualErr
+	return usual, withoutForgivenErrors(rejections)
+}
+
+// keepCopy returns a function that undoes what a build of r has done to the copy. Only a Makefile writes among the
+// sources, so for other programs the function does nothing.
+func keepCopy(w workspace.Dir, r recipe.Recipe) (restore func() error, err error) {
+	if r.Language.Name != recipe.MakefileName {
+		return func() error { return nil }, nil
+	}
+	kept := filepath.Join(w.Root, "fresh") // no build can write here
+	restore = func() error {
+		if err := workspace.Replace(w.Src, kept); err != nil {
+			return err
+		}
+		return r.ResetTimes(w)
+	}
+	return restore, workspace.Replace(kept, w.Src)
 }
 
 // lenientRecipes yields the ways to build r that an older or a newer compiler would accept. Each is prepared in w just
@@ -61,6 +88,21 @@ func lenientRecipes(w workspace.Dir, r recipe.Recipe, tools map[string]installed
 				return
 			}
 		}
+		if form := r.Language.LenientForm; form != nil {
+			other := r
+			if other.Language = form(r.Language); !yield(other, nil) {
+				return
+			}
+		}
+		// Perl's syntax check loads the modules, which a script may name by their paths from the project's root.
+		if r.Language.BuildLoadsModules && r.StartLevel == 0 {
+			above := r
+			for _, above.StartLevel = range r.HigherStartLevels(w) {
+				if !yield(above, nil) {
+					return
+				}
+			}
+		}
 		if r.Language.Name != recipe.MakefileName || runtime.GOOS == "windows" {
 			return
 		}
@@ -69,8 +111,7 @@ func lenientRecipes(w workspace.Dir, r recipe.Recipe, tools map[string]installed
 			for _, flags := range l.Standards.Lenient {
 				path, err := wrapCompiler(w, tools, l.Needs[0], flags)
 				wrapped := r
-				// The option -B makes the object files of the failed build again.
-				wrapped.Language.BuildEnv = slices.Concat(r.Language.BuildEnv, []string{"PATH=" + path, "MAKEFLAGS=-B"})
+				wrapped.Language.BuildEnv = slices.Concat(r.Language.BuildEnv, []string{"PATH=" + path})
 				if !yield(wrapped, err) {
 					return
 				}

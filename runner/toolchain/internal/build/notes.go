@@ -18,6 +18,7 @@ var (
 		`use of undeclared identifier )?\W{1,3}((?:find|count|remove|copy)(?:_if)?|(?:stable_)?sort|` +
 		`(?:min|max)_element|(?:all|any|none)_of|(?:lower|upper)_bound|binary_search|reverse|unique|` +
 		`transform|for_each)\b`)
+	unknownLimits      = regexp.MustCompile(`error: .*\bnumeric_limits\b`)
 	repeatedDefinition = regexp.MustCompile(`(?:multiple definition of |duplicate symbol:? )\W{0,3}_?(\w{1,40})`)
 	goVersionError     = regexp.MustCompile(`go\.mod requires go >=|check go\.mod\)`)
 	firstError         = regexp.MustCompile(`(?m)^(?:\./)?(.{1,80}?:\d+):\d+: error: (.{1,120}?)(?: \[-W.*)?\r?$`)
@@ -40,6 +41,9 @@ func (r Result) Notes() []string {
 	var notes []string
 	if match := unknownAlgorithm.FindSubmatch(r.firstRejection); match != nil {
 		notes = append(notes, fmt.Sprintf(someCompilers+"Add #include <algorithm> for %s.", match[1]))
+	}
+	if unknownLimits.Match(r.firstRejection) && (header == nil || header[1] != "<limits>") {
+		notes = append(notes, someCompilers+"Add #include <limits> for numeric_limits.")
 	}
 	if header != nil && r.firstRejection != nil && header[1] != "<algorithm>" {
 		notes = append(notes, someCompilers+"Add "+include+".")

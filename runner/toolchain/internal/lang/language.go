@@ -59,6 +59,7 @@ type Language struct {
 	Standards         Standards // the versions of the language to try
 	FailsIfRestricted bool      // set if the runtime cannot run at runner.LevelRestricted
 	VendoringAdvice   string    // advice on including libraries, shown if a build needs the network
+	BuildLoadsModules bool      // set if the syntax check fails without the modules of the program
 	// KeepsByteOrderMark is set if the interpreter takes a byte order mark for part of the program.
 	KeepsByteOrderMark bool
 	// ConvertEncoding converts a source to the encoding that the compiler expects.
@@ -71,6 +72,14 @@ type Language struct {
 	// Language to use. The argument main is the main file, relative to w.ProgramDir, and origin is the
 	// folder that was copied.
 	Adapt func(l Language, w *workspace.Dir, main, origin string) (Language, error)
+	// Configure is called before the build, once the tools are found. It may write to w.Out, and add to tools.
+	Configure func(w workspace.Dir, sources []string, tools map[string]installed.Tool) error
+	// LenientForm returns the Language to try if the same tools reject the program.
+	LenientForm func(l Language) Language
+	// OlderTools returns the Language to use if the tools in Needs are missing, or reject the program.
+	OlderTools func(l Language) Language
+	// RejectionRemark is set by OlderTools. It is shown if they reject a program, and the usual tools are missing.
+	RejectionRemark string
 	// FindProducts is called after the build, and returns the executables or classes that could be run as
 	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
 	// none has such a name, it returns them all together with an error.
@@ -82,6 +91,8 @@ type Language struct {
 	SourcesInSubfolders bool     // sources may be in subfolders
 	MainStems           []string // usual names of a main file, without extension, in addition to CommonMainStems
 	UniqueMainPattern   string   // a regular expression for the main function, if only one file may have one
+	// HasTopLevelCode reports whether a source has statements that take the place of a main function.
+	HasTopLevelCode func(code string) bool
 	// RepeatableMainPattern takes the place of UniqueMainPattern in a language, such as Java, in which several files of
 	// one program may have a main function.
 	RepeatableMainPattern string

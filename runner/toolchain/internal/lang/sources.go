@@ -50,7 +50,11 @@ func MoveMainFirst(names []string, stemOf func(string) string) bool {
 // programs need no main function.
 func (l Language) HasMain(text string) bool {
 	main := cmp.Or(l.UniqueMainPattern, l.RepeatableMainPattern)
-	return main == "" || MatchesMain(regexp.MustCompile(main), l.Code(text))
+	if main == "" {
+		return true
+	}
+	code := l.Code(text)
+	return matchesMain(regexp.MustCompile(main), code) || l.HasTopLevelCode != nil && l.HasTopLevelCode(code)
 }
 
 // WithIncludedFiles returns the [Language.Code] of a source, followed by that of the first few files that it includes
@@ -68,9 +72,9 @@ func WithIncludedFiles(file, text string) string {
 
 var localInclude = regexp.MustCompile(`(?m)^#\s*include\s*"([^"\n]+)"`)
 
-// MatchesMain reports whether the [Language.Code] of a source has a line that matches pattern. It ignores code
+// matchesMain reports whether the [Language.Code] of a source has a line that matches pattern. It ignores code
 // between #if and #endif, which is often a module's self-test.
-func MatchesMain(pattern *regexp.Regexp, code string) bool {
+func matchesMain(pattern *regexp.Regexp, code string) bool {
 	depth := 0
 	for line := range strings.Lines(code) {
 		line = strings.TrimRight(line, "\r\n")

@@ -1,8 +1,6 @@
 package lang
 
 import (
-	"isrgrade/internal/source/scan"
-	"isrgrade/internal/suggest"
 	"isrgrade/runner/toolchain/internal/installed"
 )
 
@@ -27,6 +25,8 @@ func Secondary() []Language {
 			CourseID:         "perl",
 			InterpreterNames: []string{"perl"},
 			References:       References{Extensions: []string{".pm"}, Imports: moduleImports, LoadsFromWorkDir: true},
+
+			BuildLoadsModules: true,
 		},
 		{
 			Name:       "Lua",
@@ -65,28 +65,6 @@ func Secondary() []Language {
 	return rows
 }
 
-func csharpLanguage() Language {
-	return Language{
-		Name:              "C#",
-		Extensions:        []string{".cs"},
-		Comments:          scan.CComments(),
-		Literals:          scan.CSharp,
-		Needs:             []installed.Need{monoNeed(), mcsNeed()},
-		Build:             "{mcs} -out:{out}/program.exe {sources}",
-		BuildEnv:          MonoEnv(),
-		Run:               "{mono} {out}/program.exe",
-		RunEnv:            MonoEnv(),
-		CompileTogether:   true,
-		FailsIfRestricted: true,
-		UniqueMainPattern: `\bstatic\s.*\bMain\s*\(`,
-		ManualBuild:       "mcs -out:{stem}.exe {sources}",
-		ManualRun:         "mono {stem}.exe",
-		Sample:            "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
-		CourseID:          "csharp",
-		References:        References{DeclarationPattern: declarationOfJavaLike},
-	}
-}
-
 func phpLanguage() Language {
 	return Language{
 		Name:             "PHP",
@@ -106,32 +84,8 @@ func phpLanguage() Language {
 	}
 }
 
-// MonoEnv returns an environment that keeps Mono from publishing its counters in /dev/shm, and from
-// warning on standard output that a confined program may not set the priority of a thread.
-func MonoEnv() []string {
-	return []string{"MONO_DISABLE_SHARED_AREA=1", "MONO_LOG_LEVEL=error", "MONO_LOG_DEST=/dev/null"}
-}
-
 // phpFlags send each warning to standard error once, whatever php.ini says.
 const phpFlags = " -d display_errors=stderr -d log_errors=0 "
-
-// monoSettings returns the files that map the names of Mono's native libraries.
-func monoSettings() []string { return []string{"/etc/mono/config", "/etc/mono/4.5"} }
-
-func monoNeed() installed.Need {
-	return installed.Need{
-		Role: "mono", Candidates: []string{"mono"}, ConfigFiles: monoSettings(), Install: "Mono", Version: []string{"--version"},
-		Alternative: "with .NET, publish the project (dotnet publish -o out), then: " +
-			suggest.Example("check -- dotnet out/NAME.dll"),
-	}
-}
-
-func mcsNeed() installed.Need {
-	return installed.Need{
-		Role: "mcs", Candidates: []string{"mcs"}, SameFolderAs: "mono", ConfigFiles: monoSettings(),
-		Install: "Mono's C# compiler", Version: []string{"--version"},
-	}
-}
 
 // phpProbe is a PHP program that prints the paths of the interpreter and of its configuration files.
 // Without those files PHP loads no extension, not even ctype. The program resolves links, because

@@ -18,6 +18,9 @@ func TestEveryRowOfTheTableIsComplete(t *testing.T) {
 			t.Errorf("%s lacks a required field", l.Name)
 		}
 		known := slices.Clone(general)
+		if l.Configure != nil {
+			known = append(known, "{csc}")
+		}
 		for _, n := range l.Needs {
 			known = append(known, "{"+n.Role+"}")
 			if len(n.Candidates) == 0 || n.Install == "" || len(n.Version) == 0 {

@@ -37,6 +37,8 @@ func TypeScript() Language {
 		CourseID:   "typescript",
 		References: nodeReferences(typeScriptFiles),
 		Adapt:      adaptTypeScript,
+		// A lone file does not say that it is a module, but only a module may have a top-level await.
+		LenientForm: asModule,
 	}
 }
 
@@ -58,8 +60,12 @@ func withModuleType(l Language, folder string) Language {
 	if err != nil || json.Unmarshal(content, &manifest) != nil || manifest.Type != "module" {
 		return l
 	}
-	asModule := strings.NewReplacer("--format=cjs", "--format=esm", ".cjs", ".mjs", commonJSNames, "")
-	l.Build, l.Run = asModule.Replace(l.Build), asModule.Replace(l.Run)
+	return asModule(l)
+}
+
+func asModule(l Language) Language {
+	replacer := strings.NewReplacer("--format=cjs", "--format=esm", ".cjs", ".mjs", commonJSNames, "")
+	l.Build, l.Run, l.LenientForm = replacer.Replace(l.Build), replacer.Replace(l.Run), nil
 	return l
 }
 

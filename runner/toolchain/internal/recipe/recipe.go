@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
@@ -36,6 +37,8 @@ type Recipe struct {
 	Standard           string               // the flags for the language version with which the program was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
+	// StartLevel is the number of folders between a script's own and the one in which it is meant to be started.
+	StartLevel int
 	// NextBuild is set for a build in two steps, such as CMake's, in which Language.Build only configures the project. It
 	// is called after that step, and returns the command that compiles.
 	NextBuild func(w workspace.Dir) (string, error)
@@ -249,4 +252,21 @@ func (r Recipe) WithStandard(standard, extra string) Recipe {
 	r.Language.ManualBuild = strings.Replace(r.Language.ManualBuild, "{standard}", standard, 1)
 	r.Standard, r.HiddenFlags = standard, strings.Fields(extra)
 	return r
+}
+
+// StartDir returns the folder of the copy from which the program's relative paths begin.
+func (r Recipe) StartDir(w workspace.Dir) string {
+	return filepath.Join(w.ProgramDir, strings.Repeat("../", r.StartLevel))
+}
+
+// HigherStartLevels returns the values of StartLevel, other than 0, that a script in w could need. A project's root is
+// seldom more than two folders above its main file.
+func (r Recipe) HigherStartLevels(w workspace.Dir) (levels []int) {
+	if r.Language.CompileTogether || r.Language.IsNative() {
+		return nil
+	}
+	for r.StartLevel = 1; r.StartLevel <= 2 && osfile.Within(r.StartDir(w), w.Src); r.StartLevel++ {
+		levels = append(levels, r.StartLevel)
+	}
+	return levels
 }

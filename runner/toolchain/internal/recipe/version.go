@@ -3,7 +3,6 @@ package recipe
 import (
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -44,10 +43,9 @@ func (r Recipe) sourcesWithOneMain(texts map[string]string) ([]string, error) {
 	if r.Language.UniqueMainPattern == "" {
 		return r.Sources, nil
 	}
-	mainPattern := regexp.MustCompile(r.Language.UniqueMainPattern)
 	var mains, parts []string
 	for _, name := range r.Sources {
-		if lang.MatchesMain(mainPattern, texts[name]) {
+		if r.Language.HasMain(texts[name]) {
 			mains = append(mains, name)
 		} else {
 			parts = append(parts, name)
