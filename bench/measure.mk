@@ -43,7 +43,7 @@ eval-audit: build ## check each claim in the reports of faulty programs by runni
 	go run ./bench/audit -isrgrade $(BIN) -set midwork claims
 	go run ./bench/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
 
-eval-release: ## the JSON keys of all earlier releases
+eval-release: ## the JSON keys of all earlier releases, and the scores of the last two
 	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade/e2e
 
 bench: ## ns a command, a suite, a run at each level against plain exec
