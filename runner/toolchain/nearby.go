@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/refs"
 )
 
@@ -24,10 +25,14 @@ func (p Prepared) WithMoreSources(options Options, path string, stderr []byte) (
 		options.linkSources = true
 		tries = append(tries, options)
 	}
-	if r := p.build.recipe; r.StartLevel == 0 {
-		for _, options.startLevel = range r.HigherStartLevels(p.build.dir) {
-			tries = append(tries, options)
-		}
+	// A single file gets the folders above it only with the sources that are added.
+	hasFolderAbove := len(options.extraSources) > 0 || len(p.build.recipe.HigherStartLevels(p.build.dir)) > 0
+	if !hasFolderAbove || options.startLevel > 0 || p.build.recipe.StartLevel > 0 {
+		return tries
+	}
+	for level := 1; level <= recipe.MaxStartLevel; level++ {
+		options.startLevel = level
+		tries = append(tries, options)
 	}
 	return tries
 }

@@ -146,13 +146,19 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 // copies the nearby sources that it uses.
 func (p *preparer) compileFile(ctx context.Context, submission Submission, file string) Compiled {
 	var l lang.Language
-	compiled := p.copyAndBuild(ctx, submission, func(w *workspace.Dir) (recipe.Recipe, string, error) {
+	extraSources := p.extraSources
+	copyWithReferences := func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, digest, err := copyFile(w, submission.Path, file)
 		if l = r.Language; err != nil || !p.Local {
 			return r, digest, err
 		}
-		return recipe.WithReferences(w, r, digest, file, p.extraSources)
-	})
+		return recipe.WithReferences(w, r, digest, file, extraSources)
+	}
+	compiled := p.copyAndBuild(ctx, submission, copyWithReferences)
+	if rejected := build.Rejection(compiled.err); p.Local && l.BuildLoadsModules && rejected != nil {
+		extraSources = slices.Concat(extraSources, refs.Nearby(file, string(rejected.Output)))
+		return p.copyAndBuild(ctx, submission, copyWithReferences)
+	}
 	if p.Local && errors.As(compiled.err, new(*CompileError)) {
 		if copyTo, ok := recipe.WithSiblings(file, l); ok {
 			compiled = p.copyAndBuild(ctx, submission, copyTo)

@@ -133,7 +133,7 @@ func failsAlike(a, b *trial.Run, mutants []reference.Simulator) bool {
 		!slices.ContainsFunc(mutants, func(mutant reference.Simulator) bool { return reproduces(mutant, a) && !reproduces(mutant, b) })
 }
 
-// crashMessage returns the message that a crashed run wrote to standard error, without its numbers.
+// crashMessage returns the last line that a crashed run wrote to standard error, without its numbers.
 func crashMessage(run *trial.Run) string {
 	lines := hints.StderrTail(run.Outcome.Stderr, 1)
 	if run.Verdict != result.RunTimeError || len(lines) == 0 {

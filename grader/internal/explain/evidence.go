@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/source/sourceline"
 	"isrgrade/internal/suggest"
 )
 
@@ -77,6 +78,9 @@ func InputAndStderr(r *trial.Run) *result.Evidence {
 // splitStderr returns the last lines of a run's standard error, and those before them.
 func splitStderr(r *trial.Run) (earlier, last []string) {
 	lines := hints.StderrTail(r.Outcome.Stderr, math.MaxInt)
+	if at := sourceline.MessageLine(lines); at >= 0 { // a long stack trace must not push the message out
+		lines = lines[:min(len(lines), at+maxStderrLines)]
+	}
 	if at := len(lines) - maxStderrLines; at > 0 {
 		return lines[:at], lines[at:]
 	}

@@ -17,7 +17,7 @@ var nodeFrames = sync.OnceValue(func() *regexp.Regexp {
 })
 
 // StderrTail returns the last count lines of stderr, without blank lines and Node's internal frames.
-// It keeps each Java frame once. If the stack trace is still too long, the lines begin with the error's message.
+// It keeps each Java frame once, so that a stack overflow does not push out the name of the error.
 func StderrTail(stderr []byte, count int) []string {
 	var lines []string
 	frames := map[string]bool{}
@@ -27,11 +27,7 @@ func StderrTail(stderr []byte, count int) []string {
 			frames[line] = strings.HasPrefix(line, "\tat ")
 		}
 	}
-	start := max(0, len(lines)-count)
-	if at := sourceline.MessageLine(lines); at >= 0 && at < start {
-		return lines[at : at+count]
-	}
-	return lines[start:]
+	return lines[max(0, len(lines)-count):]
 }
 
 // LastWords begins the hint that quotes a program's standard error. Its value must not change, because

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"sync"
 	"time"
+	"unicode"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
@@ -136,6 +137,7 @@ func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Lang
 	// The finder caches only Tool values, so the version is stored as a Tool's ProbeOutput.
 	answer, _ := b.Finder.Cached("version "+compiler.Path, func() (installed.Tool, error) {
 		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
+		spec.Env = slices.Concat(spec.Env, l.Needs[at].VersionEnv)
 		outcome, err := b.Runner.Run(ctx, spec, nil, DefaultLimits())
 		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
 			return installed.Tool{}, err
@@ -143,6 +145,9 @@ func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Lang
 		return installed.Tool{ProbeOutput: installed.FirstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
 	})
 	failed.Version = answer.ProbeOutput
+	if failed.Version != "" && unicode.IsDigit(rune(failed.Version[0])) { // the tool has not printed its name
+		failed.Version = filepath.Base(compiler.Path) + " " + failed.Version
+	}
 	return err
 }
 

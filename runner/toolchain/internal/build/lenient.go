@@ -96,8 +96,9 @@ func lenientRecipes(w workspace.Dir, r recipe.Recipe, tools map[string]installed
 		}
 		// Perl's syntax check loads the modules, which a script may name by their paths from the project's root.
 		if r.Language.BuildLoadsModules && r.StartLevel == 0 {
-			above := r
-			for _, above.StartLevel = range r.HigherStartLevels(w) {
+			for _, level := range r.HigherStartLevels(w) {
+				above := r
+				above.StartLevel = level
 				if !yield(above, nil) {
 					return
 				}

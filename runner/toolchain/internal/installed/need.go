@@ -18,6 +18,7 @@ type Need struct {
 	Probe        Probe    // how to ask the tool where it is installed; optional
 	Install      string   // what the user is told to install if the tool is not found
 	Version      []string // the arguments that make the tool print its version
+	VersionEnv   []string // the environment in which it prints nothing else, if it is confined
 	ConfigFiles  []string // files and folders that the tool reads outside its installation
 	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
 	// is found through tsx.

@@ -78,6 +78,6 @@ func monoNeed() installed.Need {
 func mcsNeed() installed.Need {
 	return installed.Need{
 		Role: "mcs", Candidates: []string{"mcs"}, SameFolderAs: "mono", ConfigFiles: monoSettings(),
-		Install: "Mono's C# compiler", Version: []string{"--version"},
+		Install: "Mono's C# compiler", Version: []string{"--version"}, VersionEnv: MonoEnv(),
 	}
 }

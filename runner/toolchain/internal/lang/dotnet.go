@@ -77,7 +77,8 @@ func configureDotnet(w workspace.Dir, sources []string, tools map[string]install
 	}
 	pack := filepath.Join(packs, versions[0])
 	usings := filepath.Join(w.Out, "GlobalUsings.cs")
-	options := "-optimize -unsafe -debug:embedded -nullable:annotations -warn:0 -utf8output\n\"" + usings + "\"\n"
+	// With -optimize, a stack trace would have wrong line numbers.
+	options := "-unsafe -debug:embedded -nullable:annotations -warn:0 -utf8output\n\"" + usings + "\"\n"
 	isLibrary := func(name string) bool { return filepath.Ext(name) == ".dll" }
 	for _, library := range fileinfo.FilesBelow(filepath.Join(pack, "ref"), fileinfo.Recursive, isLibrary) {
 		options += `-reference:"` + library + "\"\n"

@@ -93,6 +93,9 @@ func FromUsedSources(file, root string) Recipe {
 	if l.CompileTogether {
 		sources = refs.UsedSources(root, file, l)
 	}
+	if l.Name == "C#" {
+		sources = withProjectSources(sources, root)
+	}
 	return Recipe{Language: l}.withSources(sources)
 }
 

@@ -39,28 +39,10 @@ func RecognizeProject(folder string) (Recipe, bool, error) {
 		r, err := manifest.recipe(folder)
 		return r, err == nil, err
 	}
-	if sources := csharpSources(folder); len(sources) > 0 {
-		r, err := Recipe{Language: lang.Named("C#"), Sources: sources}.keepOneVersion(folder)
-		return r, err == nil, err
-	}
 	if script, _ := lang.PythonScript(folder); script != "" {
 		return Recipe{Language: lang.Named("Python"), Sources: []string{script}}, true, nil
 	}
 	return Recipe{}, false, nil
-}
-
-// csharpSources returns the sources of the C# project in a folder, if there is one. Like "dotnet build", it takes those
-// of all subfolders, except for build output. It also leaves out the projects inside this one.
-func csharpSources(folder string) []string {
-	if lang.CSharpProject(folder) == "" {
-		return nil
-	}
-	l := lang.Named("C#")
-	l.SourcesInSubfolders = true
-	return slices.DeleteFunc(sourcesOf(l, folder), func(name string) bool {
-		top, _, isBelow := strings.Cut(name, "/")
-		return isBelow && (top == "bin" || top == "obj" || lang.CSharpProject(filepath.Join(folder, top)) != "")
-	})
 }
 
 // goModule returns the recipe for the main package in the module's root or, failing that, for the only

@@ -55,7 +55,10 @@ type Recognizer func(folder string) (Recipe, bool, error)
 // that fails. Errors name the subject, the submission's path.
 func Recognize(w *workspace.Dir, subject string) (Recipe, error) {
 	for _, finders := range [][]Recognizer{
-		{RecognizeProject, RecognizeMakefile, RecognizeCMake, sourcesRecognizer(lang.Primary()), recognizeTopLevelExecutable},
+		{
+			RecognizeProject, RecognizeMakefile, RecognizeCMake, sourcesRecognizer(lang.Primary()),
+			recognizeCSharpProject, recognizeTopLevelExecutable,
+		},
 		{recognizeExecutable},
 		{sourcesRecognizer(lang.Secondary())},
 	} {
@@ -259,14 +262,18 @@ func (r Recipe) StartDir(w workspace.Dir) string {
 	return filepath.Join(w.ProgramDir, strings.Repeat("../", r.StartLevel))
 }
 
-// HigherStartLevels returns the values of StartLevel, other than 0, that a script in w could need. A project's root is
-// seldom more than two folders above its main file.
+// MaxStartLevel is the largest [Recipe.StartLevel]. A project's root is seldom further above its main file.
+const MaxStartLevel = 2
+
+// HigherStartLevels returns the values of StartLevel, other than 0, that a script in w could need.
 func (r Recipe) HigherStartLevels(w workspace.Dir) (levels []int) {
 	if r.Language.CompileTogether || r.Language.IsNative() {
 		return nil
 	}
-	for r.StartLevel = 1; r.StartLevel <= 2 && osfile.Within(r.StartDir(w), w.Src); r.StartLevel++ {
-		levels = append(levels, r.StartLevel)
+	for level := 1; level <= MaxStartLevel; level++ {
+		if osfile.Within(Recipe{StartLevel: level}.StartDir(w), w.Src) {
+			levels = append(levels, level)
+		}
 	}
 	return levels
 }
