@@ -123,13 +123,24 @@ func (s *Search) anyPairMove(*ScoredHypothesis) []ScoredHypothesis {
 func (s *Search) tabuMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	var results []ScoredHypothesis
 	for i, mutation := range stuck.Set {
-		// Search with a copy of s. It shares the cached losses, but needs its own cache of successors, since the ban changes
-		// them.
-		other := *s
-		other.banned, other.successorCache, other.shared, other.sharedFor = Hypothesis{mutation}, map[successorKey][]Hypothesis{}, nil, nil
-		start := other.climb(other.Score(stuck.Without(i)))
-		// The wide move is needed because the mistakes that the banned one resembles may hide each other in most runs.
-		results = append(results, other.improve(start, other.exchangeMove(dropOne, nonDecoys), other.wideMove))
+		banned := Hypothesis{mutation}
+		found := s.searchWithout(stuck.Without(i), banned)
+		// Other mutations with the same loss only imitate the banned one, so they are banned too.
+		for len(banned) < MaxMistakes && found.loss == stuck.loss && len(found.Set.Except(stuck.Set)) > 0 {
+			banned = slices.Concat(banned, found.Set.Except(stuck.Set))
+			found = s.searchWithout(stuck.Without(i), banned)
+		}
+		results = append(results, found)
 	}
 	return results
+}
+
+// searchWithout searches from a hypothesis, and adds none of the banned mutations.
+func (s *Search) searchWithout(start, banned Hypothesis) ScoredHypothesis {
+	// The copy shares the cached losses, but needs its own cache of successors, since the ban changes them.
+	other := *s
+	other.banned, other.successorCache = banned, map[successorKey][]Hypothesis{}
+	other.shared, other.sharedFor = nil, nil
+	// The wide move is needed because the mistakes that a banned one resembles may hide each other in most runs.
+	return other.improve(other.climb(other.Score(start)), other.exchangeMove(dropOne, nonDecoys), other.wideMove)
 }

@@ -44,7 +44,7 @@ var tuning = struct {
 }{
 	runLoss: 32, wordLoss: 16, restLoss: 64, maxWrongWords: 4, margin: 300, longRun: 100,
 	firstRuns: 3, thoroughRuns: 5, wideRuns: 40, firstCommands: 130,
-	rounds:  []struct{ runs, kept int }{{0, 96}, {7, 12}, {23, 3}},
+	rounds:  []struct{ runs, kept int }{{0, 96}, {7, 12}, {35, 5}},
 	maxTies: 12, maxStarts: 3,
 	experiments: 24, testRounds: 4, minSupport: 4, supportPerNoise: 6, supportPerDecoy: 3,
 	minUnreliableRuns: 8, unreliablePercent: 90,
