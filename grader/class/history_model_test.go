@@ -366,7 +366,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string
 		"were removed":              {m.removed[id], !m.everOverridden[id]},
 		"name one member":           {override.Key == memberKey && !accepted, override.Key != memberKey},
 		"above the maximum":         {aboveMaximum, res.Score <= res.MaxScore || override.Reviewed || command.Points != nil},
-		"wait for the next batch":   {pending, command.Program == m.graded[id]},
+		"wait for the next batch":   {pending && command.Program != res.GradedFile, command.Program == m.graded[id]},
 		"the grader failed":         {failed, !failed},
 		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
 		"scores under 30":           {now.score == "0" && undecided, !isLow && res.Score > 0},

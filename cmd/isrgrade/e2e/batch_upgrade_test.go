@@ -1,10 +1,12 @@
 package e2e
 
 import (
+	"errors"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -54,11 +56,23 @@ func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 				Setup: func(env *testscript.Env) error {
 					env.Setenv("PATH", filepath.Dir(binary)+string(os.PathListSeparator)+tools)
 					env.Setenv("XDG_CACHE_HOME", filepath.Join(env.WorkDir, "cache"))
-					return txtar.Write(archive, env.WorkDir)
+					return errors.Join(txtar.Write(archive, env.WorkDir), makeExecutable(env.WorkDir))
 				},
 			})
 		})
 	}
+}
+
+// makeExecutable restores the modes of the files that an archive lists in executables.txt. A submission's digest
+// covers them.
+func makeExecutable(dir string) error {
+	list, _ := os.ReadFile(filepath.Join(dir, "executables.txt")) // most archives have none
+	for name := range strings.Lines(string(list)) {
+		if err := os.Chmod(filepath.Join(dir, strings.TrimSpace(name)), 0o755); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // upgradeScripts returns the scripts to run on the folders of one of the releases. The releases take turns at the slow

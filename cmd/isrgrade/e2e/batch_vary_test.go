@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/setup"
@@ -16,7 +17,7 @@ import (
 )
 
 // lookupTable returns a Python program that knows only the answers of the built-in cases.
-func lookupTable(t *testing.T, track, dialect string) (source string, cases int) {
+func lookupTable(t *testing.T, track, dialect string) (source string, count int) {
 	exercise := exerciseIn(t, track, dialect)
 	all, _ := exercise.BuiltIn()
 	for _, c := range all {
@@ -70,7 +71,7 @@ func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 				return string(text)
 			}
 			right := read(root, "submissions", c.right)
-			table, cases := lookupTable(t, c.track, c.dialect)
+			table, count := lookupTable(t, c.track, c.dialect)
 			writeFile(t, class, "right.py", right)
 			writeFile(t, class, "honest.py", strings.ReplaceAll(right, " >= ", " > "))
 			writeFile(t, class, "table.py", table)
@@ -88,7 +89,7 @@ func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 			checkContains(t, read(dir, "graded/results.csv"), "accepted,100,100", "honest.py,Python,wrong_answer")
 			checkContains(t, read(dir, "list"), fmt.Sprintf("repeated\n    also: "+
 				"programs that score differently on the hidden cases than on the visible ones: "+
-				"passes %d visible cases, but fails", cases))
+				"passes %d visible cases, but fails", count))
 			list := strings.Join(strings.Fields(read(dir, "list")), " ")
 			if strings.Count(list, "with other numbers") != 1 || strings.Contains(list, "graded again") {
 				t.Errorf("want the table alone to be listed, and no new grade:\n%s", list)
@@ -115,7 +116,7 @@ func exerciseIn(t *testing.T, track, dialect string) *gen.Exercise {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cfg.Dialect = dialect
+	cfg.Dialect, cfg.Suites.Edition = dialect, new(cases.NewestEdition)
 	exercise, err := cfg.Exercise()
 	if err != nil {
 		t.Fatal(err)

@@ -12,7 +12,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/starter"
-	"isrgrade/internal/suggest"
 )
 
 func exportStudentCommand(c *console.Console) *cli.Command {
@@ -59,9 +58,8 @@ func exportStudent(c *console.Console, ctx *cli.Context) error {
 	}
 	graded.Notes = public.Notes // the points of the grade are shown, as in the README
 	if release, _ := d.WorkflowRelease(); public.TooOld(release) != "" {
-		const text = "the workflow's executable %s; the workflow fails until you update it too, with %s"
-		command := suggest.Example("export github --update")
-		graded.Notes = append(graded.Notes, fmt.Sprintf(text, public.TooOld(release), command))
+		const text = "the workflow's executable %s; the workflow fails until you update that export too"
+		graded.Notes = append(graded.Notes, fmt.Sprintf(text, public.TooOld(release)))
 	}
 	return writeExport(c, ctx, d, graded, files, "hand it out to your students")
 }

@@ -65,7 +65,7 @@ type Choice struct{ Text, Command string }
 func (c Concern) Choices(out string) (all []Choice) {
 	accept, undo := c.Commands(out)
 	if c.idsWhere(func(e AttentionEntry) bool { return e.WouldGain }) != nil {
-		all = penaltyChoices(c.Entries[0].SettingsFile, out)
+		all = penaltyChoices(c.Entries[0].SettingsFile)
 	}
 	if accept != "" {
 		all = append(all, Choice{Text: c.effectOfAccepting()}, Choice{Command: accept}) // both can be long

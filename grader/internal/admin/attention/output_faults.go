@@ -7,7 +7,6 @@ import (
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/result"
-	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
@@ -20,8 +19,8 @@ const examplePenalty result.Points = 1000
 // examplePenaltyLine returns the line that the list suggests for grading.yaml.
 func examplePenaltyLine() string { return result.OutputPenaltyKey + ": " + examplePenalty.String() }
 
-// penaltyChoices says how to add that line to the settings of the output folder out.
-func penaltyChoices(file SettingsFile, out string) []Choice {
+// penaltyChoices says how to add that line to the settings.
+func penaltyChoices(file SettingsFile) []Choice {
 	const purpose = "to treat all faults of output alike, "
 	line := Choice{Command: examplePenaltyLine()}
 	if !file.IsMissing {
@@ -29,9 +28,9 @@ func penaltyChoices(file SettingsFile, out string) []Choice {
 		return []Choice{{Text: purpose + "add this line to " + name + ", and run batch with --config:"}, line}
 	}
 	if file.NewText == "" {
-		const text = "write a grading.yaml with what the first command prints and this line, and run batch with --config:"
-		printing := textfmt.Visible(suggest.Example("batch --print-config -o %s", cmp.Or(out, "OUTPUT_FOLDER")))
-		return []Choice{{Text: purpose + text}, {Command: printing}, line}
+		const text = "write a grading.yaml with what batch prints with --print-config, add this line, " +
+			"and run batch with --config:"
+		return []Choice{{Text: purpose + text}, line}
 	}
 	all := []Choice{{Text: purpose + "write a grading.yaml with these lines, and run batch with --config:"}}
 	for kept := range strings.SplitSeq(file.NewText, "\n") {
