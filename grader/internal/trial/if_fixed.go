@@ -2,6 +2,7 @@ package trial
 
 import (
 	"slices"
+	"strings"
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/tolerant"
@@ -53,7 +54,8 @@ func readingOf(printed Run) Reading {
 		return Reading{Passes: true}
 	case read.EndedBadly(): // the crash may have cut the output
 		return Reading{}
-	case slices.ContainsFunc(read.Output.Replies, isIncomplete), surplus < 0 && read.mayHaveSkippedReply():
+	case slices.ContainsFunc(read.Output.Replies, isIncomplete), surplus < 0 && read.mayHaveSkippedReply(),
+		read.mayHaveJoinedDigits():
 		return Reading{Unreadable: result.IncompleteReply}
 	case surplus > 0 && read.HasFixedReplyCount():
 		return Reading{Unreadable: result.SeveralCandidates}
@@ -69,4 +71,17 @@ func (r *Run) mayHaveSkippedReply() bool {
 		}
 	}
 	return len(r.Output.Replies) == 0 && len(r.Output.Skipped) > 0
+}
+
+// mayHaveJoinedDigits reports whether a reply without its label "t=" has further digits before the right time. They
+// may be a debug print without a line end.
+func (r *Run) mayHaveJoinedDigits() bool {
+	for i, reply := range r.Output.Replies[:min(len(r.Output.Replies), len(r.Expected))] {
+		printed, _ := reply.Value("t")
+		right := FieldValues(r.Expected[i])["t"]
+		if len(reply.Faults) > 0 && right != "" && printed != right && strings.HasSuffix(printed, right) {
+			return true
+		}
+	}
+	return false
 }
