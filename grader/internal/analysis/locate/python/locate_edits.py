@@ -241,6 +241,8 @@ class Editor:
         for node in ast.walk(self.tree):
             if isinstance(node, (ast.UnaryOp, ast.BinOp, ast.BoolOp, ast.If, ast.Assign, ast.Expr)):
                 yield from self.replace(node, self.replacements(node))
+            if isinstance(node, ast.Subscript) and isinstance(node.slice, ast.BinOp):
+                yield from self.replace(node.slice, [b"0"])
             if isinstance(node, ast.For):
                 yield from self.replace(node.iter, [b"list(%s)" % self.text(node.iter)])
             if isinstance(node, (ast.If, ast.IfExp)):
@@ -274,7 +276,11 @@ class Editor:
             start, end = self.span(left)[1], self.span(right)[0]
             gap = self.source[start:end].replace(b"\t", b" ")
             old = gap.strip(b"() \n\\")
-            texts = [gap.replace(old, new) for new in alternatives(OPERATORS, old)]
+            others = alternatives(OPERATORS, old)
+            if isinstance(left, ast.Constant) or isinstance(right, ast.Constant):
+                # These are meant for sets. With a number, they would be right only by accident.
+                others = [new for new in others if new not in (b"|", b"&", b"^")]
+            texts = [gap.replace(old, new) for new in others]
             yield from self.splice(start, end, texts)
 
     def replacements(self, node: ast.expr | ast.stmt) -> list[bytes]:
@@ -286,7 +292,9 @@ class Editor:
         if isinstance(node, ast.UnaryOp):
             return [self.text(node.operand)]
         if isinstance(node, (ast.BinOp, ast.BoolOp)):
-            return [self.text(part) for part in operands(node)]
+            # Nobody corrects "n - 1" to "1".
+            parts = [p for p in operands(node) if not isinstance(p, ast.Constant)]
+            return [self.text(part) for part in parts]
         if isinstance(node, ast.If):
             swapped = text[2:] if text.startswith(b"elif") else b"el" + text
             return [swapped]
