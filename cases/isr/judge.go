@@ -245,6 +245,10 @@ func (j *stepJudge) judgeWrites() {
 	if size == len(j.config.Replicas) {
 		stage = "1-log"
 	}
-	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, *j.now.writable != (size >= j.config.MinISR),
-		"Your program %s writes with an ISR of size %d; MIN_ISR is %d.", does, size, j.config.MinISR)
+	observed := "Your program %s writes with an ISR of size %d; MIN_ISR is %d."
+	if *j.now.writable {
+		observed += " If its comparison is right, it may count a member twice."
+	}
+	isWrong := *j.now.writable != (size >= j.config.MinISR)
+	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, isWrong, observed, does, size, j.config.MinISR)
 }

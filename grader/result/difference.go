@@ -29,6 +29,9 @@ type Note struct {
 	Text string
 	// IsDeciding marks the note on the command at which a named mistake acts. A short report always shows it.
 	IsDeciding bool
+	// IsReason marks the notes on the last command that changes the state before the wrong value. A short report always
+	// shows them too.
+	IsReason bool `json:",omitempty"`
 }
 
 // The kinds of difference.

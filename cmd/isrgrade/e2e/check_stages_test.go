@@ -16,15 +16,20 @@ import (
 )
 
 // stagedPrograms returns a model-written solution as it was after each stage, beginning with the starter. In its file,
-// each line begins with the first and the last stage after which the program had that line.
-func stagedPrograms(t *testing.T, track string) []string {
+// each line begins with the first and the last stage after which the program had that line. An = between them marks a
+// line of the first exercise, which a student who extends that solution has from the start.
+func stagedPrograms(t *testing.T, track string, extends bool) []string {
 	text, err := os.ReadFile(filepath.Join("testdata/stages", track+".txt"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	programs := make([]string, 10)
 	for line := range strings.Lines(string(text)) {
-		for stage := line[0]; stage <= line[2]; stage++ {
+		first := line[0]
+		if extends && line[1] == '=' {
+			first = '1'
+		}
+		for stage := first; stage <= line[2]; stage++ {
 			programs[stage-'0'] += line[len("1-2 "):]
 		}
 	}
@@ -37,7 +42,7 @@ func TestIntegrationCheckTellsTheTruthAtEveryStage(t *testing.T) {
 	for _, track := range tracks.IDs() {
 		t.Run(track, func(t *testing.T) {
 			t.Parallel()
-			programs := stagedPrograms(t, track)
+			programs := stagedPrograms(t, track, false /* extends */)
 			switch {
 			case tier.Large():
 			case track == tracks.Default:
@@ -63,6 +68,35 @@ func TestIntegrationCheckTellsTheTruthAtEveryStage(t *testing.T) {
 				t.Errorf("the last step has %s points", last.Score)
 			}
 		})
+	}
+}
+
+// The integration tier takes the two steps at which the diagnosis alone would name a fault.
+func TestIntegrationAnUnwrittenStageIsNotCalledAFault(t *testing.T) {
+	tier.IntegrationAndEval(t)
+	needTools(t, "leader.py")
+	for _, row := range []struct {
+		track   string
+		extends bool
+		quick   []int
+	}{
+		{"isr", false, nil}, {"produce", false, nil}, {"produce", true, []int{0}},
+		{"kafka", false, []int{6}}, {"failover", false, nil},
+	} {
+		programs := stagedPrograms(t, row.track, row.extends)
+		for step, program := range programs[:len(programs)-1] {
+			if !tier.Large() && !slices.Contains(row.quick, step) {
+				continue
+			}
+			t.Run(fmt.Sprintf("%s/%t/%d", row.track, row.extends, step), func(t *testing.T) {
+				t.Parallel()
+				report := call(t, "check", "--track", row.track, writeFile(t, t.TempDir(), "leader.py", program)).out
+				_, summary, _ := strings.Cut(strings.Join(strings.Fields(report), " "), "Summary ")
+				if !strings.Contains(summary, "Next: ") || regexp.MustCompile(`Fix first|crash|likely`).MatchString(summary) {
+					t.Errorf("want only the next stage, but the summary is: %s", summary)
+				}
+			})
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,10 +29,12 @@ func TestTheShortestReportKeepsTheNoteOnTheCommandWhereAMistakeActs(t *testing.T
 				if f.Name != test.mistakes[0] {
 					continue
 				}
-				note := f.Example.MainNotes(1)[0]
-				if !strings.Contains(f.Example.Input[note.Index], test.command) ||
-					!strings.Contains(note.Text, test.note) {
-					t.Errorf("%q has the note %q", f.Example.Input[note.Index], note.Text)
+				isWanted := func(note list.InputNote) bool {
+					command := f.Example.Input[note.Index]
+					return strings.Contains(command, test.command) && strings.Contains(note.Text, test.note)
+				}
+				if notes := f.Example.MainNotes(1); !slices.ContainsFunc(notes, isWanted) {
+					t.Errorf("%q has only the notes %v", f.Example.Input, notes)
 				}
 				return
 			}

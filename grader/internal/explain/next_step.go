@@ -131,6 +131,11 @@ func (s *subject) stepTrace(ctx context.Context, e explanation, stage string, ru
 		}
 	}
 	runs = lists.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Stage == stage })
+	// A stage that is not written mostly gives wrong replies, but may also let the rules of earlier stages crash.
+	wrong := lists.Filter(runs, func(r trial.Run) bool { return r.Verdict == result.WrongAnswer })
+	if 2*len(wrong) > trial.CountFailures(runs) {
+		runs = wrong
+	}
 	failing := smallestFailure(lists.Filter(runs, func(r trial.Run) bool { return s.needsNoLaterStage(stage, r.Trace) }))
 	if failing == nil {
 		failing = smallestFailure(runs)

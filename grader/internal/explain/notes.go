@@ -35,10 +35,16 @@ func leadingNotes(trace *cases.Trace, d *result.Difference) (notes []result.Note
 	}
 	wrong := wrongValueOf(trace.Model, *d)
 	all := slices.DeleteFunc(notesUpTo(trace, d.Step), func(note stepNote) bool { return !wrong.followsFrom(note) })
+	lastChange := 0
+	for _, note := range all {
+		if note.isImportant {
+			lastChange = note.step
+		}
+	}
 	for i, note := range all {
 		// Only the check for late followers reads lastCaughtUpTime.
 		if note.Topic != reference.CaughtUpTopic || lastDecision(all[i:], note.Broker) == reference.ShrinkTopic {
-			notes = append(notes, result.Note{Step: note.step, Text: note.String()})
+			notes = append(notes, result.Note{Step: note.step, Text: note.String(), IsReason: note.step == lastChange})
 		}
 	}
 	return notes

@@ -18,12 +18,12 @@ func TestOnlyTheNotesThatLeadToTheWrongValueAreKept(t *testing.T) {
 		t.Fatal(err)
 	}
 	var (
-		grows    = result.Note{Step: 1, Text: "leader LEO = 3"}
+		grows    = result.Note{Step: 1, IsReason: true, Text: "leader LEO = 3"}
 		caughtUp = result.Note{Step: 2, Text: "broker 6: LEO 3 >= leader's 3, caught up at t=100"}
-		stays    = result.Note{Step: 3, Text: "broker 6: 300 - 100 = 200 <= 250, it stays"}
-		leaves   = result.Note{Step: 3, Text: "300 - 0 = 300 > 250: broker 7 leaves the ISR"}
-		rises    = result.Note{Step: 3, Text: "HW = min(3,3) = 3 (brokers 5,6), was 0"}
-		writes   = result.Note{Step: 3, Text: "2 in sync >= MIN_ISR 1: writes are accepted"}
+		stays    = result.Note{Step: 3, IsReason: true, Text: "broker 6: 300 - 100 = 200 <= 250, it stays"}
+		leaves   = result.Note{Step: 3, IsReason: true, Text: "300 - 0 = 300 > 250: broker 7 leaves the ISR"}
+		rises    = result.Note{Step: 3, IsReason: true, Text: "HW = min(3,3) = 3 (brokers 5,6), was 0"}
+		writes   = result.Note{Step: 3, IsReason: true, Text: "2 in sync >= MIN_ISR 1: writes are accepted"}
 	)
 	for printed, want := range map[string][]result.Note{
 		"LEO=3 HW=3 ISR=5 WRITES=OK":                    {caughtUp, stays},

@@ -40,7 +40,7 @@ type Example struct {
 type InputNote struct {
 	Index      int
 	Text       string
-	IsDeciding bool // see [result.Note]
+	IsRequired bool // see IsDeciding and IsReason of [result.Note]
 }
 
 // Exception returns the error with which the run ended, or "".
@@ -48,14 +48,22 @@ func (e *Example) Exception() string {
 	return strings.TrimPrefix(sourceline.ExceptionIn(strings.Join(e.Stderr, "\n")), `Exception in thread "main" `)
 }
 
-// MainNotes returns the most important notes, at most limit many, in the order of their commands.
-func (e *Example) MainNotes(limit int) []InputNote {
-	first := max(0, len(e.Notes)-limit)
-	deciding := slices.IndexFunc(e.Notes, func(note InputNote) bool { return note.IsDeciding })
-	if deciding < 0 || deciding >= first {
-		return e.Notes[first:]
+// MainNotes returns the most important notes, in the order of their commands. It exceeds the limit only for the notes
+// that a report always shows.
+func (e *Example) MainNotes(limit int) (notes []InputNote) {
+	isRequired := func(note InputNote) bool { return note.IsRequired }
+	room := limit - len(lists.Filter(e.Notes, isRequired))
+	for _, note := range slices.Backward(e.Notes) {
+		switch {
+		case note.IsRequired:
+		case room > 0:
+			room--
+		default:
+			continue
+		}
+		notes = slices.Insert(notes, 0, note)
 	}
-	return slices.Concat(e.Notes[deciding:deciding+1], e.Notes[first+1:])
+	return notes
 }
 
 // InputText returns the input as the program reads it.
@@ -150,7 +158,7 @@ func ExampleOfCase(c *result.CaseResult) *Example {
 // setNotes fills in e.Notes. The argument header is the number of lines in e.Input before the first command.
 func (e *Example) setNotes(notes []result.Note, header int) {
 	for _, note := range notes {
-		e.Notes = append(e.Notes, InputNote{header + note.Step - 1, note.Text, note.IsDeciding})
+		e.Notes = append(e.Notes, InputNote{header + note.Step - 1, note.Text, note.IsDeciding || note.IsReason})
 	}
 }
 

@@ -28,7 +28,11 @@ func List(r result.Result) []Finding {
 	all = b.withConditionalFailures(b.withUnexplained(all))
 	slices.SortStableFunc(all, compare)
 	all = b.withBlockingOutputFirst(b.withEarliestFirst(all))
-	all = b.withMemoryFaultFirst(b.withLocations(all))
+	all = b.withLocations(all)
+	if at := b.memoryFault(all); at > 0 {
+		all[0].Text = slices.Concat(NoteLabel.of("This may come from the same bug as the crash."), all[0].Text)
+		all = withFirst(all, at)
+	}
 	b.markSymptoms(all)
 	b.describeLocations(all)
 	b.describeCondition(all)

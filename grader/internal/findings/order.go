@@ -59,15 +59,15 @@ func (b builder) withBlockingOutputFirst(all []Finding) []Finding {
 	return withFirst(all, at)
 }
 
-// withMemoryFaultFirst moves a crash of C or C++ at a known line before stray output. A write beyond an array can cause
-// both, and the student would look in vain for a debug print.
-func (b builder) withMemoryFaultFirst(all []Finding) []Finding {
-	at := slices.IndexFunc(all, func(f Finding) bool { return f.Kind == Crash && len(f.Locations) > 0 })
-	if at <= 0 || b.Language != "C" && b.Language != "C++" || !all[0].isStrayOutput() {
-		return all
+// memoryFault returns the position of a crash that may also be the cause of the first finding, or -1. In a language
+// that does not check its indexes, a write beyond an array can cause both a crash and stray output, and the student
+// would look in vain for a debug print.
+func (b builder) memoryFault(all []Finding) int {
+	checksIndexes := b.Language != "C" && b.Language != "C++"
+	if checksIndexes || len(all) == 0 || !all[0].isStrayOutput() {
+		return -1
 	}
-	all[0].Text = slices.Concat(NoteLabel.of("This may come from the same bug as the crash."), all[0].Text)
-	return withFirst(all, at)
+	return slices.IndexFunc(all, func(f Finding) bool { return f.Kind == Crash && len(f.Locations) > 0 })
 }
 
 // isStrayOutput reports whether the finding is about text that belongs to no reply.

@@ -3,6 +3,7 @@ package findings
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
@@ -126,9 +127,11 @@ func (b builder) behavior(key string, behavior result.Behavior) Finding {
 	for _, cause := range behavior.Causes {
 		f.Causes = append(f.Causes, cause.Does)
 	}
-	// Other possible causes are not worth listing once a source line is confirmed.
-	if f.Causes != nil && !slices.ContainsFunc(b.Locations, wording.IsConfirmed) {
-		f.Items = f.Causes
+	f.Items = f.Causes
+	// A confirmed line may belong to one of the other causes, and the program may then already do what Should says.
+	if f.Causes != nil && slices.ContainsFunc(b.Locations, wording.IsConfirmed) {
+		f.Items = nil
+		f.Text = NoteLabel.of("It would print the same if " + strings.Join(f.Causes, ", or if "))
 	}
 	return f
 }

@@ -102,7 +102,7 @@ func (b builder) withUnwrittenJoined(all []Finding) []Finding {
 	}
 	kept, stages := slices.Clone(all[:1]), slices.Clone(b.NotBegun)
 	for _, f := range all[1:] {
-		if b.isForLater(f, all) {
+		if b.isForLater(f, all) || all[0].Kind == NextStage && b.mayComeFromUnwrittenCode(f) {
 			stages = append(stages, f.Stage)
 			continue
 		}
@@ -134,6 +134,17 @@ func (b builder) isForLater(f Finding, all []Finding) bool {
 		return f.isUnwritten && (len(OfKind(all, NextStage)) > 0 || len(b.NotBegun) > 1 && !isOverlooked)
 	}
 	return f.isUnwritten || f.Kind == Rule && slices.Contains(b.NotBegun, f.Stage)
+}
+
+// mayComeFromUnwrittenCode reports whether a finding is a crash or an uncertain mistake in a stage that mostly fails.
+// Code that is missing there can look like either.
+func (b builder) mayComeFromUnwrittenCode(f Finding) bool {
+	at := slices.IndexFunc(b.Stages, func(s result.StageResult) bool { return s.ID == f.Stage })
+	if at < 0 || slices.ContainsFunc(f.Locations, result.Location.IsEdit) {
+		return false
+	}
+	mostlyFails := 2*b.Stages[at].Passed < b.Stages[at].Cases
+	return mostlyFails && (f.Kind == Crash && f.Cause != "" || f.Kind == Mistake && f.Likely && !f.isClassic)
 }
 
 // hasBegunAfter reports whether the student has begun the stage that follows the given one. A rule that is missing in

@@ -20,7 +20,12 @@ func (b builder) withSuspectStep(f Finding) Finding {
 	}
 	e.Reasons[command][at] = "=> " + e.Reasons[command][at]
 	isSuspect := func(note InputNote) bool { return note.Index == command && note.Text == e.suspect.Note }
-	e.Notes = append(slices.DeleteFunc(e.Notes, isSuspect), InputNote{Index: command, Text: "=> " + e.suspect.Note})
+	marked := InputNote{Index: command, Text: "=> " + e.suspect.Note, IsRequired: true}
+	if at := slices.IndexFunc(e.Notes, isSuspect); at >= 0 {
+		e.Notes[at] = marked
+	} else {
+		e.Notes = append(e.Notes, marked)
+	}
 	count := fmt.Sprintf("The program fails %d of the %d cases with such a step", e.suspect.Failed, e.suspect.Of)
 	if b.HiddenCases > 0 {
 		count += ", not counting hidden ones"

@@ -16,7 +16,11 @@ func unwrittenStages() []Mistake {
 		}
 	}
 	return []Mistake{
-		unwritten("2-wait", func(r *produce.Rules) { removeStep(&r.Steps, produce.RaiseHW) }),
+		unwritten("2-wait",
+			func(r *produce.Rules) { removeStep(&r.Steps, produce.RaiseHW) },
+			// A solution of the isr track already raises the HW.
+			func(r *produce.Rules) { r.Answered = func(acks produce.Acks) bool { return acks == produce.AcksOne } },
+		),
 		unwritten("3-shrink", func(r *produce.Rules) { removeStep(&r.Steps, produce.ShrinkISR) }),
 		unwritten("4-min-isr", func(r *produce.Rules) {
 			removeStep(&r.Steps, produce.RefuseBelowMin)
