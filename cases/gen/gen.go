@@ -60,6 +60,9 @@ type Options struct {
 	// RandomOnly restricts the suite to random traces. Otherwise Suite also searches for traces for the mistakes that the
 	// random ones do not expose or tell apart.
 	RandomOnly bool
+	// Focused asks for short traces that each expose all of Mistakes if possible, and few other mistakes. They need not
+	// tell the mistakes apart.
+	Focused bool
 }
 
 // OptionError describes an invalid option and how to fix it.

@@ -3,7 +3,9 @@ package gen
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/cases"
@@ -93,4 +95,17 @@ func (o Options) summary(track *cases.Track) string {
 		parts = append(parts, fmt.Sprintf("count %d", o.Count))
 	}
 	return strings.Join(parts, ", ")
+}
+
+var summaryPattern = regexp.MustCompile(`isrgrade gen/\d+ seed \d+[^:]*?(?:, count (\d+))?, (?:additional )?trace \d`)
+
+// CountOf returns the Options.Count with which the text of a trace file was generated. It reports false for any other
+// text. The first comment of a generated trace has this figure, in a form that is part of [Version].
+func CountOf(text string) (count int, isGenerated bool) {
+	match := summaryPattern.FindStringSubmatch(text)
+	if match == nil {
+		return 0, false
+	}
+	count, _ = strconv.Atoi(match[1]) // a suite without a count has 0
+	return count, true
 }

@@ -23,19 +23,36 @@ func Suite(ctx context.Context, exercise *Exercise, options Options) (Result, er
 		return Result{}, err
 	}
 	options = options.withDefaults(&exercise.Track)
-	result, err := suiteOf(ctx, exercise, options, selectCount)
+	pool := newPool(exercise, options)
+	if options.Focused {
+		return focusedSuite(ctx, pool)
+	}
+	selected, inseparable, err := selectCount(ctx, pool)
+	if err != nil {
+		return Result{}, err
+	}
 	// The traces that selectCount adds leave no room for those of the search. It is tried first all the same, because a
 	// seed must keep the bytes of a complete suite.
-	if err == nil && !result.Complete() && options.Count > 0 && !options.RandomOnly {
-		return suiteOf(ctx, exercise, options, selectNeededFirst)
+	result := resultOf(pool, selected, inseparable)
+	if !result.Complete() && options.Count > 0 && !options.RandomOnly {
+		pool = newPool(exercise, options)
+		if selected, inseparable, err = selectNeededFirst(ctx, pool); err != nil {
+			return Result{}, err
+		}
 	}
-	return result, err
+	if err := addShort(ctx, pool, selected, selected.traces, options.Count); err != nil {
+		return Result{}, err
+	}
+	return resultOf(pool, selected, inseparable), nil
 }
 
-// A strategy selects the traces of a suite from a pool. It also returns the result of [complete].
-type strategy func(context.Context, *candidatePool) (*selection, map[[2]string]bool, error)
+func newPool(exercise *Exercise, options Options) *candidatePool {
+	programs := newPrograms(exercise.Model, options.Mistakes)
+	return &candidatePool{generator: newGenerator(exercise, options), programs: programs}
+}
 
 // selectCount selects Options.Count random traces, or as few as needed, and searches for more if there is room.
+// It also returns the result of [complete].
 func selectCount(ctx context.Context, pool *candidatePool) (*selection, map[[2]string]bool, error) {
 	selected, err := selectFrom(ctx, pool, pool.generator.options.Count)
 	if err != nil {
@@ -61,12 +78,9 @@ func selectNeededFirst(ctx context.Context, pool *candidatePool) (*selection, ma
 	return selected, inseparable, fill(ctx, pool, selected, count)
 }
 
-func suiteOf(ctx context.Context, exercise *Exercise, options Options, choose strategy) (Result, error) {
-	pool := &candidatePool{generator: newGenerator(exercise, options), programs: newPrograms(exercise.Model, options.Mistakes)}
-	selected, inseparable, err := choose(ctx, pool)
-	if err != nil {
-		return Result{}, err
-	}
+// resultOf describes the selected traces. The argument inseparable is the result of [complete].
+func resultOf(pool *candidatePool, selected *selection, inseparable map[[2]string]bool) Result {
+	exercise, options := pool.generator.exercise, pool.generator.options
 	mistakes := make([]reference.Metadata, len(options.Mistakes))
 	for i, entry := range options.Mistakes {
 		mistakes[i] = exercise.Catalogue[entry]
@@ -84,7 +98,7 @@ func suiteOf(ctx context.Context, exercise *Exercise, options Options, choose st
 			result.Inseparable = append(result.Inseparable, pair)
 		}
 	}
-	return result, nil
+	return result
 }
 
 // withVariants returns a copy of the model in which each mistake in options.Mistakes is simulated by, and named after, the
