@@ -40,8 +40,8 @@ func (m *Model) ParseMutations(ids ...string) ([]Mutation, error) {
 func (m *Model) parseMutation(name string) (Mutation, error) {
 	id, suffix, hasVariant := strings.Cut(name, "/")
 	entry := m.Find(id)
-	if _, isNamed := m.Named(id); entry < 0 && isNamed {
-		return Mutation{}, EffectOnlyError{id}
+	if named, isNamed := m.Named(id); entry < 0 && isNamed {
+		return Mutation{}, fmt.Errorf("%w, such as its form %s", EffectOnlyError{id}, named.Form)
 	}
 	if entry < 0 {
 		return Mutation{}, UnknownMistakeError{id, m.nearestID(id)}

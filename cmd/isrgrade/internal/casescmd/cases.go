@@ -3,12 +3,10 @@ package casescmd
 
 import (
 	"io"
-	"slices"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
-	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -52,9 +50,6 @@ func showCases(c *console.Console, ctx *cli.Context, out io.Writer) error {
 		return nil
 	case 1:
 		chosen, err := config.ChooseCases(&track.Track, found, []string{ctx.Args().First()})
-		if err != nil && ctx.Args().First() == "example" {
-			chosen, err = exampleOf(track)
-		}
 		if err != nil {
 			cfg, _ := setup.ReadConfig(ctx, setup.Sources{Near: "."}) // VisibleCases has read it without an error.
 			if ofCheck, ok := traceinput.FindCase(ctx, cfg, ctx.Args().First()); ok {
@@ -73,15 +68,4 @@ func showCases(c *console.Console, ctx *cli.Context, out io.Writer) error {
 	default:
 		return usage.Errorf("%d names given; give one case, or none to list all", ctx.NArg())
 	}
-}
-
-// exampleOf returns the example of the second stage. The first stage uses too few commands.
-func exampleOf(track *gen.Exercise) ([]cases.Case, error) {
-	all, err := track.BuiltIn()
-	if err != nil {
-		return nil, err
-	}
-	stage := track.Stages[1]
-	all = slices.DeleteFunc(all, func(c cases.Case) bool { return c.Stage != stage.ID })
-	return []cases.Case{display.ExampleOf(stage, all)}, nil
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 
@@ -12,12 +11,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/grader/result"
-	"isrgrade/internal/osfile"
-	"isrgrade/internal/suggest"
+	"isrgrade/internal/classic"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
@@ -55,9 +51,7 @@ func writeReview(
 		return isBuiltIn && cfg.Suites.Cases == "" || !slices.Contains(table.Cases, c.Name)
 	})
 	r.classicMistakes()
-	if err := r.cheapestMistakes(); err != nil {
-		return err
-	}
+	r.cheapestMistakes()
 	r.ownCases()
 	r.summary()
 	return nil
@@ -75,17 +69,11 @@ func (r review) paragraph(format string, args ...any) {
 	fmt.Fprint(r, textfmt.Wrapped(textfmt.Visible(fmt.Sprintf(format, args...)), ""))
 }
 
-// classicMistakes writes the points of the mistakes that have a common name or that the lesson mentions. In a track
-// with few of those, the most frequent others fill the table.
+// classicMistakes writes the points of the classic mistakes.
 func (r review) classicMistakes() {
-	const rows = 7
-	rank := func(m reference.Metadata) int64 { return reference.Bit(m.Lesson || m.CommonName != "") }
-	mistakes := slices.DeleteFunc(slices.Clone(r.track.Names()), func(m reference.Metadata) bool {
+	mistakes := slices.DeleteFunc(classic.First(&r.track.Track), func(m reference.Metadata) bool {
 		return !slices.ContainsFunc(r.table.Mistakes,
 			func(row reference.Metadata) bool { return row.ID == cmp.Or(m.Form, m.ID) })
-	})
-	slices.SortStableFunc(mistakes, func(a, b reference.Metadata) int {
-		return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(b.Often, a.Often))
 	})
 	heading := fmt.Sprintf("%-42s %7s", "A program with only this mistake gets", "points")
 	if r.cfg.HasHidden() {
@@ -95,7 +83,7 @@ func (r review) classicMistakes() {
 		heading += " built-in cases only"
 	}
 	fmt.Fprintln(r, heading)
-	for _, m := range mistakes[:min(rows, len(mistakes))] {
+	for _, m := range mistakes[:min(classic.Count, len(mistakes))] {
 		id, label := m.ID, m.ID
 		if m.Form != "" {
 			id, label = m.Form, m.ID+", as "+m.Form
@@ -108,79 +96,15 @@ func (r review) classicMistakes() {
 	}
 }
 
-// cheapestMistakes names the mistakes that cost least, and a command that makes them cost more.
-func (r review) cheapestMistakes() error {
+// cheapestMistakes names the mistakes that cost least.
+func (r review) cheapestMistakes() {
 	cheapest := r.now.cheapestFirst(r.table.Mistakes)
-	cheapest = cheapest[:min(maxNamed, len(cheapest))]
 	var entries []string
-	for _, m := range cheapest {
+	for _, m := range cheapest[:min(maxNamed, len(cheapest))] {
 		entries = append(entries, fmt.Sprintf("%s (%s)", m.ID, r.now.scores[m.ID]))
 	}
 	fmt.Fprintln(r)
 	r.paragraph("These mistakes get the most points: %s.", strings.Join(entries, ", "))
-	for count := len(cheapest); count > 0; count-- {
-		command, err := r.commandAgainst(cheapest[:count])
-		if err != nil {
-			return err
-		}
-		if command == "" {
-			continue
-		}
-		which := "them"
-		if count < len(cheapest) {
-			which = []string{"the first", "the first two"}[count-1]
-		}
-		fmt.Fprintf(r, "To make %s cost more:\n  %s\n", which, textfmt.Visible(command))
-		break
-	}
-	return nil
-}
-
-// commandAgainst returns a gen command whose cases lower the score of each of the mistakes, or "" if it finds none. It
-// generates and scores those cases to be sure.
-func (r review) commandAgainst(mistakes []reference.Metadata) (string, error) {
-	const count, seeds = 10, 3
-	options := gen.Options{Count: count}
-	var ids []string
-	for _, m := range mistakes {
-		ids = append(ids, m.ID)
-		options.Mistakes = append(options.Mistakes, r.track.Find(m.ID))
-		options.Stage = max(options.Stage, m.Stage) // A stage's id begins with its number.
-	}
-	// The number of cases gives a seed that the last such command has not used.
-	first := uint64(len(r.table.Cases))
-	for options.Seed = first; options.Seed < first+seeds; options.Seed++ {
-		generated, err := gen.Suite(r.ctx.Context, r.track, options)
-		if err != nil {
-			return "", err
-		}
-		after, err := r.now.with(r.track, options.Stage, generated.Cases)
-		if err != nil {
-			return "", err
-		}
-		if !generated.Complete() ||
-			slices.ContainsFunc(ids, func(id string) bool { return after.scores[id] >= r.now.scores[id] }) {
-			continue
-		}
-		folder := export.UnusedName(filepath.Join(r.authorsFolder(), options.Stage, "more"))
-		return suggest.Command("gen %s --seed %s --count %s --stage %s --mistakes %s -o %s",
-			cmdflag.Given(r.ctx, "config", "track", "dialect"), fmt.Sprint(options.Seed), fmt.Sprint(count),
-			options.Stage, strings.Join(ids, ","), folder), nil
-	}
-	return "", nil
-}
-
-// authorsFolder returns the folder whose cases count, or else the one that the manual suggests.
-func (r review) authorsFolder() string {
-	usual := filepath.Join(filepath.Dir(r.ctx.String("config")), "extra")
-	folder := cmp.Or(r.cfg.Suites.Extra, r.cfg.Suites.Cases, usual)
-	if osfile.IsFile(folder) { // --cases may name a single case.
-		return usual
-	}
-	if relative, err := filepath.Rel(osfile.AbsPath("."), folder); err == nil && filepath.IsLocal(relative) {
-		return relative
-	}
-	return folder
 }
 
 // ownCases says what the author's cases change, and which of them repeat another case.

@@ -57,23 +57,3 @@ func (s scoring) cheapestFirst(mistakes []reference.Metadata) []reference.Metada
 		return cmp.Compare(s.scores[b.ID], s.scores[a.ID])
 	})
 }
-
-// with returns the scoring after more cases have joined a stage. Each is also added to hidden variations, if there are
-// any, since its variation would expose the same mistakes.
-func (s scoring) with(track *gen.Exercise, stage string, more []cases.Case) (scoring, error) {
-	parts := slices.Clone(s.parts)
-	for i, part := range parts {
-		isVaried := slices.ContainsFunc(part.Cases, func(c cases.Case) bool { return c.VariationOf != "" })
-		if part.ID != stage && !isVaried {
-			continue
-		}
-		for k, c := range more {
-			c.Name = fmt.Sprintf("new case %d", k) // No file has such a name.
-			if isVaried {
-				c.Name, c.VariationOf = "varied "+c.Name, c.Name
-			}
-			parts[i].Cases = append(slices.Clip(parts[i].Cases), c)
-		}
-	}
-	return newScoring(track, parts)
-}

@@ -3,6 +3,8 @@ package explaincmd
 
 import (
 	"bufio"
+	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -105,8 +107,13 @@ func explainName(ctx *cli.Context, out display.Output, cfg config.Config, track 
 		return usage.Errorf("the track %s has no %q; choose a track that has it (%s), as in: %s",
 			track.ID, name, strings.Join(others, ", "), suggest.Command("explain --track %s %s", others[0], name))
 	}
+	near := reference.Nearest(name, explainableNames(&track.Track))
+	_, err := track.ParseMutations(name)
+	if unknown, ok := errors.AsType[reference.UnknownMistakeError](err); ok {
+		near = cmp.Or(near, unknown.Near) // this knows the common names too
+	}
 	return usage.Errorf("%s: cannot read this trace: no file, stage, mistake or case has this name%s; give a trace file, %s",
-		name, usage.DidYouMean(reference.Nearest(name, explainableNames(&track.Track))), explainableKinds(track))
+		name, usage.DidYouMean(near), explainableKinds(track))
 }
 
 // findExplanation returns a function that explains name, or nil if the track has nothing of that name.

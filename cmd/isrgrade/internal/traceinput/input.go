@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -16,6 +17,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
@@ -80,10 +82,23 @@ func FindCase(ctx *cli.Context, cfg config.Config, name string) (cases.Case, boo
 	visible, _ := cfg.Suites.Visible(ctx.Context, track)
 	visible = append(visible, casesOfChecks(ctx, track, name)...)
 	chosen, err := config.ChooseCases(&track.Track, visible, []string{name})
+	switch {
+	case err == nil:
+		return chosen[0], true
+	case name == "example":
+		return exampleOf(track)
+	}
+	return cases.Case{}, false
+}
+
+// exampleOf returns a built-in case to start from. It is of the second stage, since the first has too few commands.
+func exampleOf(track *gen.Exercise) (cases.Case, bool) {
+	all, err := track.BuiltIn()
 	if err != nil {
 		return cases.Case{}, false
 	}
-	return chosen[0], true
+	stage := track.Stages[1]
+	return display.ExampleOf(stage, slices.DeleteFunc(all, func(c cases.Case) bool { return c.Stage != stage.ID })), true
 }
 
 // casesOfChecks returns the cases that a check can add to those of the settings, if name may be one of them.
