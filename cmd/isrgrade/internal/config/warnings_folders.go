@@ -55,6 +55,11 @@ func (c *Config) SecrecyWarnings(parts []grader.Part) (warnings []string) {
 			}
 		}
 	}
+	if revealed := revealedCases(parts); len(revealed) > 0 {
+		const text = "students get cases that are also hidden cases (%s); remove them from the visible ones, " +
+			"and take a new hidden seed if students have seen them."
+		warnings = append(warnings, fmt.Sprintf(text, someNames(revealed)))
+	}
 	for _, folder := range folders {
 		if strings.EqualFold(folder, "secret") || strings.EqualFold(folder, "hidden") {
 			const text = "students get the cases in the folder %q, with their answers; to hide them, move that folder " +
@@ -63,4 +68,23 @@ func (c *Config) SecrecyWarnings(parts []grader.Part) (warnings []string) {
 		}
 	}
 	return warnings
+}
+
+// revealedCases returns the names of the visible cases that have the input of a hidden one. A case that could not be
+// varied is its own variation, and does not count.
+func revealedCases(parts []grader.Part) (names []string) {
+	hidden := map[string]cases.Case{}
+	for _, part := range lists.Filter(parts, func(p grader.Part) bool { return p.Hidden }) {
+		for _, c := range part.Cases {
+			hidden[string(c.Trace.Input())] = c
+		}
+	}
+	for _, part := range lists.Filter(parts, func(p grader.Part) bool { return !p.Hidden }) {
+		for _, c := range part.Cases {
+			if same, found := hidden[string(c.Trace.Input())]; found && same.VariationOf != c.Name {
+				names = append(names, c.Name)
+			}
+		}
+	}
+	return names
 }

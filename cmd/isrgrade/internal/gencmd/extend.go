@@ -1,36 +1,79 @@
 package gencmd
 
 import (
+	"fmt"
+	"os"
 	"path/filepath"
 
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/internal/osfile"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/lists"
+	"isrgrade/internal/textfmt"
 )
 
-// earlierSuite returns the cases that the same command, with a smaller count or with none, has written into --output as
-// trace files. It returns nil if the folder has no such suite.
+// earlierSuite returns the cases that the same command, with a smaller count or with none, has written into --output.
+// It returns nil if the folder has no such suite.
 func earlierSuite(ctx *cli.Context, track *gen.Exercise, options gen.Options, now []cases.Case) ([]cases.Case, error) {
-	const asPairs = false
-	dir, count := ctx.String("output"), 0
-	for i, file := range export.SuiteFiles(now, asPairs) {
-		if osfile.IsFile(filepath.Join(dir, file.Name)) {
-			count = i + 1
-		}
-	}
-	if count == 0 || count == len(now) {
+	dir, asPairs := ctx.String("output"), writesPairs(ctx, track)
+	count, found := earlierCount(dir, export.SuiteFiles(now, asPairs))
+	if !found || count >= len(now) || count == options.Count {
 		return nil, nil
 	}
-	// The author may have deleted the last files, and usually chooses a round count.
-	roundedUp := min((count+9)/10*10, len(now)-1)
-	for _, options.Count = range []int{count, 0, roundedUp} {
-		earlier, err := gen.Suite(ctx.Context, track, options)
-		if err != nil || export.HasAny(dir, export.SuiteFiles(earlier.Cases, asPairs)) {
-			return earlier.Cases, err
+	options.Count = count
+	earlier, err := gen.Suite(ctx.Context, track, options)
+	if err != nil || !export.HasAny(dir, export.SuiteFiles(earlier.Cases, asPairs)) {
+		return nil, err
+	}
+	return earlier.Cases, nil
+}
+
+// earlierCount returns the count with which the files in a folder were generated. A trace file states it. Pairs do not,
+// so they are counted.
+func earlierCount(dir string, files []export.File) (count int, found bool) {
+	pairs := 0
+	for _, file := range files {
+		isInput := filepath.Ext(file.Name) == ".in"
+		if isInput {
+			pairs++
+		}
+		text, err := os.ReadFile(filepath.Join(dir, file.Name))
+		if err != nil {
+			continue
+		}
+		// An edited file keeps the count with which it was written, so the largest one is the latest.
+		if stated, isGenerated := gen.CountOf(string(text)); isGenerated {
+			count, found = max(count, stated), true
+		} else if isInput {
+			count, found = pairs, true
 		}
 	}
-	return nil, nil
+	return count, found
+}
+
+// withNextStep adds advice to the error about a folder with other files. If the folder has some of the generated cases
+// already, the same cases in a further folder would count twice.
+func withNextStep(err error, ctx *cli.Context, track *cases.Track, options gen.Options, generated []cases.Case) error {
+	dir := ctx.String("output")
+	existing, _ := config.LoadCases(track, dir) // files that are no cases cannot count twice
+	inputs := inputsOf(generated)
+	shared := lists.Filter(existing, func(c cases.Case) bool { return inputs[string(c.Trace.Input())] })
+	if len(shared) == 0 {
+		return fmt.Errorf("%w, as in: %s", err, commandForNewFolder(ctx, options))
+	}
+	const text = "--output %s: it has %s, %d of which this command would write again; " +
+		"for fewer cases, delete the files that you do not want; for further ones, give another --seed and a new folder"
+	return usage.Errorf(text, dir, textfmt.Plural(len(existing), "case", "cases"), len(shared))
+}
+
+func inputsOf(all []cases.Case) map[string]bool {
+	inputs := map[string]bool{}
+	for _, c := range all {
+		inputs[string(c.Trace.Input())] = true
+	}
+	return inputs
 }

@@ -2,9 +2,11 @@
 package gencmd
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,7 +52,8 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringFlag{Name: "stage", Usage: "use only the rules up to and including the stage `ID`"},
 			&cli.StringSliceFlag{
 				Name: "mistakes", Aliases: []string{"mistake"},
-				Usage: "aim at these mistakes or groups of mistakes, `ID,...`; the cases may expose others too",
+				Usage: "aim at these mistakes or groups of mistakes, `ID,...`; with the id of a stage, " +
+					"write short cases for its classic mistakes",
 			},
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},
@@ -79,18 +82,24 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	// The name of a pair has no folder, but these cases must be in that of their stage.
+	output := ctx.String("output")
+	if options.Focused && writesPairs(ctx, track) && !strings.Contains(output, options.Stage) {
+		_ = ctx.Set("output", filepath.Join(output, options.Stage)) // any text is valid for this flag
+	}
+	var generated []cases.Case
 	if ctx.Bool("vary") {
-		err = genVariations(c, ctx, cfg, track, options)
+		generated, err = genVariations(c, ctx, cfg, track, options)
 	} else {
-		err = genForCatalogue(c, ctx, track, options)
+		generated, err = genForCatalogue(c, ctx, track, options)
 	}
 	if errors.Is(err, export.ErrOtherFiles) {
-		return fmt.Errorf("%w, as in: %s", err, commandForNewFolder(ctx, options))
+		return withNextStep(err, ctx, &track.Track, options, generated)
 	}
 	if err != nil && !errors.Is(err, exit.ErrNotPassed) {
 		return err
 	}
-	c.PrintNotes(unusedFolderNote(ctx, cfg))
+	c.PrintNotes(assignmentNote(ctx, cfg, track, options.Seed, generated))
 	if !ctx.IsSet("seed") {
 		fmt.Fprintf(c.Stderr, "to get these cases again, add --seed %d to the same command\n", options.Seed)
 	}
@@ -141,23 +150,23 @@ func casesToVary(cfg config.Config, track *cases.Track) ([]cases.Case, *cases.Tr
 
 func genVariations(
 	c *console.Console, ctx *cli.Context, cfg config.Config, exercise *gen.Exercise, options gen.Options,
-) error {
+) ([]cases.Case, error) {
 	originals, track, err := casesToVary(cfg, &exercise.Track)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	originals = slices.DeleteFunc(originals, func(c cases.Case) bool {
 		return options.Stage != "" && (c.Stage == cases.OwnStage || track.StageIndex(c.Stage) > track.StageIndex(options.Stage))
 	})
 	if len(originals) == 0 {
-		return usage.Errorf("--stage selects no case: none is in the folder %s or in that of an earlier stage; omit --stage", options.Stage)
+		return nil, usage.Errorf("--stage selects no case: none is in the folder %s or in that of an earlier stage; omit --stage", options.Stage)
 	}
 	variations, err := vary.Cases(ctx.Context, track, originals, options.Seed)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if err := writeCases(c, ctx, exercise, variations, nil); err != nil {
-		return err
+		return variations, err
 	}
 	unchanged := vary.Unchanged(originals, variations)
 	written := textfmt.Plural(len(variations)-len(unchanged), "variation", "variations")
@@ -170,27 +179,34 @@ func genVariations(
 	}
 	c.PrintNotes(config.PartlyVariedNotes(track, originals, variations))
 	c.PrintNotes(config.Remarks(track, grader.StageParts(track, originals)))
-	return nil
+	return variations, nil
 }
 
-func genForCatalogue(c *console.Console, ctx *cli.Context, track *gen.Exercise, options gen.Options) error {
+func genForCatalogue(
+	c *console.Console, ctx *cli.Context, track *gen.Exercise, options gen.Options,
+) ([]cases.Case, error) {
 	result, err := gen.Suite(ctx.Context, track, options)
 	if errors.As(err, new(*gen.OptionError)) {
-		return usage.Wrap(err)
+		return nil, usage.Wrap(err)
 	}
 	if err != nil {
-		return fmt.Errorf("generate the cases: %w", err)
+		return nil, fmt.Errorf("generate the cases: %w", err)
 	}
 	earlier, err := earlierSuite(ctx, track, options, result.Cases)
 	if err != nil {
-		return err
+		return result.Cases, err
 	}
 	if err := writeCases(c, ctx, track, result.Cases, earlier); err != nil {
-		return err
+		return result.Cases, err
 	}
 	written := textfmt.Plural(len(result.Cases), "trace", "traces")
 	display.Generated(c.Stderr, whatWasWritten(ctx, &track.Track, options.Seed, written), result)
-	if track.Untargeted != "" {
+	if len(result.Cases) < options.Count {
+		const text = "note: no further trace of at most %d commands was found that exposes one of these mistakes; " +
+			"give a larger --commands, or other --mistakes\n"
+		fmt.Fprintf(c.Stderr, text, cmp.Or(options.Commands, gen.MaxCommands))
+	}
+	if track.Untargeted != "" && !options.Focused {
 		fmt.Fprintln(c.Stderr, track.Untargeted)
 	}
 	if track.MaxCommands > 0 && options.Commands > track.MaxCommands {
@@ -200,15 +216,15 @@ func genForCatalogue(c *console.Console, ctx *cli.Context, track *gen.Exercise, 
 		fmt.Fprintln(c.Stderr, warning, "Give a smaller --commands.")
 	}
 	if !result.Complete() { // some mistake is not exposed, or not told apart from another
-		return exit.ErrNotPassed
+		return result.Cases, exit.ErrNotPassed
 	}
-	return nil
+	return result.Cases, nil
 }
 
 // writeCases writes a suite into --output. The argument earlier is the result of [earlierSuite].
 func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all, earlier []cases.Case) error {
-	defer c.DelayExit()()                                // Ctrl-C waits for this function to return
-	asPairs := ctx.Bool("pairs") || track.Dialect != nil // whether to write N.in and N.out instead of trace files
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
+	asPairs := writesPairs(ctx, track)
 	files := export.SuiteFiles(all, asPairs)
 	// Pairs are named only by number, so add an index that says which case each of them is a variation of.
 	if asPairs && ctx.Bool("vary") {
@@ -220,6 +236,11 @@ func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all, 
 		fmt.Fprintf(c.Stderr, "%s was edited, and is left as it is\n", textfmt.Visible(name))
 	}
 	return err
+}
+
+// writesPairs reports whether the cases are written as N.in and N.out, instead of trace files.
+func writesPairs(ctx *cli.Context, track *gen.Exercise) bool {
+	return ctx.Bool("pairs") || track.Dialect != nil
 }
 
 func genOptions(ctx *cli.Context, track *cases.Track) (gen.Options, error) {

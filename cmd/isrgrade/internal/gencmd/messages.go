@@ -1,6 +1,7 @@
 package gencmd
 
 import (
+	"context"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -12,6 +13,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
+	"isrgrade/grader"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -26,17 +29,59 @@ func whatWasWritten(ctx *cli.Context, track *cases.Track, seed uint64, what stri
 	return textfmt.Visible(text)
 }
 
-// unusedFolderNote returns a note if --output is not among the folders of cases that --config names.
-func unusedFolderNote(ctx *cli.Context, cfg config.Config) []string {
-	output := ctx.String("output")
+// assignmentNote says what the generated cases mean for the assignment of --config.
+func assignmentNote(
+	ctx *cli.Context, cfg config.Config, track *gen.Exercise, seed uint64, generated []cases.Case,
+) []string {
+	hiddenSeed := cfg.Suites.Hidden.Seed
+	isUsed := false
 	for _, folder := range cfg.CaseFolders() {
-		if *folder != "" && osfile.Within(osfile.RealPath(output), osfile.RealPath(*folder)) {
-			return nil
-		}
+		isUsed = isUsed || *folder != "" && osfile.Within(osfile.RealPath(ctx.String("output")), osfile.RealPath(*folder))
 	}
-	if !ctx.IsSet("config") {
+	switch {
+	case !ctx.IsSet("config") || len(generated) == 0:
+		return nil
+	case hiddenSeed != nil && uint64(*hiddenSeed) == seed:
+		return []string{"this is the seed of the hidden cases, so keep these files from students; " +
+			"for visible cases, give another seed."}
+	case isUsed:
+		return worthNote(ctx.Context, cfg, track, generated)
+	}
+	return unusedFolderNote(ctx, cfg)
+}
+
+// worthNote says how many points the generated cases are worth. It returns nil if the settings cannot be graded with,
+// which the commands that need them will report.
+func worthNote(ctx context.Context, cfg config.Config, track *gen.Exercise, generated []cases.Case) []string {
+	parts, err := cfg.Parts(ctx, track)
+	if err != nil {
 		return nil
 	}
+	suite, err := grader.NewSuite(track, parts)
+	if err != nil {
+		return nil
+	}
+	var worth, hidden result.Points
+	inputs, points, names := inputsOf(generated), suite.PointsByCase(), map[string]bool{}
+	for _, part := range parts { // the hidden variations come last
+		for _, c := range part.Cases {
+			if names[c.VariationOf] {
+				hidden += points[c.Name]
+			} else if inputs[string(c.Trace.Input())] {
+				worth, names[c.Name] = worth+points[c.Name], true
+			}
+		}
+	}
+	text := fmt.Sprintf("these cases are worth %s of the 100 points", worth)
+	if hidden > 0 {
+		text += fmt.Sprintf(", and their hidden variations %s", hidden)
+	}
+	return []string{text + "."}
+}
+
+// unusedFolderNote says how to make the cases in --output count.
+func unusedFolderNote(ctx *cli.Context, cfg config.Config) []string {
+	output := ctx.String("output")
 	problem := fmt.Sprintf("%s does not use the cases in %s", ctx.String("config"), output)
 	if cfg.Suites.Extra != "" {
 		return []string{problem + "; to make them count, move them into " + cfg.Suites.Extra + "."}

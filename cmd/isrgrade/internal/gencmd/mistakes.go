@@ -1,17 +1,27 @@
 package gencmd
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/classic"
 )
 
 // withMistakes returns the options with the mistakes that --mistakes names. A name is that of a mistake or a group.
+// A stage's id stands alone.
 func withMistakes(options gen.Options, track *cases.Track, names []string) (gen.Options, error) {
+	if len(names) == 1 && track.StageIndex(names[0]) >= 0 {
+		return focusedOn(options, track, names[0])
+	}
 	var inGroups []int
 	for _, name := range names {
+		if named, isNamed := track.Named(name); isNamed {
+			name = cmp.Or(named.Form, name)
+		}
 		mutations, err := track.ParseMutations(name)
 		if err == nil {
 			options.Mistakes = append(options.Mistakes, mutations[0].Entry)
@@ -52,4 +62,21 @@ func groupOf(track *cases.Track, name, stage string) []int {
 		return all
 	}
 	return upToStage
+}
+
+// focusedOn returns the options for short cases that make the classic mistakes of a stage cost more. If the stage has
+// none, its most frequent mistake takes their place.
+func focusedOn(options gen.Options, track *cases.Track, stage string) (gen.Options, error) {
+	for rank, mistake := range classic.First(track) {
+		entry := track.Find(cmp.Or(mistake.Form, mistake.ID))
+		isWanted := rank < classic.Count || options.Mistakes == nil
+		if mistake.Stage == stage && isWanted && entry >= 0 && !slices.Contains(options.Mistakes, entry) {
+			options.Mistakes = append(options.Mistakes, entry)
+		}
+	}
+	if options.Mistakes == nil {
+		return options, usage.Errorf("--mistakes %s: the catalogue has no mistake of that stage; give another", stage)
+	}
+	options.Stage, options.Focused = cmp.Or(options.Stage, stage), true
+	return options, nil
 }
