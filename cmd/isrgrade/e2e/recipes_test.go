@@ -47,11 +47,21 @@ func TestIntegrationTheRecipeForCasesWorksInEveryExercise(t *testing.T) {
 	for flag, exercise := range exercises {
 		dir := t.TempDir()
 		runCommand(t, dir, "isrgrade init "+flag+" && "+enableExtra)
-		output := followSection(t, dir, sectionOf(t, "README.md", "Write cases"))
+		section := strings.Replace(sectionOf(t, "README.md", "Write cases"), "5-rejoin", stageOf(flag), 1)
+		output := followSection(t, dir, section)
 		wantTexts(t, output, "in extra/random, for "+exercise, "tests of "+exercise)
 		wantTexts(t, textOf(t, dir, "pairs/index.md"), "| my |", "| random/")
 		wantTexts(t, runCommand(t, dir, "isrgrade explain --config grading.yaml --state my"), "state of 6: LEO=")
 	}
+}
+
+// stageOf returns a stage of the exercise that a flag of init selects.
+func stageOf(flag string) string {
+	track, found := tracks.Find(strings.TrimPrefix(flag, "--track "))
+	if !found {
+		return "5-rejoin"
+	}
+	return track.Stages[1].ID
 }
 
 func TestIntegrationTheMatrixGivesThePointsThatAProgramGets(t *testing.T) {
@@ -60,7 +70,7 @@ func TestIntegrationTheMatrixGivesThePointsThatAProgramGets(t *testing.T) {
 	needTools(t, "leader.py")
 	dir := t.TempDir()
 	program := editedLeader(t, dir, "if follower.leo >= self.hw:", "if True:")
-	writeFile(t, dir, "grading.yaml", "suites: {edition: 2, extra: extra, hidden: {seed: 918273, vary: true}}\n")
+	writeFile(t, dir, "grading.yaml", "suites: {edition: 3, extra: extra, hidden: {seed: 918273, vary: true}}\n")
 	followSection(t, dir, sectionOf(t, "docs/instructors/cases.md", "Cases for one topic"))
 	matrix := runCommand(t, dir, "isrgrade cases matrix --config grading.yaml")
 	points := regexp.MustCompile(`early-rejoin +(\S+)`).FindStringSubmatch(matrix)[1]
