@@ -21,9 +21,7 @@ func (c Compiled) TryScript(helps func() bool) error {
 	if err != nil {
 		return err
 	}
-	called := fmt.Sprintf("%s\nif __name__ == '__main__':\n    raise SystemExit(%s())\n", plain,
-		r.Language.ScriptFunction)
-	if err := os.WriteFile(main, []byte(called), 0o644); err != nil {
+	if err := os.WriteFile(main, withCall(plain, r.Language.ScriptFunction), 0o644); err != nil {
 		return err
 	}
 	if !helps() {
@@ -31,4 +29,9 @@ func (c Compiled) TryScript(helps func() bool) error {
 	}
 	r.Language.ManualRun = "" // The original file does nothing when it is run.
 	return nil
+}
+
+// withCall appends the call of a function to a Python source, which may lack its last line end.
+func withCall(source []byte, function string) []byte {
+	return fmt.Appendf(nil, "%s\nif __name__ == '__main__':\n    raise SystemExit(%s())\n", source, function)
 }

@@ -76,6 +76,13 @@ func TestTheNewestFilesAreTaken(t *testing.T) {
 			twoFolders{ours: "1", theirs: "1 2", weAreLater: true, choseProgram: true, otherCases: true}, false,
 		},
 		{
+			"an earlier copy chose another program, and has the old cases, but a later upload",
+			twoFolders{
+				ours: "1", theirs: "1 2", ourUpload: 8, theirUpload: 9,
+				weAreLater: true, choseProgram: true, otherCases: true,
+			}, true,
+		},
+		{
 			"a later copy chose another program, and has the new cases",
 			twoFolders{ours: "2 1", theirs: "2", choseProgram: true, otherCases: true}, true,
 		},

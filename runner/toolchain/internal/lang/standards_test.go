@@ -16,3 +16,23 @@ func TestALenientBuildLinksTheLibrariesOfTheUsualOne(t *testing.T) {
 		}
 	}
 }
+
+// A program may lack a header of each list.
+func TestALaterLenientBuildHasEveryHeaderOfAnEarlierOne(t *testing.T) {
+	for _, l := range All() {
+		var headers []string
+		for _, lenient := range l.Standards.Lenient {
+			flags := strings.Fields(lenient)
+			for _, header := range headers {
+				if !slices.Contains(flags, header) {
+					t.Errorf("%s: the build with %s lacks %s", l.Name, flags[0], header)
+				}
+			}
+			for i, flag := range flags {
+				if flag == "-include" {
+					headers = append(headers, flags[i+1])
+				}
+			}
+		}
+	}
+}
