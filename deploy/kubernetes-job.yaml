@@ -13,7 +13,7 @@ spec:
   podFailurePolicy:
     rules:
       - action: Ignore # a pod that is evicted goes on where it was
-        onPodConditions: [{type: DisruptionTarget}]
+        onPodConditions: [{type: DisruptionTarget, status: "True"}]
   template:
     spec:
       restartPolicy: Never
