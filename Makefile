@@ -54,7 +54,7 @@ demo: build ## check programs with the three classic mistakes, and a right one
 	@echo '$$ isrgrade check submissions/isr/accepted/leader.go'
 	@$(BIN) check submissions/isr/accepted/leader.go
 
-# The tiers of tests; see internal/tier. .ci/run sets TEST_LOGS to a folder, to find the skipped tests.
+# The tiers of tests; see internal/testing/tier. .ci/run sets TEST_LOGS to a folder, to find the skipped tests.
 GOTEST = go run gotest.tools/gotestsum@v1.13.0 --format pkgname --format-hide-empty-pkg$(if $(TEST_LOGS), --jsonfile '$(TEST_LOGS)/$@.json')
 # Property tests get the same inputs in every run. Another value tries other inputs.
 export RAPID_SEED ?= 1

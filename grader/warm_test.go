@@ -13,7 +13,7 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/driver"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // startCPULoad runs busy loops as the current user until the test ends, so that

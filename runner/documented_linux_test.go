@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // These tests check what docs/reference/security.md says about concurrent programs, about what

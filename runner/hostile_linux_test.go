@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner/internal/restrict"
 
 	"golang.org/x/sys/unix"

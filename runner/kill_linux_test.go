@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // standInVariable makes this test binary a grader that runs one program, which

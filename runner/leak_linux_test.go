@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 var leakRuns = flag.Int("leak-runs", 300, "runs at each level in the test for leaks")

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func TestIntegrationRunsThatLingerAfterTheirLinesAreStopped(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"os"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 const noNamespacesVariable = "ISRGRADE_TEST_NO_NAMESPACES"

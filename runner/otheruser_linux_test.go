@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // ordinaryUser is an arbitrary unprivileged user ID, which needs no account.

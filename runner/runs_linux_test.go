@@ -16,7 +16,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // atEachLevel runs a test at every level that the machine allows.

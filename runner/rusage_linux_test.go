@@ -5,7 +5,7 @@ import (
 	"os/exec"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // The test runs itself again from a shell that holds 200 MB, as a large build tool or web server would start the grader.

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // supervisorPID returns the PID of the supervisor that would serve the next run, or 0 if

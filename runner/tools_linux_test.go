@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // tool is a compiler or an interpreter that must work confined. SOURCE, OUT and

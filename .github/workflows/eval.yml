@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        include: # A test in internal/gate checks that the scales are large enough.
+        include: # A test in internal/testing/gate checks that the scales are large enough.
           - {parts: eval-accuracy, scale: 60}
           - {parts: eval-mutants, scale: 8}
           - {parts: eval-cases, scale: 20}

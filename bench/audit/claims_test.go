@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func TestSortISRsChangesOnlyTheOrderOfAnISR(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/systempython"
+	"isrgrade/internal/testing/systempython"
 )
 
 // benchmarkClasses grades a class in Python, one in Java and one in mid-work, with the settings of `isrgrade init`, and

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func TestIntegrationReplay(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/internal/gate"
+	"isrgrade/internal/testing/gate"
 )
 
 // where returns the elements for which keep reports true.

@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/reference"
 )
 

@@ -21,8 +21,8 @@ import (
 	"text/tabwriter"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/faults"
-	"isrgrade/internal/gate"
+	"isrgrade/internal/testing/faults"
+	"isrgrade/internal/testing/gate"
 )
 
 // batchRuns is the number of further runs that batch allows a diagnosis.

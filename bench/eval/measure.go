@@ -16,7 +16,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/reference"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

@@ -21,7 +21,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/gate"
+	"isrgrade/internal/testing/gate"
 )
 
 // These glob patterns match the correct programs to mutate. TRACK stands for the id of a track. The tuning programs may be

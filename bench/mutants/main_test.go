@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 const root = "../.."

@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
-	"isrgrade/internal/systempython"
+	"isrgrade/internal/testing/systempython"
 )
 
 // The verdicts that mutants.py gives a mutant. A mutant that does not compile gets a third verdict, "invalid", and is not

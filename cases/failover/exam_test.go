@@ -10,8 +10,8 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/gate"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/gate"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/failover"
 )

@@ -9,7 +9,7 @@ import (
 	"isrgrade/cases/failover"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 

@@ -10,7 +10,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"

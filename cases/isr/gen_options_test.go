@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/gen"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr/mistakes"
 )

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"isrgrade/cases/gen"
-	"isrgrade/internal/gate"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/gate"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr"
 )
 

@@ -8,7 +8,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/cases/gen"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"

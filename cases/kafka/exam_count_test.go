@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"
 )

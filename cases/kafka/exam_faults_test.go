@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"isrgrade/cases/internal/stategraph"
-	"isrgrade/internal/gate"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/gate"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"
 )

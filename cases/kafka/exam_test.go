@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/kafka"
 	"isrgrade/reference/kafka/mistakes"
 )

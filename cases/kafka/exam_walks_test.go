@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // The walks are stored because the search is slow; this searches a sample again.

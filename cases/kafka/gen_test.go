@@ -9,7 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	track "isrgrade/cases/kafka"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 

@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases/isr"
 	"isrgrade/cases/play"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // A model with its own tour has no state graph in which to look for a shorter path.

@@ -12,9 +12,9 @@ import (
 // whose pattern matches its path, and may import only from that layer and from lower ones.
 var layers = []struct{ name, pattern string }{
 	{"rules", `^reference`},
-	{"cases", `^(cases|internal/(dialect|limits|tolerant|vary))`},
+	{"cases", `^(cases|internal/(classic|dialect|limits|tolerant|vary))`},
 	{"running", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`},
-	{"grading", `^(grader|bench|internal/faults)`},
+	{"grading", `^(grader|bench|internal/testing/faults)`},
 	{"commands", `^cmd/`},
 }
 
@@ -27,7 +27,7 @@ func layerOf(name string) int {
 // matches to.
 var importRules = []struct{ rule, from, to string }{
 	{"runner knows nothing of Kafka", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`,
-		`^(reference|cases|internal/(dialect|limits|tolerant|vary))`},
+		`^(reference|cases|internal/(classic|dialect|limits|tolerant|vary))`},
 	{"the sandbox knows no language", `^runner(/internal/|$)`, `^runner/toolchain`},
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
@@ -40,7 +40,7 @@ var importRules = []struct{ rule, from, to string }{
 }
 
 // developerTools matches the packages that only maintainers and tests use. The rules are about the product, and do not apply to them.
-const developerTools = `^bench/|^internal/(faults|gate)$|/generate$|test$`
+const developerTools = `^bench/|^internal/testing/|/generate$|test$`
 
 func matches(pattern, name string) bool { return regexp.MustCompile(pattern).MatchString(name) }
 

@@ -10,7 +10,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // placeFunc returns where a platform puts a student's upload. Only some layouts keep attempts.

@@ -20,7 +20,7 @@ import (
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // checksFlag guards the flag from which Rapid takes the number of checks when it begins.

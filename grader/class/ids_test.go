@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // Names come and go at random. Each submission gets points of its own when it first appears, and must keep them.

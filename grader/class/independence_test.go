@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // handIn returns the files that a student submits, each named after the student. Two students with

@@ -14,7 +14,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // Each member of a team grades the download of the day in a copy of one folder. The model knows, for each copy and student,

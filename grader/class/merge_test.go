@@ -13,7 +13,7 @@ import (
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/result"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // gradeInShards grades a class in count shards and returns their folders.

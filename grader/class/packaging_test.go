@@ -23,7 +23,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 )
 

@@ -15,7 +15,7 @@ import (
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // plan adds the waiting programs to the class's folder, and returns the plan that grades it.

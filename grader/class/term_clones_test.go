@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // clonesPlatform has real repositories, and Canvas's gradebook.

@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/grader/gradebook"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // enrolled are the students of a term. The last one has not handed in when it begins.

@@ -3,7 +3,7 @@ package diagnosis
 import (
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // Weighed against all runs, the planted mistake is accepted and other mistakes of the same topic

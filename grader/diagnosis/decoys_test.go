@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/faults"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/faults"
+	"isrgrade/internal/testing/tier"
 )
 
 // A decoy with the same output as the correct rule refutes nothing. A few differ only in

@@ -12,7 +12,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // TestIntegrationBrowser checks the pages in a real browser, with one tab per subtest.

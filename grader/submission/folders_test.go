@@ -14,7 +14,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

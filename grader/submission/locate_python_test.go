@@ -19,7 +19,7 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

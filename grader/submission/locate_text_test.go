@@ -16,7 +16,7 @@ import (
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/toolchaintest"

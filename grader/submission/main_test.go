@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/internal/systempython"
+	"isrgrade/internal/testing/systempython"
 )
 
 func TestMain(m *testing.M) {

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // cmakeIdioms are ways in which a project selects the LEO that main.c prints. In each, the LEO chosen is in the file or

@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func forEachTrack(t *testing.T, check func(t *testing.T, exercise *gen.Exercise)) {

@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/internal/limits"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func linesOf(trace *cases.Trace) (lines []string) {

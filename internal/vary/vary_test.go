@@ -15,7 +15,7 @@ import (
 	"isrgrade/cases/tracktest"
 	"isrgrade/internal/dialect"
 	"isrgrade/internal/limits"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func forEachTrack(t *testing.T, check func(t *testing.T, exercise *gen.Exercise)) {

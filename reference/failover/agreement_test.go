@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/failover"
 )

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

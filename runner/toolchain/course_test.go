@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

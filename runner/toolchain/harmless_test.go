@@ -9,7 +9,7 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/internal/source/sourcetest"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/internal/lang"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

@@ -23,7 +23,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
 	"isrgrade/internal/suggest"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // suggestionsVariable names the file to which the binary under test appends its suggestions.

@@ -23,7 +23,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // These texts appear only in what students must not get.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // snoopingProgram exits with 100 if it is not root and cannot open any of three files.

@@ -12,7 +12,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
 )
 

@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/docs"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // commandBlock is a block of commands in a guide; other blocks are not run.

@@ -16,7 +16,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // Each archive in testdata/upgrade holds a class and what a build of that commit wrote

@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/setup"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // lookupTable returns a Python program that knows only the answers of the built-in cases.

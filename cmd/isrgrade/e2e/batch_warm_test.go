@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // batchResults grades a class into the folder out, and returns its results and what the command printed.

@@ -10,7 +10,7 @@ import (
 	"github.com/rhysd/actionlint"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func TestTheExportedWorkflowPassesActionlint(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // testdata/integration/othertrack.txtar covers the other tracks. This test is not a script

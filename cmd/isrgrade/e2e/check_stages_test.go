@@ -12,7 +12,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // stagedPrograms returns a model-written solution as it was after each stage, beginning with the starter. In its file,

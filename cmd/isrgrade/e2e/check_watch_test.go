@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // startWatch starts `check --watch`. await waits for a line that contains words; end

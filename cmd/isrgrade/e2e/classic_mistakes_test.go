@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // classicPrograms builds an executable for each combination of the classic mistakes, with and without a wrong

@@ -15,7 +15,7 @@ import (
 	"isrgrade/cases/isr"
 	"isrgrade/cases/tracktest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // compileForm builds testdata/forms/leader.c. The argument form is a C expression for the number of a form.

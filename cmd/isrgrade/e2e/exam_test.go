@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 const rightProgram = "submissions/isr/accepted/leader.c"

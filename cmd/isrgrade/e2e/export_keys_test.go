@@ -15,7 +15,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // everyKey gives each key another value than its default. A seed has either count or vary, so there are two files.

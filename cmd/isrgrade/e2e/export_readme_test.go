@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/starter"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 var (

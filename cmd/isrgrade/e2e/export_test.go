@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // autograder returns a temporary folder laid out like Gradescope's /autograder.

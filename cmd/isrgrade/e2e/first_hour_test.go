@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // editedLeader saves the right Python program of isr in dir, with each old text replaced by the new one that follows it.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/gate"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/gate"
+	"isrgrade/internal/testing/tier"
 )
 
 // A form is flagged if it gets a true name, or an exact description of what it does.

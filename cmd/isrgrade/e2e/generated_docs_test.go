@@ -18,7 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func checkGenerated(t *testing.T, name, text string) {

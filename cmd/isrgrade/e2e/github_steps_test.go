@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // The instructor works inside the course's repository, which has an uncommitted edit. The folder repos has a plain

@@ -19,7 +19,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // blockingArgs lists, for every command, arguments that keep it from exiting: it computes,

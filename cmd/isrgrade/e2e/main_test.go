@@ -21,7 +21,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/result"
-	"isrgrade/internal/systempython"
+	"isrgrade/internal/testing/systempython"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -156,6 +156,9 @@ func checkJSON(t testing.TB, args ...string) (result.Result, outcome) {
 
 func writeFile(t testing.TB, dir, name, text string) string {
 	t.Helper()
+	if err := os.MkdirAll(filepath.Dir(filepath.Join(dir, name)), 0o755); err != nil {
+		t.Fatal(err)
+	}
 	path := filepath.Join(dir, name)
 	if err := os.WriteFile(path, []byte(text), 0o755); err != nil {
 		t.Fatal(err)

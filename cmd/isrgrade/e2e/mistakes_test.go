@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
 )
 

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // awkRow is the row of docs/development/contributing.md. It also claims .nim, which without a row counts as the

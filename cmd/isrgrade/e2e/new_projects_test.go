@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // A newProject is what a language's own tool writes, and the file of it that a student fills in.
@@ -59,7 +59,7 @@ func TestEvalANewProjectOfEachLanguageIsGraded(t *testing.T) {
 				t.Errorf("the right program gets %s: %.2000s", r.Verdict, out.out)
 			}
 			writeFile(t, project, p.file, p.crashing)
-			report := call(t, "check", "--fail-fast", project).out
+			report := strings.Join(strings.Fields(call(t, "check", "--fail-fast", project).out), " ")
 			if _, summary, _ := strings.Cut(report, "Fix first:"); !strings.Contains(summary, "no leader") {
 				t.Errorf("the summary lacks the message of the crash:\n%s", report)
 			}

@@ -15,7 +15,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // writingArgs has, for each command that writes to a path, the arguments that aim it at the path @.

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // Each guide is followed from the top, in a folder with the files that its reader would have.

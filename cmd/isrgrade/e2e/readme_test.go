@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // In the documents, a "```console" block shows an isrgrade command and its exact output, or one part of it between lines of "...".

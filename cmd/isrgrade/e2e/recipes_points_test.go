@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/internal/classic"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // afterRecipe follows a recipe of cases.md in a new assignment, with the given stage in place of the page's. It returns

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // sectionOf returns the text under a heading of the second level.

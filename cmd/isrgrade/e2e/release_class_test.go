@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // A layout is a way to arrange a right program. In its files, SOURCE stands for the program's text.

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // A keySample is a program whose result has keys that other results omit.

@@ -14,7 +14,7 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func TestScripts(t *testing.T) { runScripts(t, new(follower), "testdata/script") }

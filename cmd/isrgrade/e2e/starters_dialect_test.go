@@ -12,7 +12,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/starter"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // punctuatedDialect differs from the course's in every way, and has text that is special in

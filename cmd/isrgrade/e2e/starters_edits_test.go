@@ -13,7 +13,7 @@ import (
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/source/sourceedit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // A repair that differs from the starter must also pass the cases. That is tested in `make eval`, since it needs many builds.

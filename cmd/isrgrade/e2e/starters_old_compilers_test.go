@@ -14,7 +14,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // Ubuntu 22.04, Gradescope's default image, has JDK 11 and Go 1.18.

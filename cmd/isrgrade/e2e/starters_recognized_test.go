@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/starter"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // The grader only simulates the starters, so the simulations are compared with the real ones.

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // The finished starter lets a follower join by its offset, where the reference takes its LEO.

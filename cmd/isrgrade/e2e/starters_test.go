@@ -9,7 +9,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/starter"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // starterFlags selects the stage that a starter passes and the next one, or all stages in the eval tier.

@@ -11,7 +11,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/display"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 

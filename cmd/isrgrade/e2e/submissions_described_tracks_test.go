@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // lessonLeader has more mistakes than the diagnosis looks for at once, so it has its own test.

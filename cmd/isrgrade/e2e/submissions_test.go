@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/toolchaintest"
 )

@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // This is the part of the random test of a term that needs the command line; grader/class/term_test.go has the rest.

@@ -15,7 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/rootcmd"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func openTerminal(t *testing.T) *os.File {

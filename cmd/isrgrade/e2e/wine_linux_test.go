@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 const mingw = "x86_64-w64-mingw32-gcc"

@@ -8,7 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/result"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/reference/isr"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"isrgrade/grader"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/isr/mistakes"
 )

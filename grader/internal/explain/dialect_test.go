@@ -12,8 +12,8 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/faults"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/faults"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 )
 

@@ -10,7 +10,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cases/tracktest"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/reference"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	list "isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/reference/isr"
 )
 

@@ -12,8 +12,8 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/faults"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/faults"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 )
 

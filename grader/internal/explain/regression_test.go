@@ -7,8 +7,8 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/faults"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/faults"
+	"isrgrade/internal/testing/tier"
 )
 
 // variantOf identifies a variant of a mistake.

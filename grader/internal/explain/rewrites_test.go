@@ -7,7 +7,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/stored"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func rewritesOf(t *testing.T, engine *diagnosis.Engine) diagnosis.Hypothesis {

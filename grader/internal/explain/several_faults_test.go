@@ -13,7 +13,7 @@ import (
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/runner"
 )
 

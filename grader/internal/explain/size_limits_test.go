@@ -15,9 +15,9 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/faults"
 	"isrgrade/internal/limits"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/faults"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 )
 

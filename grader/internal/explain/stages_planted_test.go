@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/diagnosis"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // sampleInterval is the number of programs per program tested.

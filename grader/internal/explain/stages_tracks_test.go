@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 )
 

@@ -9,7 +9,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cases/tracktest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func differenceOf(c Case, lines ...string) *result.Difference {

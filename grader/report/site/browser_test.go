@@ -20,7 +20,7 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/report/site"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 )
 

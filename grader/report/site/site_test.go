@@ -11,7 +11,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/docs"
 	"isrgrade/grader/report/site"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // contents returns every track with its hand-written cases as the quiz's traces and a fake example,

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/internal/driver"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )

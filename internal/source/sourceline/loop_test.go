@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/internal/driver"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"
 	"isrgrade/reference/kafka/mistakes"

@@ -26,8 +26,9 @@ func matrixCommand(c *console.Console) *cli.Command {
 		Usage: "show how good the cases are: what each mistake costs",
 		Description: "Shows the points that the classic mistakes would get, the mistakes that cost least, and what " +
 			"your own cases add. CSV and JSON have the whole table of which visible case exposes which mistake.\n\n" +
-			"The exit status is 1 if a mistake passes every visible case, if no case tells two mistakes apart, " +
-			"or with --stage if a case needs a later rule.\n\n" +
+			"The exit status is 1 if a mistake passes every visible case, or if no case tells two mistakes " +
+			"apart. With --stage, it is also 1 if a case needs a later rule, and two mistakes that no trace of that " +
+			"stage can tell apart do not count.\n\n" +
 			"Example: isrgrade cases matrix --config grading.yaml\n" +
 			"         isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{

@@ -10,7 +10,7 @@ import (
 
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/internal/yamlfile"
 )
 

@@ -13,7 +13,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/handout"
 	"isrgrade/internal/dialect"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 func markdown(t *testing.T, track cases.Track) string {

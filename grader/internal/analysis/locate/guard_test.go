@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // guardCheck runs each statement under the guard, in a scratch folder next to the folder `out`. A

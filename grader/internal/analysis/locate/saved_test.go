@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/internal/source/sourceedit"
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // savedForms returns a source that is indented with spaces in the forms that other editors may give it. Listing the edits

@@ -17,7 +17,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // narrowLimits keep the tests of bombs quick.

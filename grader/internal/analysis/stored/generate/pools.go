@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/analysis/stored"
-	"isrgrade/internal/faults"
+	"isrgrade/internal/testing/faults"
 )
 
 // A pool is a stored set of traces with which the diagnosis tells similar hypotheses apart. To build a

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 // recorded returns all lines of counts.txt by name.
@@ -25,7 +25,7 @@ func recorded(t *testing.T) map[string]count {
 }
 
 func readFile(t *testing.T, path string) string {
-	text, err := os.ReadFile("../../" + path)
+	text, err := os.ReadFile("../../../" + path)
 	if err != nil {
 		t.Fatal(err)
 	}

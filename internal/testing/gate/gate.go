@@ -8,7 +8,7 @@ import (
 	"log"
 	"strings"
 
-	"isrgrade/internal/tier"
+	"isrgrade/internal/testing/tier"
 )
 
 //go:embed counts.txt
@@ -24,7 +24,7 @@ func find(name string) (count, error) {
 	var c count
 	_, rest, _ := strings.Cut(counts, "\n"+name+" ")
 	if _, err := fmt.Sscanf(rest, "%d of %d %g", &c.good, &c.all, &c.target); err != nil {
-		return c, fmt.Errorf("internal/gate/counts.txt has no line of the form %q", name+" GOOD of ALL TARGET")
+		return c, fmt.Errorf("internal/testing/gate/counts.txt has no line of the form %q", name+" GOOD of ALL TARGET")
 	}
 	return c, nil
 }
@@ -58,9 +58,9 @@ func (s Sample) Check(name string, good, all int) error {
 	switch {
 	case s.Seed != 1 || err != nil: // No count was recorded for this sample.
 	case good < recorded.good || all-good > recorded.all-recorded.good:
-		return fmt.Errorf("%s: %d of %d, which is worse than the %d of %d in internal/gate/counts.txt", name, good, all, recorded.good, recorded.all)
+		return fmt.Errorf("%s: %d of %d, which is worse than the %d of %d in internal/testing/gate/counts.txt", name, good, all, recorded.good, recorded.all)
 	case good != recorded.good || all != recorded.all:
-		log.Printf("%s has improved to %d of %d; record that in internal/gate/counts.txt", name, good, all)
+		log.Printf("%s has improved to %d of %d; record that in internal/testing/gate/counts.txt", name, good, all)
 	}
 	return nil
 }

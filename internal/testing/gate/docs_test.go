@@ -72,11 +72,11 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 		}
 		return found[0][1]
 	}
-	killed := c["mutants/isr/killed"]
+	all, tuned := c["mutants/all/killed"], c["mutants/isr/killed"]
 	want := []string{
 		c["isr/lesson/recall"].String(),
 		c["locations/languages/found"].String(),
-		count{good: killed.bad(), all: killed.all}.String(),
+		count{good: all.good - tuned.good, all: all.all - tuned.all}.String(),
 		"a class of " + measured(`grades (\d+) submissions`),
 		measured(`Python \| (\S+ minutes) `),
 	}
