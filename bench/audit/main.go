@@ -46,7 +46,8 @@ func main() {
 	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, midwork, far or heldout, for claims "+
 		"also narrow or regression, and for locations also languages, tracks or tuning; for class, py, java or midwork")
 	flag.StringVar(&o.base, "base", "", "for class and speed: another build of isrgrade to compare with")
-	flag.IntVar(&o.edition, "edition", cases.NewestEdition, "for class: the edition of the cases, which -base must have")
+	flag.IntVar(&o.edition, "edition", cases.NewestEdition,
+		"for class: the edition of the cases, which -base must have")
 	flag.IntVar(&o.faults, "faults", 1, "plant this many faults in each program")
 	flag.StringVar(&o.pattern, "run", "", "use only the programs whose name, such as early/go/shrinks-a-copy, matches this regular expression")
 	flag.IntVar(&o.sample, "sample", 0, "use only this many programs, and not all")

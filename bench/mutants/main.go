@@ -53,7 +53,8 @@ func main() {
 	flag.IntVar(&o.sample, "sample", defaultSample, "try at most this many edits from each of a program's five rounds of edits")
 	flag.IntVar(&o.traces, "traces", defaultTraces, "the number of random traces")
 	flag.Uint64Var(&o.seed, "seed", 1, "the seed of the sample and of the random traces")
-	flag.IntVar(&o.unexposed, "unexposed", 0, "also print up to this many mutants of each program that no trace exposes")
+	flag.IntVar(&o.unexposed, "unexposed", 0,
+		"also print up to this many mutants of each program that no trace exposes")
 	flag.Parse()
 	patterns := heldOutPrograms
 	if *tuning {

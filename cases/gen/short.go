@@ -118,7 +118,8 @@ func (c *completion) shortened(long candidate) *candidate {
 		}
 		outputs := c.programs.run(&long.config, commands)
 		isMissed := func(program int) bool { return outputs[program] == outputs[correctProgram] }
-		return !slices.ContainsFunc(exposed, isMissed) && c.hasReply(&candidate{config: long.config, commands: commands})
+		return !slices.ContainsFunc(exposed, isMissed) &&
+			c.hasReply(&candidate{config: long.config, commands: commands})
 	}
 	// A command often depends on an earlier one, so the later ones go first.
 	for before := 0; before != len(long.commands); {

@@ -250,5 +250,6 @@ func (j *stepJudge) judgeWrites() {
 		observed += " If its comparison is right, it may count a member twice."
 	}
 	isWrong := *j.now.writable != (size >= j.config.MinISR)
-	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, isWrong, observed, does, size, j.config.MinISR)
+	j.add(gen.Step{Rule: "writable", Stage: stage}, size < j.config.MinISR, isWrong, observed, does, size,
+		j.config.MinISR)
 }

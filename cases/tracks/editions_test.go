@@ -34,8 +34,8 @@ func digestOfFiles(t *testing.T, files fs.FS) string {
 	return fmt.Sprintf("%.8x", digest.Sum(nil))
 }
 
-// Any change of a scored case moves the scores of wrong programs. The digests of editions 1 and 2 are those of the files
-// in release 1.17.0.
+// Any change of a scored case moves the scores of wrong programs. The digests of editions 1 and 2 are those of the
+// files in release 1.17.0.
 func TestTheCasesOfAReleasedEditionNeverChange(t *testing.T) {
 	released := map[string][cases.NewestEdition]string{ // the cases, and the replacement cases for dialects
 		"isr": {
@@ -43,8 +43,8 @@ func TestTheCasesOfAReleasedEditionNeverChange(t *testing.T) {
 			"fb6d95be59027008b720458df4946b9c",
 			"fcc1b28f329971d3cb6a41d0ab91cf97",
 		},
-		"produce": {"1f2ec46e2062989c", "1f2ec46e2062989c", "33562115d4ce2982"},
-		"kafka": {"ca985e6109bd83e6", "ca985e6109bd83e6", "2f50fb295778f5f7"},
+		"produce":  {"1f2ec46e2062989c", "1f2ec46e2062989c", "33562115d4ce2982"},
+		"kafka":    {"ca985e6109bd83e6", "ca985e6109bd83e6", "2f50fb295778f5f7"},
 		"failover": {"c37c73ab35b632c7", "c37c73ab35b632c7", "24e3a2e73986ee1f"},
 	}
 	for _, track := range All() {

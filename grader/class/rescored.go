@@ -71,7 +71,8 @@ func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 		if hasOtherChoice {
 			names = append(names, "program")
 		}
-		u.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score, Changed: names}
+		u.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score,
+			Changed: names}
 	}
 	return nil
 }

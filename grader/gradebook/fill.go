@@ -222,7 +222,8 @@ func (f *filler) listMissing(r *row, person result.Person, advice string) {
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
 	// An extension only explains why there is no submission yet, so a decision about the latter covers it.
-	if f.grade(r.cell).AgreesWithNoScore() && student.NoSubmission && cmp.Or(student.Extension, student.OwnDueDate) != "" {
+	if f.grade(r.cell).AgreesWithNoScore() && student.NoSubmission &&
+		cmp.Or(student.Extension, student.OwnDueDate) != "" {
 		entry.Detail = ""
 	}
 	if why, _ := f.whyNoZero(at, student); isBlank(r.cell) && why == "" {

@@ -57,7 +57,8 @@ func TestConcealHasADecisionForEveryField(t *testing.T) {
 // Every field is set, and the list of what a student may see is written out here, so that moving a field to another
 // group of visibility_fields.go is not enough to show it.
 func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
-	const public = `Schema Grader ID Name Track Edition Dialect DialectFile DialectFlag Compile Run SaveInput Sources Site
+	const public = `Schema Grader ID Name Track Edition Dialect DialectFile DialectFlag Compile Run SaveInput Sources
+		Site
 		Program Members Email Keys LeftOut Late Chosen OtherPrograms GradedFile GradedUpload FolderSettings
 		Duplicates SHA256 SourceSHA256 Language Seed Confinement Command CommandDetails Build Prebuilt
 		Commit Verdict Score MaxScore GradedScore ScoreIfFixed VisibleScoreIfFixed NoGainIfFixed

@@ -92,7 +92,8 @@ func TestIntegrationAnUnwrittenStageIsNotCalledAFault(t *testing.T) {
 				t.Parallel()
 				report := call(t, "check", "--track", row.track, writeFile(t, t.TempDir(), "leader.py", program)).out
 				_, summary, _ := strings.Cut(strings.Join(strings.Fields(report), " "), "Summary ")
-				if !strings.Contains(summary, "Next: ") || regexp.MustCompile(`Fix first|crash|likely`).MatchString(summary) {
+				if !strings.Contains(summary, "Next: ") ||
+					regexp.MustCompile(`Fix first|crash|likely`).MatchString(summary) {
 					t.Errorf("want only the next stage, but the summary is: %s", summary)
 				}
 			})

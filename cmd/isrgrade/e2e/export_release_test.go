@@ -37,8 +37,10 @@ func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
 
 	// Make the workflow that release 1.16.0 wrote without --config.
 	checkContains(t, call(t, "export", "github", "--binary", old, "--config", without, workflow).errOut, "Written")
-	if err := errors.Join(os.Remove(filepath.Join(workflow, "isrgrade.yaml")), os.Mkdir(filepath.Join(workflow, ".git"), 0o755),
-		os.Remove(filepath.Join(workflow, export.RecordName)), os.Remove(filepath.Join(workflow, "README.md"))); err != nil {
+	if err := errors.Join(os.Remove(filepath.Join(workflow, "isrgrade.yaml")),
+		os.Mkdir(filepath.Join(workflow, ".git"), 0o755),
+		os.Remove(filepath.Join(workflow, export.RecordName)),
+		os.Remove(filepath.Join(workflow, "README.md"))); err != nil {
 		t.Fatal(err)
 	}
 	copied := filepath.Join(dir, "copy")

@@ -27,15 +27,17 @@ func newProjects() []newProject {
 		{"npm init -y", "index.js", "leader.js", script},
 		{"tsc --init", "index.ts", "leader.ts", script},
 		{"uv init --name leader --vcs none --no-pin-python", "main.py", "leader.py", python},
-		{"dotnet new console -n Leader -o . --no-restore", "Program.cs", "leader.cs", `throw new Exception("no leader");`},
+		{"dotnet new console -n Leader -o . --no-restore", "Program.cs", "leader.cs",
+			`throw new Exception("no leader");`},
 		{"bundle init", "main.rb", "leader.rb", "def run = raise('no leader')\nrun"},
 		{"composer init -n --name lab/leader", "index.php", "leader.php", `<?php throw new Exception("no leader");`},
 		{"luarocks init leader", "src/main.lua", "leader.lua", `error("no leader")`},
 		{"h2xs -XA -n Leader", "Leader/bin/main.pl", "leader.pl", `use Carp; sub run { confess "no leader" } run;`},
 		{
-			"mvn -q -B archetype:generate -DgroupId=lab -DartifactId=leader -DarchetypeArtifactId=maven-archetype-quickstart",
+			"mvn -q -B archetype:generate -DgroupId=lab -DartifactId=leader " +
+				"-DarchetypeArtifactId=maven-archetype-quickstart",
 			"leader/src/main/java/lab/App.java", "Leader.java",
-			`public class App { public static void main(String[] a) { throw new IllegalStateException("no leader"); } }`,
+			`class App { public static void main(String[] a) { throw new Error("no leader"); } }`,
 		},
 	}
 }

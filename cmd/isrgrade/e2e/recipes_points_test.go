@@ -24,7 +24,8 @@ func afterRecipe(t *testing.T, track *cases.Track, heading, stage string) (print
 	printed = followSection(t, dir, recipe)
 	matrix := runCommand(t, dir, "isrgrade cases matrix --config grading.yaml")
 	moved = map[string]float64{}
-	for _, row := range regexp.MustCompile(`(?m)^  (?:.* )?([a-z]\S+) +([\d.]+) +([\d.]+)$`).FindAllStringSubmatch(matrix, -1) {
+	rows := regexp.MustCompile(`(?m)^  (?:.* )?([a-z]\S+) +([\d.]+) +([\d.]+)$`)
+	for _, row := range rows.FindAllStringSubmatch(matrix, -1) {
 		now, _ := strconv.ParseFloat(row[2], 64)
 		before, _ := strconv.ParseFloat(row[3], 64)
 		moved[row[1]] = now - before

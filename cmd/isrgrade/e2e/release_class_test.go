@@ -132,7 +132,8 @@ func TestEvalReleaseLowersNoScoreOfAnOrdinaryProject(t *testing.T) {
 			for student, score := range now {
 				checked, _ := checkJSON(t, append(slices.Clone(flags), filepath.Join(class, student))...)
 				if float64(checked.Score) != score || score < 90 {
-					t.Errorf("%s: check gives %v and batch %v, want 90 or more from both", student, checked.Score, score)
+					t.Errorf("%s: check gives %v and batch %v, want 90 or more from both", student, checked.Score,
+						score)
 				}
 			}
 		})

@@ -121,7 +121,8 @@ func TestSampledEveryRouteGivesTheSamePointsOrTheInstructorIsTold(t *testing.T) 
 	for round := range tier.Rounds(t, 1, 9) {
 		t.Run(strconv.Itoa(round), func(t *testing.T) {
 			t.Parallel()
-			m := &editionTerm{T: t, random: rand.New(rand.NewPCG(tier.SeedFrom(round), 0)), dir: t.TempDir(), out: "graded"}
+			m := &editionTerm{T: t, random: rand.New(rand.NewPCG(tier.SeedFrom(round), 0)), dir: t.TempDir(),
+				out: "graded"}
 			if err := os.Mkdir(m.path("class"), 0o755); err != nil {
 				t.Fatal(err)
 			}

@@ -14,8 +14,8 @@ import (
 	"isrgrade/reference"
 )
 
-// wrongPrograms returns a program for each fault of our sets, by its name: every form of the catalogue's mistakes and of
-// the decoys, the tuning and held-out faults, and the coupled faults.
+// wrongPrograms returns a program for each fault of our sets, by its name: every form of the catalogue's mistakes and
+// of the decoys, the tuning and held-out faults, and the coupled faults.
 func wrongPrograms(exercise *gen.Exercise) map[string]reference.Simulator {
 	all := map[string]reference.Simulator{}
 	for entry, variants := range exercise.Ways {

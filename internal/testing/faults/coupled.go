@@ -11,10 +11,10 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// Coupled returns a track's coupled faults. In such a fault, one rule wrongly depends on another: its decision is forced
-// while some condition holds, as in "a follower always rejoins while there are too few replicas". Only a trace in which
-// the two rules meet can show that, and some of the faults change no output at all. They test the built-in cases, and
-// cannot be combined with mistakes.
+// Coupled returns a track's coupled faults. In such a fault, one rule wrongly depends on another: its decision is
+// forced while some condition holds, as in "a follower always rejoins while there are too few replicas". Only a trace
+// in which the two rules meet can show that, and some of the faults change no output at all. They test the built-in
+// cases, and cannot be combined with mistakes.
 func Coupled(exercise *gen.Exercise) []Fault {
 	switch exercise.ID {
 	case "produce":

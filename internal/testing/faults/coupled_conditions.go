@@ -33,7 +33,9 @@ func produceConditions() []condition[config, produce.State] {
 		{"both kinds wait", func(_ *config, s *state) bool { return len(s.Producers) > 0 && len(s.Consumers) > 0 }},
 	}
 	for _, of := range isrConditions() {
-		all = append(all, condition[config, state]{of.name, func(c *config, s *state) bool { return of.holds(c, &s.State) }})
+		all = append(all, condition[config, state]{of.name, func(c *config, s *state) bool {
+			return of.holds(c, &s.State)
+		}})
 	}
 	return all
 }
@@ -55,7 +57,9 @@ func kafkaConditions() []condition[kafka.Config, kafka.State] {
 		{"a shrink is pending", func(_ *config, s *state) bool { return s.Pending.Kind == kafka.Shrink }},
 		{"a cancelled request is open", func(_ *config, s *state) bool { return s.Request.Open && !s.Request.Current }},
 		{"a producer waits", func(_ *config, s *state) bool { return len(s.Waiting) > 0 }},
-		{"a broker is not alive", func(_ *config, s *state) bool { return slices.ContainsFunc(s.Metadata, isUnhealthy) }},
+		{"a broker is not alive", func(_ *config, s *state) bool {
+			return slices.ContainsFunc(s.Metadata, isUnhealthy)
+		}},
 	}
 }
 
@@ -71,7 +75,9 @@ func failoverConditions() []condition[failover.Config, failover.State] {
 		{"the ISR has one member", func(_ *config, s *state) bool { return s.ISRSize() == 1 }},
 		{"all are members", func(_ *config, s *state) bool { return s.ISRSize() == len(s.Brokers) }},
 		{"nobody leads", func(_ *config, s *state) bool { return !s.HasLeader() }},
-		{"another than the first broker leads", func(_ *config, s *state) bool { return s.HasLeader() && s.Leader != 0 }},
+		{"another than the first broker leads", func(_ *config, s *state) bool {
+			return s.HasLeader() && s.Leader != 0
+		}},
 		{"ELR is on", func(c *config, _ *state) bool { return c.ELR }},
 		{"the ELR has members", func(_ *config, s *state) bool { return s.ELRSize() > 0 }},
 		{"a record waits", func(_ *config, s *state) bool { return len(s.Waiting) > 0 }},

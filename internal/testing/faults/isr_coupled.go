@@ -62,7 +62,9 @@ const (
 func coupledISRFaults(exercise *gen.Exercise) (all []Fault) {
 	var general []followerCondition
 	for _, of := range isrConditions() {
-		general = append(general, followerCondition{of.name, func(m moment) bool { return of.holds(m.config, m.state) }})
+		general = append(general, followerCondition{of.name, func(m moment) bool {
+			return of.holds(m.config, m.state)
+		}})
 	}
 	for _, decision := range []string{firstBranch, secondBranch, rejoining, leaving, movingHW, accepting} {
 		conditions := general
@@ -70,7 +72,8 @@ func coupledISRFaults(exercise *gen.Exercise) (all []Fault) {
 			conditions = append(followerConditions(), general...)
 		}
 		for _, when := range conditions {
-			all = append(all, coupling{decision, true, when}.fault(exercise), coupling{decision, false, when}.fault(exercise))
+			all = append(all, coupling{decision, true, when}.fault(exercise),
+				coupling{decision, false, when}.fault(exercise))
 		}
 	}
 	return all

@@ -58,7 +58,8 @@ func (s Sample) Check(name string, good, all int) error {
 	switch {
 	case s.Seed != 1 || err != nil: // No count was recorded for this sample.
 	case good < recorded.good || all-good > recorded.all-recorded.good:
-		return fmt.Errorf("%s: %d of %d, which is worse than the %d of %d in internal/testing/gate/counts.txt", name, good, all, recorded.good, recorded.all)
+		return fmt.Errorf("%s: %d of %d, which is worse than the %d of %d in internal/testing/gate/counts.txt", name,
+			good, all, recorded.good, recorded.all)
 	case good != recorded.good || all != recorded.all:
 		log.Printf("%s has improved to %d of %d; record that in internal/testing/gate/counts.txt", name, good, all)
 	}

@@ -158,7 +158,8 @@ func batchPlan(
 	display.Submissions(c.Stderr, folder, found)
 	exercise := result.WithEdition(fmt.Sprintf("%s (%s)", cfg.Track, grading.Suite.Track().Title), grading.Edition)
 	fmt.Fprintf(c.Stderr, "exercise: %s\n%s\n", exercise, settings.PointsLine())
-	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.EditionNotes(), cfg.HiddenAdvice()))
+	c.PrintNotes(slices.Concat(notes, memory.Notes, store.Notes, settings.Notes, cfg.EditionNotes(),
+		cfg.HiddenAdvice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,

@@ -109,7 +109,8 @@ func TestStoredCasesHaveTheLowestEditionThatMatches(t *testing.T) {
 			edition := track.InEdition(n)
 			stored, err := edition.BuiltIn()
 			digests = append(digests, digestOfCases(stored))
-			if got, want := editionOf(&track, stored), 1+slices.Index(digests, digests[n-1]); err != nil || got != want {
+			if got, want := editionOf(&track, stored), 1+slices.Index(digests, digests[n-1]); err != nil ||
+				got != want {
 				t.Errorf("%s: got edition %d (%v), want %d", track.ID, got, err, want)
 			}
 		}
@@ -145,9 +146,11 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 		{"the file chooses another edition", editionInputs{file: first, exported: second}, false, true},
 		{"there is no file", editionInputs{exported: second}, false, false},
 		{"the file has own cases", editionInputs{file: "suites: {cases: mine}", exported: second}, false, false},
-		{"the export had own cases", editionInputs{file: noKey, exported: "suites: {cases: a, edition: 2}"}, false, false},
+		{"the export had own cases", editionInputs{file: noKey, exported: "suites: {cases: a, edition: 2}"}, false,
+			false},
 		{"it was for another track", editionInputs{file: noKey, exported: "track: kafka\n" + second}, false, false},
-		{"the cases are the same", editionInputs{file: "track: kafka", exported: "track: kafka\n" + second}, false, false},
+		{"the cases are the same", editionInputs{file: "track: kafka", exported: "track: kafka\n" + second}, false,
+			false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			cfg, exported := test.given.resolve(t), settingsFile(t, test.given.exported)

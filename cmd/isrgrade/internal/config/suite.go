@@ -251,8 +251,8 @@ func (s *Suites) revealHiddenSeed() bool {
 // students can look it up.
 const publicSeed = 20260131
 
-// HiddenAdvice returns notes for the instructor if the settings of the hidden cases make grades less fair: if there is a
-// seed without vary, or if the seed is publicly known.
+// HiddenAdvice returns notes for the instructor if the settings of the hidden cases make grades less fair: if there is
+// a seed without vary, or if the seed is publicly known.
 func (c *Config) HiddenAdvice() []string {
 	h := c.Suites.Hidden
 	var notes []string

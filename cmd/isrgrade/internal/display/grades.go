@@ -161,7 +161,8 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook
 // adviseLookingUp warns of a row in Moodle's worksheet that does not show a grade that was typed in the gradebook.
 func adviseLookingUp(out io.Writer, d gradebook.Difference) {
 	if d.IsLocked {
-		fmt.Fprintln(out, "    the worksheet does not show a grade that was typed in Moodle's gradebook; look the grade up there")
+		fmt.Fprintln(out, "    the worksheet does not show a grade that was typed in Moodle's gradebook; look the "+
+			"grade up there")
 	}
 }
 
@@ -299,12 +300,15 @@ func writeTick(out io.Writer, filling gradebook.Filling) {
 	if !filling.IsMoodle || len(filling.Changes) == 0 && !canFill && !filling.HasCorrections {
 		return
 	}
-	fmt.Fprintln(out, "Moodle skips a student who was opened in its grader, or got a feedback file, after your download.")
+	fmt.Fprintln(out, "Moodle skips a student who was opened in its grader, or got a feedback file, after your "+
+		"download.")
 	if filling.HasCorrections {
 		fmt.Fprintln(out, "It may also skip a row that already has a grade or feedback.")
 	}
-	fmt.Fprintln(out, "Tick this box when you upload; Moodle then also replaces grades that were typed since your download:")
-	fmt.Fprintln(out, "  Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
+	fmt.Fprintln(out, "Tick this box when you upload; Moodle then also replaces grades that were typed since your "+
+		"download:")
+	fmt.Fprintln(out, "  Allow updating records that have been modified more recently in Moodle than in the "+
+		"spreadsheet")
 }
 
 // writeCaveats is called if a grade sheet agrees with the final scores. It reminds the instructor of what the sheet cannot

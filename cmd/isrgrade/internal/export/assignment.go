@@ -127,8 +127,8 @@ func (a Assignment) TemplateNotes() []string {
 	if a.config.EditionInUse() == 0 || a.config.HasNewestCases() {
 		return nil
 	}
-	const text = "the autograder has edition %d; unless the template repository has the files of isrgrade export student " +
-		"for that edition, a student's check uses edition %d, and shows other points."
+	const text = "the autograder has edition %d; unless the template repository has the files of isrgrade export " +
+		"student for that edition, a student's check uses edition %d, and shows other points."
 	return []string{fmt.Sprintf(text, a.config.Edition(), cases.NewestEdition)}
 }
 

@@ -170,7 +170,8 @@ func binaryFlag() cli.Flag {
 func platformBinary(c *console.Console, ctx *cli.Context, assignment export.Assignment) (export.File, error) {
 	binary, err := export.ReadBinary(ctx.String("binary"))
 	if problem := assignment.TooOld(binary.Release); problem != "" {
-		return export.File{}, usage.Errorf("--binary %s %s; give the isrgrade from the linux/amd64 archive of release %s",
+		return export.File{}, usage.Errorf("--binary %s %s; give the isrgrade from the linux/amd64 archive of "+
+			"release %s",
 			textfmt.Visible(ctx.String("binary")), problem, console.Version)
 	}
 	for _, warning := range binary.Warnings {

@@ -159,7 +159,8 @@ func genVariations(
 		return options.Stage != "" && (c.Stage == cases.OwnStage || track.StageIndex(c.Stage) > track.StageIndex(options.Stage))
 	})
 	if len(originals) == 0 {
-		return nil, usage.Errorf("--stage selects no case: none is in the folder %s or in that of an earlier stage; omit --stage", options.Stage)
+		return nil, usage.Errorf("--stage selects no case: none is in the folder %s or in that of an earlier stage; "+
+			"omit --stage", options.Stage)
 	}
 	variations, err := vary.Cases(ctx.Context, track, originals, options.Seed)
 	if err != nil {
@@ -201,6 +202,9 @@ func genForCatalogue(
 	}
 	written := textfmt.Plural(len(result.Cases), "trace", "traces")
 	display.Generated(c.Stderr, whatWasWritten(ctx, &track.Track, options.Seed, written), result)
+	if options.Focused {
+		fmt.Fprintln(c.Stderr, aimOf(result))
+	}
 	if len(result.Cases) < options.Count {
 		const text = "note: no further trace of at most %d commands was found that exposes one of these mistakes; " +
 			"give a larger --commands, or other --mistakes\n"

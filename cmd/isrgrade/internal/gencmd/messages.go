@@ -29,6 +29,15 @@ func whatWasWritten(ctx *cli.Context, track *cases.Track, seed uint64, what stri
 	return textfmt.Visible(text)
 }
 
+// aimOf names the mistakes that a suite was chosen for.
+func aimOf(suite gen.Result) string {
+	var ids []string
+	for _, mistake := range suite.Aim {
+		ids = append(ids, mistake.ID)
+	}
+	return "  they aim at " + strings.Join(ids, ", ")
+}
+
 // assignmentNote says what the generated cases mean for the assignment of --config.
 func assignmentNote(
 	ctx *cli.Context, cfg config.Config, track *gen.Exercise, seed uint64, generated []cases.Case,
@@ -36,7 +45,9 @@ func assignmentNote(
 	hiddenSeed := cfg.Suites.Hidden.Seed
 	isUsed := false
 	for _, folder := range cfg.CaseFolders() {
-		isUsed = isUsed || *folder != "" && osfile.Within(osfile.RealPath(ctx.String("output")), osfile.RealPath(*folder))
+		if *folder != "" && osfile.Within(osfile.RealPath(ctx.String("output")), osfile.RealPath(*folder)) {
+			isUsed = true
+		}
 	}
 	switch {
 	case !ctx.IsSet("config") || len(generated) == 0:
@@ -61,15 +72,26 @@ func worthNote(ctx context.Context, cfg config.Config, track *gen.Exercise, gene
 	if err != nil {
 		return nil
 	}
+	// A case that could not be varied has the input of a built-in one, which must not count too.
+	inputs, names := inputsOf(generated), map[string]string{}
+	var all []cases.Case
+	for _, part := range parts {
+		all = append(all, part.Cases...)
+	}
+	for _, c := range all {
+		if input := string(c.Trace.Input()); inputs[input] && c.VariationOf == "" {
+			names[input] = c.Name
+		}
+	}
 	var worth, hidden result.Points
-	inputs, points, names := inputsOf(generated), suite.PointsByCase(), map[string]bool{}
-	for _, part := range parts { // the hidden variations come last
-		for _, c := range part.Cases {
-			if names[c.VariationOf] {
-				hidden += points[c.Name]
-			} else if inputs[string(c.Trace.Input())] {
-				worth, names[c.Name] = worth+points[c.Name], true
-			}
+	points, isGenerated := suite.PointsByCase(), map[string]bool{}
+	for _, name := range names {
+		worth += points[name]
+		isGenerated[name] = true
+	}
+	for _, c := range all {
+		if isGenerated[c.VariationOf] {
+			hidden += points[c.Name]
 		}
 	}
 	text := fmt.Sprintf("these cases are worth %s of the 100 points", worth)

@@ -19,6 +19,9 @@ func withMistakes(options gen.Options, track *cases.Track, names []string) (gen.
 	}
 	var inGroups []int
 	for _, name := range names {
+		if track.StageIndex(name) >= 0 {
+			return options, usage.Errorf("--mistakes: the stage %s must stand alone; run gen once for each stage", name)
+		}
 		if named, isNamed := track.Named(name); isNamed {
 			name = cmp.Or(named.Form, name)
 		}

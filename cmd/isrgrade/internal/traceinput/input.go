@@ -98,7 +98,8 @@ func exampleOf(track *gen.Exercise) (cases.Case, bool) {
 		return cases.Case{}, false
 	}
 	stage := track.Stages[1]
-	return display.ExampleOf(stage, slices.DeleteFunc(all, func(c cases.Case) bool { return c.Stage != stage.ID })), true
+	all = slices.DeleteFunc(all, func(c cases.Case) bool { return c.Stage != stage.ID })
+	return display.ExampleOf(stage, all), true
 }
 
 // casesOfChecks returns the cases that a check can add to those of the settings, if name may be one of them.

@@ -48,8 +48,10 @@ func (m Run) rollbackEntries() []decision.Entry {
 			message.Problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)", student.Version.Commit, newest.Commit)
 		}
 		if r.ByFileTime {
-			message.Problem = "a merge had taken other files, only because their times are later, and this run has undone that"
-			message.Advice = "accept the score if these files are a resubmission, and otherwise run batch on the newest download"
+			message.Problem = "a merge had taken other files, only because their times are later, and this run has " +
+				"undone that"
+			message.Advice = "accept the score if these files are a resubmission, and otherwise run batch on the " +
+				"newest download"
 		}
 		if student.Version.IsOfClone() {
 			message.Advice = "if that is wrong, " + attention.CheckOut

@@ -90,7 +90,8 @@ func (m Run) droppedWithoutFile(names []string) string {
 	}
 	const text = "a run dropped %s without naming the setting; write a grading.yaml with %s to undo that, " +
 		"or with %s to confirm it, and give it with --config"
-	warning := fmt.Sprintf(text, strings.Join(names, ", "), flowTable(m.wholeFile(m.Dropped)), flowTable(m.wholeFile(present)))
+	warning := fmt.Sprintf(text, strings.Join(names, ", "), flowTable(m.wholeFile(m.Dropped)),
+		flowTable(m.wholeFile(present)))
 	switch {
 	case m.Dropped[hiddenSeed] != "":
 		return warning + whereSecretIs

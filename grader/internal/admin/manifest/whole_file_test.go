@@ -15,24 +15,29 @@ func TestWhichFileAnInstructorAddsASettingTo(t *testing.T) {
 		run       Run
 		want      attention.SettingsFile
 	}{
-		{"there is a file", Run{Edition: 2, Config: ConfigFile{Path: "/a.yaml"}}, attention.SettingsFile{Name: "a.yaml"}},
+		{"there is a file", Run{Edition: 2, Config: ConfigFile{Path: "/a.yaml"}},
+			attention.SettingsFile{Name: "a.yaml"}},
 		{"an old release had overrides", Run{Overrides: decision.Overrides{"ada": {}}}, attention.SettingsFile{}},
 		{"an old release had no file", Run{Values: values}, attention.SettingsFile{IsMissing: true}},
 		{
-			"flags gave two settings", Run{Edition: 2, Values: values, Named: []string{"strict", "suites.random.count"}},
-			attention.SettingsFile{IsMissing: true, NewText: "strict: true\nsuites: {edition: 2, random: {count: 5}}\ntrack: isr"},
+			"flags gave two settings", Run{Edition: 2, Values: values,
+				Named: []string{"strict", "suites.random.count"}},
+			attention.SettingsFile{IsMissing: true,
+				NewText: "strict: true\nsuites: {edition: 2, random: {count: 5}}\ntrack: isr"},
 		},
 		{
 			"the file is deleted", Run{Edition: 1, Values: values, Config: ConfigFile{Path: "/a.yaml", IsGone: true}},
 			attention.SettingsFile{IsMissing: true, NewText: "suites: {edition: 1}\ntrack: isr"},
 		},
 		{
-			"own cases have no edition", Run{Values: map[string]string{"suites.cases": "a"}, Named: []string{"suites.cases"}},
+			"own cases have no edition", Run{Values: map[string]string{"suites.cases": "a"},
+				Named: []string{"suites.cases"}},
 			attention.SettingsFile{IsMissing: true, NewText: "suites: {cases: a}"},
 		},
 		{
 			"there is a hidden seed", Run{Edition: 2, Values: map[string]string{hiddenSeed: "918273"}},
-			attention.SettingsFile{IsMissing: true, NewText: "suites: {edition: 2, hidden: {seed: SECRET}}\n# " + secretIsSeed},
+			attention.SettingsFile{IsMissing: true, NewText: "suites: {edition: 2, hidden: {seed: SECRET}}\n# " +
+				secretIsSeed},
 		},
 	} {
 		t.Run(test.situation, func(t *testing.T) {

@@ -20,7 +20,8 @@ func WriteTAP(w io.Writer, result result.Result, version int) error {
 	for _, d := range diagnoses(result) {
 		out.printf("# %s\n", d.summary)
 	}
-	for _, line := range wording.NonEmpty(editionText(result), wording.ConfinementText(result), wording.HiddenText(result)) {
+	for _, line := range wording.NonEmpty(editionText(result), wording.ConfinementText(result),
+		wording.HiddenText(result)) {
 		out.text("# " + line + "\n")
 	}
 	for i, c := range result.Cases {

@@ -12,12 +12,13 @@ import (
 // "dotnet build" takes several times as long, and downloads the framework that the project names.
 func csharpLanguage() Language {
 	return Language{
-		Name:              "C#",
-		Extensions:        []string{".cs"},
-		Comments:          scan.CComments(),
-		Literals:          scan.CSharp,
-		Needs:             []installed.Need{dotnetNeed()},
-		Build:             "{dotnet} {csc} -nologo -noconfig @{out}/" + dotnetOptionsFile + " -out:{out}/program.dll {sources}",
+		Name:       "C#",
+		Extensions: []string{".cs"},
+		Comments:   scan.CComments(),
+		Literals:   scan.CSharp,
+		Needs:      []installed.Need{dotnetNeed()},
+		Build: "{dotnet} {csc} -nologo -noconfig @{out}/" + dotnetOptionsFile +
+			" -out:{out}/program.dll {sources}",
 		BuildEnv:          DotnetEnv(),
 		Run:               "{dotnet} {out}/program.dll",
 		RunEnv:            DotnetEnv(),
@@ -27,9 +28,10 @@ func csharpLanguage() Language {
 		FailsIfRestricted: true,
 		UniqueMainPattern: `\bstatic\s.*\bMain\s*\(`,
 		HasTopLevelCode:   hasTopLevelStatements,
-		Sample:            "class Program { static void Main() { System.Console.WriteLine(System.Console.ReadLine()); } }",
-		CourseID:          "csharp",
-		References:        References{DeclarationPattern: declarationOfJavaLike},
+		Sample: "class Program { static void Main() { " +
+			"System.Console.WriteLine(System.Console.ReadLine()); } }",
+		CourseID:   "csharp",
+		References: References{DeclarationPattern: declarationOfJavaLike},
 	}
 }
 
@@ -54,8 +56,9 @@ func withMono(l Language) Language {
 	l.Build, l.BuildEnv = "{mcs} -out:{out}/program.exe {sources}", MonoEnv()
 	l.Run, l.RunEnv = "{mono} {out}/program.exe", MonoEnv()
 	l.ManualBuild, l.ManualRun = "mcs -out:{stem}.exe {sources}", "mono {stem}.exe"
-	l.RejectionRemark = "This machine has no .NET SDK, so Mono was used. Mono rejects C# that is newer than version 7, " +
-		"such as top-level statements and implicit usings. If the program has any, install the .NET SDK."
+	l.RejectionRemark = "This machine has no .NET SDK, so Mono was used. " +
+		"Mono rejects C# that is newer than version 7, such as top-level statements and implicit usings. " +
+		"If the program has any, install the .NET SDK."
 	return l
 }
 

@@ -49,7 +49,8 @@ func withProjectSources(sources []string, root string) []string {
 				sources = append(sources, file)
 			}
 		}
-		for _, match := range projectReference.FindAllStringSubmatch(fileinfo.TextOf(lang.CSharpProject(folders[i])), -1) {
+		project := fileinfo.TextOf(lang.CSharpProject(folders[i]))
+		for _, match := range projectReference.FindAllStringSubmatch(project, -1) {
 			other := filepath.Dir(filepath.Join(folders[i], strings.ReplaceAll(match[1], `\`, "/")))
 			if osfile.Within(other, root) && !slices.Contains(folders, other) {
 				folders = append(folders, other)
