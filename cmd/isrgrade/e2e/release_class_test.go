@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -84,7 +85,7 @@ func scoresOf(t *testing.T, isrgrade, class string, flags []string) map[string]f
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "graded")
 	batch := exec.CommandContext(t.Context(), isrgrade, slices.Concat([]string{"batch", "-o", out, class}, flags)...)
-	if printed, err := batch.CombinedOutput(); err != nil {
+	if printed, err := batch.CombinedOutput(); err != nil && batch.ProcessState.ExitCode() != exit.Failed {
 		t.Fatalf("%s: %v\n%s", isrgrade, err, printed)
 	}
 	text, err := os.ReadFile(filepath.Join(out, "results.csv"))
@@ -116,7 +117,8 @@ func TestEvalReleaseLowersNoScoreOfAnOrdinaryProject(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
 			traces := filepath.Join(dir, "cases")
-			mustRunIn(t, dir, binary, "gen", "--seed", "1", "--count", "3", "--commands", commands, "-o", traces)
+			mustRunIn(t, dir, binary, "gen", "--seed", "1", "--count", "3", "--commands", commands,
+				"--mistakes", "never-shrinks", "-o", traces)
 			flags := []string{"--config", writeFile(t, dir, "grading.yaml", "output-penalty: 10\n"), "--cases", traces}
 			now := scoresOf(t, binary, class, flags)
 			if len(now) != len(layouts(t))*len(accidents()) {

@@ -13,7 +13,7 @@ var (
 	exceptionLine = regexp.MustCompile(`^(Exception in thread |Uncaught |panic: |fatal error: |` +
 		`thread '.*'.* panicked|terminate called|([\w.]*\.)?\w*(Error|Exception)\b|` +
 		`Unhandled exception\. |Stack overflow\.|(PHP )?Fatal error: |\S*\blua[\d.]*(\.exe)?: |` +
-		`\S.*:\d+:in .*\([A-Z][\w:]*\)$)`)
+		`\S.*:\d+:in .*\([A-Z][\w:]*\)$|\S.* at .+ line \d+\.$)`)
 	// afterMessage matches a stack frame, and the other lines that a runtime prints after the message of an error.
 	afterMessage = regexp.MustCompile(`^\s*$|^\s+(at|from) |^\t.* called at .* line \d+$|^Node\.js v\d|^\(Use .node `)
 	// stubMessage matches the errors with which people mark code that they have yet to write.
