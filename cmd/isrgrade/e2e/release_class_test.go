@@ -2,6 +2,7 @@ package e2e
 
 import (
 	"encoding/csv"
+	"fmt"
 	"maps"
 	"os"
 	"os/exec"
@@ -57,7 +58,8 @@ func accidents() map[string]func(source string) string {
 		"missing-header": strings.NewReplacer("static unsigned char *in_isr", "static bool *in_isr").Replace,
 		"debug-print": strings.NewReplacer(
 			"import sys\n", "import sys\nprint('starting')\n",
-			"int main(void) {\n", "int main(void) {\nputs(\"starting\");\n").Replace,
+			"\"use strict\";\n", "console.log('starting');\n",
+			"int main(void)\n{\n", "int main(void)\n{\nputs(\"starting\");\n").Replace,
 		"no-final-newline": func(source string) string { return strings.TrimRight(source, "\n") },
 		"crlf":             strings.NewReplacer("\n", "\r\n").Replace,
 		"blank in name":    func(source string) string { return source },
@@ -98,7 +100,7 @@ func scoresOf(t *testing.T, isrgrade, class string, flags []string) map[string]f
 	}
 	scores := map[string]float64{}
 	for _, row := range rows[1:] {
-		scores[row[slices.Index(rows[0], "name")]], _ = strconv.ParseFloat(row[slices.Index(rows[0], "score")], 64)
+		scores[row[slices.Index(rows[0], "program")]], _ = strconv.ParseFloat(row[slices.Index(rows[0], "score")], 64)
 	}
 	return scores
 }
@@ -133,9 +135,12 @@ func TestEvalReleaseLowersNoScoreOfAnOrdinaryProject(t *testing.T) {
 			}
 			for student, score := range now {
 				checked, _ := checkJSON(t, append(slices.Clone(flags), filepath.Join(class, student))...)
-				if float64(checked.Score) != score || score < 90 {
-					t.Errorf("%s: check gives %v and batch %v, want 90 or more from both", student, checked.Score,
-						score)
+				want := 100.0
+				if strings.HasSuffix(student, "debug-print") {
+					want = 90
+				}
+				if checked.Score.String() != fmt.Sprint(want) || score != want {
+					t.Errorf("%s: check gives %v and batch %v, want %v", student, checked.Score, score, want)
 				}
 			}
 		})
