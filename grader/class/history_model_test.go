@@ -326,7 +326,10 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		}
 		m.noteRun(id, now)
 		m.checkStudent(r, list, id, now)
-		rescored := m.lastSuite != m.inForce.suite && now.files != "" && last.files == now.files && last.score != now.score && len(m.files[id]) == 1
+		// Points that the instructor has set stay the same under any settings, so there is no change to report.
+		moved := finalScore(m.effectOn(id), last.score) != finalScore(m.effectOn(id), now.score)
+		hasSameFiles := now.files != "" && last.files == now.files && len(m.files[id]) == 1
+		rescored := m.lastSuite != m.inForce.suite && hasSameFiles && moved
 		remarks := strings.Join(slices.Concat(done.Summary.Remarks, m.remarksOfMerge), "\n")
 		if rescored && !regexp.MustCompile(`the settings changed.*\(`+id+`\): `).MatchString(remarks) {
 			r.Fatalf("other settings changed the score of %s, but the remarks are %q", id, remarks)
@@ -339,6 +342,14 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 	m.last, m.lastSuite = all, m.inForce.suite
 }
 
+// effectOn returns the decision that applies to a student's score.
+func (m *historyModel) effectOn(id string) Override {
+	if command := m.commands[id].Override; changes(command) {
+		return command
+	}
+	return m.overrides[id].Override
+}
+
 // checkStudent checks the score and the entries of a student with the given facts.
 func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string, now visibleFacts) {
 	command, override, newest := m.commands[id], m.overrides[id], m.newest(id)
@@ -346,10 +357,7 @@ func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string
 		wasSeen := slices.Contains(newest.statuses, status) || newest.statuses == nil && status == now.status
 		now.status, newest.quiet = status, newest.quiet && wasSeen
 	}
-	effect := override.Override
-	if changes(command.Override) {
-		effect = command.Override
-	}
+	effect := m.effectOn(id)
 	res, hasRow := m.class.results()[id]
 	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && res.Score != want {
 		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score, hasRow, want)
