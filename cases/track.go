@@ -49,6 +49,7 @@ type Track struct {
 
 // Stage is one step in which a student builds the program.
 type Stage struct {
+	// ID begins with the stage's number, a single digit. Ids therefore compare, as strings, in the order of the stages.
 	ID string
 	// Title summarizes the stage. It is part of the hash that identifies a suite in stored results,
 	// so changing it makes older results look as if they came from other cases.

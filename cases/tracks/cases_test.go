@@ -86,6 +86,14 @@ func checkPrintedForm(t *testing.T, track *cases.Track, file string) {
 	}
 }
 
+func TestStageIDsCompareInTheOrderOfTheStages(t *testing.T) {
+	for _, track := range All() {
+		if !slices.IsSortedFunc(track.Stages, func(a, b cases.Stage) int { return strings.Compare(a.ID, b.ID) }) {
+			t.Errorf("the ids of the stages of %s are not in ascending order", track.ID)
+		}
+	}
+}
+
 func TestStageWeightsSumTo100(t *testing.T) {
 	for _, track := range All() {
 		sum := 0

@@ -36,6 +36,6 @@ func (r Rule) Key() string { return Fault{Rule: r.ID}.Key() }
 // BrokenRules returns the broken rules in the order of their stages.
 func (r Result) BrokenRules() []Rule {
 	broken := slices.DeleteFunc(slices.Clone(r.Rules), func(rule Rule) bool { return rule.State != RuleBroken })
-	slices.SortStableFunc(broken, func(a, b Rule) int { return cmp.Compare(a.Stage, b.Stage) }) // a stage's id begins with its number
+	slices.SortStableFunc(broken, func(a, b Rule) int { return cmp.Compare(a.Stage, b.Stage) })
 	return broken
 }

@@ -26,7 +26,6 @@ const (
 
 func compare(a, b Finding) int {
 	if a.rank == wrongRule && b.rank == wrongRule {
-		// A stage's id begins with its number.
 		return cmp.Or(cmp.Compare(a.Stage, b.Stage),
 			cmp.Compare(reference.Bit(a.isUnwritten), reference.Bit(b.isUnwritten)))
 	}

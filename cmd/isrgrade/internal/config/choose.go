@@ -114,7 +114,7 @@ func isInStages(track *cases.Track, c cases.Case, stages []string) bool {
 	if len(stages) == 0 || c.Stage != RandomPart {
 		return slices.Contains(stages, c.Stage) || c.Stage == ExamPart && len(stages) > 0
 	}
-	c.Stage = slices.Max(stages) // A stage's id begins with its number.
+	c.Stage = slices.Max(stages)
 	_, needsLater := gen.StageNeeded(track, c)
 	return !needsLater
 }

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/internal/osfile"
@@ -21,7 +20,7 @@ func lastRandomFile(track *cases.Track) string { return CacheFile("last-random-"
 func (r *Random) ForLocalCheck(track *cases.Track, stageNames []string) {
 	for _, name := range stageNames {
 		if stages, err := ChooseStages(track, []string{name}); err == nil { // The caller reports a wrong name.
-			r.stage = slices.Max([]string{r.stage, stages[0]}) // A stage's id begins with its number.
+			r.stage = max(r.stage, stages[0])
 		}
 	}
 	// Without the file, other commands only fail to find these cases by name.
