@@ -52,9 +52,10 @@ func (p Plan) entriesWithAbsent(given []Entry, commands map[string]decision.Comm
 	return entries
 }
 
-// syncAbsentEntries updates the placeholder entries in a session that runs no programs, such as that of [Decide] or [Merge]. A
-// student without a submission has such an entry, and thus a row in the reports, exactly while the instructor has set points
-// for that student. syncAbsentEntries records a result for each new placeholder, and returns m with the updated entries.
+// syncAbsentEntries updates the placeholder entries in a session that runs no programs, such as that of
+// [RecordDecision] or [Merge]. A student without a submission has such an entry, and thus a row in the reports, exactly
+// while the instructor has set points for that student. syncAbsentEntries records a result for each new placeholder,
+// and returns m with the updated entries.
 func (s *session) syncAbsentEntries(m manifest.Run) (manifest.Run, error) {
 	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
 	s.setClass(s.plan.entriesWithAbsent(kept, s.facts.Commands))

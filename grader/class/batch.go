@@ -33,7 +33,7 @@ type batch struct {
 }
 
 // selectedIDs resolves the names in Plan.Only to the ids of submissions. A student can be named in the same ways as for
-// [Decide], for example by id, name or email address.
+// [RecordDecision], for example by id, name or email address.
 func (p Plan) selectedIDs() ([]string, error) {
 	if len(p.Only) == 0 {
 		return nil, nil

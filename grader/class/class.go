@@ -3,7 +3,7 @@
 // Read run.go first: [Run] takes a [Plan], and continues with runBatch in batch.go. It grades each submission with package
 // submission, records the result in a journal (an append-only file), and writes the reports. The other entry points are:
 //   - [Find], which lists the submissions in a folder or a learning platform's download;
-//   - [Decide], which records an instructor's decision;
+//   - [RecordDecision], which records an instructor's decision;
 //   - [ReadGradebook], which returns the final scores, and what the folder knows of the platform's grade sheets;
 //   - [Merge], which joins copies of an output folder, or the parts of a class that several machines graded (see [Shard]).
 //

@@ -7,7 +7,6 @@ import (
 	"os"
 	"reflect"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
@@ -51,12 +50,11 @@ type Decided struct {
 	// KeptNote is the note of an earlier decision, which the student still sees. It is set only if the score has changed.
 	KeptNote string
 	Scaled   string // a text that converts After to the grade sheet's maximum; "" if that is the same
-	// StaleSheets is the warning that some grades still need to be uploaded to the learning platform, or "". It concerns the
-	// whole class, so it is set only for the last student of a request.
-	StaleSheets string
-	// ChangedPages is [Report.ChangedPages]. It too is set only for the last student.
+
+	// Deprecated: Only [Decide] sets these, for its last student. Use the [Report] that [RecordDecision] returns.
+	StaleSheets, EditedCSV string
+	// Deprecated: See StaleSheets.
 	ChangedPages int
-	EditedCSV    string // the same for [Report.EditedCSV]
 }
 
 // RequestError reports why a decision is refused.
@@ -68,9 +66,10 @@ func requestError(remedy, format string, args ...any) error {
 	return &RequestError{textfmt.Visible(fmt.Sprintf(format, args...)), textfmt.Visible(remedy)}
 }
 
-// Decide stores a decision in the output folder out, and rewrites the reports. It runs no program. After a
-// *RequestError, *UnknownIDError or *BusyError, nothing has changed. After a *ReportsError, the decision is stored.
-func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error) {
+// RecordDecision stores a decision in the output folder out, and rewrites the reports. It runs no program. It returns
+// the effect on each named student, and the state of the class. After a *RequestError, *UnknownIDError or *BusyError,
+// nothing has changed. After a *ReportsError, the decision is stored.
+func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decided, Report, error) {
 	var decided []Decided
 	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		found, err := findStudents(request.IDs, m, s.facts, s.plan)
@@ -91,12 +90,7 @@ func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error
 	if unwritten, ok := errors.AsType[*ReportsError](err); ok {
 		unwritten.stored = "the decision is"
 	}
-	if len(decided) > 0 {
-		decided[len(decided)-1].StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
-		decided[len(decided)-1].ChangedPages = done.ChangedPages
-		decided[len(decided)-1].EditedCSV = done.EditedCSV
-	}
-	return decided, err
+	return decided, done, err
 }
 
 // findStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan

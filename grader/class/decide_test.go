@@ -18,7 +18,7 @@ func setPoints(id string, points result.Points) Request {
 
 func (s *classroom) decide(request Request) {
 	s.t.Helper()
-	if _, err := Decide(s.plan.Out, request, findTrack); err != nil {
+	if _, _, err := RecordDecision(s.plan.Out, request, findTrack); err != nil {
 		s.t.Fatal(err)
 	}
 }
@@ -45,7 +45,9 @@ func TestDecideIsRefusedDuringARun(t *testing.T) {
 	class.run()
 	var err error
 	class.plan.Regrade = true
-	class.plan.Watch.Graded = func(result.Result) { _, err = Decide(class.plan.Out, setPoints("ada", 0), findTrack) }
+	class.plan.Watch.Graded = func(result.Result) {
+		_, _, err = RecordDecision(class.plan.Out, setPoints("ada", 0), findTrack)
+	}
 	if class.run(); !errors.As(err, new(*BusyError)) || class.results()["ada"].Score != 10000 {
 		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score)
 	}
@@ -120,7 +122,8 @@ func TestAReplacedUploadCannotBeChosen(t *testing.T) {
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
 	choose := func(program string) error {
-		_, err := Decide(class.plan.Out, Request{IDs: []string{"103"}, Override: Override{Program: program}}, findTrack)
+		request := Request{IDs: []string{"103"}, Override: Override{Program: program}}
+		_, _, err := RecordDecision(class.plan.Out, request, findTrack)
 		return err
 	}
 	if err := choose("leader.sh"); !errors.As(err, new(*RequestError)) || !strings.Contains(err.Error(), later) {

@@ -1,6 +1,8 @@
 package class
 
 import (
+	"strings"
+
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/students"
@@ -79,3 +81,16 @@ func (k Key) Changed(other Key) []string {
 //
 // Deprecated: Use [Memory.AssignIDs].
 func (m *Memory) KeepCloneIDs(entries []Entry) { m.AssignIDs(entries) }
+
+// Decide is like RecordDecision, but returns the state of the class in the fields of the last student.
+//
+// Deprecated: Use [RecordDecision].
+func Decide(out string, request Request, tracks report.Tracks) ([]Decided, error) {
+	decided, done, err := RecordDecision(out, request, tracks)
+	if len(decided) > 0 {
+		last := &decided[len(decided)-1]
+		last.StaleSheets = strings.Join(done.Summary.StaleSheets, "\n")
+		last.ChangedPages, last.EditedCSV = done.ChangedPages, done.EditedCSV
+	}
+	return decided, err
+}

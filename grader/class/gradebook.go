@@ -80,7 +80,7 @@ func (b Gradebook) History(name string) (result.Person, []string, error) {
 	return student, b.facts.DescribeHistory(student.ID), nil
 }
 
-// find looks up a student by id, name or email address, in the same way as [Decide].
+// find looks up a student by id, name or email address, in the same way as [RecordDecision].
 func (b Gradebook) find(name string) (students.Student, error) {
 	plan := Plan{Entries: fromStored(b.run.Entries), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
 	found, err := findStudents([]string{name}, b.run, b.facts, plan)

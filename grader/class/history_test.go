@@ -168,7 +168,7 @@ func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bo
 	if (Shard{Index: 1, Count: 2}).Has(id) {
 		shard = folders[0]
 	}
-	if _, err := Decide(shard, request, findTrack); err != nil {
+	if _, _, err := RecordDecision(shard, request, findTrack); err != nil {
 		r.Fatal(err)
 	}
 	isOverruled := m.ownScore[id] || m.undone[id] // the merged folder has records that the new shard lacks
@@ -243,7 +243,7 @@ func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	out, wanted, old := m.class.plan.Out, request.Override, m.commands[id]
 	before, _ := os.ReadFile(filepath.Join(out, "state/facts.json")) // a difference would show an error
-	_, err := Decide(out, request, findTrack)
+	_, _, err := RecordDecision(out, request, findTrack)
 	mustRefuse := request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))

@@ -60,7 +60,7 @@ func checkPermanence(t *testing.T, class *classroom, first map[string]result.Res
 			got.Score = result.Points(1 + len(first))
 			first[got.Program] = got
 			request := Request{IDs: []string{got.ID}, Override: Override{Points: &got.Score}}
-			if _, err := Decide(class.plan.Out, request, findTrack); err != nil {
+			if _, _, err := RecordDecision(class.plan.Out, request, findTrack); err != nil {
 				t.Fatal(err)
 			}
 		}

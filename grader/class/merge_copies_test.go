@@ -100,7 +100,7 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 	if err := errors.Join(os.Remove(index), os.MkdirAll(filepath.Join(index, "in the way"), 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	_, err := Decide(class.plan.Out, setPoints("ada", 8500), findTrack)
+	_, _, err := RecordDecision(class.plan.Out, setPoints("ada", 8500), findTrack)
 	if !errors.As(err, new(*ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") || !strings.Contains(err.Error(), "run: isrgrade decide ") {
 		t.Fatalf("the error is %v", err)
 	}

@@ -71,7 +71,7 @@ func finishedState(w *folder.Writer) (folder.State, error) {
 	return state, nil
 }
 
-// Recover rewrites the reports of an output folder if [Decide] was interrupted there.
+// Recover rewrites the reports of an output folder if [RecordDecision] was interrupted there.
 func Recover(out string, tracks report.Tracks) error {
 	if !folder.Folder(out).Has(folder.Deciding) {
 		return nil

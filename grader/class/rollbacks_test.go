@@ -35,7 +35,7 @@ func (s *classroom) checkRollback(after string, done Report, listed bool, verdic
 
 func (s *classroom) mustDecide(request Request) {
 	s.t.Helper()
-	if _, err := Decide(s.plan.Out, request, findTrack); err != nil {
+	if _, _, err := RecordDecision(s.plan.Out, request, findTrack); err != nil {
 		s.t.Fatal(err)
 	}
 }

@@ -16,8 +16,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A session holds a locked output folder and the class's students during one call of [Run], [Merge] or [Decide]. Each of these
-// functions changes the results or the decisions in the session, and then calls [session.publish] to write the reports.
+// A session holds a locked output folder and the class's students during one call of [Run], [Merge] or
+// [RecordDecision]. Each of these functions changes the results or the decisions in the session, and then calls
+// [session.publish] to write the reports.
 //
 // Each result is stored with a key, the digests of the submission and of the settings that it was graded with. The result is
 // up to date while that key equals the submission's key in the field keys.

@@ -263,7 +263,8 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 		return
 	}
 	deduct := func(points result.Points) {
-		_, err := Decide(m.class.plan.Out, Request{IDs: []string{id}, Override: Override{Deduct: &points}}, findTrack)
+		request := Request{IDs: []string{id}, Override: Override{Deduct: &points}}
+		_, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
 		if err != nil && !errors.As(err, new(*RequestError)) { // the grader may have failed
 			r.Fatal(err)
 		}

@@ -125,7 +125,7 @@ func (m *termModel) fillAndUpload(d snapshot) {
 }
 
 func (m *termModel) decide(id string, decision Override) {
-	_, err := Decide(m.class.plan.Out, Request{IDs: []string{id}, Override: decision}, m.class.plan.Tracks)
+	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Override: decision}, m.class.plan.Tracks)
 	if errors.As(err, new(*RequestError)) { // there is no score to deduct from
 		return
 	}

@@ -67,11 +67,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	decided, err := class.Decide(out, request, config.FindTrack)
+	decided, done, err := class.RecordDecision(out, request, config.FindTrack)
 	if err != nil {
 		return exit.ClassError(err)
 	}
-	return c.Print(func(w io.Writer) { display.Decided(w, out, decided) })
+	return c.Print(func(w io.Writer) { display.Decided(w, out, decided, done) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.

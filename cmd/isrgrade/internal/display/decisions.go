@@ -72,7 +72,7 @@ func History(w io.Writer, student result.Person, lines []string) {
 }
 
 // Decided writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
-func Decided(w io.Writer, outDir string, all []class.Decided) {
+func Decided(w io.Writer, outDir string, all []class.Decided, done class.Report) {
 	for _, decided := range all {
 		notes := []string{cmp.Or(decided.Does, "undone")}
 		if decided.IsGroup {
@@ -103,12 +103,12 @@ func Decided(w io.Writer, outDir string, all []class.Decided) {
 		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
 		fmt.Fprintln(w, textfmt.Visible(line))
 		writeMeantPoints(w, outDir, decided)
-		for stale := range strings.Lines(decided.StaleSheets) {
-			fmt.Fprintln(w, textfmt.Visible(strings.TrimSuffix(stale, "\n")))
-		}
-		writeChangedPages(w, outDir, decided.ChangedPages)
-		EditedCSV(w, decided.EditedCSV)
 	}
+	for _, stale := range done.Summary.StaleSheets {
+		fmt.Fprintln(w, textfmt.Visible(stale))
+	}
+	writeChangedPages(w, outDir, done.ChangedPages)
+	EditedCSV(w, done.EditedCSV)
 }
 
 // writeMeantPoints offers the command that combines points and a deduction, after the deduction has replaced them.

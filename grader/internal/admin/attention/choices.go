@@ -35,7 +35,7 @@ func (d Decide) String() string {
 	return textfmt.Visible(suggest.Command(format, args...))
 }
 
-// DecideCommand returns the command line of a [Decide] with the given flags.
+// DecideCommand returns the command line of "isrgrade decide" with the given flags.
 func DecideCommand(out, flags string, ids ...string) string {
 	return Decide{Out: out, IDs: ids, Flags: []string{flags}}.String()
 }
