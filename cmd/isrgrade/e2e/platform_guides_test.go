@@ -23,7 +23,7 @@ func TestIntegrationEveryCommandOfTheOtherGuidesWorks(t *testing.T) {
 		{"student.md", nil, map[string]string{"leader.py": "APPEND"}},
 		{"cases.md", map[string]string{"my.trace": trace, "grading.yaml": "suites: {extra: extra}\n"},
 			map[string]string{"my.trace": reply, "pairs/index.md": "watermark/my",
-				"extra/random/seed-7-50.trace": "STATUS"}},
+				"extra/random/seed-7-20.trace": "STATUS"}},
 		{"traces.md", nil, map[string]string{"my-pairs/index.md": "seed-7-01", "new-pairs/1.in": "STATUS"}},
 		{"course.md", nil, map[string]string{"tests/99-isrgrade/1.out": "writable=", "more-tests/1.in": "STATUS"}},
 		{"site.md", nil, map[string]string{"public/index.html": "<html"}},

@@ -135,9 +135,9 @@ func UnusedName(name string) string {
 }
 
 // checkOverwrite returns an error if dir holds other files than the given ones, because two suites in one folder would be
-// read as one. As an exception, files that go into a stage's folder may be added beside the folders of other stages and
-// beside dot files. It also returns an error if one of the files exists with different content, unless it is among
-// the first numEarlier.
+// read as one. As an exception, files that go into a stage's folder may be added beside folders of other cases, beside
+// the author's own traces, and beside dot files. It also returns an error if one of the files exists with different
+// content, unless it is among the first numEarlier.
 func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track) error {
 	written, isStage := map[string]bool{}, false
 	for _, file := range files {
@@ -152,7 +152,9 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 		return !osfile.IsFile(filepath.Join(dir, filepath.FromSlash(file.Name)))
 	})
 	for _, entry := range entries {
-		mayJoin := isStage && (track.StageIndex(entry.Name()) >= 0 || strings.HasPrefix(entry.Name(), "."))
+		isOwnTrace := filepath.Ext(entry.Name()) == ".trace" && !strings.HasPrefix(entry.Name(), "seed-")
+		hasOtherCases := entry.IsDir() && !HasAny(filepath.Join(dir, entry.Name()), files)
+		mayJoin := isStage && (hasOtherCases || isOwnTrace || strings.HasPrefix(entry.Name(), "."))
 		if !written[entry.Name()] && !mayJoin && (addsFiles || !entry.IsDir()) {
 			return usage.Errorf("--output %s: it has other files already, such as %s; %w", dir, entry.Name(), ErrOtherFiles)
 		}
