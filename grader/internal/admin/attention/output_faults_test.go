@@ -1,6 +1,8 @@
 package attention
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/grader/result"
@@ -64,5 +66,32 @@ func TestOnlyAnOldResultWithAPenaltyGetsAWarning(t *testing.T) {
 		if (warning != nil) != (s.HasOutputPenalty == s.PredatesIfFixed) {
 			t.Errorf("with a penalty: %t; old: %t; got %q", s.HasOutputPenalty, s.PredatesIfFixed, warning)
 		}
+	}
+}
+
+func TestAdviceAboutThePenaltyFitsTheSettingsFile(t *testing.T) {
+	for _, row := range []struct {
+		name  string
+		file  SettingsFile
+		text  string
+		lines []string
+	}{
+		{"there is a file", SettingsFile{Name: "a.yaml"}, "add this line to a.yaml", nil},
+		{"its name is not known", SettingsFile{}, "add this line to grading.yaml", nil},
+		{"an old run had none", SettingsFile{IsMissing: true}, "--print-config", nil},
+		{"there is none", SettingsFile{IsMissing: true, NewText: "suites: {edition: 2}\ntrack: isr"},
+			"with these lines", []string{"suites: {edition: 2}", "track: isr"}},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			choices := penaltyChoices(row.file)
+			var lines []string
+			for _, choice := range choices[1:] {
+				lines = append(lines, choice.Command)
+			}
+			want := append(row.lines, "output-penalty: 10")
+			if !strings.Contains(choices[0].Text, row.text) || !slices.Equal(lines, want) {
+				t.Errorf("got %+v", choices)
+			}
+		})
 	}
 }

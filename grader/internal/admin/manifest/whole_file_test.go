@@ -58,3 +58,19 @@ func TestDroppedSettingsWithoutAFileGiveWholeFiles(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestAWholeFileSaysWhereItsSecretIs(t *testing.T) {
+	for _, row := range []struct{ name, seed, ending string }{
+		{"the seed is still in use", "918273", secretIsSeed},
+		{"there is no seed", "", "give it with --config"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			run := Run{Edition: 2, Values: map[string]string{hiddenSeed: row.seed}}
+			run.Dropped = map[string]string{"limits.cpu": "2s"}
+			got := strings.Join(run.SettingsToCheck(), "\n")
+			if !strings.HasSuffix(got, row.ending) || strings.Contains(got, "918273") {
+				t.Errorf("got %q", got)
+			}
+		})
+	}
+}
