@@ -194,11 +194,11 @@ func (f Facts) WithKnownStatus(status Status) Facts {
 }
 
 // WithProgram updates the facts of a decision that chose another program, once a run has graded that program. It takes the
-// score and lateness from now, the facts of that run, and drops the entries that no longer apply. The instructor expected these
+// score from now, the facts of that run, and drops the entries that no longer apply. The instructor expected these
 // changes, so they must not make the decision outdated. If the student's files have changed as well, it returns f unchanged.
 func (f Facts) WithProgram(now Facts) Facts {
 	if f.Files == now.Files {
-		f.Score, f.Late = now.Score, now.Late
+		f.Score = now.Score
 		f.Entries = slices.DeleteFunc(slices.Clone(f.Entries), func(key string) bool { return !slices.Contains(now.Entries, key) })
 	}
 	return f
