@@ -239,6 +239,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		case m.locked[id], m.hasEmptyAttempt(id) && scores[id] == "" && at >= 0:
 		case at >= 0 && differences[at].CanUndo && isSet(id): // term_test.go has the oracle for points of other files
 		case at >= 0 && differences[at].IsInDoubt && isListed(m.list(r), "--only", id):
+		case at >= 0 && differences[at].LacksZero && cell == "" && scores[id] == "" && slices.Contains(m.ours[id], "0"):
 		case at < 0 && !hasScore(cell, scores[id]):
 			r.Fatalf("%s has %q on the platform and %q in the results, and is not named", id, cell, scores[id])
 		case at >= 0 && hasScore(cell, scores[id]) && !(m.isMoodle && strings.Contains(differences[at].Why, "download the submissions again")):

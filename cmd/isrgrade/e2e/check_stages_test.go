@@ -146,7 +146,12 @@ func checkSummary(t *testing.T, report string, last, now result.Result) {
 		want = append(want, fmt.Sprintf("Last time: %s points. %d more case", last.Score, passesOnlyIn(now, last)))
 	}
 	checkContains(t, summary, want...)
-	if _, example, _ := strings.Cut(report, "\n  input "); now.Step != nil && strings.Count(example, "\n") > 24 {
+	_, example, _ := strings.Cut(report, "\n  input ")
+	rows := strings.Count(example, "\n")
+	if now.Track == "failover" { // One election has up to seven rows of reasons, which a report never cuts.
+		rows -= strings.Count(example, "\n"+strings.Repeat(" ", len("  input       ")))
+	}
+	if now.Step != nil && rows > 24 {
 		t.Errorf("the example of the next stage is not within the last 24 rows:\n%s", report)
 	}
 	complete := slices.IndexFunc(now.Stages, func(s result.StageResult) bool { return s.Passed < s.Cases })
