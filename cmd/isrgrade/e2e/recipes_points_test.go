@@ -16,7 +16,7 @@ import (
 )
 
 // afterRecipe follows a recipe of cases.md in a new assignment, with the given stage in place of the page's. It returns
-// what the recipe printed, and by how many points each classic mistake has moved.
+// what the recipe and the matrix printed, and by how many points each classic mistake has moved.
 func afterRecipe(t *testing.T, track *cases.Track, heading, stage string) (printed string, moved map[string]float64) {
 	dir := t.TempDir()
 	runCommand(t, dir, "isrgrade init --track "+track.ID+" && "+enableExtra)
@@ -33,7 +33,7 @@ func afterRecipe(t *testing.T, track *cases.Track, heading, stage string) (print
 	if len(moved) != classic.Count || strings.Contains(matrix, "no reply") {
 		t.Fatalf("want a row for each classic mistake, and a reply in each case:\n%s", matrix)
 	}
-	return printed, moved
+	return printed + strings.Join(strings.Fields(matrix), " "), moved
 }
 
 // failsWholeStage reports whether a mistake fails every built-in case of its stage.
@@ -67,7 +67,18 @@ func TestIntegrationEachRecipeForCasesKeepsItsPromise(t *testing.T) {
 		t.Run(track.ID+"/random", func(t *testing.T) {
 			t.Parallel()
 			printed, _ := afterRecipe(t, &track, "Long random cases", "")
-			wantTexts(t, printed, "worth 10.18 of the 100 points") // 17 of 100 + 50 + 17
+			worth := regexp.MustCompile(`([\d.]+) of the 100 points, and their hidden variations ([\d.]+\d)`)
+			found := worth.FindAllStringSubmatch(printed, -1)
+			if len(found) != 2 { // from gen and from the matrix
+				t.Fatalf("got %s", printed)
+			}
+			for _, match := range found {
+				visible, _ := strconv.ParseFloat(match[1], 64)
+				hidden, _ := strconv.ParseFloat(match[2], 64)
+				if math.Abs(visible+hidden-100*11.0/111) > 0.05 {
+					t.Errorf("want 11 of 111 parts in all, got %s", match[0])
+				}
+			}
 		})
 		for _, stage := range tier.Size(track.Stages[4:5], track.Stages) {
 			t.Run(track.ID+"/"+stage.ID, func(t *testing.T) {

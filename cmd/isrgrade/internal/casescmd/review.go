@@ -12,6 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/grader/result"
 	"isrgrade/internal/classic"
 	"isrgrade/internal/textfmt"
@@ -114,9 +115,9 @@ func (r review) ownCases() {
 		r.paragraph("These cases are all built in. To add yours, name their folder as suites.extra.")
 		return
 	}
-	var worth result.Points
+	var names []string
 	for _, c := range r.own {
-		worth += r.now.points[c.Name]
+		names = append(names, c.Name)
 	}
 	gain := func(m reference.Metadata) result.Points { return r.now.scores[m.ID] - r.builtIn.scores[m.ID] }
 	var dearer, cheaper int64
@@ -124,8 +125,9 @@ func (r review) ownCases() {
 		dearer += reference.Bit(gain(m) < 0)
 		cheaper += reference.Bit(gain(m) > 0)
 	}
-	text := fmt.Sprintf("%s worth %s points. Of the mistakes, %d now cost more and %d less",
-		textfmt.Plural(len(r.own), "case of yours is", "cases of yours are"), worth, dearer, cheaper)
+	text := fmt.Sprintf("%s worth %s. Of the mistakes, %d now cost more and %d less",
+		textfmt.Plural(len(r.own), "case of yours is", "cases of yours are"),
+		display.Worth(names, r.now.parts, r.now.points), dearer, cheaper)
 	if cheaper > 0 {
 		most := slices.MaxFunc(r.table.Mistakes,
 			func(a, b reference.Metadata) int { return cmp.Compare(gain(a), gain(b)) })

@@ -3,7 +3,9 @@ package gencmd
 import (
 	"context"
 	"fmt"
+	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
@@ -12,9 +14,9 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/grader"
-	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -74,31 +76,15 @@ func worthNote(ctx context.Context, cfg config.Config, track *gen.Exercise, gene
 	}
 	// A case that could not be varied has the input of a built-in one, which must not count too.
 	inputs, names := inputsOf(generated), map[string]string{}
-	var all []cases.Case
 	for _, part := range parts {
-		all = append(all, part.Cases...)
-	}
-	for _, c := range all {
-		if input := string(c.Trace.Input()); inputs[input] && c.VariationOf == "" {
-			names[input] = c.Name
+		for _, c := range part.Cases {
+			if input := string(c.Trace.Input()); inputs[input] && c.VariationOf == "" {
+				names[input] = c.Name
+			}
 		}
 	}
-	var worth, hidden result.Points
-	points, isGenerated := suite.PointsByCase(), map[string]bool{}
-	for _, name := range names {
-		worth += points[name]
-		isGenerated[name] = true
-	}
-	for _, c := range all {
-		if isGenerated[c.VariationOf] {
-			hidden += points[c.Name]
-		}
-	}
-	text := fmt.Sprintf("these cases are worth %s of the 100 points", worth)
-	if hidden > 0 {
-		text += fmt.Sprintf(", and their hidden variations %s", hidden)
-	}
-	return []string{text + "."}
+	worth := display.Worth(slices.Collect(maps.Values(names)), parts, suite.PointsByCase())
+	return []string{"these cases are worth " + worth + "."}
 }
 
 // unusedFolderNote says how to make the cases in --output count.

@@ -1,0 +1,29 @@
+package display
+
+import (
+	"fmt"
+	"slices"
+
+	"isrgrade/grader"
+	"isrgrade/grader/result"
+)
+
+// Worth says how many points the named cases have, and how many their hidden variations. The argument points has those
+// of each case in parts.
+func Worth(names []string, parts []grader.Part, points map[string]result.Points) string {
+	var own, hidden result.Points
+	for _, name := range names {
+		own += points[name]
+	}
+	for _, part := range parts {
+		for _, c := range part.Cases {
+			if slices.Contains(names, c.VariationOf) {
+				hidden += points[c.Name]
+			}
+		}
+	}
+	if hidden == 0 {
+		return fmt.Sprintf("%s of the 100 points", own)
+	}
+	return fmt.Sprintf("%s of the 100 points, and their hidden variations %s", own, hidden)
+}
