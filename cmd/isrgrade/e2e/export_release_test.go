@@ -26,7 +26,7 @@ func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
 	needAutograder(t)
 	t.Parallel()
 	dir, old := t.TempDir(), withRelease(t, "1.16.0")
-	withKey, without := writeFile(t, dir, "key.yaml", "suites: {edition: 1}"), writeFile(t, dir, "none.yaml", "")
+	withKey := writeFile(t, dir, "key.yaml", "suites: {edition: 1}")
 	workflow := filepath.Join(dir, "workflow")
 
 	got := call(t, "export", "github", "--binary", old, "--config", withKey, workflow)
@@ -35,7 +35,13 @@ func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
 		t.Fatalf("the export has the status %d", got.status)
 	}
 
-	// Make the workflow that release 1.16.0 wrote without --config.
+	oldWorkflow(t, old, workflow)
+	checkContains(t, call(t, "export", "student", "--config", withKey, workflow).errOut, "the workflow fails until")
+}
+
+// oldWorkflow writes the workflow that an earlier release, whose executable is old, wrote without --config.
+func oldWorkflow(t *testing.T, old, workflow string) {
+	without := writeFile(t, t.TempDir(), "none.yaml", "")
 	checkContains(t, call(t, "export", "github", "--binary", old, "--config", without, workflow).errOut, "Written")
 	if err := errors.Join(os.Remove(filepath.Join(workflow, "isrgrade.yaml")),
 		os.Mkdir(filepath.Join(workflow, ".git"), 0o755),
@@ -43,12 +49,18 @@ func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
 		os.Remove(filepath.Join(workflow, "README.md"))); err != nil {
 		t.Fatal(err)
 	}
-	copied := filepath.Join(dir, "copy")
-	if err := os.CopyFS(copied, os.DirFS(workflow)); err != nil {
-		t.Fatal(err)
+}
+
+func TestAnUpdatedWorkflowKeepsTheEditionOfItsOldExecutable(t *testing.T) {
+	needAutograder(t)
+	for version, edition := range map[string]string{"1.16.0": "edition 1", "1.17.0": "edition 2"} {
+		t.Run(version, func(t *testing.T) {
+			t.Parallel()
+			workflow := filepath.Join(t.TempDir(), "workflow")
+			oldWorkflow(t, withRelease(t, version), workflow)
+			checkContains(t, call(t, "export", "github", "--update", workflow).errOut, edition)
+			program := writeFile(t, workflow, "leader.sh", "#!/bin/sh\nexit 0\n")
+			checkContains(t, call(t, "check", "--fail-fast", program).out, edition)
+		})
 	}
-	checkContains(t, call(t, "export", "github", "--update", workflow).errOut, "edition 1")
-	program := writeFile(t, workflow, "leader.sh", "#!/bin/sh\nexit 0\n")
-	checkContains(t, call(t, "check", "--fail-fast", program).out, "edition 1")
-	checkContains(t, call(t, "export", "student", "--config", withKey, copied).errOut, "the workflow fails until")
 }

@@ -206,3 +206,26 @@ func TestWhenTheEditionsOfARunAndAFileDiffer(t *testing.T) {
 		})
 	}
 }
+
+func TestHandedInSettingsDifferExactlyIfTheirCasesDo(t *testing.T) {
+	for _, track := range tracks.IDs() {
+		var settings, found [newest]string
+		for i := range newest {
+			cfg := settingsFile(t, fmt.Sprintf("{track: %s, suites: {edition: %d}}", track, i+1))
+			exercise, err := cfg.Exercise()
+			if err != nil {
+				t.Fatal(err)
+			}
+			all, err := exercise.BuiltIn()
+			if err != nil {
+				t.Fatal(err)
+			}
+			settings[i], found[i] = fmt.Sprint(cfg.publicDigests()), fmt.Sprint(digestOfCases(all))
+			for j := range i {
+				if (settings[i] == settings[j]) != (found[i] == found[j]) {
+					t.Errorf("%s: editions %d and %d differ in only one of settings and cases", track, j+1, i+1)
+				}
+			}
+		}
+	}
+}

@@ -223,3 +223,14 @@ func TestACommandThatWasNeverGivenAcceptsNothing(t *testing.T) {
 		t.Error("a command that was never given accepts")
 	}
 }
+
+func TestAChosenProgramExplainsANewScoreButNotNewLateness(t *testing.T) {
+	seen := Facts{Files: "a", Score: "40"}
+	for _, late := range []string{"", "2 days late"} {
+		now := Facts{Files: "a", Score: "100", Status: Status{Late: late}}
+		d := Decision{Seen: seen.WithProgram(now), Now: now, Does: "graded b.py", ChoosesProgram: true}
+		if got := d.Outdated(); (got != "") != (late != "") {
+			t.Errorf("with the lateness %q, the warning is %q", late, got)
+		}
+	}
+}
