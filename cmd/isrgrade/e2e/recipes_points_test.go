@@ -67,7 +67,7 @@ func TestIntegrationEachRecipeForCasesKeepsItsPromise(t *testing.T) {
 		t.Run(track.ID+"/random", func(t *testing.T) {
 			t.Parallel()
 			printed, _ := afterRecipe(t, &track, "Long random cases", "")
-			worth := regexp.MustCompile(`([\d.]+) of the 100 points, and their hidden variations ([\d.]+\d)`)
+			worth := regexp.MustCompile(`([\d.]+) of the 100 points, and their hidden variations are worth ([\d.]+)`)
 			found := worth.FindAllStringSubmatch(printed, -1)
 			if len(found) != 2 { // from gen and from the matrix
 				t.Fatalf("got %s", printed)

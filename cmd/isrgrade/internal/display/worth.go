@@ -8,8 +8,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Worth says how many points the named cases have, and how many their hidden variations. The argument points has those
-// of each case in parts.
+// Worth says how many points the named cases and their hidden variations are worth. The map points has the points of
+// each case in parts, by its name.
 func Worth(names []string, parts []grader.Part, points map[string]result.Points) string {
 	var own, hidden result.Points
 	for _, name := range names {
@@ -25,5 +25,5 @@ func Worth(names []string, parts []grader.Part, points map[string]result.Points)
 	if hidden == 0 {
 		return fmt.Sprintf("%s of the 100 points", own)
 	}
-	return fmt.Sprintf("%s of the 100 points, and their hidden variations %s", own, hidden)
+	return fmt.Sprintf("%s of the 100 points, and their hidden variations are worth %s more", own, hidden)
 }
