@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/osfile"
@@ -152,9 +153,9 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 		return !osfile.IsFile(filepath.Join(dir, filepath.FromSlash(file.Name)))
 	})
 	for _, entry := range entries {
-		isOwnTrace := filepath.Ext(entry.Name()) == ".trace" && !strings.HasPrefix(entry.Name(), "seed-")
-		hasOtherCases := entry.IsDir() && !HasAny(filepath.Join(dir, entry.Name()), files)
-		mayJoin := isStage && (hasOtherCases || isOwnTrace || strings.HasPrefix(entry.Name(), "."))
+		path := filepath.Join(dir, entry.Name())
+		hasOtherCases := entry.IsDir() && !HasAny(path, files)
+		mayJoin := isStage && (hasOtherCases || isOwnTrace(path) || strings.HasPrefix(entry.Name(), "."))
 		if !written[entry.Name()] && !mayJoin && (addsFiles || !entry.IsDir()) {
 			return usage.Errorf("--output %s: it has other files already, such as %s; %w", dir, entry.Name(), ErrOtherFiles)
 		}
@@ -166,4 +167,14 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 		}
 	}
 	return nil
+}
+
+// isOwnTrace reports whether a file is a trace that gen has not written.
+func isOwnTrace(path string) bool {
+	if filepath.Ext(path) != ".trace" || !osfile.IsFile(path) {
+		return false
+	}
+	text, err := os.ReadFile(path)
+	_, isGenerated := gen.CountOf(string(text))
+	return err == nil && !isGenerated
 }
