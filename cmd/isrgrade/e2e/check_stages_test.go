@@ -147,12 +147,12 @@ func checkSummary(t *testing.T, report string, last, now result.Result) {
 	}
 	checkContains(t, summary, want...)
 	_, example, _ := strings.Cut(report, "\n  input ")
-	rows := strings.Count(example, "\n")
-	if now.Track == "failover" { // One election has up to seven rows of reasons, which a report never cuts.
-		rows -= strings.Count(example, "\n"+strings.Repeat(" ", len("  input       ")))
+	maxRows := 24
+	if now.Track == "failover" { // The reasons for one election take up to eight rows, and a report never cuts them.
+		maxRows = 25
 	}
-	if now.Step != nil && rows > 24 {
-		t.Errorf("the example of the next stage is not within the last 24 rows:\n%s", report)
+	if now.Step != nil && strings.Count(example, "\n") > maxRows {
+		t.Errorf("the example of the next stage is not within the last %d rows:\n%s", maxRows, report)
 	}
 	complete := slices.IndexFunc(now.Stages, func(s result.StageResult) bool { return s.Passed < s.Cases })
 	said := regexp.MustCompile(`(\d+) stages? \w+ complete`).FindStringSubmatch(summary)

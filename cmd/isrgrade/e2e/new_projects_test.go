@@ -48,7 +48,7 @@ func TestEvalANewProjectOfEachLanguageIsGraded(t *testing.T) {
 		words := strings.Fields(p.command)
 		t.Run(words[0], func(t *testing.T) {
 			if _, err := exec.LookPath(words[0]); err != nil {
-				t.Skip(err)
+				t.Skipf("needs %s to make the project", words[0])
 			}
 			t.Parallel()
 			project := filepath.Join(t.TempDir(), "leader")
