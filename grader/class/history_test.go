@@ -41,7 +41,7 @@ func checkSeeded(t *testing.T, checks int, property func(*rapid.T)) {
 	})
 }
 
-// This file has the instructor's and the students' actions in a term. history_model_test.go has what must hold
+// This file has the instructor's and the students' actions in a term. history_check_test.go has what must hold
 // after them.
 
 func (m *historyModel) run(r *rapid.T) {

@@ -1,0 +1,135 @@
+package class
+
+import (
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"pgregory.net/rapid"
+
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+)
+
+// This file compares the output folder with the model of history_model_test.go.
+
+func finalScore(decision Override, measured string) result.Points {
+	var score result.Points
+	_ = score.UnmarshalJSON([]byte(measured)) // a judge error has 0
+	switch {
+	case decision.Points != nil:
+		return *decision.Points
+	case decision.Deduct != nil:
+		return max(0, score-*decision.Deduct)
+	}
+	return score
+}
+
+// check compares a finished run with the model.
+func (m *historyModel) check(r *rapid.T, done Report) {
+	list, all := done.Summary.Attention, map[string]visibleFacts{}
+	stored := Recall(m.class.plan.Out).previous.Overrides
+	for _, id := range termStudents {
+		var now visibleFacts
+		if m.files[id] != nil {
+			now = visibleFacts{fmt.Sprint(m.files[id]), m.freshScore(id), m.statusInRun(id)}
+		}
+		if m.kept[id] {
+			isReplaced := now.files != "" && now.files != m.last[id].files
+			if isReplaced && !isListed(list, "--only", id) && m.newest(id).order == 0 {
+				r.Fatalf("%s has files that are not graded, and is not listed: %v", id, list)
+			}
+			now = m.last[id]
+		}
+		if !stored[id].Equal(m.inForce.overrides[id]) {
+			r.Fatalf("%s has the override %+v; want %+v", id, stored[id], m.inForce.overrides[id])
+		}
+		_, hasRow := m.class.results()[id]
+		if m.ungraded[id] = !hasRow && slices.Contains(Recall(m.class.plan.Out).previous.Ungraded, id); m.ungraded[id] {
+			if all[id] = m.last[id]; !isListed(list, "without a current result", id) && m.newest(id).order == 0 {
+				r.Fatalf("%s has no result, and is not listed: %v", id, list)
+			}
+			continue
+		}
+		last := m.last[id]
+		if now.status != last.status || now.files == "" {
+			delete(m.lastSheet, id)
+		}
+		m.noteRun(id, now)
+		m.checkStudent(r, list, id, now)
+		// Points that the instructor has set stay the same under any settings, so there is no change to report.
+		moved := finalScore(m.effectOn(id), last.score) != finalScore(m.effectOn(id), now.score)
+		hasSameFiles := now.files != "" && last.files == now.files && len(m.files[id]) == 1
+		rescored := m.lastSuite != m.inForce.suite && hasSameFiles && moved
+		remarks := strings.Join(slices.Concat(done.Summary.Remarks, m.remarksOfMerge), "\n")
+		if rescored && !regexp.MustCompile(`the settings changed.*\(`+id+`\): `).MatchString(remarks) {
+			r.Fatalf("other settings changed the score of %s, but the remarks are %q", id, remarks)
+		}
+		all[id] = now
+	}
+	if listed := slices.ContainsFunc(list, func(c report.Concern) bool { return strings.Contains(fmt.Sprint(c), "dropped hidden cases") }); listed != m.droppedHidden {
+		r.Fatalf("the hidden cases were dropped: %t, but the list is %v", m.droppedHidden, list)
+	}
+	m.last, m.lastSuite = all, m.inForce.suite
+}
+
+// effectOn returns the decision that applies to a student's score.
+func (m *historyModel) effectOn(id string) Override {
+	if command := m.commands[id].Override; changes(command) {
+		return command
+	}
+	return m.overrides[id].Override
+}
+
+// checkStudent checks the score and the entries of a student with the given facts.
+func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string, now visibleFacts) {
+	command, override, newest := m.commands[id], m.overrides[id], m.newest(id)
+	if status, found := m.lastSheet[id]; found { // every list shows what the last sheet said
+		wasSeen := slices.Contains(newest.statuses, status) || newest.statuses == nil && status == now.status
+		now.status, newest.quiet = status, newest.quiet && wasSeen
+	}
+	effect := m.effectOn(id)
+	res, hasRow := m.class.results()[id]
+	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && res.Score != want {
+		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score, hasRow, want)
+	}
+	pending, accepted := now.files != "" && command.Program != m.graded[id], command.order > override.order
+	undecided := !slices.ContainsFunc(newest.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
+	outdated, failed := newest.order > 0 && !newest.isAbout(now), now.score == string(result.JudgeError) && effect.Points == nil
+	aboveMaximum := res.Score > res.MaxScore && !accepted && !override.Reviewed && command.Points == nil
+	measured, err := strconv.ParseFloat(now.score, 64)
+	isLow := err == nil && measured < 30
+	for title, rule := range map[string]struct{ must, mustNot bool }{
+		"older than the submission": {outdated && !pending, newest.order == 0 || newest.quiet && !m.renamed[id] && !m.undone[id]},
+		"predate":                   {m.inherited[id] && !accepted, accepted && !m.renamed[id] || override.Reviewed || override.order == 0},
+		"were removed":              {m.removed[id], !m.everOverridden[id]},
+		"name one member":           {override.Key == memberKey && !accepted, override.Key != memberKey},
+		"above the maximum":         {aboveMaximum, res.Score <= res.MaxScore || override.Reviewed || command.Points != nil},
+		"wait for the next batch":   {pending && command.Program != res.GradedFile, command.Program == m.graded[id]},
+		"the grader failed":         {failed, !failed},
+		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
+		"scores under 30":           {now.score == "0" && undecided, !isLow && res.Score > 0},
+		"drafts":                    {now.status.Draft && undecided, !now.status.Draft},
+		"without a submission":      {now.files == "" && undecided, now.files != ""},
+	} {
+		if listed := isListed(list, title, id); listed && rule.mustNot || !listed && rule.must {
+			r.Fatalf("%s under %q: %t, with the facts %+v, the command %+v and the override %+v: %v", id, title, listed, now, command, override, list)
+		}
+	}
+}
+
+// checkSheet checks the list of "grades fill".
+func (m *historyModel) checkSheet(r *rapid.T, list report.Attention, statuses map[string]report.Status) {
+	for id, status := range statuses {
+		decision := m.newest(id)
+		wasSeen := slices.Contains(decision.statuses, status) || slices.ContainsFunc(decision.seen, func(seen visibleFacts) bool { return seen.status == status })
+		isNews := decision.order > 0 && !wasSeen || decision.order == 0 && status != report.Status{}
+		if isNews && m.last[id].files != "" && !isListed(list, "", id) {
+			r.Fatalf("%s is not listed, though the sheet says %+v and the decision is %+v: %v", id, status, decision, list)
+		}
+	}
+	maps.Copy(m.lastSheet, statuses)
+}
