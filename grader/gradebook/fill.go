@@ -119,20 +119,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		return change, noSubmission, nil
 	}
 	if len(results) == 0 {
-		if student.HandedIn {
-			person.Note = fmt.Sprintf("the status is %q", student.Status)
-		}
-		if student.Extension != "" && f.hasPoints(student.Row, "0") {
-			person.Note = fmt.Sprintf("the grade is 0, but the status is %q", cmp.Or(student.Status, student.Extension))
-		}
-		advice := ""
-		if why, remedy := f.whyNoZero(at, student); f.ZeroMissing && why != "" {
-			person.Note = "no zero: " + why
-			advice = remedy
-		} else if f.ZeroMissing {
-			change.New = "0"
-		}
-		f.listMissing(r, person, advice)
+		change.New = f.cellOfMissing(r, person)
 		return change, noSubmission, nil
 	}
 	if f.hasNoFiles(r) && f.isNotDownloaded(at, student) && !r.isAccepted {
@@ -167,6 +154,25 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		f.addEntry(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Detail: person.Label()}, person, "")
 	}
 	return change, why, nil
+}
+
+// cellOfMissing lists a student without a submission. It returns "0" if the student gets a zero, and otherwise "".
+func (f *filler) cellOfMissing(r *row, person result.Person) (cell string) {
+	if r.HandedIn {
+		person.Note = fmt.Sprintf("the status is %q", r.Status)
+	}
+	if r.Extension != "" && f.hasPoints(r.Row, "0") {
+		person.Note = fmt.Sprintf("the grade is 0, but the status is %q", cmp.Or(r.Status, r.Extension))
+	}
+	advice := ""
+	if why, remedy := f.whyNoZero(r.at, r.Student); f.ZeroMissing && why != "" {
+		person.Note = "no zero: " + why
+		advice = remedy
+	} else if f.ZeroMissing {
+		cell = "0"
+	}
+	f.listMissing(r, person, advice)
+	return cell
 }
 
 // isNotDownloaded is for a student who has no graded submission. It reports whether the sheet says that the student has handed
