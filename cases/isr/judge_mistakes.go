@@ -104,7 +104,8 @@ func (t tester) noSecondBranch() outcome {
 			return outcome{}
 		}
 	}
-	return outcome{isRefuted: t.trail(8, 0, 0).last.in}
+	// The trail has a single STATUS, so it refutes nothing if the program keeps any late follower through the first.
+	return outcome{isRefuted: t.trail(8, 0, 0).last.in && !t.afterLeaving().previous.in}
 }
 
 // creditsAFetchBehind reports whether a follower stays longer because of a fetch that any second branch would accept.

@@ -1,6 +1,7 @@
 package isr
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -82,5 +83,27 @@ func TestTheTracesOfTheDirectTestsAreValid(t *testing.T) {
 			}
 			return slices.Concat(trace.RepliesOf(simulator)...)
 		})
+	}
+}
+
+func TestAMissingSecondBranchShowsInAProgramWhoseRepliesComeOneStatusLate(t *testing.T) {
+	exercise := Exercise()
+	const id = "no-second-branch"
+	at := slices.IndexFunc(exercise.Judge.Mistakes, func(test gen.MistakeTest) bool { return test.ID == id })
+	isConfirmed := func(mutations ...reference.Mutation) bool {
+		simulator := exercise.NewPlayer(mutations...)
+		late := func(trace *cases.Trace) []string {
+			replies := slices.Concat(trace.RepliesOf(simulator)...)
+			everybody := strings.Trim(strings.ReplaceAll(fmt.Sprint(trace.Config.Brokers), " ", ","), "[]")
+			return slices.Insert(replies, 0, "t=0 LEO=0 HW=0 ISR="+everybody+" WRITES=OK")[:len(replies)]
+		}
+		trigger, _ := exercise.Judge.Mistakes[at].Test(&exercise.Track, late)
+		return trigger != nil
+	}
+	if !isConfirmed(reference.Mutation{Entry: exercise.Find(id)}) {
+		t.Error("the mistake is not confirmed")
+	}
+	if isConfirmed() {
+		t.Error("a program with the second branch is said to lack it")
 	}
 }
