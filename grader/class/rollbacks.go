@@ -10,7 +10,8 @@ func (b *batch) recordRollback(entry Entry, content string) {
 	s := b.session
 	change := manifest.FileChange{ID: entry.ID, To: content, SameFiles: s.facts.Shown[entry.ID].Files == content, Time: s.stamp.Time}
 	if entry.isAbsent() {
-		if r, found := s.previous.RollbackToNothing(change, s.facts); found {
+		lastID := s.previous.FormerID(entry.ID, toStored(s.class))
+		if r, found := s.previous.RollbackToNothing(change, lastID, s.facts); found {
 			b.rollbacks[entry.ID] = r
 		}
 		return

@@ -242,3 +242,26 @@ func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 		}
 	})
 }
+
+func TestPointsForNoSubmissionStayInQuestionWhenALaterSubmissionLeavesTheFolder(t *testing.T) {
+	t.Parallel()
+	// The author of a clone has another id with a submission than without one.
+	platforms := termPlatforms{"Canvas": newCanvasPlatform, "clones": newClonesPlatform}
+	forEachTerm(t, platforms, 1, func(m *termModel) {
+		early := m.fresh()
+		m.decide("3", Override{Points: new(result.Points(5000))})
+		m.fillAndUpload(early)
+		m.handIn("3")
+		for _, files := range []snapshot{m.fresh(), early, early, m.fresh(), early} {
+			m.batch(m.fresh(), files, false)
+			if open := m.verify(); open != 1 {
+				m.Fatalf("verify lists %d students, want the one who has handed in since", open)
+			}
+		}
+		m.decide("3", Override{Reviewed: true})
+		m.batch(m.fresh(), early, false)
+		if open := m.verify(); open != 0 {
+			m.Errorf("verify lists %d students after the points were accepted", open)
+		}
+	})
+}

@@ -71,8 +71,13 @@ func (m Run) rollbackEntries() []decision.Entry {
 // HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
 // reverted by a merge nor accepted by a decision.
 func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
+	_, found := m.Rollbacks[id]
+	return found && m.isRollbackOpenDespite(id, m.Decisions(facts)[id])
+}
+
+func (m Run) isRollbackOpenDespite(id string, decided decision.Decision) bool {
 	r, found := m.Rollbacks[id]
-	return found && !r.Reverted && !slices.Contains(m.Decisions(facts)[id].Evaluate().Settled, r.entry(id).Key())
+	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.entry(id).Key())
 }
 
 // A FileChange describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].
@@ -122,18 +127,25 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 }
 
 // RollbackToNothing is like [Run.RollbackAfter] for a student who now has points, but no submission. There is a
-// rollback if the student has lost files that were newer than those points.
-func (m Run) RollbackToNothing(change FileChange, facts decision.Store) (Rollback, bool) {
+// rollback if the student has lost files that were newer than those points. The student had the id lastID in
+// the run m; see [Run.FormerID].
+func (m Run) RollbackToNothing(change FileChange, lastID string, facts decision.Store) (Rollback, bool) {
 	if last := m.Rollbacks[change.ID]; last.Files == change.To {
 		return last, true
 	}
-	lost := facts.Shown[change.ID].Files
+	lost := facts.Shown[lastID].Files
 	if lost == "" {
 		return Rollback{}, false
 	}
-	decided := m.Decisions(facts)[change.ID]
+	// A command has already followed the student to the new id, but an override has not.
+	decisions := m.Decisions(facts)
+	decided, found := decisions[change.ID]
+	if !found {
+		decided = decisions[lastID]
+	}
 	isOutdated := decided.Points != nil && decided.Seen.Files != lost
-	return Rollback{Files: change.To, Newer: lost, Time: change.Time}, isOutdated || m.HasOpenRollback(change.ID, facts)
+	next := Rollback{Files: change.To, Newer: lost, Time: change.Time}
+	return next, isOutdated || m.isRollbackOpenDespite(lastID, decided)
 }
 
 // Seen is a version of a submission, with the digest of its files.

@@ -150,7 +150,7 @@ func TestPointsWithoutASubmissionMayBeAStepBack(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			last, facts := adasFolder(test.rollback, nil, test.decided)
-			_, got := last.RollbackToNothing(FileChange{ID: "ada", From: test.from, To: "v4"}, facts)
+			_, got := last.RollbackToNothing(FileChange{ID: "ada", From: test.from, To: "v4"}, "ada", facts)
 			if got != test.want {
 				t.Errorf("is a step back: got %t, want %t", got, test.want)
 			}
@@ -164,5 +164,31 @@ func TestTheNewestVersionIsNotForgotten(t *testing.T) {
 		if got.Version.Upload != want {
 			t.Errorf("after the uploads 5 and %d, the newest is %d", next, got.Version.Upload)
 		}
+	}
+}
+
+func TestAStepBackToNothingIsFoundUnderTheLastID(t *testing.T) {
+	points := decision.Override{Points: new(result.Points(8500))}
+	change := FileChange{ID: "1815", To: "v4"}
+	for _, test := range []struct {
+		name, decidedFor string
+		rollback         *Rollback
+		want             bool
+	}{
+		{name: "the override is older than the files", want: true},
+		{name: "the override is for the last files", decidedFor: "v3"},
+		{name: "the last files were a step back", decidedFor: "v3", rollback: &Rollback{Files: "v3"}, want: true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			last, facts := adasFolder(test.rollback, nil, nil)
+			last.Overrides = decision.Overrides{"ada": points}
+			facts.Add(decision.Record{
+				Kind: decision.Overridden, Student: students.Student{ID: "ada"}, Set: points,
+				Facts: decision.Facts{Files: test.decidedFor},
+			})
+			if _, got := last.RollbackToNothing(change, "ada", facts); got != test.want {
+				t.Errorf("is a step back: got %t, want %t", got, test.want)
+			}
+		})
 	}
 }
