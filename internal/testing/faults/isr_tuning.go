@@ -13,7 +13,7 @@ import (
 func tuningISRFaults() []isrFault {
 	return slices.Concat(
 		caughtUpFaults(), caughtUpTimeFaults(), leaveFaults(), joinFaults(), watermarkFaults(), advanceFaults(), fetchStateFaults(), writeAndStepFaults(),
-		moreMembershipFaults(), moreOffsetAndWriteFaults(),
+		moreMembershipFaults(), moreOffsetFaults(), moreWriteAndStartFaults(),
 	)
 }
 

@@ -52,7 +52,7 @@ func moreMembershipFaults() []isrFault {
 	}
 }
 
-func moreOffsetAndWriteFaults() []isrFault {
+func moreOffsetFaults() []isrFault {
 	return []isrFault{
 		hwIs("a lone follower does not count", func(_ *config, s *state) int64 {
 			if s.ISRSize() == 2 {
@@ -84,6 +84,11 @@ func moreOffsetAndWriteFaults() []isrFault {
 		recordsFetchBy("the HW is recorded instead of the leader's LEO", func(s *state, f *isr.Replica, now, _ int64) {
 			f.LastFetchLeaderLEO, f.LastFetchTime = s.HW, now
 		}),
+	}
+}
+
+func moreWriteAndStartFaults() []isrFault {
+	return []isrFault{
 		acceptsWritesIf("more than MIN_ISR members are needed, or all replicas", func(c *config, isrSize int) bool {
 			return isrSize > c.MinISR || isrSize == len(c.Replicas)
 		}),

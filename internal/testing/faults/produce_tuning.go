@@ -14,10 +14,12 @@ type produceFault = definition[produce.Rules]
 // Each fault replaces one field of [produce.Rules]. Producer.Need is the HW that a request waits for. Consumer.Min is the
 // number of records that a consumer waits for.
 func tuningProduceFaults() []produceFault {
-	return slices.Concat(producerFaults(), deadlineFaults(), consumerFaults(), produceReplicationFaults())
+	return slices.Concat(
+		appendFaults(), waitingProducerFaults(), deadlineFaults(), consumerFaults(), produceReplicationFaults(),
+	)
 }
 
-func producerFaults() []produceFault {
+func appendFaults() []produceFault {
 	return []produceFault{
 		{name: "offsets begin at 1", rule: "Base", apply: func(r *produce.Rules) {
 			// Base returns the offset that the reply to a producer reports for the appended records.
@@ -33,6 +35,11 @@ func producerFaults() []produceFault {
 				return acks == produce.AcksAll && s.ISRSize() < len(c.Replicas)
 			}
 		}},
+	}
+}
+
+func waitingProducerFaults() []produceFault {
+	return []produceFault{
 		{name: "a request waits for only half of the ISR", rule: "Reached", apply: func(r *produce.Rules) {
 			// Reached reports whether the producer can stop waiting.
 			r.Reached = func(_ *produce.Config, s *produce.State, p *produce.Producer) bool {
