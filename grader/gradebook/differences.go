@@ -57,36 +57,44 @@ type Difference struct {
 // unless the two agree or the user has accepted the cell. It does not rely on the decision whether to fill the cell, so a
 // mistake in that decision cannot hide a difference.
 func (f *filler) compare(r *row) error {
-	cell := cmp.Or(r.written, r.cell)
+	cell := r.cellAfterFilling()
 	grade := f.grade(cell)
 	d, agrees, err := f.newDifference(r, cell)
 	if err != nil {
 		return err
 	}
-	isWaiting := r.why == graderFailed || r.why == noCurrentResult
 	if d.Score == "" {
 		d.LacksZero = f.lacksWrittenZero(r)
-		agrees = grade.AgreesWithNoScore() && !(isWaiting && grade.IsZero()) && !d.LacksZero
+		agrees = grade.AgreesWithNoScore() && !(r.awaitsGrading() && grade.IsZero()) && !d.LacksZero
 	}
 	r.state = f.stateOf(r, agrees && r.written == "")
 	d.LateDeduction = f.lateDeduction(r, grade)
 	resubmission := f.remember(r, grade)
-	defer f.noteForMoodle(r, &d) // it needs the advice that is put into d below
+	f.classify(r, &d, agrees, resubmission)
+	f.noteForMoodle(r, &d)
+	return nil
+}
+
+// classify puts the advice for a row into d, and adds d to the list of the [Filling] to which it belongs, if any.
+func (f *filler) classify(r *row, d *Difference, agrees bool, resubmission string) {
+	cell := r.cellAfterFilling()
+	grade := f.grade(cell)
+	isWaiting := r.awaitsGrading()
 	switch {
 	case r.isAccepted:
 		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
-		f.addAccepted(d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer ||
+		f.addAccepted(*d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer ||
 			f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student))
-		return nil
+		return
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
 		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
 		d.PlatformMayBeRight, d.CanReplace = true, true
 	case r.hasScoreInEarlierAttempt() && !isWaiting && (resubmission == "" || !f.verifies):
-		f.filling.Reopened = append(f.filling.Reopened, d)
-		return nil
+		f.filling.Reopened = append(f.filling.Reopened, *d)
+		return
 	case grade.IsExcused() && f.verifies:
-		f.filling.Excused = append(f.filling.Excused, d)
-		return nil
+		f.filling.Excused = append(f.filling.Excused, *d)
+		return
 	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
 	case f.verifies && f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student),
 		f.verifies && len(r.results) == 0 && cell == needsGrading && !f.withoutProgram[r.at]:
@@ -108,16 +116,15 @@ func (f *filler) compare(r *row) error {
 	case agrees && f.verifies && r.Locked:
 		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
-		return nil
+		return
 	case r.why == heldBack:
 	default:
-		f.advise(&d, r)
+		f.advise(d, r)
 		if d.IsChanged && !d.WasAccepted {
 			d.AgreeingScore = f.agreeingScore(r, grade)
 		}
 	}
-	f.filling.Differences = append(f.filling.Differences, d)
-	return nil
+	f.filling.Differences = append(f.filling.Differences, *d)
 }
 
 // newDifference returns a row's cell and scores as text, and reports whether the cell agrees with each score.

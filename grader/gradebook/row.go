@@ -204,3 +204,9 @@ func (f *filler) absentID(student gradesheet.Student) string {
 	}
 	return f.AbsentID(identity(student.Keys[0], student))
 }
+
+// cellAfterFilling returns the text that was written into the row's cell, or else the text that it had.
+func (r *row) cellAfterFilling() string { return cmp.Or(r.written, r.cell) }
+
+// awaitsGrading reports whether the student's submission must be graded again before it has a score.
+func (r *row) awaitsGrading() bool { return r.why == graderFailed || r.why == noCurrentResult }
