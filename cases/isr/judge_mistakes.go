@@ -104,7 +104,8 @@ func (t tester) noSecondBranch() outcome {
 			return outcome{}
 		}
 	}
-	// The trail has a single STATUS, so it refutes nothing if the program keeps any late follower through the first.
+	// This trace has a single STATUS. A program that removes every late follower only at the second one keeps this
+	// follower too, even without a second branch, so its reply is no evidence.
 	return outcome{isRefuted: t.trail(8, 0, 0).last.in && !t.afterLeaving().previous.in}
 }
 

@@ -75,6 +75,7 @@ func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
 	return found && m.isRollbackOpenDespite(id, m.Decisions(facts)[id])
 }
 
+// isRollbackOpenDespite is like [Run.HasOpenRollback], but is given the student's decision.
 func (m Run) isRollbackOpenDespite(id string, decided decision.Decision) bool {
 	r, found := m.Rollbacks[id]
 	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.entry(id).Key())
@@ -137,7 +138,8 @@ func (m Run) RollbackToNothing(change FileChange, lastID string, facts decision.
 	if lost == "" {
 		return Rollback{}, false
 	}
-	// A command has already followed the student to the new id, but an override has not.
+	// A decision made with "isrgrade decide" is already stored under the student's new id. One from the overrides of
+	// the last run is still under the old id.
 	decisions := m.Decisions(facts)
 	decided, found := decisions[change.ID]
 	if !found {
