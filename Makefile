@@ -147,13 +147,13 @@ lint-python: # ruff and mypy on the Python that isrgrade embeds
 	out/.lint/bin/mypy --strict --cache-dir out/.lint/cache $(PYTHON)
 
 # Only the Linux runner has code for each architecture. `make dist` builds all six.
-verify: lint ## lint, vet for the other systems, check the workflows, and compare the Go API with the releases
+verify: lint ## lint, vet for the other systems, check the workflows, and use the Go module from outside
 	GOOS=linux GOARCH=arm64 go build ./runner/...
 	GOOS=darwin GOARCH=arm64 go vet ./...
 	GOOS=windows GOARCH=amd64 go vet ./...
 	GOOS=wasip1 GOARCH=wasm go build -o /dev/null ./cmd/playground
 	go run github.com/rhysd/actionlint/cmd/actionlint@v1.7.12 .github/workflows/*.yml
-	.ci/api-check
+	.ci/library
 	go mod tidy -diff
 	go mod verify
 

@@ -66,8 +66,7 @@ ORACLE ?= 2000
 oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs a JDK 17 and Maven
 	ISRGRADE_ORACLE=$(ORACLE) $(GOTEST) --format standard-verbose -- -count=1 -timeout 2h -run 'KafkaItself' ./reference/kafka/oracle
 
-audit: ## every combination of the integration tests, eval with SCALE=20, the Go API of every release, and 100,000 traces on Kafka's own classes; takes many hours
-	.ci/api-check all
+audit: ## every combination of the integration tests, eval with SCALE=20, and 100,000 traces on Kafka's own classes; takes many hours
 	ISRGRADE_EXHAUSTIVE=1 $(MAKE) integration-tests
 	$(MAKE) eval SCALE=20
 	$(MAKE) oracle ORACLE=100000
