@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -30,6 +31,8 @@ type batch struct {
 	contents      map[string]string            // see [manifest.Run.Contents]
 	versions      journal.Versions             // of all tools of this machine
 	work          work
+	outdated      []string // see [manifest.Run.Outdated]
+	acceptedTrack string   // see [manifest.Run.AcceptedTrack]
 }
 
 // selectedIDs resolves the names in Plan.Only to the ids of submissions. A student can be named in the same ways as for
@@ -70,6 +73,7 @@ func (b *batch) begin(ctx context.Context) error {
 	if b.versions, err = installedVersions(ctx, s.plan.Grading.Toolchain.Tools, s.plan.ToolsMemory); err != nil {
 		return err
 	}
+	b.outdated = b.outdatedSettings()
 	return b.checkUnselectedResults()
 }
 
@@ -100,7 +104,7 @@ func (b *batch) manifest() manifest.Run {
 	named := s.plan.Stated.Named
 	// This run reuses the stored settings, so those that the user gave explicitly in an earlier run still count as explicit.
 	// Otherwise a later merge would report them as changed by accident.
-	if s.plan.SettingsKept {
+	if s.plan.SettingsKept || s.plan.Stated.KeepsLastRun {
 		named = lists.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
 	return manifest.Run{
@@ -111,6 +115,10 @@ func (b *batch) manifest() manifest.Run {
 		Show:     show,
 		PageShow: pageShow,
 		Feedback: string(s.plan.Feedback),
+
+		LastingShow:   s.plan.LastingShow,
+		Outdated:      b.outdated,
+		AcceptedTrack: cmp.Or(b.acceptedTrack, s.previous.AcceptedTrack),
 
 		Folder:    s.plan.Folder,
 		Shard:     s.plan.Shard,
@@ -127,7 +135,7 @@ func (b *batch) manifest() manifest.Run {
 		Versions:      b.versions.Or(s.previous.Versions),
 		HiddenCases:   hiddenCases(s.plan.Grading.Suite),
 		Edition:       s.plan.Grading.Edition,
-		Warnings:      b.caseWarnings(),
+		Warnings:      s.plan.Warnings,
 		EarlierScores: b.update.earlierScores,
 
 		Settings:      s.plan.Settings,
@@ -135,7 +143,6 @@ func (b *batch) manifest() manifest.Run {
 		Named:         named,
 		Dropped:       manifest.DroppedSettings(s.previous, s.plan.Stated),
 		Config:        s.plan.Stated.File,
-		UnreadConfig:  s.plan.Stated.Unread,
 		OtherEdition:  s.plan.Stated.OtherEdition,
 		PublicDigests: s.plan.Grading.PublicDigests,
 
@@ -166,6 +173,10 @@ func (b *batch) grade(ctx context.Context) error {
 			return err
 		}
 	}
+	before, err := b.session.writer.Checkpoint()
+	if err != nil {
+		return err
+	}
 	if err := b.store(); err != nil {
 		return err
 	}
@@ -178,6 +189,9 @@ func (b *batch) grade(ctx context.Context) error {
 	}
 	if err := b.runWorkers(ctx, toExecute); err != nil {
 		return b.wrapInterrupt(ctx, err)
+	}
+	if err := b.checkExercise(before); err != nil {
+		return err
 	}
 	b.session.facts.ObserveDownload()
 	return b.wrapInterrupt(ctx, b.storeSources(ctx))

@@ -38,6 +38,7 @@ func (b *batch) plan(ctx context.Context) ([]job, error) {
 		}
 	}
 	settings := workSettings{key: s.key, regrade: s.plan.Regrade, tools: b.versions, lastTools: s.previous.Versions}
+	settings.outdated = b.outdated
 	b.work = planWork(candidates, settings)
 	if id := b.work.mixedStagesID; id != "" {
 		return nil, &OtherStagesError{s.plan.Out, id}

@@ -50,26 +50,6 @@ func TestWhichSubmissionsShareARun(t *testing.T) {
 	}
 }
 
-func TestWhenKeptResultsMayIncludeSkippedCases(t *testing.T) {
-	for _, test := range []struct {
-		name        string
-		skipped     string
-		keptDiffers []journal.Part
-		want        bool
-	}{
-		{"the kept results have other cases", "a.bak", []journal.Part{journal.Suite}, true},
-		{"the kept results have the same cases", "a.bak", nil, false},
-		{"nothing is skipped", "", []journal.Part{journal.Suite}, false},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			b := batch{session: &session{plan: Plan{Skipped: test.skipped}}, work: work{keptDiffers: test.keptDiffers}}
-			if got := b.caseWarnings() != nil; got != test.want {
-				t.Errorf("warns: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
 func TestWhenASubmissionWasDownloaded(t *testing.T) {
 	dir, now := t.TempDir(), time.Now().Add(time.Hour).Truncate(time.Second)
 	ages := map[string]time.Duration{"a": 2 * time.Hour, "b": 3 * time.Hour, "future": -time.Hour}

@@ -4,22 +4,40 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // Upgrading isrgrade must not change a grade. A stored result that another build of isrgrade produced
-// is therefore kept until its submission changes or Plan.Regrade is set. It is kept even if the cases
-// or limits differ from this run's, because there is no way to know whether the user or the new release
-// changed them.
+// is therefore kept until its submission changes, the user changes the cases or the options, or Plan.Regrade is set.
+// The digests in its key cannot tell of such a change, because another build may compute them differently.
 //
 // The journal stores each result with a key, which has digests of the submitted files (Content), the cases
 // (Suite), their weights, the options and the build of isrgrade (Grader). The session's key is this run's key.
 
 // Kept describes the results that another build of isrgrade produced and that this run did not regrade.
 type Kept struct {
-	Count   int
-	Differs []string // the settings that differ in this run, named as by [Key.Changed]
+	Count int
+}
+
+// outdatedSettings returns the value of [manifest.Run.Outdated].
+func (b *batch) outdatedSettings() []string {
+	s := b.session
+	last, outdated := s.previous.Key, slices.Clone(s.previous.Outdated)
+	changesRuns := last.SettingsID() != s.key.SettingsID()
+	if last.Grader != s.key.Grader {
+		changesRuns = s.previous.Schema != "" && s.plan.ChangesRuns != nil && s.plan.ChangesRuns()
+	}
+	for _, at := range s.journal.ByID {
+		// The last run may have been interrupted, or limited by Plan.Only, before it replaced this result.
+		wasOutdated := at.Key.Grader == last.Grader && at.Key.SettingsID() != last.SettingsID() && !at.IsJudgeError &&
+			!at.Key.IsFromFirstRelease() && !last.IsFromFirstRelease()
+		if changesRuns || wasOutdated {
+			outdated = lists.AppendNew(outdated, at.Key.SettingsID())
+		}
+	}
+	slices.Sort(outdated)
+	return slices.DeleteFunc(outdated, func(id string) bool { return id == s.key.SettingsID() })
 }
 
 // mayGain returns the students whose old results may gain from the output penalty if they are graded again. It does so
@@ -49,15 +67,4 @@ type OtherStagesError struct {
 func (e *OtherStagesError) Error() string {
 	return fmt.Sprintf("%s holds results of another build of isrgrade, such as that of %q, whose stages or points differ from this run's; "+
 		"repeat the flags of the run that made them, or grade the whole class again with --regrade and without --only", e.Out, e.ID)
-}
-
-// caseWarnings returns the warnings about the cases, for the instructor. These are Plan.Warnings, and one more if results kept
-// from another build of isrgrade may include cases that this release skips (Plan.Skipped).
-func (b *batch) caseWarnings() []string {
-	s := b.session
-	if s.plan.Skipped == "" || !slices.Contains(b.work.keptDiffers, journal.Suite) {
-		return s.plan.Warnings
-	}
-	changed := "The cases have changed since the kept results were graded: " + s.plan.Skipped + " no longer count. --regrade uses the same cases for all."
-	return append(slices.Clip(s.plan.Warnings), changed)
 }

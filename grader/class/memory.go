@@ -128,6 +128,9 @@ func (m *Memory) RestoreNames(entries []Entry) *result.RosterGaps {
 	return &gaps
 }
 
+// HasRun reports whether a run has stored its state in the output folder.
+func (m *Memory) HasRun() bool { return m.previous.Schema != "" }
+
 // Settings returns the encoded grading options of the last run. Folders of releases up to 1.2.0 have none.
 func (m *Memory) Settings() []byte { return m.previous.Settings }
 
@@ -148,14 +151,6 @@ func (m *Memory) Feedback(entries []Entry) Platform {
 		return ""
 	}
 	return platform
-}
-
-// NoteSuite adds a note if the last run had hidden cases and suite has none. That usually means that
-// the user forgot the flags of the last run.
-func (m *Memory) NoteSuite(suite *grader.Suite) {
-	if m.previous.HiddenCases > 0 && hiddenCases(suite) == 0 {
-		m.note("the last run had hidden cases (%d), and this run grades without them; to keep them, run again with the same --config, --hidden or --hidden-seed", m.previous.HiddenCases)
-	}
 }
 
 func hiddenCases(suite *grader.Suite) int { return suite.Len() - suite.Visible().Len() }

@@ -3,9 +3,11 @@ package class
 import (
 	"fmt"
 	"maps"
+	"slices"
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // OtherSettingsError reports that Plan.Only would drop the results of other submissions, because
@@ -18,19 +20,20 @@ type OtherSettingsError struct {
 
 func (e *OtherSettingsError) Error() string {
 	return fmt.Sprintf("%s holds results of other submissions that were graded with other settings (%d; what differs: %s), and --only would drop them from the reports; "+
-		"repeat the command with the flags of the last run or, if they are the same, omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
+		"omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
 }
 
 // checkUnselectedResults prevents a run that grades only some submissions (Plan.Only) from dropping the rest from the
 // gradebook. The reports omit results that were graded with different settings, and such a run would not
 // regrade them. checkUnselectedResults therefore returns an error if an unselected submission has such a result. Results
-// from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
+// that are kept from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
 func (b *batch) checkUnselectedResults() error {
 	s := b.session
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, entry := range s.entries {
 		at, graded := s.journal.ByID[entry.ID] // at has the digests of the stored result, and s.key those of this run
-		if !graded || at.GraderDigest != s.key.Grader || at.SettingsDigest == s.key.Digest() || b.isSelected(entry.ID) {
+		isKept := at.GraderDigest != s.key.Grader && !slices.Contains(b.outdated, at.Key.SettingsID())
+		if !graded || isKept || at.SettingsDigest == s.key.Digest() || b.isSelected(entry.ID) {
 			continue
 		}
 		if refusal.Count++; refusal.Count > 1 { // the message names the differences of the first result only
@@ -40,7 +43,7 @@ func (b *batch) checkUnselectedResults() error {
 		if err != nil {
 			return err
 		}
-		refusal.Changed = s.settingNames(s.key.Diff(key.WithoutContent()), stored)
+		refusal.Changed = s.settingNames(lists.Filter(s.key.Diff(key), isSetting), stored)
 	}
 	if refusal.Count == 0 {
 		return nil

@@ -86,9 +86,6 @@ func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 		all[id] = m.previous.Overrides[old]
 		_ = m.setChoice(all[id], id, entries) // if the chosen program has disappeared, the reports warn of it
 	}
-	if len(all) > 0 {
-		m.note("keeping the overrides of the last run (%d); give --config to change or remove them", len(all))
-	}
 	return all, nil
 }
 

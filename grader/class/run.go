@@ -6,7 +6,6 @@ import (
 	"fmt"
 
 	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/journal"
 	"isrgrade/grader/internal/admin/manifest"
 	"isrgrade/grader/internal/admin/pages"
 	"isrgrade/grader/internal/admin/students"
@@ -30,7 +29,10 @@ type Plan struct {
 	Out     string        // the output folder
 	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
 	// the pages of the selected submissions.
-	Show    result.Show
+	Show result.Show
+	// LastingShow takes the place of a Show that reveals hidden cases once the run is over. If it is "", Show lasts.
+	LastingShow result.Show
+
 	Shard   Shard    // the part of the class that this machine grades
 	Only    []string // the submissions to grade, by id or unique name; empty means all
 	Regrade bool     // also grade submissions whose stored result is up to date
@@ -45,11 +47,13 @@ type Plan struct {
 	Settings     []byte
 	SettingsKept bool
 	Stated       Stated // the value of each setting, and which ones the user gave explicitly
+	// ChangesRuns reports whether the cases or the options differ from those that the output folder has stored. It is
+	// called only if another build of isrgrade has stored them. If it is nil, they count as the same.
+	ChangesRuns func() bool
+	// TrackIsChosen is set if the user insists on Track, even if most programs are for another exercise.
+	TrackIsChosen bool
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
 	Warnings []string
-	// Skipped names the files in a folder of cases that this release ignores, but that earlier releases graded as cases. It is
-	// text for the warning that results kept from such a release may still include those cases.
-	Skipped string
 	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
 	Cases []CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
@@ -151,8 +155,8 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
 // *InterruptedError, *BusyError, *ShardError, *OtherClassError, *OutputError, *UnknownIDError,
-// *OtherSettingsError, *OtherTrackError, *OtherStagesError, *FeedbackError, *ConflictError, *NewerError,
-// *ReportsError, or internal.
+// *OtherSettingsError, *OtherTrackError, *OtherExerciseError, *OtherStagesError, *FeedbackError, *ConflictError,
+// *NewerError, *ReportsError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Entries), plan.Folder); err != nil {
@@ -192,7 +196,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	}
 	done, err := u.write(m)
 	done.Graded = b.graded
-	done.Kept = Kept{b.work.kept, journal.PartNames(b.work.keptDiffers)}
+	done.Kept = Kept{b.work.kept}
 	done.MayGain = b.session.mayGain()
 	done.Uncleaned = errors.Join(b.cleanupErrors...)
 	return done, err

@@ -27,6 +27,7 @@ type candidate struct {
 type workSettings struct {
 	key              journal.Key // without Content
 	regrade          bool
+	outdated         []string         // see [manifest.Run.Outdated]
 	tools, lastTools journal.Versions // those of this run and of the last
 }
 
@@ -49,10 +50,9 @@ type task struct {
 
 // work is what a run has to do.
 type work struct {
-	tasks       []task         // one for each candidate
-	toolChanges []string       // the changes of a compiler or interpreter that outdate a result
-	kept        int            // how many results of another build are kept
-	keptDiffers []journal.Part // the settings in which those differ from this run
+	tasks       []task   // one for each candidate
+	toolChanges []string // the changes of a compiler or interpreter that outdate a result
+	kept        int      // how many results of another build are kept
 	// mixedStagesID is set if the run must be refused, because new results would stand beside this kept one, which
 	// has other stages.
 	mixedStagesID string
@@ -64,7 +64,7 @@ func planWork(all []candidate, settings workSettings) work {
 	for _, c := range all {
 		isForced := settings.regrade && c.isSelected
 		isOfOtherBuild := c.last != nil && c.last.Grader != settings.key.Grader
-		if isOfOtherBuild && c.hasSameFiles && !isForced {
+		if isOfOtherBuild && c.hasSameFiles && !isForced && !slices.Contains(settings.outdated, c.last.SettingsID()) {
 			w.addKept(c, settings)
 		} else {
 			w.addCurrent(c, settings)
@@ -84,11 +84,6 @@ func (w *work) addKept(c candidate, settings workSettings) {
 		t.key.Weights = settings.key.Weights
 	} else if !c.hasSameStages {
 		w.mixedStagesID = c.id
-	}
-	for _, part := range t.key.Diff(settings.key) {
-		if isSetting(part) {
-			w.keptDiffers = lists.AppendNew(w.keptDiffers, part)
-		}
 	}
 	w.kept++
 	w.tasks = append(w.tasks, t)

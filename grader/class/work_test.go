@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/internal/admin/manifest"
 )
 
 func TestWhatIsGradedAgain(t *testing.T) {
@@ -40,7 +41,8 @@ func TestWhatIsGradedAgain(t *testing.T) {
 		{situation: "--regrade", last: stored(), twin: stored(), regrade: true, want: execute},
 		{situation: "--only names somebody else", unselected: true, want: leave},
 		{situation: "an upgrade", last: stored(old), want: keep},
-		{situation: "an upgrade and other cases", last: stored(old, journal.Suite, weights), want: keep},
+		{situation: "an upgrade with other digests", last: stored(old, journal.Suite, weights), want: keep},
+		{situation: "an upgrade and other cases", last: stored(old, journal.Options), want: execute},
 		{situation: "an upgrade and other weights", last: stored(old, weights), want: reweight},
 		{situation: "an upgrade and other weights, with --only for somebody else",
 			last: stored(old, weights), unselected: true, want: keep},
@@ -51,7 +53,9 @@ func TestWhatIsGradedAgain(t *testing.T) {
 		t.Run(test.situation, func(t *testing.T) {
 			c := candidate{content: "files", isSelected: !test.unselected, last: test.last, twin: test.twin}
 			c.hasSameFiles = test.last != nil && test.last.Content == c.content
-			w := planWork([]candidate{c}, workSettings{key: now, regrade: test.regrade, tools: "Python: new\n"})
+			settings := workSettings{key: now, regrade: test.regrade, tools: "Python: new\n"}
+			settings.outdated = []string{stored(old, journal.Options).SettingsID()}
+			w := planWork([]candidate{c}, settings)
 			if got := w.tasks[0].action; got != test.want {
 				t.Errorf("the action is %d, want %d", got, test.want)
 			}
@@ -60,10 +64,42 @@ func TestWhatIsGradedAgain(t *testing.T) {
 
 	kept := candidate{id: "ada", last: stored(old, journal.Suite), hasSameFiles: true}
 	alone := planWork([]candidate{kept}, workSettings{key: now})
-	if alone.mixedStagesID != "" || !slices.Equal(alone.keptDiffers, []journal.Part{journal.Suite}) {
-		t.Errorf("a class of kept results: %+v; want only a notice of other cases", alone)
+	if alone.mixedStagesID != "" {
+		t.Errorf("a class of kept results: %+v; want no refusal", alone)
 	}
 	if mixed := planWork([]candidate{kept, {id: "new"}}, workSettings{key: now}); mixed.mixedStagesID != "ada" {
 		t.Errorf("a new result beside one with other stages: %+v; want a refusal", mixed)
+	}
+}
+
+func TestWhichResultsOfAnotherBuildAreOutdated(t *testing.T) {
+	old := journal.Key{Suite: "cases", Weights: "weights", Grader: "old"}
+	older, now, changed := old, old, old
+	older.Suite = "earlier cases"
+	now.Grader = "new"
+	changed.Grader, changed.Suite = "new", "other cases"
+	for _, test := range []struct {
+		situation   string
+		last        manifest.Run
+		key         journal.Key
+		changesRuns bool
+		want        bool
+	}{
+		{"only an upgrade", manifest.Run{Key: old}, changed, false, false},
+		{"an upgrade and a change", manifest.Run{Key: old}, now, true, true},
+		{"a second run after the upgrade", manifest.Run{Key: now}, now, true, false},
+		{"a change after the upgrade", manifest.Run{Key: now}, changed, false, true},
+		{"that run was interrupted", manifest.Run{Key: changed, Outdated: []string{old.SettingsID()}}, changed, false, true},
+		{"the old release was interrupted after a change", manifest.Run{Key: older}, now, false, true},
+	} {
+		t.Run(test.situation, func(t *testing.T) {
+			test.last.Schema = "any"
+			results := &journal.Journal{ByID: map[string]journal.Position{"ada": {Key: old}}}
+			plan := Plan{ChangesRuns: func() bool { return test.changesRuns }}
+			b := batch{session: &session{plan: plan, journal: results, previous: test.last, key: test.key}}
+			if got := slices.Contains(b.outdatedSettings(), old.SettingsID()); got != test.want {
+				t.Errorf("is outdated: %t", got)
+			}
+		})
 	}
 }

@@ -25,6 +25,20 @@ func (r Result) ForOtherTrack() string {
 	return ""
 }
 
+// IntendedTrack returns the track that the program was written for, as far as its replies or its folder show.
+func (r Result) IntendedTrack() string {
+	switch {
+	case r.OtherTrack != "":
+		return r.OtherTrack
+	case r.FolderSettings != nil:
+		return r.FolderSettings.Track
+	}
+	return r.Track
+}
+
+// absentDigest is what releases up to 1.18.0 stored for an isrgrade.yaml without the key output-penalty.
+const absentDigest = "a9dc16a7"
+
 // WithSettingsCompared returns r with a note if its FolderSettings differ from those of the assignment, whose digests are given.
 func (r Result) WithSettingsCompared(assignment map[string]string) Result {
 	if r.FolderSettings == nil || r.ForOtherTrack() != "" {
@@ -32,7 +46,7 @@ func (r Result) WithSettingsCompared(assignment map[string]string) Result {
 	}
 	f := *r.FolderSettings
 	for _, key := range slices.Sorted(maps.Keys(f.Digests)) {
-		if want, isKnown := assignment[key]; isKnown && want != f.Digests[key] {
+		if want, isKnown := assignment[key]; isKnown && want != f.Digests[key] && f.Digests[key] != absentDigest {
 			f.Differs = append(f.Differs, key)
 		}
 	}

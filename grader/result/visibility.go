@@ -23,6 +23,12 @@ const (
 // Shows returns the levels of Show, most revealing first.
 func Shows() []Show { return []Show{ShowFull, ShowActual, ShowHint, ShowNone} }
 
+// RevealsInput reports whether a student can learn the input of a hidden case from a report at this level.
+func (s Show) RevealsInput() bool {
+	parsed, _ := ParseShow(string(s))
+	return parsed == ShowFull || parsed == ShowActual
+}
+
 // ParseShow parses the name of a level, ignoring case.
 func ParseShow(name string) (Show, error) {
 	if show := Show(strings.ToLower(name)); slices.Contains(Shows(), show) {

@@ -41,9 +41,8 @@ func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
 
 // oldWorkflow writes the workflow that an earlier release, whose executable is old, wrote without --config.
 func oldWorkflow(t *testing.T, old, workflow string) {
-	without := writeFile(t, t.TempDir(), "none.yaml", "")
-	checkContains(t, call(t, "export", "github", "--binary", old, "--config", without, workflow).errOut, "Written")
-	if err := errors.Join(os.Remove(filepath.Join(workflow, "isrgrade.yaml")),
+	checkContains(t, call(t, "export", "github", workflow).errOut, "Written")
+	if err := errors.Join(os.Rename(old, filepath.Join(workflow, export.BinaryName)),
 		os.Mkdir(filepath.Join(workflow, ".git"), 0o755),
 		os.Remove(filepath.Join(workflow, export.RecordName)),
 		os.Remove(filepath.Join(workflow, "README.md"))); err != nil {

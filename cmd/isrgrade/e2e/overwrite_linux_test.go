@@ -150,7 +150,7 @@ func TestAReportIsWrittenIntoAPipe(t *testing.T) {
 
 func TestAnInputInAnOutputFolderStays(t *testing.T) {
 	t.Parallel()
-	status, output := runInFolder(t, usersFolder(t), "batch --roster graded/results.csv class -o graded")
+	status, output := runInFolder(t, usersFolder(t), "batch --config= --roster graded/results.csv class -o graded")
 	if status != 2 || !strings.Contains(output, "results.csv is an input") {
 		t.Errorf("status %d:\n%s", status, output)
 	}

@@ -34,7 +34,7 @@ func New(c *console.Console) *cli.Command {
 			"             --results results.json submission",
 		Flags: append(cmdflag.Suite(),
 			&cli.StringFlag{Name: "platform", Value: "gradescope", Usage: "the `PLATFORM`: gradescope or classroom50"},
-			cmdflag.Config(), cmdflag.Deadline(), cmdflag.AllowRead(), cmdflag.Fresh(),
+			cmdflag.GivenConfig(), cmdflag.Deadline(), cmdflag.AllowRead(), cmdflag.Fresh(),
 			&cli.StringFlag{Name: "results", Usage: "write the results to `FILE`"},
 			cmdflag.Visibility(),
 		),
@@ -56,7 +56,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if platform.Deadline, err = cmdflag.DeadlineOf(ctx, platform.Deadline); err != nil {
 		return err
 	}
-	cfg, judgeErr := setup.ReadConfig(ctx, setup.Sources{})
+	cfg, judgeErr := setup.ReadConfig(ctx, setup.Sources{OnlyGiven: true})
 	inputs := outfile.Inputs(cfg.Files())
 	file, err := inputs.Results("--results", ctx.String("results"), ctx.Args().First())
 	if err != nil {
@@ -104,7 +104,7 @@ func gradeOnPlatform(
 		SeedInArguments: cfg.Origin("suites.hidden.seed") == config.FromFlag,
 	}
 	if cfg.HasHidden() {
-		job.Secrets = slices.DeleteFunc([]string{cfg.GivenFile(), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
+		job.Secrets = slices.DeleteFunc([]string{cfg.SettingsFile(), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/urfave/cli/v2"
@@ -36,11 +37,10 @@ func New(c *console.Console) *cli.Command {
 		Description: "DIR is the download from your learning platform, as a folder or a .zip file. Each file, folder or archive " +
 			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
-			"If a run is interrupted, run the same command again to continue. Without --config, --timeout or a flag " +
-			"for the exercise and its cases, a run keeps the settings of the last one.\n\n" +
-			"Example: isrgrade batch --config grading.yaml submissions -o graded\n" +
-			"         isrgrade batch --roster class.csv --config grading.yaml \\\n" +
-			"             --show hint submissions -o graded\n\n" +
+			"If a run is interrupted, run the same command again to continue. A run keeps the settings and flags " +
+			"of the last one, until you edit grading.yaml or give --config.\n\n" +
+			"Example: isrgrade batch submissions -o graded\n" +
+			"         isrgrade batch --roster class.csv submissions -o graded\n\n" +
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
 			"grader itself failed on some submissions (the others are still graded).",
 		Flags:  batchFlags(),
@@ -53,17 +53,12 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err := memory.CheckRelease(); err != nil {
 		return usage.Wrap(err)
 	}
-	cfg, err := setup.ReadConfig(ctx, setup.Sources{Memory: memory})
+	cfg, folder, err := readSettings(c, ctx, memory)
 	if err != nil {
 		return err
 	}
-	cfg.MakePathsAbsolute()
 	if ctx.Bool("print-config") {
 		return printConfig(c, cfg, memory, ctx.String("output"))
-	}
-	folder, err := submissionsFolder(c, ctx)
-	if err != nil {
-		return err
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	inputs := outfile.Inputs(append(cfg.Files(), memory.RosterFile()))
@@ -82,10 +77,23 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if cfg.IsEditionOpen() && !memory.HasRun() {
+		if err := cfg.CheckHandedIn(class.HandedInSettings(ctx.Context, plan)); err != nil {
+			return err
+		}
+	}
+	return grade(c, ctx, cfg, plan, submissions.Layout)
+}
+
+// grade carries out the plan, and prints the summary. The argument layout is that of the download.
+func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.Plan, layout string) error {
 	bar := display.NewBatchProgress(c.Stderr)
 	plan.Watch = bar.Callbacks()
 	result, err := class.Run(ctx.Context, plan)
 	bar.Finish()
+	if other, ok := errors.AsType[*class.OtherExerciseError](err); ok {
+		return askWhichExercise(ctx, cfg, other)
+	}
 	if conflict, ok := errors.AsType[*class.ConflictError](err); ok {
 		err = fmt.Errorf("%s: %w", cfg.Overrides.Where(conflict.Key), err)
 	}
@@ -104,15 +112,16 @@ func run(c *console.Console, ctx *cli.Context) error {
 	}
 	err = c.Print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
-		display.NextStep(out, plan, submissions.Layout, roster, result.Summary.Attention)
+		display.NextStep(out, plan, layout, roster, result.Summary.Attention)
 	})
 	return cmp.Or(err, exit.ClassVerdict(result))
 }
 
 func printConfig(c *console.Console, cfg config.Config, memory *class.Memory, out string) error {
-	if out != "" && memory.Settings() == nil && !cfg.StartsOver() {
-		c.PrintNotes([]string{out + " has no stored settings, so these are the defaults"})
+	if out != "" && memory.Settings() == nil {
+		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run"})
 	}
+	cfg = cfg.WithOutputPenalty()
 	cfg.Roster = config.Absolute(cfg.Roster)
 	return cfg.Print(c.Stdout)
 }
@@ -145,7 +154,7 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
-	stored, err := setup.SettingsToStore(cfg)
+	stored, err := setup.SettingsToStore(cfg.Lasting(), lastingFlags(ctx, cfg, memory))
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -153,8 +162,7 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
-	notes := settingsNotes(ctx.String("output"), cfg, memory, stated)
-	memory.NoteSuite(grading.Suite) // adds to memory.Notes if the last run had hidden cases and this run has none
+	notes := settingsNotes(ctx, cfg, memory, stated)
 	display.Submissions(c.Stderr, folder, found)
 	exercise := result.WithEdition(fmt.Sprintf("%s (%s)", cfg.Track, grading.Suite.Track().Title), grading.Edition)
 	fmt.Fprintf(c.Stderr, "exercise: %s\n%s\n", exercise, settings.PointsLine())
@@ -165,12 +173,13 @@ func batchPlan(
 		Folder: config.Absolute(found.Folder), Entries: found.Entries,
 		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
-		Skipped: config.SkippedBackups(settings.Parts),
-		Shard:   shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
+		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
 		// ToolsMemory is the file that caches the versions of compilers and interpreters between runs.
 		Open: console.NewClassOpener(settings.Confine, c.Stderr), ToolsMemory: config.CacheFile("tools.json"),
 		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
-		Settings: stored, SettingsKept: !cfg.StartsOver(), Stated: stated,
+		Settings: stored, SettingsKept: saysNothingOnGrades(cfg), Stated: stated, TrackIsChosen: ctx.IsSet("track"),
+		LastingShow: result.Show(strings.ToLower(cfg.Lasting().Show)),
+		ChangesRuns: func() bool { return changesRuns(ctx, cfg, memory, found.Entries, grading) },
 	}, nil
 }
 

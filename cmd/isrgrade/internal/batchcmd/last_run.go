@@ -16,6 +16,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/class"
 	"isrgrade/grader/result"
+	"isrgrade/grader/submission"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
@@ -23,13 +25,20 @@ import (
 // An output folder stores the settings, the roster and the overrides of its last run, which class.Memory
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
-// settingsNotes returns the notes that batch prints about its settings before it grades. They compare the settings with
-// the defaults, with those of the last run, and with a grading.yaml that this run does not read.
-func settingsNotes(out string, cfg config.Config, memory *class.Memory, stated class.Stated) []string {
+// settingsNotes returns the notes that batch prints about its settings before it grades.
+func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated class.Stated) []string {
 	var notes []string
+	out := ctx.String("output")
 	if kept := keptSettings(cfg, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); %s shows them",
 			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", out)))
+	}
+	if ended := endedFlags(cfg, memory, stated); len(ended) > 0 {
+		const text = "the settings are now those of %s, so these flags of earlier runs no longer apply: %s"
+		notes = append(notes, fmt.Sprintf(text, cfg.SettingsFile(), strings.Join(ended, ", ")))
+	}
+	if note := cfg.OtherTrackNote(); note != "" {
+		notes = append(notes, note)
 	}
 	if osfile.IsFile(filepath.Join(out, export.RecordName)) {
 		notes = append(notes, suggest.ShellWord(out)+" is an export; it will also hold the grades and hidden cases, so do not hand it out")
@@ -38,39 +47,29 @@ func settingsNotes(out string, cfg config.Config, memory *class.Memory, stated c
 		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change",
 			suggest.ShellWord(out)))
 	}
-	// The note on dropped hidden cases already asks for --config.
-	dropsHidden := !cfg.HasHidden() && stated.LastValues["suites.hidden.seed"]+stated.LastValues["suites.hidden.dir"] != ""
-	if unread := cmp.Or(stated.Unread, unreadByBatch(cfg, memory)); unread != "" && !dropsHidden {
-		notes = append(notes, unread)
-	}
 	return notes
 }
 
-// unreadByBatch is like [setup.UnreadConfig], but is silent if the kept settings came from that very file. If it has been
-// edited since, the reports say so separately.
-func unreadByBatch(cfg config.Config, memory *class.Memory) string {
-	if cfg.KeepsLastRun() && osfile.SameFile(memory.ConfigFile().Path, setup.ConfigName) {
-		return ""
-	}
-	return setup.UnreadConfig(cfg)
-}
-
-// keptSettings lists the settings of cfg that differ from the defaults although no flag gives them. In a run that reuses the
-// stored settings, these are the ones that it keeps from the last run. Each is listed by its dotted key.
+// keptSettings lists the settings of cfg that neither its file nor a flag gives, and that differ from the defaults. In
+// a run that reuses the stored settings, these are the ones that it keeps from the last run. Each is listed by its
+// dotted key.
 func keptSettings(cfg config.Config, values map[string]string) []string {
-	defaults, _ := config.Load("", "") // it cannot fail without a file
-	defaultValues, _ := defaults.Values()
-	// For another track than the default one, list the track itself, but compare the other settings with that track's
-	// defaults. Otherwise its stages' weights would be listed too.
-	if cfg.Track != defaults.Track {
-		ofTrack, _ := config.Load("", cfg.Track)
-		defaultValues, _ = ofTrack.Values()
-		delete(defaultValues, "track")
+	base, _ := config.Load("", "") // it cannot fail without a file
+	if file := cfg.AsWritten(); file != nil {
+		base = *file
+	}
+	// For another track, list the track itself, but not the weights of its stages. Likewise, strict brings its penalty.
+	track := base.Track
+	base, _ = base.ForTrack(cfg.Track)
+	baseValues, _ := base.Values()
+	baseValues["track"] = track
+	if cfg.OutputPenalty == "" {
+		baseValues[result.OutputPenaltyKey] = values[result.OutputPenaltyKey]
 	}
 	var kept []string
 	for _, path := range slices.Sorted(maps.Keys(values)) {
 		switch {
-		case values[path] == defaultValues[path] || cfg.Origin(path) == config.FromFlag:
+		case values[path] == baseValues[path] || cfg.Origin(path) == config.FromFlag:
 		case path == "allow-read": // show the paths too, because they weaken the sandbox
 			kept = append(kept, path+" "+values[path])
 		default: // show only the key, because the value may be a secret seed
@@ -78,6 +77,64 @@ func keptSettings(cfg config.Config, values map[string]string) []string {
 		}
 	}
 	return kept
+}
+
+// lastingFlags returns the names of the flags that the output folder's settings come from after this run. The name
+// "config" stands for a run that did without a settings file on purpose.
+func lastingFlags(ctx *cli.Context, cfg config.Config, memory *class.Memory) (flags []string) {
+	if cfg.KeepsLastRun() {
+		flags = setup.LastFlags(memory)
+	}
+	for _, key := range config.Keys() {
+		isForOneRun := key.Name == "show" && (cfg.Lasting().Show != cfg.Show || ctx.IsSet("only"))
+		if key.Has(config.Stored) && cfg.Origin(key.FlagPaths()[0]) == config.FromFlag && !isForOneRun {
+			flags = lists.AppendNew(flags, key.Flag)
+		}
+	}
+	if ctx.IsSet("config") && cfg.SettingsFile() == "" {
+		flags = lists.AppendNew(flags, "config")
+	}
+	return flags
+}
+
+// endedFlags returns the flags of earlier runs whose values this run replaces with those of a settings file.
+func endedFlags(cfg config.Config, memory *class.Memory, stated class.Stated) (ended []string) {
+	hasEnded := func(path string) bool {
+		return cfg.Origin(path) != config.FromFlag && stated.Values[path] != stated.LastValues[path]
+	}
+	for _, key := range config.Keys() {
+		wasGiven := slices.Contains(setup.LastFlags(memory), key.Flag)
+		if wasGiven && !cfg.KeepsLastRun() && slices.ContainsFunc(key.FlagPaths(), hasEnded) {
+			ended = append(ended, "--"+key.Flag)
+		}
+	}
+	return ended
+}
+
+// saysNothingOnGrades reports whether a run has neither a settings file nor a flag on which a score depends.
+func saysNothingOnGrades(cfg config.Config) bool {
+	return cfg.AsWritten() == nil && !slices.ContainsFunc(config.Keys(), func(key config.Key) bool {
+		return key.Has(config.AffectsGrades) && cfg.Origin(key.FlagPaths()[0]) == config.FromFlag
+	})
+}
+
+// changesRuns reports whether programs run with other cases or limits than the output folder has stored. It builds the
+// suite of the last run anew, because the digests that another release has stored cannot be compared with today's.
+func changesRuns(
+	ctx *cli.Context, cfg config.Config, memory *class.Memory, entries []class.Entry, now submission.Grader,
+) bool {
+	last, err := setup.LastConfig(ctx.String("output"), memory)
+	if err != nil { // The first releases stored no settings.
+		return false
+	}
+	last.Suites.Store = &config.CaseStore{Out: ctx.String("output"), OnlyStored: true}
+	then, err := setup.ClassSettings(ctx.Context, last, entries)
+	if err != nil {
+		return ctx.Context.Err() == nil
+	}
+	hasSameOptions := then.Options.Limits == now.Options.Limits && last.Strict == cfg.Strict &&
+		last.Locate == cfg.Locate && slices.Equal(last.AllowRead, cfg.AllowRead)
+	return !hasSameOptions || then.Suite.CasesDigest() != now.Suite.CasesDigest()
 }
 
 // feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
@@ -89,24 +146,24 @@ func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class)
 }
 
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
-// flag or in the file of --config. Package class compares them, to warn of settings that this run has dropped by accident.
+// flag or in its settings file. Package class compares them, to warn of settings that this run has dropped by accident.
 func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (class.Stated, error) {
 	stated := class.Stated{Named: cfg.Explicit(), File: config.Recheck(memory.ConfigFile())}
-	if cfg.GivenFile() != "" {
-		stated.File = cfg.File()
+	stated.KeepsLastRun = cfg.KeepsLastRun()
+	if file := cfg.AsWritten(); file != nil {
+		stated.File = file.File()
+	} else if ctx.IsSet("config") && stated.File.Changed { // The instructor does without the edits on purpose.
+		stated.File = class.ConfigFile{}
 	}
 	stated.OtherEdition = otherEdition(cfg, stated.File)
-	if slices.Contains(stated.Named, "suites.extra") { // this key changes the default of that weight
+	// Each of these keys changes the default of another.
+	if slices.Contains(stated.Named, "suites.extra") {
 		stated.Named = append(stated.Named, "weights."+cases.OwnStage)
 	}
-	// stated.Unread stores the warning about an unread grading.yaml in the output folder. Leave it empty if the instructor
-	// chose a settings file deliberately, either now with --config or in the run whose settings are reused. The note that
-	// settingsNotes returns is enough then.
-	lastFile := memory.ConfigFile().Path
-	keepsOtherFile := cfg.KeepsLastRun() && lastFile != "" && filepath.Base(lastFile) != setup.ConfigName
-	if cfg.GivenFile() == "" && !keepsOtherFile {
-		stated.Unread = unreadByBatch(cfg, memory)
+	if slices.Contains(stated.Named, "strict") {
+		stated.Named = append(stated.Named, result.OutputPenaltyKey)
 	}
+	cfg = cfg.Lasting()
 	// With --only, --show applies just to the pages of the selected submissions. The setting for the class stays as it was.
 	if ctx.IsSet("only") {
 		cfg.Show = cmp.Or(string(memory.Show()), cfg.Show)
@@ -117,14 +174,11 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 	}
 	var err error
 	stated.Values, err = cfg.Values()
-	if stated.Unread == "" && cfg.GivenFile() == "" && cfg.StartsOver() && osfile.IsFile(lastFile) && stated.DropsSettings() {
-		stated.Unread = "the settings file of an earlier run is not used; to use it, give --config " + suggest.ShellWord(lastFile)
-	}
 	return stated, err
 }
 
 // otherEdition returns a warning if the settings file has another edition than the output folder. A run without
-// --config looks at the file that was last given, because the exports were probably made from it.
+// a file looks at the file that was last given, because the exports were probably made from it.
 func otherEdition(cfg config.Config, last class.ConfigFile) string {
 	if given := cfg.AsWritten(); given != nil {
 		return cfg.DisagreementWith(given)
@@ -146,9 +200,8 @@ type studentRecords struct {
 	overrides class.Overrides    // the instructor's manual changes to grades
 }
 
-// matchStudents matches the submissions with the roster and the overrides. Without a roster or without
-// --config, it reuses the roster or the overrides of the last run. The flag --roster "" discards that
-// roster.
+// matchStudents matches the submissions with the roster and the overrides. It reuses those of the last run, unless a
+// flag or a new settings file replaces them. The flag --roster "" discards that roster.
 func matchStudents(cfg config.Config, memory *class.Memory, found class.Class) (s studentRecords, err error) {
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
@@ -172,6 +225,10 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Class) (
 	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)
 	if cfg.Origin("overrides") == config.FromLastRun {
 		s.overrides, err = memory.KeepOverrides(found.Entries)
+		if len(s.overrides) > 0 && cfg.AsWritten() == nil {
+			const text = "keeping the overrides of the last run (%d); give --config to change or remove them"
+			memory.Notes = append(memory.Notes, fmt.Sprintf(text, len(s.overrides)))
+		}
 		return s, err
 	}
 	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Entries, s.roster, s.unmatched)

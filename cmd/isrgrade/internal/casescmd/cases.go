@@ -3,6 +3,8 @@ package casescmd
 
 import (
 	"io"
+	"io/fs"
+	"path/filepath"
 
 	"github.com/urfave/cli/v2"
 
@@ -15,6 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/osfile"
 )
 
 // New returns the command.
@@ -40,18 +43,26 @@ func New(c *console.Console) *cli.Command {
 }
 
 func showCases(c *console.Console, ctx *cli.Context, out io.Writer) error {
-	track, found, err := setup.VisibleCases(c, ctx)
+	cfg, track, err := setup.ReadExercise(c, ctx, setup.Sources{Near: "."})
+	if err != nil {
+		return err
+	}
+	// The first of the extra cases is often a copy of a built-in one, and the shell may have made an empty file for it.
+	if ctx.NArg() == 1 && cfg.Suites.Extra != "" && !hasContent(cfg.Suites.Extra) {
+		cfg.Suites.Extra = ""
+	}
+	found, err := setup.VisibleCasesOf(c, ctx, cfg, track)
 	if err != nil {
 		return err
 	}
 	switch ctx.NArg() {
 	case 0:
+		setup.NoteHiddenCases(c, cfg)
 		display.Cases(out, found)
 		return nil
 	case 1:
 		chosen, err := config.ChooseCases(&track.Track, found, []string{ctx.Args().First()})
 		if err != nil {
-			cfg, _ := setup.ReadConfig(ctx, setup.Sources{Near: "."}) // VisibleCases has read it without an error.
 			if ofCheck, ok := traceinput.FindCase(ctx, cfg, ctx.Args().First()); ok {
 				chosen, err = []cases.Case{ofCheck}, nil
 			}
@@ -68,4 +79,19 @@ func showCases(c *console.Console, ctx *cli.Context, out io.Writer) error {
 	default:
 		return usage.Errorf("%d names given; give one case, or none to list all", ctx.NArg())
 	}
+}
+
+// hasContent reports whether there is a file at or below path that is not empty.
+func hasContent(path string) (found bool) {
+	_ = filepath.WalkDir(osfile.RealPath(path), func(_ string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() {
+			return err
+		}
+		if info, err := entry.Info(); err != nil || info.Size() > 0 {
+			found = true
+			return fs.SkipAll
+		}
+		return nil
+	})
+	return found
 }

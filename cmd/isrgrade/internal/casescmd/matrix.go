@@ -29,7 +29,7 @@ func matrixCommand(c *console.Console) *cli.Command {
 			"The exit status is 1 if a mistake passes every visible case, or if no case tells two mistakes " +
 			"apart. With --stage, it is also 1 if a case needs a later rule, and two mistakes that no trace of that " +
 			"stage can tell apart do not count.\n\n" +
-			"Example: isrgrade cases matrix --config grading.yaml\n" +
+			"Example: isrgrade cases matrix\n" +
 			"         isrgrade cases matrix --cases my-traces --format csv",
 		Flags: []cli.Flag{
 			cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(),

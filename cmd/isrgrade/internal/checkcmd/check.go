@@ -25,6 +25,7 @@ func New(c *console.Console) *cli.Command {
 			"isrgrade.yaml, or inside a folder of the course \"Build Kafka\".\n\n" +
 			"Arguments for your program go after --. To start the program with a command of your own, " +
 			"leave out PROGRAM and put the whole command after --.\n\n" +
+			"Without an isrgrade.yaml, it takes the public settings from the grading.yaml of the current folder. " +
 			"With --config, the program is graded as batch grades it, and the hidden cases are shown.\n\n" +
 			"Example: isrgrade check\n" +
 			"         isrgrade check leader.py\n" +

@@ -124,8 +124,8 @@ func saveInput(input string) string {
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
 func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) result.CheckCommand {
-	var words []string
-	for _, name := range []string{"config", "dialect", "cases"} {
+	words := cmdflag.Given(ctx, "config")
+	for _, name := range []string{"dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
 			words = append(words, "--"+name, value)
 		}

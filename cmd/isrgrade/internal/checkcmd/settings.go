@@ -48,17 +48,17 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 		return checkSettings{}, err
 	}
 	s := checkSettings{program: program, format: format, output: ctx.String("output")}
-	if s.config, err = setup.ReadConfig(ctx, setup.Sources{Near: cmp.Or(program.Path, ".")}); err != nil {
+	from := setup.Sources{Near: cmp.Or(program.Path, "."), OnlyPublic: true}
+	if s.config, err = setup.ReadConfig(ctx, from); err != nil {
 		return s, err
 	}
-	setup.WarnOfOtherExercise(c, ctx, s.config)
 	if s.output != "" {
 		inputs := outfile.Inputs(append(s.config.Files(), programFiles(program)...))
 		if s.file, err = inputs.Report("--output", s.output); err != nil {
 			return s, err
 		}
 	}
-	s.asBatch = s.config.GivenFile() != ""
+	s.asBatch = ctx.String("config") != ""
 	chooseCases := s.chooseLocalCases
 	if s.asBatch {
 		chooseCases = s.chooseClassCases
@@ -147,7 +147,7 @@ func (s *checkSettings) chooseClassCases(ctx *cli.Context) (settings config.Sett
 	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
 	if len(s.config.Overrides) > 0 {
 		s.cases.notes = append(s.cases.notes,
-			"The overrides in "+s.config.GivenFile()+" are not applied here: this is the score before any override.")
+			"The overrides in "+s.config.SettingsFile()+" are not applied here: this is the score before any override.")
 	}
 	track, _ := config.FindTrack(s.config.Track)
 	s.cases.suite, err = narrowSuite(ctx, s.config, settings.Suite, &track, settings.Parts)

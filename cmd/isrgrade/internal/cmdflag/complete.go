@@ -10,6 +10,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/internal/osfile"
 )
 
 // Completer returns a function that prints shell completions, one per line. What it prints depends on the last word typed.
@@ -40,13 +41,16 @@ func FixedWords(words ...string) func() []string { return func() []string { retu
 
 // TrackWords returns a function for [Completer] that offers the words that list returns for the selected track, such
 // as its stages. The flags of an incomplete command line are not parsed, so the function looks for --track in the raw
-// arguments. Without that flag, it uses the track of isrgrade.yaml, or else the default track.
+// arguments. Without that flag, it uses the track of the settings file, or else the default one.
 func TrackWords(c *console.Console, list func(*cases.Track) []string) func() []string {
 	return func() []string {
 		id := tracks.Default
 		if name := config.PublicFileFor("."); name != "" {
 			// The error is ignored, because a completion cannot report it. If cfg then has no track, nothing is offered.
 			cfg, _ := config.LoadPublic(name, "")
+			id = cfg.Track
+		} else if osfile.IsFile(config.FileName) {
+			cfg, _ := config.LoadFound("")
 			id = cfg.Track
 		}
 		for i, word := range c.Args {

@@ -4,6 +4,8 @@ package cmdflag
 
 import (
 	"cmp"
+	"fmt"
+	"maps"
 	"math/rand/v2"
 	"net/url"
 	"reflect"
@@ -69,6 +71,39 @@ func Given(ctx *cli.Context, names ...string) (words []string) {
 	return words
 }
 
+// Repeated returns all flags that the user gave, in the order of their names, so that a suggestion can repeat the
+// command. The argument changes has further flags and other values, and omit names the flags to leave out.
+func Repeated(ctx *cli.Context, changes map[string]string, omit ...string) (words []string) {
+	values := map[string][]string{}
+	for _, flag := range ctx.Command.Flags {
+		name := flag.Names()[0]
+		if !ctx.IsSet(name) || slices.Contains(omit, name) {
+			continue
+		}
+		values[name] = []string{fmt.Sprint(ctx.Value(name))}
+		if _, isList := flag.(*cli.StringSliceFlag); isList {
+			values[name] = ctx.StringSlice(name)
+		}
+	}
+	for name, value := range changes {
+		values[name] = []string{value}
+	}
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		_, isToggle := ctx.Value(name).(bool)
+		for _, value := range values[name] {
+			switch {
+			case !isToggle:
+				words = append(words, "--"+name, value)
+			case value == "true":
+				words = append(words, "--"+name)
+			default:
+				words = append(words, "--"+name+"=false")
+			}
+		}
+	}
+	return words
+}
+
 // Category puts flags into a category, which is a heading in the help. It uses reflection, because every flag type of the
 // cli package has a field Category but no method to set it.
 func Category(category string, flags ...cli.Flag) []cli.Flag {
@@ -92,6 +127,14 @@ func AllowRead() cli.Flag {
 }
 
 func Config() cli.Flag {
+	return &cli.StringFlag{
+		Name: "config", Usage: "read the settings from the YAML `FILE`, or from none if it is \"\"; flags override it",
+		DefaultText: config.FileName,
+	}
+}
+
+// GivenConfig is like [Config], for a command that does not look for a file.
+func GivenConfig() cli.Flag {
 	return &cli.StringFlag{Name: "config", Usage: "read the settings from the YAML `FILE`; flags override it"}
 }
 

@@ -22,7 +22,12 @@ type CaseStore struct {
 	Out   string          // the output folder
 	Sets  []class.CaseSet // the cases that this run should save in the output folder
 	Notes []string        // remarks to show to the user
+	// OnlyStored is set to get the cases of the last run, even if their folder has changed since. Cases that the output
+	// folder lacks are then an error.
+	OnlyStored bool
 }
+
+var errNotStored = errors.New("the output folder has not stored these cases")
 
 // builtInOrigin describes the origin of the built-in cases; see [storageKey].
 const builtInOrigin = "built-in"
@@ -37,6 +42,9 @@ func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func(
 	found, err := class.StoredCases(s.Out, origin, track)
 	if err != nil || found != nil {
 		return found, usage.Wrap(err)
+	}
+	if s.OnlyStored {
+		return nil, errNotStored
 	}
 	found, err = create()
 	s.Sets = append(s.Sets, class.CaseSet{Origin: origin, Cases: found})
@@ -82,7 +90,11 @@ func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
 	if dir == "" {
 		return s.loadOrCreate(track, builtInOrigin, track.BuiltIn)
 	}
-	origin := storageKey(track, fmt.Sprintf("folder %q", Absolute(dir)))
+	origin := fmt.Sprintf("folder %q", Absolute(dir))
+	if s.OnlyStored {
+		return s.loadOrCreate(track, origin, nil)
+	}
+	origin = storageKey(track, origin)
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
 		if found, err := class.StoredCases(s.Out, origin, track); err != nil || found != nil {
 			s.Notes = append(s.Notes, fmt.Sprintf("%s is gone; the copy of its cases in %s is used", dir, s.Out))

@@ -40,7 +40,8 @@ type Config struct {
 	Confine   string            `yaml:"confine"`
 	Jobs      int               `yaml:"jobs"`                 // submissions graded at once; 0 means one per processor
 	AllowRead []string          `yaml:"allow-read,omitempty"` // further paths that programs may read
-	// OutputPenalty is the most that faults of output cost, out of 100 points. If it is empty, there is no limit.
+	// OutputPenalty is the most that faults of output cost, out of 100 points. If it is empty, the default
+	// applies; see [Config.WithOutputPenalty].
 	OutputPenalty weight `yaml:"output-penalty,omitempty"`
 
 	// Only the batch command uses the following fields.
@@ -51,13 +52,14 @@ type Config struct {
 	Overrides Overrides `yaml:"overrides,omitempty"`
 
 	file     yamlfile.File
-	isPublic bool // whether file is the isrgrade.yaml of a students' folder
+	isPublic bool // whether these are only the settings that students get
+	isFound  bool // whether file is the grading.yaml of the current folder, and --config does not name it
 
 	// [Resolve] sets the rest.
-	base       Origin  // of the settings to which the flags were applied
-	asWritten  *Config // see [Config.AsWritten]
-	origins    map[string]Origin
-	startsOver bool
+	base      Origin  // of the settings to which the flags were applied
+	asWritten *Config // see [Config.AsWritten]
+	origins   map[string]Origin
+	baseShow  string // the value of show before the flags were applied
 }
 
 // weight is the relative weight of a part of the suite, or a number of points, as the file spells it.
@@ -70,7 +72,7 @@ func (w weight) MarshalYAML() ([]byte, error) { return []byte(w), nil }
 
 // Suites lists the sources of cases.
 type Suites struct {
-	// Edition is nil if the key is absent. [Config.Edition] returns the number.
+	// Edition is nil if a file leaves the choice to [Resolve]. [Config.Edition] returns the number.
 	Edition *int `yaml:"edition,omitempty"`
 
 	Cases  string `yaml:"cases,omitempty"` // a folder of cases to use instead of the built-in ones
@@ -207,7 +209,7 @@ func (c *Config) DialectFile() string {
 
 // Files returns the paths that the settings come from or name, such as the roster and the folders of cases. Some may be "".
 func (c *Config) Files() []string {
-	paths := []string{c.file.Name, c.Roster, c.DialectFile()}
+	paths := []string{c.file.Name, c.SettingsFile(), c.Roster, c.DialectFile()}
 	for _, path := range c.CaseFolders() {
 		paths = append(paths, *path)
 	}

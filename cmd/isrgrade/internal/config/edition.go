@@ -2,6 +2,8 @@ package config
 
 import (
 	"fmt"
+	"path/filepath"
+	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/grader/class"
@@ -9,25 +11,30 @@ import (
 	"isrgrade/reference"
 )
 
-// The key suites.edition works like the go line of go.mod. A file without the key is older than editions, and has
-// edition 1. What is written from such a file lacks the key too, so that releases without editions can read it.
+// The key suites.edition works like the go line of go.mod. Everything that isrgrade writes has it. A file without the
+// key leaves the choice to [Config.resolveEdition], unless it is older than editions.
 
 const editionKey = "suites.edition"
 
 // Edition returns the number of the edition.
 func (c *Config) Edition() int {
 	if c.Suites.Edition == nil {
-		return 1
+		return cases.NewestEdition
 	}
 	return *c.Suites.Edition
 }
 
-// keyFor returns the value of the key for an edition that no file has named.
-func keyFor(edition int) *int {
-	if edition == 1 {
-		return nil
-	}
-	return &edition
+// namesEdition reports whether the settings file has a value for the key.
+func (c *Config) namesEdition() bool { return c.file.Root().Get("suites").Get("edition").Text != "" }
+
+// predatesEditions reports whether a file without the key is taken for one that an older release wrote, and so has
+// edition 1. The file of init had a hidden seed. Exports, stored settings and --print-config spell out every setting,
+// also those that nobody writes by hand.
+func (c *Config) predatesEditions() bool {
+	named := c.Named()
+	lacks := func(path string) bool { return !slices.Contains(named, path) }
+	isComplete := !slices.ContainsFunc([]string{"track", "strict", "limits.stderr", "limits.processes"}, lacks)
+	return isComplete || c.Suites.Hidden.Seed != nil || filepath.Base(c.file.Name) == PublicName
 }
 
 // usesBuiltInCases reports false if a folder of cases replaces the built-in ones. The edition then has no effect.
@@ -45,11 +52,11 @@ func (c *Config) EditionInUse() int {
 func (c *Config) resolveEdition(in Inputs) (*int, Origin) {
 	wanted, origin := *c, c.base
 	switch {
-	case c.base != FromDefault:
+	case c.Suites.Edition != nil:
 	case in.Exported != nil:
-		wanted.Suites.Edition, origin = in.Exported.Suites.Edition, FromExport
+		wanted.Suites.Edition, origin = new(in.Exported.Edition()), FromExport
 	default:
-		wanted.Suites.Edition = new(cases.NewestEdition)
+		wanted.Suites.Edition, origin = new(cases.NewestEdition), FromDefault
 	}
 	switch stored := in.Last.Edition; {
 	case stored == 0 || wanted.checkEdition() != nil: // [Config.Validate] must see a wrong number
@@ -57,7 +64,7 @@ func (c *Config) resolveEdition(in Inputs) (*int, Origin) {
 	case wanted.hasCasesOf(stored):
 		return wanted.Suites.Edition, FromStoredCases
 	default:
-		return keyFor(stored), FromStoredCases
+		return &stored, FromStoredCases
 	}
 }
 
@@ -82,10 +89,11 @@ func (c *Config) hasCasesOf(edition int) bool {
 	return c.lowestEdition(c.Edition()) == c.lowestEdition(edition)
 }
 
-// HasOtherEditionThan reports whether the edition gives two configurations other cases of the same track.
+// HasOtherEditionThan reports whether the edition gives two configurations other cases of the same track. A file that
+// leaves the choice open agrees with every edition.
 func (c *Config) HasOtherEditionThan(other *Config) bool {
 	isComparable := c.Track == other.Track && c.usesBuiltInCases() && other.usesBuiltInCases()
-	return isComparable && !c.hasCasesOf(other.Edition())
+	return isComparable && c.Suites.Edition != nil && other.Suites.Edition != nil && !c.hasCasesOf(other.Edition())
 }
 
 // HasNewestCases reports whether the built-in cases are those that a command without settings uses.

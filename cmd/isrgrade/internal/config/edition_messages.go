@@ -6,6 +6,8 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
@@ -14,7 +16,7 @@ import (
 // NewAssignmentAdvice returns a note if the settings have old cases only because they name no edition. It is for the
 // moment at which an assignment begins, since a running one must keep its cases.
 func (c *Config) NewAssignmentAdvice() []string {
-	if c.Origin(editionKey) != FromFile || c.Suites.Edition != nil || !c.usesBuiltInCases() || c.HasNewestCases() {
+	if c.Origin(editionKey) != FromFile || c.namesEdition() || !c.usesBuiltInCases() || c.HasNewestCases() {
 		return nil
 	}
 	const text = "these settings have edition 1 of the cases; for fairer grades, " +
@@ -24,18 +26,11 @@ func (c *Config) NewAssignmentAdvice() []string {
 
 // EditionNotes returns what batch says about an edition that no settings file has named.
 func (c *Config) EditionNotes() []string {
-	switch origin := c.Origin(editionKey); {
-	case !c.usesBuiltInCases():
-		return nil
-	case origin == FromDefault:
-		const text = "without a settings file, batch takes edition %d of the cases; if your students have another, " +
-			"grade into a new output folder, and give --config with the isrgrade.yaml of their folder, " +
-			"or with a file that has \"suites: {edition: N}\""
-		return []string{fmt.Sprintf(text, c.Edition())}
-	case origin == FromStoredCases && c.base != FromFile && !c.HasNewestCases():
+	hasChoiceOfFile := c.asWritten != nil && c.asWritten.Suites.Edition != nil
+	if c.usesBuiltInCases() && c.Origin(editionKey) == FromStoredCases && !hasChoiceOfFile && !c.HasNewestCases() {
 		const text = "the output folder keeps its cases of edition %d; " +
-			"without a settings file, check and a new export use edition %d, and can show other points"
-		return []string{fmt.Sprintf(text, c.Edition(), cases.NewestEdition)}
+			"without the key %s, check and a new export use edition %d, and can show other points"
+		return []string{fmt.Sprintf(text, c.Edition(), editionKey, cases.NewestEdition)}
 	}
 	return c.NewAssignmentAdvice()
 }
@@ -55,7 +50,7 @@ func (c *Config) DisagreementWith(file *Config) string {
 // CheckUpdate returns an error if an update would change the edition of an export only because the settings file lacks
 // the key. The argument place names the export.
 func (c *Config) CheckUpdate(exported *Config, place string) error {
-	if exported == nil || c.Suites.Edition != nil || !c.HasOtherEditionThan(exported) {
+	if exported == nil || c.namesEdition() || !c.HasOtherEditionThan(exported) {
 		return nil
 	}
 	const text = "%s, but %s has edition %d, so this update would change the students' points; " +
@@ -76,8 +71,8 @@ func (c *Config) ChangeOfEdition(exported *Config) []string {
 func (c *Config) fileName() string { return textfmt.Visible(filepath.Base(c.file.Name)) }
 
 func (c *Config) describeEdition() string {
-	if c.Suites.Edition == nil {
-		return fmt.Sprintf("%s lacks the key %s, which means edition 1", c.fileName(), editionKey)
+	if !c.namesEdition() {
+		return fmt.Sprintf("%s lacks the key %s, and so has edition 1", c.fileName(), editionKey)
 	}
 	return fmt.Sprintf("%s has edition %d", c.fileName(), c.Edition())
 }
@@ -85,7 +80,9 @@ func (c *Config) describeEdition() string {
 // howToSetEdition returns the edit that gives the settings file an edition. YAML forbids a second key "suites".
 func (c *Config) howToSetEdition(edition int) string {
 	switch {
-	case c.Suites.Edition != nil:
+	case c.file.Name == "":
+		return fmt.Sprintf(`write a %s with the line "suites: {edition: %d}"`, FileName, edition)
+	case c.namesEdition():
 		return fmt.Sprintf(`write "edition: %d" instead in %s`, edition, c.fileName())
 	case c.hasTable("suites"):
 		return fmt.Sprintf(`add "edition: %d" under "suites:" in %s`, edition, c.fileName())
@@ -100,4 +97,28 @@ func (c *Config) hasTable(key string) bool {
 		}
 	}
 	return false
+}
+
+// IsEditionOpen reports whether neither a key nor an output folder has chosen the edition of the built-in cases.
+func (c *Config) IsEditionOpen() bool {
+	origin := c.Origin(editionKey)
+	return c.usesBuiltInCases() && (origin == FromDefault || origin == FromFile && !c.namesEdition())
+}
+
+// CheckHandedIn returns an error if most submissions have the isrgrade.yaml of one other edition, so that their authors
+// have seen other points than they would get. The argument has an element for each submission, which may be nil.
+func (c *Config) CheckHandedIn(handedIn []*result.FolderSettings) error {
+	for edition := cases.NewestEdition; edition >= 1; edition-- {
+		want := OfEdition(c.Track, edition).publicDigests()[editionKey]
+		count := len(lists.Filter(handedIn, func(f *result.FolderSettings) bool {
+			return f != nil && f.Track == c.Track && f.Digests[editionKey] == want
+		}))
+		if 2*count > len(handedIn) && !c.hasCasesOf(edition) {
+			const text = "the %s in %d of %s has edition %d of the cases, but batch would grade with edition %d; " +
+				"to give the points that the students saw, %s"
+			all := textfmt.Plural(len(handedIn), "submission", "submissions")
+			return usage.Errorf(text, PublicName, count, all, edition, c.Edition(), c.howToSetEdition(edition))
+		}
+	}
+	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
+	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
 )
 
@@ -49,6 +50,10 @@ const (
 	first  = "suites: {edition: 1}"
 	second = "suites: {edition: 2}"
 	newest = cases.NewestEdition
+
+	// Releases before 1.17.0 wrote files like these.
+	oldInit    = "suites: {hidden: {seed: 5, vary: true}}"
+	oldPrinted = "{track: isr, strict: false, limits: {stderr: 64KiB, processes: 128}}"
 )
 
 func TestEveryTrackHasEveryEdition(t *testing.T) {
@@ -74,18 +79,22 @@ func TestWhichEditionApplies(t *testing.T) {
 		origin    Origin
 		note      string
 	}{
-		{"anything new", editionInputs{}, newest, FromDefault, "without a settings file, batch takes"},
+		{"anything new", editionInputs{}, newest, FromDefault, ""},
 		{"a file with the key", editionInputs{file: first}, 1, FromFile, ""},
-		{"a file without it", editionInputs{file: noKey}, 1, FromFile, "a new assignment should"},
-		{"own cases", editionInputs{file: "suites: {cases: mine}"}, 1, FromFile, ""},
+		{"a file without it", editionInputs{file: noKey}, newest, FromDefault, ""},
+		{"an old file of init", editionInputs{file: oldInit}, 1, FromFile, "a new assignment should"},
+		{"a file that an old release printed", editionInputs{file: oldPrinted}, 1, FromFile, "a new assignment should"},
+		{"a hidden seed and the key", editionInputs{file: "suites: {edition: 1, hidden: {seed: 5}}"}, 1, FromFile, ""},
 		{"an export with the key", editionInputs{exported: second}, 2, FromExport, ""},
-		{"an export without it", editionInputs{exported: noKey}, 1, FromExport, ""},
+		{"an old export", editionInputs{exported: oldPrinted}, 1, FromExport, ""},
+		{"an export and a file without the key", editionInputs{file: noKey, exported: second}, 2, FromExport, ""},
 		{"a file and an export", editionInputs{file: second, exported: first}, 2, FromFile, ""},
-		{"a last run without built-in cases", editionInputs{lastRun: noKey}, 1, FromLastRun, ""},
-		{"a second run with the same file", editionInputs{file: noKey, stored: 1}, 1, FromStoredCases, ""},
+		{"an old last run without built-in cases", editionInputs{lastRun: oldPrinted}, 1, FromLastRun, ""},
+		{"a second run with an old file", editionInputs{file: oldInit, stored: 1}, 1, FromStoredCases, ""},
+		{"old cases and no key", editionInputs{file: noKey, stored: 1}, 1, FromStoredCases, "keeps its cases"},
 		{"a second run without a file", editionInputs{stored: newest}, newest, FromStoredCases, ""},
 		{"a newer file", editionInputs{file: second, stored: 1}, 1, FromStoredCases, ""},
-		{"an older file", editionInputs{file: noKey, stored: 2}, 2, FromStoredCases, ""},
+		{"an older file", editionInputs{file: oldInit, stored: 2}, 2, FromStoredCases, ""},
 		{"old cases without a file", editionInputs{stored: 1}, 1, FromStoredCases, "keeps its cases of edition 1"},
 		{"two editions with the same cases", editionInputs{file: produce, stored: 1}, 2, FromStoredCases, ""},
 	} {
@@ -119,11 +128,11 @@ func TestStoredCasesHaveTheLowestEditionThatMatches(t *testing.T) {
 
 func TestADisagreementNamesTheEditThatEndsIt(t *testing.T) {
 	for file, want := range map[string]string{
-		noKey:                          `add the line "suites: {edition: 2}" to grading.yaml`,
-		"suites: {random: {count: 1}}": `add "edition: 2" under "suites:" in grading.yaml`,
-		"suites:":                      `add "edition: 2" under "suites:" in grading.yaml`,
-		first:                          `write "edition: 2" instead in grading.yaml`,
-		second:                         "",
+		oldPrinted: `add the line "suites: {edition: 2}" to grading.yaml`,
+		oldInit:    `add "edition: 2" under "suites:" in grading.yaml`,
+		first:      `write "edition: 2" instead in grading.yaml`,
+		second:     "",
+		noKey:      "",
 	} {
 		t.Run(file, func(t *testing.T) {
 			cfg := editionInputs{file: file, stored: 2}.resolve(t)
@@ -140,16 +149,17 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 		given                editionInputs
 		isRefused, isChanged bool
 	}{
-		{"a new export", editionInputs{file: noKey}, false, false},
-		{"the file lacks the key", editionInputs{file: noKey, exported: second}, true, true},
-		{"both lack it", editionInputs{file: noKey, exported: noKey}, false, false},
+		{"a new export", editionInputs{file: oldInit}, false, false},
+		{"an old file lacks the key", editionInputs{file: oldInit, exported: second}, true, true},
+		{"a new file lacks it", editionInputs{file: noKey, exported: second}, false, false},
+		{"both are old", editionInputs{file: oldInit, exported: oldPrinted}, false, false},
 		{"the file chooses another edition", editionInputs{file: first, exported: second}, false, true},
 		{"there is no file", editionInputs{exported: second}, false, false},
 		{"the file has own cases", editionInputs{file: "suites: {cases: mine}", exported: second}, false, false},
-		{"the export had own cases", editionInputs{file: noKey, exported: "suites: {cases: a, edition: 2}"}, false,
+		{"the export had own cases", editionInputs{file: oldInit, exported: "suites: {cases: a, edition: 2}"}, false,
 			false},
-		{"it was for another track", editionInputs{file: noKey, exported: "track: kafka\n" + second}, false, false},
-		{"the cases are the same", editionInputs{file: "track: kafka", exported: "track: kafka\n" + second}, false,
+		{"it was for another track", editionInputs{file: oldInit, exported: "track: kafka\n" + second}, false, false},
+		{"the cases are the same", editionInputs{file: "track: kafka\n" + oldInit, exported: "track: kafka\n" + second}, false,
 			false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
@@ -188,20 +198,34 @@ func TestWhichEditionAReleaseUsesWithoutSettings(t *testing.T) {
 	}
 }
 
-func TestWhenTheEditionsOfARunAndAFileDiffer(t *testing.T) {
+func TestWhenHandedInEditionsStopAFirstRun(t *testing.T) {
+	folder := func(track string, edition int) *result.FolderSettings {
+		return &result.FolderSettings{Track: track, Digests: OfEdition(track, edition).publicDigests()}
+	}
+	type class = []*result.FolderSettings
+	old, older := folder("isr", 2), folder("isr", 1)
 	for _, test := range []struct {
-		situation, run, file string
-		want                 bool
+		situation, file string
+		handedIn        class
+		want            string
 	}{
-		{"another edition", noKey, second, true},
-		{"edition 1, with and without the key", noKey, first, false},
-		{"another track", "track: kafka", second, false},
-		{"own cases in both", "suites: {cases: /mine}", "suites: {cases: /mine, edition: 2}", false},
+		{"most have edition 2", "", class{old, old, nil}, `write a grading.yaml with the line "suites: {edition: 2}"`},
+		{"a file lacks the key", noKey, class{older}, `add the line "suites: {edition: 1}" to grading.yaml`},
+		{"an old file has edition 1", oldInit, class{old}, `add "edition: 2" under "suites:"`},
+		{"a key has chosen", first, class{old}, ""},
+		{"own cases", "suites: {cases: mine}", class{old}, ""},
+		{"only half have it", "", class{old, nil}, ""},
+		{"no edition has a majority", "", class{old, older, nil}, ""},
+		{"they have the newest", "", class{folder("isr", newest)}, ""},
+		{"they have another exercise", "", class{folder("kafka", 1)}, ""},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			keys := DifferentKeys(*settingsFile(t, test.run), *settingsFile(t, test.file))
-			if got := slices.Contains(keys, editionKey); got != test.want {
-				t.Errorf("got the keys %q", keys)
+			cfg, got := editionInputs{file: test.file}.resolve(t), ""
+			if err := cfg.CheckHandedIn(test.handedIn); err != nil && cfg.IsEditionOpen() {
+				got = err.Error()
+			}
+			if !strings.Contains(got, test.want) || test.want == "" && got != "" {
+				t.Errorf("got %q", got)
 			}
 		})
 	}

@@ -24,6 +24,9 @@ func ReadHandedIn(folder string) *result.FolderSettings {
 		named := cfg.Named()
 		maps.DeleteFunc(cfg.Weights, func(id string, _ weight) bool { return !slices.Contains(named, "weights."+id) })
 		found.Digests = cfg.publicDigests()
+		if cfg.OutputPenalty == "" { // The default has changed, so such a file does not say what its students saw.
+			delete(found.Digests, result.OutputPenaltyKey)
+		}
 	}
 	return found
 }
@@ -72,7 +75,7 @@ func (c Config) publicDigests() map[string]string {
 	}
 	limits, _ := c.limits()
 	add("limits", limits)
-	penalty, _ := c.outputPenalty()
+	penalty, _ := ParsePoints(string(c.WithOutputPenalty().OutputPenalty))
 	add(result.OutputPenaltyKey, penalty)
 	add("dialect", exercise.DialectName())
 	if c.DialectFile() != "" {

@@ -32,12 +32,13 @@ const (
 	Exported
 	// Stored settings are kept by an output folder for its next run.
 	Stored
-	// AffectsGrades marks the settings on which a score depends. A run of batch that has the flag of one starts from the
-	// defaults, and not from the stored settings.
+	// AffectsGrades marks the settings on which a score depends.
 	AffectsGrades
+	// OfClass settings belong to one class, and its output folder stores them apart from the others.
+	OfClass
 )
 
-// Has reports whether the key has a trait.
+// Has reports whether the key has a trait, or one of several.
 func (k Key) Has(trait Trait) bool { return k.Traits&trait != 0 }
 
 // Keys returns all settings. A key that is a table stands for everything in it.
@@ -68,10 +69,9 @@ func Keys() []Key {
 		{Name: "allow-read", Flag: "allow-read", Traits: Stored},
 		{Name: "locate", Flag: "locate", Traits: Stored},
 		{Name: "site", Flag: "site", Traits: Stored},
-		// The rest belong to one class, and its output folder stores them apart from the settings.
-		{Name: "title", Flag: "title"},
-		{Name: "roster", Flag: "roster"},
-		{Name: "overrides", Traits: AffectsGrades},
+		{Name: "title", Flag: "title", Traits: OfClass},
+		{Name: "roster", Flag: "roster", Traits: OfClass},
+		{Name: "overrides", Traits: OfClass | AffectsGrades},
 	}
 }
 

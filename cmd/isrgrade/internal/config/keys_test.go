@@ -42,23 +42,26 @@ func TestPublicConfigHasExactlyThePublicKeys(t *testing.T) {
 func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 	defaults, _ := load(yamlfile.File{Name: "empty.yaml"}, "")
 	for want, texts := range map[string][]string{
-		"suites.edition": {"suites: {edition: 2}"},
+		"output-penalty": {"output-penalty: 100"},
 		"track":          {"track: kafka"}, "dialect": {"dialect: course"},
-		"weights": {"weights: {hidden: 1}"}, "strict": {"strict: true"},
+		"weights": {"weights: {hidden: 1}"}, "strict, output-penalty": {"strict: true"},
 		"suites.cases": {"suites: {cases: a}", "suites: {cases: a, edition: 2}"},
 		"suites.extra": {"suites: {extra: a}"}, "overrides": {"overrides: {ada: {points: 1}}"},
-		"weights suites.extra": {"suites: {extra: a}\nweights: {own: 5}"},
-		"suites.random":        {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
-		"suites.hidden":        {"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}", "suites: {hidden: {vary: true}}"},
+		"weights, suites.extra": {"suites: {extra: a}\nweights: {own: 5}"},
+		"suites.random":         {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
+		"suites.hidden":         {"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}", "suites: {hidden: {vary: true}}"},
 		"limits": {
 			"limits: {wall: 1s}", "limits: {cpu: 1s}", "limits: {memory: 9MiB}", "limits: {stdout: 9MiB}", "limits: {stderr: 9MiB}", "limits: {scratch: 9MiB}", "limits: {processes: 9}",
 		},
-		"": {"dialect: handout", "show: none", "jobs: 1", "title: Spring", "suites: {edition: 1}"},
+		"": {
+			"dialect: handout", "show: none", "jobs: 1", "title: Spring", "suites: {edition: 1}",
+			"output-penalty: 10",
+		},
 	} {
 		for _, text := range texts {
 			file, _ := yamlfile.New("grading.yaml", []byte(text), "")
 			cfg, err := load(file, "")
-			if got := strings.Join(DifferentKeys(defaults, cfg), " "); err != nil || got != want {
+			if got := KeyNames(DifferentKeys(defaults, cfg, AffectsGrades)); err != nil || got != want {
 				t.Errorf("%s: got %q and %v, want %q", text, got, err, want)
 			}
 		}

@@ -44,6 +44,23 @@ func load(file yamlfile.File, track string) (Config, error) {
 	return cfg, err
 }
 
+// ForTrack returns the settings for the track that --track names, which may be "". If that is another track than their
+// own, the weights, the dialect, the cases and the overrides are left out, because they fit only their own.
+func (c Config) ForTrack(track string) (Config, error) {
+	if track == "" || track == c.Track {
+		return c, nil
+	}
+	for _, path := range c.CaseFolders() {
+		*path = ""
+	}
+	other, err := Load("", track)
+	c.Track = other.Track
+	c.Weights = other.Weights
+	c.Dialect = ""
+	c.Overrides = nil
+	return c, err
+}
+
 // LoadExported returns the settings in the text of an export's settings file, or nil if it is damaged.
 func LoadExported(text []byte) *Config {
 	file, err := yamlfile.New("", text, "")
@@ -67,7 +84,7 @@ func readYAML(name string) (yamlfile.File, error) {
 	}
 	text, err := inputfile.Read(name, maxConfigSize)
 	if err != nil {
-		return yamlfile.File{}, usage.Errorf("--config: %w", err)
+		return yamlfile.File{}, usage.Errorf("read the settings: %w", err)
 	}
 	file, err := yamlfile.New(name, text, "`"+
 		suggest.Command("batch --print-config")+"` shows all keys and their values")
@@ -82,6 +99,9 @@ func (c *Config) parse(file yamlfile.File) error {
 		return usage.Wrap(err)
 	}
 	c.readSeeds()
+	if c.Suites.Edition == nil && c.predatesEditions() {
+		c.Suites.Edition = new(1)
+	}
 	if c.Weights == nil {
 		c.Weights = map[string]weight{}
 	}

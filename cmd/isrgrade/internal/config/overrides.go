@@ -38,6 +38,8 @@ func (o Overrides) Where(key string) string {
 	return "overrides"
 }
 
+func byName(a, b class.NamedOverride) int { return cmp.Compare(a.Name, b.Name) }
+
 const maxRevision = 1_000_000
 
 const overrideExample = "{points: 85, note: agreed in office hours}"

@@ -106,15 +106,10 @@ func LoadPublic(name, track string) (Config, error) {
 	for key, path := range cfg.CaseFolders() {
 		err = cmp.Or(err, cfg.checkInside(key.Name, *path))
 	}
-	if err != nil || track == "" || track == cfg.Track {
+	if err != nil {
 		return cfg, err
 	}
-	for _, path := range cfg.CaseFolders() {
-		*path = ""
-	}
-	other, err := Load("", track)
-	cfg.Track, cfg.Weights, cfg.Dialect = other.Track, other.Weights, ""
-	return cfg, err
+	return cfg.ForTrack(track)
 }
 
 // readPublic reads an isrgrade.yaml, and checks that it has only public keys.
@@ -145,8 +140,17 @@ func (c *Config) checkInside(key, path string) error {
 	for part := range strings.SplitSeq(key, ".") {
 		written = written.Get(part)
 	}
+	if filepath.IsAbs(written.Text) || !c.hasOnlyOwnFiles(path) {
+		const advice = "give a relative path to ordinary files inside that folder"
+		return c.errorAt(key, advice, "%q leaves the folder of %s", written.Text, PublicName)
+	}
+	return nil
+}
+
+// hasOnlyOwnFiles reports whether everything at path is an ordinary file or folder inside that of the settings file.
+func (c *Config) hasOnlyOwnFiles(path string) bool {
 	folder := osfile.RealPath(filepath.Dir(c.file.Name))
-	isInside := !filepath.IsAbs(written.Text)
+	isInside := true
 	// An error of the walk is ignored here, because it recurs when the path is read.
 	_ = filepath.WalkDir(osfile.RealPath(path), func(name string, entry fs.DirEntry, _ error) error {
 		isSpecial := entry != nil && entry.Type()&(fs.ModeNamedPipe|fs.ModeDevice|fs.ModeSocket) != 0
@@ -156,15 +160,12 @@ func (c *Config) checkInside(key, path string) error {
 		}
 		return nil
 	})
-	if !isInside {
-		return c.errorAt(key, "give a relative path to ordinary files inside that folder", "%q leaves the folder of %s", written.Text, PublicName)
-	}
-	return nil
+	return isInside
 }
 
 // PublicFile returns the isrgrade.yaml that the configuration was loaded from, or "" if it has another source.
 func (c *Config) PublicFile() string {
-	if !c.isPublic {
+	if !c.isPublic || c.isFound {
 		return ""
 	}
 	return c.file.Name
@@ -182,15 +183,28 @@ func (c *Config) TrackWithoutFlag() string {
 	return cmp.Or(c.file.Root().Get("track").Text, tracks.Default)
 }
 
-// PublicNote returns the sentence that tells the reader of a report which isrgrade.yaml was used, or "" if none was.
+// PublicNote returns the sentence that tells the reader of a report which file has the public settings, or "".
 func (c *Config) PublicNote() string {
-	switch {
-	case !c.isPublic:
+	if !c.isPublic {
 		return ""
-	case c.Track != c.TrackWithoutFlag():
-		return fmt.Sprintf("%s is for the exercise %s, so its weights, dialect and cases are not used.", c.file.Name, c.TrackWithoutFlag())
 	}
-	return fmt.Sprintf("The settings are from %s.", c.file.Name)
+	return cmp.Or(c.OtherTrackNote(), fmt.Sprintf("The settings are from %s.", c.file.Name))
+}
+
+// OtherTrackNote returns a sentence if --track has left out a part of a file that --config does not name, or "".
+func (c *Config) OtherTrackNote() string {
+	if !c.isPublic && !c.isFound || c.Track == c.TrackWithoutFlag() {
+		return ""
+	}
+	isLeftOut := func(path string) bool {
+		return strings.HasPrefix(path, "weights.") || path == "dialect" ||
+			slices.ContainsFunc(Keys(), func(key Key) bool { return key.Name == path && key.Folder != "" })
+	}
+	if !c.isPublic && !slices.ContainsFunc(c.Named(), isLeftOut) {
+		return ""
+	}
+	const text = "%s is for the exercise %s, so its weights, dialect and cases are not used."
+	return fmt.Sprintf(text, c.file.Name, c.TrackWithoutFlag())
 }
 
 // WithoutHidden returns the configuration without its hidden cases, for files that students can read. It fails if the
@@ -222,7 +236,7 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 		c.Suites.Random = Random{}
 	}
 	suites := publicSuites{c.Suites.Edition, c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
-	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
+	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.WithOutputPenalty().OutputPenalty}
 	text, err := yamlfile.Marshal(public)
 	// An older release refuses the key, and a student who then deleted it would silently get other cases.
 	line := fmt.Appendf(nil, "\n  edition: %d", c.Edition())

@@ -55,6 +55,6 @@ func DefaultsOf(release Release, track string) *Config {
 // OfEdition returns the default settings of a track with the cases of an edition.
 func OfEdition(track string, edition int) *Config {
 	cfg, _ := Load("", track) // An unknown track only keeps the edition from being compared.
-	cfg.Suites.Edition = keyFor(edition)
+	cfg.Suites.Edition = &edition
 	return &cfg
 }

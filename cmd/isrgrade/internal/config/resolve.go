@@ -2,9 +2,12 @@ package config
 
 import (
 	"maps"
+	"path/filepath"
 	"reflect"
 	"slices"
 	"time"
+
+	"isrgrade/grader/result"
 )
 
 // An Origin says where the value of a setting comes from.
@@ -23,7 +26,9 @@ const (
 // Inputs holds everything that decides the settings of a command.
 type Inputs struct {
 	Defaults Config
-	File     *Config        // that of --config, or else a student's isrgrade.yaml; nil if there is neither
+	// File is that of --config, or else a student's isrgrade.yaml, or else the grading.yaml of the current folder. It is
+	// nil if there is none.
+	File     *Config
 	Last     LastRun        // only batch has one
 	Exported *Config        // the settings of the export that is updated, whose edition is kept; nil if there is none
 	Flags    map[string]any // the flags that were given, by name; each has the type of its value
@@ -35,26 +40,40 @@ type LastRun struct {
 	Title, Roster string
 	Overrides     Overrides
 	Edition       int // the lowest edition that has the folder's built-in cases; 0 if it has stored none
+	// HasReadFile is set if [Inputs.File] was found, and the last run has read it as it is now. The last run's settings
+	// are then those of the file, with the flags that were given since.
+	HasReadFile bool
 }
 
-// StartsOver reports whether a file or a flag says how to grade, so that the settings of the last run do not apply.
-func (in Inputs) StartsOver() bool {
-	return in.File != nil || slices.ContainsFunc(Keys(), func(key Key) bool {
-		return key.Has(AffectsGrades) && in.Flags[key.Flag] != nil
-	})
+// Move changes the paths in the settings that are inside the folder from to the same places inside the folder to.
+func (l *LastRun) Move(from, to string) {
+	paths := []*string{&l.Settings.Dialect}
+	for _, path := range l.Settings.CaseFolders() {
+		paths = append(paths, path)
+	}
+	for _, path := range paths {
+		if inside, err := filepath.Rel(from, *path); err == nil && filepath.IsLocal(inside) {
+			*path = filepath.Join(to, inside)
+		}
+	}
+}
+
+// KeepsLastRun reports whether the flags apply to the settings of the last run.
+func (in Inputs) KeepsLastRun() bool {
+	return in.Last.Settings != nil && (in.File == nil || in.Last.HasReadFile)
 }
 
 // Resolve returns the settings that apply, each with its [Config.Origin]. It is the only place that knows their precedence.
 func Resolve(in Inputs) Config {
 	c, origin := in.Defaults, FromDefault
 	switch {
+	case in.KeepsLastRun():
+		c, origin = *in.Last.Settings, FromLastRun
 	case in.File != nil:
 		c, origin = *in.File, FromFile
-	case in.Last.Settings != nil && !in.StartsOver():
-		c, origin = *in.Last.Settings, FromLastRun
 	}
 	c.Weights, c.asWritten = maps.Clone(c.Weights), in.File
-	c.base, c.startsOver, c.origins = origin, in.StartsOver(), map[string]Origin{}
+	c.base, c.origins = origin, map[string]Origin{}
 	for _, path := range c.Named() {
 		c.origins[path] = origin
 	}
@@ -67,10 +86,14 @@ func Resolve(in Inputs) Config {
 		c.Roster, c.origins["roster"] = in.Last.Roster, FromLastRun
 	}
 	c.origins["overrides"] = FromFile
-	if in.File == nil {
+	if origin != FromFile {
 		c.Overrides, c.origins["overrides"] = in.Last.Overrides, FromLastRun
 	}
+	if origin == FromLastRun && in.File != nil {
+		c.completeFrom(in.File)
+	}
 
+	c.baseShow = c.Show
 	if own, _ := in.Flags["cases"].(string); own != "" && c.isPublic {
 		c.dropAddedCases()
 	}
@@ -81,6 +104,20 @@ func Resolve(in Inputs) Config {
 	}
 	c.Suites.Edition, c.origins[editionKey] = c.resolveEdition(in)
 	return c
+}
+
+// completeFrom adds to the last run's settings those that only their unchanged file has.
+func (c *Config) completeFrom(file *Config) {
+	c.Jobs = file.Jobs
+	if !file.lowersConfinement() { // A sandbox that was turned off for one run must not stay off.
+		c.Confine = file.Confine
+	}
+	if file.Roster != "" && file.Roster == c.Roster { // The roster may have changed, although the file has not.
+		c.origins["roster"] = FromFile
+	}
+	if result.Show(c.Show).RevealsInput() { // Releases up to 1.18.0 stored the flag too.
+		c.Show = file.Show
+	}
 }
 
 func (c *Config) setFromFlag(key Key, value any) {
@@ -103,26 +140,32 @@ func (c Config) Origin(path string) Origin { return c.origins[path] }
 // Explicit returns the dotted keys that a flag or a file has set, in order.
 func (c Config) Explicit() []string {
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(c.origins)), func(path string) bool {
-		if path == editionKey { // a file decides it even without the key
-			return !slices.Contains(c.Named(), path) || c.base != FromFile
+		if path == editionKey { // The stored cases decide it, whatever the file says.
+			return c.base != FromFile || !c.namesEdition()
 		}
 		return c.origins[path] < FromFile || slices.ContainsFunc(Keys(), func(key Key) bool { return key.Name == path && !key.Has(Stored) })
 	})
 }
 
-// StartsOver is [Inputs.StartsOver] for the inputs of these settings.
-func (c Config) StartsOver() bool { return c.startsOver }
-
 // KeepsLastRun reports whether the settings are based on those that the output folder has stored.
 func (c Config) KeepsLastRun() bool { return c.base == FromLastRun }
+
+// Lasting returns the settings that outlast the run. A flag --show that reveals hidden cases does not, because later
+// pages may go to other students.
+func (c Config) Lasting() Config {
+	if c.Origin("show") == FromFlag && result.Show(c.Show).RevealsInput() {
+		c.Show = c.baseShow
+	}
+	return c
+}
 
 // AsWritten returns the settings of the file alone, or nil if there is none.
 func (c Config) AsWritten() *Config { return c.asWritten }
 
-// GivenFile returns the file that --config names, or "".
-func (c Config) GivenFile() string {
-	if c.base != FromFile || c.isPublic {
+// SettingsFile returns the instructor's settings file, whether --config names it or it was found, or "".
+func (c Config) SettingsFile() string {
+	if c.asWritten == nil || c.asWritten.PublicFile() != "" {
 		return ""
 	}
-	return c.file.Name
+	return c.asWritten.file.Name
 }

@@ -28,6 +28,8 @@ func TestPrecedence(t *testing.T) {
 	type flags = map[string]any
 	last := LastRun{Settings: parsed(t, "{show: none, limits: {cpu: 7s}}"), Title: "old", Roster: "old.csv", Overrides: Overrides{{}, {}}}
 	file := parsed(t, "{limits: {cpu: 8s}, title: new, suites: {hidden: {seed: 5}}}")
+	unchanged := last
+	unchanged.HasReadFile = true
 	public := parsed(t, "suites: {random: {count: 3}}")
 	public.isPublic = true
 	timeout := flags{"timeout": 9 * time.Second}
@@ -40,8 +42,15 @@ func TestPrecedence(t *testing.T) {
 		{Inputs{Last: last}, "show", "none", FromLastRun},
 		{Inputs{Last: last, Flags: flags{"show": "full"}}, "show", "full", FromFlag},
 		{Inputs{Last: last, Flags: flags{"show": "full"}}, "limits.cpu", "7s", FromLastRun},
-		{Inputs{Last: last, Flags: timeout}, "show", "hint", FromDefault},
-		{Inputs{Last: last, Flags: flags{"strict": false}}, "show", "hint", FromDefault},
+		{Inputs{Last: last, Flags: timeout}, "show", "none", FromLastRun},
+		{Inputs{Last: last, Flags: flags{"strict": true}}, "limits.cpu", "7s", FromLastRun},
+		{Inputs{Last: unchanged, File: file}, "limits.cpu", "7s", FromLastRun},
+		{Inputs{Last: unchanged, File: file}, "overrides", "2", FromLastRun},
+		{Inputs{Last: LastRun{Settings: parsed(t, "show: full"), HasReadFile: true}, File: file}, "show", "hint", FromLastRun},
+		{Inputs{}, "output-penalty", "10", FromDefault},
+		{Inputs{File: file}, "output-penalty", "10", FromDefault},
+		{Inputs{Last: last, Flags: flags{"strict": true}}, "output-penalty", "100", FromDefault},
+		{Inputs{File: parsed(t, "{strict: true, output-penalty: 5}")}, "output-penalty", "5", FromFile},
 		{Inputs{Last: last, File: file}, "show", "hint", FromDefault},
 		{Inputs{Last: last, File: file, Flags: timeout}, "limits.cpu", "9s", FromFlag},
 		{Inputs{Last: last, File: file}, "limits.cpu", "8s", FromFile},
@@ -65,6 +74,29 @@ func TestPrecedence(t *testing.T) {
 		values["title"], values["roster"], values["overrides"] = cfg.Title, cfg.Roster, strconv.Itoa(len(cfg.Overrides))
 		if got, origin := values[test.path], cfg.Origin(test.path); got != test.want || origin != test.origin {
 			t.Errorf("%s with %v: got %q from %d, want %q from %d", test.path, test.in.Flags, got, origin, test.want, test.origin)
+		}
+	}
+}
+
+func TestWhatAnUnchangedFileAddsToTheLastRun(t *testing.T) {
+	for text, want := range map[string]string{"confine: full": "full", "confine: none": "auto"} {
+		last := LastRun{Settings: parsed(t, "track: isr"), HasReadFile: true}
+		if cfg := Resolve(Inputs{File: parsed(t, text+"\njobs: 3"), Last: last}); cfg.Confine != want || cfg.Jobs != 3 {
+			t.Errorf("%s: got the level %s and %d jobs", text, cfg.Confine, cfg.Jobs)
+		}
+	}
+}
+
+func TestWhichShowOutlastsItsRun(t *testing.T) {
+	for _, test := range []struct{ key, flag, want string }{
+		{"hint", "full", "hint"}, {"none", "ACTUAL", "none"}, {"full", "", "full"}, {"full", "none", "none"},
+	} {
+		in := Inputs{File: parsed(t, "show: "+test.key)}
+		if test.flag != "" {
+			in.Flags = map[string]any{"show": test.flag}
+		}
+		if got := Resolve(in).Lasting().Show; got != test.want {
+			t.Errorf("the key %q and the flag %q leave %q", test.key, test.flag, got)
 		}
 	}
 }

@@ -160,20 +160,6 @@ func (c *Config) weights() (map[string]int64, error) {
 	return weights, nil
 }
 
-// outputPenalty returns the value of the key output-penalty, or nil if it has none.
-func (c *Config) outputPenalty() (*result.Points, error) {
-	const allPoints = 100 * 100
-	if c.OutputPenalty == "" {
-		return nil, nil
-	}
-	penalty, err := ParsePoints(string(c.OutputPenalty))
-	if err != nil || *penalty > allPoints {
-		const advice = "give a number of points from 0 to 100 with at most two decimals, as in 10"
-		return nil, c.errorAt(result.OutputPenaltyKey, advice, "it is %q", c.OutputPenalty)
-	}
-	return penalty, nil
-}
-
 // The environment variables that limit the search for the faulty line.
 const (
 	// LocateTimeVariable limits the CPU time of the search. In the check command, it also limits the wall time.

@@ -2,21 +2,17 @@ package config
 
 import (
 	"bytes"
-	"cmp"
 	"crypto/sha256"
 	"fmt"
-	"maps"
 	"os"
 	"reflect"
 	"strconv"
 	"strings"
 	"time"
 
-	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/internal/lists"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
 )
@@ -36,7 +32,7 @@ func LoadStored(name, track, text string) (Config, error) {
 	if err != nil {
 		return cfg, err
 	}
-	file, err := yamlfile.New(name, []byte(text), "give --config")
+	file, err := yamlfile.New(name, []byte(text), "give --config, or a new output folder")
 	if err != nil {
 		return cfg, usage.Wrap(err)
 	}
@@ -48,7 +44,7 @@ func LoadStored(name, track, text string) (Config, error) {
 // value in YAML syntax. Settings without a value are absent, and so is the edition, which an output folder cannot lose.
 func (c Config) Values() (map[string]string, error) {
 	c.Suites.Edition = nil
-	text, err := c.Stored()
+	text, err := c.WithOutputPenalty().Stored()
 	if err != nil {
 		return nil, err
 	}
@@ -114,43 +110,6 @@ func Recheck(last class.ConfigFile) class.ConfigFile {
 
 func digest(file yamlfile.File) string { return fmt.Sprintf("%x", sha256.Sum256(file.Text)) }
 
-// DifferentKeys returns the keys that affect grades and whose values differ between the settings of a run and those of
-// a file. It names no values, because one may be a secret seed.
-func DifferentKeys(run, file Config) []string {
-	run.MakePathsAbsolute()
-	run.Dialect = cmp.Or(run.Dialect, reference.Handout)
-	file.Dialect = cmp.Or(file.Dialect, reference.Handout)
-	if run.Track != file.Track { // another track has other stages anyway
-		run.Weights = file.Weights
-	}
-	if !run.HasOtherEditionThan(&file) {
-		run.Suites.Edition = file.Suites.Edition
-	}
-	if run.Suites.Extra != file.Suites.Extra { // extra cases bring another default for weights.own
-		run.Weights = withoutDefaultOwn(run.Weights)
-		file.Weights = withoutDefaultOwn(file.Weights)
-	}
-	if len(run.Overrides) >= len(file.Overrides) { // those of a run may have been resolved, so only their number is compared
-		run.Overrides = file.Overrides
-	}
-	var keys []string
-	for _, key := range Keys() {
-		if key.Has(AffectsGrades) && !reflect.DeepEqual(run.Field(key), file.Field(key)) {
-			keys = lists.AppendNew(keys, key.group())
-		}
-	}
-	return keys
-}
-
-// withoutDefaultOwn returns a copy of weights that has weights.own only if it differs from the default without extra cases.
-func withoutDefaultOwn(weights map[string]weight) map[string]weight {
-	weights = maps.Clone(weights)
-	if weights[cases.OwnStage] == weightOf(ownWeight) {
-		delete(weights, cases.OwnStage)
-	}
-	return weights
-}
-
 // NonDefaultKeys returns the keys to which the text of an exported settings file gives other values than their defaults.
 // A key has no Flag if the flag could not give its value.
 func NonDefaultKeys(text []byte) ([]Key, error) {
@@ -168,6 +127,8 @@ func NonDefaultKeys(text []byte) ([]Key, error) {
 	if cfg.Dialect == reference.Handout {
 		cfg.Dialect = ""
 	}
+	defaults.OutputPenalty = Config{Strict: cfg.Strict}.WithOutputPenalty().OutputPenalty
+	cfg = cfg.WithOutputPenalty()
 	withTimeout := defaults.Limits
 	if cpu, err := time.ParseDuration(cfg.Limits.CPU); err == nil {
 		withTimeout.SetCPU(cpu)

@@ -13,18 +13,19 @@ import (
 func TestWhichSettingsDifferFromTheDefaults(t *testing.T) {
 	for _, test := range []struct{ file, affectGrades, exportedFlags string }{
 		{"title: Replication", "", ""},
-		{"strict: true", "strict", "--strict"},
-		{"strict: true\nlimits: {memory: 1GiB}", "limits strict", "-- --strict"},
+		{"strict: true", "strict, output-penalty", "--strict"},
+		{"output-penalty: 10", "", ""},
+		{"output-penalty: 100", "output-penalty", "--"},
+		{"strict: true\nlimits: {memory: 1GiB}", "strict, limits, output-penalty", "-- --strict"},
 	} {
-		different := DifferentKeys(*parsed(t, "track: isr"), *parsed(t, test.file))
+		different := KeyNames(DifferentKeys(*parsed(t, "track: isr"), *parsed(t, test.file), AffectsGrades))
 		keys, err := NonDefaultKeys([]byte(test.file))
 		var flags []string
 		for _, key := range keys {
 			flags = append(flags, "--"+key.Flag)
 		}
-		slices.Sort(different)
 		slices.Sort(flags)
-		if err != nil || strings.Join(different, " ") != test.affectGrades || strings.Join(flags, " ") != test.exportedFlags {
+		if err != nil || different != test.affectGrades || strings.Join(flags, " ") != test.exportedFlags {
 			t.Errorf("%q: got %q and %q (%v)", test.file, different, flags, err)
 		}
 	}

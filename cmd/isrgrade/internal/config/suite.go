@@ -41,6 +41,11 @@ func (c *Config) Parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 			total += parts[i].Weight
 		}
 	}
+	if total == 0 && c.isFound && c.isPublic { // Only hidden cases have points, so do as a students' folder does.
+		visible := *c
+		visible.Weights = Default(&exercise.Track).Weights
+		return visible.Parts(ctx, exercise)
+	}
 	if total == 0 {
 		return nil, c.errorAt("weights", "give a part that has cases a weight above 0", "no case is worth any points")
 	}
@@ -257,14 +262,8 @@ func (c *Config) HiddenAdvice() []string {
 	h := c.Suites.Hidden
 	var notes []string
 	if h.Seed != nil && !h.Vary {
-		note := "a seed's hidden cases are few and long, so one mistake can cost many points; " +
-			"for fairer grades, set suites.hidden.vary to true, as isrgrade init does (this changes scores)"
-		if c.base != FromFile {
-			const file = "; without a settings file, write one with " +
-				"{track: %s, suites: {edition: %d, hidden: {vary: true}}}, and give it with --config beside your flags"
-			note += fmt.Sprintf(file, c.Track, c.Edition())
-		}
-		notes = append(notes, note)
+		notes = append(notes, "a seed's hidden cases are few and long, so one mistake can cost many points; "+
+			"for fairer grades, set suites.hidden.vary to true, as isrgrade init does (this changes scores)")
 	}
 	if h.Seed != nil && *h.Seed == publicSeed {
 		notes = append(notes, fmt.Sprintf("the hidden seed %d is public, so students can make the hidden cases; choose a secret one", publicSeed))

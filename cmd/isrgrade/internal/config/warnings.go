@@ -88,7 +88,10 @@ func Warnings(track *cases.Track, parts []grader.Part) []string {
 	// Skip the hidden variations, because they would only repeat the warnings about their originals.
 	all := slices.DeleteFunc(casesIn(parts), isVariation)
 	loaded := slices.DeleteFunc(slices.Clone(all), func(c cases.Case) bool { return !c.IsLoaded })
-	return slices.Concat(warnings, withoutReply(all), notVaried(parts), withoutOutputFile(loaded), sameInputs(loaded), unfairCases(track, loaded), BeyondLimits(track, loaded))
+	if revealed := revealedCases(parts); len(revealed) > 0 {
+		warnings = append(warnings, "These visible cases are also hidden ones: "+someNames(revealed)+".")
+	}
+	return slices.Concat(warnings, withoutReply(all), notVaried(parts), withoutOutputFile(loaded), sameInputs(parts), unfairCases(track, loaded), BeyondLimits(track, loaded))
 }
 
 func isVariation(c cases.Case) bool { return c.VariationOf != "" }
@@ -146,11 +149,15 @@ func withoutOutputFile(all []cases.Case) []string {
 	return []string{someNames(files) + ". The reference's replies are used; another judge needs both files."}
 }
 
-func sameInputs(all []cases.Case) []string {
+func sameInputs(parts []grader.Part) []string {
 	const maxWarnings = 10
 	var groups [][]string
 	groupOf := map[string]int{}
-	for _, c := range all {
+	revealed := revealedCases(parts)
+	for _, c := range casesIn(parts) {
+		if !c.IsLoaded || isVariation(c) || slices.Contains(revealed, c.Name) {
+			continue
+		}
 		input := string(c.Trace.Input())
 		if _, seen := groupOf[input]; !seen {
 			groupOf[input], groups = len(groups), append(groups, nil)

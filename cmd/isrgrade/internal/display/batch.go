@@ -165,9 +165,6 @@ func writeKept(w io.Writer, result class.Report) {
 		return
 	}
 	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", textfmt.Plural(kept.Count, "result", "results"))
-	if len(kept.Differs) > 0 { // Differs names the settings that have changed since those results were stored
-		fmt.Fprintf(w, "  these have changed since, but the kept results do not reflect it: %s\n", strings.Join(kept.Differs, ", "))
-	}
 }
 
 // writeFeedback writes the path of the feedback archive and lists the submissions that were left out of it.

@@ -84,7 +84,7 @@ func ClassError(err error) error {
 		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),
 		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err),
 		is[*class.RequestError](err), is[*class.ConflictError](err), is[*class.NewerError](err),
-		is[*class.PlaceError](err):
+		is[*class.PlaceError](err), is[*class.OtherExerciseError](err):
 		return usage.Wrap(err)
 	default:
 		return err

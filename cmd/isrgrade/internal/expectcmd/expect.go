@@ -62,7 +62,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	setup.WarnOfOtherExercise(c, ctx, cfg)
+	setup.NoteOtherTrack(c, cfg)
 	// Look up the mistakes in the track's full catalogue, ignoring --dialect. A dialect (a variant of the
 	// exercise with its own format) may accept some mistakes as correct, and its catalogue omits those.
 	handout, _ := tracks.Find(cfg.Track) // the track in its default format, that of the handout

@@ -2,6 +2,7 @@ package export
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"io/fs"
@@ -55,14 +56,11 @@ func NewAssignment(ctx context.Context, cfg config.Config) (Assignment, error) {
 
 // WithoutHidden returns the assignment without its hidden cases, for an export that students can read.
 func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
-	a.Notes = slices.Concat(a.Notes, a.config.SecrecyWarnings(a.settings.Parts))
-	if !a.config.HasHidden() {
-		return a, nil
-	}
-	var err error
-	if a.config, err = a.config.WithoutHidden(); err != nil {
+	public, err := a.config.WithoutHidden()
+	if err = cmp.Or(err, a.config.CheckSecrecy(a.settings.Parts)); err != nil || !a.config.HasHidden() {
 		return a, err
 	}
+	a.config = public
 	a.Notes = append(slices.Clip(a.Notes), "the hidden cases are left out, because students can read this export; isrgrade batch grades with them.")
 	if !a.settings.HasVisiblePoints() {
 		a.config.Weights = config.Default(a.Track()).Weights
@@ -98,14 +96,14 @@ func (a Assignment) String() string {
 	return result.WithEdition(exercise, a.config.EditionInUse())
 }
 
-// HasConfigFile reports whether the settings come from the file of --config.
-func (a Assignment) HasConfigFile() bool { return a.config.GivenFile() != "" }
+// HasConfigFile reports whether the settings come from an instructor's file.
+func (a Assignment) HasConfigFile() bool { return a.config.SettingsFile() != "" }
 
-// Secrets returns the paths that students must not read: the file of --config, otherFile, and the folder of
+// Secrets returns the paths that students must not read: the settings file, otherFile, and the folder of
 // hidden cases. It omits those that do not exist, and resolves symbolic links.
 func (a Assignment) Secrets(otherFile string) []string {
 	var paths []string
-	for _, path := range []string{a.config.GivenFile(), otherFile, a.hiddenDir} {
+	for _, path := range []string{a.config.SettingsFile(), otherFile, a.hiddenDir} {
 		if _, err := os.Stat(path); err == nil {
 			paths = lists.AppendNew(paths, osfile.RealPath(path))
 		}
@@ -139,6 +137,7 @@ func (a Assignment) GradingFiles() ([]File, error) {
 		return nil, err
 	}
 	var text bytes.Buffer
+	cfg = cfg.WithOutputPenalty()
 	err = cfg.Print(&text)
 	file := plainFile(exportedConfig, text.Bytes())
 	if cfg.Suites.Hidden.Seed != nil {

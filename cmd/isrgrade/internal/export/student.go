@@ -31,6 +31,7 @@ type readmeData struct {
 	Edition          int // 0 if it has no effect
 	Language         string
 	OmitsStarter     bool
+	OutputPenalty    *result.Points           // nil if faults of output can cost all points
 	Stages           []result.StageResult     // the visible parts, with the points that a student's check gives them
 	InGrade          map[string]result.Points // the points of each part in the instructor's grade, by its id
 	Hidden           *result.StageResult      // nil without hidden cases
@@ -61,6 +62,7 @@ func (s StudentFolder) readme() ([]byte, error) {
 		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
 		Language: s.Language, OmitsStarter: s.OmitsStarter, Edition: s.Public.config.EditionInUse(),
+		OutputPenalty: s.Public.settings.Suite.OutputPenalty(),
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

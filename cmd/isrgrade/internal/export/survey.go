@@ -127,9 +127,29 @@ func (d Destination) LastSettings() ([]config.Key, bool) {
 		return nil, false
 	}
 	keys, err := config.NonDefaultKeys(text)
-	// In a students' folder, only the README tells of the hidden cases.
-	if readme, _ := d.read("README.md"); d.Kind == "student" && bytes.Contains(readme, []byte("\n| hidden cases |")) {
+	if d.mentionsHiddenCases() {
 		keys = append(keys, config.Key{Name: "suites.hidden"})
 	}
 	return keys, err == nil
+}
+
+// mentionsHiddenCases reports whether this is a students' folder of an assignment with hidden cases. Only its README
+// tells of them.
+func (d Destination) mentionsHiddenCases() bool {
+	readme, _ := d.read("README.md")
+	return d.Kind == "student" && bytes.Contains(readme, []byte("\n| hidden cases |"))
+}
+
+// ChangesBy returns the settings of the earlier export, which the caller has from [Destination.Settings], that an
+// update with cfg would change.
+func (d Destination) ChangesBy(cfg, exported config.Config) []config.Key {
+	trait := config.Public
+	if d.Kind == "gradescope" {
+		trait = config.Exported
+	}
+	keys := cfg.DifferentFromExport(exported, trait)
+	if d.Kind == "student" && cfg.HasHidden() != d.mentionsHiddenCases() {
+		keys = append(keys, config.Key{Name: "suites.hidden"})
+	}
+	return keys
 }

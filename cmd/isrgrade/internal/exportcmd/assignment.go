@@ -3,6 +3,7 @@ package exportcmd
 import (
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/internal/textfmt"
@@ -10,11 +11,14 @@ import (
 
 // This file has the steps that the exports of an assignment share: the students' folder and the three autograders.
 
-// readAssignment reads the settings of an export command, from its flags and --config, and returns the assignment that they
+// readAssignment reads the settings of an export command, from its flags and its file, and returns the assignment that they
 // describe.
 func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, error) {
 	exported := d.Settings()
 	cfg, err := setup.ReadConfig(ctx, setup.Sources{Exported: exported})
+	if err == nil {
+		err = checkTrusted(cfg)
+	}
 	if err == nil && ctx.Bool("update") {
 		err = cfg.CheckUpdate(exported, textfmt.Visible(d.Path))
 	}
@@ -30,8 +34,8 @@ func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, 
 		assignment.Notes = append(assignment.Notes, "the earlier export's settings are missing or damaged; "+
 			"if they had another edition than this one, students will see other points.")
 	}
-	if unread := setup.UnreadConfig(cfg); unread != "" {
-		assignment.Notes = append(assignment.Notes, unread)
+	if note := cfg.OtherTrackNote(); note != "" {
+		assignment.Notes = append(assignment.Notes, note)
 	}
 	return assignment, err
 }
@@ -44,4 +48,12 @@ func publicAssignment(ctx *cli.Context, d export.Destination) (graded, public ex
 	}
 	public, err = graded.WithoutHidden(ctx.Context)
 	return graded, public, err
+}
+
+// checkTrusted refuses a grading.yaml that was found, and may not be the instructor's.
+func checkTrusted(cfg config.Config) error {
+	if !cfg.IsFound() {
+		return nil
+	}
+	return cfg.AsWritten().CheckTrusted("")
 }

@@ -7,6 +7,8 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
@@ -25,10 +27,10 @@ func New(c *console.Console) *cli.Command {
 		Description: "An exported autograder includes a copy of this executable. The platforms run " +
 			"linux/amd64. If you work on another system, use --binary to name an isrgrade built for " +
 			"linux/amd64.\n\n" +
-			"Example: isrgrade export student --config grading.yaml assignment.zip\n" +
-			"         isrgrade export gradescope --config grading.yaml autograder.zip\n" +
-			"         isrgrade export github --config grading.yaml template-repository\n" +
-			"         isrgrade export classroom50 --config grading.yaml autograder\n" +
+			"Example: isrgrade export student assignment.zip\n" +
+			"         isrgrade export gradescope autograder.zip\n" +
+			"         isrgrade export github template-repository\n" +
+			"         isrgrade export classroom50 autograder\n" +
 			"         isrgrade export site public",
 		BashComplete: cmdflag.Completer(c, cmdflag.FixedWords("student", "gradescope", "github", "classroom50", "site", "tests"), nil),
 		Subcommands: []*cli.Command{
@@ -77,14 +79,14 @@ func exportTestsCommand(c *console.Console) *cli.Command {
 		Name: "tests", Usage: "write cases as 1.in, 1.out, 2.in, ...", ArgsUsage: "[DIR|FILE.zip]",
 		Description: "In a course folder, the course's own test script can run these files. The file index.md gives the case and the stage of each number.\n\n" +
 			"Example: isrgrade export tests --dialect course tests/99-isrgrade\n" +
-			"         isrgrade export tests --config grading.yaml tests",
+			"         isrgrade export tests tests",
 		Flags: []cli.Flag{cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect()},
 		Action: func(ctx *cli.Context) error {
 			destination, err := exportDestination(ctx, "isrgrade-tests")
 			if err != nil {
 				return err
 			}
-			track, found, err := setup.VisibleCases(c, ctx)
+			track, found, err := casesToExport(c, ctx)
 			if err != nil {
 				return err
 			}
@@ -105,6 +107,24 @@ func exportTestsCommand(c *console.Console) *cli.Command {
 			return nil
 		},
 	}
+}
+
+// casesToExport returns the visible cases, if students may get them.
+func casesToExport(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
+	cfg, track, err := setup.ReadExercise(c, ctx, setup.Sources{Near: "."})
+	if err = cmp.Or(err, checkTrusted(cfg)); err != nil {
+		return nil, nil, err
+	}
+	found, err := setup.VisibleCasesOf(c, ctx, cfg, track)
+	if err != nil || !cfg.HasHidden() {
+		return track, found, err
+	}
+	setup.NoteHiddenCases(c, cfg)
+	parts, err := cfg.Parts(ctx.Context, track)
+	if err != nil {
+		return nil, nil, err
+	}
+	return track, found, cfg.CheckSecrecy(parts)
 }
 
 // exportDestination returns the destination folder or zip file.

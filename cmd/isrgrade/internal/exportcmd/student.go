@@ -20,7 +20,7 @@ func exportStudentCommand(c *console.Console) *cli.Command {
 		Description: "The folder has the exercise's text and the public settings, so that a student's isrgrade check " +
 			"uses your cases, weights and limits. It has no hidden case or seed, and nothing about your class. " +
 			"If DIR is a Git repository, the files are added to it. Only --update replaces files.\n\n" +
-			"Example: isrgrade export student --config grading.yaml assignment.zip\n" +
+			"Example: isrgrade export student assignment.zip\n" +
 			"         isrgrade export student --track produce --language java assignment",
 		Flags: []cli.Flag{
 			cmdflag.Config(), updateFlag(), cmdflag.Track(), cmdflag.Dialect(),

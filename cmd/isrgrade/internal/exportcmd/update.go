@@ -3,18 +3,17 @@ package exportcmd
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -50,17 +49,23 @@ func flagsToRecord(ctx *cli.Context) map[string]string {
 			flags[name] = value
 		}
 	}
+	if in, err := setup.ReadInputs(ctx, setup.Sources{}); err == nil && in.File != nil && in.File.IsFound() {
+		flags["config"] = config.FileName
+	}
 	return flags
 }
 
-// checkNothingForgotten refuses an update that would reset a setting which neither a flag nor the file of --config mentions.
+// checkNothingForgotten refuses an update that would reset a setting which neither a flag nor the settings file mentions.
 // Only a key that was deleted from that file goes back to its default.
 func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
-	forgotten, err := forgottenFlags(ctx, d)
+	in, err := setup.ReadInputs(ctx, setup.Sources{})
 	if err != nil {
 		return err
 	}
-	if len(forgotten) > 0 {
+	if err := cmp.Or(checkTrusted(config.Resolve(in)), checkFileIsMeant(ctx, d, config.Resolve(in))); err != nil {
+		return err
+	}
+	if forgotten := forgottenFlags(d, in); len(forgotten) > 0 {
 		return usage.Errorf("%s was exported with --%s, and this update would lose those settings; give them again, as in: %s",
 			d.Path, strings.Join(forgotten, " and --"), updateCommand(ctx, d, forgotten))
 	}
@@ -73,8 +78,7 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 		}
 	}
 	isHidden := func(key string) bool { return strings.HasPrefix(key, "suites.hidden.") }
-	in, _ := setup.ReadInputs(ctx, setup.Sources{}) // forgottenFlags has reported any error
-	if filepath.Base(config.Resolve(in).GivenFile()) == config.PublicName && !in.File.HasHidden() && slices.ContainsFunc(lost, isHidden) {
+	if filepath.Base(config.Resolve(in).SettingsFile()) == config.PublicName && !in.File.HasHidden() && slices.ContainsFunc(lost, isHidden) {
 		return usage.Errorf("%s has hidden cases, which the students' file %s lacks; give your own settings, as in: %s",
 			d.Path, config.PublicName, updateCommand(ctx, d, []string{"config"}))
 	}
@@ -86,11 +90,7 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 }
 
 // forgottenFlags returns the recorded flags that an update needs and lacks.
-func forgottenFlags(ctx *cli.Context, d export.Destination) (forgotten []string, err error) {
-	in, err := setup.ReadInputs(ctx, setup.Sources{})
-	if err != nil {
-		return nil, err
-	}
+func forgottenFlags(d export.Destination, in config.Inputs) (forgotten []string) {
 	if _, had := d.LastFlags()["config"]; had && in.File == nil {
 		forgotten = append(forgotten, "config")
 	}
@@ -103,35 +103,48 @@ func forgottenFlags(ctx *cli.Context, d export.Destination) (forgotten []string,
 			forgotten = append(forgotten, key.Flag)
 		}
 	}
-	return forgotten, nil
+	return forgotten
+}
+
+// checkFileIsMeant refuses an update in which a grading.yaml that was found would change the settings of an export
+// that was made without it. The record has only the name of the file, so another exercise means another file.
+func checkFileIsMeant(ctx *cli.Context, d export.Destination, cfg config.Config) error {
+	exported := d.Settings()
+	if !cfg.IsFound() || exported == nil {
+		return nil
+	}
+	lastFile, hadFile := d.LastFlags()["config"]
+	keys := d.ChangesBy(cfg, *exported)
+	if len(keys) == 0 || filepath.Clean(lastFile) == config.FileName && cfg.Track == exported.Track {
+		return nil
+	}
+	const text = "%s was not exported with this %s, which would change its settings (%s); say which is meant\n" +
+		"  to use %[2]s: %[4]s\n  to keep the settings: %s"
+	use := withFlags(ctx, d, map[string]string{"config": config.FileName}, true)
+	keep := "give --config with the file that it was exported with"
+	if !hadFile && d.LastFlags() != nil {
+		keep = withFlags(ctx, d, map[string]string{"config": ""}, true)
+	}
+	return usage.Errorf(text, d.Path, config.FileName, config.KeyNames(keys), use, keep)
 }
 
 // updateCommand returns the present command line with the forgotten flags. A word in capitals stands for an unknown value.
 func updateCommand(ctx *cli.Context, d export.Destination, forgotten []string) string {
 	unknown := map[string]string{"config": "FILE", "cases": "DIR", "hidden": "DIR", "hidden-seed": "SEED", "strict": "true"}
-	if osfile.IsFile(setup.ConfigName) {
-		unknown["config"] = setup.ConfigName
-	}
 	values := map[string]string{}
-	for _, name := range ctx.LocalFlagNames() {
-		values[name] = fmt.Sprint(ctx.Value(name))
-	}
 	for _, name := range forgotten {
 		values[name] = cmp.Or(d.LastFlags()[name], unknown[name], strings.ToUpper(name))
 	}
-	words := []string{ctx.Command.Name}
-	for _, name := range slices.Sorted(maps.Keys(values)) {
-		switch value := values[name]; value {
-		case "true":
-			words = append(words, "--"+name)
-		case "false":
-			words = append(words, "--"+name+"=false")
-		default:
-			words = append(words, "--"+name, value)
-		}
+	return withFlags(ctx, d, values, !slices.ContainsFunc(forgotten, func(name string) bool {
+		return d.LastFlags()[name] == ""
+	}))
+}
+
+// withFlags returns the present command line with further flags. It is complete if all their values are real ones.
+func withFlags(ctx *cli.Context, d export.Destination, further map[string]string, isComplete bool) string {
+	words := cmdflag.Repeated(ctx, further)
+	if !isComplete {
+		return textfmt.Visible(suggest.Example("export %s %s %s", ctx.Command.Name, words, d.Path))
 	}
-	if slices.ContainsFunc(forgotten, func(name string) bool { return d.LastFlags()[name] == "" }) {
-		return textfmt.Visible(suggest.Example("export %s %s", words, d.Path))
-	}
-	return textfmt.Visible(suggest.Command("export %s %s", words, d.Path))
+	return textfmt.Visible(suggest.Command("export %s %s %s", ctx.Command.Name, words, d.Path))
 }

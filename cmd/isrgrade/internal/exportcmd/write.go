@@ -105,9 +105,9 @@ func namesToCommit(changed []string, files []export.File) []string {
 
 // updateNotes names what an update has not carried over from the earlier export.
 func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
-	lastFlags := d.LastFlags()
+	lastFlags, flags := d.LastFlags(), flagsToRecord(ctx)
 	for _, name := range slices.Sorted(maps.Keys(lastFlags)) {
-		if !ctx.IsSet(name) {
+		if _, has := flags[name]; !has && !ctx.IsSet(name) {
 			notes = append(notes, fmt.Sprintf("the earlier export had --%s, and this one has not; to keep it, update again with that flag.", textfmt.Visible(name)))
 		}
 	}

@@ -82,6 +82,9 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if err := cfg.CheckGenerated(options.Seed, ctx.String("output")); err != nil {
+		return err
+	}
 	// The name of a pair has no folder, but these cases must be in that of their stage.
 	output := ctx.String("output")
 	if options.Focused && writesPairs(ctx, track) && !strings.Contains(output, options.Stage) {

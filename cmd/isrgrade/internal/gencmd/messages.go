@@ -40,7 +40,7 @@ func aimOf(suite gen.Result) string {
 	return "  they aim at " + strings.Join(ids, ", ")
 }
 
-// assignmentNote says what the generated cases mean for the assignment of --config.
+// assignmentNote says what the generated cases mean for the assignment of the settings file.
 func assignmentNote(
 	ctx *cli.Context, cfg config.Config, track *gen.Exercise, seed uint64, generated []cases.Case,
 ) []string {
@@ -52,7 +52,7 @@ func assignmentNote(
 		}
 	}
 	switch {
-	case !ctx.IsSet("config") || len(generated) == 0:
+	case cfg.SettingsFile() == "" || len(generated) == 0:
 		return nil
 	case hiddenSeed != nil && uint64(*hiddenSeed) == seed:
 		return []string{"this is the seed of the hidden cases, so keep these files from students; " +
@@ -90,11 +90,11 @@ func worthNote(ctx context.Context, cfg config.Config, track *gen.Exercise, gene
 // unusedFolderNote says how to make the cases in --output count.
 func unusedFolderNote(ctx *cli.Context, cfg config.Config) []string {
 	output := ctx.String("output")
-	problem := fmt.Sprintf("%s does not use the cases in %s", ctx.String("config"), output)
+	problem := fmt.Sprintf("%s does not use the cases in %s", cfg.SettingsFile(), output)
 	if cfg.Suites.Extra != "" {
 		return []string{problem + "; to make them count, move them into " + cfg.Suites.Extra + "."}
 	}
-	folder, err := filepath.Rel(filepath.Dir(osfile.AbsPath(ctx.String("config"))), osfile.AbsPath(output))
+	folder, err := filepath.Rel(filepath.Dir(osfile.AbsPath(cfg.SettingsFile())), osfile.AbsPath(output))
 	if err != nil {
 		folder = osfile.AbsPath(output)
 	}

@@ -139,6 +139,11 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	} else if err != nil {
 		return book, nil, filling, usage.Errorf("--results: %w", err)
 	}
+	if ctx.Command.Name == "fill" {
+		if err := setup.CheckSettingsApplied(book.Folder()); err != nil {
+			return book, nil, filling, err
+		}
+	}
 	if download, err = inputfile.Read(file, maxSheetSize); err != nil {
 		return book, nil, filling, usage.Errorf("--sheet: %w", err)
 	}

@@ -85,7 +85,7 @@ func saveHandout(c *console.Console, output string, text []byte) (err error) {
 // studentsFlags returns the flags that select the exercise without --config, since students never get that file.
 func studentsFlags(ctx *cli.Context, cfg config.Config) []string {
 	flags := cmdflag.Given(ctx, "track", "dialect")
-	if cfg.GivenFile() != "" && cfg.Dialect != "" && !ctx.IsSet("dialect") {
+	if cfg.SettingsFile() != "" && cfg.Dialect != "" && !ctx.IsSet("dialect") {
 		flags = append(flags, "--dialect", filepath.Base(cfg.Dialect))
 	}
 	return flags

@@ -12,12 +12,15 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/internal/osfile"
 )
 
 // storedSettings is the JSON form in which an output folder stores how it was graded.
 type storedSettings struct {
 	Track  string `json:"track"`
 	Config string `json:"config"` // in the format of grading.yaml
+	// Flags names the flags of this and earlier runs that still apply. Releases up to 1.18.0 did not store them.
+	Flags []string `json:"flags,omitempty"`
 	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
 	Locate    bool     `json:"locate,omitempty"`
 	AllowRead []string `json:"allow_read,omitempty"`
@@ -27,7 +30,8 @@ type storedSettings struct {
 func LastConfig(out string, memory *class.Memory) (config.Config, error) {
 	var stored storedSettings
 	if err := json.Unmarshal(memory.Settings(), &stored); err != nil {
-		return config.Config{}, usage.Errorf("the settings stored in %s are damaged (%v); give --config or the flags of the first run", out, err)
+		const text = "the settings stored in %s are damaged (%v); give --config, or a new output folder"
+		return config.Config{}, usage.Errorf(text, out, err)
 	}
 	cfg, err := config.LoadStored("the settings stored in "+out, stored.Track, stored.Config)
 	cfg.Show, cfg.Site = cmp.Or(string(memory.Show()), cfg.Show), memory.Site()
@@ -35,28 +39,60 @@ func LastConfig(out string, memory *class.Memory) (config.Config, error) {
 	return cfg, err
 }
 
-// reusableLastConfig is like LastConfig, but checks the stored paths against this machine, so that a new run can use the
-// settings. It fails if the dialect file is gone, and drops the paths of allow-read that do not exist.
-func reusableLastConfig(out string, memory *class.Memory) (config.Config, error) {
-	cfg, err := LastConfig(out, memory)
-	if err != nil {
-		return cfg, err
-	}
-	if _, err := os.Stat(cfg.DialectFile()); cfg.DialectFile() != "" && errors.Is(err, fs.ErrNotExist) {
-		return cfg, usage.Errorf("%s was graded in the dialect %s, which is gone; restore that file, or give all settings again", out, cfg.DialectFile())
-	}
-	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
-	cfg.AllowRead = slices.DeleteFunc(cfg.AllowRead, func(path string) bool { _, err := os.Stat(path); return err != nil })
-	return cfg, nil
+// LastFlags returns the names of the flags that the settings of the last run came from.
+func LastFlags(memory *class.Memory) []string {
+	var stored storedSettings
+	_ = json.Unmarshal(memory.Settings(), &stored) // A folder without settings has no flags.
+	return stored.Flags
 }
 
-// SettingsToStore returns the storedSettings of this run, as JSON.
-func SettingsToStore(cfg config.Config) ([]byte, error) {
+// readLastRun returns what the output folder out remembers, for a command with the given file and flags.
+func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.LastRun, error) {
+	last := config.LastRun{Title: memory.Title(), Roster: memory.RosterFile(), Overrides: memory.Overrides()}
+	if memory.Settings() == nil {
+		return last, nil
+	}
+	settings, err := LastConfig(out, memory)
+	if err != nil && in.File != nil { // Damaged settings must not stop a run that replaces them.
+		return last, nil
+	}
+	if track, _ := in.Flags["track"].(string); err == nil {
+		settings, err = settings.ForTrack(track)
+	}
+	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
+	settings.AllowRead = slices.DeleteFunc(settings.AllowRead, func(path string) bool {
+		_, err := os.Stat(path)
+		return err != nil
+	})
+	last.Settings = &settings
+	if in.File != nil && in.File.IsFound() && in.File.File().Digest == memory.ConfigFile().Digest {
+		read := config.Recheck(memory.ConfigFile())
+		last.HasReadFile = read.IsGone || IsFileOf(memory, in.File)
+		if read.IsGone { // The assignment's folder has been moved.
+			last.Move(filepath.Dir(read.Path), config.Absolute("."))
+		}
+	}
+	in.Last = last
+	_, statErr := os.Stat(settings.DialectFile())
+	if settings.DialectFile() != "" && errors.Is(statErr, fs.ErrNotExist) && in.KeepsLastRun() && in.Flags["dialect"] == nil {
+		const text = "%s was graded in the dialect %s, which is gone; restore that file, or give --dialect"
+		return last, usage.Errorf(text, out, settings.DialectFile())
+	}
+	return last, err
+}
+
+// IsFileOf reports whether an output folder was made with a settings file, which may have been edited since.
+func IsFileOf(memory *class.Memory, file *config.Config) bool {
+	return osfile.SameFile(memory.ConfigFile().Path, file.File().Path)
+}
+
+// SettingsToStore returns the storedSettings of a run with the named flags, as JSON.
+func SettingsToStore(cfg config.Config, flags []string) ([]byte, error) {
 	text, err := cfg.Stored()
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(storedSettings{Track: cfg.Track, Config: text})
+	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Flags: flags})
 }
 
 // ReadGradebook reads the results from path, which is an output folder or the results.json in it. It first rewrites the

@@ -16,24 +16,12 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/grader"
 	"isrgrade/grader/class"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
 
-// VisibleCases returns the track and its visible cases: those that --cases or a settings file names, or the built-in
-// ones. It prints any remarks on the cases of --cases or --config, which are for their author.
-func VisibleCases(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
-	cfg, track, err := ReadExercise(c, ctx, Sources{Near: "."})
-	if err != nil {
-		return nil, nil, err
-	}
-	found, err := VisibleCasesOf(c, ctx, cfg, track)
-	if err == nil {
-		NoteHiddenCases(c, cfg)
-	}
-	return track, found, err
-}
-
-// VisibleCasesOf is like [VisibleCases] for settings that have been read. It does not mention the hidden cases.
+// VisibleCasesOf returns the cases that --cases or a settings file names, or the built-in ones. It prints any remarks
+// on the cases of --cases or grading.yaml, which are for their author.
 func VisibleCasesOf(
 	c *console.Console, ctx *cli.Context, cfg config.Config, track *gen.Exercise,
 ) ([]cases.Case, error) {
@@ -45,7 +33,7 @@ func VisibleCasesOf(
 	if err != nil {
 		return nil, err
 	}
-	if ctx.IsSet("cases") || ctx.IsSet("config") {
+	if ctx.IsSet("cases") || cfg.SettingsFile() != "" {
 		c.PrintNotes(config.Remarks(&track.Track, grader.StageParts(&track.Track, found)))
 	}
 	return found, nil
@@ -59,11 +47,15 @@ func NoteHiddenCases(c *console.Console, cfg config.Config) {
 }
 
 // ConfigName is the instructor's settings file, which init writes.
-const ConfigName = "grading.yaml"
+const ConfigName = config.FileName
 
-// Sources says where a command finds its settings if --config is not given. With the zero value, the command
-// has only the defaults and its flags.
+// Sources says where a command finds its settings if --config is not given. With the zero value, it looks only for the
+// grading.yaml of the current folder.
 type Sources struct {
+	// OnlyGiven is set by autograde, which runs among a student's files, and so reads no file that it is not given.
+	OnlyGiven bool
+	// OnlyPublic is set by check, which takes only the public settings from a grading.yaml that it has found.
+	OnlyPublic bool
 	// Near is a file or folder, and is set by the commands for students. Their settings come from the isrgrade.yaml that
 	// [config.PublicFileFor] finds for it. If Near is in a course folder, that also sets the default dialect.
 	Near string
@@ -76,12 +68,17 @@ type Sources struct {
 // ReadConfig returns the validated settings of a command. All commands that grade use it, so that they give the same points.
 func ReadConfig(ctx *cli.Context, from Sources) (config.Config, error) {
 	inputs, err := ReadInputs(ctx, from)
-	cfg := config.Resolve(inputs) // even after an error, it names the files that must not be overwritten
 	if err != nil {
-		return cfg, err
+		return config.Resolve(inputs), err // even after an error, it names the files that must not be overwritten
 	}
+	return Resolve(inputs, from)
+}
+
+// Resolve is the second half of [ReadConfig], for a command that also needs the inputs.
+func Resolve(inputs config.Inputs, from Sources) (config.Config, error) {
+	cfg := config.Resolve(inputs)
 	cfg.DefaultDialect = config.DialectOfFolder(from.Near)
-	_, err = cfg.Validate()
+	_, err := cfg.Validate()
 	return cfg, err
 }
 
@@ -89,27 +86,57 @@ func ReadConfig(ctx *cli.Context, from Sources) (config.Config, error) {
 func ReadInputs(ctx *cli.Context, from Sources) (in config.Inputs, err error) {
 	in.Flags, in.Exported = readFlags(ctx), from.Exported
 	track, _ := in.Flags["track"].(string) // the defaults depend on it
-	if name := ctx.String("config"); name != "" {
-		in.File = new(config.Config)
-		if *in.File, err = config.Load(name, track); errors.Is(err, fs.ErrNotExist) {
-			err = fmt.Errorf("%w; %s", err, howToRestore(name, ctx.String("output"), from.Memory))
-		}
-	} else if name := config.PublicFileFor(from.Near); name != "" {
-		in.File = new(config.Config)
-		*in.File, err = config.LoadPublic(name, track)
-	} else {
-		in.Defaults, err = config.Load("", track)
-	}
-	if err != nil || from.Memory == nil {
+	if in.File, err = readFile(ctx, from, track); err != nil {
 		return in, err
 	}
-	in.Last = config.LastRun{Title: from.Memory.Title(), Roster: from.Memory.RosterFile(), Overrides: from.Memory.Overrides()}
-	if from.Memory.Settings() != nil && !in.StartsOver() { // damaged settings must not stop a run that replaces them
-		in.Last.Settings = new(config.Config)
-		*in.Last.Settings, err = reusableLastConfig(ctx.String("output"), from.Memory)
+	if in.Defaults, err = config.Load("", track); err != nil || from.Memory == nil {
+		return in, err
+	}
+	if in.Last, err = readLastRun(ctx.String("output"), from.Memory, in); err != nil {
+		return in, err
 	}
 	in.Last.Edition = config.StoredEdition(ctx.String("output"), config.Resolve(in))
-	return in, err
+	return in, nil
+}
+
+// readFile returns the value of [config.Inputs.File]. After an error, the result still names the file.
+func readFile(ctx *cli.Context, from Sources, track string) (*config.Config, error) {
+	var file config.Config
+	var err error
+	switch given, public := ctx.String("config"), config.PublicFileFor(from.Near); {
+	case given != "":
+		if file, err = config.Load(given, track); errors.Is(err, fs.ErrNotExist) {
+			err = fmt.Errorf("%w; %s", err, howToRestore(given, ctx.String("output"), from.Memory))
+		}
+	case public != "":
+		file, err = config.LoadPublic(public, track)
+		return &file, err
+	case mayFindFile(ctx, from):
+		file, err = readFoundFile(from, track)
+	}
+	if err == nil && file.IsEmpty() {
+		return nil, nil
+	}
+	return &file, err
+}
+
+// mayFindFile reports whether the current folder has a grading.yaml that the command reads without being asked to.
+func mayFindFile(ctx *cli.Context, from Sources) bool {
+	// With an output folder, --print-config shows what that folder has stored. It is the way to restore a lost file.
+	printsStored := from.Memory != nil && from.Memory.HasRun() && ctx.Bool("print-config")
+	takesConfig := ctx.Value("config") != nil
+	return takesConfig && !ctx.IsSet("config") && !from.OnlyGiven && !printsStored && osfile.IsFile(config.FileName)
+}
+
+func readFoundFile(from Sources, track string) (config.Config, error) {
+	file, err := config.LoadFound(track)
+	if errors.Is(err, fs.ErrPermission) {
+		return file, fmt.Errorf(`%w; to do without that file, give --config ""`, err)
+	}
+	if err != nil || !from.OnlyPublic {
+		return file, err
+	}
+	return file.PublicPart()
 }
 
 // howToRestore tells an instructor how to get back the missing file that --config names. A new file from init would
@@ -166,13 +193,19 @@ func flagValue(ctx *cli.Context, key config.Key) any {
 }
 
 // ReadExercise is like ReadConfig, but also returns the configured track in its dialect.
-// It calls [WarnOfOtherExercise].
 func ReadExercise(c *console.Console, ctx *cli.Context, from Sources) (config.Config, *gen.Exercise, error) {
 	cfg, err := ReadConfig(ctx, from)
 	if err != nil {
 		return cfg, nil, err
 	}
-	WarnOfOtherExercise(c, ctx, cfg)
+	NoteOtherTrack(c, cfg)
 	exercise, err := cfg.Exercise()
 	return cfg, exercise, err
+}
+
+// NoteOtherTrack says so if --track has left out a part of the grading.yaml that was found.
+func NoteOtherTrack(c *console.Console, cfg config.Config) {
+	if note := cfg.OtherTrackNote(); note != "" && cfg.IsFound() {
+		c.PrintNotes([]string{note})
+	}
 }

@@ -49,7 +49,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	cfg.DefaultDialect = config.DialectOfFolder(".")
-	setup.WarnOfOtherExercise(c, ctx, cfg)
+	setup.NoteOtherTrack(c, cfg)
 	track, err := cfg.Exercise()
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func checkStarterCommand(ctx *cli.Context, cfg config.Config, track cases.Track,
 	words := append(cmdflag.Given(ctx, "config"), cmdflag.TrackArgs(cfg)...)
 	dialect := cmp.Or(cfg.Dialect, cfg.DefaultDialect)
 	isFound := dialect == cfg.DefaultDialect && dialect == config.DialectOfFolder(filepath.Dir(file))
-	if cfg.PublicFile() != "" || cfg.GivenFile() != "" {
+	if cfg.PublicFile() != "" || cfg.SettingsFile() != "" {
 		isFound = !ctx.IsSet("dialect")
 	}
 	if track.Dialects != nil && !isFound {

@@ -42,11 +42,9 @@ type AttentionEntry struct {
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none
 	Offer              PointsOffer
-	WouldGain          bool         // whether the setting output-penalty would raise the score
-	SettingsFile       SettingsFile // for that setting
-	IsHeld             bool         // see [Conclusion]
-	Reason             string       // Text without the student
-	Also               string       // the student's further entries, one on each line; see [Attention.ByStudent]
+	IsHeld             bool   // see [Conclusion]
+	Reason             string // Text without the student
+	Also               string // the student's further entries, one on each line; see [Attention.ByStudent]
 }
 
 // A PointsOffer is the choice to set a student's points. The zero value means that it is not offered.
@@ -120,13 +118,7 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 			list = append(list, Concern{t.title, entries})
 		}
 	}
-	list = textfmt.MapStrings(list, textfmt.Visible)
-	for _, concern := range list {
-		for i := range concern.Entries {
-			concern.Entries[i].SettingsFile = class.Notices.SettingsFile // it keeps its line breaks
-		}
-	}
-	return list
+	return textfmt.MapStrings(list, textfmt.Visible)
 }
 
 // classEntries returns, by kind, the entries that are not about a single student.

@@ -64,9 +64,6 @@ type Choice struct{ Text, Command string }
 // Choices returns what the instructor can do about the concern's entries, in the output folder out.
 func (c Concern) Choices(out string) (all []Choice) {
 	accept, undo := c.Commands(out)
-	if c.idsWhere(func(e AttentionEntry) bool { return e.WouldGain }) != nil {
-		all = penaltyChoices(c.Entries[0].SettingsFile)
-	}
 	if accept != "" {
 		all = append(all, Choice{Text: c.effectOfAccepting()}, Choice{Command: accept}) // both can be long
 	}

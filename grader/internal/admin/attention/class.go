@@ -118,20 +118,13 @@ type Notices struct {
 	WithoutResult     []string                     // the ids of the submissions in Ungraded, and of those in other shards
 	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
 
-	SettingsFile SettingsFile
+	AcceptedTrack string // the instructor knows that most programs are for this other exercise
 
 	// Deprecated: Filled is not used.
 	Filled []decision.FilledSheet
 
 	SupersededBy       map[string]string             // by id; see [students.Student]
 	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]
-}
-
-// A SettingsFile describes the file to which an instructor can add a setting.
-type SettingsFile struct {
-	Name      string // "" if it is not known
-	IsMissing bool   // the instructor has no such file
-	NewText   string // then, the lines that keep the settings of the run; "" if its edition is not known
 }
 
 // IsAbsent reports whether the student has no submission, and is in the results only because the instructor set points.

@@ -1,13 +1,10 @@
 package attention
 
 import (
-	"cmp"
 	"fmt"
-	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/result"
-	"isrgrade/internal/textfmt"
 )
 
 // This file has the questions about faults of output. The setting output-penalty answers them for the whole class, so
@@ -15,34 +12,6 @@ import (
 
 // examplePenalty is the deduction that the list suggests: 10 points.
 const examplePenalty result.Points = 1000
-
-// examplePenaltyLine returns the line that the list suggests for grading.yaml.
-func examplePenaltyLine() string { return result.OutputPenaltyKey + ": " + examplePenalty.String() }
-
-// penaltyChoices says how to add that line to the settings.
-func penaltyChoices(file SettingsFile) []Choice {
-	const purpose = "to treat all faults of output alike, "
-	line := Choice{Command: examplePenaltyLine()}
-	if !file.IsMissing {
-		name := textfmt.Visible(cmp.Or(file.Name, "grading.yaml"))
-		return []Choice{{Text: purpose + "add this line to " + name + ", and run batch with --config:"}, line}
-	}
-	if file.NewText == "" {
-		const text = "write a grading.yaml with what batch prints with --print-config, add this line, " +
-			"and run batch with --config:"
-		return []Choice{{Text: purpose + text}, line}
-	}
-	all := []Choice{{Text: purpose + "write a grading.yaml with these lines, and run batch with --config:"}}
-	for kept := range strings.SplitSeq(file.NewText, "\n") {
-		all = append(all, Choice{Command: textfmt.Visible(kept)})
-	}
-	return append(all, line)
-}
-
-// wouldGain reports whether adding that line would raise the score.
-func (s Summary) wouldGain() bool {
-	return !s.HasOutputPenalty && !s.PointsSet && s.ScoreIfFixed != nil && *s.ScoreIfFixed-examplePenalty > s.measured()
-}
 
 // isCoveredByPenalty reports whether the output penalty has settled what the program's faults of output cost.
 func (s Summary) isCoveredByPenalty() bool { return s.HasOutputPenalty && s.ScoreIfFixed != nil }
@@ -53,17 +22,6 @@ func (s Summary) lowScoreKey() string {
 		return decision.KeyZero
 	}
 	return decision.KeyCostlyFault
-}
-
-func askWouldGain(r Record) []Question {
-	s := r.program()
-	if !s.wouldGain() {
-		return nil
-	}
-	problem := fmt.Sprintf("%s, so %s with the penalty", s.IfFixed, *s.ScoreIfFixed-examplePenalty)
-	q := question(s.lowScoreKey(), r.message(problem, ""))
-	q.WouldGain = true
-	return []Question{q}
 }
 
 // askUnreadableReplies lists a program whose faults of output may cost more than the output penalty, which does not

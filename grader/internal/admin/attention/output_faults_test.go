@@ -1,8 +1,6 @@
 package attention
 
 import (
-	"slices"
-	"strings"
 	"testing"
 
 	"isrgrade/grader/result"
@@ -36,23 +34,20 @@ func TestWhoIsListedForUnreadableReplies(t *testing.T) {
 	}
 }
 
-func TestWhoWouldGainFromThePenaltyAndWhomItCovers(t *testing.T) {
+func TestWhomThePenaltyCovers(t *testing.T) {
 	fixed := new(result.Points(10000))
 	for _, row := range []struct {
-		name             string
-		summary          Summary
-		gains, isCovered bool
+		name    string
+		summary Summary
+		want    bool
 	}{
-		{"a debug print costs 80 points", Summary{Score: 2000, ScoreIfFixed: fixed}, true, false},
-		{"it costs no more than the penalty", Summary{Score: 9000, ScoreIfFixed: fixed}, false, false},
-		{"the class has a penalty", Summary{Score: 2000, ScoreIfFixed: fixed, HasOutputPenalty: true}, false, true},
-		{"the instructor has set the points", Summary{Score: 2000, ScoreIfFixed: fixed, PointsSet: true}, false, false},
-		{"the fault is a wrong rule", Summary{Score: 2000, HasOutputPenalty: true}, false, false},
+		{"the class has no penalty", Summary{Score: 2000, ScoreIfFixed: fixed}, false},
+		{"the class has a penalty", Summary{Score: 2000, ScoreIfFixed: fixed, HasOutputPenalty: true}, true},
+		{"the fault is a wrong rule", Summary{Score: 2000, HasOutputPenalty: true}, false},
 	} {
 		t.Run(row.name, func(t *testing.T) {
-			gains, isCovered := row.summary.wouldGain(), row.summary.isCoveredByPenalty()
-			if gains != row.gains || isCovered != row.isCovered {
-				t.Errorf("would gain: %t; is covered: %t", gains, isCovered)
+			if got := row.summary.isCoveredByPenalty(); got != row.want {
+				t.Errorf("is covered: %t", got)
 			}
 		})
 	}
@@ -66,32 +61,5 @@ func TestOnlyAnOldResultWithAPenaltyGetsAWarning(t *testing.T) {
 		if (warning != nil) != (s.HasOutputPenalty == s.PredatesIfFixed) {
 			t.Errorf("with a penalty: %t; old: %t; got %q", s.HasOutputPenalty, s.PredatesIfFixed, warning)
 		}
-	}
-}
-
-func TestAdviceAboutThePenaltyFitsTheSettingsFile(t *testing.T) {
-	for _, row := range []struct {
-		name  string
-		file  SettingsFile
-		text  string
-		lines []string
-	}{
-		{"there is a file", SettingsFile{Name: "a.yaml"}, "add this line to a.yaml", nil},
-		{"its name is not known", SettingsFile{}, "add this line to grading.yaml", nil},
-		{"an old run had none", SettingsFile{IsMissing: true}, "--print-config", nil},
-		{"there is none", SettingsFile{IsMissing: true, NewText: "suites: {edition: 2}\ntrack: isr"},
-			"with these lines", []string{"suites: {edition: 2}", "track: isr"}},
-	} {
-		t.Run(row.name, func(t *testing.T) {
-			choices := penaltyChoices(row.file)
-			var lines []string
-			for _, choice := range choices[1:] {
-				lines = append(lines, choice.Command)
-			}
-			want := append(row.lines, "output-penalty: 10")
-			if !strings.Contains(choices[0].Text, row.text) || !slices.Equal(lines, want) {
-				t.Errorf("got %+v", choices)
-			}
-		})
 	}
 }

@@ -65,7 +65,7 @@ func (class Index) otherTrackWarning() []string {
 	}
 	programs := class.countPrograms()
 	for track, count := range counts {
-		if track != "" && 2*count > programs {
+		if track != "" && track != class.Notices.AcceptedTrack && 2*count > programs {
 			const text = "%d of %d programs answer commands of the exercise %s, but were graded on %s; " +
 				"the settings may be those of an earlier assignment"
 			return []string{fmt.Sprintf(text, count, programs, track, class.Summaries[0].Track)}

@@ -101,9 +101,7 @@ func resultTopics() []topic {
 	return []topic{
 		{kind: "judge-error", ask: askJudgeError, passes: checkedByVerify,
 			title: "not graded until you run batch again or set points, because the grader failed"},
-		// The next three share their keys, so a student is listed under only the first that applies.
-		{kind: "output-fault", ask: askWouldGain, passes: newestGraded,
-			title: "programs that would gain from " + strconv.Quote(examplePenaltyLine())},
+		// The next two share their keys, so a student is listed under only the first that applies.
 		{kind: "low-score", ask: askLowScore, passes: newestGraded,
 			title: "scores under " + strconv.Itoa(lowPercent)},
 		{kind: "one-fault", ask: askCostlyFault, passes: newestGraded,

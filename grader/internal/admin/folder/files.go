@@ -32,6 +32,7 @@ func (w *Writer) WriteManifest(m manifest.Run) error {
 	if err := w.Journal.Upgrade(); err != nil { // the schema stands for the journal too
 		return err
 	}
+	m = m.Lasting()
 	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
@@ -65,7 +66,7 @@ func (f Folder) Manifest() (manifest.Run, error) {
 	}
 	// In releases up to 1.4.0, a student without a submission could have the same id as someone else's submission.
 	m.Roster = students.WithDistinctIDs(m.Roster, m.Entries)
-	return m, nil
+	return upgradeSettings(m, text), nil
 }
 
 // Decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A

@@ -2,8 +2,11 @@ package folder
 
 import (
 	"cmp"
+	"encoding/json"
 	"maps"
 	"slices"
+	"strconv"
+	"strings"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/manifest"
@@ -138,4 +141,24 @@ func upgradeFacts(store decision.Store, m manifest.Run, last decision.Store) dec
 	store.Shown = last.Shown
 	addOverrides(&store, all)
 	return store
+}
+
+// upgradeSettings converts what releases up to 1.18.0 stored about the settings of a run, given the manifest's text.
+func upgradeSettings(m manifest.Run, text []byte) manifest.Run {
+	const lastOldSchema = 13
+	if number, _ := strconv.Atoi(strings.TrimPrefix(m.Schema, manifest.SchemaPrefix)); number > lastOldSchema {
+		return m
+	}
+	// Those releases stored the flag --show like the key. Without a settings file, it can only have been the flag.
+	if m.Config.Path == "" {
+		m.LastingShow = result.ShowHint
+	}
+	m = m.Lasting()
+	var old struct {
+		UnreadConfig string `json:"unread_config"` // a warning that the run did without the settings file
+	}
+	if json.Unmarshal(text, &old) == nil && old.UnreadConfig != "" {
+		m.Config = manifest.ConfigFile{}
+	}
+	return m
 }

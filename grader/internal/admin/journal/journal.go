@@ -5,6 +5,7 @@ package journal
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
@@ -136,6 +137,18 @@ func (j *Journal) prepare() error {
 	}
 	if err := j.file.Truncate(j.size); err != nil {
 		return fmt.Errorf("drop the incomplete last line of the journal: %w", err)
+	}
+	return nil
+}
+
+// Size returns the length of the journal's file.
+func (j *Journal) Size() int64 { return j.size }
+
+// Truncate removes the records that were added since [Journal.Size] returned size. It does not update the indexes, so
+// the journal can then only be closed.
+func (j *Journal) Truncate(size int64) error {
+	if err := cmp.Or(j.file.Truncate(size), j.sync()); err != nil {
+		return fmt.Errorf("remove the new results from the journal: %w", err)
 	}
 	return nil
 }

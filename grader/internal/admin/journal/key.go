@@ -32,6 +32,9 @@ func (k Key) Digest() [sha256.Size]byte {
 	return sha256.Sum256(append(runs[:], k.Weights...))
 }
 
+// SettingsID identifies the cases, the options and the build of isrgrade that a result was graded with.
+func (k Key) SettingsID() string { return HexDigest(k.Suite + " " + k.Options + " " + k.Grader) }
+
 // WithoutContent returns the key with an empty Content.
 func (k Key) WithoutContent() Key {
 	k.Content = ""

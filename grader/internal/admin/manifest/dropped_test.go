@@ -129,7 +129,8 @@ func TestAWarningNamesWhatWasDropped(t *testing.T) {
 			Run{Dropped: values{"strict": "true", "suites.random.count": "9"}},
 			"dropped strict .*dropped suites.random.count ",
 		},
-		{"an unread file of settings", Run{UnreadConfig: "unread"}, "^unread$"},
+		{"an edited grading.yaml", Run{Config: ConfigFile{Path: "/a/grading.yaml", Changed: true}}, "batch in its folder$"},
+		{"another edited file", Run{Config: ConfigFile{Path: "/a/b.yaml", Changed: true}}, "batch with --config$"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := strings.Join(test.run.SettingsToCheck(), " "); !regexp.MustCompile(test.want).MatchString(got) {

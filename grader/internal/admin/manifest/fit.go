@@ -28,7 +28,8 @@ type OtherTrackError struct {
 }
 
 func (e *OtherTrackError) Error() string {
-	return fmt.Sprintf("%s holds results of the track %s, and this run is of %s; give --track %s, or another output folder with -o", e.Out, e.Has, e.Wants, e.Has)
+	const text = "%s holds results of the track %s, and this run is of %s; give each assignment an output folder of its own"
+	return fmt.Sprintf(text, e.Out, e.Has, e.Wants)
 }
 
 // OtherClassError reports that an output folder holds the gradebook of another class, which

@@ -3,6 +3,8 @@
 package manifest
 
 import (
+	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -17,7 +19,7 @@ import (
 // one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
-	SchemaNumber = 13
+	SchemaNumber = 14
 )
 
 // Run describes a run. It has enough information to write the reports from the journal (the file
@@ -34,6 +36,13 @@ type Run struct {
 	Key     journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
 	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// LastingShow takes the place of a Show that holds for only one run; see [Run.Lasting].
+	LastingShow result.Show `json:"-"`
+	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since. They
+	// are graded again even if another build of isrgrade has stored them.
+	Outdated []string `json:"outdated,omitempty"`
+	// AcceptedTrack is the other exercise that most programs were for when the instructor insisted on the track.
+	AcceptedTrack string `json:"accepted_track,omitempty"`
 	// Versions has all tools of the machine, for the results that were graded while a version could not be read.
 	Versions journal.Versions `json:"versions,omitempty"`
 	// Contents holds, by id, the digest of every readable submission of the class, so that a merge can notice a stale shard.
@@ -79,7 +88,6 @@ type Run struct {
 	PublicDigests map[string]string       `json:"public_digests,omitempty"` // see [result.FolderSettings]
 	Dropped       map[string]string       `json:"dropped,omitempty"`        // earlier values of settings; see [DroppedSettings]
 	Config        ConfigFile              `json:"config,omitzero"`
-	UnreadConfig  string                  `json:"unread_config,omitempty"`  // a warning about an unread grading.yaml; see [Stated]
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
 	EarlierScores map[string]EarlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
 	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score changed with the settings
@@ -88,6 +96,18 @@ type Run struct {
 	HadOutputPenalty bool `json:"had_output_penalty,omitempty"`
 	// Ungraded lists the submissions that have no current result because of --only.
 	Ungraded []string `json:"ungraded,omitempty"`
+}
+
+// Lasting returns the run as it is stored. That lacks the flags that revealed hidden cases, so that no later command
+// writes them into a page.
+func (m Run) Lasting() Run {
+	if m.Show.RevealsInput() {
+		m.Show = cmp.Or(m.LastingShow, m.Show)
+	}
+	m.LastingShow = ""
+	m.PageShow = maps.Clone(m.PageShow)
+	maps.DeleteFunc(m.PageShow, func(_ string, show result.Show) bool { return show.RevealsInput() })
+	return m
 }
 
 // EarlierScore is the score of an unchanged submission before the settings changed.

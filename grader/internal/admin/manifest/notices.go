@@ -26,7 +26,7 @@ func (m Run) Index(facts decision.Store, otherCases []string) attention.Index {
 	case len(m.Overrides) > 0: // earlier releases stored the overrides, but not the name of their file
 		notices.ConfigFile = "your configuration file"
 	}
-	notices.SettingsFile = m.settingsFile()
+	notices.AcceptedTrack = m.AcceptedTrack
 	withoutResult := map[string]bool{}
 	notices.Versions = map[string]students.Version{}
 	notices.SupersededBy = map[string]string{}

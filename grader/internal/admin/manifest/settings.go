@@ -22,9 +22,8 @@ type Stated struct {
 	LastValues map[string]string
 	Named      []string   // the settings, or groups of settings, that a flag or the configuration file sets explicitly
 	File       ConfigFile // the last configuration file that was given
-	// Unread is the text of a warning that the working directory has a grading.yaml which this run did not read, and whose
-	// settings differ from the run's. It is "" if there is nothing to warn of.
-	Unread string
+	// KeepsLastRun is set if the run applies its flags to the settings of the last one, whose Named then still hold.
+	KeepsLastRun bool
 	// OtherEdition is the text of a warning that File has another edition than the output folder, or "".
 	OtherEdition string
 }
@@ -33,9 +32,6 @@ const hiddenSeed = "suites.hidden.seed"
 
 // isSecret reports whether the value of a setting must reach no report.
 func isSecret(path string) bool { return path == hiddenSeed }
-
-// DropsSettings reports whether this run changes a setting of the last one without naming it.
-func (s Stated) DropsSettings() bool { return len(DroppedSettings(Run{}, s)) > 0 }
 
 // ChangesSeed reports whether this run and the last one both have a hidden seed, and the two differ.
 func (s Stated) ChangesSeed() bool {
@@ -51,9 +47,17 @@ type ConfigFile struct {
 	IsGone  bool   `json:"gone,omitempty"`    // whether it has been deleted since
 }
 
+// BatchAdvice says how to make an edit of the file count.
+func (f ConfigFile) BatchAdvice() string {
+	if filepath.Base(f.Path) == "grading.yaml" {
+		return "run batch in its folder"
+	}
+	return "run batch with --config"
+}
+
 // DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path. A
 // setting counts as dropped if this run or an earlier one changed its value without setting it explicitly, for example because
-// a flag was forgotten. It stays in the result until a run restores its value or sets it explicitly.
+// a key was deleted. It stays in the result until a run restores its value or sets it explicitly.
 //
 // A changed hidden seed is included even if the new seed is explicit. The usual cause is that grading.yaml was lost and
 // "isrgrade init" wrote a new one, and the old seed is then stored nowhere else.
@@ -67,7 +71,7 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 			dropped[path] = value
 		}
 	}
-	// The way to turn the output penalty off is to delete its line from the file.
+	// The way back to the default output penalty is to delete its line from the file.
 	if stated.File.Path == last.Config.Path && stated.File.Digest != last.Config.Digest {
 		delete(dropped, result.OutputPenaltyKey)
 	}
@@ -116,12 +120,6 @@ func (m Run) SettingsToCheck() []string {
 	if m.OtherEdition != "" {
 		texts = append(texts, m.OtherEdition)
 	}
-	if m.UnreadConfig != "" && len(names) > 0 { // a forgotten file is one change, however many settings it has
-		return append(texts, fmt.Sprintf("a run dropped %s: %s", strings.Join(names, ", "), m.UnreadConfig))
-	}
-	if m.lacksConfigFile() && m.knowsEdition() && len(names) > 0 {
-		return append(texts, m.droppedWithoutFile(names))
-	}
 	for _, name := range names {
 		text := fmt.Sprintf("a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
 			name, file, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
@@ -131,10 +129,8 @@ func (m Run) SettingsToCheck() []string {
 		texts = append(texts, text)
 	}
 	if m.Config.Changed {
-		texts = append(texts, m.Config.Path+" has changed since a run last read it; give it with --config to apply the changes")
-	}
-	if m.UnreadConfig != "" {
-		texts = append(texts, m.UnreadConfig)
+		const text = "%s has changed since a run last read it; to apply the changes, %s"
+		texts = append(texts, fmt.Sprintf(text, m.Config.Path, m.Config.BatchAdvice()))
 	}
 	return texts
 }
@@ -162,4 +158,25 @@ func inlineYAML(paths []string, values map[string]string) string {
 		chosen[path] = values[path]
 	}
 	return strings.Join(yamlEntries(chosen, ""), ", ")
+}
+
+// yamlEntries returns the entries of the table with the given dotted prefix, each as one line of YAML. It is the only
+// way in which a value reaches a report, and so it hides the secret ones.
+func yamlEntries(values map[string]string, prefix string) (entries []string) {
+	for _, path := range slices.Sorted(maps.Keys(values)) {
+		rest, isInside := strings.CutPrefix(path, prefix)
+		if !isInside {
+			continue
+		}
+		key, _, isTable := strings.Cut(rest, ".")
+		value := cmp.Or(values[path], "null")
+		switch {
+		case isTable:
+			value = "{" + strings.Join(yamlEntries(values, prefix+key+"."), ", ") + "}"
+		case values[path] != "" && isSecret(path):
+			value = "SECRET"
+		}
+		entries = append(entries, key+": "+value)
+	}
+	return slices.Compact(entries)
 }

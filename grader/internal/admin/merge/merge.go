@@ -64,7 +64,7 @@ func (m *Merger) Add(class Class) error {
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
 		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
-			return mergeError("run batch there again with the same --config", "%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
+			return mergeError("run batch there again with the same settings", "%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
 		}
 	}
 	for _, source := range class {

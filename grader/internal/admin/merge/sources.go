@@ -184,7 +184,7 @@ func checkSameClass(first, shard *Source) error {
 		return mergeError("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
 	}
 	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
-		return mergeError("run every shard again with the same --config; changed points grade nothing again", "%s and %s have different overrides", first.Path, shard.Path)
+		return mergeError("run every shard again with the same settings; changed points grade nothing again", "%s and %s have different overrides", first.Path, shard.Path)
 	}
 	return nil
 }

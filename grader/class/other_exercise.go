@@ -1,0 +1,104 @@
+package class
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+
+	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/internal/intake"
+	"isrgrade/grader/result"
+)
+
+// This file notices a class that is graded with the settings of another assignment.
+
+// OtherExerciseError reports that most programs are for another exercise than the plan's. The run has left the output
+// folder as it was.
+type OtherExerciseError struct {
+	Has, Wants      string // the track of the plan, and the one that most of those programs are for
+	Count, Programs int
+	HasResults      bool // whether the output folder holds results of the track Has
+	IsTrackNamed    bool // whether a flag or a file of an earlier run has named that track
+}
+
+func (e *OtherExerciseError) Error() string {
+	const text = "%d of %d programs are for the exercise %s, but this run is for %s, so no result is stored"
+	return fmt.Sprintf(text, e.Count, e.Programs, e.Wants, e.Has)
+}
+
+// checkExercise undoes a run of the whole class if most programs are for another exercise, unless the instructor has
+// insisted on the track. Only running the programs can tell, and their results are stored at once, so that an
+// interrupted run loses none.
+func (b *batch) checkExercise(before folder.Checkpoint) error {
+	s := b.session
+	isWhole := s.plan.Shard.IsWhole() && len(s.plan.Only) == 0
+	if !isWhole && !s.plan.TrackIsChosen {
+		return nil
+	}
+	other, err := s.mostlyOtherExercise()
+	if err != nil || other == nil || other.Wants == s.previous.AcceptedTrack {
+		return err
+	}
+	if s.plan.TrackIsChosen {
+		b.acceptedTrack = other.Wants
+		return nil
+	}
+	other.HasResults = before.HasResults()
+	other.IsTrackNamed = s.plan.Stated.KeepsLastRun && slices.Contains(s.previous.Named, "track")
+	if err := s.writer.Restore(before); err != nil {
+		return err
+	}
+	return other
+}
+
+// mostlyOtherExercise returns nil unless most programs, and at least two, are for other exercises.
+func (s *session) mostlyOtherExercise() (*OtherExerciseError, error) {
+	other := &OtherExerciseError{Has: s.plan.Track}
+	counts := map[string]int{}
+	for i, entry := range s.entries {
+		if unread := len(s.entries) - i; 2*(other.Count+unread) <= other.Programs+unread {
+			return nil, nil
+		}
+		if !s.isGraded(entry.ID) {
+			continue
+		}
+		_, r, err := s.journal.Read(s.journal.ByID[entry.ID])
+		if err != nil {
+			return nil, err
+		}
+		if r.Language == "" {
+			continue
+		}
+		other.Programs++
+		if track := r.IntendedTrack(); track != r.Track {
+			other.Count++
+			counts[track]++
+		}
+	}
+	for _, track := range slices.Sorted(maps.Keys(counts)) {
+		if counts[track] > counts[other.Wants] {
+			other.Wants = track
+		}
+	}
+	if other.Count < 2 || 2*other.Count <= other.Programs {
+		return nil, nil
+	}
+	return other, nil
+}
+
+// HandedInSettings returns, for each submission of the plan, what the isrgrade.yaml beside its program says, or nil.
+func HandedInSettings(ctx context.Context, plan Plan) []*result.FolderSettings {
+	all := make([]*result.FolderSettings, len(plan.Entries))
+	for i, entry := range plan.Entries {
+		if ctx.Err() != nil {
+			break
+		}
+		// A submission that cannot be unpacked is reported when it is graded.
+		_, _ = entry.withUnpackedCopy(func(staged intake.Staged) error {
+			all[i] = plan.Grading.HandedInSettings(staged)
+			return nil
+		})
+	}
+	return all
+}
