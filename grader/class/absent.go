@@ -83,8 +83,9 @@ func nothingHandedIn() *archive.RefusedError {
 	return &archive.RefusedError{What: "nothing was handed in", Remedy: "tell your instructor if that is wrong"}
 }
 
-// absentResult returns the result that a run records for a student without a submission: a compile error with no points. It
-// copies the track, the stages and the cases from other, which may be any result of the same run.
+// absentResult returns the result that a run records for a student without a submission: a failed build with no
+// points, which the reports show as [result.NoSubmission]. It copies the track, the stages and the cases from other,
+// which may be any result of the same run.
 func absentResult(other result.Result) result.Result {
 	build := submission.RefusedBuild(nothingHandedIn().What, nothingHandedIn().Remedy)
 	r := result.Result{

@@ -20,9 +20,10 @@ import (
 type Request struct {
 	IDs []string // the students, named as in [Plan.Only]; they need not have a submission
 	// Override holds the parts of the decision to set: points or a deduction, a program, a note. A part that it leaves empty
-	// keeps its earlier value, except that Points and Deduct replace each other.
+	// keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if it
+	// would replace points or another deduction.
 	Override  Override
-	Undo      bool // remove the students' decisions, instead of setting Override
+	Undo      bool // remove the students' decisions before setting Override, which may then be empty
 	ClearNote bool // remove the note of each student's decision
 	Bonus     bool // allow points above the maximum
 }
@@ -30,6 +31,8 @@ type Request struct {
 func (r Request) onlyChangesNote() bool {
 	return !r.Undo && r.Override == Override{Note: r.Override.Note} && (r.ClearNote || r.Override.Note != "")
 }
+
+func (r Request) onlyUndoes() bool { return r.Undo && r.Override == Override{} }
 
 // Decided describes what a request has done for one student.
 type Decided struct {
@@ -39,8 +42,7 @@ type Decided struct {
 	// Replaced is "points" if the request has replaced earlier points with a deduction, and "deduction" in the opposite
 	// case.
 	Replaced string
-	// MeantPoints is set if a deduction has replaced points for the same files. It is those points less the
-	// deduction, unless that is the new score anyway.
+	// Deprecated: MeantPoints is always nil.
 	MeantPoints *result.Points
 	// LostDeduction is set if the request has undone points that had replaced a deduction.
 	LostDeduction *result.Points
@@ -84,6 +86,9 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decide
 				return m, err
 			}
 		}
+		if err := s.checkDeduction(request, found); err != nil {
+			return m, err
+		}
 		decided, m, err = s.addCommands(request, found, m)
 		return m, err
 	})
@@ -116,16 +121,18 @@ func findStudents(names []string, m manifest.Run, facts decision.Store, plan Pla
 
 func (s *session) checkRequest(request Request, student students.Student, m manifest.Run) error {
 	who, wanted, override := student.Person().Label(), request.Override, m.Overrides[student.ID]
-	_, hasCommand := s.facts.Commands[student.ID]
+	old, hasCommand := s.facts.Commands[student.ID]
+	// A program that is named again only to keep it through --undo may have left the submission since.
+	choosesProgram := wanted.Program != "" && !(request.Undo && wanted.Program == old.Override.Program)
 	isSubmission := students.Index(m.Entries, student.ID) >= 0 && !student.IsAbsent()
 	switch {
 	case request.Undo && !hasCommand && override != Override{}:
 		return requestError("remove it there, and run batch with --config", "%s has only an override in %s", who, m.ConfigName())
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
-	case request.Undo:
+	case request.onlyUndoes():
 		return nil
-	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && s.facts.Commands[student.ID].Override.Note == "":
+	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Override.Note == "":
 		return requestError("remove it there, and run batch with --config", "the note of %s is in %s", who, m.ConfigName())
 	case request.onlyChangesNote() && !hasCommand:
 		return requestError("add --accept, --points, --deduct or --program", "%s has no decision whose note could change", who)
@@ -140,14 +147,20 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 		return requestError("run batch first", "%s has no current result", who)
 	case wanted.Deduct != nil && wanted.Program == "" && (Override{}).Score(s.facts.Shown[student.ID]) == nil:
 		return requestError("give --points instead", "%s has no score to deduct from", who)
-	case wanted.Program != "" && !isSubmission:
+	case choosesProgram && !isSubmission:
 		return requestError("give --points instead", "%s has no submission", who)
-	case wanted.Program != "" && s.isOnlyFileAndNoProgram(student, wanted.Program):
+	case choosesProgram && s.isOnlyFileAndNoProgram(student, wanted.Program):
 		return requestError("if it is source code, give it its language's extension and run batch; otherwise give --points or --accept",
 			"%s: %s is the only file, and is not a program that isrgrade can run", who, wanted.Program)
-	case wanted.Program != "":
-		return checkProgram(m.Folder, student, wanted.Program)
-	case wanted.Points == nil || request.Bonus:
+	case choosesProgram:
+		return cmp.Or(checkProgram(m.Folder, student, wanted.Program), s.checkMaximum(request))
+	}
+	return s.checkMaximum(request)
+}
+
+func (s *session) checkMaximum(request Request) error {
+	wanted := request.Override
+	if wanted.Points == nil || request.Bonus {
 		return nil
 	}
 	example, err := s.anyResult()
@@ -200,17 +213,21 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 	}
 	var decided []Decided
 	for _, student := range found {
-		s.facts.Add(s.recordOf(request, student, m, before.CommandFacts(student.ID, preview.Shown[student.ID], request.Override)))
+		facts := before.CommandFacts(student.ID, preview.Shown[student.ID], request.Override, request.Undo)
+		s.record(request, student, m, facts)
 		shown := before.Shown[student.ID]
 		if slices.Contains(m.Ungraded, student.ID) {
 			shown = report.Facts{}
 		}
 		change := describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown)
+		if request.Override.Note != "" {
+			change.KeptNote = ""
+		}
 		change.KeepsOldFiles = request.Override.Reviewed && s.facts.Rows.HasNewer(student.ID)
 		if example, err := s.anyResult(); err == nil && change.After != nil && request.Override.ChangesGrade() {
 			change.Scaled = s.facts.Rows.DescribeScaled(*change.After, example.MaxScore)
 		}
-		if request.Undo {
+		if request.Undo && !request.Override.SetsScore() {
 			change.LostDeduction = before.LostDeduction(student.ID)
 		}
 		decided = append(decided, change)
@@ -223,7 +240,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 func (s session) preview(request Request, found []students.Student, m manifest.Run) (decision.Store, error) {
 	s.facts = s.facts.Clone()
 	for _, student := range found {
-		s.facts.Add(s.recordOf(request, student, m, s.facts.Commands[student.ID].Facts))
+		s.record(request, student, m, s.facts.Commands[student.ID].Facts)
 	}
 	m, err := s.syncAbsentEntries(m)
 	if err != nil {
@@ -232,18 +249,29 @@ func (s session) preview(request Request, found []students.Student, m manifest.R
 	return s.factsAfter(m, slices.DeleteFunc(s.entries, func(e Entry) bool { return students.Index(found, e.ID) < 0 }))
 }
 
-func (s *session) recordOf(request Request, student students.Student, m manifest.Run, facts report.Facts) decision.Record {
-	record := decision.Record{Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp, AcceptedOverride: m.Overrides[student.ID]}
+// record adds a request to a student's log. An undo with a new decision is stored as if they were two commands.
+func (s *session) record(request Request, student students.Student, m manifest.Run, facts report.Facts) {
 	// Changing only the note must not remove anything from the list "Needs your attention", so the new facts are not recorded.
 	if request.onlyChangesNote() {
-		return s.facts.Commands[student.ID].WithNote(request.Override.Note, s.stamp)
+		s.facts.Add(s.facts.Commands[student.ID].WithNote(request.Override.Note, s.stamp))
+		return
 	}
-	if !request.Undo {
-		record.ClearsNote = request.ClearNote
-		program := cmp.Or(request.Override.Program, s.facts.Commands[student.ID].Override.Program)
-		record.Kind, record.Set, record.Pending = decision.Commanded, request.Override, m.IsPending(student.ID, program)
+	record := decision.Record{
+		Kind: decision.Undone, Student: student.Identity(), Facts: facts, Stamp: s.stamp,
+		AcceptedOverride: m.Overrides[student.ID],
 	}
-	return record
+	if request.Undo {
+		s.facts.Add(record)
+	}
+	if request.onlyUndoes() {
+		return
+	}
+	program := cmp.Or(request.Override.Program, s.facts.Commands[student.ID].Override.Program)
+	record.Kind = decision.Commanded
+	record.Set = request.Override
+	record.ClearsNote = request.ClearNote
+	record.Pending = m.IsPending(student.ID, program)
+	s.facts.Add(record)
 }
 
 func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown report.Facts) Decided {
@@ -260,10 +288,6 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 	switch {
 	case old.Override.Points != nil && next.Override.Deduct != nil:
 		decided.Replaced = "points"
-		meant := max(0, *old.Override.Points-*next.Override.Deduct)
-		if decided.After != nil && meant != *decided.After && old.Facts.Files == shown.Files {
-			decided.MeantPoints = &meant
-		}
 	case old.Override.Deduct != nil && next.Override.Points != nil:
 		decided.Replaced = "deduction"
 	}

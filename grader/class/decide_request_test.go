@@ -95,6 +95,19 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 		{"points with a note", requestForAda{points: points(85), note: "late"}, ""},
 		{"points above the maximum", requestForAda{points: points(105)}, "add --bonus"},
 		{"points above the maximum as a bonus", requestForAda{points: points(105), bonus: true}, ""},
+		{"points above the maximum with a program", requestForAda{points: points(105), program: "a.c"}, "add --bonus"},
+		{
+			"a new decision against an override, with an undo",
+			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &Override{}}, "change it",
+		},
+		{
+			"keeping a program through an undo, after the submission has left",
+			requestForAda{undo: true, program: "a.c", absent: true, decided: &Override{Program: "a.c"}}, "",
+		},
+		{
+			"another program with an undo",
+			requestForAda{undo: true, program: "b.c", absent: true, decided: &Override{Program: "a.c"}}, "give --points",
+		},
 		{"nothing to undo", requestForAda{undo: true}, "without an"},
 		{"undoing an override", requestForAda{undo: true, overridden: true}, "remove it"},
 		{

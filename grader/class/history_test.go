@@ -234,6 +234,7 @@ func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 	request := rapid.SampledFrom([]Request{
 		{Override: Override{Reviewed: true}}, {Override: Override{Points: value}}, {Override: Override{Points: value}, Bonus: true},
 		{Override: Override{Deduct: value, Note: "late"}}, {Override: Override{Program: termFiles[1]}}, {Undo: true},
+		{Override: Override{Deduct: value, Note: "late"}, Undo: true},
 	}).Draw(r, "request")
 	request.IDs = []string{rapid.SampledFrom([]string{id, termAddresses[id]}).Draw(r, "name")}
 	return request
@@ -244,7 +245,10 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	out, wanted, old := m.class.plan.Out, request.Override, m.commands[id]
 	before, _ := os.ReadFile(filepath.Join(out, "state/facts.json")) // a difference would show an error
 	_, _, err := RecordDecision(out, request, findTrack)
-	mustRefuse := request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
+	// "A deduction is refused if it would replace points or another deduction."
+	replaces := wanted.Deduct != nil && !request.Undo &&
+		(old.Points != nil || old.Deduct != nil && min(*old.Deduct, *wanted.Deduct) > 0 && *old.Deduct != *wanted.Deduct)
+	mustRefuse := replaces || request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
@@ -254,20 +258,20 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	if err != nil || mustRefuse {
 		r.Fatalf("%+v returns %v", request, err)
 	}
-	switch {
-	case request.Undo:
+	if request.Undo {
 		delete(m.commands, id)
 		m.undone[id] = true
 		m.ownScore[id] = false
-	default: // "Each flag sets one part of the decision, and keeps the others; only --points and --deduct replace each other."
-		parts := old.Override
+	}
+	if wanted != (Override{}) { // "A new decision changes only what you name."
+		parts := m.commands[id].Override
 		if wanted.Points != nil || wanted.Deduct != nil {
 			parts.Points, parts.Deduct, m.ownScore[id] = wanted.Points, wanted.Deduct, true
 		}
 		parts.Program = cmp.Or(wanted.Program, parts.Program)
 		m.commands[id] = m.newDecision(id, parts)
 	}
-	m.removed[id] = m.removed[id] && request.Undo
+	m.removed[id] = m.removed[id] && wanted == Override{}
 	book, err := ReadGradebook(out)
 	if err != nil {
 		r.Fatal(err)

@@ -67,6 +67,17 @@ func (r *Roster) Join(entries []Entry) *result.RosterGaps {
 	return gaps
 }
 
+// JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
+// returns a *RosterError if the roster has no column of ids.
+func (m *Memory) JoinRoster(r *Roster, entries []Entry) (*result.RosterGaps, error) {
+	gaps := r.Join(entries)
+	note, err := r.list.CheckColumns(len(entries), gaps)
+	if note != "" {
+		m.note("%s", note)
+	}
+	return gaps, err
+}
+
 // missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may be nil.
 func (r *Roster) missingEntries(gaps *result.RosterGaps) []Entry {
 	return fromStored(r.listed().Missing(gaps))

@@ -12,5 +12,6 @@ const (
 	MemoryLimitExceeded Verdict = "memory_limit_exceeded"
 	OutputLimitExceeded Verdict = "output_limit_exceeded"
 	CompileFailed       Verdict = "compile_error"
-	JudgeError          Verdict = "judge_error" // a failure of the grader, never of the student
+	JudgeError          Verdict = "judge_error"   // a failure of the grader, never of the student
+	NoSubmission        Verdict = "no_submission" // the instructor has set points for a student who handed in nothing
 )

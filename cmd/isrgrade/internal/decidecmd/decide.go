@@ -31,7 +31,7 @@ func New(c *console.Console) *cli.Command {
 		ArgsUsage: "OUT [ID...]",
 		Description: "OUT is the output folder of isrgrade batch. An ID is a submission's id, or a student's name, login or " +
 			"email address. A decision is stored in OUT and takes effect at once. Each flag sets one part of the student's " +
-			"decision and keeps the others, but --points and --deduct replace each other. Without a flag, the command prints " +
+			"decision and keeps the others, but --points replaces a deduction. Without a flag, the command prints " +
 			"the student's history. Without an ID, it lists the open entries and all decisions.\n\n" +
 			"Example: isrgrade decide graded ada --accept\n" +
 			"         isrgrade decide graded ada --points 85 --note \"as agreed\"",
@@ -42,7 +42,7 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
 			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it, and an empty one removes it"},
 			cmdflag.Toggle("bonus", "allow --points above the maximum"),
-			cmdflag.Toggle("undo", "remove the decision"),
+			cmdflag.Toggle("undo", "remove the decision; other flags then make a new one"),
 		},
 		Action: c.Action(run),
 	}
@@ -71,7 +71,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return exit.ClassError(err)
 	}
-	return c.Print(func(w io.Writer) { display.Decided(w, out, decided, done) })
+	return c.Print(func(w io.Writer) { display.Decided(w, out, request.Override.Note, decided, done) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
@@ -117,8 +117,8 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	case ctx.IsSet("program") && (override.Program == "" || len(ids) > 1):
 		err = usage.Errorf("--program takes one file of one student, as in: %s",
 			suggest.Example("decide graded ada --program leader.py"))
-	case request.Undo && *override != class.Override{}:
-		err = usage.Errorf("--undo takes no other flag; it removes every part of the decision")
+	case request.Undo && override.Note != "" && !override.Reviewed && !changesGrade:
+		err = usage.Errorf("--undo leaves no decision for the note; add --accept, --points, --deduct or --program")
 	case !request.Undo && !override.Reviewed && !changesGrade && !ctx.IsSet("note"):
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
 	case override.Reviewed && changesGrade:

@@ -72,7 +72,8 @@ func History(w io.Writer, student result.Person, lines []string) {
 }
 
 // Decided writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
-func Decided(w io.Writer, outDir string, all []class.Decided, done class.Report) {
+// The argument note is the one that the command has given, or "".
+func Decided(w io.Writer, outDir, note string, all []class.Decided, done class.Report) {
 	for _, decided := range all {
 		notes := []string{cmp.Or(decided.Does, "undone")}
 		if decided.IsGroup {
@@ -102,22 +103,15 @@ func Decided(w io.Writer, outDir string, all []class.Decided, done class.Report)
 		}
 		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
 		fmt.Fprintln(w, textfmt.Visible(line))
-		writeMeantPoints(w, outDir, decided)
+	}
+	if note != "" {
+		fmt.Fprintf(w, "the student will see the note: %s\n", textfmt.Visible(note))
 	}
 	for _, stale := range done.Summary.StaleSheets {
 		fmt.Fprintln(w, textfmt.Visible(stale))
 	}
 	writeChangedPages(w, outDir, done.ChangedPages)
 	EditedCSV(w, done.EditedCSV)
-}
-
-// writeMeantPoints offers the command that combines points and a deduction, after the deduction has replaced them.
-func writeMeantPoints(w io.Writer, outDir string, decided class.Decided) {
-	if decided.MeantPoints == nil {
-		return
-	}
-	command := report.DecideCommand(outDir, decided.Student.ID, "--points "+decided.MeantPoints.String())
-	fmt.Fprintf(w, "  to deduct from the %s points that you had set instead: %s\n", decided.Before, command)
 }
 
 func scoreOrNone(score *result.Points) string {

@@ -65,6 +65,8 @@ func (a Attention) ByStudent() Attention {
 			}
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.Stays = main.Stays && e.Stays
+			main.HidesWork = main.HidesWork || e.HidesWork
+			main.WithoutHidden = cmp.Or(main.WithoutHidden, e.WithoutHidden)
 			main.Offer = cmp.Or(main.Offer, e.Offer)
 			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
 		}

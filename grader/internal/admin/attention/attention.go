@@ -38,6 +38,12 @@ type AttentionEntry struct {
 	Override string
 	Stays    bool // whether the entry stays on the list whatever the instructor decides
 	CanUndo  bool // whether the entry warns about a decision that "decide --undo" can remove
+	// HidesWork is set if points for a student without a submission count in place of work that has arrived since.
+	HidesWork bool
+	// IsOverridden is set if an override in the settings file changes the grade, which "decide" then refuses to do.
+	IsOverridden bool
+	// WithoutHidden is the id of the exercise, if the program may have memorized the answers and no hidden case counts.
+	WithoutHidden string
 	// CanDeduct is set for late work without a deduction, and CanZero for a student without a submission or a grade.
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none

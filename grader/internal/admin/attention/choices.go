@@ -2,6 +2,7 @@ package attention
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -63,11 +64,16 @@ type Choice struct{ Text, Command string }
 
 // Choices returns what the instructor can do about the concern's entries, in the output folder out.
 func (c Concern) Choices(out string) (all []Choice) {
-	accept, undo := c.Commands(out)
-	if accept != "" {
-		all = append(all, Choice{Text: c.effectOfAccepting()}, Choice{Command: accept}) // both can be long
+	all = append(all, c.arrivedWorkChoices(out)...)
+	all = append(all, c.acceptChoices(out)...)
+	// Points or a deduction for an unmatched submission would reach no student.
+	if c.idsWhere(func(e AttentionEntry) bool { return e.Kind == mayBeStudents }) != nil {
+		return all
 	}
 	all = append(all, c.pointsChoice(out)...)
+	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.Note != "" && e.IsOverridden }); ids != nil {
+		all = append(all, Choice{Text: "or, to give other points, change " + c.overridesOf(ids)})
+	}
 	// A deduction and points replace each other, so no student is offered both.
 	if late := c.idsWhere(func(e AttentionEntry) bool { return e.CanDeduct && e.Offer.Note == "" }); late != nil {
 		points := examplePenalty.String()
@@ -79,10 +85,46 @@ func (c Concern) Choices(out string) (all []Choice) {
 		text := "or add --zero-missing to grades fill, to give 0 to " + strings.Join(absent, ", ")
 		all = append(all, Choice{Text: text + "; an empty grade may be left out of the course total"})
 	}
-	if undo != "" {
-		all = append(all, Choice{"or, to remove the decision:", undo})
+	if decided := c.idsWhere(func(e AttentionEntry) bool { return e.CanUndo && !e.HidesWork }); decided != nil {
+		const text = "or, to remove the whole decision, with any points or deduction:"
+		all = append(all, Choice{text, DecideCommand(out, "--undo", decided...)})
+	}
+	if at := slices.IndexFunc(c.Entries, func(e AttentionEntry) bool { return e.WithoutHidden != "" }); at >= 0 {
+		all = append(all, hiddenCaseChoices(c.Entries[at].WithoutHidden, c.Entries[at].SettingsFile)...)
 	}
 	return all
+}
+
+// acceptChoices says how to accept the entries. Students whose work is hidden by points are not named beside others,
+// so that accepting those does not also keep a zero.
+func (c Concern) acceptChoices(out string) []Choice {
+	if c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
+		c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.HidesWork })
+	}
+	accept, _ := c.Commands(out)
+	if accept == "" {
+		return nil
+	}
+	return []Choice{{Text: c.effectOfAccepting()}, {Command: accept}} // both can be long
+}
+
+// arrivedWorkChoices says how to remove the points that were set for students who have handed in since. It precedes
+// the choice to accept, which would keep a zero for work that was never looked at.
+func (c Concern) arrivedWorkChoices(out string) (all []Choice) {
+	const purpose = "to count the work that has arrived, remove the points that you set"
+	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork && e.CanUndo }); ids != nil {
+		all = append(all, Choice{Text: purpose + ":"}, Choice{Command: DecideCommand(out, "--undo", ids...)})
+	}
+	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.HidesWork && e.IsOverridden }); ids != nil {
+		all = append(all, Choice{Text: purpose + " in " + c.overridesOf(ids)})
+	}
+	return all
+}
+
+// overridesOf says where to change the overrides of some students, and what follows.
+func (c Concern) overridesOf(ids []string) string {
+	file := textfmt.Visible(cmp.Or(c.Entries[0].SettingsFile.Name, "your configuration file"))
+	return fmt.Sprintf("the override of %s in %s, and run batch", strings.Join(ids, ", "), file)
 }
 
 // maxScoresInChoice is the number of students up to which a choice repeats their scores.
@@ -98,6 +140,10 @@ func (c Concern) effectOfAccepting() string {
 		}
 	}
 	switch {
+	case c.Entries[0].Kind == mayBeStudents:
+		return "or, to leave it unmatched:"
+	case c.Entries[0].Kind == notInSheet && c.Entries[0].Advice != "":
+		return "or, to leave it out of the sheet:"
 	case len(scores) > 1 && len(byStudent) > maxScoresInChoice:
 		return "to keep their scores:"
 	case len(scores) > 1:
@@ -125,7 +171,11 @@ func (c Concern) effectOfNoGrade() string {
 
 // pointsChoice returns the choice to set points, if an entry offers it.
 func (c Concern) pointsChoice(out string) []Choice {
-	offered := slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.Offer.Note == "" })
+	// "decide" refuses points for a student whose override changes the grade.
+	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool {
+		return e.Offer.Note == "" || e.IsOverridden
+	})
+	offered := c.Entries
 	if len(offered) == 0 {
 		return nil
 	}

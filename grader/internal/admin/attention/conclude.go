@@ -69,6 +69,12 @@ func (r Record) isRolledBack() bool {
 	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool { return e.Kind == decision.KindRollback && !e.IsReverted })
 }
 
+// isOverridden reports whether the settings file, and not a command, changes the student's grade.
+func (r Record) isOverridden() bool {
+	d := r.Decision
+	return d != nil && !d.CanUndo && (d.Points != nil || d.Deduct != nil || d.ChoosesProgram)
+}
+
 // withChoices adds to a question what the instructor can do about it.
 func (r Record) withChoices(q Question) Question {
 	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedOverride
@@ -79,7 +85,8 @@ func (r Record) withChoices(q Question) Question {
 		q.Score = r.Result.Score.String()
 	}
 	q.Reason = result.WithAdvice(q.Problem, q.Advice)
-	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
+	q.CanUndo = (isAboutDecision || q.HidesWork) && r.Decision != nil && r.Decision.CanUndo
+	q.IsOverridden = r.isOverridden()
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&
 		r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()

@@ -72,6 +72,14 @@ func askFlaky(r Record) []Question       { return r.askIf(r.program().Flaky, "fl
 func askNotInRoster(r Record) []Question { return askAbout(r.NotInRoster, "not in the roster") }
 func askUngraded(r Record) []Question    { return askAbout(r.Ungraded, "") }
 
+// askWhose takes the place of askNotInRoster, whose key it shares, if something hints at a student.
+func askWhose(r Record) []Question {
+	if r.NotInRoster == nil || r.NotInRoster.Note == "" {
+		return nil
+	}
+	return askNotInRoster(r)
+}
+
 func askCrashes(r Record) []Question {
 	return r.warnUnlessLow(decision.KeyCrashes, r.program().Crashes)
 }
@@ -107,7 +115,11 @@ func askDefaultGroup(r Record) []Question {
 func askUnscoredTrace(r Record) []Question {
 	// The question about edited cases is more specific.
 	s := r.program()
-	return r.askIf(s.FailsUnscored && s.EditedCases == "", "fails a further trace", s.FirstFinding)
+	all := r.askIf(s.FailsUnscored && s.EditedCases == "", "fails a further trace", s.FirstFinding)
+	if all != nil && s.HiddenCases == 0 {
+		all[0].WithoutHidden = s.Track
+	}
+	return all
 }
 
 func askUnusedOverride(r Record) []Question {
@@ -120,6 +132,7 @@ func ofKind(kind decision.EntryKind) func(Record) []Question {
 			if e.Kind == kind {
 				q := question(e.Key(), e.Parts())
 				q.CanZero = e.CanZero
+				q.HidesWork = e.Displaces
 				all = append(all, q)
 			}
 		}
@@ -153,6 +166,7 @@ func askOutdated(r Record) []Question {
 	// Points were set for the faults of the old program, so the instructor needs those of the new one.
 	if s := r.program(); len(all) > 0 && s.PointsSet && r.Decision.Seen.Files != r.Decision.Now.Files {
 		all[0].Advice = wording.JoinWith("; ", all[0].Advice, s.newFaults())
+		all[0].HidesWork = r.Decision.Seen.Files == ""
 	}
 	return all
 }
@@ -250,6 +264,9 @@ func askDoubts(r Record) (all []Question) {
 		// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
 		if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
 			advice = "to grade that one instead, decide with --program " + suggest.ShellWord(textfmt.Visible(doubt.Program))
+			if r.isOverridden() {
+				advice = "to grade that one instead, add to the override: program: " + wording.YAMLString(doubt.Program)
+			}
 		}
 		key := "doubt" + decision.KeyDetail + doubt.Text
 		all = append(all, r.adviseIf(!isAboutOverride(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)

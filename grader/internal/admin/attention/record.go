@@ -2,12 +2,14 @@ package attention
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/students"
 	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -96,6 +98,9 @@ func recordsOfRun(class Index) *recordSet {
 	for _, p := range roster.Unknown {
 		set.of(p.ID, "").NotInRoster = &p
 	}
+	if class.Roster == nil {
+		set.findCopies()
+	}
 	for _, p := range roster.Drafts {
 		set.of(p.ID, "").Status.Draft = true
 	}
@@ -114,6 +119,16 @@ func recordsOfRun(class Index) *recordSet {
 	}
 	set.addEntries(class.Notices.Entries)
 	return set
+}
+
+// findCopies marks each submission that is named like a second download of another, as "eve (1)" is beside "eve".
+func (s *recordSet) findCopies() {
+	for _, r := range s.all {
+		if first := downloadname.WithoutCopyNumber(r.ID); first != r.ID && s.byID[first] != nil {
+			const note = "it may be from %s; to make it count, save it in place of that submission, and run batch"
+			r.NotInRoster = &result.Person{ID: r.ID, Note: fmt.Sprintf(note, first)}
+		}
+	}
 }
 
 func (s *recordSet) addEntries(entries []decision.Entry) {

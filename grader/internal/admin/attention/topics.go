@@ -19,6 +19,7 @@ const (
 	missingProgram Kind = "missing-program"
 	unusedOverride Kind = "unused-override"
 	missing        Kind = "missing"
+	mayBeStudents  Kind = "may-be-students"
 	unfilled       Kind = "unfilled"
 	notInSheet     Kind = "not-in-sheet"
 	emptyRow       Kind = "empty-row"
@@ -99,6 +100,9 @@ func versionTopics() []topic {
 // resultTopics returns the topics about a student's result, or the lack of one.
 func resultTopics() []topic {
 	return []topic{
+		// This precedes the questions about the score, because accepting that would leave the student without it.
+		{kind: mayBeStudents, ask: askWhose, passes: noRow,
+			title: "unmatched submissions that may be a student's"},
 		{kind: "judge-error", ask: askJudgeError, passes: checkedByVerify,
 			title: "not graded until you run batch again or set points, because the grader failed"},
 		// The next two share their keys, so a student is listed under only the first that applies.

@@ -139,7 +139,7 @@ func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
 		{"a student without files loses nothing", 2, Facts{Entries: []string{"no submission"}}, true, true},
 	} {
 		store := Store{Sheets: Sheets{SheetEntries: lacking[:test.withoutRow]}}.Clone()
-		facts := store.CommandFacts("ada", test.shown, Override{Reviewed: test.accepts})
+		facts := store.CommandFacts("ada", test.shown, Override{Reviewed: test.accepts}, false /* undoes */)
 		if got := slices.Contains(facts.SheetEntries, KeyNotInSheet); got != test.want {
 			t.Errorf("%s: that the student is not in the sheet is settled: %t", test.rule, got)
 		}

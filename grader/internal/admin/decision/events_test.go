@@ -67,6 +67,7 @@ func record(r Record) event {
 
 func decide(o Override) event {
 	return func(f *adasFolder) {
-		record(Record{Kind: Commanded, Set: o, Facts: f.CommandFacts("ada", f.now, o), Pending: o.Program != ""})(f)
+		facts := f.CommandFacts("ada", f.now, o, false /* undoes */)
+		record(Record{Kind: Commanded, Set: o, Facts: facts, Pending: o.Program != ""})(f)
 	}
 }

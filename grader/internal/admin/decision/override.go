@@ -138,6 +138,9 @@ func (o Override) Apply(r result.Result) result.Result {
 // result as reviewed.
 func (o Override) Decided(r result.Result, outdated string) result.Result {
 	r = o.Apply(r)
+	if wording.IsAbsent(r) {
+		r = withoutSubmission(r)
+	}
 	r.Reviewed = o.Reviewed && outdated == ""
 	switch {
 	case outdated == "":
@@ -145,6 +148,16 @@ func (o Override) Decided(r result.Result, outdated string) result.Result {
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtReview, Text: outdated})
 	default:
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtOverride, Text: outdated})
+	}
+	return r
+}
+
+// withoutSubmission corrects the verdicts of a student who handed in nothing, whose result is stored as a failed build.
+func withoutSubmission(r result.Result) result.Result {
+	r.Verdict = result.NoSubmission
+	r.Cases = slices.Clone(r.Cases)
+	for i := range r.Cases {
+		r.Cases[i].Verdict = result.NoSubmission
 	}
 	return r
 }

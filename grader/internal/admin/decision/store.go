@@ -103,14 +103,14 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // CommandFacts returns the facts to store with a new "decide" command. Facts are a snapshot of a student's situation, which
 // includes the student's entries under "Needs your attention". The command settles the entries in its snapshot, which removes
 // them from that list. The snapshot combines the parameter shown, the facts in the current reports, with what the grade sheets
-// have said. The parameter set is what the command sets.
+// have said. The parameter set is what the command sets, and undoes says whether it first removes the old command.
 //
 // Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
 // student has handed in again, and that the student is not in the last grade sheet. If several submissions are not in the sheet,
 // that is settled only if it is the student's only open entry.
 // Otherwise, accepting the late work of a student from another course section would also end the
 // reminder to upload that student's grade.
-func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
+func (s Store) CommandFacts(id string, shown Facts, set Override, undoes bool) Facts {
 	old, facts, accepts := s.Commands[id].Facts, s.WithSheet(id, shown), set.Reviewed
 	// A deduction or a choice of program does not answer the question whether a low score is fair.
 	for _, key := range []string{KeyZero, KeyCostlyFault} {
@@ -119,8 +119,8 @@ func (s Store) CommandFacts(id string, shown Facts, set Override) Facts {
 			facts.Entries = withoutKey(facts.Entries, key)
 		}
 	}
-	// Points have answered that question, so it is open again if a deduction replaces them.
-	if !accepts && set.Deduct != nil && s.Commands[id].Override.Points != nil {
+	// Points have answered that question, so it is open again if they are undone.
+	if !accepts && undoes && set.Points == nil && s.Commands[id].Override.Points != nil {
 		for _, key := range []string{KeyZero, KeyZeroByDeduction, KeyCostlyFault, KeyCrashes, KeyHangs} {
 			facts.Entries = withoutKey(facts.Entries, key)
 		}

@@ -12,7 +12,10 @@ import (
 )
 
 // A Roster is the parsed list of the students who are enrolled in a course.
-type Roster struct{ list *gradesheet.List }
+type Roster struct {
+	file string
+	list *gradesheet.List
+}
 
 // IsWorksheet reports whether the roster is Moodle's grading worksheet.
 func (r *Roster) IsWorksheet() bool { return r.list.IsWorksheet() }
@@ -48,7 +51,7 @@ func ParseRoster(file string, content []byte) (*Roster, error) {
 	if problem != nil {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
 	}
-	return &Roster{list}, nil
+	return &Roster{file, list}, nil
 }
 
 // rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/gradesheet"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -14,13 +15,10 @@ import (
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
 func (r *Roster) Join(entries []Student) *result.RosterGaps {
-	var class []gradesheet.Submission
-	for _, entry := range entries {
-		for _, author := range authors(entry) {
-			class = append(class, rosterQuery(entry, author))
-		}
-	}
+	r.FindIDColumn(entries)
+	class := rosterQueries(entries)
 	matcher := r.list.Matcher(class)
+	var unmatched []gradesheet.Submission // an author of each element of gaps.Unknown
 	gaps := &result.RosterGaps{}
 	submissionIDs := make([][]string, len(r.list.Students)) // the ids of each student's submissions, by index in the roster
 	for i := range entries {
@@ -34,12 +32,17 @@ func (r *Roster) Join(entries []Student) *result.RosterGaps {
 		}
 		if len(unknown) > 0 {
 			gaps.Unknown = append(gaps.Unknown, result.Person{ID: entries[i].ID, Name: unknownName(entries[i], unknown), Note: why})
+			unmatched = append(unmatched, rosterQuery(entries[i], unknown[0]))
 		}
+	}
+	for i, submission := range unmatched {
+		whose := matcher.Whose(submission, func(at int) []string { return submissionIDs[at] })
+		gaps.Unknown[i].Note = wording.JoinWith("; ", gaps.Unknown[i].Note, whose)
 	}
 	for i, ids := range submissionIDs {
 		switch len(ids) {
 		case 0:
-			if !r.list.Students[i].IsTest {
+			if r.list.MustHandIn(r.list.Students[i]) {
 				gaps.Missing = append(gaps.Missing, r.person(i))
 			}
 		case 1:
@@ -51,19 +54,43 @@ func (r *Roster) Join(entries []Student) *result.RosterGaps {
 	return gaps
 }
 
-// withoutZero returns the value of [result.RosterGaps.WithoutZero]. A note gives the reason, if it is the status.
+// FindIDColumn lets the roster also read the column that has the ids of the submissions, if its heading is unknown.
+func (r *Roster) FindIDColumn(entries []Student) {
+	r.list = r.list.WithIDColumnOf(rosterQueries(entries))
+}
+
+// rosterQueries returns a query for each author of the submissions.
+func rosterQueries(entries []Student) (class []gradesheet.Submission) {
+	for _, entry := range entries {
+		for _, author := range authors(entry) {
+			class = append(class, rosterQuery(entry, author))
+		}
+	}
+	return class
+}
+
+// withoutZero returns the value of [result.RosterGaps.WithoutZero]. A note gives the reason, if it is the status
+// or a submission.
 func (r *Roster) withoutZero(
 	matcher gradesheet.Matcher, class []gradesheet.Submission, submissionIDs [][]string,
 ) (people []result.Person) {
 	var claimants []int
 	isAnybodys := false
+	mayHave := map[int]string{} // says which unmatched submission may be a student's, by index in the roster
 	for _, submission := range class {
-		rows, anybody := r.list.Claimants(submission, matcher.Match(submission))
+		match := matcher.Match(submission)
+		if len(match.Students) == 0 {
+			for _, at := range r.list.LikelyAuthors(submission) {
+				mayHave[at] = "the unmatched submission " + submission.ID + " may be theirs"
+			}
+		}
+		rows, anybody := r.list.Claimants(submission, match)
 		claimants = append(claimants, rows...)
 		isAnybodys = isAnybodys || anybody
 	}
 	for at, student := range r.list.Students {
 		why, _ := r.list.WhyNoZero(student)
+		why = cmp.Or(why, mayHave[at])
 		if submissionIDs[at] == nil && (why != "" || student.Locked || isAnybodys || slices.Contains(claimants, at)) {
 			people = append(people, result.Person{ID: r.person(at).ID, Note: why})
 		}

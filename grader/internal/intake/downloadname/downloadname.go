@@ -18,6 +18,7 @@ type Item struct {
 	FileName     string    // the name that the student gave the file; "" for a folder
 	UploadID     int64     // Canvas's attachment id; 0 elsewhere
 	AssignmentID string    // Brightspace's id of the assignment
+	SchoolID     string    // the student's number or login at the school, which some Brightspace sites add
 	TimeText     string    // the time of the attempt as written; "" if the name has none
 	Time         time.Time // TimeText, parsed; zero if its format is unknown
 	Late         bool
@@ -123,7 +124,10 @@ func Blackboard(name string) (Item, bool) {
 
 var (
 	brightspaceName = lazy(`^(\d+)-(\d+) - (.+?) ?- ((?:\pL+\.? \d|\d)[^-]*?\d{4}[^-]*?|\d{4}-\d\d-\d\d[^-]*?)(?: - (.+))?$`)
-	brightspaceTime = lazy(`^(.+) (\d{1,2})[:_.h]?(\d\d)(?: ?([AP])M)?$`)
+	// brightspaceStudent matches "N0123456 - Ada Lovelace". Unlike a word of a name, an id or login has a digit, a dot
+	// or the like, or begins with a small letter.
+	brightspaceStudent = lazy(`^(\S*[\d._@]\S*|\p{Ll}\S*) - (.+)$`)
+	brightspaceTime    = lazy(`^(.+) (\d{1,2})[:_.h]?(\d\d)(?: ?([AP])M)?$`)
 )
 
 // Brightspace parses the folder "4101-6203 - Ada Lovelace - Mar 1, 2026 930 AM", and
@@ -133,7 +137,12 @@ func Brightspace(name string) (Item, bool) {
 	if m == nil {
 		return Item{}, false
 	}
-	return Item{ID: m[1], AssignmentID: m[2], Name: m[3], TimeText: m[4], Time: parseBrightspaceTime(m[4]), FileName: m[5]}, true
+	item := Item{ID: m[1], AssignmentID: m[2], Name: m[3], TimeText: m[4], FileName: m[5]}
+	item.Time = parseBrightspaceTime(item.TimeText)
+	if student := brightspaceStudent().FindStringSubmatch(item.Name); student != nil {
+		item.SchoolID, item.Name = student[1], student[2]
+	}
+	return item, true
 }
 
 // parseBrightspaceTime reads a time from which the colon was removed. It returns the
@@ -200,3 +209,8 @@ func IsDownloadName(name string) bool {
 // IsDefaultGroup reports whether a file name in Moodle's download belongs to the default group, in which Moodle puts all
 // students who are in no other group.
 func IsDefaultGroup(name string) bool { return moodleDefaultGroup().MatchString(name) }
+
+var copyNumber = lazy(` ?\(\d{1,2}\)$`)
+
+// WithoutCopyNumber removes the number that a browser adds to the name of a second download, as in "eve (1)".
+func WithoutCopyNumber(stem string) string { return copyNumber().ReplaceAllString(stem, "") }

@@ -1,0 +1,125 @@
+package class
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// A student has either points or one deduction. A further deduction may be meant to come on top or to take their place,
+// so it is refused, and the instructor gets a command for each meaning.
+
+// wouldReplace reports whether the request's deduction would take the place of points or of another deduction.
+func (r Request) wouldReplace(old Override) bool {
+	wanted := r.Override
+	switch {
+	case r.Undo || wanted.Deduct == nil:
+		return false
+	case old.Points != nil:
+		return true
+	case old.Deduct == nil || *old.Deduct == 0 || *wanted.Deduct == 0:
+		return false
+	}
+	// The same number of points for another reason may be a second deduction.
+	hasOtherReason := wanted.Note != "" && old.Note != "" && wanted.Note != old.Note
+	return *wanted.Deduct != *old.Deduct || hasOtherReason
+}
+
+// checkDeduction refuses a request that would replace the points or the deduction of one of the students.
+func (s *session) checkDeduction(request Request, found []students.Student) error {
+	var refused, others, lines []string
+	example, err := s.anyResult()
+	for _, student := range found {
+		old := s.facts.Commands[student.ID]
+		if !request.wouldReplace(old.Override) {
+			others = append(others, student.ID)
+			continue
+		}
+		refused = append(refused, student.Person().Label()+": "+old.Describe())
+		meanings := request.meanings(old.Override)
+		// Points for other files, such as a zero for missing work, are rarely the score to deduct from.
+		if old.Override.Points != nil && old.Facts.Files != s.facts.Shown[student.ID].Files {
+			slices.Reverse(meanings)
+		}
+		for _, meant := range meanings {
+			effect := meant.effect
+			if score := meant.decision.Score(s.facts.Shown[student.ID]); score != nil {
+				effect += ", which gives " + score.String()
+			}
+			flags := append([]string{"--undo"}, flagsOf(meant.decision, example.MaxScore)...)
+			lines = append(lines, fmt.Sprintf("for %s, %s: %s", student.ID, effect, s.command(flags, student.ID)))
+		}
+	}
+	if refused == nil {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	if others != nil {
+		flags := flagsOf(request.Override, example.MaxScore)
+		lines = append(lines, "for the others: "+s.command(flags, others...))
+	}
+	lines = textfmt.MapStrings(slices.Insert(lines, 0, "nothing is decided; say what you mean:"), textfmt.Visible)
+	what := "the deduction would replace the decision for " + strings.Join(refused, "; and for ")
+	return &RequestError{textfmt.Visible(what), strings.Join(lines, "\n  ")}
+}
+
+// A meaning is a whole decision that a refused deduction may stand for.
+type meaning struct {
+	effect   string
+	decision Override
+}
+
+// meanings returns the deduction on top of the old decision, and in its place. Both keep a chosen program and the note.
+func (r Request) meanings(old Override) []meaning {
+	if r.ClearNote {
+		old.Note = ""
+	}
+	instead := old.With(r.Override)
+	onTop := instead
+	if old.Note != r.Override.Note {
+		onTop.Note = wording.JoinWith("; ", old.Note, r.Override.Note)
+	}
+	if old.Points == nil {
+		onTop.Deduct = new(*old.Deduct + *r.Override.Deduct)
+		return []meaning{{"to deduct both", onTop}, {"to replace the earlier deduction", instead}}
+	}
+	onTop.Points = new(max(0, *old.Points-*r.Override.Deduct))
+	onTop.Deduct = nil
+	return []meaning{
+		{"to deduct from the points that you set", onTop},
+		{"to deduct from the measured score instead", instead},
+	}
+}
+
+// flagsOf returns the flags of "isrgrade decide" that make a decision with points or a deduction.
+func flagsOf(o Override, maxScore result.Points) []string {
+	flags := []string{"--deduct", cmp.Or(o.Points, o.Deduct).String()}
+	if o.Points != nil {
+		flags[0] = "--points"
+	}
+	if o.Points != nil && *o.Points > maxScore {
+		flags = append(flags, "--bonus")
+	}
+	if o.Program != "" {
+		flags = append(flags, "--program", o.Program)
+	}
+	if o.Note != "" {
+		flags = append(flags, "--note", o.Note)
+	}
+	return flags
+}
+
+// command returns the line of "isrgrade decide" for some students of the session's output folder.
+func (s *session) command(flags []string, ids ...string) string {
+	return attention.Decide{Out: s.plan.Out, IDs: ids, Flags: suggest.ShellWords(flags)}.String()
+}

@@ -1,0 +1,50 @@
+package students
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/result"
+)
+
+// CheckColumns returns a note on which columns were read, if the roster lacks names or ids, and otherwise "". It takes
+// the number of submissions, and what [Roster.Join] has returned for them. It returns a *RosterError if nothing shows
+// that any column has ids, neither its heading nor its values.
+func (r *Roster) CheckColumns(submissions int, gaps *result.RosterGaps) (string, error) {
+	h := r.list.Headings()
+	if h.FoundByValues == len(h.IDs) && len(gaps.Unknown) == submissions {
+		what := fmt.Sprintf("no column of %q has the ids of the submissions", r.list.Header.Texts())
+		return "", &RosterError{r.file, r.list.Header.Line, what, "add a column with the heading id"}
+	}
+	var lacks []string
+	if h.Names == nil && h.Others != nil && !r.IsWorksheet() {
+		lacks = append(lacks, `to read names, give their column the heading "name"`)
+	}
+	if lines := r.list.LinesWithoutID(); lines != nil {
+		lacks = append(lacks, "rows without an id are skipped, in line "+strings.Trim(fmt.Sprint(lines), "[]"))
+	}
+	if 2*len(gaps.Unknown) > submissions && h.Others != nil && !r.IsWorksheet() && !r.list.IsCanvas() {
+		lacks = append(lacks, `to read other ids, give their column the heading "id"`)
+	}
+	if lacks == nil && h.FoundByValues == 0 && 2*len(gaps.Unknown) <= submissions {
+		return "", nil
+	}
+	const read = "%s: ids are read from %s, and names from %s"
+	note := fmt.Sprintf(read, r.file, columnList(h.IDs), columnList(h.Names))
+	return strings.Join(append([]string{note}, lacks...), "; "), nil
+}
+
+func columnList(headings []string) string {
+	var quoted []string
+	for _, heading := range headings {
+		quoted = append(quoted, strconv.Quote(heading))
+	}
+	switch len(quoted) {
+	case 0:
+		return "no column"
+	case 1:
+		return "the column " + quoted[0]
+	}
+	return "the columns " + strings.Join(quoted, ", ")
+}
