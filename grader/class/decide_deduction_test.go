@@ -89,7 +89,8 @@ func TestAZeroForMissingWorkIsUndoneWithADeduction(t *testing.T) {
 		t.Errorf("want the verdict no_submission in\n%s", class.file(CSVFile))
 	}
 	class.write("ben.sh", scriptWith())
-	if first := class.runWithRoster().Summary.Attention[0].Choices("out")[1]; !strings.HasSuffix(first.Command, "--undo") {
+	first := class.runWithRoster().Summary.Attention[0].Choices("out")[1]
+	if !strings.HasSuffix(first.Command, "--undo") {
 		t.Errorf("the first command is %q; want one with --undo", first.Command)
 	}
 	request := Request{IDs: []string{"ben"}, Override: deducting(10, "")}

@@ -62,6 +62,9 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		m.checkStudent(r, list, id, now)
 		// Points that the instructor has set stay the same under any settings, so there is no change to report.
 		moved := finalScore(m.effectOn(id), last.score) != finalScore(m.effectOn(id), now.score)
+		if !changes(m.commands[id].Override) { // an edit of the override may make up for the new settings
+			moved = moved && finalScore(m.lastOverrides[id], last.score) != finalScore(m.effectOn(id), now.score)
+		}
 		hasSameFiles := now.files != "" && last.files == now.files && len(m.files[id]) == 1
 		rescored := m.lastSuite != m.inForce.suite && hasSameFiles && moved
 		remarks := strings.Join(slices.Concat(done.Summary.Remarks, m.remarksOfMerge), "\n")
@@ -74,6 +77,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		r.Fatalf("the hidden cases were dropped: %t, but the list is %v", m.droppedHidden, list)
 	}
 	m.last, m.lastSuite = all, m.inForce.suite
+	m.lastOverrides = stored
 }
 
 // effectOn returns the decision that applies to a student's score.

@@ -89,6 +89,7 @@ type historyModel struct {
 
 	droppedHidden                   bool
 	lastSuite                       int
+	lastOverrides                   Overrides
 	last                            map[string]visibleFacts  // what the last finished run reported
 	lastSheet                       map[string]report.Status // what "grades fill" has reported since
 	overrides, commands             map[string]termDecision

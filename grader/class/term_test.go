@@ -126,7 +126,7 @@ func (m *termModel) fillAndUpload(d snapshot) {
 
 func (m *termModel) decide(id string, decision Override) {
 	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Override: decision}, m.class.plan.Tracks)
-	if errors.As(err, new(*RequestError)) { // there is no score to deduct from, or points are set
+	if errors.As(err, new(*RequestError)) { // there is no score to deduct from
 		return
 	}
 	m.must(err)

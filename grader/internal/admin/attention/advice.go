@@ -63,10 +63,10 @@ func (a Attention) ByStudent() Attention {
 				first[e.ID] = &entries[len(entries)-1]
 				continue
 			}
-			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
-			main.Stays = main.Stays && e.Stays
 			main.HidesWork = main.HidesWork || e.HidesWork
 			main.WithoutHidden = cmp.Or(main.WithoutHidden, e.WithoutHidden)
+			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
+			main.Stays = main.Stays && e.Stays
 			main.Offer = cmp.Or(main.Offer, e.Offer)
 			main.CanUndo, main.CanDeduct, main.CanZero = main.CanUndo || e.CanUndo, main.CanDeduct || e.CanDeduct, main.CanZero || e.CanZero
 		}

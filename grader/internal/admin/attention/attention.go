@@ -44,6 +44,7 @@ type AttentionEntry struct {
 	IsOverridden bool
 	// WithoutHidden is the id of the exercise, if the program may have memorized the answers and no hidden case counts.
 	WithoutHidden string
+	ConfigFile    string // see [Notices]
 	// CanDeduct is set for late work without a deduction, and CanZero for a student without a submission or a grade.
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none

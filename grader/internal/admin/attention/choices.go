@@ -90,7 +90,7 @@ func (c Concern) Choices(out string) (all []Choice) {
 		all = append(all, Choice{text, DecideCommand(out, "--undo", decided...)})
 	}
 	if at := slices.IndexFunc(c.Entries, func(e AttentionEntry) bool { return e.WithoutHidden != "" }); at >= 0 {
-		all = append(all, hiddenCaseChoices(c.Entries[at].WithoutHidden, c.Entries[at].SettingsFile)...)
+		all = append(all, hiddenCaseChoices(c.Entries[at].WithoutHidden, c.Entries[at].ConfigFile)...)
 	}
 	return all
 }
@@ -123,7 +123,7 @@ func (c Concern) arrivedWorkChoices(out string) (all []Choice) {
 
 // overridesOf says where to change the overrides of some students, and what follows.
 func (c Concern) overridesOf(ids []string) string {
-	file := textfmt.Visible(cmp.Or(c.Entries[0].SettingsFile.Name, "your configuration file"))
+	file := cmp.Or(c.Entries[0].ConfigFile, "your configuration file")
 	return fmt.Sprintf("the override of %s in %s, and run batch", strings.Join(ids, ", "), file)
 }
 

@@ -24,10 +24,10 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 			class.Notices.Decisions["ada"] = decision.Decision{Deduct: new(point), CanUndo: isCommand}
 		}
 	}
-	memorized := func(hidden int, hasFile bool) change {
+	memorized := func(hidden int, configFile string) change {
 		return func(class *Index, ada *Summary) {
 			ada.FailsUnscored, ada.Track, ada.HiddenCases = true, "produce", hidden
-			class.Notices.SettingsFile.IsMissing = !hasFile
+			class.Notices.ConfigFile = configFile
 		}
 	}
 	displaced := func(class *Index, ada *Summary) {
@@ -49,10 +49,10 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 		{"a resubmission after points", pointsFor("old", true), "", "decide out ada --undo", "has arrived"},
 		{"a low score with a deduction", lowWithDeduction(true), "", "--points N", "override"},
 		{"a low score with an override", lowWithDeduction(false), "", "change the override of ada", "--points"},
-		{"memorized, without settings", memorized(0, false), "", "isrgrade init --track produce", "SEED"},
-		{"memorized, with settings", memorized(0, true), "", "hidden: {seed: SEED, vary: true}", "init"},
+		{"memorized, without settings", memorized(0, ""), "", "isrgrade init --track produce", "SEED"},
+		{"memorized, with settings", memorized(0, "a.yaml"), "", "hidden: {seed: SEED, vary: true}", "init"},
 		{"a low score that may be another's", lowAndUnmatched, "leave it unmatched", "", "--points"},
-		{"wrong despite hidden cases", memorized(9, true), "", "", "hidden"},
+		{"wrong despite hidden cases", memorized(9, "a.yaml"), "", "", "hidden"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			text := fmt.Sprint(NeedsAttention(classWith(test.given), SheetGaps{}).ByStudent()[0].Choices("out"))

@@ -86,6 +86,7 @@ func (r Record) withChoices(q Question) Question {
 	}
 	q.Reason = result.WithAdvice(q.Problem, q.Advice)
 	q.CanUndo = (isAboutDecision || q.HidesWork) && r.Decision != nil && r.Decision.CanUndo
+	q.ConfigFile = r.configFile
 	q.IsOverridden = r.isOverridden()
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&

@@ -34,7 +34,8 @@ type Record struct {
 	SupersededBy       string // see [students.Student]
 	SecondRepositories []students.Student
 	// outdated is the warning of a result whose override is outdated, if the caller knows nothing else of the decision.
-	outdated string
+	outdated   string
+	configFile string // see [Notices]
 }
 
 // hasProgram reports whether the student has handed in something that has a result. A student who has not still has a
@@ -157,6 +158,7 @@ func Records(class Index) []*Record {
 	}
 	// A sheet's status is at least as new as the run's. Its name is better, because Canvas's file names omit spaces.
 	for _, r := range set.all {
+		r.configFile = class.Notices.ConfigFile
 		if len(r.Rows) == 1 && len(class.Notices.Members[r.ID]) == 0 {
 			r.Name = cmp.Or(r.Rows[0].Name, r.Name)
 		}
