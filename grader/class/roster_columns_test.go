@@ -2,6 +2,7 @@ package class
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -114,5 +115,19 @@ func TestBrightspaceMayPutTheStudentsIDBeforeTheName(t *testing.T) {
 	}
 	if want := "4101[N012 ada] 4102[N034 aash] 4103[N056 ben]"; strings.Join(got, " ") != want {
 		t.Errorf("got %q, want %s", got, want)
+	}
+}
+
+func TestAColumnThatHasOneIDByChanceIsNotRead(t *testing.T) {
+	gaps, _ := joinFiles(t, "id,Points\nada,85\n", "85.c", "x.c", "y.c")
+	if len(gaps.Unknown) != 3 {
+		t.Errorf("unmatched are %q; want all three", labels(gaps.Unknown))
+	}
+}
+
+func TestAStudentWhoseIDIsInAnUnmatchedNameGetsNoZero(t *testing.T) {
+	gaps, _ := joinFiles(t, "id,name\nab12,Ada Abbot\nef34,Eve Final\n", "ab12-final.c")
+	if !slices.ContainsFunc(gaps.WithoutZero, func(p result.Person) bool { return p.ID == "ab12" }) {
+		t.Errorf("no zero is given to %q; want ab12 among them", labels(gaps.WithoutZero))
 	}
 }
