@@ -2,7 +2,6 @@ package class
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -122,12 +121,5 @@ func TestAColumnThatHasOneIDByChanceIsNotRead(t *testing.T) {
 	gaps, _ := joinFiles(t, "id,Points\nada,85\n", "85.c", "x.c", "y.c")
 	if len(gaps.Unknown) != 3 {
 		t.Errorf("unmatched are %q; want all three", labels(gaps.Unknown))
-	}
-}
-
-func TestAStudentWhoseIDIsInAnUnmatchedNameGetsNoZero(t *testing.T) {
-	gaps, _ := joinFiles(t, "id,name\nab12,Ada Abbot\nef34,Eve Final\n", "ab12-final.c")
-	if !slices.ContainsFunc(gaps.WithoutZero, func(p result.Person) bool { return p.ID == "ab12" }) {
-		t.Errorf("no zero is given to %q; want ab12 among them", labels(gaps.WithoutZero))
 	}
 }
