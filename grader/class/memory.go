@@ -92,6 +92,9 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 // storedRoster returns the copy of the roster, or nil if there is none that can be read.
 func (m *Memory) storedRoster() *Roster {
 	roster, _ := m.Roster("")
+	if roster != nil {
+		roster.list.FindIDColumn(m.previous.Entries)
+	}
 	return roster
 }
 

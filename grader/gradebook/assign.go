@@ -17,9 +17,21 @@ func (f *filler) assign(results []result.Result) {
 		class = append(class, authors(result)...)
 	}
 	matcher := f.sheet.list.Matcher(class)
+	submissions := map[int][]string{} // the ids of each student's submissions, by index in the sheet
+	for _, result := range results {
+		for _, match := range matches(matcher, result) {
+			for _, at := range match.Students {
+				submissions[at] = append(submissions[at], result.ID)
+			}
+		}
+	}
 	for _, result := range results {
 		for person, match := range matches(matcher, result) {
-			f.assignTo(result, person.ID, match)
+			whose := ""
+			if len(match.Students) == 0 {
+				whose = matcher.Whose(person, func(at int) []string { return submissions[at] })
+			}
+			f.assignTo(result, person.ID, match, whose)
 			f.exemptFromZero(result, person, match, "the unmatched submission")
 		}
 	}
@@ -99,7 +111,8 @@ func authors(result result.Result) []gradesheet.Submission {
 
 // assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It warns
 // the instructor if no student matched, or if the match is doubtful.
-func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
+// The argument whose is from [gradesheet.Matcher.Whose].
+func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, whose string) {
 	person := result.Person{ID: id, Name: r.Name, Note: match.Note}
 	label := person.Label()
 	switch {
@@ -109,7 +122,7 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match) {
 		if match.Note != "" {
 			entry.Detail = label
 		}
-		f.addEntry(entry, person, "")
+		f.addEntry(entry, person, whose)
 		if r.Verdict != result.JudgeError || r.GradedScore != nil {
 			student := result.Person{ID: id, Name: r.Name}.Label()
 			d := Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches"}

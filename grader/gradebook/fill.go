@@ -114,7 +114,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		f.identify(at, waiting.ID)
 		return change, noCurrentResult, nil
 	}
-	if len(results) == 0 && student.IsTest { // Canvas's test student is not listed as missing, and gets no zero
+	if len(results) == 0 && !f.sheet.list.MustHandIn(student) { // staff are not listed as missing, and get no zero
 		f.identify(at, f.absentID(student))
 		return change, noSubmission, nil
 	}

@@ -68,8 +68,8 @@ func findColumns(header table.Row) columns {
 	c := columns{
 		name: find("name", "full name", "fullname", "student", "student name",
 			"vollständiger name", "nom complet", "nombre completo", "nome completo", "volledige naam"),
-		firstName:  find("first name", "firstname", "given name"),
-		lastName:   find("last name", "lastname", "surname", "family name"),
+		firstName:  find("first name", "firstname", "given name", "vorname", "prénom", "voornaam"),
+		lastName:   find("last name", "lastname", "surname", "family name", "nachname", "nom", "achternaam"),
 		identifier: find("identifier"),
 		late:       find("late", "lateness", "lateness (h:m:s)"),
 	}

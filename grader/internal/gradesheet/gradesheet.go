@@ -97,16 +97,15 @@ func FromRows(rows []table.Row) (*List, *Problem) {
 	l := &List{Header: rows[at], Rows: rows[at+1:], columns: findColumns(rows[at])}
 	l.findWorksheet()
 	if len(l.columns.keys) == 0 {
+		if list, problem := fromUnknownHeadings(rows); list != nil || problem != nil {
+			return list, problem
+		}
 		return nil, &Problem{rows[0].Line, fmt.Sprintf("no column of %q holds an id", rows[0].Texts()),
 			"a header such as ID, SIS Login ID, Identifier, Username or Email address is needed; if the headers are in another language, download the file again in English"}
 	}
-	for _, row := range l.Rows {
-		if problem := l.add(row); problem != nil {
-			return nil, problem
-		}
+	if problem := l.addRows(); problem != nil {
+		return nil, problem
 	}
-	l.findParticipants()
-	l.markOwnDueDates()
 	return l, nil
 }
 

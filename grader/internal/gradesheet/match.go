@@ -84,6 +84,9 @@ func (m Matcher) Match(s Submission) Match {
 		return m.moodle(s, item)
 	}
 	if item, ok := downloadname.Brightspace(s.DownloadName); ok {
+		if item.SchoolID != "" { // the number at the start of the name is in no sheet
+			s.ID = item.SchoolID
+		}
 		return m.brightspace(s, item.Name)
 	}
 	if item, ok := downloadname.Blackboard(s.DownloadName); ok && strings.HasSuffix(item.ID, "_"+s.ID) { // item.ID is ASSIGNMENT_USER
@@ -204,7 +207,7 @@ func (l *List) PossibleAuthors(s Submission) []int {
 	for _, item := range downloadname.Canvas(s.DownloadName) {
 		keys, names = append(keys, item.ID), append(names, item.Name)
 	}
-	var found []int
+	found := l.namedIn(s)
 	for _, column := range append([]keyColumn{l.participants}, l.columns.keys...) {
 		for _, key := range keys {
 			if at, has := column.rows[key]; has {

@@ -214,7 +214,10 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Class) (
 			return s, err
 		}
 		if s.roster != nil {
-			s.unmatched = s.roster.Join(found.Entries) // also gives the submissions their students' names
+			// This also gives the submissions their students' names.
+			if s.unmatched, err = memory.JoinRoster(s.roster, found.Entries); err != nil {
+				return s, err
+			}
 		} else {
 			// There is no roster file. Older releases stored only the names that a roster gave to the submissions, so reuse
 			// those.

@@ -46,7 +46,7 @@ func Submissions(w io.Writer, folder string, found class.Class) {
 func verdicts() []result.Verdict {
 	return []result.Verdict{
 		result.Accepted, result.WrongAnswer, result.TimeLimitExceeded, result.RunTimeError, result.MemoryLimitExceeded,
-		result.OutputLimitExceeded, result.CompileFailed, result.JudgeError,
+		result.OutputLimitExceeded, result.CompileFailed, result.JudgeError, result.NoSubmission,
 	}
 }
 
@@ -67,15 +67,9 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	fmt.Fprintln(w)
 	for _, verdict := range verdicts() {
 		count := summary.Verdicts[verdict]
-		if verdict == result.CompileFailed {
-			count -= summary.Absent
-		}
 		if count > 0 {
 			fmt.Fprintf(w, "  %6d %s\n", count, strings.ReplaceAll(string(verdict), "_", " "))
 		}
-	}
-	if summary.Absent > 0 {
-		fmt.Fprintf(w, "  %6d no submission\n", summary.Absent)
 	}
 	writeScores(w, summary)
 	if summary.Dialect != "" {

@@ -28,8 +28,7 @@ type Summary struct {
 	Attention     report.Attention // what the instructor should check before releasing grades
 	Remarks       []string         // see [attention.Index.Remarks]
 	StaleSheets   []string         // the line of Attention about grades that still need uploading, if any
-	// Absent is the number of students who have points from the instructor but no submission. They are included in Count, and
-	// counted as compile errors in Verdicts.
+	// Absent is the number of students who have points from the instructor but no submission. Count includes them.
 	Absent     int
 	ConfigFile string // the name of the configuration file that was last used; "" if unknown
 }
