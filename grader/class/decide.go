@@ -127,13 +127,13 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	isSubmission := students.Index(m.Entries, student.ID) >= 0 && !student.IsAbsent()
 	switch {
 	case request.Undo && !hasCommand && override != Override{}:
-		return requestError("remove it there, and run batch with --config", "%s has only an override in %s", who, m.ConfigName())
+		return requestError("remove it there, and "+m.Config.BatchAdvice(), "%s has only an override in %s", who, m.ConfigName())
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.onlyUndoes():
 		return nil
 	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Override.Note == "":
-		return requestError("remove it there, and run batch with --config", "the note of %s is in %s", who, m.ConfigName())
+		return requestError("remove it there, and "+m.Config.BatchAdvice(), "the note of %s is in %s", who, m.ConfigName())
 	case request.onlyChangesNote() && !hasCommand:
 		return requestError("add --accept, --points, --deduct or --program", "%s has no decision whose note could change", who)
 	case isSubmission && !m.Shard.Has(student.ID):
@@ -141,7 +141,7 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !isSubmission):
 		return requestError("decide it in the merged folder", "a shard cannot have other programs or rows than the other shards")
 	case wanted.ChangesGrade() && override.ChangesGrade():
-		return requestError("change it there, or remove it and run batch with --config first",
+		return requestError("change it there, or first remove it and "+m.Config.BatchAdvice(),
 			"%s already has an override in %s (%s)", who, m.ConfigName(), override.Describe())
 	case wanted.ChangesGrade() && slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
