@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/grader/gradebook"
 	"isrgrade/grader/internal/admin/decision"
 	"isrgrade/grader/internal/admin/folder"
 	"isrgrade/grader/internal/admin/manifest"
@@ -38,6 +39,10 @@ type Gradebook struct {
 	out   string // the output folder; "" if the results file was copied elsewhere
 	run   manifest.Run
 	facts decision.Store
+
+	// [Gradebook.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
+	unseen   []gradebook.Unseen
+	typedNow []result.Person
 }
 
 // Index returns the summaries of the results and the notices about the class, in the form that [report.NeedsAttention] takes.

@@ -18,6 +18,8 @@ import (
 // have no result, what earlier sheets have shown, and how to look up a student by name.
 func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
+	options.Unseen = b.unseen
+	options.NoProgram = slices.Concat(b.typedNow, options.NoProgram)
 	options.Conclude = b.conclude
 	options.ReadBefore = b.facts.Read
 	options.Known, options.LateWarnings = b.facts.Rows, b.facts.LateWarnings

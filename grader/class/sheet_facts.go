@@ -61,6 +61,14 @@ func previewedSheet(filling gradebook.Filling) decision.Sheet {
 
 // filledSheet is like [verifiedSheet] for a download that was filled and written to a file.
 func filledSheet(download []byte, filling gradebook.Filling) decision.Sheet {
+	if filling.Doubts != nil {
+		return previewedSheet(filling)
+	}
+	if filling.IsRoster { // nobody uploads this list, so it says nothing about the grades on a platform
+		sheet := previewedSheet(filling)
+		sheet.Output = sheetDigest(filling.Text)
+		return sheet
+	}
 	sheet := verifiedSheet(filling)
 	if filling.Text == nil { // no cell changes, and no file was written
 		return sheet

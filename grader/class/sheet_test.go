@@ -153,6 +153,9 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 	filling, err := sheet.FillWith(book.Results, book.SheetOptions(options))
 	options.OnlyChanges = true
 	changes, changesErr := sheet.FillWith(book.Results, book.SheetOptions(options))
+	if filling.Doubts != nil {
+		return m.confirm(r, file, options, filling)
+	}
 	name := filepath.Join(m.t.TempDir(), "filled.csv")
 	if err := errors.Join(err, changesErr, os.WriteFile(name, filling.Text, 0o644), book.RememberFilled(file.text, filling, findTrack)); err != nil {
 		r.Fatal(err)
@@ -177,8 +180,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 		return filling.MayBeOld && isWarnedOf && cell == before[id]
 	})
 	for id, cell := range cells {
-		_, isKnown := m.remembered[id]
-		isOthers := isKnown && before[id] != "" && !slices.Contains(m.ours[id], before[id])
+		isOthers := before[id] != "" && !slices.Contains(m.ours[id], before[id])
 		if isOthers && cell != before[id] && !slices.Contains(options.Replace, id) {
 			r.Fatalf("the grade %s of %s was set on the platform, and is replaced by %s", before[id], id, cell)
 		}
@@ -205,6 +207,20 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 	return file
 }
 
+// confirm repeats a fill that has written nothing, with the --replace that it asks for.
+func (m *platformModel) confirm(r *rapid.T, file download, options gradebook.Options, doubted gradebook.Filling) download {
+	if doubted.Text != nil {
+		r.Fatalf("a file is written despite %+v", doubted.Doubts)
+	}
+	for _, id := range doubted.ToConfirm {
+		if cell := file.cells()[id]; cell != "" && !slices.Contains(m.ours[id], cell) {
+			r.Fatalf("the grade %s of %s was set on the platform, and the advice is to replace it", cell, id)
+		}
+	}
+	options.Replace = slices.Concat(options.Replace, doubted.ToConfirm)
+	return m.fill(r, file, options)
+}
+
 // verify does what "grades verify" does with a fresh download, and returns the differences.
 func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []gradebook.Difference {
 	file := m.download(section)
@@ -223,9 +239,6 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		if slices.Contains(accept, id) {
 			m.accepted[id] = [2]string{cell, strings.Trim(scores[id], "?")}
 			m.lastAccepted[id] = m.accepted[id]
-		}
-		if _, isKnown := m.remembered[id]; !isKnown { // the first fill may replace it
-			m.ours[id] = append(m.ours[id], cell)
 		}
 		m.see(id, cell, scores[id])
 		switch {

@@ -117,6 +117,9 @@ func (m *termModel) fillAndUpload(d snapshot) {
 	}
 	m.platform.noteRead(d)
 	filled := term.fill(d.sheet, gradebook.Options{ZeroMissing: true})
+	if filled.Doubts != nil { // the instructor overrules them, which is the worse case for verify
+		filled = term.fill(d.sheet, gradebook.Options{ZeroMissing: true, Replace: filled.ToConfirm})
+	}
 	m.Log("fill of the sheet of", d.versions, filled.Changes)
 	if filled.Text != nil {
 		m.platform.upload(filled.Text)
@@ -239,6 +242,10 @@ func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 			if open := m.verify(); open > 0 {
 				m.Fatalf("verify lists %d students", open)
 			}
+		}
+		book := m.open().book
+		if err := book.FindUnseen(nil); err != nil || book.unseen != nil {
+			m.Errorf("after a batch, this work is unseen: %+v (%v)", book.unseen, err)
 		}
 	})
 }

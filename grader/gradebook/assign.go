@@ -43,6 +43,7 @@ func (f *filler) assign(results []result.Result) {
 			}
 		}
 	}
+	f.assignUnseen(matcher)
 	// These students have no program in the class's folder, but did hand in something, so they must not get a zero.
 	for i, result := range slices.Concat(f.NoProgram, f.Gone) {
 		for _, at := range f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: result.ID, Name: result.Name}) {

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"regexp"
 	"strings"
 
 	"isrgrade/grader/internal/admin/uploaded"
@@ -9,8 +10,9 @@ import (
 	"isrgrade/grader/table"
 )
 
-// needsGrading is what Canvas puts into the cell of a submission without a grade.
-const needsGrading = "Needs Grading"
+// needsGrading matches what Canvas and Blackboard put into the cell of a submission without a grade. If an earlier
+// attempt has a grade, Blackboard adds it in parentheses, also while the student is still working on the next one.
+var needsGrading = regexp.MustCompile(`^Needs (?:Grading|Marking)$|^(?:Needs (?:Grading|Marking)|In Progress) ?\((.+)\)$`)
 
 func isBlank(cell string) bool { return cell == "" || cell == "-" }
 
@@ -28,9 +30,12 @@ func decimalsOf(number string) int {
 
 func (f *filler) grade(cell string) uploaded.Grade {
 	grade := uploaded.Grade{Max: f.sheetMax.points, Step: f.step}
+	if found := needsGrading.FindStringSubmatch(cell); found != nil {
+		cell = found[1]
+	}
 	if points, isNumber := parsePoints(cell); isNumber {
 		grade.Points = &points
-	} else if !isBlank(cell) && cell != needsGrading {
+	} else if !isBlank(cell) {
 		grade.Text = cell
 	}
 	return grade
@@ -52,11 +57,20 @@ func (f *filler) formatPoints(score result.Points) string {
 	return score.String()
 }
 
-// csvCell returns points as a CSV cell. It quotes a number with a decimal comma, because the comma may
-// also be the cell separator.
-func csvCell(points string) string {
-	if strings.Contains(points, ",") {
-		return `"` + points + `"`
+// pointsCell returns points as a CSV cell. Blackboard's documentation asks for quotes, which its downloads have too.
+func (f *filler) pointsCell(points string) string {
+	if f.platform == blackboard && f.sheet.text[f.sheet.list.Header.Cells[f.column].Start] == '"' {
+		return quoted(points)
 	}
-	return points
+	return csvCell(points)
 }
+
+// csvCell quotes a text that has a quote, a line break or any of the possible separators, such as a decimal comma.
+func csvCell(text string) string {
+	if strings.ContainsAny(text, ",;\t|\"\r\n") {
+		return quoted(text)
+	}
+	return text
+}
+
+func quoted(text string) string { return `"` + strings.ReplaceAll(text, `"`, `""`) + `"` }

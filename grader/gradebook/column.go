@@ -15,18 +15,42 @@ import (
 var (
 	// canvasHeader matches the header of an assignment's column in Canvas, such as "Homework 1 (4711)".
 	canvasHeader = regexp.MustCompile(`^(.+) \(\d+\)$`)
+	// blackboardHeader matches one in Blackboard, such as "Homework 1 [Total Pts: 10 Score] |4711".
+	blackboardHeader = regexp.MustCompile(`^(.+?) ?(?:\[[^\[\]]*\] ?)?\|\d+$`)
+	// brightspaceHeader matches one in Brightspace, such as "Homework 1 Points Grade <Numeric MaxPoints:10>".
+	brightspaceHeader = regexp.MustCompile(`^(.+?) Points Grade(?: <.*>)?$`)
 	// headerID matches the id that Canvas and Blackboard append to a column's header. The id stays the same when the
 	// assignment is renamed.
 	headerID = regexp.MustCompile(` \(\d+\)$|\|\d+$`)
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
-	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints:)(\d+(?:[.,]\d+)?)`)
+	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints: ?)(\d+(?:[.,]\d+)?)`)
 )
 
 // takesPoints reports whether a column is meant for points.
 func (s *Sheet) takesPoints(at int) bool {
 	header := s.list.Header.Text(at)
-	return canvasHeader.MatchString(header) || headerMaximum.MatchString(header) || gradesheet.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
+	return assignmentName(header) != header || headerMaximum.MatchString(header) || gradesheet.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
+}
+
+// idOfColumn returns the name under which an output folder remembers the grades of a column: the platform's id if the
+// header has one, and otherwise its title. Moodle's worksheet has only one such column, whose title is translated.
+func (f *filler) idOfColumn(at int) string {
+	header := f.sheet.list.Header.Text(at)
+	if id := headerID.FindString(header); id != "" || f.filling.IsMoodle {
+		return strings.Trim(id, " (|)")
+	}
+	return gradesheet.NormalizeTitle(assignmentName(header))
+}
+
+// assignmentName returns a header without what the platform has appended to the name of the assignment.
+func assignmentName(header string) string {
+	for _, pattern := range []*regexp.Regexp{canvasHeader, blackboardHeader, brightspaceHeader} {
+		if found := pattern.FindStringSubmatch(header); found != nil {
+			return found[1]
+		}
+	}
+	return header
 }
 
 // findColumn returns the index of the column to fill: the one with the given name or, if name is "", the only
@@ -63,16 +87,15 @@ func (s *Sheet) findColumn(name string) (int, error) {
 	}
 }
 
-// bestMatches returns the headers that fit a name best: exactly, in another letter case, or without the number
-// that Canvas appends.
+// bestMatches returns the headers that fit a name best: exactly, in another letter case, or without what the
+// platform appends.
 func bestMatches(headers []string, name string) []string {
-	withoutNumber := func(header string) string { return canvasHeader.ReplaceAllString(header, "$1") }
 	for _, differs := range []func(string) bool{
 		func(header string) bool { return header != name },
 		func(header string) bool { return gradesheet.NormalizeTitle(header) != gradesheet.NormalizeTitle(name) },
-		func(header string) bool { return withoutNumber(header) != name },
+		func(header string) bool { return assignmentName(header) != name },
 		func(header string) bool {
-			return gradesheet.NormalizeTitle(withoutNumber(header)) != gradesheet.NormalizeTitle(name)
+			return gradesheet.NormalizeTitle(assignmentName(header)) != gradesheet.NormalizeTitle(name)
 		},
 	} {
 		if fit := slices.DeleteFunc(slices.Clone(headers), differs); len(fit) > 0 {

@@ -84,8 +84,11 @@ func (f *filler) classify(r *row, d *Difference, agrees bool, resubmission strin
 	case r.isAccepted:
 		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
 		f.addAccepted(*d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer ||
-			f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student))
+			f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student) || f.unseen[r.at] != "")
 		return
+	case f.verifies && f.unseen[r.at] != "" && !grade.IsExcused():
+		d.Why = "the folder of submissions has work that the last batch did not see; run batch"
+		d.IsInDoubt, d.PlatformMayBeRight = true, true
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
 		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
 		d.PlatformMayBeRight, d.CanReplace = true, true
@@ -97,7 +100,7 @@ func (f *filler) classify(r *row, d *Difference, agrees bool, resubmission strin
 		return
 	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
 	case f.verifies && f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student),
-		f.verifies && len(r.results) == 0 && cell == needsGrading && !f.withoutProgram[r.at]:
+		f.verifies && len(r.results) == 0 && needsGrading.MatchString(cell) && !f.withoutProgram[r.at]:
 		d.Why = "the platform has a submission that was not graded; " + uploaded.DownloadAgain + "; if the new download lacks it too, verify with --accept " + d.SheetID
 	case f.verifies && len(r.results) == 0 && r.Reopened:
 		d.Why, d.PlatformMayBeRight = "the attempt is reopened and empty; to count an earlier attempt, give its score with decide --points", true

@@ -36,7 +36,7 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 	}{
 		{"the cell has the score", situation{cell: "80", handedIn: true}, ""},
 		{"an empty cell", situation{}, "fill"},
-		{"a cell that waits for a grade", situation{cell: needsGrading}, "fill"},
+		{"a cell that waits for a grade", situation{cell: "Needs Grading"}, "fill"},
 		{"a typed grade", situation{cell: "95", base: []string{"80"}}, "accept replace"},
 		{"a typed grade and a new score", situation{cell: "95", base: []string{"70"}}, "replace"},
 		{
@@ -121,11 +121,11 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 		{"a submission was not downloaded", situation{absent: true, handedIn: true}, offers{verify: "batch"}},
 		{
 			"a submission on Canvas was not downloaded",
-			situation{absent: true, cell: needsGrading}, offers{verify: "batch"},
+			situation{absent: true, cell: "Needs Grading"}, offers{verify: "batch"},
 		},
 		{
 			"the submission is typed text",
-			situation{absent: true, handedIn: true, cell: needsGrading, typedText: true}, offers{},
+			situation{absent: true, handedIn: true, cell: "Needs Grading", typedText: true}, offers{},
 		},
 		{"the grader failed", situation{graderFails: true}, offers{verify: "batch"}},
 		{

@@ -24,7 +24,9 @@ type filler struct {
 	conclusions        map[string]report.Conclusion    // by id
 	ids                map[int][]string                // the ids that each student has in the results
 	column             int                             // the index of the column to fill
-	columnID           string                          // the platform's id of that column, or ""
+	columnID           string                          // see idOfColumn
+	platform           platform                        // where that column comes from
+	unseen             map[int]string                  // for each student, the digests of what Options.Unseen has
 	sheetMax           maximum                         // the column's maximum points and decimal separator
 	step               result.Points                   // the unit to which Moodle rounds grades; 0 for other sheets
 	known              func(uploaded.Row) uploaded.Row // completes a row with what earlier sheets have shown
@@ -52,24 +54,42 @@ func (f *filler) fill() (Filling, error) {
 		}
 		if r.written != "" {
 			old := r.Row.Cells[f.column]
-			text = append(append(text, f.sheet.text[copied:old.Start]...), csvCell(r.written)...)
+			text = append(append(text, f.sheet.text[copied:old.Start]...), f.pointsCell(r.written)...)
 			copied = old.End
 		}
 		if err := f.compare(r); err != nil {
 			return Filling{}, err
 		}
 	}
-	f.warnOfEmptySections(rows)
+	f.doubtColumn(rows)
+	f.doubtAge(rows)
+	f.doubtEmptySections(rows)
 	f.warnOfUnknownVersions(rows)
-	f.filling.OtherColumns = f.otherColumns(rows)
-	f.filling.Text = append(text, f.sheet.text[copied:]...)
-	if !f.OnlyChanges {
+	f.warnOfNewAttempts(rows)
+	if f.verifies || f.filling.Doubts == nil {
+		return f.withText(append(text, f.sheet.text[copied:]...), rows)
+	}
+	return f.filling, nil
+}
+
+// withText returns the filling with its Text, given the whole filled sheet.
+func (f *filler) withText(text []byte, rows []*row) (Filling, error) {
+	if f.OnlyChanges {
+		whole := text
+		text = f.partialText(rows)
+		// Brightspace can export just the columns that remain, so only missing rows tell this file from a download.
+		mayBeExport := f.platform == brightspace && len(f.filling.Changes) == len(rows)
+		f.filling.IsPartial = len(text) < len(whole) && !mayBeExport
+	} else {
 		f.filling.Risks = f.uploadRisks(rows)
+	}
+	if text == nil {
 		return f.filling, nil
 	}
-	partial := f.partialText(rows)
-	f.filling.IsPartial = len(partial) < len(f.filling.Text)
-	f.filling.Text = partial
+	var err error
+	if f.filling.Text, err = f.sheet.encoding.NewEncoder().Bytes(text); err != nil {
+		return Filling{}, &Error{f.sheet.file, 0, err.Error(), useCSV}
+	}
 	return f.filling, nil
 }
 
@@ -320,6 +340,9 @@ func (f *filler) whyNoZero(at int, student gradesheet.Student) (why, advice stri
 	}
 	if why, advice := f.sheet.list.WhyNoZero(student); why != "" {
 		return why, advice
+	}
+	if f.unseen[at] != "" {
+		return "the folder of submissions has work that is not graded yet", "run batch"
 	}
 	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0)), ""
 }

@@ -15,6 +15,9 @@ func describeBase(base uploaded.Base) string {
 		if grade.Points != nil {
 			cell = grade.Points.String()
 		}
+		if grade.IsForeign {
+			cell = "foreign " + cell
+		}
 		cells = append(cells, cell+grade.Attempt)
 	}
 	return strings.Join(cells, " ")
@@ -34,11 +37,11 @@ func TestWhatFillRemembers(t *testing.T) {
 		{"an old download with a typed grade", situation{base: []string{"70"}, wasFilled: true, cell: "95"}, "70"},
 		{"verify sees the score", situation{base: []string{"80", "70"}, cell: "80", verify: true}, "80"},
 		{"fill sees the score", situation{base: []string{"80", "70"}, cell: "80", accept: true}, "80 70"},
-		{"the first sheet has the score", situation{cell: "80"}, "80"},
-		{"the score was typed", situation{base: []string{"70"}, cell: "80"}, "80"},
+		{"the first sheet has the score", situation{cell: "80"}, "foreign 80"},
+		{"the score was typed", situation{base: []string{"70"}, cell: "80"}, "foreign 80"},
 		{"an excused student", situation{base: []string{"70"}, cell: "EX", verify: true}, "70"},
 		{"a typed grade", situation{base: []string{"80"}, cell: "95", verify: true}, "80"},
-		{"the first sheet is verified", situation{cell: "70", verify: true}, "70"},
+		{"the first sheet is verified", situation{cell: "70", verify: true}, "-"},
 		{"a grade in the first sheet is accepted", situation{cell: "70", verify: true, accept: true}, "-"},
 		{"the first sheet has a grade without a submission", situation{cell: "70", verify: true, absent: true}, "-"},
 		{"the old grade is still there", situation{base: []string{"80", "70"}, cell: "70", verify: true}, "80 70"},

@@ -16,7 +16,16 @@ func TestWhatFillWrites(t *testing.T) {
 	}{
 		{"an empty cell with --keep", situation{keep: true}, "80"},
 		{"an old grade", situation{cell: "70", base: []string{"70"}}, "80"},
-		{"an old grade with --keep", situation{cell: "70", keep: true}, ""},
+		{"an old grade with --keep", situation{cell: "70", base: []string{"70"}, keep: true}, ""},
+		{"a grade in the first sheet", situation{cell: "70"}, ""},
+		{"a zero in the first sheet", situation{cell: "0"}, ""},
+		{"a grade in the first sheet with --replace", situation{cell: "70", replace: true}, "80"},
+		{"a typed grade that once agreed with the score", situation{cell: "70", base: []string{"foreign 70"}}, ""},
+		{"a typed grade that once agreed, and a written one", situation{cell: "70", base: []string{"foreign 70", "60"}}, ""},
+		{"a new attempt after a written grade", situation{cell: "Needs Grading(70.00)", base: []string{"70"}}, "80"},
+		{"an open attempt after a written grade", situation{cell: "In Progress (70.00)", base: []string{"70"}}, "80"},
+		{"a new attempt after a typed grade", situation{cell: "Needs Grading(95.00)", base: []string{"70"}}, ""},
+		{"a first attempt in British English", situation{cell: "Needs Marking"}, "80"},
 		{"a typed grade", situation{cell: "95", base: []string{"80"}}, ""},
 		{
 			"a typed grade with --replace",
@@ -78,7 +87,6 @@ func TestWhatFillWrites(t *testing.T) {
 			"an old export lacks a typed grade and --replace is given",
 			situation{readBefore: []string{plainSheet, "another"}, typedBefore: "95", replace: true}, "80",
 		},
-		{"an old export when nothing was typed", situation{readBefore: []string{plainSheet, "another"}}, "80"},
 		{"a new export lacks a typed grade", situation{readBefore: []string{"another"}, typedBefore: "95"}, "80"},
 		{"the last export lacks a typed grade", situation{readBefore: []string{plainSheet}, typedBefore: "95"}, "80"},
 	} {
@@ -101,6 +109,8 @@ func TestWhenFillWarns(t *testing.T) {
 			"an old export has the typed grade",
 			situation{readBefore: []string{plainSheet, "another"}, typedBefore: "95", cell: "95"}, false,
 		},
+		{"verify sees a new attempt", situation{cell: "Needs Grading(80.00)", verify: true}, true},
+		{"verify sees a first attempt", situation{cell: "Needs Grading", verify: true}, false},
 		{"a whole section gets 0", situation{absent: true, zeroMissing: true}, true},
 		{
 			"a whole section gets 0 and its column is titled Sections",
@@ -119,7 +129,8 @@ func TestWhenFillWarns(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := test.given.run(t).Warnings != nil; got != test.want {
+			filling := test.given.run(t)
+			if got := filling.Warnings != nil || filling.Doubts != nil; got != test.want {
 				t.Errorf("warns: got %t, want %t", got, test.want)
 			}
 		})

@@ -1,5 +1,6 @@
 // Package gradebook fills in the CSV grade sheets that learning platforms export and import, and verifies
 // them. It writes points into one column and leaves every other byte unchanged, or else writes only the changed rows.
+// To a plain roster, it adds that column.
 //
 // Invariants:
 //   - Only cells of the chosen column change, and only for students who have points or get
@@ -9,29 +10,34 @@
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
 //   - A score that is known to come from replaced files is held back.
-//   - A grade that was changed on the platform is replaced only on request.
+//   - A grade that the package did not write is replaced only on request.
+//   - Nothing is written while there is a [Doubt] about the sheet.
 //   - A worksheet whose dates show that it is older than one in Options.Known is refused.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
 //     Differences, the Accepted rows or the Reopened rows.
 package gradebook
 
 import (
-	"bytes"
 	"fmt"
 	"strings"
+
+	"golang.org/x/text/encoding"
 
 	"isrgrade/grader/internal/admin/uploaded"
 	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/inputfile"
 )
 
 // Sheet is a parsed grade sheet.
 type Sheet struct {
 	file string // for errors
-	text []byte
+	text []byte // CSV in UTF-8
 	list *gradesheet.List
+
+	encoding   encoding.Encoding // that of the file
+	isWorkbook bool              // the text was converted from an .xlsx file
+	isRoster   bool              // the last column is not in the file; see roster.go
 }
 
 // Error describes a problem with a sheet or with the options, and how to correct it.
@@ -47,24 +53,6 @@ func (e *Error) Error() string {
 		where = fmt.Sprintf("%s:%d", e.File, e.Line)
 	}
 	return fmt.Sprintf("%s: %s; %s", where, e.What, e.Want)
-}
-
-// Read parses a sheet: CSV in UTF-8 with a header row, perhaps below a title, and cells separated by
-// commas, semicolons or tabs. The file argument is used only in errors, which are of type *Error.
-func Read(file string, text []byte) (*Sheet, error) {
-	const useCSV = "use the CSV file as the platform exported it, or save it as CSV UTF-8"
-	if format := gradesheet.WorkbookFormat(text); format != "" {
-		return nil, &Error{file, 0, "this is " + format, useCSV}
-	}
-	if at := inputfile.IndexNonText(text); at >= 0 {
-		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return nil, &Error{file, line, "this is not UTF-8 text", useCSV}
-	}
-	list, problem := gradesheet.FromCSV(text)
-	if problem != nil {
-		return nil, &Error{file, problem.Line, problem.What, problem.Remedy}
-	}
-	return &Sheet{file, text, list}, nil
 }
 
 // Change is a cell whose points change.
@@ -83,7 +71,14 @@ type Unsure struct{ Student, Why string }
 
 // Filling is the result of filling a sheet.
 type Filling struct {
-	// Digest identifies a sheet that has no dates. MayBeOld is set if it was read before, and a different one since.
+	// Doubts are reasons to think that the sheet or the column is the wrong one. If there are any, a fill has no Text.
+	// ToConfirm has the ids that Options.Replace must name in addition, to write their scores all the same.
+	Doubts    []Doubt
+	ToConfirm []string
+	// IsRoster is set if the sheet is a plain list of students, to which Column was added.
+	IsRoster bool
+	// Digest identifies a sheet that has no dates. MayBeOld is set if it was read before, and a different one with some
+	// of its students since.
 	Digest   string
 	MayBeOld bool
 	// Warnings are sentences about the sheet that the instructor must see, although they change nothing.
@@ -124,8 +119,8 @@ type Filling struct {
 	// Options.Accept).
 	Accepted []Difference
 	Count    int // the number of students in the sheet
-	// OtherColumns has the headers of other columns that held more of these final scores than Column did, according to earlier
-	// sheets. If there are any, Column may belong to another assignment.
+	// OtherColumns has the headers of other columns for which these results were written, if none were for Column.
+	// Column may then belong to another assignment.
 	OtherColumns []string
 	// IsMoodle is set for Moodle's worksheet.
 	IsMoodle bool
@@ -165,6 +160,9 @@ type Options struct {
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []result.Result
 	NoProgram []result.Person
+	// Unseen lists the work in the class's folder that the last run did not see. Its authors get no zero, and
+	// [Sheet.Verify] names them.
+	Unseen []Unseen
 	// Gone lists the students whose submission was graded earlier, and has left the class's folder. They get no zero either.
 	Gone []result.Person
 	// AbsentID returns the id that the class's reports use for a student of the sheet who has no submission. If it is nil, the
@@ -184,7 +182,7 @@ type Options struct {
 	// ReadBefore holds the [Filling.Digest] of the earlier sheets, in the order in which they were first read.
 	ReadBefore []string
 	// Accept names the students whose cell is to count as right, although it differs from the results. Replace names those who
-	// get the final score even if their cell was changed on the platform. Each name is looked up in the sheet first. If that
+	// get the final score whatever their cell has, and despite any [Doubt]. Each name is looked up in the sheet first. If that
 	// fails and FindID is not nil, FindID is asked for the id of the submission with that name.
 	Accept, Replace []string
 	FindID          func(name string) (string, error)
@@ -216,7 +214,11 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
-	at, err := s.findColumn(options.Column)
+	s, name, err := s.withColumnFor(options.Column, verifies)
+	if err != nil {
+		return Filling{}, err
+	}
+	at, err := s.findColumn(name)
 	if s.list.IsMoodleGradebook() && (err != nil || options.OnlyChanges) {
 		return Filling{}, s.needWorksheet()
 	}
@@ -232,27 +234,38 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	}
 	f := s.newFiller(at, sheetMax, options)
 	f.verifies = verifies
-	f.filling.AllowsOnlyChanges = f.allowsPartial()
-	if options.OnlyChanges && !f.filling.AllowsOnlyChanges {
-		return Filling{}, &Error{s.file, 0, "--write-changes is for the grades in Moodle's worksheet or Canvas's export", "for this sheet, give --write"}
-	}
-	if err := f.observe(results); err != nil {
-		return Filling{}, err
-	}
-	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
-		return Filling{}, s.needWorksheet()
-	}
-	f.checkOrder()
-	if options.Conclude != nil {
-		f.conclusions = options.Conclude(f.observed)
-	}
-	if f.accepted, err = f.rowsNamed("--accept", options.Accept); err != nil {
-		return Filling{}, err
-	}
-	if f.replaced, err = f.rowsNamed("--replace", options.Replace); err != nil {
+	if err := f.prepare(results); err != nil {
 		return Filling{}, err
 	}
 	return f.fill()
+}
+
+// prepare checks the options against the sheet, and finds the rows of the results and of the students that they name.
+func (f *filler) prepare(results []result.Result) (err error) {
+	s := f.sheet
+	f.filling.AllowsOnlyChanges = f.allowsPartial()
+	if f.OnlyChanges && !f.filling.AllowsOnlyChanges {
+		const what = "--write-changes is for an assignment's points in Canvas, Moodle, Blackboard or Brightspace"
+		return &Error{s.file, 0, what, "for this sheet, give --write"}
+	}
+	if err := f.checkMaximum(results); err != nil {
+		return err
+	}
+	if err := f.observe(results); err != nil {
+		return err
+	}
+	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
+		return s.needWorksheet()
+	}
+	f.checkOrder()
+	if f.Conclude != nil {
+		f.conclusions = f.Conclude(f.observed)
+	}
+	if f.accepted, err = f.rowsNamed("--accept", f.Accept); err != nil {
+		return err
+	}
+	f.replaced, err = f.rowsNamed("--replace", f.Replace)
+	return err
 }
 
 // needWorksheet returns the error for an export of Moodle's gradebook that cannot be filled.
@@ -266,13 +279,17 @@ func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
 	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{},
 		noZeroReason: map[int]string{},
 		ids:          map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
+	f.unseen = map[int]string{}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{},
 		HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
-	f.columnID = columnID(f.filling.Column)
 	f.known = uploaded.Rows(options.Known).Updater()
-	f.filling.IsMoodle = s.list.ParticipantPrefix() != "" || s.list.Worksheet.MaximumColumn >= 0
+	f.filling.IsRoster = s.isRoster
+	f.platform = s.platformOf(at)
+	f.filling.IsMoodle = f.platform == moodle
+	f.columnID = f.idOfColumn(at)
 	decimals, isUniform := s.decimals(at, sheetMax)
-	f.filling.HasExportedNumbers = isUniform
+	// A download from Brightspace has no sign that is known to tell it from a filled file.
+	f.filling.HasExportedNumbers = isUniform || f.platform == brightspace
 	if f.filling.IsMoodle {
 		f.step = []result.Points{100, 10, 1}[min(decimals, 2)] // the precision of the sheet's grades, in hundredths of a point
 	}

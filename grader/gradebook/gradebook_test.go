@@ -69,7 +69,7 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 		line       int // of the row that gets the points; 0 for none
 	}{
 		{"the platform's id", canvasSheet, resultOf("501", 100), 3},
-		{"another id of the same student", canvasSheet, resultOf("s502", 100), 5},
+		{"another id of the same student", canvasSheet, resultOf("s501", 100), 3},
 		{"the login", canvasSheet, resultOf("ADA", 100), 3},
 		{"an id before a login: the results of a class that GitHub named", canvasSheet, result.Result{ID: "emmy", Keys: []string{"emmy", "501"}, MaxScore: 10000, Score: 1}, 3},
 		{"Moodle's participant", moodleSheet, resultOf("501", 100), 2},
@@ -184,7 +184,8 @@ func TestPythonsCSVReaderSeesOnlyTheColumnChanged(t *testing.T) {
 		return rows
 	}
 	before := read([]byte(canvasSheet))
-	after := read(fill(t, canvasSheet, "Replication (123)", false, resultOf("501", 3333), resultOf("502", 0)).Text)
+	options := Options{Column: "Replication (123)", Replace: []string{"502"}}
+	after := read(fillWith(t, canvasSheet, options, resultOf("501", 3333), resultOf("502", 0)).Text)
 	before[2][5], before[3][5] = "33.33", "0"
 	if fmt.Sprint(after) != fmt.Sprint(before) {
 		t.Errorf("Python read\n%q\nwant\n%q", after, before)
@@ -199,7 +200,9 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		records := [][]string{{"ID", word.Draw(t, "header") + "x", "Grade", "more"}}
 		count := rapid.IntRange(0, 5).Draw(t, "rows")
 		var results []result.Result
+		options := Options{Column: "Grade"}
 		for i := range count {
+			options.Replace = append(options.Replace, fmt.Sprint(i+1))
 			records = append(records, []string{fmt.Sprint(i + 1), word.Draw(t, "cell"), rapid.SampledFrom([]string{"", "1", "99.5"}).Draw(t, "grade"), word.Draw(t, "last")})
 			results = append(results, resultOf(fmt.Sprint(i+1), result.Points(rapid.IntRange(0, 10000).Draw(t, "score"))))
 		}
@@ -213,7 +216,7 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		filling, err := sheet.Fill(results, "Grade", false)
+		filling, err := sheet.FillWith(results, options)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -264,7 +267,7 @@ func FuzzSheet(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if filling, err := sheet.Fill(nil, "", false); err == nil && !bytes.Equal(filling.Text, text) {
+		if filling, err := sheet.Fill(nil, "", false); err == nil && !filling.IsRoster && !bytes.Equal(filling.Text, text) {
 			t.Fatalf("without results the sheet changes to %q", filling.Text)
 		}
 	})

@@ -19,7 +19,7 @@ func Observe(file string, content []byte, submissions []result.Result, options O
 	if err != nil {
 		return nil, err
 	}
-	sheet := &Sheet{file, content, roster.List()}
+	sheet := &Sheet{file: file, text: content, list: roster.List()}
 	column := sheet.list.Worksheet.GradeColumn
 	sheetMax, _ := sheet.findMaximum(column) // it only helps to compare cells
 	f := sheet.newFiller(column, sheetMax, options)
@@ -73,6 +73,17 @@ func (f *filler) checkAge() error {
 		older.Of, result.Person{ID: student.DisplayID, Name: student.Name}.Label(), date, older.Known)
 	return &Error{f.sheet.file, student.Row.Line, what,
 		"download the worksheet again, and give the new file, which your browser may save under another name"}
+}
+
+// warnOfNewAttempts warns of cells in which Blackboard shows an old grade and a later attempt. The sheet does not tell
+// whether that attempt is the graded one.
+func (f *filler) warnOfNewAttempts(rows []*row) {
+	for _, r := range rows {
+		if f.verifies && !r.isAccepted && len(r.results) > 0 && f.hasGrade(r.Row) && needsGrading.MatchString(r.cell) {
+			const text = "the cell of %s says %q. If that attempt is not in your download, %s"
+			f.filling.Warnings = append(f.filling.Warnings, fmt.Sprintf(text, r.label(), r.cell, uploaded.DownloadAgain))
+		}
+	}
 }
 
 // warnOfUnknownVersions warns if files were graded before any worksheet had shown their date.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/table"
 )
 
@@ -13,7 +14,15 @@ import (
 
 // allowsPartial reports whether the platform is known to import a sheet that lacks rows and columns.
 func (f *filler) allowsPartial() bool {
-	return f.sheet.list.IsCanvas() || f.filling.IsMoodle && f.column == f.sheet.list.Worksheet.GradeColumn
+	switch f.platform {
+	case moodle:
+		return f.column == f.sheet.list.Worksheet.GradeColumn
+	case brightspace:
+		return slices.ContainsFunc(f.sheet.list.Header.Texts(), func(title string) bool {
+			return slices.Contains(brightspaceIDs(), gradesheet.NormalizeTitle(title))
+		})
+	}
+	return f.platform != noPlatform
 }
 
 // partialText returns a sheet with only the rows that were written, or nil if there are none.
@@ -24,17 +33,16 @@ func (f *filler) partialText(rows []*row) []byte {
 	list := f.sheet.list
 	lines := []string{f.partialLine(list.Header, "")}
 	for _, other := range list.Rows {
-		if list.IsCanvas() && !list.HasID(other) && f.sheetMax.text != "" && other.Text(f.column) == f.sheetMax.text {
+		if f.platform == canvas && !list.HasID(other) && f.sheetMax.text != "" && other.Text(f.column) == f.sheetMax.text {
 			lines = append(lines, f.partialLine(other, "")) // "Points Possible"
 			break
 		}
 	}
 	for _, r := range rows {
 		if r.written != "" {
-			lines = append(lines, f.partialLine(r.Row, csvCell(r.written)))
+			lines = append(lines, f.partialLine(r.Row, f.pointsCell(r.written)))
 		}
 	}
-	const byteOrderMark = "\ufeff"
 	if bytes.HasPrefix(f.sheet.text, []byte(byteOrderMark)) {
 		lines[0] = byteOrderMark + lines[0]
 	}
@@ -51,22 +59,17 @@ func (f *filler) partialLine(row table.Row, points string) string {
 	list := f.sheet.list
 	var cells []string
 	for at := range list.Header.Cells {
-		isNeeded := !list.IsFeedbackColumn(at)
-		if list.IsCanvas() {
-			isNeeded = list.IsCanvasStudentColumn(at)
-		}
 		switch {
 		case at == f.column && points != "":
 			cells = append(cells, points)
-		case at != f.column && !isNeeded:
+		case at != f.column && !f.isImported(at):
 		case at < len(row.Cells):
 			cells = append(cells, string(f.sheet.text[row.Cells[at].Start:row.Cells[at].End]))
 		default:
 			cells = append(cells, "")
 		}
 	}
-	separator := f.sheet.text[list.Header.Cells[0].End:list.Header.Cells[1].Start]
-	return strings.Join(cells, string(separator))
+	return strings.Join(cells, f.sheet.separator())
 }
 
 // uploadRisks returns the value of [Filling.Risks].

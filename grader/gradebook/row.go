@@ -62,7 +62,7 @@ func (f *filler) readPeople() (people uploaded.Rows) {
 // acceptance returns what is stored when the user accepts a row: its cell, final scores and status. The acceptance lasts only
 // while these stay the same.
 func (f *filler) acceptance(r *row) uploaded.Acceptance {
-	a := uploaded.Acceptance{Cell: f.grade(r.cell)}
+	a := uploaded.Acceptance{Cell: f.grade(r.cell), Ungraded: f.unseen[r.at]}
 	for _, scored := range r.scored() {
 		a.Scores = append(a.Scores, scored.Score)
 		a.Ungraded += f.conclusions[scored.ID].Ungraded
@@ -110,35 +110,10 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	return resubmission
 }
 
-// otherColumns detects that the user may be filling the wrong column. For each column, it counts the students whose final
-// score an earlier fill or verification left in that column. It returns the headers of the columns with a higher count than
-// the column being filled.
-func (f *filler) otherColumns(rows []*row) (titles []string) {
-	scores := map[string]int{} // for each column id, the number of students whose final score is there
-	for _, r := range rows {
-		if r.scoreIs(r.person.Base) {
-			scores[f.columnID]++
-		}
-		for id, cell := range r.person.OtherColumns {
-			if r.scoreIs(cell.Base) {
-				scores[id]++
-			}
-		}
-	}
-	for _, title := range f.sheet.list.Header.Texts() {
-		if scores[columnID(title)] > scores[f.columnID] {
-			titles = append(titles, title)
-		}
-	}
-	return titles
-}
-
 func (r *row) scoreIs(base uploaded.Base) bool {
 	scored := r.scored()
 	return len(scored) == 1 && len(base) > 0 && base[0].Agrees(scored[0].Score, scored[0].MaxScore)
 }
-
-func columnID(title string) string { return strings.Trim(headerID.FindString(title), " (|)") }
 
 // rowsNamed returns the indices of the students who are named in the values of --accept or --replace. The flag argument is
 // used in errors.

@@ -10,16 +10,16 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// warnOfEmptySections warns of each section that gets zeros although nobody in it has a submission. Canvas's download
-// follows the section that is selected, so it may simply lack them.
-func (f *filler) warnOfEmptySections(rows []*row) {
+// doubtEmptySections doubts the zeros of each section in which nobody has a submission. Canvas's download follows the
+// section that is selected, so it may simply lack them.
+func (f *filler) doubtEmptySections(rows []*row) {
 	column := slices.IndexFunc(f.sheet.list.Header.Texts(), func(title string) bool {
 		return strings.EqualFold(title, "section") || strings.EqualFold(title, "sections")
 	})
 	if column < 0 {
 		return
 	}
-	zeros, hasSubmission := map[string]int{}, map[string]bool{}
+	zeros, hasSubmission := map[string][]*row{}, map[string]bool{}
 	for _, r := range rows {
 		section := r.Row.Text(column)
 		_, isWaiting := f.ungraded[r.at]
@@ -29,7 +29,7 @@ func (f *filler) warnOfEmptySections(rows []*row) {
 				hasSubmission[name] = true
 			}
 		case len(r.results) == 0 && r.written != "":
-			zeros[section]++
+			zeros[section] = append(zeros[section], r)
 		}
 	}
 	// The download of any one of a student's sections would have the submission.
@@ -38,10 +38,12 @@ func (f *filler) warnOfEmptySections(rows []*row) {
 		if section == "" || slices.ContainsFunc(sectionsIn(section), isDownloaded) {
 			continue
 		}
-		const text = "nobody in the section %q has a submission, and %s 0. If your download lacks that section, " +
-			"do not upload this: grade it too, or omit --zero-missing"
-		students := textfmt.Plural(zeros[section], "student gets", "students get")
-		f.filling.Warnings = append(f.filling.Warnings, fmt.Sprintf(text, section, students))
+		const text = "nobody in the section %q has a submission, and %s 0"
+		f.doubt(zeros[section], Doubt{
+			What:   fmt.Sprintf(text, section, textfmt.Plural(len(zeros[section]), "student would get", "students would get")),
+			Want:   "if your download lacks that section, grade it too, or omit --zero-missing",
+			Unless: "nobody in that section has handed in anything",
+		})
 	}
 }
 

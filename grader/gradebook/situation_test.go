@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"fmt"
+	"strings"
 	"testing"
 
 	"isrgrade/grader/internal/admin/uploaded"
@@ -154,7 +155,10 @@ func (s situation) knownRow(keys []string) uploaded.Row {
 	known.Keys = keys
 	known.Submission = uploaded.Submission{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {
-		known.Base = append(known.Base, gradeOf(cell))
+		points, isForeign := strings.CutPrefix(cell, "foreign ")
+		grade := gradeOf(points)
+		grade.IsForeign = isForeign
+		known.Base = append(known.Base, grade)
 	}
 	if s.writtenInto != "" {
 		known.Base[0].Attempt = s.writtenInto

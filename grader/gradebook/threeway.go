@@ -18,7 +18,8 @@ type state int
 
 const (
 	neitherChanged state = iota // the cell equals the final score
-	noBase                      // the cell differs from the score, and no earlier sheet gave it a base
+	noBase                      // the cell has no points, and no earlier sheet gave it a base
+	foreign                     // the cell has a grade that did not come from one that isrgrade wrote
 	oursChanged                 // the cell is empty or unchanged on the platform, but differs from the score
 	undone                      // the score was written a second time, but the cell still has its old grade
 	theirsChanged               // the score still equals the base, but the cell was changed on the platform
@@ -43,6 +44,7 @@ var rules = [...]struct {
 }{
 	neitherChanged: {},
 	noBase:         {false, fillIt, "fill this sheet, and upload it"},
+	foreign:        {true, acceptOrReplace, "isrgrade has no record of writing that grade"},
 	oursChanged:    {false, fillIt, "fill this sheet, and upload it"},
 	undone:         {false, acceptOrReplace, "it is as before the upload, so either you skipped that or the platform undoes it, as a late policy does"},
 	theirsChanged:  {true, acceptOrReplace, "it was changed on the platform"},
@@ -56,11 +58,14 @@ func (f *filler) stateOf(r *row, agrees bool) state {
 	if agrees {
 		return neitherChanged
 	}
+	if cell.Points != nil && !base.HasWritten() {
+		return foreign
+	}
 	if len(base) == 0 {
 		return noBase
 	}
 	ours := len(scored) == 1 && !r.scoreIs(base)
-	theirs := base.IsChanged(cell) || cell.Text != ""
+	theirs := cell.Points != nil && !base.MayReplace(cell) || cell.Text != ""
 	switch {
 	case ours && theirs:
 		return bothChanged
@@ -103,9 +108,7 @@ func (f *filler) nextBase(r *row) uploaded.Base {
 	isNews := f.verifies || len(base) == 0 || base.IsChanged(cell)
 	switch {
 	case r.state == neitherChanged && isNews && cell.Text == "":
-		return uploaded.Base{cell}
-	// Make the cell the base, so that it does not count as changed on the platform, and the first fill overwrites it.
-	case r.state == noBase && f.verifies && r.why == "" && !r.isAccepted:
+		cell.IsForeign = cell.Points != nil && !base.MayReplace(cell)
 		return uploaded.Base{cell}
 	case r.state != neitherChanged && r.isAccepted, len(base) == 0:
 		return base.Protected(cell)
@@ -147,7 +150,7 @@ func (f *filler) advise(d *Difference, r *row) {
 	if earlier := f.earlierAcceptance(r); earlier != "" && (d.IsConflict || d.PlatformMayBeRight) {
 		d.WasAccepted, d.PlatformMayBeRight = true, true
 		d.Why = strings.TrimPrefix(r.why+"; "+earlier, "; ")
-	} else if d.IsChanged && r.person.Base[0].Points != nil {
+	} else if d.IsChanged && r.state != foreign && r.person.Base[0].Points != nil {
 		known := r.person.Base[0]
 		d.Known = f.formatPoints(uploaded.Scale(*known.Points, known.Max, f.sheetMax.points))
 	}

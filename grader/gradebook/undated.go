@@ -11,13 +11,24 @@ import (
 // Unlike Moodle's worksheet, Canvas's export has no dates. One that was read before, with a different one since, is
 // either old, or the grades have returned to what they were. This file keeps it from undoing a grade that was typed.
 
+// checkOrder sets Filling.MayBeOld. The export of another section says nothing about the age of this one, so only a
+// later sheet with one of the same students counts.
 func (f *filler) checkOrder() {
-	if f.filling.IsMoodle {
+	if f.filling.IsMoodle || f.filling.IsRoster {
 		return
 	}
 	f.filling.Digest = fmt.Sprintf("%.8x", sha256.Sum256(f.sheet.text))
-	at := slices.Index(f.ReadBefore, f.filling.Digest)
-	f.filling.MayBeOld = at >= 0 && at < len(f.ReadBefore)-1
+	if at := slices.Index(f.ReadBefore, f.filling.Digest); at >= 0 && at < len(f.ReadBefore)-1 {
+		f.filling.MayBeOld = slices.ContainsFunc(f.people, func(person uploaded.Row) bool {
+			return f.known(person).Export != f.filling.Digest
+		})
+	}
+	if f.filling.MayBeOld {
+		return
+	}
+	for at := range f.people {
+		f.people[at].Export = f.filling.Digest
+	}
 }
 
 // laterGrade returns a grade that was typed or accepted after this sheet was first read, and that it lacks, or "".

@@ -30,9 +30,13 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if ctx.Bool("write") && ctx.Bool("write-changes") {
 		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
 	}
-	book, download, filling, err := processSheet(ctx, 1, (*gradebook.Sheet).FillWith)
+	book, download, filling, err := processSheet(c, ctx, 1, (*gradebook.Sheet).FillWith)
 	if err != nil {
 		return err
+	}
+	writes := ctx.Bool("write") || ctx.Bool("write-changes")
+	if writes && filling.Doubts != nil {
+		return usage.Errorf("nothing is written: %s", describeDoubts(ctx, filling))
 	}
 	isOwnFile := book.IsFilledFile(ctx.String("sheet"), gradebook.Filling{Text: download, HasExportedNumbers: true})
 	if isOwnFile && len(filling.Changes) == 0 {
@@ -44,7 +48,6 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	isOld := book.HasFilled(download)
-	writes := ctx.Bool("write") || ctx.Bool("write-changes")
 	filling.File = cmp.Or(ctx.Args().First(), defaultFilledName(ctx))
 	if writes {
 		if err := writeFilled(c, ctx, book, filling); err != nil {
@@ -58,25 +61,60 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if err := c.Print(func(out io.Writer) { display.GradeChanges(out, filling, book, sameSheet(ctx, book, filling)) }); err != nil {
 		return err
 	}
-	if filling.OtherColumns != nil {
-		fmt.Fprintf(c.Stderr, "warning: these results are already in the column %s. If %s is another assignment, do not upload this; give its own output folder as --results.\n",
-			textfmt.Visible(strings.Join(filling.OtherColumns, ", ")), textfmt.Visible(filling.Column))
-	}
 	printWarnings(c, filling)
-	if filling.MayBeOld && len(filling.Changes) > 0 {
-		const text = "warning: %s was read before, and a different sheet since. If it is an old export, do not upload " +
-			"the result: it could replace grades that were given since.\n"
-		fmt.Fprintf(c.Stderr, text, textfmt.Visible(ctx.String("sheet")))
-	} else if isOld {
+	if filling.Doubts != nil {
+		fmt.Fprintf(c.Stderr, "warning: %s\n", describeDoubts(ctx, filling))
+		return nil
+	}
+	if isOld {
 		fmt.Fprintf(c.Stderr, "warning: %s was filled before. If you uploaded that file, download the sheet again and fill the new one: "+
 			"an old download does not show the grades that were given since.\n", textfmt.Visible(ctx.String("sheet")))
 	}
-	if !writes {
+	switch {
+	case filling.IsRoster && !writes:
+		fmt.Fprintln(c.Stderr, "Nothing is written yet; --write writes the roster with a new column of scores.")
+	case filling.IsRoster:
+		fmt.Fprintf(c.Stderr, "Written to %s, which is the roster with a new column of scores.\n", textfmt.Visible(filling.File))
+	case !writes:
 		fmt.Fprintf(c.Stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
-	} else {
+	default:
 		adviseUpload(c, ctx, filling, report.NeedsAttention(book.Index(), report.SheetGaps{}))
 	}
 	return nil
+}
+
+// describeDoubts says why a sheet is not filled, and how to fill it all the same.
+func describeDoubts(ctx *cli.Context, filling gradebook.Filling) string {
+	var lines, conditions []string
+	for _, doubt := range filling.Doubts {
+		lines = append(lines, fmt.Sprintf("%s: %s; %s.", ctx.String("sheet"), doubt.What, doubt.Want))
+		conditions = append(conditions, doubt.Unless)
+	}
+	advice := "If " + strings.Join(conditions, ", and ") + ", confirm each student with --replace"
+	if filling.ToConfirm == nil {
+		lines = append(lines, advice+" in grades fill.")
+	} else {
+		lines = append(lines, advice+":", "  "+confirmingCommand(ctx, filling))
+	}
+	for i, line := range lines {
+		lines[i] = textfmt.Visible(line)
+	}
+	return strings.Join(lines, "\n")
+}
+
+// confirmingCommand returns the running "grades fill", with the students who overrule its doubts added to --replace.
+func confirmingCommand(ctx *cli.Context, filling gradebook.Filling) string {
+	ids := strings.Join(slices.Concat(ctx.StringSlice("replace"), filling.ToConfirm), ",")
+	flags := append(sheetArgs(ctx, ctx.String("sheet")), "--replace", ids)
+	for _, name := range []string{"keep", "zero-missing", "write", "write-changes"} {
+		if ctx.Bool(name) {
+			flags = append(flags, "--"+name)
+		}
+	}
+	if !ctx.Bool("write") && !ctx.Bool("write-changes") {
+		flags = append(flags, writeFlag(filling))
+	}
+	return suggest.Command("grades fill --results %s %s", ctx.String("results"), append(flags, ctx.Args().Slice()...))
 }
 
 // writeFlag returns the flag of "grades fill" that writes the safest file that the sheet's platform imports.
@@ -121,7 +159,11 @@ func defaultFilledName(ctx *cli.Context) string {
 		suffix = "-changes"
 	}
 	extension := filepath.Ext(sheet)
-	return strings.TrimSuffix(sheet, extension) + suffix + extension
+	stem := strings.TrimSuffix(sheet, extension)
+	if strings.EqualFold(extension, ".xlsx") { // a workbook is filled as CSV
+		extension = ".csv"
+	}
+	return stem + suffix + extension
 }
 
 // writeFilled atomically writes the filled sheet or, if there is nothing to write, removes the outdated one. It touches an
@@ -139,7 +181,7 @@ func writeFilled(c *console.Console, ctx *cli.Context, book class.Gradebook, fil
 		return usage.Errorf("%s already exists, and is not as grades fill wrote it from this output folder; give another name for the filled sheet, as the last argument", name)
 	}
 	osfile.RemoveLeftovers(filepath.Dir(name), func(destination string) bool { return destination == filepath.Base(name) })
-	return inputs.Replace(name, filling.Text, 0o644)
+	return inputs.Replace(name, filling.Text, osfile.PrivateMode(filepath.Dir(name)))
 }
 
 func removeOutdated(c *console.Console, inputs outfile.Inputs, book class.Gradebook, names []string) error {

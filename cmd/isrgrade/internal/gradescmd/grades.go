@@ -29,7 +29,7 @@ import (
 func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:        "grades",
-		Usage:       "fill in a Canvas or Moodle grade sheet, and verify the upload",
+		Usage:       "fill in a platform's grade sheet or a roster, and verify the upload",
 		Description: "Example: isrgrade grades fill --results graded --sheet grades.csv",
 		Subcommands: []*cli.Command{gradesFillCommand(c), gradesVerifyCommand(c)},
 	}
@@ -40,21 +40,22 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 		Name:      "fill",
 		Usage:     "fill in a downloaded grade sheet",
 		ArgsUsage: "[NEWFILE]",
-		Description: "The sheet is Canvas's gradebook export or Moodle's grading worksheet. Students are " +
+		Description: "The sheet is Moodle's grading worksheet, or the gradebook of Canvas, Blackboard or Brightspace. " +
+			"It may also be a plain roster, which gets a column of scores. Students are " +
 			"matched by id, login, email address or Moodle group.\n\n" +
 			"By default the command only shows what would change. With --write-changes it saves the changed " +
 			"rows as NEWFILE, whose default is the sheet's name with -changes added; upload that file. --write saves the whole " +
 			"sheet instead, with -filled added. Both replace only a file that this command wrote, and that nobody has edited.\n\n" +
-			"A grade that was changed on the platform since the last fill or verify is left alone, and listed.\n\n" +
+			"A grade that this command did not write is left alone, and listed.\n\n" +
 			"Example: isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --column Replication\n" +
 			"         isrgrade grades fill --results graded --sheet grades.csv \\\n" +
 			"             --write-changes",
 		Flags: append(sheetFlags(),
 			cmdflag.Toggle("keep", "leave the cells that already have a grade"),
-			&cli.StringSliceFlag{Name: "replace", Usage: "write the final score of the students `ID,...`, although their grade was changed on the platform"},
+			&cli.StringSliceFlag{Name: "replace", Usage: "write the final score of the students `ID,...`, even over a grade that isrgrade did not write"},
 			cmdflag.Toggle("zero-missing", "give 0 to the students who handed in nothing"),
-			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to Canvas or Moodle"),
+			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to the platform"),
 			cmdflag.Toggle("write", "write the whole filled sheet to a new file"),
 		),
 		Action: c.Action(fill),
@@ -80,14 +81,14 @@ func gradesVerifyCommand(c *console.Console) *cli.Command {
 func sheetFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "results", Usage: "the output folder of isrgrade batch, or the results.json `FILE` in it"},
-		&cli.StringFlag{Name: "sheet", Usage: "the CSV `FILE` downloaded from the platform"},
+		&cli.StringFlag{Name: "sheet", Usage: "the CSV `FILE` downloaded from the platform, or a roster"},
 		&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column of points (needed if several columns could be meant)"},
 		cmdflag.Toggle("scale", "convert the points to the sheet's maximum"),
 	}
 }
 
 func verify(c *console.Console, ctx *cli.Context) error {
-	book, download, verified, err := processSheet(ctx, 0, (*gradebook.Sheet).Verify)
+	book, download, verified, err := processSheet(c, ctx, 0, (*gradebook.Sheet).Verify)
 	if err != nil {
 		return err
 	}
@@ -105,6 +106,9 @@ func verify(c *console.Console, ctx *cli.Context) error {
 		agrees = display.Verification(out, verified, book, sameSheet(ctx, book, verified))
 	})
 	printWarnings(c, verified)
+	if verified.Doubts != nil {
+		fmt.Fprintf(c.Stderr, "warning: %s\n", describeDoubts(ctx, verified))
+	}
 	switch {
 	case book.HasFilled(download) && slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return d.CanFill }):
 		fmt.Fprintf(c.Stderr, "note: %s is the same as a download that was filled before, so either it is old or the upload changed nothing\n", textfmt.Visible(file))
@@ -128,7 +132,9 @@ const maxSheetSize = 64 * inputfile.MiB
 type sheetProcess func(*gradebook.Sheet, []result.Result, gradebook.Options) (gradebook.Filling, error)
 
 // processSheet reads the results and the sheet that the flags name, and applies process to them.
-func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book class.Gradebook, download []byte, filling gradebook.Filling, err error) {
+func processSheet(
+	c *console.Console, ctx *cli.Context, maxArgs int, process sheetProcess,
+) (book class.Gradebook, download []byte, filling gradebook.Filling, err error) {
 	file := ctx.String("sheet")
 	if ctx.String("results") == "" || file == "" || ctx.NArg() > maxArgs {
 		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: %s",
@@ -151,6 +157,9 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 	if err != nil {
 		return book, nil, filling, usage.Wrap(err)
 	}
+	if err := findUnseen(c, ctx, &book); err != nil {
+		return book, nil, filling, err
+	}
 	filling, err = process(sheet, book.Results, book.SheetOptions(gradebook.Options{
 		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"),
 		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"), WasFilled: book.HasFilled(download),
@@ -164,6 +173,20 @@ func processSheet(ctx *cli.Context, maxArgs int, process sheetProcess) (book cla
 		err = fmt.Errorf("%s: no row matches any submission, such as %s; %s", file, textfmt.Visible(filling.Unknown[0]), advice)
 	}
 	return book, download, filling, usage.Wrap(err)
+}
+
+// findUnseen looks for work that the last batch did not see. If that fails, only a zero or a verification could be wrong.
+func findUnseen(c *console.Console, ctx *cli.Context, book *class.Gradebook) error {
+	defer c.DelayExit()() // an archive is unpacked into a temporary folder
+	own := []string{ctx.String("sheet")}
+	// The folders of old releases have no settings, and neither has a results file that was copied elsewhere.
+	if cfg, err := setup.LastConfig(book.Folder(), class.Recall(book.Folder())); err == nil {
+		own = append(own, cfg.Files()...)
+	}
+	if err := book.FindUnseen(own); err != nil && (ctx.Command.Name == "verify" || ctx.Bool("zero-missing")) {
+		return usage.Wrap(err)
+	}
+	return nil
 }
 
 // noteIfNotStored prints a note if err is not nil. The error comes from recording in the output folder that a grade sheet
@@ -186,7 +209,7 @@ func sameSheet(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling
 		if name == "fill" {
 			flags = append(flags, writeFlag(filling))
 		}
-		if filling.MayBeOld && filling.Warnings != nil { // these ask for a new export
+		if filling.MayBeOld && (name == "fill" || filling.Warnings != nil) { // these need a new export
 			flags = append(sheetArgs(ctx, "NEW_DOWNLOAD"), flags...)
 			return suggest.Example("grades %s --results %s %s", name, ctx.String("results"), flags)
 		}

@@ -73,6 +73,7 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i, row := range sheet.Rows {
 			sheet.Rows[i] = uploaded.Row{Student: row.Student, Submission: row.Submission, Snapshot: row.Snapshot}
+			sheet.Rows[i].Export = row.Export
 			if row.Typed != nil {
 				sheet.Rows[i].Typed = row.Typed
 				sheet.Rows[i].Column = row.Column

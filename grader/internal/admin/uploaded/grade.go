@@ -17,6 +17,8 @@ type Grade struct {
 	// Attempt is set for a grade that was written after Moodle had reopened the submission, until a sheet shows a later
 	// attempt. It is the date in that row.
 	Attempt string `json:"attempt,omitempty"`
+	// IsForeign is set for a grade in a [Base] that agreed with the results, but that "grades fill" did not write.
+	IsForeign bool `json:"foreign,omitempty"`
 }
 
 // IsExcused reports whether the cell has Canvas's word for an excused student, which agrees with every score.
@@ -75,6 +77,16 @@ func (b Base) IsChanged(cell Grade) bool {
 
 // Has reports whether the cell holds one of the grades in the base.
 func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.shows) }
+
+// MayReplace reports whether "grades fill" wrote the cell's grade, or was told to replace it.
+func (b Base) MayReplace(cell Grade) bool {
+	return slices.ContainsFunc(b, func(known Grade) bool { return !known.IsForeign && cell.shows(known) })
+}
+
+// HasWritten reports whether the base has any grade that "grades fill" wrote.
+func (b Base) HasWritten() bool {
+	return slices.ContainsFunc(b, func(known Grade) bool { return known.Points != nil && !known.IsForeign })
+}
 
 // HasSurvived reports whether the cell still has the old grade that "grades fill" last replaced. Then either the filled sheet
 // was not uploaded, or the platform has undone the change, as a late policy does.

@@ -37,7 +37,9 @@ type Row struct {
 	Typed      *Grade     `json:"typed,omitempty"`
 	Submission Submission `json:"submission,omitzero"`
 	Snapshot   Snapshot   `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
-	// Column is the platform's id of the sheet's column that the remembered grade belongs to, or "" if the sheet gives no id.
+	// Export is the digest of the newest sheet without dates that had this person. Releases up to 1.18.0 stored none.
+	Export string `json:"export,omitempty"`
+	// Column identifies the sheet's column that the remembered grade belongs to. It is "" for Moodle's worksheet.
 	Column       string          `json:"column,omitempty"`
 	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // what is remembered of other columns, by their ids
 }
@@ -164,6 +166,7 @@ func (rows Rows) Updater() func(Row) Row {
 		}
 		row.Submission = old.Submission.next(row.Submission)
 		row.Snapshot = cmp.Or(row.Snapshot, old.Snapshot)
+		row.Export = cmp.Or(row.Export, old.Export)
 		old.LastAccepted = cmp.Or(old.Accepted, old.LastAccepted)
 		if row.Submission.Changes != old.Submission.Changes {
 			old.Accepted = nil
