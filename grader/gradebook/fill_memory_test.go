@@ -90,6 +90,7 @@ func TestWhenAWriteIsRememberedAsRepeated(t *testing.T) {
 		},
 		{"the second write arrived", situation{base: []string{"80", "70"}, cell: "80", repeated: true}, false},
 		{"the same score replaces a typed grade", situation{base: []string{"80"}, cell: "95", replace: true}, true},
+		{"a first score replaces a typed grade", situation{cell: "95", replace: true}, false},
 		{"a new score replaces a typed grade", situation{base: []string{"70"}, cell: "95", replace: true}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -111,6 +111,18 @@ func TestWhenFillWarns(t *testing.T) {
 		},
 		{"verify sees a new attempt", situation{cell: "Needs Grading(80.00)", verify: true}, true},
 		{"verify sees a first attempt", situation{cell: "Needs Grading", verify: true}, false},
+		{
+			"an earlier release has seen the grade arrive",
+			situation{readBefore: []string{plainSheet, "another"}, base: []string{"70"}}, true,
+		},
+		{
+			"an earlier release has read only another section since",
+			situation{readBefore: []string{plainSheet, "another"}, base: []string{"70", ""}}, false,
+		},
+		{
+			"an earlier release has seen a typed grade since",
+			situation{readBefore: []string{plainSheet, "another"}, base: []string{"70", ""}, typedBefore: "95"}, true,
+		},
 		{"a whole section gets 0", situation{absent: true, zeroMissing: true}, true},
 		{
 			"a whole section gets 0 and its column is titled Sections",

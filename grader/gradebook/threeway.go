@@ -124,7 +124,7 @@ func (f *filler) isRepeated(r *row) bool {
 	if r.written == "" {
 		return hasSurvived && r.person.IsRepeated
 	}
-	return hasSurvived || r.isReplaced && r.state != bothChanged
+	return hasSurvived || r.isReplaced && r.scoreIs(r.person.Base)
 }
 
 // advise fills in the fields of d that tell the user why a cell differs from the final score, and what can be done about it.

@@ -19,9 +19,7 @@ func (f *filler) checkOrder() {
 	}
 	f.filling.Digest = fmt.Sprintf("%.8x", sha256.Sum256(f.sheet.text))
 	if at := slices.Index(f.ReadBefore, f.filling.Digest); at >= 0 && at < len(f.ReadBefore)-1 {
-		f.filling.MayBeOld = slices.ContainsFunc(f.people, func(person uploaded.Row) bool {
-			return f.known(person).Export != f.filling.Digest
-		})
+		f.filling.MayBeOld = f.rowsWhere(f.isInLaterExport) != nil
 	}
 	if f.filling.MayBeOld {
 		return
@@ -29,6 +27,16 @@ func (f *filler) checkOrder() {
 	for at := range f.people {
 		f.people[at].Export = f.filling.Digest
 	}
+}
+
+// isInLaterExport reports whether a student was in a sheet that was first read after this one. For the output folders
+// that do not store that, a grade which this sheet lacks is the sign.
+func (f *filler) isInLaterExport(at int) bool {
+	known := f.known(f.people[at])
+	if known.Export != "" {
+		return known.Export != f.filling.Digest
+	}
+	return known.Typed != nil || !known.Base.Has(f.grade(f.sheet.list.Students[at].Row.Text(f.column)))
 }
 
 // laterGrade returns a grade that was typed or accepted after this sheet was first read, and that it lacks, or "".
