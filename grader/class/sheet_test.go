@@ -208,7 +208,9 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 }
 
 // confirm repeats a fill that has written nothing, with the --replace that it asks for.
-func (m *platformModel) confirm(r *rapid.T, file download, options gradebook.Options, doubted gradebook.Filling) download {
+func (m *platformModel) confirm(
+	r *rapid.T, file download, options gradebook.Options, doubted gradebook.Filling,
+) download {
 	if doubted.Text != nil {
 		r.Fatalf("a file is written despite %+v", doubted.Doubts)
 	}

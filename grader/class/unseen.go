@@ -17,8 +17,8 @@ import (
 // verified, the folder of submissions is therefore compared with what the last run saw there.
 
 // FindUnseen looks for submissions that have arrived or changed since the last run, for [Gradebook.SheetOptions]. It
-// skips the paths in except, which are the instructor's own files. It finds nothing if the folder or archive is gone, or
-// is closed to this user.
+// skips the paths in except, which are the instructor's own files. It finds nothing if the folder or archive is gone,
+// or is closed to this user.
 func (b *Gradebook) FindUnseen(except []string) error {
 	memory := Recall(b.out)
 	except = append(slices.Clip(except), b.out, b.run.Config.Path, memory.RosterFile())

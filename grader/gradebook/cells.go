@@ -12,7 +12,11 @@ import (
 
 // needsGrading matches what Canvas and Blackboard put into the cell of a submission without a grade. If an earlier
 // attempt has a grade, Blackboard adds it in parentheses, also while the student is still working on the next one.
-var needsGrading = regexp.MustCompile(`^Needs (?:Grading|Marking)$|^(?:Needs (?:Grading|Marking)|In Progress) ?\((.+)\)$`)
+var needsGrading = regexp.MustCompile(
+	`^Needs (?:Grading|Marking)$|^(?:Needs (?:Grading|Marking)|In Progress) ?\((.+)\)$`)
+
+// gradeIn returns the text of a cell without the platform's mark for an ungraded attempt.
+func gradeIn(cell string) string { return needsGrading.ReplaceAllString(cell, "$1") }
 
 func isBlank(cell string) bool { return cell == "" || cell == "-" }
 
@@ -30,9 +34,7 @@ func decimalsOf(number string) int {
 
 func (f *filler) grade(cell string) uploaded.Grade {
 	grade := uploaded.Grade{Max: f.sheetMax.points, Step: f.step}
-	if found := needsGrading.FindStringSubmatch(cell); found != nil {
-		cell = found[1]
-	}
+	cell = gradeIn(cell)
 	if points, isNumber := parsePoints(cell); isNumber {
 		grade.Points = &points
 	} else if !isBlank(cell) {

@@ -18,19 +18,20 @@ var (
 	// blackboardHeader matches one in Blackboard, such as "Homework 1 [Total Pts: 10 Score] |4711".
 	blackboardHeader = regexp.MustCompile(`^(.+?) ?(?:\[[^\[\]]*\] ?)?\|\d+$`)
 	// brightspaceHeader matches one in Brightspace, such as "Homework 1 Points Grade <Numeric MaxPoints:10>".
-	brightspaceHeader = regexp.MustCompile(`^(.+?) Points Grade(?: <.*>)?$`)
+	brightspaceHeader = regexp.MustCompile(`(?i)^(.+?) Points Grade(?: <.*>)?$`)
 	// headerID matches the id that Canvas and Blackboard append to a column's header. The id stays the same when the
 	// assignment is renamed.
 	headerID = regexp.MustCompile(` \(\d+\)$|\|\d+$`)
 	// headerMaximum matches the maximum points that Blackboard and Brightspace put into a column's
 	// header.
-	headerMaximum = regexp.MustCompile(`(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints: ?)(\d+(?:[.,]\d+)?)`)
+	headerMaximum = regexp.MustCompile(`(?i)(?:\[Total Pts: (?:up to )?|<Numeric MaxPoints: ?)(\d+(?:[.,]\d+)?)`)
 )
 
 // takesPoints reports whether a column is meant for points.
 func (s *Sheet) takesPoints(at int) bool {
 	header := s.list.Header.Text(at)
-	return assignmentName(header) != header || headerMaximum.MatchString(header) || gradesheet.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
+	return assignmentName(header) != header || headerMaximum.MatchString(header) ||
+		gradesheet.NormalizeTitle(header) == "grade" || at == s.list.Worksheet.GradeColumn
 }
 
 // idOfColumn returns the name under which an output folder remembers the grades of a column: the platform's id if the

@@ -54,7 +54,8 @@ func TestResultsGoIntoASecondColumnOnlyIfConfirmed(t *testing.T) {
 			m.fill(t, sheet, Options{Column: "Lab"}, results...)
 			got := m.fill(t, sheet, Options{Column: "Exam", Replace: test.replace}, results...)
 			if (got.Text != nil) != test.isWritten || strings.Join(got.ToConfirm, ",") != test.toConfirm {
-				t.Errorf("wrote %q, and asks to confirm %q; want %t and %q", got.Text, got.ToConfirm, test.isWritten, test.toConfirm)
+				t.Errorf("wrote %q, and asks to confirm %q; want %t and %q",
+					got.Text, got.ToConfirm, test.isWritten, test.toConfirm)
 			}
 			if !test.isWritten && slices.ContainsFunc(got.Differences, func(d Difference) bool { return d.CanReplace }) {
 				t.Errorf("offers to replace a grade of another assignment: %+v", got.Differences)
@@ -115,5 +116,28 @@ func TestAWholeSectionGetsZerosOnlyIfConfirmed(t *testing.T) {
 	got = fillWith(t, sheet, Options{ZeroMissing: true, Replace: got.ToConfirm}, resultOf("5", 8000))
 	if want := "ID,Section,Grade\n5,A,80\n6,B,0\n"; string(got.Text) != want {
 		t.Errorf("wrote %q; want %q", got.Text, want)
+	}
+}
+
+func TestARosterIsNeverOld(t *testing.T) {
+	m := new(term)
+	for _, roster := range []string{"id\n5\n", "id\n5\n6\n", "id\n5\n"} {
+		if got := m.fill(t, roster, Options{}, resultOf("5", 8000)); got.Text == nil {
+			t.Errorf("%q is not filled: %+v", roster, got.Doubts)
+		}
+	}
+}
+
+func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
+	for cell, want := range map[string]int{"80": 1, "EX": 0} {
+		sheet, err := Read("sheet.csv", []byte("ID,Grade\n5,"+cell+"\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		ann := resultOf("5", 8000)
+		got, err := sheet.Verify([]result.Result{ann}, Options{Unseen: []Unseen{{ann, "new files"}}})
+		if err != nil || len(got.Differences) != want {
+			t.Errorf("%s: got %+v (%v); want %d differences", cell, got.Differences, err, want)
+		}
 	}
 }

@@ -21,7 +21,7 @@ func TestWhatFillWrites(t *testing.T) {
 		{"a zero in the first sheet", situation{cell: "0"}, ""},
 		{"a grade in the first sheet with --replace", situation{cell: "70", replace: true}, "80"},
 		{"a typed grade that once agreed with the score", situation{cell: "70", base: []string{"foreign 70"}}, ""},
-		{"a typed grade that once agreed, and a written one", situation{cell: "70", base: []string{"foreign 70", "60"}}, ""},
+		{"such a grade beside a written one", situation{cell: "70", base: []string{"foreign 70", "60"}}, ""},
 		{"a new attempt after a written grade", situation{cell: "Needs Grading(70.00)", base: []string{"70"}}, "80"},
 		{"an open attempt after a written grade", situation{cell: "In Progress (70.00)", base: []string{"70"}}, "80"},
 		{"a new attempt after a typed grade", situation{cell: "Needs Grading(95.00)", base: []string{"70"}}, ""},

@@ -16,15 +16,18 @@ func TestTheFileToUploadHasOnlyIDsAndOneAssignment(t *testing.T) {
 	for _, test := range []struct{ name, sheet, want string }{
 		{
 			"Blackboard",
-			`"Last Name","First Name","Username","Last Access","Quiz [Total Pts: 5 Score] |1","Lab [Total Pts: 20 Score] |2"` +
+			`"Last Name","First Name","Username","Last Access",` +
+				`"Quiz [Total Pts: 5 Score] |1","Lab [Total Pts: 20 Score] |2"` +
 				"\n" + `"Ash","Ann","ann","","4.00",""` + "\n" + `"Birch","Bo","bo","","3.00",""` + "\n",
-			`"Last Name","First Name","Username","Lab [Total Pts: 20 Score] |2"` + "\n" + `"Ash","Ann","ann","16"` + "\n",
+			`"Last Name","First Name","Username","Lab [Total Pts: 20 Score] |2"` + "\n" +
+				`"Ash","Ann","ann","16"` + "\n",
 		},
 		{
 			"Brightspace",
 			"OrgDefinedId,Username,Last Name,Email,Lab Points Grade <Numeric MaxPoints:20 Weight:5>,Quiz Points Grade," +
 				"End-of-Line Indicator\r\n#1,#ann,Ash,a@x.org,,4,#\r\n#2,#bo,Birch,b@x.org,,3,#\r\n",
-			"OrgDefinedId,Username,Lab Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator\r\n#1,#ann,16,#\r\n",
+			"OrgDefinedId,Username,Lab Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator\r\n" +
+				"#1,#ann,16,#\r\n",
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -33,6 +36,26 @@ func TestTheFileToUploadHasOnlyIDsAndOneAssignment(t *testing.T) {
 				t.Errorf("got %q, want %q", got.Text, test.want)
 			}
 		})
+	}
+}
+
+func TestAnUngradedAttemptIsNoGradeToReplace(t *testing.T) {
+	for cell, want := range map[string]bool{"Needs Grading": false, "Needs Grading(50.00)": true} {
+		if got := (Change{Old: cell}).Replaces(); got != want {
+			t.Errorf("%q is a grade: got %t, want %t", cell, got, want)
+		}
+	}
+}
+
+// Brightspace can export exactly what was uploaded, and verify must not refuse that download.
+func TestAFileForBrightspaceIsPartialOnlyIfItLacksRows(t *testing.T) {
+	const sheet = "Username,Email,Lab Points Grade\n#ann,a@x.org,\n"
+	for text, want := range map[string]bool{sheet: false, sheet + "#bo,b@x.org,\n": true} {
+		got := fillWith(t, text, Options{OnlyChanges: true}, resultOf("ann", 8050))
+		if got.IsPartial != want || !got.HasExportedNumbers {
+			t.Errorf("%q: is partial: %t, may be an export: %t; want %t and true",
+				text, got.IsPartial, got.HasExportedNumbers, want)
+		}
 	}
 }
 
@@ -45,6 +68,7 @@ func TestAnUnknownMaximumIsNeverUsedSilently(t *testing.T) {
 		{"Lab Points Grade", true, "--scale cannot"},
 		{"Lab Points Grade", false, "out of 100"},
 		{"Lab [Punkte gesamt: 20 Punktzahl] |2", true, "--scale cannot"},
+		{"LAB POINTS GRADE <NUMERIC MAXPOINTS:20>", true, ""},
 		{"Lab|2", false, "out of 100"},
 		{"Lab [Total Pts: 0 Text] |2", false, "at most 0"},
 		{"Lab [Total Pts: 20 Percentage] |2", true, "primary display"},
@@ -120,14 +144,15 @@ func TestARosterGetsAColumnOfScores(t *testing.T) {
 	for _, test := range []struct{ name, roster, column, want string }{
 		{"a missing student", "id,name\n5,Ann\n6,Bo\n", "", "id,name,score\n5,Ann,80\n6,Bo,\n"},
 		{"only ids", "id\n5", "", "id,score\n5,80"},
-		{"a title, and rows of other lengths", "Lab\nid;name\r\n5\r\n6;Bo;\r\n", "", "Lab\nid;name;score\r\n5;;80\r\n6;Bo;;\r\n"},
+		{"a title and uneven rows", "Lab\nid;name\r\n5\r\n6;Bo;\r\n", "", "Lab\nid;name;score\r\n5;;80\r\n6;Bo;;\r\n"},
 		{"a repeated header", "id,name\n6,Bo\nid,name\n5,Ann\n", "", "id,name,score\n6,Bo,\nid,name,score\n5,Ann,80\n"},
 		{"a second assignment", "id,score\n5,10\n", "Lab, 2", "id,score,\"Lab, 2\"\n5,10,80\n"},
 		{"the column exists", "id,Score,name\n5,,Ann\n", "", "id,Score,name\n5,80,Ann\n"},
 		{"a workbook", workbook(t, "id,name", "5,=Ann"), "", "\ufeffid,name,score\r\n5,'=Ann,80\r\n"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := fillWith(t, test.roster, Options{Column: test.column}, resultOf("5", 8000)); string(got.Text) != test.want {
+			got := fillWith(t, test.roster, Options{Column: test.column}, resultOf("5", 8000))
+			if string(got.Text) != test.want {
 				t.Errorf("got %q, want %q", got.Text, test.want)
 			}
 		})
@@ -143,5 +168,30 @@ func TestAWorkbookWithAColumnForPointsIsRefused(t *testing.T) {
 		if problem, ok := errors.AsType[*Error](err); !ok || !strings.Contains(problem.Want, "CSV") {
 			t.Errorf("%s: the error is %v; want the advice to use CSV", header, err)
 		}
+	}
+}
+
+func TestWhichSheetsAreRefused(t *testing.T) {
+	for _, test := range []struct {
+		name, sheet string
+		verifies    bool
+		options     Options
+		want        string // in the error; "" if there is none
+	}{
+		{"a roster is verified", "id,name\n5,Ann\n", true, Options{}, "no column"},
+		{"only the changes of a roster", "Student,ID\nAnn,5\n", false, Options{OnlyChanges: true}, "give --write"},
+		{"Moodle's gradebook", "ID number,Last downloaded\n5,1772000000\n", false, Options{}, "worksheet"},
+		{"Brightspace without its ids", "ID,Lab Points Grade\n5,\n", false, Options{OnlyChanges: true}, "give --write"},
+		{"a scale in Moodle", "Identifier,Grade,Scale\nParticipant 5,,Pass\n", false, Options{Scale: true}, ""},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			sheet, err := Read("sheet.csv", []byte(test.sheet))
+			if err == nil {
+				_, err = sheet.process([]result.Result{resultOf("5", 8000)}, test.options, test.verifies)
+			}
+			if (err == nil) != (test.want == "") || !strings.Contains(fmt.Sprint(err), test.want) {
+				t.Errorf("the error is %v; want %q", err, test.want)
+			}
+		})
 	}
 }

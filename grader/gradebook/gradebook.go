@@ -64,7 +64,7 @@ type Change struct {
 }
 
 // Replaces reports whether the cell had a grade, perhaps one entered by hand.
-func (c Change) Replaces() bool { return !isBlank(strings.TrimSpace(c.Old)) }
+func (c Change) Replaces() bool { return !isBlank(gradeIn(strings.TrimSpace(c.Old))) }
 
 // Unsure is a student whose row was found but not filled in, with the reason.
 type Unsure struct{ Student, Why string }
@@ -182,8 +182,8 @@ type Options struct {
 	// ReadBefore holds the [Filling.Digest] of the earlier sheets, in the order in which they were first read.
 	ReadBefore []string
 	// Accept names the students whose cell is to count as right, although it differs from the results. Replace names those who
-	// get the final score whatever their cell has, and despite any [Doubt]. Each name is looked up in the sheet first. If that
-	// fails and FindID is not nil, FindID is asked for the id of the submission with that name.
+	// get the final score whatever their cell has, and despite any [Doubt]. Each name is looked up in the sheet
+	// first. If that fails and FindID is not nil, FindID is asked for the id of the submission with that name.
 	Accept, Replace []string
 	FindID          func(name string) (string, error)
 	// LateWarnings holds, by id, the deductions that Filling.LateDeductions has listed. Only a larger one is listed again.

@@ -267,7 +267,8 @@ func FuzzSheet(f *testing.F) {
 		if err != nil {
 			return
 		}
-		if filling, err := sheet.Fill(nil, "", false); err == nil && !filling.IsRoster && !bytes.Equal(filling.Text, text) {
+		filling, err := sheet.Fill(nil, "", false)
+		if err == nil && !filling.IsRoster && !bytes.Equal(filling.Text, text) {
 			t.Fatalf("without results the sheet changes to %q", filling.Text)
 		}
 	})

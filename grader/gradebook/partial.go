@@ -33,7 +33,8 @@ func (f *filler) partialText(rows []*row) []byte {
 	list := f.sheet.list
 	lines := []string{f.partialLine(list.Header, "")}
 	for _, other := range list.Rows {
-		if f.platform == canvas && !list.HasID(other) && f.sheetMax.text != "" && other.Text(f.column) == f.sheetMax.text {
+		hasMaximum := f.sheetMax.text != "" && other.Text(f.column) == f.sheetMax.text
+		if f.platform == canvas && !list.HasID(other) && hasMaximum {
 			lines = append(lines, f.partialLine(other, "")) // "Points Possible"
 			break
 		}

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
@@ -44,8 +43,8 @@ func (f *filler) isImported(at int) bool {
 	switch f.platform {
 	case canvas:
 		return list.IsCanvasStudentColumn(at)
-	case blackboard: // it finds a student by the user name, and would make a new column of any title that it does not know
-		return list.IsIDColumn(at) && !strings.Contains(title, "mail") || title == "last name" || title == "first name"
+	case blackboard: // it finds a student by the user name; the names help to check the file
+		return list.IsIDColumn(at) || title == "last name" || title == "first name"
 	case brightspace: // its documentation says to leave out names and email addresses
 		return slices.Contains(brightspaceIDs(), title) || title == "end-of-line indicator"
 	}
@@ -56,7 +55,7 @@ func (f *filler) isImported(at int) bool {
 func brightspaceIDs() []string { return []string{"orgdefinedid", "org defined id", "username"} }
 
 // showsPercentages matches the header of a column in Blackboard whose primary display is a percentage.
-var showsPercentages = regexp.MustCompile(` Percentage\] ?\|\d+$`)
+var showsPercentages = regexp.MustCompile(`(?i) Percentage\] ?\|\d+$`)
 
 // checkMaximum makes sure that no score is converted to a maximum that the sheet does not state.
 func (f *filler) checkMaximum(results []result.Result) error {

@@ -45,7 +45,7 @@ func (s *Sheet) isPlain() bool {
 			return false
 		}
 	}
-	return !s.list.IsMoodleGradebook() && !s.list.IsWorksheet()
+	return !s.list.IsMoodleGradebook()
 }
 
 func (s *Sheet) withNewColumn(title string) (*Sheet, error) {

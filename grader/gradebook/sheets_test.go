@@ -131,7 +131,8 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 
 // Scripts that treat ids as numbers write 501.0.
 func TestAnIDThatBecameANumberIsFound(t *testing.T) {
-	filling := fill(t, "Student,ID,Grade\nAda,501.0,\nAlan,502.0,\n", "Grade", false, resultOf("501", 8750), resultOf("502", 1200))
+	const sheet = "Student,ID,Grade\nAda,501.0,\nAlan,502.0,\n"
+	filling := fill(t, sheet, "Grade", false, resultOf("501", 8750), resultOf("502", 1200))
 	if want := "Student,ID,Grade\nAda,501.0,87.5\nAlan,502.0,12\n"; string(filling.Text) != want {
 		t.Errorf("the sheet is %q; want %q", filling.Text, want)
 	}

@@ -74,7 +74,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	case filling.IsRoster && !writes:
 		fmt.Fprintln(c.Stderr, "Nothing is written yet; --write writes the roster with a new column of scores.")
 	case filling.IsRoster:
-		fmt.Fprintf(c.Stderr, "Written to %s, which is the roster with a new column of scores.\n", textfmt.Visible(filling.File))
+		fmt.Fprintf(c.Stderr, "Written to %s, with a new column of scores.\n", textfmt.Visible(filling.File))
 	case !writes:
 		fmt.Fprintf(c.Stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
 	default:

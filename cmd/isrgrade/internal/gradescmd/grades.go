@@ -29,7 +29,7 @@ import (
 func New(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:        "grades",
-		Usage:       "fill in a platform's grade sheet or a roster, and verify the upload",
+		Usage:       "fill in a grade sheet or a roster, and verify the upload",
 		Description: "Example: isrgrade grades fill --results graded --sheet grades.csv",
 		Subcommands: []*cli.Command{gradesFillCommand(c), gradesVerifyCommand(c)},
 	}
@@ -53,7 +53,10 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 			"             --write-changes",
 		Flags: append(sheetFlags(),
 			cmdflag.Toggle("keep", "leave the cells that already have a grade"),
-			&cli.StringSliceFlag{Name: "replace", Usage: "write the final score of the students `ID,...`, even over a grade that isrgrade did not write"},
+			&cli.StringSliceFlag{
+				Name:  "replace",
+				Usage: "write the final score of the students `ID,...`, even over a grade that isrgrade did not write",
+			},
 			cmdflag.Toggle("zero-missing", "give 0 to the students who handed in nothing"),
 			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to the platform"),
 			cmdflag.Toggle("write", "write the whole filled sheet to a new file"),
@@ -175,7 +178,8 @@ func processSheet(
 	return book, download, filling, usage.Wrap(err)
 }
 
-// findUnseen looks for work that the last batch did not see. If that fails, only a zero or a verification could be wrong.
+// findUnseen looks for work that the last batch did not see. If that fails, it refuses only to give zeros
+// and to verify, because the other scores are those of the results either way.
 func findUnseen(c *console.Console, ctx *cli.Context, book *class.Gradebook) error {
 	defer c.DelayExit()() // an archive is unpacked into a temporary folder
 	own := []string{ctx.String("sheet")}
