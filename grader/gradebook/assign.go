@@ -12,11 +12,7 @@ import (
 // assign finds the sheet's students to whom each submission belongs: one student, or the members of a group. It also notes
 // which students may have handed in something that has no result, so that they get no zero.
 func (f *filler) assign(results []result.Result) {
-	var class []gradesheet.Submission
-	for _, result := range slices.Concat(results, f.Ungraded) {
-		class = append(class, authors(result)...)
-	}
-	matcher := f.sheet.list.Matcher(class)
+	matcher := f.sheet.list.Matcher(allAuthors(slices.Concat(results, f.Ungraded)))
 	submissions := map[int][]string{} // the ids of each student's submissions, by index in the sheet
 	for _, result := range results {
 		for _, match := range matches(matcher, result) {
@@ -96,6 +92,19 @@ func wholeSubmission(result result.Result) gradesheet.Submission {
 		ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program,
 		IsFile: result.GradedFile == result.Program,
 	}
+}
+
+// withIDColumnOf returns the sheet with the column that has the ids of the results, if its heading is unknown.
+func (s Sheet) withIDColumnOf(results []result.Result) *Sheet {
+	s.list = s.list.WithIDColumnOf(allAuthors(results))
+	return &s
+}
+
+func allAuthors(results []result.Result) (class []gradesheet.Submission) {
+	for _, result := range results {
+		class = append(class, authors(result)...)
+	}
+	return class
 }
 
 // authors returns the author of a submission, or each member of its group.

@@ -19,6 +19,7 @@ package gradebook
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding"
@@ -218,6 +219,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if err != nil {
 		return Filling{}, err
 	}
+	s = s.withIDColumnOf(slices.Concat(results, options.Ungraded))
 	at, err := s.findColumn(name)
 	if s.list.IsMoodleGradebook() && (err != nil || options.OnlyChanges) {
 		return Filling{}, s.needWorksheet()

@@ -108,22 +108,7 @@ func stageColumns(stages []string, result result.Result) ([]string, error) {
 	return columns, nil
 }
 
-// csvText puts ' before text that a spreadsheet would evaluate as a formula. It also does so
-// after each semicolon, because some spreadsheets split cells there.
-func csvText(text string) string {
-	parts := strings.Split(textfmt.Visible(text), ";")
-	for i, part := range parts {
-		if strings.IndexAny(strings.TrimLeft(part, ` "'`), formulaStarts) == 0 {
-			parts[i] = "'" + part
-		}
-	}
-	return strings.Join(parts, ";")
-}
-
-// formulaStarts are the characters that start a formula; the full-width forms do so in East Asian
-// locales. A leading tab or newline could hide such a character from the test in csvText, but
-// textfmt.Visible has already replaced those.
-const formulaStarts = "=+-@＝＋－＠"
+func csvText(text string) string { return textfmt.SpreadsheetCell(text) }
 
 func csvTexts(texts []string) []string {
 	out := make([]string, len(texts))
