@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"runtime"
 	"sync"
 
 	"isrgrade/cmd/isrgrade/internal/usage"
@@ -35,7 +34,7 @@ func NewClassOpener(level runner.Level, log io.Writer) Opener {
 			return nil, err
 		}
 		got := r.Confinement()
-		if tooWeak(level, got.Level, runtime.GOOS) {
+		if tooWeak(level, got.Level) {
 			err := usage.Errorf("this machine offers only the confinement level %s (%s); give --confine %s if you trust every submission", got.Level, got.Why, got.Level)
 			return nil, errors.Join(err, r.Close())
 		}
@@ -45,9 +44,9 @@ func NewClassOpener(level runner.Level, log io.Writer) Opener {
 }
 
 // tooWeak reports whether an automatically chosen level is too weak for a class. Only Linux can offer
-// runner.LevelRestricted, so on Windows the instructor must always choose a level.
-func tooWeak(requested, got runner.Level, goos string) bool {
-	return requested == runner.LevelAuto && (goos == "linux" || goos == "windows") && got < runner.LevelRestricted
+// runner.LevelRestricted, so on other systems the instructor must always choose a level.
+func tooWeak(requested, got runner.Level) bool {
+	return requested == runner.LevelAuto && got < runner.LevelRestricted
 }
 
 func warnIfUnprotected(log io.Writer, level runner.Level) {

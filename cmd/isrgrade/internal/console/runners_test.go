@@ -10,17 +10,15 @@ func TestAClassNeedsRestrictedConfinementUnlessALevelIsGiven(t *testing.T) {
 	for _, test := range []struct {
 		why        string
 		asked, got runner.Level
-		system     string
 		weak       bool
 	}{
-		{"the strongest", runner.LevelAuto, runner.LevelFull, "linux", false},
-		{"enough", runner.LevelAuto, runner.LevelRestricted, "linux", false},
-		{"files are not protected", runner.LevelAuto, runner.LevelLimits, "linux", true},
-		{"no confinement", runner.LevelAuto, runner.LevelNone, "linux", true},
-		{"requested explicitly", runner.LevelLimits, runner.LevelLimits, "linux", false},
-		{"the strongest level on macOS", runner.LevelAuto, runner.LevelLimits, "darwin", false},
+		{"the strongest", runner.LevelAuto, runner.LevelFull, false},
+		{"enough", runner.LevelAuto, runner.LevelRestricted, false},
+		{"files are not protected, as on macOS and Windows", runner.LevelAuto, runner.LevelLimits, true},
+		{"no confinement", runner.LevelAuto, runner.LevelNone, true},
+		{"requested explicitly", runner.LevelLimits, runner.LevelLimits, false},
 	} {
-		if got := tooWeak(test.asked, test.got, test.system); got != test.weak {
+		if got := tooWeak(test.asked, test.got); got != test.weak {
 			t.Errorf("%s: too weak: %t; want %t", test.why, got, test.weak)
 		}
 	}
