@@ -14,7 +14,9 @@ RUN apt-get update \
  && rm -rf /var/lib/apt/lists/* \
  && useradd --uid 1000 --create-home grader
 COPY --from=build /usr/local/go /usr/local/go
-COPY --from=build /usr/local/bin/isrgrade /usr/local/bin/isrgrade
+# Submissions can run everything below /usr, and isrgrade knows the right answers, so only a link goes there.
+COPY --from=build /usr/local/bin/isrgrade /opt/isrgrade/isrgrade
+RUN ln -s /opt/isrgrade/isrgrade /usr/local/bin/isrgrade
 ENV PATH=/usr/local/go/bin:$PATH
 USER 1000
 WORKDIR /home/grader

@@ -123,6 +123,10 @@ func (p *preparer) withShebangInterpreter(ctx context.Context, spec runner.Spec,
 		return spec, nil
 	}
 	line := fileinfo.Shebang(head)
+	if fileinfo.IsGrader(line[0]) { // It knows the right answers.
+		return runner.Spec{}, &failure.UsageError{Subject: subject, What: "its first line asks for isrgrade itself",
+			Remedy: "name an interpreter, as in #!/usr/bin/env python3"}
+	}
 	found, err := p.findInterpreter(ctx, line[0])
 	if err != nil {
 		return runner.Spec{}, err

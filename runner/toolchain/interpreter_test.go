@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"isrgrade/runner"
@@ -49,6 +50,15 @@ func TestShebangExposesOnlyTheInterpretersFile(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestAScriptCannotHaveIsrgradeAsItsInterpreter(t *testing.T) {
+	script := filepath.Join(folder(t, map[string]string{"leader": "#!/usr/bin/env -S isrgrade expect\n"}), "leader")
+	r := openRunner(t, runner.LevelNone)
+	_, err := toolchain.Prepare(context.Background(), r, toolchain.Submission{Path: script}, toolchain.Options{})
+	if err == nil || !strings.Contains(err.Error(), "asks for isrgrade itself") {
+		t.Errorf("got the error %v", err)
 	}
 }
 

@@ -37,20 +37,22 @@ type copier struct {
 	from, to *os.Root
 	limits   copyLimits
 	omit     []string // paths that are not copied
-	entries  int      // entries and bytes count what was copied so far
-	bytes    int64
-	items    []Item
+	// omitsGrader leaves isrgrade's own executable out of the copy. It is still among the items, and so in the digest.
+	omitsGrader bool
+	entries     int // entries and bytes count what was copied so far
+	bytes       int64
+	items       []Item
 }
 
 // CopyFolder copies the folder source, without the paths in omit, into the empty folder target. It
-// returns the copied files and links, for [HashFolder]. If the submission cannot be copied, the error
-// is a *UsageError.
+// returns the copied files and links, for [HashFolder]. An executable named isrgrade is returned too, but not
+// copied. If the submission cannot be copied, the error is a *UsageError.
 func CopyFolder(source, target string, omit ...string) ([]Item, error) {
 	return defaultLimits().copyFolder(source, target, omit...)
 }
 
 func (limits copyLimits) copyFolder(source, target string, omit ...string) ([]Item, error) {
-	c := copier{subject: source, limits: limits, omit: omit}
+	c := copier{subject: source, limits: limits, omit: omit, omitsGrader: true}
 	if err := c.open(source, source, target); err != nil {
 		return nil, err
 	}
@@ -196,6 +198,10 @@ func (c *copier) copyFile(name, target string) error {
 	}
 	head := make([]byte, 256)
 	length, _ := in.ReadAt(head, 0) // copying reports a file that cannot be read
+	// A repository from "isrgrade export" has a copy of isrgrade, which would give a program the right answers.
+	if c.omitsGrader && fileinfo.IsGrader(target) && fileinfo.KindOf(head[:length]) == fileinfo.NativeFile {
+		return c.addItem(io.Discard, in, target)
+	}
 	permissions := 0o644 | info.Mode().Perm()&0o111
 	if fileinfo.LacksPermission(info, head[:length]) {
 		permissions = 0o755
@@ -210,18 +216,9 @@ func (c *copier) copyContent(in io.Reader, permissions fs.FileMode, name string)
 		return fmt.Errorf("making a file of the copy: %w", err)
 	}
 	defer out.Close()
-	item := Item{Kind: fileItem, Path: name}
-	hash := sha256.New()
-	item.Size, err = io.Copy(io.MultiWriter(out, hash), io.LimitReader(in, c.limits.bytes-c.bytes+1))
-	if err != nil {
-		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
+	if err := c.addItem(out, in, name); err != nil {
+		return err
 	}
-	c.bytes += item.Size
-	if c.bytes > c.limits.bytes {
-		return c.tooBigError()
-	}
-	hash.Sum(item.Sum[:0])
-	c.items = append(c.items, item)
 	if permissions&0o111 != 0 {
 		err = closeProgram(out)
 	} else {
@@ -230,6 +227,23 @@ func (c *copier) copyContent(in io.Reader, permissions fs.FileMode, name string)
 	if err != nil {
 		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
 	}
+	return nil
+}
+
+// addItem copies the content of the file name to out, and records its size and digest.
+func (c *copier) addItem(out io.Writer, in io.Reader, name string) error {
+	hash := sha256.New()
+	size, err := io.Copy(io.MultiWriter(out, hash), io.LimitReader(in, c.limits.bytes-c.bytes+1))
+	if err != nil {
+		return fmt.Errorf("copying %s: %w", c.pathOf(name), err)
+	}
+	c.bytes += size
+	if c.bytes > c.limits.bytes {
+		return c.tooBigError()
+	}
+	item := Item{Kind: fileItem, Path: name, Size: size}
+	hash.Sum(item.Sum[:0])
+	c.items = append(c.items, item)
 	return nil
 }
 

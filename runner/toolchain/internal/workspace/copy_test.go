@@ -1,12 +1,15 @@
 package workspace
 
 import (
+	"crypto/sha256"
 	"errors"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
 func TestFoldersBeyondTheBoundsAreNotCopied(t *testing.T) {
@@ -34,5 +37,42 @@ func TestFoldersBeyondTheBoundsAreNotCopied(t *testing.T) {
 		if c.copied && err != nil || !c.copied && !errors.As(err, &usage) {
 			t.Errorf("%s: %v", c.why, err)
 		}
+	}
+}
+
+func TestTheExecutableOfIsrgradeIsInTheDigestButNotInTheCopy(t *testing.T) {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	executable, err := fileinfo.HeadOf(self)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		why, name string
+		content   []byte
+		copied    bool
+	}{
+		{"from export github", "isrgrade", executable, false},
+		{"moved into a folder", "tools/isrgrade.exe", executable, false},
+		{"the student's executable", "leader", executable, true},
+		{"the student's script", "isrgrade", []byte("#!/bin/sh\n"), true},
+	} {
+		t.Run(c.why, func(t *testing.T) {
+			source, target := t.TempDir(), t.TempDir()
+			err := os.Mkdir(filepath.Join(source, "tools"), 0o755)
+			if err = errors.Join(err, os.WriteFile(filepath.Join(source, c.name), c.content, 0o755)); err != nil {
+				t.Fatal(err)
+			}
+			items, err := CopyFolder(source, target)
+			want := []Item{{Kind: fileItem, Path: c.name, Size: int64(len(c.content)), Sum: sha256.Sum256(c.content)}}
+			if err != nil || !slices.Equal(items, want) {
+				t.Errorf("got %v, %v; want %v", items, err, want)
+			}
+			if copied := fileinfo.IsFile(filepath.Join(target, c.name)); copied != c.copied {
+				t.Errorf("copied: %t, want %t", copied, c.copied)
+			}
+		})
 	}
 }
