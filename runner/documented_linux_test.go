@@ -2,7 +2,6 @@ package runner
 
 import (
 	"os"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"sync"
@@ -97,26 +96,6 @@ func TestIntegrationRunsOfPythonLackOnlyTheDocumentedFeatures(t *testing.T) {
 				}
 			})
 		}
-	}
-}
-
-// Compilers need chmod, and Landlock cannot restrict it by path.
-func TestRunsOfBuildsMayChmodOtherFilesOnlyAtRestricted(t *testing.T) {
-	for level, allowed := range map[Level]bool{LevelRestricted: true, LevelFull: false} {
-		t.Run(level.String(), func(t *testing.T) {
-			otherFile := filepath.Join(t.TempDir(), "leader.py")
-			if err := os.WriteFile(otherFile, nil, 0o644); err != nil {
-				t.Fatal(err)
-			}
-			run(t, openAt(t, level), buildIn(t.TempDir(), "chmod 600 "+otherFile), nil, Limits{})
-			file, err := os.Stat(otherFile)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if changed := file.Mode().Perm() == 0o600; changed != allowed {
-				t.Errorf("a build may change the mode of another file: %v, want %v", changed, allowed)
-			}
-		})
 	}
 }
 

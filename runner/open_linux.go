@@ -52,8 +52,13 @@ func openExactly(ctx context.Context, options Options, level Level, why string) 
 	if level == LevelNone {
 		return newPlainRunner(options, confinement)
 	}
-	if err := tryLevel(ctx, options, level); err != nil {
+	confinesMetadata, err := tryLevel(ctx, options, level)
+	if err != nil {
 		return nil, fmt.Errorf("confinement %s is not available: %w", level, err)
+	}
+	if level == LevelRestricted && !confinesMetadata {
+		const gap = "compilers may change modes and times of the user's other files"
+		confinement.NotEnforced = append(confinement.NotEnforced, gap)
 	}
 	return &confinedRunner{options: options, confinement: confinement}, nil
 }
@@ -65,19 +70,21 @@ func confinementAt(level Level, why string) Confinement {
 	return Confinement{Level: level, Why: why, NotEnforced: notEnforced(level, restrict.LandlockABI())}
 }
 
-// tryLevel checks that the level works on this machine by running a trivial program.
-func tryLevel(ctx context.Context, options Options, level Level) error {
+// tryLevel checks that the level works on this machine by running a trivial program. It also returns the supervisor's
+// reply.ConfinesMetadata.
+func tryLevel(ctx context.Context, options Options, level Level) (confinesMetadata bool, err error) {
 	if abi := restrict.LandlockABI(); level == LevelRestricted && abi < restrict.MinimumABI {
-		return &LandlockError{Have: abi, Want: restrict.MinimumABI}
+		return false, &LandlockError{Have: abi, Want: restrict.MinimumABI}
 	}
 	r := &confinedRunner{options: options, confinement: Confinement{Level: level}}
 	// The unusual exit code 7 shows that the shell really ran, and did not fail in some other way.
 	o, err := r.Run(ctx, Spec{Argv: []string{"/bin/sh", "-c", "exit 7"}}, nil, Limits{})
+	confinesMetadata = r.sandbox != nil && r.sandbox.confinesMetadata
 	err = errors.Join(err, r.Close())
 	if err == nil && (o.Ending != Exited || o.ExitCode != 7) {
-		return fmt.Errorf("a trial program ended unexpectedly: %v, exit code %d", o.Ending, o.ExitCode)
+		return false, fmt.Errorf("a trial program ended unexpectedly: %v, exit code %d", o.Ending, o.ExitCode)
 	}
-	return err
+	return confinesMetadata, err
 }
 
 // LandlockError reports that the kernel's Landlock is too old, or missing.
@@ -100,8 +107,7 @@ func notEnforced(level Level, landlock int) []string {
 		return missing
 	}
 	if level == LevelRestricted {
-		missing = append(missing, "names, sizes and times of other files can be seen",
-			"compilers may change modes and times of the user's other files")
+		missing = append(missing, "names, sizes and times of other files can be seen")
 		if landlock < restrict.SignalABI {
 			missing = append(missing, "signals to other processes of the same user")
 		}

@@ -50,9 +50,11 @@ type sandboxConfig struct {
 // reply is the message that a supervisor sends to the grader when it is ready, after each run, or when it fails. At
 // most one of Fault and StartErrno is set.
 type reply struct {
-	Report     runReport
-	Fault      string        // the error message if the sandbox itself failed
-	StartErrno syscall.Errno // the reason if the command could not be started
+	// ConfinesMetadata is set in the first reply if a build can change the modes and times only of its own files.
+	ConfinesMetadata bool
+	Report           runReport
+	Fault            string        // the error message if the sandbox itself failed
+	StartErrno       syscall.Errno // the reason if the command could not be started
 	// Preliminary is set if the program has exceeded a limit and is still being killed. If the supervisor
 	// dies before the final reply, this Report is used.
 	Preliminary bool `json:"Verdict"`

@@ -41,6 +41,8 @@ type sandbox struct {
 	// confirmed that the program was gone. The close method then kills that group. Otherwise it is 0.
 	groupToKill  int
 	unresponsive bool // the supervisor did not answer in time
+	// confinesMetadata is the supervisor's answer; see reply.ConfinesMetadata.
+	confinesMetadata bool
 }
 
 func startSandbox(ctx context.Context, options Options, level Level, spec Spec, limits Limits) (*sandbox, error) {
@@ -105,9 +107,11 @@ func (s *sandbox) start(ctx context.Context, options Options) (err error) {
 		return err
 	}
 	theirs.Close()
-	if _, err := s.receive(ctx, gracePeriod); err != nil {
+	ready, err := s.receive(ctx, gracePeriod)
+	if err != nil {
 		return fmt.Errorf("%w: %w", errNotStarted, err)
 	}
+	s.confinesMetadata = ready.ConfinesMetadata
 	return nil
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/signal"
 	"runtime"
+	"slices"
 	"strconv"
 	"sync"
 	"syscall"
@@ -215,15 +216,37 @@ func serve(config sandboxConfig, m *monitor, pids pidCounter) error {
 	if err != nil {
 		return err
 	}
-	if config.Level >= LevelRestricted {
-		if err := restrict.Thread(s.threadRules()); err != nil {
-			return fmt.Errorf("set up confinement %s: %w", config.Level, err)
-		}
+	var ready reply
+	if ready.ConfinesMetadata, err = s.restrictThread(); err != nil {
+		return fmt.Errorf("set up confinement %s: %w", config.Level, err)
 	}
-	if err := sendReply(supervisorSocket, reply{}); err != nil {
+	if err := sendReply(supervisorSocket, ready); err != nil {
 		return err
 	}
 	return s.serve()
+}
+
+// restrictThread applies the restrictions of the level to the calling thread. It reports whether programs can change
+// the modes and times only of their own files.
+func (s *supervisor) restrictThread() (confinesMetadata bool, err error) {
+	if s.config.Level < LevelRestricted {
+		return false, nil
+	}
+	canReadChildren := restrict.CanReadChildren()
+	if err := restrict.Thread(s.threadRules()); err != nil {
+		return false, err
+	}
+	if s.config.Level == LevelFull { // all other files are mounted read-only
+		return true, nil
+	}
+	if !canReadChildren {
+		return false, nil
+	}
+	err = restrict.ConfineMetadata(slices.Concat(s.config.Spec.Write, s.config.Writable))
+	if errors.Is(err, restrict.ErrCannotConfineMetadata) {
+		return false, nil
+	}
+	return err == nil, err
 }
 
 func (s *supervisor) threadRules() restrict.Rules {

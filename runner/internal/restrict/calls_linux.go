@@ -55,15 +55,14 @@ var (
 	// vulnerabilities.
 	kernelCalls = []string{"bpf", "perf_event_open", "userfaultfd", "add_key", "request_key", "keyctl", "lookup_dcookie", "modify_ldt"}
 
-	ownerCalls = []string{
-		"chown", "lchown", "fchown", "fchownat",
-		"setxattr", "lsetxattr", "fsetxattr", "setxattrat", "removexattr", "lremovexattr", "fremovexattr", "removexattrat",
-	}
+	ownerCalls = []string{"chown", "lchown", "fchown", "fchownat"}
 
 	// unsupportedCalls fail with EOPNOTSUPP, as on a file system without extended attributes. They are
-	// blocked because Landlock cannot limit them to the allowed paths.
+	// blocked because Landlock cannot limit them to the allowed paths. With another error, "cp -p" and "install" would
+	// fail instead of using chmod.
 	unsupportedCalls = []string{
 		"getxattr", "lgetxattr", "fgetxattr", "getxattrat", "listxattr", "llistxattr", "flistxattr", "listxattrat",
+		"setxattr", "lsetxattr", "fsetxattr", "setxattrat", "removexattr", "lremovexattr", "fremovexattr", "removexattrat",
 	}
 
 	// metadataCalls change the modes and times of files, which Landlock cannot limit to the allowed

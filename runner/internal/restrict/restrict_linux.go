@@ -24,6 +24,7 @@ type Rules struct {
 	// those in Write may also be written. A path that does not exist is ignored.
 	Read, Write []string
 	// AllowMetadataChanges allows chmod and the setting of times, which Landlock does not restrict by path.
+	// [ConfineMetadata] does that.
 	AllowMetadataChanges bool
 	// SetpgidKey, if not 0, prevents processes from leaving their process group, so that one signal
 	// reaches all of them. It acts as a password: setpgid is allowed only with this value as the group
