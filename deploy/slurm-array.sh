@@ -4,8 +4,8 @@
 #     sbatch --wait --array=0-3 slurm-array.sh CLASS OUT --config grading.yaml [FLAG...]
 #
 # CLASS is the folder with the submissions, OUT a folder that all nodes share; the
-# flags are those of `isrgrade batch`, whose --config names the settings wherever a
-# task starts. isrgrade finds its shard by the variables that Slurm sets.
+# flags are those of `isrgrade batch`. isrgrade finds its shard by the variables that
+# Slurm sets.
 # A task that is requeued goes on where it was, and so does one
 # that is submitted again with the same OUT, as in --array=2.
 #

@@ -15,7 +15,6 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/osfile"
 )
 
 // File is one file of an export.
@@ -26,13 +25,6 @@ type File struct {
 
 	owner Kind // settingsOwner, starterOwner, or "" for a file that only its own export has
 }
-
-// SecretMode is the mode of a file that reveals hidden cases. It closes the file to other users, but lets a team share
-// it through its group if the umask allows that.
-const SecretMode fs.FileMode = 0o660
-
-// IsSecret reports whether the file reveals hidden cases.
-func (f File) IsSecret() bool { return f.Mode == SecretMode }
 
 // plainFile returns a File that is not executable.
 func plainFile(name string, data []byte) File { return File{Name: name, Data: data, Mode: 0o644} }
@@ -70,8 +62,8 @@ func writeZip(inputs outfile.Inputs, name string, files []File, kept []*zip.File
 		return fmt.Errorf("write the export: %w", err)
 	}
 	archive := plainFile(name, data)
-	if slices.ContainsFunc(files, File.IsSecret) || slices.ContainsFunc(kept, func(entry *zip.File) bool { return entry.Mode() == SecretMode }) {
-		archive.Mode = SecretMode
+	if slices.ContainsFunc(files, File.IsSecret) {
+		archive.Mode = secretModeAt(name)
 	}
 	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
 		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(name), err)
@@ -101,21 +93,4 @@ func zipFiles(files []File, kept []*zip.File) ([]byte, error) {
 	}
 	err := archive.Close()
 	return data.Bytes(), err
-}
-
-// IsRepository reports whether dir is the root of a Git repository.
-func IsRepository(dir string) bool {
-	_, err := os.Lstat(filepath.Join(dir, ".git")) // in a linked worktree .git is a file, not a folder
-	return err == nil
-}
-
-// RepositoryWarning returns a warning if a file that students must not read is inside a Git repository, where it could be
-// committed by accident. Otherwise it returns nil.
-func RepositoryWarning(secret string) []string {
-	for folder := osfile.RealPath(secret); folder != filepath.Dir(folder); folder = filepath.Dir(folder) {
-		if IsRepository(filepath.Dir(folder)) {
-			return []string{secret + " is inside a Git repository. If students can read that repository, do not commit it: move it out, or add it to .gitignore."}
-		}
-	}
-	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/gitignore"
 	"isrgrade/internal/inputfile"
 )
 
@@ -132,7 +133,7 @@ func (d Destination) OmitsStarters() bool { return d.Kind == "student" && isZip(
 
 // IsTemplate reports whether the export is added to a folder with other files: a Git repository or, for a workflow, a students' folder.
 func (d Destination) IsTemplate() bool {
-	return d.Kind.sharesFolder() && IsRepository(d.Path) || d.IsInStudentsFolder()
+	return d.Kind.sharesFolder() && gitignore.IsRepository(d.Path) || d.IsInStudentsFolder()
 }
 
 // IsInStudentsFolder reports whether the export is a workflow, and "export student" has written to the same folder.

@@ -15,6 +15,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/internal/gitignore"
 	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -58,7 +59,11 @@ func writeExport(
 	if err != nil {
 		return err
 	}
-	c.PrintNotes(append(assignment.Notes, secrecyNotes(d, assignment, files)...))
+	secrecyNotes, err := protectSecrets(d, assignment, files)
+	if err != nil {
+		return fmt.Errorf("%s is written, but Git would commit secrets: %w", d.Path, err)
+	}
+	c.PrintNotes(append(assignment.Notes, secrecyNotes...))
 	fmt.Fprintln(c.Stderr, assignment.PointsLine())
 	isUpdate := ctx.Bool("update") && !changes.WasNew
 	display.ExportChanges(c.Stderr, changes, isUpdate)
@@ -69,7 +74,7 @@ func writeExport(
 	}
 	plan, place := changes.Plan, d.Path
 	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
-	if export.IsRepository(d.Path) && d.IsTemplate() {
+	if gitignore.IsRepository(d.Path) && d.IsTemplate() {
 		place = "the repository " + d.Path
 		next = "commit " + textfmt.Visible(strings.Join(namesToCommit(changed, files), " and "))
 	} else if d.IsTemplate() {
@@ -124,15 +129,26 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 	return notes
 }
 
-// secrecyNotes warns of the ways in which students could get the hidden cases.
-func secrecyNotes(d export.Destination, assignment export.Assignment, files []export.File) (notes []string) {
+// protectSecrets makes Git ignore an export that reveals the hidden cases, and the instructor's secret files in a
+// template repository. It returns notes that say so.
+func protectSecrets(d export.Destination, assignment export.Assignment, files []export.File) ([]string, error) {
 	if slices.ContainsFunc(files, export.File.IsSecret) {
-		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, export.RepositoryWarning(d.Path)...)
+		notes, err := d.IgnoreSecretsInGit(files)
+		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, notes...), err
 	}
+	var notes []string
 	for _, secret := range assignment.Secrets(filepath.Join(d.Path, setup.ConfigName)) {
-		if d.IsTemplate() && osfile.Within(secret, osfile.RealPath(d.Path)) {
-			notes = append(notes, export.RepositoryWarning(secret)...)
+		isExported := func(file export.File) bool { return osfile.SameFile(filepath.Join(d.Path, file.Name), secret) }
+		if !d.IsTemplate() || !osfile.Within(secret, osfile.RealPath(d.Path)) || slices.ContainsFunc(files, isExported) {
+			continue
+		}
+		added, err := export.IgnoreInGit(secret)
+		if err != nil {
+			return nil, err
+		}
+		if added != nil {
+			notes = append(notes, added[0]+" If it was committed before, students can still read it.")
 		}
 	}
-	return notes
+	return notes, nil
 }

@@ -3,6 +3,7 @@ package initcmd
 
 import (
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"io"
 	"math"
@@ -21,6 +22,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/internal/dialect"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
 
@@ -39,22 +41,21 @@ func New(c *console.Console) *cli.Command {
 }
 
 const configTemplate = `# The settings of one assignment. Keep this file from students.
-# To see all settings: isrgrade batch --config grading.yaml --print-config
+# To see all settings: isrgrade batch --print-config
 
 # The exercise: %s.
 track: %s
-%s# To let faults of output, such as a debug print, cost at most 10 of the 100 points:
-# output-penalty: 10
+%s# Faults of output, such as a debug print, cost at most 10 of the 100 points,
+# or all of them with "strict: true". To set another limit:
+# output-penalty: 20
 suites:
   # The edition of the built-in cases. Keep it while the assignment runs.
   edition: %d
   # To add visible cases, put their files into a folder, and name it here:
   # extra: extra
-  # To add visible random cases:
-  # random: {count: 20}
   # Each visible case is graded once more, hidden and with other numbers.
-  # The hidden cases give a third of the points, or less if you add random
-  # cases or cases outside the stages. batch and export print the shares.
+  # The hidden cases give a third of the points, or less if you add cases
+  # outside the stages. batch and export print the shares.
   # Whoever has the seed can make them.
   hidden:
     seed: %d
@@ -81,16 +82,20 @@ func run(c *console.Console, ctx *cli.Context) error {
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectKey, cfg.Edition(), seed)
 	defer c.DelayExit()()
 	const advice = "for another assignment, run isrgrade init in a new folder"
-	if err := outfile.Create(setup.ConfigName, text, export.SecretMode, advice); err != nil {
+	if err := outfile.Create(setup.ConfigName, text, osfile.PrivateMode("."), advice); err != nil {
 		return err
 	}
-	c.PrintNotes(append(export.RepositoryWarning(setup.ConfigName), lostSettingsNotes()...))
+	notes, err := export.IgnoreInGit(setup.ConfigName)
+	if err != nil {
+		return errors.Join(err, os.Remove(setup.ConfigName))
+	}
+	c.PrintNotes(append(notes, lostSettingsNotes()...))
 	return c.Print(func(out io.Writer) {
 		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", setup.ConfigName, track.ID, track.Title)
 		fmt.Fprintf(out, "Next, write the folder for your students:\n  %s\n",
-			suggest.Command("export student --config %s assignment.zip", setup.ConfigName))
+			suggest.Command("export student assignment.zip"))
 		fmt.Fprintf(out, "Later, download the grade sheet or Moodle's worksheet, then the submissions, and grade:\n  %s\n",
-			suggest.Example("batch --config %s --roster grades.csv submissions.zip -o graded", setup.ConfigName))
+			suggest.Example("batch --roster grades.csv submissions.zip -o graded"))
 		fmt.Fprintln(out, "To return a page to each student, add --feedback canvas or --feedback moodle.")
 	})
 }

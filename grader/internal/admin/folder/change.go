@@ -27,7 +27,7 @@ func (f Folder) Change(change func(*Writer) error) error {
 	if err := f.CheckSchema(); err != nil {
 		return err
 	}
-	if err := errors.Join(os.MkdirAll(string(f), 0o755), os.MkdirAll(f.path(), 0o700)); err != nil {
+	if err := f.create(); err != nil {
 		return &OutputError{string(f), err}
 	}
 	f.shareWithGroup()
@@ -61,6 +61,10 @@ func (f Folder) shareWithGroup() {
 	}
 	_ = osfile.Share(string(f), group)
 	_ = osfile.Share(filepath.Join(string(f), PageFolder), group)
+	reports, _ := f.Files()
+	for _, path := range reports {
+		_ = osfile.Share(path, group)
+	}
 	_ = filepath.WalkDir(f.path(), func(path string, _ fs.DirEntry, _ error) error {
 		_ = osfile.Share(path, group)
 		return nil

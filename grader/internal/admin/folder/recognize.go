@@ -85,7 +85,7 @@ func HasStateAndReports(dir string) bool {
 // Files lists the existing files that a run may replace or remove, and reports whether an earlier run wrote them. The
 // reports of a run are also recognized without the state, which an instructor may have deleted to start afresh.
 func (f Folder) Files() (files []string, isOutput bool) {
-	for _, pattern := range append(reportNames(), PageFolder+"/*.html", StateName+"/*") {
+	for _, pattern := range filePatterns() {
 		names, _ := fs.Glob(os.DirFS(string(f)), pattern) // it fails only for a malformed pattern
 		for _, name := range names {
 			files = append(files, filepath.Join(string(f), name))
@@ -101,6 +101,9 @@ func (f Folder) Files() (files []string, isOutput bool) {
 	return files, holds(JSONFile, `"isrgrade-class/`) && holds(CSVFile, "id,name,program,") &&
 		holds(IndexFile, `href="`+PageFolder+"/")
 }
+
+// filePatterns returns the patterns of the files that a run may replace or remove.
+func filePatterns() []string { return append(reportNames(), PageFolder+"/*.html", StateName+"/*") }
 
 func reportNames() []string {
 	return []string{JSONFile, CSVFile, JUnitFile, IndexFile, FeedbackFile}

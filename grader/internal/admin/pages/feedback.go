@@ -90,7 +90,7 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 		return nil, nil
 	}
 	names := pageNames(run.Entries)
-	err = replaceFile(filepath.Join(out, folder.FeedbackFile), func(w io.Writer) error {
+	err = replaceFile(out, folder.FeedbackFile, func(w io.Writer) error {
 		zipped := zip.NewWriter(w)
 		for _, entry := range run.Entries {
 			if !run.Shard.Has(entry.ID) {

@@ -38,7 +38,7 @@ type Class struct {
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
 // the reports that are already in the folder. The caller must set Inputs in the returned Record.
 func Write(class Class, last Record) (Record, error) {
-	if err := os.MkdirAll(filepath.Join(class.Out, folder.PageFolder), osfile.ModeIn(class.Out, 0o755)); err != nil {
+	if err := folder.Folder(class.Out).MakePageFolder(); err != nil {
 		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
 	w := writer{Class: class, last: last, names: pageNames(class.Run.Entries), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}
@@ -60,7 +60,7 @@ func Write(class Class, last Record) (Record, error) {
 	}
 	toFile := func(name string, write func(io.Writer, resultSeq) error) func(resultSeq) error {
 		return func(results resultSeq) error {
-			return replaceFile(filepath.Join(class.Out, name), func(w io.Writer) error { return write(w, results) })
+			return replaceFile(class.Out, name, func(w io.Writer) error { return write(w, results) })
 		}
 	}
 	index := class.Index
@@ -88,7 +88,7 @@ func Write(class Class, last Record) (Record, error) {
 		}
 	}
 	index.Page = func(summary report.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
-	if err := replaceFile(filepath.Join(class.Out, folder.IndexFile), func(w io.Writer) error { return report.WriteIndex(w, index) }); err != nil {
+	if err := replaceFile(class.Out, folder.IndexFile, func(w io.Writer) error { return report.WriteIndex(w, index) }); err != nil {
 		return Record{}, err
 	}
 	sizes, err := fileSizes(class.Out)
@@ -107,9 +107,10 @@ func stageIDs(results resultSeq) ([]string, error) {
 	return nil, nil
 }
 
-// replaceFile atomically replaces a file with the output of write.
-func replaceFile(file string, write func(io.Writer) error) error {
-	err := osfile.Replace(file, 0o644, func(w io.Writer) error {
+// replaceFile atomically replaces a report in the output folder out with the output of write.
+func replaceFile(out, name string, write func(io.Writer) error) error {
+	file := filepath.Join(out, name)
+	err := osfile.Replace(file, folder.Folder(out).ReportMode(file), func(w io.Writer) error {
 		buffered := bufio.NewWriterSize(w, 64<<10)
 		if err := write(buffered); err != nil {
 			return err
@@ -148,7 +149,7 @@ func (w writer) writePages(results resultSeq) ([]report.Summary, error) {
 		if err := w.render(&page, r); err != nil {
 			return nil, fmt.Errorf("write the page of %s: %w", r.ID, err)
 		}
-		if err := writeIfChanged(filepath.Join(w.Out, name), page.Bytes()); err != nil {
+		if err := writeIfChanged(w.Out, name, page.Bytes()); err != nil {
 			return nil, err
 		}
 	}
@@ -169,11 +170,12 @@ func (w writer) render(page io.Writer, r result.Result) error {
 	return w.page(page, r, w.Source(r.ID))
 }
 
-func writeIfChanged(file string, content []byte) error {
+func writeIfChanged(out, name string, content []byte) error {
+	file := filepath.Join(out, name)
 	if before, err := os.ReadFile(file); err == nil && bytes.Equal(before, content) {
 		return nil
 	}
-	if err := osfile.WriteFile(file, content, 0o644); err != nil {
+	if err := osfile.WriteFile(file, content, folder.Folder(out).ReportMode(file)); err != nil {
 		return fmt.Errorf("write %s: %w", file, err)
 	}
 	return nil

@@ -1,0 +1,75 @@
+package export
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/internal/gitignore"
+	"isrgrade/internal/lists"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
+)
+
+// This file keeps the files that reveal hidden cases from other users and from Git.
+
+// SecretMode marks a [File] that reveals hidden cases, and is its mode in a zip file. On disk, a team's folder opens it
+// to the group.
+const SecretMode fs.FileMode = 0o600
+
+// IsSecret reports whether the file reveals hidden cases.
+func (f File) IsSecret() bool { return f.Mode == SecretMode }
+
+// secretModeAt returns the mode for a secret file at path. If it replaces a file, the group keeps its access.
+func secretModeAt(path string) fs.FileMode {
+	if info, err := os.Stat(path); err == nil {
+		return SecretMode | info.Mode()&0o060
+	}
+	return osfile.PrivateFolderMode(filepath.Dir(path)) &^ 0o111
+}
+
+// IgnoreInGit adds a secret file or folder to the .gitignore beside it, if it is inside a Git repository. If that
+// changes the .gitignore, it returns a note that says so.
+func IgnoreInGit(secret string) ([]string, error) {
+	return ignoreInGit(filepath.Dir(secret), []string{filepath.Base(secret)})
+}
+
+// IgnoreSecretsInGit is like [IgnoreInGit], for an export with secret files that has been written.
+func (d Destination) IgnoreSecretsInGit(files []File) ([]string, error) {
+	if isZip(d.Path) {
+		return IgnoreInGit(d.Path)
+	}
+	var names []string
+	for _, file := range files {
+		if top, _, _ := strings.Cut(file.Name, "/"); file.IsSecret() {
+			names = lists.AppendNew(names, top)
+		}
+	}
+	// The record names the hidden cases, and the export's README.md has the user pack the folder into autograder.zip.
+	return ignoreInGit(d.Path, slices.Concat(names, []string{RecordName, "autograder.zip"}))
+}
+
+func ignoreInGit(dir string, names []string) ([]string, error) {
+	if !gitignore.InRepository(dir) {
+		return nil, nil
+	}
+	var patterns []string
+	for _, name := range names {
+		patterns = append(patterns, gitignore.Pattern(name))
+	}
+	secrets := textfmt.Visible(strings.Join(names, ", "))
+	list := textfmt.Visible(filepath.Join(dir, gitignore.Name))
+	isChanged, err := gitignore.Add(dir, patterns...)
+	if err != nil {
+		const format = "cannot add %s to %s: %w; make that a file that you can write, or work outside the repository"
+		return nil, usage.Errorf(format, secrets, list, err)
+	}
+	if !isChanged {
+		return nil, nil
+	}
+	return []string{fmt.Sprintf("added %s to %s, to keep secrets out of the Git repository.", secrets, list)}, nil
+}
