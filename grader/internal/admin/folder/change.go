@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/internal/gitignore"
 	"isrgrade/internal/osfile"
 )
 
@@ -62,7 +63,7 @@ func (f Folder) shareWithGroup() {
 	_ = osfile.Share(string(f), group)
 	_ = osfile.Share(filepath.Join(string(f), PageFolder), group)
 	reports, _ := f.Files()
-	for _, path := range reports {
+	for _, path := range append(reports, filepath.Join(string(f), gitignore.Name)) {
 		_ = osfile.Share(path, group)
 	}
 	_ = filepath.WalkDir(f.path(), func(path string, _ fs.DirEntry, _ error) error {
