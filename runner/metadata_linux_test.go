@@ -37,7 +37,8 @@ func TestRunsOfBuildsChangeModesAndTimesOfTheirOwnFilesOnly(t *testing.T) {
 				t.Errorf("its own files have %q, want %q\n%s", o.Stdout, want, o.Stderr)
 			}
 			for _, path := range []string{other, filepath.Dir(build)} {
-				if info, err := os.Stat(path); err != nil || info.Mode().Perm() == 0o711 || info.ModTime().Unix() <= 1000 {
+				info, err := os.Stat(path)
+				if err != nil || info.Mode().Perm() == 0o711 || info.ModTime().Unix() <= 1000 {
 					t.Errorf("the build has changed %s: %v, %v", path, info, err)
 				}
 			}

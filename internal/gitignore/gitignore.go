@@ -72,7 +72,7 @@ func read(path string) (string, error) {
 	return string(text), err
 }
 
-// linesInForce returns the patterns after the last line that begins with "!", since that line may cancel any earlier one.
+// linesInForce returns the patterns after the last line that begins with "!", which may cancel any earlier one.
 func linesInForce(text string) []string {
 	var lines []string
 	for line := range strings.Lines(text) {

@@ -62,7 +62,8 @@ var (
 	// fail instead of using chmod.
 	unsupportedCalls = []string{
 		"getxattr", "lgetxattr", "fgetxattr", "getxattrat", "listxattr", "llistxattr", "flistxattr", "listxattrat",
-		"setxattr", "lsetxattr", "fsetxattr", "setxattrat", "removexattr", "lremovexattr", "fremovexattr", "removexattrat",
+		"setxattr", "lsetxattr", "fsetxattr", "setxattrat",
+		"removexattr", "lremovexattr", "fremovexattr", "removexattrat",
 	}
 
 	// metadataCalls change the modes and times of files, which Landlock cannot limit to the allowed

@@ -51,10 +51,8 @@ func CanReadChildren() bool {
 // newListener installs a filter that suspends the calls, and returns the descriptor from which to receive them. The
 // seccomp library cannot do that, because it drops the descriptor.
 func newListener(info *arch.Info) (uintptr, error) {
-	policy := seccomp.Policy{
-		DefaultAction: seccomp.ActionAllow,
-		Syscalls:      []seccomp.SyscallGroup{{Names: knownCalls(info, metadataCalls), Action: seccomp.ActionUserNotify}},
-	}
+	suspended := seccomp.SyscallGroup{Names: knownCalls(info, metadataCalls), Action: seccomp.ActionUserNotify}
+	policy := seccomp.Policy{DefaultAction: seccomp.ActionAllow, Syscalls: []seccomp.SyscallGroup{suspended}}
 	instructions, err := policy.Assemble()
 	if err != nil {
 		return 0, err

@@ -88,7 +88,8 @@ func Write(class Class, last Record) (Record, error) {
 		}
 	}
 	index.Page = func(summary report.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
-	if err := replaceFile(class.Out, folder.IndexFile, func(w io.Writer) error { return report.WriteIndex(w, index) }); err != nil {
+	writeIndex := func(w io.Writer) error { return report.WriteIndex(w, index) }
+	if err := replaceFile(class.Out, folder.IndexFile, writeIndex); err != nil {
 		return Record{}, err
 	}
 	sizes, err := fileSizes(class.Out)
