@@ -58,11 +58,11 @@ func TestPagesOfSubmissionsThatAreGoneAreRemoved(t *testing.T) {
 	}
 }
 
-func TestReportsAreWorldReadableAndTheJournalIsPrivate(t *testing.T) {
+func TestAnOutputFolderAndItsStateArePrivate(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.run()
-	for name, want := range map[string]os.FileMode{".": 0o005, CSVFile: 0o004, PageFolder: 0o005, "state": 0, "state/journal.jsonl": 0, "state/run.json": 0, "state/reports.json": 0} {
+	for name, want := range map[string]os.FileMode{".": 0, CSVFile: 0o004, PageFolder: 0o005, "state": 0, "state/journal.jsonl": 0, "state/run.json": 0, "state/reports.json": 0} {
 		if got := s.stat(name).Mode().Perm() & 0o007; got != want {
 			t.Errorf("%s: permissions for others are %o; want %o", name, got, want)
 		}

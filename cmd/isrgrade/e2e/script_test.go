@@ -7,6 +7,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -48,9 +50,17 @@ func scriptCopies(t *testing.T, dir string) (copies []string) {
 			t.Fatal(err)
 		}
 		text = regexp.MustCompile(`(?m)^(! )?exec (isrgrade .*[^&\n])$`).ReplaceAll(text, []byte("${1}run $2"))
+		if runtime.GOOS != "linux" && slices.ContainsFunc(strings.Split(string(text), "\n"), gradesInSandbox) {
+			text = append([]byte("skip 'without --confine, batch runs only on Linux'\n"), text...)
+		}
 		copies = append(copies, writeFile(t, temp, filepath.Base(name), string(text)))
 	}
 	return copies
+}
+
+// gradesInSandbox reports whether a line of a script runs batch at the default level of confinement.
+func gradesInSandbox(line string) bool {
+	return strings.Contains(line, "isrgrade batch") && !strings.Contains(line, "--confine")
 }
 
 func scriptRun(ts *testscript.TestScript, negated bool, args []string) {
