@@ -64,6 +64,9 @@ func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
 	b.Notices.Settings = b.run.SettingsToCheck()
 }
 
+// BatchAdvice says how to make an edit of the configuration file count.
+func (b Gradebook) BatchAdvice() string { return b.run.Config.BatchAdvice() }
+
 // Decisions returns the students who have a decision, each with a note that describes it.
 func (b Gradebook) Decisions() []result.Person {
 	var all []result.Person

@@ -5,6 +5,7 @@ package osfile
 import (
 	"io/fs"
 	"os"
+	"path/filepath"
 	"syscall"
 )
 
@@ -47,4 +48,13 @@ func Share(path string, group int) error {
 		return nil
 	}
 	return os.Chmod(path, mode)
+}
+
+// MakePrivate gives a file that a shell has just made the mode of [PrivateMode]. It leaves alone a file whose mode
+// somebody has chosen, and one that belongs to another user.
+func MakePrivate(path string) {
+	usual := 0o666 &^ fs.FileMode(umask)
+	if info, err := os.Stat(path); err == nil && info.Mode().Perm() == usual {
+		_ = os.Chmod(path, usual&PrivateMode(filepath.Dir(path)))
+	}
 }

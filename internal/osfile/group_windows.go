@@ -6,3 +6,6 @@ func SharedGroup(string) (int, bool) { return 0, false }
 
 // Share does nothing on Windows, which has no Unix groups.
 func Share(string, int) error { return nil }
+
+// MakePrivate does nothing on Windows, where a file inherits its permissions from its folder.
+func MakePrivate(string) {}

@@ -117,15 +117,6 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 	return cmp.Or(err, exit.ClassVerdict(result))
 }
 
-func printConfig(c *console.Console, cfg config.Config, memory *class.Memory, out string) error {
-	if out != "" && memory.Settings() == nil {
-		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run"})
-	}
-	cfg = cfg.WithOutputPenalty()
-	cfg.Roster = config.Absolute(cfg.Roster)
-	return cfg.Print(c.Stdout)
-}
-
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
 // found, and any notes on the settings.
 func batchPlan(

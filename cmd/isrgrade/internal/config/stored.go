@@ -3,7 +3,9 @@ package config
 import (
 	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"reflect"
 	"strconv"
@@ -96,14 +98,14 @@ func (c Config) File() class.ConfigFile {
 }
 
 // Recheck reads again the settings file that an earlier run used, and returns last with Changed set if the file's content
-// differs now. A file that no longer exists counts as unchanged.
+// differs now. A file that no longer exists, or that this member of a team may not read, counts as unchanged.
 func Recheck(last class.ConfigFile) class.ConfigFile {
 	info, err := os.Stat(last.Path)
 	last.Changed = false
 	last.IsGone = last.Path != "" && err != nil
 	if err == nil && info.Mode().IsRegular() { // a pipe cannot be read again
 		now, err := readYAML(last.Path)
-		last.Changed = err != nil || digest(now) != last.Digest
+		last.Changed = !errors.Is(err, fs.ErrPermission) && (err != nil || digest(now) != last.Digest)
 	}
 	return last
 }

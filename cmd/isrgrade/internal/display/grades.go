@@ -176,7 +176,7 @@ func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Grade
 
 func howToRemoveDeduction(book class.Gradebook, id string) string {
 	if book.HasOverride(id) {
-		return "delete it from the overrides in your settings file, and run batch with --config"
+		return "delete it from the overrides in your settings file, and " + book.BatchAdvice()
 	}
 	return report.DecideCommand(book.Folder(), id, "--deduct 0")
 }
@@ -196,7 +196,7 @@ func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebo
 
 func howToSetPoints(book class.Gradebook, id string, points result.Points) string {
 	if book.HasOverride(id) {
-		return fmt.Sprintf("make the override in your settings file {points: %s}, and run batch with --config", points)
+		return fmt.Sprintf("make the override in your settings file {points: %s}, and %s", points, book.BatchAdvice())
 	}
 	flags := "--points " + points.String()
 	if points > book.Results[0].MaxScore {

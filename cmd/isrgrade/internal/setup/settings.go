@@ -131,7 +131,7 @@ func mayFindFile(ctx *cli.Context, from Sources) bool {
 func readFoundFile(from Sources, track string) (config.Config, error) {
 	file, err := config.LoadFound(track)
 	if errors.Is(err, fs.ErrPermission) {
-		return file, fmt.Errorf(`%w; to do without that file, give --config ""`, err)
+		return file, fmt.Errorf(`%w; ask its owner to share it, or give --config "" to do without it`, err)
 	}
 	if err != nil || !from.OnlyPublic {
 		return file, err

@@ -1,6 +1,8 @@
 package setup
 
 import (
+	"errors"
+	"io/fs"
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -26,6 +28,9 @@ func CheckSettingsApplied(out string) error {
 		return nil
 	}
 	file, err := config.Load(read.Path, "")
+	if errors.Is(err, fs.ErrPermission) { // A member of a team need not be able to read the seed.
+		return nil
+	}
 	if err == nil && slices.Contains(flags, "track") {
 		file, err = file.ForTrack(last.Track)
 	}
