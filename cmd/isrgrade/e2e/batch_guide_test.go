@@ -97,12 +97,13 @@ func TestIntegrationDocumentsShowATermWithAFolder(t *testing.T) {
 	wantFileTexts(t, dir, map[string]string{
 		"graded/index.html":        "Dee Example",
 		"graded/students/cy.html":  "two days late",
-		"graded/students/ben.html": "hidden/3-shrink/",
+		"graded/students/ben.html": "agreed in office hours",
 		"graded/results.xml":       "<testsuites",
 	})
 
 	// The commands of the reference continue in the same folder. One program is enough for them.
 	runCommand(t, dir, "rm submissions/{ben,cy,dee}.c && cp submissions/ada.c leader.c")
+	runCommand(t, dir, "isrgrade batch submissions -o graded") // as the guide says after its change of a weight
 	for _, page := range []string{"decisions.md", "output-folder.md", "submissions.md", "grading.md", "platforms.md"} {
 		followGuide(t, dir, page)
 	}
