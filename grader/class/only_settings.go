@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -59,11 +60,15 @@ func (b *batch) showSettings() (result.Show, map[string]result.Show) {
 	if len(s.plan.Only) == 0 || s.previous.Show == "" {
 		return s.plan.Show, nil
 	}
+	class := s.previous.Show
+	if class.RevealsInput() { // The key may have been removed since.
+		class = cmp.Or(s.plan.LastingShow, class)
+	}
 	pages := map[string]result.Show{}
 	maps.Copy(pages, s.previous.PageShow)
 	for _, id := range s.plan.Only {
 		pages[id] = s.plan.Show
 	}
-	maps.DeleteFunc(pages, func(_ string, show result.Show) bool { return show == s.previous.Show })
-	return s.previous.Show, pages
+	maps.DeleteFunc(pages, func(_ string, show result.Show) bool { return show == class })
+	return class, pages
 }

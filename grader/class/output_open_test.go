@@ -17,7 +17,7 @@ func TestAnOutputFolderKeepsItsExercise(t *testing.T) {
 	s.plan.Track = "another"
 	_, err := s.tryRun(context.Background())
 	var refusal *OtherTrackError
-	if !errors.As(err, &refusal) || !strings.Contains(err.Error(), "--track "+isrExercise().ID) {
+	if !errors.As(err, &refusal) || !strings.Contains(err.Error(), "track "+isrExercise().ID) {
 		t.Fatalf("with another track the error is %v; want one that names the folder's", err)
 	}
 	sameReports(t, s.reports(), want)

@@ -5,7 +5,6 @@ package osfile
 import (
 	"io/fs"
 	"os"
-	"path/filepath"
 	"syscall"
 )
 
@@ -50,11 +49,11 @@ func Share(path string, group int) error {
 	return os.Chmod(path, mode)
 }
 
-// MakePrivate gives a file that a shell has just made the mode of [PrivateMode]. It leaves alone a file whose mode
-// somebody has chosen, and one that belongs to another user.
-func MakePrivate(path string) {
+// MakePrivate gives a file that a shell has just made the mode for secrets in the current folder. It leaves alone a
+// file whose mode somebody has chosen, and one that belongs to another user.
+func MakePrivate(file *os.File) {
 	usual := 0o666 &^ fs.FileMode(umask)
-	if info, err := os.Stat(path); err == nil && info.Mode().Perm() == usual {
-		_ = os.Chmod(path, usual&PrivateMode(filepath.Dir(path)))
+	if info, err := file.Stat(); err == nil && info.Mode() == usual && info.Size() == 0 {
+		_ = file.Chmod(usual & PrivateMode("."))
 	}
 }

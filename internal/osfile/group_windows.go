@@ -1,5 +1,7 @@
 package osfile
 
+import "os"
+
 // SharedGroup reports whether new files in a folder are meant to be shared with the folder's Unix group. On Windows it
 // always reports false, because a new file inherits the permissions of its folder.
 func SharedGroup(string) (int, bool) { return 0, false }
@@ -8,4 +10,4 @@ func SharedGroup(string) (int, bool) { return 0, false }
 func Share(string, int) error { return nil }
 
 // MakePrivate does nothing on Windows, where a file inherits its permissions from its folder.
-func MakePrivate(string) {}
+func MakePrivate(*os.File) {}

@@ -94,6 +94,10 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 	if other, ok := errors.AsType[*class.OtherExerciseError](err); ok {
 		return askWhichExercise(ctx, cfg, other)
 	}
+	if other, ok := errors.AsType[*class.OtherTrackError](err); ok && !ctx.IsSet("track") &&
+		slices.Contains(setup.LastFlags(class.Recall(plan.Out)), "track") {
+		err = fmt.Errorf("%w or, if this is the same assignment, give --track %s as before", err, other.Has)
+	}
 	if conflict, ok := errors.AsType[*class.ConflictError](err); ok {
 		err = fmt.Errorf("%s: %w", cfg.Overrides.Where(conflict.Key), err)
 	}

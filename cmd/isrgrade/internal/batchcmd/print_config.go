@@ -14,27 +14,29 @@ func printConfig(c *console.Console, cfg config.Config, memory *class.Memory, ou
 	if out != "" && memory.Settings() == nil {
 		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run"})
 	}
-	if cfg.Suites.Hidden.Seed != nil && isRestoring(c) {
-		// The shell has made the file with the usual mode, but it is as secret as the one of init.
-		osfile.MakePrivate(config.FileName)
-		notes, err := export.IgnoreInGit(config.FileName)
-		if err != nil { // The shell has emptied the file, so it must be written all the same.
-			notes = []string{err.Error()}
-		}
-		c.PrintNotes(notes)
+	if stdout, isFile := c.Stdout.(*os.File); isFile && cfg.Suites.Hidden.Seed != nil {
+		c.PrintNotes(protect(stdout))
 	}
 	cfg = cfg.WithOutputPenalty()
 	cfg.Roster = config.Absolute(cfg.Roster)
 	return cfg.Print(c.Stdout)
 }
 
-// isRestoring reports whether standard output is the empty grading.yaml of the current folder.
-func isRestoring(c *console.Console) bool {
-	stdout, isFile := c.Stdout.(*os.File)
-	if !isFile {
-		return false
-	}
+// protect keeps other users and Git from a file that the shell has made for the settings, as init does.
+func protect(stdout *os.File) (notes []string) {
+	osfile.MakePrivate(stdout)
 	written, err := stdout.Stat()
-	named, nameErr := os.Stat(config.FileName)
-	return err == nil && nameErr == nil && os.SameFile(written, named) && written.Size() == 0
+	if err != nil || !written.Mode().IsRegular() {
+		return nil
+	}
+	entries, _ := os.ReadDir(".") // A file in another folder cannot be found by its name.
+	for _, entry := range entries {
+		if named, err := entry.Info(); err != nil || !os.SameFile(written, named) {
+			continue
+		}
+		if notes, err = export.IgnoreInGit(entry.Name()); err != nil { // The shell has emptied the file, so go on.
+			notes = []string{err.Error()}
+		}
+	}
+	return notes
 }

@@ -33,6 +33,9 @@ func readSettings(c *console.Console, ctx *cli.Context, memory *class.Memory) (c
 		return cfg, "", err
 	}
 	folder, err := submissionsFolder(c, ctx)
+	if err == nil && in.File == nil && !memory.HasRun() && !ctx.IsSet("config") {
+		return cfg, folder, checkNoFileNear(ctx, folder)
+	}
 	isAccepted := in.Last.HasReadFile && setup.IsFileOf(memory, in.File) // by the run that read it
 	if err != nil || in.File == nil || !in.File.IsFound() || isAccepted {
 		return cfg, folder, err
@@ -41,6 +44,18 @@ func readSettings(c *console.Console, ctx *cli.Context, memory *class.Memory) (c
 		return cfg, folder, err
 	}
 	return cfg, folder, checkFileIsMeant(ctx, in, memory)
+}
+
+// checkNoFileNear refuses a first run with the defaults if it was started outside the assignment's folder.
+func checkNoFileNear(ctx *cli.Context, submissions string) error {
+	file := setup.FileNear(filepath.Join(ctx.String("output"), ".."), filepath.Join(submissions, ".."))
+	if file == "" {
+		return nil
+	}
+	const text = "%s is not in the current folder, so it is used only if you name it; say which is meant\n" +
+		"  to grade with it: %s\n  to grade with the defaults: %s"
+	return usage.Errorf(text, textfmt.Visible(file),
+		command(ctx, map[string]string{"config": file}), command(ctx, map[string]string{"config": ""}))
 }
 
 // checkFileIsMeant refuses a run in which a grading.yaml that was found would change the settings of an output folder

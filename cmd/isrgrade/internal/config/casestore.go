@@ -106,6 +106,25 @@ func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
 	return found, err
 }
 
+// ChangedCases returns a folder of cases that no longer has the cases that an output folder has stored for it, or "".
+// The settings now are those that the output folder has stored, but may follow a move of the assignment's folder.
+func ChangedCases(out string, stored, now Config) string {
+	exercise, err := stored.Exercise()
+	if err != nil { // The dialect file is gone, so no case can be read.
+		return ""
+	}
+	store := &CaseStore{Out: out, OnlyStored: true}
+	for key, path := range stored.CaseFolders() {
+		folder := *now.Field(key).(*string)
+		before, storedErr := store.load(&exercise.Track, *path)
+		present, err := LoadCases(&exercise.Track, folder)
+		if storedErr == nil && err == nil && digestOfCases(before) != digestOfCases(present) {
+			return folder
+		}
+	}
+	return ""
+}
+
 // storageKey appends the track and its dialect to origin, the description of where some cases came from.
 // The result is the key under which the cases are saved, so a change of its format would make saved
 // cases unreachable.

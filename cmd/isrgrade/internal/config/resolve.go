@@ -2,7 +2,6 @@ package config
 
 import (
 	"maps"
-	"path/filepath"
 	"reflect"
 	"slices"
 	"time"
@@ -43,19 +42,6 @@ type LastRun struct {
 	// HasReadFile is set if [Inputs.File] was found, and the last run has read it as it is now. The last run's settings
 	// are then those of the file, with the flags that were given since.
 	HasReadFile bool
-}
-
-// Move changes the paths in the settings that are inside the folder from to the same places inside the folder to.
-func (l *LastRun) Move(from, to string) {
-	paths := []*string{&l.Settings.Dialect}
-	for _, path := range l.Settings.CaseFolders() {
-		paths = append(paths, path)
-	}
-	for _, path := range paths {
-		if inside, err := filepath.Rel(from, *path); err == nil && filepath.IsLocal(inside) {
-			*path = filepath.Join(to, inside)
-		}
-	}
 }
 
 // KeepsLastRun reports whether the flags apply to the settings of the last run.

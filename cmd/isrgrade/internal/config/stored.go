@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"reflect"
 	"strconv"
 	"strings"
@@ -145,4 +146,24 @@ func NonDefaultKeys(text []byte) ([]Key, error) {
 		}
 	}
 	return keys, err
+}
+
+// FollowMove corrects the paths of stored settings after the assignment's folder has been moved from one place to
+// another. It changes only those that are gone from the first, and exist in the second.
+func (c *Config) FollowMove(from, to string) {
+	paths := []*string{&c.Dialect}
+	for _, path := range c.CaseFolders() {
+		paths = append(paths, path)
+	}
+	for _, path := range paths {
+		inside, err := filepath.Rel(from, *path)
+		if err == nil && filepath.IsLocal(inside) && !exists(*path) && exists(filepath.Join(to, inside)) {
+			*path = filepath.Join(Absolute(to), inside)
+		}
+	}
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }

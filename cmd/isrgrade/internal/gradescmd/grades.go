@@ -148,10 +148,8 @@ func processSheet(
 	} else if err != nil {
 		return book, nil, filling, usage.Errorf("--results: %w", err)
 	}
-	if ctx.Command.Name == "fill" {
-		if err := setup.CheckSettingsApplied(book.Folder()); err != nil {
-			return book, nil, filling, err
-		}
+	if err := setup.CheckSettingsApplied(book.Folder()); err != nil {
+		return book, nil, filling, err
 	}
 	if download, err = inputfile.Read(file, maxSheetSize); err != nil {
 		return book, nil, filling, usage.Errorf("--sheet: %w", err)

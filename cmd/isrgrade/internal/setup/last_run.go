@@ -65,12 +65,12 @@ func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.Las
 		return err != nil
 	})
 	last.Settings = &settings
-	if in.File != nil && in.File.IsFound() && in.File.File().Digest == memory.ConfigFile().Digest {
-		read := config.Recheck(memory.ConfigFile())
+	read := config.Recheck(memory.ConfigFile())
+	if in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
 		last.HasReadFile = read.IsGone || IsFileOf(memory, in.File)
-		if read.IsGone { // The assignment's folder has been moved.
-			last.Move(filepath.Dir(read.Path), config.Absolute("."))
-		}
+	}
+	if read.IsGone && (last.HasReadFile || osfile.Within(osfile.RealPath(out), osfile.RealPath("."))) {
+		settings.FollowMove(filepath.Dir(read.Path), ".")
 	}
 	in.Last = last
 	_, statErr := os.Stat(settings.DialectFile())

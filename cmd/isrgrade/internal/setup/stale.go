@@ -1,19 +1,18 @@
 package setup
 
 import (
-	"errors"
-	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
 
-// CheckSettingsApplied returns an error if the scores in an output folder are not those that the assignment's settings
-// file gives, because it was written or edited after the last batch.
+// CheckSettingsApplied returns an error if the scores in an output folder are not those that the assignment now gives,
+// because its settings file or its cases were written or edited after the last batch.
 func CheckSettingsApplied(out string) error {
 	memory := class.Recall(out)
 	last, err := LastConfig(out, memory)
@@ -21,29 +20,52 @@ func CheckSettingsApplied(out string) error {
 		return nil
 	}
 	flags, read := LastFlags(memory), config.Recheck(memory.ConfigFile())
-	if read.Path == "" && osfile.IsFile(config.FileName) && !slices.Contains(flags, "config") {
-		read = class.ConfigFile{Path: config.FileName, Changed: true}
+	stored := last
+	near := FileNear(filepath.Join(out, ".."), ".")
+	if (read.Path == "" || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
+		last.FollowMove(filepath.Dir(read.Path), filepath.Dir(near))
+		read = config.Recheck(class.ConfigFile{Path: near, Digest: read.Digest})
 	}
+	last.Overrides = memory.Overrides()
+	keys, err := editedKeys(read, last, flags)
+	if err != nil {
+		return err
+	}
+	if len(keys) > 0 {
+		const text = `%s has settings that the scores in %s do not have yet (%s); %s, or with --config "" to keep the scores`
+		return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), read.BatchAdvice())
+	}
+	if folder := config.ChangedCases(out, stored, last); folder != "" {
+		return usage.Errorf("the cases in %s have changed since %s was graded; run batch again", textfmt.Visible(folder), out)
+	}
+	return nil
+}
+
+// editedKeys returns the keys on which a score depends, and that a file now sets differently from a run with the
+// named flags.
+func editedKeys(read class.ConfigFile, last config.Config, flags []string) ([]config.Key, error) {
 	if !read.Changed {
-		return nil
+		return nil, nil
 	}
 	file, err := config.Load(read.Path, "")
-	if errors.Is(err, fs.ErrPermission) { // A member of a team need not be able to read the seed.
-		return nil
-	}
 	if err == nil && slices.Contains(flags, "track") {
 		file, err = file.ForTrack(last.Track)
 	}
 	if err != nil || file.IsEmpty() {
-		return err
+		return nil, err
 	}
-	last.Overrides = memory.Overrides()
-	keys := slices.DeleteFunc(config.DifferentKeys(last, file, config.AffectsGrades), func(key config.Key) bool {
+	return slices.DeleteFunc(config.DifferentKeys(last, file, config.AffectsGrades), func(key config.Key) bool {
 		return slices.Contains(flags, key.Flag)
-	})
-	if len(keys) == 0 {
-		return nil
+	}), nil
+}
+
+// FileNear returns the grading.yaml of the first of the folders that has one with any text, or "".
+func FileNear(folders ...string) string {
+	for _, folder := range folders {
+		name := filepath.Join(folder, config.FileName)
+		if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() && info.Size() > 0 {
+			return name
+		}
 	}
-	const text = `%s has settings that the scores in %s do not have yet (%s); %s, or with --config "" to keep the scores`
-	return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), read.BatchAdvice())
+	return ""
 }
