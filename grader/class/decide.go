@@ -47,8 +47,9 @@ type Decided struct {
 	// LostDeduction is set if the request has undone points that had replaced a deduction.
 	LostDeduction *result.Points
 	IsGroup       bool
-	Pending       bool // the decision chooses a program that only the next run will grade
-	KeepsOldFiles bool // the student has handed in again, and the request has accepted the score of the old files
+	Program       string // the program that the decision chooses; "" if isrgrade chooses
+	Pending       bool   // the decision chooses a program that only the next run will grade
+	KeepsOldFiles bool   // the student has handed in again, and the request has accepted the score of the old files
 	// KeptNote is the note of an earlier decision, which the student still sees. It is set only if the score has changed.
 	KeptNote string
 	Scaled   string // a text that converts After to the grade sheet's maximum; "" if that is the same
@@ -177,6 +178,12 @@ func (s *session) isOnlyFileAndNoProgram(student students.Student, name string) 
 	return err == nil && isOnlyFile && r.Verdict == result.CompileFailed && r.Language == ""
 }
 
+// hasResultOf reports whether a student's result comes from the given program.
+func (s *session) hasResultOf(student students.Student, program string) bool {
+	r, err := s.measuredResult(entryOf(student))
+	return err == nil && decision.NamesFile(program, r.GradedFile)
+}
+
 // checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument in is
 // the folder or archive with the class's submissions. If the submission is no longer there, the choice is accepted, and the
 // next run checks it.
@@ -223,6 +230,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		if request.Override.Note != "" {
 			change.KeptNote = ""
 		}
+		change.Pending = change.Pending && !s.hasResultOf(student, change.Program)
 		change.KeepsOldFiles = request.Override.Reviewed && s.facts.Rows.HasNewer(student.ID)
 		if example, err := s.anyResult(); err == nil && change.After != nil && request.Override.ChangesGrade() {
 			change.Scaled = s.facts.Rows.DescribeScaled(*change.After, example.MaxScore)
@@ -280,6 +288,7 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
 		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Override.Program),
 	}
+	decided.Program = next.Override.Program
 	was, now := old.CombinedWith(override), next.CombinedWith(override)
 	hasOtherEffect := !reflect.DeepEqual(decided.Before, decided.After) || !reflect.DeepEqual(was.Deduct, now.Deduct)
 	if now.Note == was.Note && hasOtherEffect {

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"iter"
 	"slices"
 
@@ -41,9 +42,14 @@ func (f *filler) assign(results []result.Result) {
 	}
 	f.assignUnseen(matcher)
 	// These students have no program in the class's folder, but did hand in something, so they must not get a zero.
-	for i, result := range slices.Concat(f.NoProgram, f.Gone) {
-		for _, at := range f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: result.ID, Name: result.Name}) {
-			f.noZeroReason[at], f.withoutProgram[at] = "may be "+result.Label(), f.withoutProgram[at] || i < len(f.NoProgram)
+	for i, person := range slices.Concat(f.NoProgram, f.Gone) {
+		rows, isExact := f.sheet.list.RowsOfPerson(person)
+		for _, at := range rows {
+			f.withoutProgram[at] = f.withoutProgram[at] || i < len(f.NoProgram)
+			f.noZeroReason[at] = cmp.Or(f.noZeroReason[at], noZero{why: "may be " + person.Label(), submission: person.ID})
+			if isExact && person.Note != "" {
+				f.noZeroReason[at] = noZero{why: person.Note, submission: person.ID}
+			}
 		}
 	}
 }
@@ -69,7 +75,7 @@ func matches(matcher gradesheet.Matcher, result result.Result) iter.Seq2[gradesh
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
 func (f *filler) exemptFromZero(r result.Result, person gradesheet.Submission, match gradesheet.Match, what string) {
-	if !f.ZeroMissing && !f.verifies {
+	if !f.ZeroMissing && !f.verifies && !f.filling.IsPlain {
 		return
 	}
 	label := result.Person{ID: person.ID, Name: r.Name}.Label()
@@ -77,12 +83,12 @@ func (f *filler) exemptFromZero(r result.Result, person gradesheet.Submission, m
 	rows, anybody := f.sheet.list.Claimants(person, match)
 	switch {
 	case match.MayHaveOtherAuthors:
-		f.noZeroForAll = "may be in a group with " + label
+		f.noZeroForAll = noZero{why: "may be in a group with " + label, submission: r.ID}
 	case anybody:
-		f.noZeroForAll = what + " " + label + " may belong to any student"
+		f.noZeroForAll = noZero{why: what + " " + label + " may belong to any student", submission: r.ID}
 	}
 	for _, at := range rows {
-		f.noZeroReason[at] = what + " " + label + " may be theirs"
+		f.noZeroReason[at] = noZero{why: what + " " + label + " may be theirs", submission: r.ID}
 	}
 }
 

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/admin/uploaded"
-	"isrgrade/grader/internal/gradesheet"
 	"isrgrade/grader/result"
 )
 
@@ -159,7 +158,8 @@ func (f *filler) hasZeroOfLostSubmission(r *row) bool {
 		return false
 	}
 	return slices.ContainsFunc(f.Gone, func(gone result.Person) bool {
-		return slices.Contains(f.sheet.list.PossibleAuthors(gradesheet.Submission{ID: gone.ID, Name: gone.Name}), r.at)
+		rows, _ := f.sheet.list.RowsOfPerson(gone)
+		return slices.Contains(rows, r.at)
 	})
 }
 
@@ -169,8 +169,7 @@ func (f *filler) lacksWrittenZero(r *row) bool {
 	if !f.verifies || r.why != noSubmission || !isBlank(r.cell) || !r.person.Base.HasUnseenZero() {
 		return false
 	}
-	why, _ := f.whyNoZero(r.at, r.Student)
-	return why == ""
+	return f.whyNoZero(r).why == ""
 }
 
 // noteForMoodle records what Moodle may do with a row's score, without showing it in the worksheet.

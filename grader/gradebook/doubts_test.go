@@ -141,3 +141,47 @@ func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
 		}
 	}
 }
+
+func TestAZeroStaysInARosterUntilWorkArrives(t *testing.T) {
+	const roster = "id,name\nann,Ann Ash\nbo,Bo Birch\n"
+	ann := resultOf("ann", 8000)
+	for _, test := range []struct {
+		name, sheet string
+		later       []result.Result
+		want        string
+	}{
+		{"nothing arrives", roster, nil, "0"},
+		{"the roster has the column", "id,name,score\nann,Ann Ash,\nbo,Bo Birch,\n", nil, "0"},
+		{"a file of nobody arrives", roster, []result.Result{resultOf("x1", 0)}, "0"},
+		{"a file that may be Bo's arrives", roster, []result.Result{resultOf("bo-final", 7000)}, ""},
+		{"Bo's work arrives", roster, []result.Result{resultOf("bo", 7000)}, "70"},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			m := new(term)
+			m.fill(t, test.sheet, Options{ZeroMissing: true}, ann)
+			m.fill(t, test.sheet, Options{}, ann)
+			got := m.fill(t, test.sheet, Options{}, append(test.later, ann)...)
+			if !strings.HasSuffix(string(got.Text), "Bo Birch,"+test.want+"\n") {
+				t.Errorf("wrote %q; want %q for Bo", got.Text, test.want)
+			}
+		})
+	}
+}
+
+func TestALostSubmissionOfOneStudentIsNobodyElses(t *testing.T) {
+	const roster = "id,name\nann,Ann Ash\nben,Ben Smith\neve,Eve Smith\n"
+	for _, test := range []struct{ id, name, ben, eve string }{
+		{"ben", "Ben Smith", "no zero: gone", "Eve Smith,0\n"},
+		{"b17", "Ben Smith", "no zero: may be", "Eve Smith,\n"},
+		{"ben", "Eve Smith", "no zero: may be", "Eve Smith,\n"},
+	} {
+		options := Options{ZeroMissing: true, Gone: []result.Person{{ID: test.id, Name: test.name, Note: "gone"}}}
+		got := fillWith(t, roster, options, resultOf("ann", 8000))
+		if !strings.Contains(got.Missing[0], test.ben) || !strings.HasSuffix(string(got.Text), test.eve) {
+			t.Errorf("%v: says %q, and wrote %q", test, got.Missing, got.Text)
+		}
+		if got.Entries[0].DependsOn != test.id {
+			t.Errorf("%v: Ben's entry depends on %q", test, got.Entries[0].DependsOn)
+		}
+	}
+}

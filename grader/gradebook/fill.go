@@ -34,8 +34,8 @@ type filler struct {
 	results            map[int][]result.Result         // the submissions of each student
 	ungraded           map[int]result.Result           // the submission of each student who has no current result
 	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
-	noZeroReason       map[int]string                  // for each student, why a zero for a missing submission might be wrong
-	noZeroForAll       string                          // if set, why such a zero might be wrong for every student
+	noZeroReason       map[int]noZero                  // for each student, why a zero for a missing submission might be wrong
+	noZeroForAll       noZero                          // if set, why such a zero might be wrong for every student
 	filling            Filling                         // the result of the call so far
 }
 
@@ -184,14 +184,16 @@ func (f *filler) cellOfMissing(r *row, person result.Person) (cell string) {
 	if r.Extension != "" && f.hasPoints(r.Row, "0") {
 		person.Note = fmt.Sprintf("the grade is 0, but the status is %q", cmp.Or(r.Status, r.Extension))
 	}
-	advice := ""
-	if why, remedy := f.whyNoZero(r.at, r.Student); f.ZeroMissing && why != "" {
-		person.Note = "no zero: " + why
-		advice = remedy
-	} else if f.ZeroMissing {
+	var reason noZero
+	if f.wantsZero(r) {
+		reason = f.whyNoZero(r)
+	}
+	if reason.why != "" {
+		person.Note = "no zero: " + reason.why
+	} else if f.wantsZero(r) {
 		cell = "0"
 	}
-	f.listMissing(r, person, advice)
+	f.listMissing(r, person, reason)
 	return cell
 }
 
@@ -239,21 +241,23 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 }
 
 // listMissing records a student without a submission.
-func (f *filler) listMissing(r *row, person result.Person, advice string) {
+func (f *filler) listMissing(r *row, person result.Person, reason noZero) {
 	at, student, id := r.at, r.Student, f.absentID(r.Student)
+	advice := reason.advice
 	f.identify(at, id)
 	f.filling.Missing = append(f.filling.Missing, result.WithAdvice(person.Label(), advice))
-	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at] == "" {
+	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at].why == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
 	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
+	entry.DependsOn = reason.submission
 	// An extension only explains why there is no submission yet, so a decision about the latter covers it.
 	if f.grade(r.cell).AgreesWithNoScore() && student.NoSubmission &&
 		cmp.Or(student.Extension, student.OwnDueDate) != "" {
 		entry.Detail = ""
 	}
-	if why, _ := f.whyNoZero(at, student); isBlank(r.cell) && why == "" {
-		if !f.ZeroMissing {
+	if isBlank(r.cell) && f.whyNoZero(r).why == "" {
+		if !f.wantsZero(r) {
 			entry.CanZero = true
 			f.filling.WithoutZero = append(f.filling.WithoutZero, Difference{Student: r.label(), ID: id})
 		} else if student.NoSubmission {
@@ -330,19 +334,28 @@ func (f *filler) whySkipped(student gradesheet.Student, score result.Points) str
 	return ""
 }
 
-// whyNoZero returns why a student without a result must not get 0, or "".
-func (f *filler) whyNoZero(at int, student gradesheet.Student) (why, advice string) {
-	switch before := student.Row.Text(f.column); {
-	case f.hasPoints(student.Row, "0"):
-		return "", ""
-	case !isBlank(before):
-		return fmt.Sprintf("the sheet says %q", before), ""
+// A noZero says why a student without a result must not get 0. It is empty if nothing speaks against that.
+type noZero struct {
+	why, advice string
+	submission  string // the id of the submission that may be the student's, if that is the reason
+}
+
+func (f *filler) whyNoZero(r *row) noZero {
+	switch {
+	case f.hasPoints(r.Row, "0"):
+		return noZero{}
+	case !isBlank(r.cell):
+		return noZero{why: fmt.Sprintf("the sheet says %q", r.cell)}
 	}
-	if why, advice := f.sheet.list.WhyNoZero(student); why != "" {
-		return why, advice
+	if why, advice := f.sheet.list.WhyNoZero(r.Student); why != "" {
+		return noZero{why: why, advice: advice}
 	}
-	if f.unseen[at] != "" {
-		return "the folder of submissions has work that is not graded yet", "run batch"
+	reason := f.noZeroReason[r.at]
+	if f.unseen[r.at] != "" {
+		return noZero{"the folder of submissions has work that is not graded yet", "run batch", reason.submission}
 	}
-	return cmp.Or(f.noZeroReason[at], f.noZeroForAll, f.whySkipped(student, 0)), ""
+	if f.keepsZero(r) { // a submission that may be anybody's does not take back the zeros of the whole class
+		return reason
+	}
+	return cmp.Or(reason, f.noZeroForAll, noZero{why: f.whySkipped(r.Student, 0)})
 }

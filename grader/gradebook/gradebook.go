@@ -4,7 +4,7 @@
 //
 // Invariants:
 //   - Only cells of the chosen column change, and only for students who have points or get
-//     a zero on request.
+//     a zero on request. In a plain roster, later fills repeat that zero.
 //   - A student is matched by id, login or email address, unless the name contradicts the
 //     match. A name alone suffices only for a Moodle group and for Brightspace.
 //   - Uncertain scores are reported instead of filled in: two submissions of one student, a
@@ -78,6 +78,8 @@ type Filling struct {
 	ToConfirm []string
 	// IsRoster is set if the sheet is a plain list of students, to which Column was added.
 	IsRoster bool
+	// IsPlain is set if the sheet has no column that a platform has made for points, as a roster has none.
+	IsPlain bool
 	// Digest identifies a sheet that has no dates. MayBeOld is set if it was read before, and a different one with some
 	// of its students since.
 	Digest   string
@@ -279,13 +281,14 @@ func (s *Sheet) needWorksheet() error {
 // newFiller returns a filler for the column with the index at.
 func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
 	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{},
-		noZeroReason: map[int]string{},
+		noZeroReason: map[int]noZero{},
 		ids:          map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
 	f.unseen = map[int]string{}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{},
 		HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
 	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsRoster = s.isRoster
+	f.filling.IsPlain = s.isRoster || s.isPlain()
 	f.platform = s.platformOf(at)
 	f.filling.IsMoodle = f.platform == moodle
 	f.columnID = f.idOfColumn(at)

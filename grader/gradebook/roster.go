@@ -27,6 +27,9 @@ func (s *Sheet) withColumnFor(name string, verifies bool) (*Sheet, string, error
 	title := cmp.Or(strings.TrimSpace(name), scoreTitle)
 	hasColumn := bestMatches(s.list.Header.Texts(), title) != nil
 	switch {
+	case verifies && name == "" && !hasColumn:
+		return nil, "", &Error{s.file, 0, "no column is recognizably for points, so there is nothing to verify",
+			`a roster needs only "grades fill" with --write; if this is a platform's sheet, give --column`}
 	case s.isWorkbook && (hasColumn || verifies):
 		return nil, "", &Error{s.file, 0, "this is " + gradesheet.XLSX, useCSV}
 	case hasColumn:
@@ -46,6 +49,16 @@ func (s *Sheet) isPlain() bool {
 		}
 	}
 	return !s.list.IsMoodleGradebook()
+}
+
+// wantsZero reports whether a student without a submission is to get 0, unless [filler.whyNoZero] has a reason.
+func (f *filler) wantsZero(r *row) bool { return f.ZeroMissing || f.keepsZero(r) }
+
+// keepsZero reports whether an earlier fill has given a zero that must be written again. No platform holds the zeros of
+// a roster, and each fill replaces the only file that has them. A roster with a column of its own is remembered like a
+// platform's sheet.
+func (f *filler) keepsZero(r *row) bool {
+	return f.filling.IsPlain && !f.verifies && (r.person.HasRosterZero || r.person.Base.HasUnseenZero())
 }
 
 func (s *Sheet) withNewColumn(title string) (*Sheet, error) {

@@ -92,6 +92,7 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	person.Grade, person.Base = &grade, f.nextBase(r)
 	person.IsRepeated = f.isRepeated(r)
 	person.Typed = f.typedGrade(r)
+	person.HasRosterZero = f.filling.IsRoster && len(r.results) == 0 && r.written != ""
 	if r.isAccepted {
 		person.Accepted = new(f.acceptance(r))
 	} else if r.person.LastAccepted.IsAbout(grade) {

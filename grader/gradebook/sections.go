@@ -28,7 +28,7 @@ func (f *filler) doubtEmptySections(rows []*row) {
 			for _, name := range sectionsIn(section) {
 				hasSubmission[name] = true
 			}
-		case len(r.results) == 0 && r.written != "":
+		case len(r.results) == 0 && r.written != "" && !f.keepsZero(r):
 			zeros[section] = append(zeros[section], r)
 		}
 	}

@@ -3,6 +3,9 @@ package gradesheet
 import (
 	"cmp"
 	"fmt"
+	"slices"
+
+	"isrgrade/grader/result"
 )
 
 const useEnglish = "download the worksheet with Moodle's language set to English"
@@ -22,6 +25,22 @@ func (l *List) WhyNoZero(student Student) (why, advice string) {
 		return fmt.Sprintf(text, student.OwnDueDate), ""
 	}
 	return "", ""
+}
+
+// RowsOfPerson returns the students who may be a person of whom only an id and perhaps a name are known. If exactly one
+// has that id and that name, it is nobody else.
+func (l *List) RowsOfPerson(person result.Person) (rows []int, isExact bool) {
+	var exact []int
+	for _, column := range append([]keyColumn{l.participants}, l.columns.keys...) {
+		at, hasID := column.rows[normalizeKey(person.ID)]
+		if hasID && (person.Name == "" || parseName(person.Name).compare(l.Students[at].parsedName) >= nameExtends) {
+			exact = append(exact, at)
+		}
+	}
+	if exact = slices.Compact(exact); len(exact) == 1 {
+		return exact, true
+	}
+	return l.PossibleAuthors(Submission{ID: person.ID, Name: person.Name}), false
 }
 
 // Claimants returns the students who must get no zero because a submission may be theirs, and whether it may be

@@ -93,7 +93,7 @@ func Decided(w io.Writer, outDir, note string, all []class.Decided, done class.R
 			notes = append(notes, decided.Scaled)
 		}
 		if decided.Pending {
-			notes = append(notes, "run batch to grade the other program")
+			notes = append(notes, "run batch to grade "+cmp.Or(decided.Program, "the program that isrgrade chooses"))
 		}
 		if decided.KeepsOldFiles {
 			notes = append(notes, "the newer submission in Moodle stays ungraded; to grade it, download the submissions again and run batch")

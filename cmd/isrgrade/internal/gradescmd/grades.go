@@ -96,6 +96,10 @@ func verify(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	file, agrees := ctx.String("sheet"), false
+	if book.IsFilledFile(file, verified) && verified.IsPlain {
+		return usage.Errorf("%s is a list of scores that grades fill wrote, and verify checks only a platform's download; "+
+			"to bring the list up to date, run the same grades fill again", file)
+	}
 	if book.IsFilledFile(file, verified) {
 		return usage.Errorf("%s is a file that grades fill wrote; upload it, download the sheet again, and verify that download", file)
 	}

@@ -143,7 +143,7 @@ func ofKind(kind decision.EntryKind) func(Record) []Question {
 // askPendingProgram asks for a run that grades the chosen program, unless isrgrade has graded that one anyway.
 func askPendingProgram(r Record) []Question {
 	r.Entries = slices.DeleteFunc(slices.Clone(r.Entries), func(e decision.Entry) bool {
-		return e.Detail != "" && path.Clean(e.Detail) == r.program().GradedFile
+		return decision.NamesFile(e.Detail, r.program().GradedFile)
 	})
 	return ofKind(decision.KindPendingProgram)(r)
 }

@@ -2,6 +2,7 @@ package decision
 
 import (
 	"cmp"
+	"path"
 	"reflect"
 
 	"isrgrade/grader/internal/admin/students"
@@ -97,3 +98,6 @@ func (c Command) Describe() string {
 	}
 	return "accepted"
 }
+
+// NamesFile reports whether the program that a command chooses is the given file of the submission.
+func NamesFile(program, file string) bool { return program != "" && path.Clean(program) == file }

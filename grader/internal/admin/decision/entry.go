@@ -15,6 +15,8 @@ type Entry struct {
 	Stays   bool   `json:"stays,omitempty"`  // whether the entry stays on the list whatever the instructor decides
 	// CanZero is set for a student without a submission to whom --zero-missing would give 0.
 	CanZero bool `json:"can_zero,omitempty"`
+	// DependsOn is the id of a submission that keeps the student from getting a zero, because it may be theirs.
+	DependsOn string `json:"depends_on,omitempty"`
 	// Displaces is set if points for a student without a submission count in place of one that has arrived.
 	Displaces bool `json:"displaces,omitempty"`
 	// IsReverted is set for a return to replaced files that a merge has undone.

@@ -74,6 +74,7 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 		for i, row := range sheet.Rows {
 			sheet.Rows[i] = uploaded.Row{Student: row.Student, Submission: row.Submission, Snapshot: row.Snapshot}
 			sheet.Rows[i].Export = row.Export
+			sheet.Rows[i].HasRosterZero = row.HasRosterZero && sheet.Output != ""
 			if row.Typed != nil {
 				sheet.Rows[i].Typed = row.Typed
 				sheet.Rows[i].Column = row.Column
@@ -174,6 +175,12 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	s.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(entry Entry) bool {
 		return now[entry.ID].Files != last[entry.ID].Files || now[entry.ID].Score != last[entry.ID].Score
 	})
+	for i, entry := range s.SheetEntries {
+		// The student still has no submission, but the reason against a zero may be gone.
+		if now[entry.DependsOn].Files != last[entry.DependsOn].Files {
+			s.SheetEntries[i] = Entry{Kind: entry.Kind, ID: entry.ID, Stays: entry.Stays}.Saying(Message{Student: entry.Student})
+		}
+	}
 	s.Rows = s.Rows.WithNewFiles(func(id string) (string, string) { return last[id].Files, now[id].Files })
 	return s
 }

@@ -90,3 +90,13 @@ func TestARunReplacesWhatASheetSaidOfOlderWork(t *testing.T) {
 		})
 	}
 }
+
+func TestAReasonAgainstAZeroEndsWhenItsSubmissionChanges(t *testing.T) {
+	entry := Entry{Kind: KindNoSubmission, ID: "eve", DependsOn: "smith"}
+	s := Sheets{SheetEntries: []Entry{entry.Saying(Message{Student: "Eve", Problem: "no zero"})}}
+	for changed, want := range map[string]string{"smith": "Eve", "ada": "Eve: no zero"} {
+		if got := s.afterRun(nil, map[string]Facts{changed: {Files: "1"}}).SheetEntries[0].Text; got != want {
+			t.Errorf("after new files of %s, the entry is %q; want %q", changed, got, want)
+		}
+	}
+}

@@ -37,6 +37,8 @@ type Row struct {
 	Typed      *Grade     `json:"typed,omitempty"`
 	Submission Submission `json:"submission,omitzero"`
 	Snapshot   Snapshot   `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
+	// HasRosterZero is set once "grades fill" has written 0 for a missing submission into a plain roster.
+	HasRosterZero bool `json:"roster_zero,omitempty"`
 	// Export is the digest of the newest sheet without dates that had this person. Releases up to 1.18.0 stored none.
 	Export string `json:"export,omitempty"`
 	// Column identifies the sheet's column that the remembered grade belongs to. It is "" for Moodle's worksheet.
@@ -167,6 +169,7 @@ func (rows Rows) Updater() func(Row) Row {
 		row.Submission = old.Submission.next(row.Submission)
 		row.Snapshot = cmp.Or(row.Snapshot, old.Snapshot)
 		row.Export = cmp.Or(row.Export, old.Export)
+		row.HasRosterZero = row.HasRosterZero || old.HasRosterZero
 		old.LastAccepted = cmp.Or(old.Accepted, old.LastAccepted)
 		if row.Submission.Changes != old.Submission.Changes {
 			old.Accepted = nil
@@ -209,7 +212,7 @@ func (rows Rows) With(sheet Rows) Rows {
 func (rows Rows) Joined(other Rows) Rows {
 	known := rows.Updater()
 	return rows.With(slices.DeleteFunc(rows.MarkRewrittenDates(other), func(row Row) bool {
-		return row.Grade == nil || known(Row{Student: row.Student}).Grade != nil
+		return row.Grade == nil && !row.HasRosterZero || known(Row{Student: row.Student}).Grade != nil
 	}))
 }
 
