@@ -76,8 +76,8 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 		dir := t.TempDir()
 		exercise, _ := config.FindTrack(track)
 		builtIn, _ := exercise.BuiltIn()
-		trace := call(t, "cases", "--track", track, "--dialect", values[0], builtIn[0].Name).out
-		for _, folder := range []string{"cases", "extra", "hidden"} {
+		for i, folder := range []string{"cases", "extra", "hidden"} {
+			trace := call(t, "cases", "--track", track, "--dialect", values[0], builtIn[i/2].Name).out
 			if err := os.Mkdir(filepath.Join(dir, folder), 0o755); err != nil {
 				t.Fatal(err)
 			}

@@ -78,16 +78,19 @@ func (c *Config) lowersConfinement() bool {
 }
 
 // PublicPart returns the settings of a found file that a students' folder would get. Like those of an isrgrade.yaml,
-// they may refer to nothing outside the file's folder.
-func (c Config) PublicPart() (Config, error) {
+// they may refer to nothing outside the file's folder, unless one of the flags replaces them.
+func (c Config) PublicPart(flags map[string]any) (Config, error) {
 	c = c.Only(Public)
 	c.isPublic = true
 	paths := map[string]string{"dialect": c.DialectFile()}
 	for key, path := range c.CaseFolders() {
 		paths[key.Name] = *path
 	}
+	if own, _ := flags["cases"].(string); own != "" { // see [Config.dropAddedCases]
+		delete(paths, "suites.extra")
+	}
 	for _, key := range Keys() {
-		if path := paths[key.Name]; path != "" && !c.hasOnlyOwnFiles(path) {
+		if path := paths[key.Name]; path != "" && flags[key.Flag] == nil && !c.hasOnlyOwnFiles(path) {
 			advice := fmt.Sprintf("if the file is yours, give --config %s", FileName)
 			return c, c.errorAt(key.Name, advice, "%q leaves the folder of %s", path, FileName)
 		}

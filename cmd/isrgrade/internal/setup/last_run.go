@@ -20,7 +20,7 @@ type storedSettings struct {
 	Track  string `json:"track"`
 	Config string `json:"config"` // in the format of grading.yaml
 	// Flags names the flags of this and earlier runs that still apply. Releases up to 1.18.0 did not store them.
-	Flags []string `json:"flags,omitempty"`
+	Flags []string `json:"flags"`
 	// Release 1.3.0 stored the next two settings here, and not in Config. They are read only to open its output folders.
 	Locate    bool     `json:"locate,omitempty"`
 	AllowRead []string `json:"allow_read,omitempty"`
@@ -39,7 +39,8 @@ func LastConfig(out string, memory *class.Memory) (config.Config, error) {
 	return cfg, err
 }
 
-// LastFlags returns the names of the flags that the settings of the last run came from.
+// LastFlags returns the names of the flags that the settings of the last run came from. It returns nil only if
+// that run has not stored them.
 func LastFlags(memory *class.Memory) []string {
 	var stored storedSettings
 	_ = json.Unmarshal(memory.Settings(), &stored) // A folder without settings has no flags.
@@ -92,7 +93,7 @@ func SettingsToStore(cfg config.Config, flags []string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Flags: flags})
+	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Flags: append([]string{}, flags...)})
 }
 
 // ReadGradebook reads the results from path, which is an output folder or the results.json in it. It first rewrites the

@@ -112,7 +112,7 @@ func readFile(ctx *cli.Context, from Sources, track string) (*config.Config, err
 		file, err = config.LoadPublic(public, track)
 		return &file, err
 	case mayFindFile(ctx, from):
-		file, err = readFoundFile(from, track)
+		file, err = readFoundFile(ctx, from, track)
 	}
 	if err == nil && file.IsEmpty() {
 		return nil, nil
@@ -128,7 +128,7 @@ func mayFindFile(ctx *cli.Context, from Sources) bool {
 	return takesConfig && !ctx.IsSet("config") && !from.OnlyGiven && !printsStored && osfile.IsFile(config.FileName)
 }
 
-func readFoundFile(from Sources, track string) (config.Config, error) {
+func readFoundFile(ctx *cli.Context, from Sources, track string) (config.Config, error) {
 	file, err := config.LoadFound(track)
 	if errors.Is(err, fs.ErrPermission) {
 		return file, fmt.Errorf(`%w; ask its owner to share it, or give --config "" to do without it`, err)
@@ -136,7 +136,7 @@ func readFoundFile(from Sources, track string) (config.Config, error) {
 	if err != nil || !from.OnlyPublic {
 		return file, err
 	}
-	return file.PublicPart()
+	return file.PublicPart(readFlags(ctx))
 }
 
 // howToRestore tells an instructor how to get back the missing file that --config names. A new file from init would

@@ -22,7 +22,9 @@ func CheckSettingsApplied(out string) error {
 	flags, read := LastFlags(memory), config.Recheck(memory.ConfigFile())
 	stored := last
 	near := FileNear(filepath.Join(out, ".."), ".")
-	if (read.Path == "" || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
+	// An older release may not have stored which file it read, and took other files for cases.
+	isOld := flags == nil
+	if !isOld && (read.Path == "" || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
 		last.FollowMove(filepath.Dir(read.Path), filepath.Dir(near))
 		read = config.Recheck(class.ConfigFile{Path: near, Digest: read.Digest})
 	}
@@ -35,7 +37,7 @@ func CheckSettingsApplied(out string) error {
 		const text = `%s has settings that the scores in %s do not have yet (%s); %s, or with --config "" to keep the scores`
 		return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), read.BatchAdvice())
 	}
-	if folder := config.ChangedCases(out, stored, last); folder != "" {
+	if folder := config.ChangedCases(out, stored, last); folder != "" && !isOld {
 		return usage.Errorf("the cases in %s have changed since %s was graded; run batch again", textfmt.Visible(folder), out)
 	}
 	return nil
