@@ -60,8 +60,9 @@ type carelessTerm struct {
 	now    *carelessAssignment
 	// hasFile is false while the folder still has the grading.yaml of the first assignment, or none.
 	hasFile bool
-	// isOverruled is set once a flag has asked for other scores than the file.
-	isOverruled bool
+	// isOverruled is set once a flag has asked for other scores than the file. hasFlagsOnly is set while the output
+	// folder has the scores that flags asked for before there was a file.
+	isOverruled, hasFlagsOnly bool
 }
 
 func (m *carelessTerm) run(line string) (status int, output string) {
@@ -119,20 +120,27 @@ func (m *carelessTerm) batch() {
 	if !m.hasFile {
 		flags = "--cases cases"
 	}
-	status, output := m.run("isrgrade batch " + flags + " class -o " + m.now.out)
+	status, output := m.grade("isrgrade batch " + flags + " class -o " + m.now.out)
 	if status != exit.Usage || m.random.IntN(4) == 0 {
 		return
 	}
 	offered := offeredCommand.FindAllStringSubmatch(output, -1)
 	if offered == nil {
 		m.now.out += "-new"
-		m.run("isrgrade batch " + flags + " class -o " + m.now.out)
+		m.grade("isrgrade batch " + flags + " class -o " + m.now.out)
 		return
 	}
 	chosen := offered[m.random.IntN(len(offered))]
 	m.isOverruled = m.isOverruled || strings.Contains(chosen[1], "--track") || strings.Contains(chosen[1], "''")
 	m.now.out = chosen[2]
-	m.run(chosen[1])
+	m.grade(chosen[1])
+}
+
+func (m *carelessTerm) grade(line string) (status int, output string) {
+	if status, output = m.run(line); status != exit.Usage {
+		m.hasFlagsOnly = !m.hasFile
+	}
+	return status, output
 }
 
 // decide deducts points, but only in a folder of the present assignment, where the instructor has seen the work.
@@ -154,7 +162,7 @@ func (m *carelessTerm) fill() (hasWritten bool) {
 	m.write(sheet+".csv", fmt.Sprintf(form, m.now.number))
 	m.run("isrgrade grades fill --results " + m.now.out + " --sheet " + sheet + ".csv --write-changes")
 	written, err := os.ReadFile(filepath.Join(m.dir, sheet+"-changes.csv"))
-	if err != nil || m.isOverruled {
+	if err != nil || m.isOverruled || m.hasFlagsOnly {
 		return err == nil
 	}
 	rows, err := csv.NewReader(strings.NewReader(string(written))).ReadAll()

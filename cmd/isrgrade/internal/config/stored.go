@@ -157,7 +157,7 @@ func (c *Config) FollowMove(from, to string) {
 	}
 	for _, path := range paths {
 		inside, err := filepath.Rel(from, *path)
-		if err == nil && filepath.IsLocal(inside) && !exists(*path) && exists(filepath.Join(to, inside)) {
+		if err == nil && filepath.IsAbs(*path) && filepath.IsLocal(inside) && !exists(*path) && exists(filepath.Join(to, inside)) {
 			*path = filepath.Join(Absolute(to), inside)
 		}
 	}

@@ -24,7 +24,10 @@ func CheckSettingsApplied(out string) error {
 	near := FileNear(filepath.Join(out, ".."), ".")
 	// An older release may not have stored which file it read, and took other files for cases.
 	isOld := flags == nil
-	if !isOld && (read.Path == "" || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
+	hasDefaults := read.Path == "" && !slices.ContainsFunc(config.Keys(), func(key config.Key) bool {
+		return key.Has(config.AffectsGrades) && slices.Contains(flags, key.Flag)
+	})
+	if !isOld && (hasDefaults || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
 		last.FollowMove(filepath.Dir(read.Path), filepath.Dir(near))
 		read = config.Recheck(class.ConfigFile{Path: near, Digest: read.Digest})
 	}
