@@ -2,7 +2,7 @@
 
 BIN := bin/isrgrade
 PREFIX ?= $(HOME)/.local
-PLAYGROUND := internal/playground/playground.wasm.gz
+PLAYGROUND := cmd/playground/wasm/playground.wasm.gz
 VERSION = $(shell sed -n 's/^const Version = "\(.*\)"$$/\1/p' cmd/isrgrade/internal/console/console.go)
 COMMIT = $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null)
 GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.15.1)
@@ -101,7 +101,7 @@ image-check: # build deploy/Dockerfile with docker or podman, and grade each lan
 # Sampled tests, and further rounds of a property, repeat the same calls with other data, and so would only add time.
 race: # run the quick tests of the concurrent packages under the race detector
 	CGO_ENABLED=1 RAPID_CHECKS=5 $(GOTEST) -- -race -vet=off -skip '^Test(Integration|Eval|Sampled)' \
-		./grader/class ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./internal/driver/warm
+		./grader/class ./runner ./grader ./grader/submission ./grader/internal/analysis/locate ./runner/driver/warm
 
 # In this order, since each pool is chosen for what the one before leaves.
 STORED := shortest long rare walks
@@ -133,13 +133,13 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $$(go list ./... | grep -v /starters/)
 
 lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
-	gcc -Wall -Wextra -Werror -fsyntax-only internal/source/sourceline/support/debug.c
-	node --check internal/source/sourceline/support/loop.cjs
-	node --check internal/driver/driver.cjs
-	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java internal/driver/Driver.java
-	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java internal/source/sourceline/support/IsrgradeLoop.java
+	gcc -Wall -Wextra -Werror -fsyntax-only runner/source/sourceline/support/debug.c
+	node --check runner/source/sourceline/support/loop.cjs
+	node --check runner/driver/driver.cjs
+	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java runner/driver/Driver.java
+	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java runner/source/sourceline/support/IsrgradeLoop.java
 
-PYTHON = $(shell git ls-files 'grader/internal/*.py' 'internal/*.py' 'bench/audit/*.py' 'bench/mutants/*.py' 'cmd/isrgrade/internal/export/*.py')
+PYTHON = $(shell git ls-files 'grader/internal/*.py' 'runner/driver/*.py' 'runner/source/*.py' 'internal/*.py' 'bench/audit/*.py' 'bench/mutants/*.py' 'cmd/isrgrade/internal/export/*.py')
 # The dot keeps the go command out of the environment.
 lint-python: # ruff and mypy on the Python that isrgrade embeds
 	test -x out/.lint/bin/mypy || { python3 -m venv out/.lint && out/.lint/bin/pip install --quiet ruff==0.17.8 mypy==2.5.0; }
@@ -161,9 +161,9 @@ playground: $(PLAYGROUND) # build the site's WebAssembly, which build and dist e
 
 # sources.go has the only list of the playground's sources. Their folders count too, so that a deleted file is a change.
 EMBEDDED := $(wildcard $(shell sed -n 's|^//go:embed ||p' sources.go))
-$(PLAYGROUND): sources.go internal/playground/playground.go $(filter-out ./,$(dir $(EMBEDDED))) \
+$(PLAYGROUND): sources.go cmd/playground/wasm/playground.go $(filter-out ./,$(dir $(EMBEDDED))) \
 	$(shell find $(EMBEDDED) ! -name '*_test.go' ! -path '*/testdata*' ! -path '*[ :]*')
-	CGO_ENABLED=0 GOOS= GOARCH= go run ./internal/playground/generate > $@.tmp
+	CGO_ENABLED=0 GOOS= GOARCH= go run ./cmd/playground/wasm/generate > $@.tmp
 	mv $@.tmp $@
 
 golden: ## rewrite the golden files; read the diff before you commit it

@@ -11,5 +11,5 @@ import "embed"
 //
 //go:embed go.mod go.sum cmd/playground/*.go cases internal/inputfile/*.go internal/suggest/*.go internal/textfmt/*.go
 //go:embed reference/*.go reference/*/*.go reference/*/mistakes/*.go reference/internal/*/*.go
-//go:embed reference/isr/internal/*/*.go internal/tolerant/*.go internal/editionfs/*.go internal/classic/*.go internal/lists/*.go
+//go:embed reference/isr/internal/*/*.go internal/lists/*.go
 var PlaygroundSources embed.FS

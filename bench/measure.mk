@@ -20,7 +20,7 @@ accuracy: ## the held-out row of eval-accuracy for isr and seed 1, which must no
 	CGO_ENABLED=0 go run ./bench/eval -parts heldout
 
 EVAL = CGO_ENABLED=0 ISRGRADE_TIER=eval ISRGRADE_SCALE=$(SCALE) RAPID_SEED=$(SEED) $(GOTEST) -- -vet=off -count=1 -timeout $(SCALE)h
-DIAGNOSIS := ./grader/internal/explain ./grader/diagnosis
+DIAGNOSIS := ./grader/internal/diagnosis ./grader/mistakesearch
 eval-diagnosis: ## every subset of the stages, every decoy and equivalent rewrite
 	$(EVAL) $(DIAGNOSIS)
 

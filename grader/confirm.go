@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/internal/explain"
+	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
@@ -186,7 +186,7 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 // The argument passed says that the program passed every case, so that an example is the only sign of a fault. The example is
 // then rerun even if it was not warm. If its result differs, the diagnosis is discarded, and the program is reported as flaky
 // unless the machine may be to blame.
-func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
+func (g *Grading) confirmExamples(ctx context.Context, e *diagnosis.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
 	for _, example := range d.AddTo(result.Result{}).Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
 		if err != nil {
@@ -212,7 +212,7 @@ func (g *Grading) confirmExamples(ctx context.Context, e *explain.Experimenter, 
 		if first == nil || !mayBeMistake(*first) || fresh.Failed() && !mayBeMistake(*fresh) {
 			return Diagnosis{}, nil
 		}
-		return Diagnosis{Flaky: explain.NewFlaky(result.UnscoredTrace, first, fresh)}, nil
+		return Diagnosis{Flaky: diagnosis.NewFlaky(result.UnscoredTrace, first, fresh)}, nil
 	}
 	return d, nil
 }

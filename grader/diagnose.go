@@ -5,7 +5,7 @@ import (
 	"errors"
 	"fmt"
 
-	"isrgrade/grader/internal/explain"
+	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
@@ -14,7 +14,7 @@ import (
 )
 
 // Diagnosis is what further runs revealed about a program. Its method AddTo adds it to a result of [Grading.Score].
-type Diagnosis = explain.Diagnosis
+type Diagnosis = diagnosis.Diagnosis
 
 // Diagnose runs the program on further traces. It finds out why the program failed or, if it passed every case, whether it is
 // wrong all the same. The argument scored is the result of [Grading.Score]; the diagnosis never changes its points. Diagnose
@@ -47,8 +47,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 		return Diagnosis{}, nil
 	}
 	defer debuglog.Phase(ctx, "diagnose")()
-	e := explain.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits, g.options.ExperimentRuns, g.options.ExperimentTime)
-	d, err := explain.Explain(ctx, explain.Input{
+	e := diagnosis.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits, g.options.ExperimentRuns, g.options.ExperimentTime)
+	d, err := diagnosis.Explain(ctx, diagnosis.Input{
 		Exercise: g.suite.analyzed, Cases: suite.cases, IsSubset: g.suite.isSubset,
 		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
 		LastFinding: g.options.LastFinding, Folder: g.program.Folder,
@@ -62,8 +62,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 
 // experimentsOn returns the function that the analyses of package explain call to run the program on further traces. That
 // function uses the given runners.
-func (g *Grading) experimentsOn(runners []runner.Runner) explain.RunFunc {
-	return func(ctx context.Context, all []trial.Case, settings explain.Settings) ([]trial.Run, error) {
+func (g *Grading) experimentsOn(runners []runner.Runner) diagnosis.RunFunc {
+	return func(ctx context.Context, all []trial.Case, settings diagnosis.Settings) ([]trial.Run, error) {
 		options := g.options.withoutEarlyStop()
 		options.Limits = settings.Limits
 		options.Strict = options.Strict && !settings.Lenient

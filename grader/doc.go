@@ -1,5 +1,5 @@
 // Package grader holds a suite of cases, and runs, confirms and scores a built program on it. Package result defines the data
-// that grading returns, and package internal/explain finds out why a program is wrong.
+// that grading returns, and package internal/diagnosis finds out why a program is wrong.
 //
 // The steps are the methods of [Grading]. The commands reach them through package submission, which first chooses and
 // builds the program. [Suite.Grade] takes the same steps for a program that is already built.

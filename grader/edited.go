@@ -6,10 +6,10 @@ import (
 	"sync"
 
 	"isrgrade/cases"
+	"isrgrade/cases/vary"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
-	"isrgrade/internal/vary"
 )
 
 // A program that has memorized the answers of the visible cases can pass their hidden variations too, by copying numbers

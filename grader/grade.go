@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/analysis/hints"
-	"isrgrade/grader/internal/explain"
+	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
@@ -38,7 +38,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 		s.keepEvidence(&r, runs, options.EvidenceForAll)
 	}
 	if s.isSubset && s.Len() == 1 && len(runs) == 1 && !runs[0].Hidden && !runs[0].Long {
-		r.OnlyCase = explain.InputAndStderr(&runs[0])
+		r.OnlyCase = diagnosis.InputAndStderr(&runs[0])
 	}
 	if options.ForInstructor || s.outputPenalty != nil {
 		r = s.withScoreIfFixed(r, runs).WithOutputPenalty(s.outputPenalty)
@@ -189,7 +189,7 @@ func keepDiffs(r *result.Result, runs []trial.Run) {
 		case result.WrongAnswer:
 			r.Cases[i].Evidence = &result.Evidence{Diff: runs[i].Diff(maxLines)}
 		case result.RunTimeError:
-			r.Cases[i].Evidence = explain.InputAndStderr(&runs[i])
+			r.Cases[i].Evidence = diagnosis.InputAndStderr(&runs[i])
 		}
 	}
 }
@@ -218,7 +218,7 @@ func newCaseResult(r *trial.Run) result.CaseResult {
 	if r.FirstDiff != nil {
 		c.Line = r.FirstDiff.Line + 1
 		c.Expected, c.Actual, c.Field = r.FirstDiff.Expected, trial.Shortened(r.FirstDiff.Actual), r.FirstDiff.Field
-		c.Command = explain.CommandText(r, r.FirstDiff.Line)
+		c.Command = diagnosis.CommandText(r, r.FirstDiff.Line)
 		c.Difference = r.Difference()
 	}
 	return c

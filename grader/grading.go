@@ -9,9 +9,9 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver/warm"
 	"isrgrade/internal/lists"
 	"isrgrade/runner"
+	"isrgrade/runner/driver/warm"
 )
 
 // Grade runs a program on all cases of the suite, using the runners concurrently. It returns an error

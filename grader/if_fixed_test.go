@@ -12,11 +12,11 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/runner"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 )
 
@@ -54,7 +54,7 @@ func (s *Suite) recomputeCosts(claims []result.Claim, failed []*trial.Case) ([]r
 			return nil, fmt.Errorf("rescore a result: unknown mistake %s", claims[i].ID)
 		}
 		// A mistake can have several variants. The field Way says which of them the program has.
-		mistake := diagnosis.Hypothesis{{Entry: entry, Way: claims[i].Way}}
+		mistake := mistakesearch.Hypothesis{{Entry: entry, Way: claims[i].Way}}
 		claims[i].Costs = 0
 		for _, c := range failed {
 			if engine.Shows(mistake, c.Trace) { // the mistake changes the output

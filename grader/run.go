@@ -16,8 +16,8 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/driver"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 )
 
 // Program is a built submission, ready to run.

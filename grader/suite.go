@@ -6,9 +6,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/explain"
+	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -28,10 +28,10 @@ type Suite struct {
 
 	// analyzed is the exercise together with the engine and caches that package explain needs to diagnose its programs. It is
 	// shared with the suites that [Suite.Only] returns.
-	analyzed *explain.Exercise
+	analyzed *diagnosis.Exercise
 }
 
-func (s *Suite) engine() *diagnosis.Engine { return s.analyzed.Engine() }
+func (s *Suite) engine() *mistakesearch.Engine { return s.analyzed.Engine() }
 
 type stage struct {
 	id, title string
@@ -63,7 +63,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	for i, part := range parts {
 		weights[i] = part.Weight
 	}
-	suite := &Suite{exercise: exercise, analyzed: explain.NewExercise(exercise)}
+	suite := &Suite{exercise: exercise, analyzed: diagnosis.NewExercise(exercise)}
 	pointsOf := map[string]result.Points{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points, parts[i].Hidden})

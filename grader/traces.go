@@ -5,18 +5,18 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/diagnosis"
-	"isrgrade/grader/internal/explain"
+	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
 
 // ShortestTrace returns a trace that exposes the mistake, or nil if there is none in the exercise's bounded models, which are
 // small enough to be searched exhaustively. The trace is proved shortest only within those models; see
-// [diagnosis.ShortestTrace].
+// [mistakesearch.ShortestTrace].
 func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*cases.Trace, error) {
-	return diagnosis.ShortestTrace(ctx, exercise, mutation)
+	return mistakesearch.ShortestTrace(ctx, exercise, mutation)
 }
 
 // VisibleCases returns every trace that may be revealed to the student, shortest first.
@@ -47,6 +47,6 @@ func (s *Suite) BreaksRule(run trial.Run, id string) bool { return s.analyzed.Br
 func (s *Suite) KeptSteps(runs []trial.Run) map[string]int { return s.analyzed.KeptSteps(runs) }
 
 // OtherMistakes returns an example of each mistake that an edit of the program must not bring in.
-func (s *Suite) OtherMistakes(r result.Result) []explain.MistakeExample {
+func (s *Suite) OtherMistakes(r result.Result) []diagnosis.MistakeExample {
 	return s.analyzed.OtherMistakes(r)
 }

@@ -12,11 +12,11 @@ import (
 
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
-	"isrgrade/internal/driver"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 )
 
 // fakeServer implements the protocol of package warm by delegating to its Runner.

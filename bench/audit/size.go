@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/limits"
 	"isrgrade/grader/result"
-	"isrgrade/internal/limits"
 )
 
 // This file tests the claim that a program fails only beyond some size. It changes one quantity of a trace at a time, because a

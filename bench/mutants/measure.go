@@ -11,9 +11,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/diagnosis"
+	"isrgrade/cases/vary"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
-	"isrgrade/internal/vary"
 	"isrgrade/reference"
 )
 
@@ -187,7 +187,7 @@ func shrink(process *python, exercise *gen.Exercise, survivor mutant, input stri
 	if err != nil {
 		return nil, err
 	}
-	trace = diagnosis.ShrinkWhile(exercise, trace, func(smaller *cases.Trace) bool {
+	trace = mistakesearch.ShrinkWhile(exercise, trace, func(smaller *cases.Trace) bool {
 		if err != nil {
 			return false
 		}

@@ -6,7 +6,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/internal/limits"
+	"isrgrade/cases/limits"
 	"isrgrade/reference"
 )
 

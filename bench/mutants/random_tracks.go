@@ -1,7 +1,7 @@
 package main
 
 import (
-	"isrgrade/internal/limits"
+	"isrgrade/cases/limits"
 	"isrgrade/reference"
 	"isrgrade/reference/failover"
 	"isrgrade/reference/isr"

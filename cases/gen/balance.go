@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/internal/classic"
+	"isrgrade/cases/classic"
 	"isrgrade/internal/lists"
 )
 

@@ -7,7 +7,7 @@ import (
 	"io/fs"
 
 	"isrgrade/cases"
-	"isrgrade/internal/editionfs"
+	"isrgrade/cases/internal/editionfs"
 	"isrgrade/reference/isr/mistakes"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/internal/tolerant"
+	"isrgrade/cases/tolerant"
 )
 
 // The labels of a reply's fields, in the handout's format.

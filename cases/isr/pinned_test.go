@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/dialect"
-	"isrgrade/internal/vary"
+	"isrgrade/cases/vary"
 	"isrgrade/reference"
 )
 

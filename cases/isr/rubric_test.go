@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracktest"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/lists"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"

@@ -6,7 +6,7 @@ import (
 	"embed"
 
 	"isrgrade/cases"
-	"isrgrade/internal/editionfs"
+	"isrgrade/cases/internal/editionfs"
 	"isrgrade/reference/produce/mistakes"
 )
 

@@ -3,9 +3,9 @@ package tracks_test
 import (
 	"testing"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/dialect"
 )
 
 // A program that lacks the default of an optional header line must fail random cases too.

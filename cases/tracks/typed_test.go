@@ -9,8 +9,8 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
-	"isrgrade/internal/dialect"
 )
 
 func TestATraceAsPeopleTypeItReadsAsTheCleanTrace(t *testing.T) {

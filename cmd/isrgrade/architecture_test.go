@@ -12,8 +12,8 @@ import (
 // whose pattern matches its path, and may import only from that layer and from lower ones.
 var layers = []struct{ name, pattern string }{
 	{"rules", `^reference`},
-	{"cases", `^(cases|internal/(classic|dialect|limits|tolerant|vary))`},
-	{"running", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`},
+	{"cases", `^cases`},
+	{"running", `^runner`},
 	{"grading", `^(grader|bench|internal/testing/faults)`},
 	{"commands", `^cmd/`},
 }
@@ -26,17 +26,17 @@ func layerOf(name string) int {
 // importRules are the limits on imports that the layers do not imply. No package that matches from may import one that
 // matches to.
 var importRules = []struct{ rule, from, to string }{
-	{"runner knows nothing of Kafka", `^(runner|internal/(driver|source/sourceedit|source/sourceline))`,
-		`^(reference|cases|internal/(classic|dialect|limits|tolerant|vary))`},
-	{"the sandbox knows no language", `^runner(/internal/|$)`, `^runner/toolchain`},
+	{"runner knows nothing of Kafka", `^runner`, `^(reference|cases)`},
+	{"the sandbox knows no language", `^runner(/internal/|$)`, `^runner/(toolchain|driver|source)`},
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
-	{"the top-level internal knows no grader", `^internal/`, `^(grader|bench)`},
-	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class|diagnosis|internal/(explain|analysis))|runner|os/exec$)`},
-	{"storage knows no report", `^grader/internal/admin/(folder|journal|manifest)$`, `^grader/report`},
+	{"a utility imports no layer", `^internal/`, `^(reference|cases|runner|grader|bench|cmd)`},
+	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class$|mistakesearch|internal/(diagnosis|analysis))|runner|os/exec$)`},
+	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`, `^grader/report`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
-	{"the diagnosis sees only what a program prints", `^grader/diagnosis$`, `^(runner|grader/(submission|internal/analysis/locate)|internal/source)`},
-	{"grading one program knows nothing of a class", `^grader(/(submission|diagnosis|internal/(explain|analysis/.*|trial|intake.*)))?$`, `^grader/(class|gradebook|internal/admin)`},
+	{"the diagnosis sees only what a program prints", `^grader/mistakesearch$`, `^(runner|grader/(submission|internal/analysis/locate)|runner/source)`},
+	{"grading one program knows nothing of a class",
+		`^grader(/(submission|mistakesearch|internal/(diagnosis|analysis/.*|trial|intake.*)))?$`, `^grader/class`},
 }
 
 // developerTools matches the packages that only maintainers and tests use. The rules are about the product, and do not apply to them.
@@ -68,11 +68,11 @@ func mayBeIndirect(importer, imported string) bool {
 		return true
 	}
 	if matches(`^grader`, importer) && matches(`^reference/(isr|produce|kafka|failover)$`, imported) {
-		return true // internal/limits has the limits of every handout
+		return true // cases/limits has the limits of every handout
 	}
-	// A run is described by runner.Outcome, and result.Risk is the same type as toolchain.Risk. These are released names.
-	return matches(`^grader/(report|diagnosis)`, importer) &&
-		matches(`^(runner($|/internal/)|internal/source/(portability|scan)$)`, imported)
+	// A run is described by runner.Outcome, and result.Risk is the same type as toolchain.Risk.
+	return matches(`^grader/(report|mistakesearch)`, importer) &&
+		matches(`^(runner($|/internal/)|runner/source/(portability|scan)$)`, imported)
 }
 
 func TestImportsKeepTheLayersAndTheRules(t *testing.T) {

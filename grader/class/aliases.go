@@ -2,12 +2,12 @@ package class
 
 import (
 	"isrgrade/cases"
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/merge"
-	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 )
 
 type (

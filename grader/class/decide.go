@@ -8,9 +8,9 @@ import (
 	"reflect"
 	"slices"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/attention"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 

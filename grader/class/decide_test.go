@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 )
 

@@ -3,10 +3,10 @@ package class
 import (
 	"strings"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/students"
-	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

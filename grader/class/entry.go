@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )

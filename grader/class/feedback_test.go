@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/grader/class/pages"
 )
 
 func TestFeedbackIsNamedForZippedSections(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/internal/osfile"

@@ -12,12 +12,12 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader/gradebook"
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -3,11 +3,11 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/gradebook"
-	"isrgrade/grader/internal/admin/attention"
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -16,9 +16,9 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourcetest"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
+	"isrgrade/runner/source/sourcetest"
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/toolchaintest"
 )

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/result"
 
 	"pgregory.net/rapid"

@@ -17,7 +17,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/internal/admin/decision"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"

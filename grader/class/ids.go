@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake/downloadname"
 )
 

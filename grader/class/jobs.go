@@ -9,7 +9,7 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/internal/intake/archive"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/result"
 )
 

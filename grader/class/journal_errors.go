@@ -3,7 +3,7 @@ package class
 import (
 	"fmt"
 
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 )
 
 // DoubtedLine is a line of the journal, the file of results, that was edited or damaged, and is therefore ignored.

@@ -10,9 +10,9 @@ import (
 	"slices"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )

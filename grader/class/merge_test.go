@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 
 	"isrgrade/internal/testing/tier"

@@ -12,8 +12,8 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/gradebook"
-	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
 

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )

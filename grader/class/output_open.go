@@ -1,8 +1,8 @@
 package class
 
 import (
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
 )
 
 // load reads the last run and the facts of the plan's output folder, and starts an update of it.

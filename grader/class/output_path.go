@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/students"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
 )
 
 // makeOutput makes the output folder of a run that has graded nothing yet.

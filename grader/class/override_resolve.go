@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )

@@ -5,12 +5,12 @@ import (
 	"io/fs"
 	"slices"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/pages"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
 	"isrgrade/internal/suggest"
 )

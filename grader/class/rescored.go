@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )

@@ -1,7 +1,7 @@
 package class
 
 import (
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/manifest"
 )
 
 // recordRollback adds a submission to b.rollbacks if it has gone back to files that newer ones had replaced, which usually

@@ -3,8 +3,8 @@ package class
 import (
 	"fmt"
 
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"

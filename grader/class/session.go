@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/submission"
 )
 

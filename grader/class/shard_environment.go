@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strconv"
 
-	"isrgrade/grader/internal/admin/folder"
+	"isrgrade/grader/class/folder"
 )
 
 // This file finds the shard that a task of a cluster scheduler has to grade.

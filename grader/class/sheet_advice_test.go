@@ -6,7 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 )
 
 // followAdvice does what "grades verify" says, until both sections agree.

@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 )
 
 // refusesAsOlder reports whether fill and verify refuse a sheet. They must agree, and have no other reason than its age.

@@ -4,10 +4,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"isrgrade/grader/gradebook"
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/result"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"

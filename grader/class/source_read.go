@@ -11,7 +11,7 @@ import (
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/scan"
+	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain"
 )
 

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain"

@@ -7,9 +7,9 @@ import (
 	"os"
 	"slices"
 
-	"isrgrade/grader/gradebook"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 )
 
 func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {

@@ -3,10 +3,10 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/result"
 )

@@ -13,11 +13,11 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/internal/admin/folder"
-	"isrgrade/grader/internal/admin/pages"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/pages"
 
 	"isrgrade/cases"
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/report"

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/students"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 
 	"isrgrade/grader/internal/intake"

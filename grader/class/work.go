@@ -3,7 +3,7 @@ package class
 import (
 	"slices"
 
-	"isrgrade/grader/internal/admin/journal"
+	"isrgrade/grader/class/journal"
 	"isrgrade/internal/lists"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/grader/internal/admin/journal"
-	"isrgrade/grader/internal/admin/manifest"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
 )
 
 func TestWhatIsGradedAgain(t *testing.T) {

@@ -3,9 +3,9 @@ package report
 import (
 	"cmp"
 
-	"isrgrade/grader/internal/admin/attention"
-	"isrgrade/grader/internal/admin/decision"
-	"isrgrade/grader/internal/admin/uploaded"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/textfmt"
 )

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 )
 

@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/internal/admin/attention"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"

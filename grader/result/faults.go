@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 )
 
 // A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 )
 
 // startHintOf returns a hint if the program could not start because of how it was built or packaged, or "".

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/driver"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 	"isrgrade/runner/toolchain"
 )
 

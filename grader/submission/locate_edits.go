@@ -14,8 +14,8 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver/warm"
 	"isrgrade/runner"
+	"isrgrade/runner/driver/warm"
 	"isrgrade/runner/toolchain"
 )
 

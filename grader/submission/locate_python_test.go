@@ -14,11 +14,11 @@ import (
 	"time"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

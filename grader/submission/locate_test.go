@@ -16,8 +16,8 @@ import (
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 	"isrgrade/runner/toolchain"
 )
 

@@ -12,10 +12,10 @@ import (
 	"time"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
 	"isrgrade/runner"

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"

@@ -9,8 +9,8 @@ import (
 	"strings"
 
 	"isrgrade/grader"
-	"isrgrade/internal/source/sourceline"
 	"isrgrade/reference"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain"
 )
 

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/driver"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"

@@ -3,7 +3,7 @@ package toolchain
 import (
 	"context"
 
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"

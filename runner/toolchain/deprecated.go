@@ -1,6 +1,6 @@
 package toolchain
 
-import "isrgrade/internal/source/sourceedit"
+import "isrgrade/runner/source/sourceedit"
 
 // This file keeps the names of earlier releases compiling.
 

@@ -12,9 +12,9 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/driver"
-	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
+	"isrgrade/runner/source/sourceedit"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"

@@ -8,9 +8,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/internal/source/sourcetest"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
+	"isrgrade/runner/source/sourcetest"
 	"isrgrade/runner/toolchain"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/refs"

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"

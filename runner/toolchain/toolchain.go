@@ -26,8 +26,8 @@ package toolchain
 import (
 	"context"
 
-	"isrgrade/internal/driver"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/workspace"

@@ -12,10 +12,10 @@ import (
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/testing/tier"
 )
 

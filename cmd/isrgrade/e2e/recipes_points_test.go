@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/cases/classic"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/classic"
 	"isrgrade/internal/testing/tier"
 )
 

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/starter"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/testing/tier"
 )
 

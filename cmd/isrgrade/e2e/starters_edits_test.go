@@ -12,8 +12,8 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceedit"
 	"isrgrade/internal/testing/tier"
+	"isrgrade/runner/source/sourceedit"
 )
 
 // A repair that differs from the starter must also pass the cases. That is tested in `make eval`, since it needs many builds.

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/source/scan"
+	"isrgrade/runner/source/scan"
 )
 
 // isUncompared reports whether a source file is left out of digests. The digests in existing output folders omit these

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/internal/source/scan"
+	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain"
 )
 

@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 )
 
 // Example is one run that shows a fault, on a small trace or on a case.

@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 )
 
 // This file builds the findings that come before any wrong rule: a failed build, a failure of the grader, an I/O error

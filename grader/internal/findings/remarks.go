@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )

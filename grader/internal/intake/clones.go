@@ -11,7 +11,7 @@ import (
 
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/internal/intake/gitrepo"
-	"isrgrade/grader/table"
+	"isrgrade/grader/internal/table"
 	"isrgrade/runner/toolchain"
 )
 

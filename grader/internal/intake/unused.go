@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain"
 )
 

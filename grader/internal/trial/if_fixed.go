@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tolerant"
 	"isrgrade/runner"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strconv"
 
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tolerant"
 )
 
 // A Tolerance says which faults of output to overlook in the runs of one program, so that they do not hide its other

@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"isrgrade/cases"
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tolerant"
 	"isrgrade/runner"
 )
 

@@ -20,7 +20,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/play"
-	"isrgrade/internal/playground"
+	"isrgrade/cmd/playground/wasm"
 )
 
 //go:embed page
@@ -57,7 +57,7 @@ type File struct {
 // Files needs Go on the PATH to compile cmd/playground, unless that program was embedded when isrgrade
 // was built.
 func Files(tracks []Track, style string) ([]File, error) {
-	program, err := playground.Program(context.Background())
+	program, err := wasm.Program(context.Background())
 	if err != nil {
 		return nil, err
 	}

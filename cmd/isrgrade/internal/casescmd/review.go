@@ -10,11 +10,11 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
+	"isrgrade/cases/classic"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/grader/result"
-	"isrgrade/internal/classic"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )

@@ -7,6 +7,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -15,7 +16,6 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/dialect"
 )
 
 // caseSelection holds the cases that a check runs, and what the report says about them.

@@ -10,9 +10,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/vary"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/internal/vary"
 )
 
 // CaseStore lets repeated runs of the batch command grade with the same cases. It reads the cases that

@@ -10,11 +10,11 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/textfmt"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/grader/class"
-	"isrgrade/internal/dialect"
 	"isrgrade/reference"
 )
 

@@ -8,9 +8,9 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/yamlfile"

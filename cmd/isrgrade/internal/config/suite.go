@@ -8,11 +8,11 @@ import (
 	"slices"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )

@@ -4,9 +4,9 @@ import (
 	"cmp"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/dialect"
 	"isrgrade/reference"
 	"isrgrade/runner/toolchain"
 )

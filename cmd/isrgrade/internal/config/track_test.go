@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/internal/dialect"
+	"isrgrade/cases/dialect"
 )
 
 func TestTheOtherDialectHasTheCasesThatItsOwnSettingsGive(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 	"github.com/xrash/smetrics"
 
 	"isrgrade/cases"
+	"isrgrade/cases/limits"
+	"isrgrade/cases/vary"
 	"isrgrade/grader"
-	"isrgrade/internal/limits"
-	"isrgrade/internal/vary"
 )
 
 // Remarks returns the notes that a command prints about cases that the user has written. They name the backup copies and

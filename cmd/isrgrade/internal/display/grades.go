@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"

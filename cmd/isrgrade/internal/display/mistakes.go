@@ -9,7 +9,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
-	"isrgrade/grader/diagnosis"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
@@ -88,7 +88,7 @@ func seenIn(where string) string {
 
 // writeExample explains a trace that exposes the mutation, and shows the wrong reply to its last command.
 func writeExample(ctx context.Context, out Output, track *gen.Exercise, mutation reference.Mutation) error {
-	example, err := diagnosis.NewEngine(track).Example(ctx, diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
+	example, err := mistakesearch.NewEngine(track).Example(ctx, mistakesearch.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 	if err != nil {
 		return err
 	}
@@ -97,7 +97,7 @@ func writeExample(ctx context.Context, out Output, track *gen.Exercise, mutation
 		fmt.Fprintf(out, "\nThe search found no trace that shows it.\n")
 		return nil
 	}
-	trace = diagnosis.WithDistinctNumbers(track, mutation, trace)
+	trace = mistakesearch.WithDistinctNumbers(track, mutation, trace)
 	title := "A shortest trace that shows it (%s; no shorter one was found)"
 	if !example.Shortest {
 		title = "A small trace that shows it (%s)"

@@ -11,6 +11,7 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
@@ -21,7 +22,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/traceinput"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/reference"

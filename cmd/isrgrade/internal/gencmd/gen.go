@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cases/tracks"
+	"isrgrade/cases/vary"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -27,7 +28,6 @@ import (
 	"isrgrade/grader"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
-	"isrgrade/internal/vary"
 )
 
 // New returns the command.

@@ -6,9 +6,9 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/classic"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/classic"
 )
 
 // withMistakes returns the options with the mistakes that --mistakes names. A name is that of a mistake or a group.

@@ -17,7 +17,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
-	"isrgrade/grader/gradebook"
+	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"

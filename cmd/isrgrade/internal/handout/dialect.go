@@ -9,7 +9,7 @@ import (
 	"text/template"
 
 	"isrgrade/cases"
-	"isrgrade/internal/dialect"
+	"isrgrade/cases/dialect"
 )
 
 // This file rewrites a handout for a dialect. Only the track isr has dialects, so the code and dialect.tmpl are written for

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/dialect"
 )
 
 // templateData is the data for dialect.tmpl.

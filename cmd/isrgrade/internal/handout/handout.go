@@ -9,11 +9,11 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/docs"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/site"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/suggest"
 )
 

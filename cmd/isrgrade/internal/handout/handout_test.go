@@ -10,9 +10,9 @@ import (
 	"pgregory.net/rapid"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/handout"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/testing/tier"
 )
 

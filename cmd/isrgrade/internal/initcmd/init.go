@@ -12,6 +12,7 @@ import (
 
 	"github.com/urfave/cli/v2"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -21,7 +22,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/report"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )

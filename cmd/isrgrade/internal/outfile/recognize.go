@@ -13,8 +13,8 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/portability"
 	"isrgrade/reference"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain"
 )
 

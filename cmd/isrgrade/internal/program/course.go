@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/dialect"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"isrgrade/internal/dialect"
+	"isrgrade/cases/dialect"
 )
 
 // unsupportedError explains why no starter can be generated for a dialect,

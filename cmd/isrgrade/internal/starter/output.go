@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/internal/dialect"
+	"isrgrade/cases/dialect"
 )
 
 // outputSyntax describes how a starter prints its reply to a STATUS command. The code templates use it.

@@ -12,8 +12,8 @@ import (
 	"github.com/xrash/smetrics"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/dialect"
 )
 
 // Source locates the starter (the skeleton program for students) of one language in a track's folder.

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"text/template"
 
-	"isrgrade/internal/dialect"
+	"isrgrade/cases/dialect"
 )
 
 //go:embed templates

@@ -14,12 +14,12 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )

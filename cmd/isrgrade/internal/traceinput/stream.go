@@ -9,11 +9,11 @@ import (
 	"os"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/internal/dialect"
 	"isrgrade/internal/inputfile"
 	"isrgrade/reference"
 )

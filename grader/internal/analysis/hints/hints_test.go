@@ -7,10 +7,10 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/cases/isr"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 	frame "isrgrade/reference"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/kafka"

@@ -4,9 +4,9 @@ import (
 	"regexp"
 	"sync"
 
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tolerant"
 	"isrgrade/runner"
 )
 

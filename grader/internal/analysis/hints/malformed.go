@@ -8,9 +8,9 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tolerant"
 	"isrgrade/reference"
 )
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/tolerant"
 	"isrgrade/reference"
 	"isrgrade/runner"
 )

@@ -11,8 +11,8 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner"
+	"isrgrade/runner/source/sourceline"
 )
 
 // A source is the folder that holds a program's source files. Its methods detect the errors that can be

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 )
 
 // nodeFrames matches Node's internal stack frames and its closing version line. Node prints them after

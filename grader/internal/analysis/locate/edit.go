@@ -7,8 +7,8 @@ import (
 
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceedit"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceedit"
+	"isrgrade/runner/source/sourceline"
 )
 
 // An edit replaces the bytes of a file from From up to To with Text.

@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"isrgrade/grader"
-	"isrgrade/grader/internal/explain"
+	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
@@ -45,7 +45,7 @@ type Goal struct {
 	// of another fault could make a case pass.
 	Tolerance trial.Tolerance
 	// OtherMistakes has an example of each mistake that an edit must not bring in.
-	OtherMistakes []explain.MistakeExample
+	OtherMistakes []diagnosis.MistakeExample
 	// OutputFault is the kind of the program's first fault of output, if it has no other faults than such ones.
 	OutputFault string
 }

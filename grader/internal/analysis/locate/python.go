@@ -12,8 +12,8 @@ import (
 
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver"
 	"isrgrade/runner"
+	"isrgrade/runner/driver"
 )
 
 //go:embed python/*.py

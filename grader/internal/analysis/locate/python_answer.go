@@ -11,7 +11,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 )
 
 const (

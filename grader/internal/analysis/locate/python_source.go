@@ -13,7 +13,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 )
 
 // maxPythonOutput limits the size of an output or a reply that the driver, the Python script that runs

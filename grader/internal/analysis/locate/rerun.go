@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/source/sourceline"
 	"isrgrade/runner"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain"
 )
 

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/internal/source/sourceedit"
 	"isrgrade/internal/testing/tier"
+	"isrgrade/runner/source/sourceedit"
 )
 
 // savedForms returns a source that is indented with spaces in the forms that other editors may give it. Listing the edits

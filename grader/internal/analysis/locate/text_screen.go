@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/source/sourceedit"
 )
 
 // A screening is one call of [textSource.fixingEdits]. It selects the edits that, together with base, fix one of the targets.

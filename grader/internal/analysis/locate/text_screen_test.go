@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"isrgrade/internal/source/sourceedit"
+	"isrgrade/runner/source/sourceedit"
 )
 
 func TestEachEditIsTriedOnceWheneverSharingTurnsOff(t *testing.T) {

@@ -10,9 +10,9 @@ import (
 	"sync"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver/warm"
-	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/driver/warm"
+	"isrgrade/runner/source/sourceedit"
 	"isrgrade/runner/toolchain"
 )
 

@@ -13,8 +13,8 @@ import (
 	"sync/atomic"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/driver/warm"
-	"isrgrade/internal/source/sourceedit"
+	"isrgrade/runner/driver/warm"
+	"isrgrade/runner/source/sourceedit"
 	"isrgrade/runner/toolchain"
 )
 

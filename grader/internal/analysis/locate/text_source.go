@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/driver/warm"
-	"isrgrade/internal/source/sourceedit"
 	"isrgrade/runner"
+	"isrgrade/runner/driver/warm"
+	"isrgrade/runner/source/sourceedit"
 	"isrgrade/runner/toolchain"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/internal/limits"
+	"isrgrade/cases/limits"
 	"isrgrade/reference"
 )
 

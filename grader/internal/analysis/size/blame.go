@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/limits"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/limits"
 	"isrgrade/internal/lists"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strconv"
 
 	"isrgrade/cases"
+	"isrgrade/cases/limits"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/internal/limits"
 	"isrgrade/internal/lists"
 )
 

@@ -6,8 +6,8 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/cases/limits"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/limits"
 )
 
 // The greatest offset is the LEO, a sum of appends, while the widest gap is often below the offset of a fetch.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/internal/limits"
+	"isrgrade/cases/limits"
 	"isrgrade/internal/lists"
 )
 

@@ -17,10 +17,10 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/limits"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
-	"isrgrade/internal/limits"
 	"isrgrade/internal/lists"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases/limits"
 	"isrgrade/grader/result"
-	"isrgrade/internal/limits"
 	"isrgrade/reference"
 )
 

@@ -3,9 +3,9 @@ package stored_test
 import (
 	"testing"
 
+	"isrgrade/cases/limits"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/internal/analysis/stored"
-	"isrgrade/internal/limits"
 )
 
 // A right program is run on the long ones too.

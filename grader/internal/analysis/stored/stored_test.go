@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/cases/limits"
 	"isrgrade/cases/tracks"
-	"isrgrade/internal/limits"
 )
 
 func TestWideTracesHaveTheLongestLinesWithinTheLimits(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/cases/dialect"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/result"
-	"isrgrade/internal/dialect"
 )
 
 // newPicture lays out the timeline of an example's input. It returns nil if e is nil, if the result's track or dialect is

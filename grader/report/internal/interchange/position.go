@@ -9,7 +9,7 @@ import (
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 )
 
 // position is a line of the program's source.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"isrgrade/cases/tolerant"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/internal/textfmt"
-	"isrgrade/internal/tolerant"
 	"isrgrade/reference"
 )
 

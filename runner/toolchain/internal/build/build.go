@@ -19,8 +19,8 @@ import (
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/portability"
 	"isrgrade/runner"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"isrgrade/internal/source/portability"
 	"isrgrade/runner"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/debuglog"
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/portability"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"

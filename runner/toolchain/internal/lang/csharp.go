@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"isrgrade/internal/source/scan"
+	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain/internal/installed"
 )
 

@@ -1,8 +1,8 @@
 package lang
 
 import (
-	"isrgrade/internal/source/sourceedit"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceedit"
+	"isrgrade/runner/source/sourceline"
 )
 
 // This file has the commands and parsers that help to find a faulty line in each compiled language. The

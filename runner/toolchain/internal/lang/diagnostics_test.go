@@ -8,7 +8,7 @@ import (
 	"regexp"
 	"testing"
 
-	"isrgrade/internal/source/sourceedit"
+	"isrgrade/runner/source/sourceedit"
 )
 
 func TestEachLanguageHasItsOwnEdits(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"isrgrade/internal/source/scan"
+	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/workspace"

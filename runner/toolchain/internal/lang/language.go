@@ -3,10 +3,10 @@
 package lang
 
 import (
-	"isrgrade/internal/driver"
-	"isrgrade/internal/source/scan"
-	"isrgrade/internal/source/sourceedit"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/driver"
+	"isrgrade/runner/source/scan"
+	"isrgrade/runner/source/sourceedit"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/workspace"
 )

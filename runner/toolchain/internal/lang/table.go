@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sync"
 
-	"isrgrade/internal/driver"
-	"isrgrade/internal/source/scan"
-	"isrgrade/internal/source/sourceedit"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/driver"
+	"isrgrade/runner/source/scan"
+	"isrgrade/runner/source/sourceedit"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
 )
 

@@ -11,7 +11,7 @@ import (
 	"runtime"
 	"strings"
 
-	"isrgrade/internal/source/scan"
+	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/workspace"

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/source/sourceline"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"

@@ -7,9 +7,9 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/grader/diagnosis"
 	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/analysis/stored"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/internal/testing/faults"
 )
 
@@ -19,20 +19,20 @@ import (
 // two outputs differ.
 
 // A pair holds the simulators of a hypothesis and of an alternative to it.
-type pair [2]diagnosis.Program
+type pair [2]mistakesearch.Program
 
-func (p pair) splitBy(trace *cases.Trace) bool { return diagnosis.Differ(p[0], p[1], trace) }
+func (p pair) splitBy(trace *cases.Trace) bool { return mistakesearch.Differ(p[0], p[1], trace) }
 
 // unsplitPairs returns the pairs of hypotheses that are not yet told apart. It pairs each given hypothesis
 // with every alternative that prints the same output on the built-in cases and on the earlier traces.
-func unsplitPairs(exercise *gen.Exercise, hypotheses []diagnosis.Hypothesis, earlier []*cases.Trace) ([]pair, error) {
+func unsplitPairs(exercise *gen.Exercise, hypotheses []mistakesearch.Hypothesis, earlier []*cases.Trace) ([]pair, error) {
 	builtIn, err := exercise.BuiltIn()
-	track := diagnosis.NewTrack(&exercise.Track)
+	track := mistakesearch.NewTrack(&exercise.Track)
 	var pairs []pair
 	for _, h := range hypotheses {
-		search := diagnosis.Search{Track: track}
+		search := mistakesearch.Search{Track: track}
 		for _, c := range builtIn {
-			search.Runs = append(search.Runs, diagnosis.Run{Trace: c.Trace, Printed: track.Lines(h, c.Trace)})
+			search.Runs = append(search.Runs, mistakesearch.Run{Trace: c.Trace, Printed: track.Lines(h, c.Trace)})
 		}
 		for _, other := range search.Alternatives(h) {
 			if p := (pair{track.Program(h), track.Program(other)}); !slices.ContainsFunc(earlier, p.splitBy) {
@@ -44,12 +44,12 @@ func unsplitPairs(exercise *gen.Exercise, hypotheses []diagnosis.Hypothesis, ear
 }
 
 // randomHypotheses draws hypotheses of one to four mistakes.
-func randomHypotheses(exercise *gen.Exercise, count int) []diagnosis.Hypothesis {
+func randomHypotheses(exercise *gen.Exercise, count int) []mistakesearch.Hypothesis {
 	random := rand.New(rand.NewPCG(1, 19))
-	hypotheses := make([]diagnosis.Hypothesis, count)
+	hypotheses := make([]mistakesearch.Hypothesis, count)
 	for i := range hypotheses {
 		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) { // catalogue mistakes only
-			hypotheses[i] = append(hypotheses[i], diagnosis.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
+			hypotheses[i] = append(hypotheses[i], mistakesearch.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
 		}
 	}
 	return hypotheses
@@ -116,7 +116,7 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 	if err != nil {
 		return err
 	}
-	pairs, err := unsplitPairs(exercise, append(singleMutations(diagnosis.NewTrack(&exercise.Track)), randomHypotheses(exercise, hypotheses)...), earlier)
+	pairs, err := unsplitPairs(exercise, append(singleMutations(mistakesearch.NewTrack(&exercise.Track)), randomHypotheses(exercise, hypotheses)...), earlier)
 	if err != nil {
 		return err
 	}
@@ -136,14 +136,14 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 
 // singleMutations returns the hypotheses that consist of a single mutation: one for each variant of each
 // mistake, and one for each stage that a program may leave unimplemented.
-func singleMutations(track *diagnosis.Track) []diagnosis.Hypothesis {
-	var all []diagnosis.Hypothesis
+func singleMutations(track *mistakesearch.Track) []mistakesearch.Hypothesis {
+	var all []mistakesearch.Hypothesis
 	for entry, e := range track.Entries {
 		if isDecoy, isRewrite := e.Unlisted, e.Spelling; isDecoy || isRewrite {
 			continue
 		}
 		for variant := range e.Ways {
-			all = append(all, diagnosis.Hypothesis{{Entry: entry, Way: variant}})
+			all = append(all, mistakesearch.Hypothesis{{Entry: entry, Way: variant}})
 		}
 	}
 	return all

@@ -1,0 +1,8 @@
+//go:build !unix
+
+package wasm
+
+import "os/exec"
+
+// cancelWithChildren does nothing: on Windows, Ctrl-C reaches every process of the console.
+func cancelWithChildren(*exec.Cmd) {}

@@ -1,0 +1,85 @@
+package attention
+
+import (
+	"slices"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/result"
+)
+
+// An adasRecord describes a [Record]. The zero value is a student with 80 points about whom there is no question.
+type adasRecord struct {
+	// These fields describe the result.
+	noResult, noPath, zeroScore, graderFails bool
+	pointsSet, flaky, prebuilt               bool
+	deducted                                 bool // The program had earned 90 points.
+	language                                 string
+	doubts                                   []result.Doubt
+
+	// These fields describe the row in the platform's sheet.
+	newer, undated, rowAccepted, handedIn, reopened bool
+	grade                                           *uploaded.Grade
+
+	// These fields describe the decision. There is none if seen is nil.
+	seen, now                 *decision.Facts
+	choosesProgram, inherited bool
+
+	late                              bool
+	entries                           []decision.Entry
+	missing, ungraded, unusedOverride *result.Person
+}
+
+func (a adasRecord) build() Record {
+	row := uploaded.Row{
+		Grade:      a.grade,
+		Submission: uploaded.Submission{IsNewer: a.newer, IsUndated: a.undated},
+		Snapshot:   uploaded.Snapshot{IsHandedIn: a.handedIn, IsReopened: a.reopened},
+	}
+	if a.rowAccepted {
+		row.Accepted = new(uploaded.Acceptance)
+	}
+	r := Record{
+		ID: "ada", Result: a.summary(), Rows: uploaded.Rows{row}, Entries: a.entries,
+		Missing: a.missing, Ungraded: a.ungraded, UnusedOverride: a.unusedOverride,
+	}
+	if a.late {
+		r.Status.Late = "late"
+	}
+	if a.seen != nil {
+		r.Decision = &decision.Decision{
+			Seen: *a.seen, Now: *a.now, CanUndo: true, ChoosesProgram: a.choosesProgram, Inherited: a.inherited,
+		}
+	}
+	return r
+}
+
+func (a adasRecord) summary() *Summary {
+	if a.noResult {
+		return nil
+	}
+	s := &Summary{
+		ID: "ada", Program: "ada.c", Score: 80 * point, MaxScore: 100 * point,
+		PointsSet: a.pointsSet, Flaky: a.flaky, Prebuilt: a.prebuilt, Language: a.language, Doubts: a.doubts,
+	}
+	if a.noPath {
+		s.Program = ""
+	}
+	if a.zeroScore {
+		s.Score = 0
+	}
+	if a.graderFails {
+		s.Verdict = result.JudgeError
+	}
+	if a.deducted {
+		s.GradedScore = new(90 * point)
+	}
+	return s
+}
+
+// hasQuestion reports whether one of the questions about Ada fits.
+func (a adasRecord) hasQuestion(fits func(Question) bool) bool {
+	return slices.ContainsFunc(Conclude(a.build()).Questions, fits)
+}
+
+func withFiles(digest string) *decision.Facts { return &decision.Facts{Files: digest} }

@@ -1,0 +1,175 @@
+// Package attention computes the list "Needs your attention", which tells an instructor what to check before releasing
+// grades. Most entries are about one student, such as a zero or late work. A decision about that student "settles" the
+// entries that were on the list when it was made, which removes them. The package does no I/O.
+//
+// [Records] gathers the facts about each student, and [Conclude] says what follows from them. The terminal, the class page,
+// "grades fill" and "grades verify" present those conclusions.
+package attention
+
+import (
+	"slices"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
+)
+
+// Attention lists what an instructor should check before releasing grades. The class page and the commands
+// "batch", "decide" and "grades fill" all show it. Control characters in its strings have already been
+// replaced by [textfmt.Visible].
+type Attention []Concern
+
+// A Concern is one thing to check, with the students that it affects.
+type Concern struct {
+	Title   string
+	Entries []AttentionEntry
+}
+
+// An AttentionEntry is one student or submission under a Concern.
+type AttentionEntry struct {
+	ID   string // the id of the submission or student; "" if the entry is not about a single one
+	Text string // the whole line, made from Message
+	Kind Kind
+	decision.Message
+	// Override is a line for "overrides:" in grading.yaml that would settle the entry. It is set only if the student has no
+	// decision yet.
+	//
+	// Deprecated: Use [AttentionEntry.Command].
+	Override string
+	Stays    bool // whether the entry stays on the list whatever the instructor decides
+	CanUndo  bool // whether the entry warns about a decision that "decide --undo" can remove
+	// HidesWork is set if points for a student without a submission count in place of work that has arrived since.
+	HidesWork bool
+	// IsOverridden is set if an override in the settings file changes the grade, which "decide" then refuses to do.
+	IsOverridden bool
+	// WithoutHidden is the id of the exercise, if the program may have memorized the answers and no hidden case counts.
+	WithoutHidden string
+	ConfigFile    string // see [Notices]
+	// CanDeduct is set for late work without a deduction, and CanZero for a student without a submission or a grade.
+	CanDeduct, CanZero bool
+	Score              string // the final score, which accepting keeps; "" if there is none
+	Offer              PointsOffer
+	IsHeld             bool   // see [Conclusion]
+	Reason             string // Text without the student
+	Also               string // the student's further entries, one on each line; see [Attention.ByStudent]
+}
+
+// A PointsOffer is the choice to set a student's points. The zero value means that it is not offered.
+type PointsOffer struct {
+	// Deprecated: Points is always empty.
+	Points string
+	Note   string // a suggested note for the student
+	// ReplacesDeduction is set if the student is late or has a deduction, which the points must then include.
+	ReplacesDeduction bool
+}
+
+// Command returns the shell command that settles the entry, which removes it from the list of the output folder out. It returns
+// "" if no decision can settle the entry.
+func (e AttentionEntry) Command(out string) string {
+	if e.Stays {
+		return ""
+	}
+	return DecideCommand(out, "--accept", e.ID)
+}
+
+// UndoCommand returns the shell command that removes the decision that the entry is about, or "" if there is none.
+func (e AttentionEntry) UndoCommand(out string) string {
+	if !e.CanUndo {
+		return ""
+	}
+	return DecideCommand(out, "--undo", e.ID)
+}
+
+// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
+type SheetGaps struct {
+	// Unfilled lists the cells that were left unchanged, Unknown the submissions that are not in the
+	// sheet, and Missing the students in the sheet who have no submission. Matches lists the pairings of a
+	// submission with a student that the instructor should check.
+	Unfilled, Unknown, Missing, Matches []string
+	Ungraded                            []result.Person // submissions without a current result
+	// Statuses holds what the sheet says about each submission, by id.
+	Statuses map[string]decision.Status
+	// Entries is an alternative to the four lists of strings above. Its elements have a student's id, so a decision can
+	// settle them, which is not possible for a plain string.
+	Entries []decision.Entry
+	Earlier bool // whether Statuses and Entries are already in the class's Notices, and must not be added again
+	// IsFilling is set by "grades fill", which has said what to do about each row, and must not advise running it again.
+	IsFilling bool
+}
+
+// NeedsAttention returns what the instructor should check in a class. To include a grade sheet that is not yet stored
+// in class.Notices, pass it as sheet; otherwise pass the zero value.
+func NeedsAttention(class Index, sheet SheetGaps) Attention {
+	class = class.withSheet(sheet)
+	byKind := map[Kind][]AttentionEntry{}
+	var withoutRow []AttentionEntry
+	for _, r := range Records(class) {
+		for _, q := range Conclude(*r).Questions {
+			if q.key == decision.KeyNotInSheet {
+				withoutRow = append(withoutRow, q.AttentionEntry)
+			} else {
+				byKind[q.Kind] = append(byKind[q.Kind], q.AttentionEntry)
+			}
+		}
+	}
+	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
+	byKind[toUpload] = class.uploadReminder(sheet.IsFilling)
+	ofClass := classEntries(class, sheet)
+	var list Attention
+	for _, t := range allTopics() {
+		entries := byKind[t.kind]
+		for _, text := range ofClass[t.kind] {
+			entries = append(entries, AttentionEntry{Kind: t.kind, Text: text, Stays: true})
+		}
+		if len(entries) > 0 {
+			list = append(list, Concern{t.title, entries})
+		}
+	}
+	return textfmt.MapStrings(list, textfmt.Visible)
+}
+
+// classEntries returns, by kind, the entries that are not about a single student.
+func classEntries(class Index, sheet SheetGaps) map[Kind][]string {
+	return map[Kind][]string{
+		settings:      slices.Concat(class.Notices.Settings, class.otherTrackWarning(), class.oldResultsWarning()),
+		badCases:      class.Notices.Warnings,
+		unfilled:      sheet.Unfilled,
+		notInSheet:    sheet.Unknown,
+		emptyRow:      sheet.Missing,
+		doubtfulMatch: sheet.Matches,
+	}
+}
+
+// WithFreshSheet returns the list for an instructor who has just downloaded the sheet, and need not do so again.
+func (a Attention) WithFreshSheet() Attention {
+	a = slices.Clone(a)
+	for i, concern := range a {
+		if reminder := concern.Entries[0]; reminder.Kind == toUpload {
+			reminder.Advice = "run isrgrade grades fill"
+			reminder.Text = reminder.Line()
+			a[i].Entries = []AttentionEntry{reminder}
+		}
+	}
+	return a
+}
+
+// HasMissing reports whether the list has students of the roster who have no submission.
+func (a Attention) HasMissing() bool {
+	return a.has(func(e AttentionEntry) bool { return e.Kind == missing })
+}
+
+func (a Attention) has(matches func(AttentionEntry) bool) bool {
+	return slices.ContainsFunc(a, func(concern Concern) bool { return slices.ContainsFunc(concern.Entries, matches) })
+}
+
+// NeedsDownload reports whether some graded files have been replaced, so that the submissions should be downloaded again.
+func (a Attention) NeedsDownload() bool {
+	return a.has(func(e AttentionEntry) bool { return e.IsHeld })
+}
+
+// HasOverrides reports whether any entry has a line for grading.yaml.
+//
+// Deprecated: Use [AttentionEntry.Command].
+func (a Attention) HasOverrides() bool {
+	return a.has(func(e AttentionEntry) bool { return e.Override != "" })
+}

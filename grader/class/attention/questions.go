@@ -1,0 +1,293 @@
+package attention
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// This file has the functions that find the questions of each topic.
+
+func ask(r Record, topics []topic) (all []Question) {
+	for _, t := range topics {
+		if t.ask == nil {
+			continue
+		}
+		for _, q := range t.ask(r) {
+			q.Kind = t.kind
+			q.topic = t
+			all = append(all, q)
+		}
+	}
+	return all
+}
+
+func question(key string, m decision.Message) Question {
+	return Question{key: key, AttentionEntry: AttentionEntry{Message: m}}
+}
+
+// askIf returns one question if it applies, and the student has a program.
+func (r Record) askIf(applies bool, key, problem string) []Question {
+	return r.adviseIf(applies, key, problem, "")
+}
+
+// adviseIf is like askIf, for a question with advice.
+func (r Record) adviseIf(applies bool, key, problem, advice string) []Question {
+	if !applies || !r.hasProgram() {
+		return nil
+	}
+	return []Question{question(key, r.message(problem, advice))}
+}
+
+func askAbout(person *result.Person, key string) []Question {
+	if person == nil {
+		return nil
+	}
+	return []Question{question(key, decision.About(*person, ""))}
+}
+
+// warn returns one question if there is a warning about the student's program.
+func (r Record) warn(key, warning string) []Question { return r.askIf(warning != "", key, warning) }
+
+func askOtherTrack(r Record) []Question   { return r.warn("another exercise", r.program().OtherTrack) }
+func askEditedCases(r Record) []Question  { return r.warn("edited cases", r.program().EditedCases) }
+func askOtherDialect(r Record) []Question { return r.warn("another dialect", r.program().OtherDialect) }
+func askLate(r Record) []Question         { return r.warn(decision.KeyLate, r.Status.Late) }
+func askJudgeError(r Record) []Question {
+	return r.askIf(!r.program().hasScore(), "", r.program().Cause)
+}
+func askDraft(r Record) []Question       { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
+func askOtherCases(r Record) []Question  { return r.askIf(r.IsOnOtherCases, "other cases", "") }
+func askFlaky(r Record) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
+func askNotInRoster(r Record) []Question { return askAbout(r.NotInRoster, "not in the roster") }
+func askUngraded(r Record) []Question    { return askAbout(r.Ungraded, "") }
+
+// askWhose takes the place of askNotInRoster, whose key it shares, if something hints at a student.
+func askWhose(r Record) []Question {
+	if r.NotInRoster == nil || r.NotInRoster.Note == "" {
+		return nil
+	}
+	return askNotInRoster(r)
+}
+
+func askCrashes(r Record) []Question {
+	return r.warnUnlessLow(decision.KeyCrashes, r.program().Crashes)
+}
+func askHangs(r Record) []Question { return r.warnUnlessLow(decision.KeyHangs, r.program().Hangs) }
+
+// warnUnlessLow is like warn, but leaves out a low score, which has its own entry.
+func (r Record) warnUnlessLow(key, warning string) []Question {
+	return r.askIf(warning != "" && !r.program().isLow(), key, warning)
+}
+
+// askHiddenGap leaves out a program whose cases fail by faults of output, if the output penalty covers those.
+func askHiddenGap(r Record) []Question {
+	s := r.program()
+	return r.askIf(s.HiddenGap != "" && !s.isCoveredByPenalty(), "hidden cases", s.HiddenGap)
+}
+
+func askSuperseded(r Record) []Question {
+	const problem = "the download has other files than the graded ones"
+	key := "superseded" + decision.KeyDetail + r.SupersededBy
+	return r.adviseIf(r.SupersededBy != "", key, problem, "run batch without --only"+acceptKeeps)
+}
+
+func askNoWork(r Record) []Question {
+	problem := "it prints what the starter prints, and has " + r.program().Score.String() + " points"
+	return r.withLateWork(r.askIf(r.program().Starter, "no work", problem))
+}
+
+func askDefaultGroup(r Record) []Question {
+	const problem = "every student without a group gets these points, even one who took no part"
+	return r.askIf(downloadname.IsDefaultGroup(path.Base(r.program().Program)), "default group", problem)
+}
+
+func askUnscoredTrace(r Record) []Question {
+	// The question about edited cases is more specific.
+	s := r.program()
+	all := r.askIf(s.FailsUnscored && s.EditedCases == "", "fails a further trace", s.FirstFinding)
+	if all != nil && s.HiddenCases == 0 {
+		all[0].WithoutHidden = s.Track
+	}
+	return all
+}
+
+func askUnusedOverride(r Record) []Question {
+	return askAbout(r.UnusedOverride, "no effect"+decision.KeyDetail+"no submission")
+}
+
+func ofKind(kind decision.EntryKind) func(Record) []Question {
+	return func(r Record) (all []Question) {
+		for _, e := range r.Entries {
+			if e.Kind == kind {
+				q := question(e.Key(), e.Parts())
+				q.CanZero = e.CanZero
+				q.HidesWork = e.Displaces
+				all = append(all, q)
+			}
+		}
+		return all
+	}
+}
+
+// askPendingProgram asks for a run that grades the chosen program, unless isrgrade has graded that one anyway.
+func askPendingProgram(r Record) []Question {
+	r.Entries = slices.DeleteFunc(slices.Clone(r.Entries), func(e decision.Entry) bool {
+		return decision.NamesFile(e.Detail, r.program().GradedFile)
+	})
+	return ofKind(decision.KindPendingProgram)(r)
+}
+
+func ofDecision(kind decision.EntryKind) func(Record) []Question {
+	return func(r Record) []Question {
+		r.Entries = r.outcome().Listed
+		for i, e := range r.Entries {
+			r.Entries[i] = e.Saying(r.message(e.Problem, e.Advice))
+		}
+		return ofKind(kind)(r)
+	}
+}
+
+func askOutdated(r Record) []Question {
+	if r.outdated != "" {
+		return []Question{question(string(decision.KindOutdated), r.message(r.outdated, ""))}
+	}
+	all := ofDecision(decision.KindOutdated)(r)
+	// Points were set for the faults of the old program, so the instructor needs those of the new one.
+	if s := r.program(); len(all) > 0 && s.PointsSet && r.Decision.Seen.Files != r.Decision.Now.Files {
+		all[0].Advice = wording.JoinWith("; ", all[0].Advice, s.newFaults())
+		all[0].HidesWork = r.Decision.Seen.Files == ""
+	}
+	return all
+}
+
+// newFaults says why a program that replaces another loses points, or returns "" if it loses none.
+func (s Summary) newFaults() string {
+	if s.measured() == s.MaxScore {
+		return ""
+	}
+	if s.IfFixed != "" {
+		return "it has " + s.IfFixed
+	}
+	if cause := cmp.Or(s.Cause, s.FirstFinding); cause != "" && s.Verdict != result.JudgeError {
+		return "the cause: " + cause
+	}
+	return ""
+}
+
+func askMissing(r Record) []Question {
+	if r.Missing == nil {
+		return nil
+	}
+	// A sheet's entry says more than the roster's, and a zero or an accepted row shows that the instructor knows.
+	isKnown := ofKind(decision.KindNoSubmission)(r) != nil || len(r.Rows) == 1 && r.Rows[0].Grade.IsZero()
+	if r.isHandedIn() { // those may be from before the student handed in
+		isKnown = slices.ContainsFunc(r.Entries, func(e decision.Entry) bool {
+			return e.Kind == decision.KindNoSubmission && e.Stays
+		})
+	}
+	isKnown = isKnown || len(r.Rows) == 1 && r.Rows[0].Accepted != nil
+	if isKnown && r.Missing.Note == "" && r.Result == nil {
+		return nil
+	}
+	// A note means that the student handed in something other than a file, such as typed text. It becomes part of the key,
+	// so that a decision about a plain missing submission does not settle this entry.
+	asked := askAbout(r.Missing, decision.Entry{Kind: decision.KindNoSubmission, Detail: r.Missing.Note}.Key())
+	if r.WithoutZero != nil {
+		asked[0].Problem = cmp.Or(asked[0].Problem, r.WithoutZero.Note)
+	}
+	if r.Missing.Note == "" && r.isHandedIn() {
+		asked[0].Problem = "the worksheet shows a submission"
+		asked[0].Advice = uploaded.DownloadAgain
+	}
+	return asked
+}
+
+// lowPercent is the share of the points below which every score is listed.
+const lowPercent = 30
+
+func (s Summary) isLow() bool { return 100*s.measured() < lowPercent*s.MaxScore }
+
+// askLowScore leaves out the starter, which has its own entry, and points that replace a low score other than a zero.
+func askLowScore(r Record) []Question {
+	s := r.program()
+	switch {
+	case !r.hasProgram() || s.Verdict == result.JudgeError || s.Starter:
+		return nil
+	case s.measured() == 0 && (s.Cause != "" || s.Verdict == result.CompileFailed):
+		return r.withLateWork(r.askForPoints(decision.KeyZero, cmp.Or(s.CostlyFault.Evidence, s.IfFixed, s.Cause)))
+	case s.isLow() && s.measured() > 0 && !s.PointsSet:
+		problem := wording.JoinWith(": ", s.measured().String()+" points", s.FirstFinding)
+		return r.withLateWork(r.askForPoints(s.lowScoreKey(), cmp.Or(s.CostlyFault.Evidence, problem)))
+	}
+	return r.askIf(s.Cause != "", decision.KeyZeroByDeduction, s.Cause)
+}
+
+// askCostlyFault leaves out a low score, which has its own entry, and points that the instructor has already set.
+func askCostlyFault(r Record) []Question {
+	s := r.program()
+	if s.CostlyFault.Cause == "" || s.isLow() || s.PointsSet {
+		return nil
+	}
+	return r.askForPoints(decision.KeyCostlyFault, s.CostlyFault.Evidence)
+}
+
+// askForPoints returns a question that the instructor can also answer by setting the points.
+func (r Record) askForPoints(key, problem string) []Question {
+	fault := r.program().CostlyFault
+	q := question(key, r.message(problem, ""))
+	q.Offer.Note = byHandNote
+	if fault.Cause != "" {
+		q.Offer.Note += ", with a deduction for " + fault.Cause
+	}
+	q.Offer.ReplacesDeduction = r.Status.Late != "" || r.Decision != nil && r.Decision.Deduct != nil
+	return []Question{q}
+}
+
+func isAboutOverride(doubt result.Doubt) bool {
+	return doubt.Kind == result.DoubtOverride || doubt.Kind == result.DoubtReview
+}
+
+func askDoubts(r Record) (all []Question) {
+	for _, doubt := range r.program().Doubts {
+		advice := doubt.Advice
+		// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
+		if doubt.Program != "" && doubt.Kind != result.DoubtUnused {
+			advice = "to grade that one instead, decide with --program " + suggest.ShellWord(textfmt.Visible(doubt.Program))
+			if r.isOverridden() {
+				advice = "to grade that one instead, add to the override: program: " + wording.YAMLString(doubt.Program)
+			}
+		}
+		key := "doubt" + decision.KeyDetail + doubt.Text
+		all = append(all, r.adviseIf(!isAboutOverride(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
+	}
+	return all
+}
+
+func askAboveMaximum(r Record) []Question {
+	s := r.Result
+	if s == nil || s.Score <= s.MaxScore {
+		return nil
+	}
+	problem := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
+	return []Question{question(decision.KeyAboveMaximum, r.message(problem, ""))}
+}
+
+func askSeveral(r Record) (all []Question) {
+	for _, student := range r.Several {
+		ids := strings.Join(student.Submissions, ", ")
+		message := decision.Message{Student: student.Label(), Problem: ids}
+		all = append(all, question("several"+decision.KeyDetail+ids, message))
+	}
+	return all
+}

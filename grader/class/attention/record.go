@@ -1,0 +1,211 @@
+package attention
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
+)
+
+// A Record holds all that is known about one student or group. Only [Conclude] draws conclusions from it.
+type Record struct {
+	ID, Name string
+	Result   *Summary           // of the present files, with the decision applied; nil if there is none
+	Decision *decision.Decision // nil if there is none
+	// Rows says what the platform last showed of each member, and which versions of the submission were graded.
+	Rows   uploaded.Rows
+	Status decision.Status
+	// Version is what the download says about the graded files. Moodle's says nothing; its dates are in Rows.
+	Version students.Version
+	Entries []decision.Entry // what runs, merges and sheets have noticed, such as a return to replaced files
+
+	// Each of these is nil, or names the student as the corresponding list of the roster or the run does.
+	Missing, WithoutZero, NotInRoster, Ungraded, UnusedOverride *result.Person
+
+	Several            []result.PersonSubmissions // the sets of one person's submissions that begin with this one
+	IsOnOtherCases     bool
+	SupersededBy       string // see [students.Student]
+	SecondRepositories []students.Student
+	// outdated is the warning of a result whose override is outdated, if the caller knows nothing else of the decision.
+	outdated   string
+	configFile string // see [Notices]
+}
+
+// hasProgram reports whether the student has handed in something that has a result. A student who has not still has a
+// Result if the instructor has set points.
+func (r Record) hasProgram() bool {
+	return r.Result != nil && (r.Result.Program != "" || !r.Result.PointsSet && r.Missing == nil)
+}
+
+// program returns the result of the student's program, or the zero value.
+func (r Record) program() Summary {
+	if !r.hasProgram() {
+		return Summary{}
+	}
+	return *r.Result
+}
+
+// isHandedIn reports whether the last worksheet shows a submission in the student's present attempt.
+func (r Record) isHandedIn() bool {
+	return len(r.Rows) == 1 && r.Rows[0].Snapshot.IsHandedIn && !r.Rows[0].Snapshot.IsReopened
+}
+
+// message returns a message about the student.
+func (r Record) message(problem, advice string) decision.Message {
+	return decision.About(result.Person{ID: r.ID, Name: r.Name, Note: problem}, advice)
+}
+
+// A recordSet keeps records in the order in which they are first asked for.
+type recordSet struct {
+	all  []*Record
+	byID map[string]*Record
+}
+
+func (s *recordSet) of(id, name string) *Record {
+	if s.byID[id] == nil {
+		s.byID[id] = &Record{ID: id}
+		s.all = append(s.all, s.byID[id])
+	}
+	s.byID[id].Name = cmp.Or(s.byID[id].Name, name)
+	return s.byID[id]
+}
+
+// recordsOfRun returns the records without decisions and sheets.
+func recordsOfRun(class Index) *recordSet {
+	set := &recordSet{byID: map[string]*Record{}}
+	for _, s := range class.Summaries {
+		r := &Record{ID: s.ID, Name: s.Name, Result: &s, Status: decision.Status{Late: s.Late}}
+		r.Version = class.Notices.Versions[s.ID]
+		r.SupersededBy = class.Notices.SupersededBy[s.ID]
+		r.SecondRepositories = class.Notices.SecondRepositories[s.ID]
+		set.all, set.byID[s.ID] = append(set.all, r), r
+	}
+	roster := cmp.Or(class.Roster, new(result.RosterGaps))
+	for _, p := range roster.Missing {
+		set.of(p.ID, p.Name).Missing = &p
+	}
+	for _, p := range roster.WithoutZero {
+		if r := cmp.Or(set.byID[students.OtherID(p.ID)], set.byID[p.ID]); r != nil {
+			r.WithoutZero = cmp.Or(r.WithoutZero, &p)
+		}
+	}
+	for _, p := range roster.Unknown {
+		set.of(p.ID, "").NotInRoster = &p
+	}
+	if class.Roster == nil {
+		set.findCopies()
+	}
+	for _, p := range roster.Drafts {
+		set.of(p.ID, "").Status.Draft = true
+	}
+	for _, p := range class.Notices.Ungraded {
+		set.of(p.ID, p.Name).Ungraded = &p
+	}
+	for _, p := range class.Notices.UnusedOverrides {
+		set.of(p.ID, p.Name).UnusedOverride = &p
+	}
+	for _, id := range class.OtherCases {
+		set.of(id, "").IsOnOtherCases = true
+	}
+	for _, p := range slices.Concat(roster.Several, class.Notices.InSeveralSections) {
+		r := set.of(cmp.Or(p.Submissions...), "")
+		r.Several = append(r.Several, p)
+	}
+	set.addEntries(class.Notices.Entries)
+	return set
+}
+
+// findCopies marks each submission that is named like a second download of another, as "eve (1)" is beside "eve".
+func (s *recordSet) findCopies() {
+	for _, r := range s.all {
+		if first := downloadname.WithoutCopyNumber(r.ID); first != r.ID && s.byID[first] != nil {
+			const note = "it may be from %s; to make it count, save it in place of that submission, and run batch"
+			r.NotInRoster = &result.Person{ID: r.ID, Note: fmt.Sprintf(note, first)}
+		}
+	}
+}
+
+func (s *recordSet) addEntries(entries []decision.Entry) {
+	for _, e := range entries {
+		r := s.of(e.ID, "")
+		r.Entries = append(r.Entries, e)
+	}
+}
+
+// Records returns a record for everyone whom a result, the roster, a sheet or a decision names.
+func Records(class Index) []*Record {
+	set, sheets := recordsOfRun(class), class.Notices.Sheets
+	for _, id := range slices.Sorted(maps.Keys(class.Notices.Decisions)) {
+		decided := class.Notices.Decisions[id]
+		set.of(id, decided.Name).Decision = &decided
+	}
+	for _, r := range set.all {
+		if r.Decision == nil {
+			r.inferDecision(slices.Contains(class.Notices.Reviewed, r.ID))
+		}
+	}
+	set.addEntries(sheets.SheetEntries)
+	for _, row := range sheets.Rows {
+		r := set.of(row.ID, "")
+		r.Rows = append(r.Rows, row)
+	}
+	// A sheet's status is at least as new as the run's. Its name is better, because Canvas's file names omit spaces.
+	for _, r := range set.all {
+		r.configFile = class.Notices.ConfigFile
+		if len(r.Rows) == 1 && len(class.Notices.Members[r.ID]) == 0 {
+			r.Name = cmp.Or(r.Rows[0].Name, r.Name)
+		}
+		status, inSheet := sheets.Statuses[r.ID]
+		if inSheet {
+			r.Status = status
+		}
+		if inSheet && r.Decision != nil {
+			r.Decision = new(r.Decision.InSheet(status))
+		}
+	}
+	return set.all
+}
+
+// inferDecision serves results that were copied out of their folder. They show that a student has an override, but not
+// which facts it was written for, so it is assumed to be up to date unless the result says otherwise.
+func (r *Record) inferDecision(isReviewed bool) {
+	s := cmp.Or(r.Result, new(Summary))
+	if at := slices.IndexFunc(s.Doubts, isAboutOverride); at >= 0 {
+		r.outdated = s.Doubts[at].Text
+	}
+	facts := decision.Facts{Status: r.Status}
+	if isReviewed || s.PointsSet || s.Reviewed {
+		facts.Entries = r.entryKeys()
+	}
+	if isReviewed || s.Reviewed || s.GradedScore != nil {
+		r.Decision = &decision.Decision{Seen: facts, Now: facts, Does: "it has an override", Confirmed: s.Reviewed}
+	}
+}
+
+// EntryKeys returns, by student id, the keys of the entries that a decision made now would settle. It omits late work
+// and scores above the maximum, for which [decision.Decision.Evaluate] has separate rules.
+func EntryKeys(class Index) map[string][]string {
+	all := map[string][]string{}
+	for _, r := range recordsOfRun(class).all {
+		if keys := r.entryKeys(); keys != nil {
+			all[r.ID] = keys
+		}
+	}
+	return all
+}
+
+func (r Record) entryKeys() (keys []string) {
+	for _, q := range ask(r, runTopics()) {
+		if q.key != "" && q.key != decision.KeyLate && q.key != decision.KeyAboveMaximum {
+			keys = lists.AppendNew(keys, q.key)
+		}
+	}
+	return keys
+}

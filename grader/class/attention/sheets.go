@@ -1,0 +1,181 @@
+package attention
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/uploaded"
+)
+
+// This file computes the entries that come from the grade sheets of a learning platform.
+
+// UploadTitle is the title under which "Needs your attention" shows the line from [Index.StaleSheets].
+const UploadTitle = "grades to upload or verify"
+
+// Scores returns the final scores of the class.
+func (class Index) Scores() []uploaded.Score {
+	var scores []uploaded.Score
+	for _, s := range class.Summaries {
+		scores = append(scores, uploaded.Score{
+			ID: s.ID, Name: s.Name, Members: class.Notices.Members[s.ID], Points: s.Score, Max: s.MaxScore,
+			IsSet: s.PointsSet, IsUnknown: !s.hasScore(),
+		})
+	}
+	for _, id := range class.Notices.WithoutResult {
+		scores = append(scores, uploaded.Score{ID: id, IsUnknown: true})
+	}
+	return scores
+}
+
+// StaleSheets returns the reminder to upload grades, as a slice of at most one line. The line names everyone whose final score
+// differs from the grade that "grades fill" last wrote or "grades verify" last saw, or who has no such grade. StaleSheets
+// returns nil until one of these commands has been run.
+func (class Index) StaleSheets() (lines []string) {
+	for _, reminder := range class.uploadReminder(false) {
+		lines = append(lines, reminder.Text)
+	}
+	return lines
+}
+
+func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
+	sheets := class.Notices.Sheets
+	if !sheets.Rows.HasGrades() {
+		return nil
+	}
+	isLacking := map[string]bool{}
+	for _, e := range sheets.SheetEntries {
+		isLacking[e.ID] = isLacking[e.ID] || e.Kind == decision.KindNotInSheet
+	}
+	isHeld := map[string]bool{}
+	for _, r := range Records(class) {
+		isHeld[r.ID] = Conclude(*r).IsHeld
+	}
+	var labels []string
+	anyLacking := false
+	advice := "download the sheet again, and run isrgrade grades fill"
+	if onlyWithoutRow {
+		advice = "that needs a sheet with their rows"
+	}
+	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
+		if isHeld[person.ID] || onlyWithoutRow && !isLacking[person.ID] {
+			continue
+		}
+		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {
+			continue
+		}
+		labels = append(labels, person.Label())
+		anyLacking = anyLacking || isLacking[person.ID]
+	}
+	if anyLacking {
+		advice += "; " + acceptIfLeft
+	}
+	if len(labels) == 0 {
+		return nil
+	}
+	m := decision.Message{Problem: "the platform may lack the final score of " + countAndName(labels), Advice: advice}
+	return []AttentionEntry{{Kind: toUpload, Message: m, Text: m.Line(), Stays: true}}
+}
+
+const acceptKeeps = "; accepting keeps the old score instead, and leaves the new files ungraded"
+
+const acceptIfLeft = "for a student who has left the course, decide with --accept"
+
+func (class Index) isSettled(id, key string) bool {
+	return slices.Contains(class.Notices.Decisions[id].Evaluate().Settled, key)
+}
+
+// countAndName returns the number of students followed by their labels, and shortens a long list.
+func countAndName(labels []string) string {
+	const maxNamed = 20
+	switch {
+	case len(labels) == 1:
+		return "1 student: " + labels[0]
+	case len(labels) > maxNamed:
+		return fmt.Sprintf("%d students: %s, and %d more", len(labels), strings.Join(labels[:maxNamed], ", "), len(labels)-maxNamed)
+	}
+	return fmt.Sprintf("%d students: %s", len(labels), strings.Join(labels, ", "))
+}
+
+// askEmptyRow asks about a row without a submission. The roster may show an extension that was granted since.
+func askEmptyRow(r Record) []Question {
+	all := ofKind(decision.KindNoSubmission)(r)
+	for i := range all {
+		if r.WithoutZero != nil && r.WithoutZero.Note != "" {
+			all[i].Problem = cmp.Or(all[i].Problem, r.WithoutZero.Note)
+			all[i].CanZero = false
+		}
+	}
+	return all
+}
+
+// askNotInSheet asks about a submission that has no row in the last sheet, unless it has a grade from an earlier one and
+// the sheet gives no reason.
+func askNotInSheet(r Record) []Question {
+	hasGrade := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Grade != nil })
+	return slices.DeleteFunc(ofKind(decision.KindNotInSheet)(r), func(q Question) bool {
+		return hasGrade && q.key == decision.KeyNotInSheet
+	})
+}
+
+// joinNotInSheet takes the entries of the submissions that a sheet lacks for no known reason. If there are several, they
+// probably belong to another section of the course, so they share one line. That line is omitted once a sheet has been
+// filled in, because [Index.StaleSheets] then names the same students.
+func (class Index) joinNotInSheet(entries []AttentionEntry) []AttentionEntry {
+	if len(entries) <= 1 {
+		return entries
+	}
+	if class.Notices.Sheets.Rows.HasGrades() {
+		return nil
+	}
+	var labels []string
+	for _, e := range entries {
+		labels = append(labels, e.Text)
+	}
+	return []AttentionEntry{{Text: countAndName(labels) + "; fill their sheet too or, " + acceptIfLeft, Stays: true}}
+}
+
+// askNewer asks about a submission that is newer in Moodle than the files that were graded.
+func askNewer(r Record) []Question {
+	for _, row := range r.Rows {
+		key := decision.ResubmissionKey(row)
+		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Settled, key) {
+			continue
+		}
+		problem, advice := row.Submission.Problem()
+		if !row.Submission.HadSameFiles {
+			advice += acceptKeeps
+		}
+		return r.adviseIf(true, key, problem, advice) // a group has a row for each member, but is asked about only once
+	}
+	return nil
+}
+
+// askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.
+func askUndated(r Record) []Question {
+	isUndated := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsUndated && row.Accepted == nil })
+	isDecided := r.Decision != nil && r.Decision.Seen.Files == r.Decision.Now.Files
+	const problem = "the files or the worksheet may be from an old download"
+	const advice = "accept the score if these files count, and otherwise " + uploaded.DownloadAgain
+	return r.adviseIf(isUndated && !isDecided && !r.isRolledBack(), "undated", problem, advice)
+}
+
+// withSheet returns a copy of the class to which the statuses and entries of the given grade sheet are added. It serves callers
+// that pass a sheet which the output folder has not stored.
+func (class Index) withSheet(sheet SheetGaps) Index {
+	if sheet.Ungraded != nil {
+		class.Notices.Ungraded = sheet.Ungraded
+	}
+	if sheet.Earlier {
+		return class
+	}
+	stored := &class.Notices.Sheets
+	statuses := map[string]decision.Status{}
+	maps.Copy(statuses, stored.Statuses)
+	maps.Copy(statuses, sheet.Statuses)
+	stored.Statuses, stored.SheetEntries = statuses, slices.Concat(stored.SheetEntries, sheet.Entries)
+	return class
+}

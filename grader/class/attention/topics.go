@@ -1,0 +1,161 @@
+package attention
+
+import (
+	"slices"
+	"strconv"
+
+	"isrgrade/grader/class/decision"
+)
+
+// A Kind identifies a topic of the list.
+type Kind string
+
+// These are the kinds that code outside the table of topics refers to.
+const (
+	toUpload       Kind = "upload"
+	settings       Kind = "settings"
+	badCases       Kind = "cases"
+	outdated       Kind = "outdated"
+	missingProgram Kind = "missing-program"
+	unusedOverride Kind = "unused-override"
+	missing        Kind = "missing"
+	mayBeStudents  Kind = "may-be-students"
+	unfilled       Kind = "unfilled"
+	notInSheet     Kind = "not-in-sheet"
+	emptyRow       Kind = "empty-row"
+	doubtfulMatch  Kind = "match"
+)
+
+// A topic is a heading of the list, with the function that finds a student's questions for it. That function is nil if
+// the topic concerns the whole class; see [classEntries].
+type topic struct {
+	kind  Kind
+	ask   func(Record) []Question
+	title string
+	lead  string // what must precede an entry's reason where the title is not shown
+	// An open question stops "grades verify", unless passes gives a reason why it need not; see passes.go.
+	passes func(Record) bool
+	// holds is set if the graded files are known not to be the newest, so that their score must not be uploaded.
+	holds bool
+}
+
+// allTopics returns the topics in the order of the list.
+func allTopics() []topic {
+	first := []topic{
+		{kind: toUpload, passes: checkedByVerify,
+			title: UploadTitle},
+		{kind: "newer", ask: askNewer, holds: true,
+			title: "submissions that are newer in Moodle than the graded files"},
+		{kind: "undated", ask: askUndated,
+			title: "files that have changed, although their date in Moodle has not"},
+		{kind: settings, passes: aboutTheClass,
+			title: "settings to check"},
+		{kind: badCases, passes: aboutTheClass,
+			title: "problems with the cases"},
+		{kind: outdated, ask: askOutdated, passes: notForOtherFiles,
+			title: "decisions and overrides that are older than the submission, its score or its status; they still apply"},
+		{kind: "inherited", ask: ofDecision(decision.KindFromFirstRun), passes: givenWithTheFiles,
+			title: "overrides that predate this output folder, and may be of another assignment; they apply"},
+		{kind: "removed-override", ask: ofKind(decision.KindRemovedOverride), passes: newestGraded,
+			title: "overrides that were removed, and had changed a score"},
+		{kind: "one-member", ask: ofDecision(decision.KindOneMember), passes: decided,
+			title: "overrides that name one member and change the whole group"},
+		{kind: "pending-program", ask: askPendingProgram,
+			title: "choices of a program that wait for the next batch"},
+	}
+	last := []topic{
+		{kind: unfilled, ask: ofKind(decision.KindUnfilled), passes: checkedByVerify,
+			title: "cells left unchanged"},
+		{kind: notInSheet, ask: askNotInSheet, passes: noRow,
+			title: "submissions that are not in the sheet"},
+		{kind: emptyRow, ask: askEmptyRow, passes: checkedByVerify,
+			title: "students of the sheet without a submission"},
+		{kind: doubtfulMatch, ask: ofKind(decision.KindMatch), passes: displacesNothing,
+			title: "matches to check"},
+	}
+	return slices.Concat(first, runTopics(), last)
+}
+
+// runTopics returns the topics that need neither a sheet nor a decision.
+func runTopics() []topic { return slices.Concat(versionTopics(), resultTopics()) }
+
+// versionTopics returns the topics that ask whether the graded files are a student's newest.
+func versionTopics() []topic {
+	return []topic{
+		{kind: "rollback", ask: ofKind(decision.KindRollback), passes: isReverted, holds: true,
+			title: "returns to files that were replaced"},
+		{kind: "upstream", ask: askUpstream, holds: true,
+			title: "clones that differ from the branch that was fetched"},
+		{kind: "superseded", ask: askSuperseded, holds: true,
+			title: "new files that --only has left ungraded"},
+		{kind: "branch", ask: askBranches,
+			title: "doubts about which branch counts"},
+		{kind: "second-repository", ask: askSecondRepository,
+			title: "doubts about which repository counts"},
+		{kind: "unreadable-clone", ask: askUnreadable, passes: withoutVersion,
+			title: "clones whose commit cannot be read; their files are graded, but later work would go unnoticed"},
+	}
+}
+
+// resultTopics returns the topics about a student's result, or the lack of one.
+func resultTopics() []topic {
+	return []topic{
+		// This precedes the questions about the score, because accepting that would leave the student without it.
+		{kind: mayBeStudents, ask: askWhose, passes: noRow,
+			title: "unmatched submissions that may be a student's"},
+		{kind: "judge-error", ask: askJudgeError, passes: checkedByVerify,
+			title: "not graded until you run batch again or set points, because the grader failed"},
+		// The next two share their keys, so a student is listed under only the first that applies.
+		{kind: "low-score", ask: askLowScore, passes: newestGraded,
+			title: "scores under " + strconv.Itoa(lowPercent)},
+		{kind: "one-fault", ask: askCostlyFault, passes: newestGraded,
+			title: "programs that lose at least 40 points to one fault"},
+		{kind: "unreadable-replies", ask: askUnreadableReplies, passes: newestGraded,
+			title: "programs whose unreadable replies may cost more than output-penalty"},
+		{kind: "crashes", ask: askCrashes, passes: newestGraded,
+			title: "programs that crash in most cases"},
+		{kind: "hangs", ask: askHangs, passes: newestGraded,
+			title: "programs that hang in most cases"},
+		{kind: "other-track", ask: askOtherTrack, passes: newestGraded,
+			title: "submissions that seem to be for another exercise"},
+		{kind: "no-work", ask: askNoWork, passes: newestGraded,
+			title: "programs that show no work"},
+		{kind: "edited-cases", ask: askEditedCases, passes: newestGraded,
+			title: "programs that fail their cases after a small edit; this costs no points, so read the program"},
+		{kind: "hidden-cases", ask: askHiddenGap, passes: newestGraded,
+			title: "programs that score differently on the hidden cases than on the visible ones"},
+		{kind: "doubt", ask: askDoubts, passes: isLoneExecutable,
+			title: "doubts about which file counts"},
+		{kind: "default-group", ask: askDefaultGroup, passes: newestGraded,
+			title: "submissions of Moodle's default group"},
+		{kind: "draft", ask: askDraft, passes: newestGraded,
+			title: "drafts, which were never submitted in Moodle"},
+		{kind: "other-dialect", ask: askOtherDialect, passes: newestGraded,
+			title: "programs that seem to use another dialect (see --dialect)"},
+		{kind: "other-cases", ask: askOtherCases, passes: newestGraded,
+			title: "graded on other cases than the rest of the class (--regrade uses the same cases for all)"},
+		{kind: "unscored-trace", ask: askUnscoredTrace, passes: newestGraded,
+			title: "programs that have all points, but are wrong on a trace that gives none"},
+		{kind: "flaky", ask: askFlaky, passes: newestGraded,
+			title: "programs that crash or answer differently from run to run, so that the score depends on chance"},
+		{kind: "conflict", ask: ofKind(decision.KindConflict), passes: decided,
+			title: "decisions that differ between the merged folder and a shard or copy; that of the merged folder applies"},
+		{kind: "above-maximum", ask: askAboveMaximum, passes: decided,
+			title: "overrides above the maximum"},
+		{kind: missingProgram, ask: ofKind(decision.KindMissingProgram),
+			lead:  "the chosen program is not in the submission: ",
+			title: "chosen programs that are not in the submission, so that isrgrade chose another"},
+		{kind: unusedOverride, ask: askUnusedOverride, passes: checkedByVerify,
+			title: "overrides of students without a submission"},
+		{kind: "late", ask: askLate, passes: newestGraded,
+			title: "late work; lateness itself costs no points"},
+		{kind: "not-in-roster", ask: askNotInRoster, passes: newestGraded,
+			title: "submissions that are not in the roster"},
+		{kind: missing, ask: askMissing, passes: checkedByVerify,
+			title: "students without a submission"},
+		{kind: "several", ask: askSeveral, passes: checkedByVerify,
+			title: "students with several submissions; remove those that do not count"},
+		{kind: "ungraded", ask: askUngraded, passes: checkedByVerify,
+			title: "left out until batch grades them with the present settings: submissions without a current result"},
+	}
+}

@@ -1,0 +1,213 @@
+package decision
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"isrgrade/grader/class/students"
+	"isrgrade/internal/lists"
+)
+
+// A Conflict describes another folder's decision that a merge rejected, because this folder had made a different decision about
+// the same student.
+type Conflict struct {
+	Record string `json:"record"` // the Identity of the other folder's last command about the student; may be ""
+	From   string `json:"from"`   // the name of the other folder
+	Does   string `json:"does"`   // the rejected decision, in words
+}
+
+// A Source is a shard or a copy of an output folder that is being merged.
+type Source struct {
+	Name    string // the name that messages use for the folder, such as "shard 1/2"
+	IsShard bool
+	Store   Store
+}
+
+// MergeCommands merges the commands of another folder into s. For each student, it compares the records of the two logs:
+//
+//   - If the other log has no record that this log lacks, nothing changes.
+//   - If only the other log has new records, its command replaces this folder's. That includes an undo.
+//   - If both logs have new records, this folder's command stays. The other command becomes a [Conflict] if it differs.
+//
+// The argument present holds the students of the merged class, who may have other ids than in the source.
+func (s *Store) MergeCommands(source Source, present []students.Student, stamp Stamp) {
+	// owners maps the identity of each record in this log to the id that its student has in this folder. A record that both
+	// logs share thus identifies a student whose id differs between the folders.
+	owners := map[string]string{}
+	for id, history := range s.History {
+		for _, r := range history {
+			owners[r.Identity()] = id
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(source.Store.History)) {
+		theirs := recordsOf(source.Store.History[id], Commanded, Undone)
+		if len(theirs) == 0 {
+			continue
+		}
+		student := theirs[len(theirs)-1].Student
+		student.ID = id
+		student.ID = cmp.Or(owners[theirs[0].Identity()], students.CurrentID(student, present))
+		if r := s.mergedCommand(student.ID, source, id); len(r.Copied) > 0 {
+			r.Kind, r.Student, r.Stamp = Merged, student, stamp
+			s.Add(r)
+		}
+	}
+}
+
+// mergedCommand returns the record that merges the source's commands about one student into this log, by the rules of
+// [Store.MergeCommands]. The student has the given id in this folder, and theirID in the source. If the source has nothing new,
+// the result is the zero Record.
+func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
+	ours, theirs := recordsOf(s.History[id], Commanded, Undone), recordsOf(source.Store.History[theirID], Commanded, Undone)
+	own, other := s.Commands[id], source.Store.Commands[theirID]
+	copied := source.copyMissing(theirs, ours)
+	if len(copied) == 0 {
+		return Record{}
+	}
+	isBehind := len(source.copyMissing(ours, theirs)) == 0
+	// Combine the conflicts that the two folders have from earlier merges. Each conflict refers to the record of a rejected
+	// decision. If the other folder's log also has that record, the other folder may have resolved the conflict since, so the
+	// conflict is kept only if the other folder still lists it. The same holds in the opposite direction, unless this log is
+	// behind the source's.
+	conflicts := slices.DeleteFunc(slices.Clone(s.Conflicts[id]), func(c Conflict) bool { return hasIdentity(theirs, c.Record) })
+	for _, c := range source.Store.Conflicts[theirID] {
+		if isBehind || !hasIdentity(ours, c.Record) || slices.Contains(s.Conflicts[id], c) {
+			conflicts = append(conflicts, c)
+		}
+	}
+	var r Record
+	switch {
+	case isBehind:
+		own = other
+		r = own.Record(Merged, Stamp{})
+		r.Replaces = true
+	case !own.Override.hasSameParts(other.Override):
+		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords()})
+	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
+		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
+		// folder showed, so the merged command settles both sets.
+		own.Facts.Entries = lists.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
+		own.Facts.SheetEntries = lists.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
+		r = own.Record(Merged, Stamp{})
+		r.Replaces = true
+	}
+	r.Copied, r.Conflicts = copied, slices.DeleteFunc(conflicts, func(c Conflict) bool { return c.Does == own.inWords() })
+	return r
+}
+
+// MergeOverride returns the override that a student has after a merge, given this folder's override (ours) and the source's
+// (theirs). It is a three-way merge whose base is the last override that both logs have recorded. If only one side has changed
+// the override since then, that side wins. If both have, this folder wins and records a conflict.
+//
+// The logs may have no record in common, because a newly graded folder reads its overrides from the configuration file and
+// starts its own log. The base for such a source is lastMerged, the override that the source of the previous merge had.
+func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, source Source, stamp Stamp) Override {
+	history := recordsOf(source.Store.History[id], Overridden)
+	var base Override
+	if source.IsShard || len(history) > 0 && history[0].FromFirstRun {
+		base = lastMerged
+	}
+	for _, r := range history {
+		if hasIdentity(s.History[id], r.Identity()) {
+			base = r.Set
+		}
+	}
+	merged := Record{Kind: Merged, Student: students.Student{ID: id}, Stamp: stamp, Copied: source.copyMissing(history, s.History[id]), Conflicts: s.Conflicts[id]}
+	switch {
+	case theirs.Equal(ours) && theirs.Key != base.Key, !theirs.Equal(base) && ours.Equal(base):
+		ours = theirs
+	case !theirs.Equal(base) && !theirs.Equal(ours):
+		merged.Conflicts = append(slices.Clip(merged.Conflicts), Conflict{From: source.Name, Does: theirs.asOverride()})
+	}
+	if len(merged.Copied) > 0 || len(merged.Conflicts) > len(s.Conflicts[id]) {
+		s.Add(merged)
+	}
+	return ours
+}
+
+// KeepOneGrade prevents a merge from leaving a student with both a command and an override that change the grade. That can
+// happen if one folder used a command and the other an override. It is called after both are merged, and returns the override
+// to use. If both change the grade, it restores ownCommand and returns ownOverride, which this folder had before the merge, and
+// records a conflict. Otherwise it returns merged.
+func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged Override, source Source, stamp Stamp) Override {
+	command := s.Commands[id]
+	if !merged.ChangesGrade() || !command.Override.ChangesGrade() {
+		return merged
+	}
+	conflict := Conflict{From: source.Name, Does: merged.asOverride()}
+	if ownOverride.ChangesGrade() {
+		conflict.Does = command.inWords()
+	}
+	r := ownCommand.Record(Merged, stamp)
+	r.Student, r.Replaces, r.Conflicts = command.Student, true, append(slices.Clip(s.Conflicts[id]), conflict)
+	s.Add(r)
+	return ownOverride
+}
+
+// MergeRemovals copies the source's warnings about overrides that were removed from the configuration file. It is needed only
+// when merging into a new folder. An existing folder notices a removal itself, by comparing with its last run.
+func (s *Store) MergeRemovals(source Source, stamp Stamp) {
+	for _, id := range IDs(source.Store.Removed) {
+		s.Add(Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Set: source.Store.Removed[id], Stamp: stamp})
+	}
+}
+
+// copyMissing returns copies of those records that are not in known. It sets their From to the source's name, unless they already
+// came from a third folder.
+func (source Source) copyMissing(records, known []Record) []Record {
+	var copied []Record
+	for _, r := range records {
+		if !hasIdentity(known, r.Identity()) {
+			r.From = cmp.Or(r.From, source.Name)
+			copied = append(copied, r)
+		}
+	}
+	return copied
+}
+
+func recordsOf(history []Record, kinds ...Kind) []Record {
+	return slices.DeleteFunc(slices.Clone(history), func(r Record) bool { return !slices.Contains(kinds, r.Kind) })
+}
+
+func hasIdentity(records []Record, identity string) bool {
+	return slices.ContainsFunc(records, func(r Record) bool { return r.Identity() == identity })
+}
+
+// Identity returns a string that identifies a record across output folders. A record and the copy that a merge makes of it have
+// the same identity.
+func (r Record) Identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Set}) }
+
+// hasSameParts reports whether two commands have the same effect on the grade, and the same note.
+func (o Override) hasSameParts(other Override) bool {
+	o.Reviewed = other.Reviewed
+	return o.Equal(other)
+}
+
+func (c Command) inWords() string {
+	return cmp.Or(c.Describe(), "no decision") + c.Override.quotedNote()
+}
+
+func (o Override) asOverride() string {
+	if o == (Override{}) {
+		return "no override"
+	}
+	return "the override " + o.Describe() + o.quotedNote()
+}
+
+// DescribeConflicts describes a student's decision in this folder, followed by the other folders' decisions that merges have
+// rejected, as in "10 points deducted here, but accepted in shard 1/2". It returns "" if the student has no conflicts.
+func (s State) DescribeConflicts(id string, override Override) string {
+	if len(s.Conflicts[id]) == 0 {
+		return ""
+	}
+	text := s.Commands[id].inWords()
+	if override != (Override{}) && !s.Commands[id].Override.ChangesGrade() {
+		text = override.asOverride()
+	}
+	text += " here"
+	for _, c := range s.Conflicts[id] {
+		text += ", but " + c.Does + " in " + c.From
+	}
+	return text
+}

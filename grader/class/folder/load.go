@@ -1,0 +1,52 @@
+package folder
+
+import (
+	"errors"
+	"io/fs"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/internal/lists"
+)
+
+// State is what an output folder stores, in today's form, whichever release wrote it.
+type State struct {
+	Run     manifest.Run // the zero value if no run has used the folder
+	Facts   decision.Store
+	Journal *journal.Journal
+}
+
+// An Upgrader computes what early releases did not store. That takes the cases and the reports, which this package does
+// not know.
+type Upgrader struct {
+	// Cases is the suite that is about to be used, if any.
+	Cases journal.Cases
+	// Unreported returns the ids of the run's submissions that its reports lack.
+	Unreported func(Folder, manifest.Run) []string
+	// Facts returns what the reports of the last run show of each student.
+	Facts func(Folder, State) (decision.Store, error)
+}
+
+// Load reads the folder, whose journal the caller has opened, and converts it to today's form. It writes nothing.
+func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error) {
+	run, err := f.Manifest()
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return State{}, err
+	}
+	// A manifest without Values may not say which submissions --only left ungraded.
+	if err == nil && run.Values == nil && !f.Has(Unfinished) {
+		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run)...)
+	}
+	results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
+	results.Recognize(upgrader.Cases)
+
+	state := State{Run: run, Journal: results}
+	state.Facts, err = f.Decisions()
+	if err != nil || state.Facts.Shown != nil {
+		return state, err
+	}
+	shown, err := upgrader.Facts(f, state)
+	state.Facts = upgradeFacts(state.Facts, run, shown)
+	return state, err
+}

@@ -1,0 +1,164 @@
+package folder
+
+import (
+	"cmp"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/result"
+)
+
+// storedFacts is the content of facts.json, with the fields of all releases, so that any of them can be decoded. Releases 1.4.0
+// and 1.5.0 had no log. They stored only the current decisions, in Written, RemovedEarlier, Given and Merged.
+type storedFacts struct {
+	decision.Store
+	Records        []storedRecord                        `json:"log"` // decoded instead of Store.Log, which has the same JSON key
+	Written        map[string]decision.OverrideWithFacts `json:"decisions"`
+	RemovedEarlier decision.Overrides                    `json:"removed"`
+	Given          map[string]storedCommand              `json:"commands"`
+	Merged         map[string]storedCommand              `json:"merged_commands"` // the commands that the shards had at the last merge
+	Filled         []decision.FilledSheet                `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
+}
+
+type storedCommand struct {
+	decision.OverrideWithFacts
+	Student          students.Student   `json:"student"`
+	AcceptedOverride decision.Override  `json:"covers"`
+	Removed          *decision.Override `json:"removed"` // a removed override whose warning the command has ended
+	OverrideChanged  bool               `json:"superseded"`
+	Pending          bool               `json:"pending"`
+}
+
+// unknownShard is the placeholder for the name of the shard that a command came from. Release 1.5.0 did not store that name.
+const unknownShard = "?"
+
+// upgraded converts the file to the current format. For a release that kept no log, it generates records that yield the stored
+// decisions when they are replayed.
+func (f storedFacts) upgraded() decision.Store {
+	store := f.Store.Clone()
+	log := logUpgrade{&store, map[string]decision.Override{}}
+	for _, r := range f.Records {
+		log.add(r)
+	}
+	addRemoved := func(id string, removed decision.Override) {
+		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Set: removed})
+	}
+	addOverrides(&store, f.Written)
+	for _, id := range slices.Sorted(maps.Keys(f.Merged)) {
+		given, merged := f.Given[id], f.Merged[id]
+		if given.Student.ID != "" && given.Override.Equal(merged.Override) {
+			continue
+		}
+		// The instructor replaced or undid the shard's command in this folder. Record that command followed by an undo, so that
+		// the next merge does not bring it back.
+		log.add(merged.record(unknownShard))
+		store.Add(decision.Record{Kind: decision.Undone, Student: merged.Student})
+	}
+	for _, id := range slices.Sorted(maps.Keys(f.Given)) {
+		given, shard := f.Given[id], ""
+		if merged, found := f.Merged[id]; found && given.Override.Equal(merged.Override) {
+			shard = unknownShard
+		}
+		if given.Removed != nil {
+			addRemoved(id, *given.Removed)
+		}
+		log.add(given.record(shard))
+	}
+	for _, id := range decision.IDs(f.RemovedEarlier) {
+		addRemoved(id, f.RemovedEarlier[id])
+	}
+	for _, file := range f.Filled {
+		store.Sheets = withFilledFile(store.Sheets, file)
+	}
+	return store
+}
+
+// withFilledFile converts release 1.6.0's description of a filled grade sheet to the current format. For each student in the
+// file, it stores the score from that time as the grade that the platform is assumed to have.
+func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.Sheets {
+	for _, id := range slices.Sorted(maps.Keys(file.Scores)) {
+		grade := &uploaded.Grade{Points: new(result.Points)}
+		// If a student had several submissions for one row, the row was filled in only from a submission whose points the
+		// instructor had set. The other submissions, and those without a score, get an empty grade.
+		if isSet, sharesRow := file.PointsSet[id]; sharesRow && !isSet || grade.Points.UnmarshalJSON([]byte(file.Scores[id])) != nil {
+			grade.Points = nil
+		}
+		if !slices.ContainsFunc(sheets.Rows, func(row uploaded.Row) bool { return row.ID == id }) {
+			sheets.Rows = append(sheets.Rows, uploaded.Row{Student: students.Student{ID: id}})
+		}
+		for i := range sheets.Rows {
+			if sheets.Rows[i].ID == id {
+				sheets.Rows[i].Grade = grade
+			}
+		}
+	}
+	sheets.SheetEntries = slices.DeleteFunc(sheets.SheetEntries, func(entry decision.Entry) bool {
+		_, inFile := file.Scores[entry.ID]
+		// The student is in this file, so the entry "not in the sheet" came from the sheet of another course section.
+		return inFile && entry.Kind == decision.KindNotInSheet
+	})
+	return sheets.WithFiles("", file.Digest)
+}
+
+func (c storedCommand) record(shard string) storedRecord {
+	return storedRecord{Shard: shard, Record: decision.Record{
+		Kind: decision.Commanded, Student: c.Student, Set: c.Override, Facts: c.Facts,
+		AcceptedOverride: c.AcceptedOverride, OverrideChanged: c.OverrideChanged, Pending: c.Pending,
+	}}
+}
+
+func addOverrides(store *decision.Store, all map[string]decision.OverrideWithFacts) {
+	for _, id := range slices.Sorted(maps.Keys(all)) {
+		w := all[id]
+		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun})
+	}
+}
+
+// upgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier, which had
+// no facts.json. The argument m describes the folder's last run, and last holds the facts that the caller has computed from
+// that run's results.
+func upgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
+	all := maps.Clone(last.Overrides)
+	for id, w := range all {
+		switch basis := m.Bases[id]; {
+		case basis.Absent:
+			w.Facts.Files, w.Facts.Score = "", ""
+		case basis.Changed || w.Facts.Files == "":
+			w.Facts.Files, w.Facts.Score = basis.Content, cmp.Or(basis.Score, w.Facts.Score)
+		default:
+			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
+		}
+		w.FromFirstRun = false // these releases did not record which overrides the folder's first run had
+		all[id] = w
+	}
+	store.Shown = last.Shown
+	addOverrides(&store, all)
+	return store
+}
+
+// upgradeSettings converts what releases up to 1.18.0 stored about the settings of a run, given the manifest's text.
+func upgradeSettings(m manifest.Run, text []byte) manifest.Run {
+	const lastOldSchema = 13
+	if number, _ := strconv.Atoi(strings.TrimPrefix(m.Schema, manifest.SchemaPrefix)); number > lastOldSchema {
+		return m
+	}
+	// Those releases stored the flag --show like the key. Without a settings file, it can only have been the flag.
+	if m.Config.Path == "" {
+		m.LastingShow = result.ShowHint
+	}
+	m = m.Lasting()
+	var old struct {
+		UnreadConfig string `json:"unread_config"` // a warning that the run did without the settings file
+	}
+	if json.Unmarshal(text, &old) == nil && old.UnreadConfig != "" {
+		m.Config = manifest.ConfigFile{}
+	}
+	return m
+}

@@ -1,0 +1,182 @@
+package gradebook
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/class/gradesheet"
+	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+)
+
+const monday, friday = "2 March 2026, 21:00", "6 March 2026, 21:07"
+
+const (
+	plainSheet = "id,name,Grade,Section,email\n5,Ann Ash,,Tuesday,ann@x.org\n"
+	inMoodle   = "Identifier,Full name,Grade,Status,Maximum Grade\nParticipant 5,Ann Ash,,No submission,100.00\n"
+)
+
+// A situation holds the inputs of one fill or verify. The zero value is the first fill of plainSheet, in which Ann's
+// cell is empty. Her only submission has 80 points.
+type situation struct {
+	// These fields are the command and its flags. The flags --accept and --replace name Ann.
+	verify, accept, replace, keep, zeroMissing bool
+
+	// These fields are the sheet and what it says in its first row, which is Ann's.
+	sheet, cell                                 string
+	status, modified, extension, ownDueDate     string
+	handedIn, locked, lateInSheet, hasGradeDate bool
+	testStudent, nameless                       bool
+	reopened                                    bool // A new attempt was opened on Friday.
+
+	// These fields are what batch has found out about Ann.
+	result                                         *result.Result  // If set, it replaces her result of 80 points.
+	others, ungradedOthers                         []result.Result // These are her further submissions.
+	members                                        []string
+	absent, gone, typedText, ungraded, graderFails bool
+	pointsSet, noPath, late, stale, held           bool
+	deducted                                       bool // Her program had earned 90 points.
+
+	// These fields are what the output folder remembers of earlier sheets.
+	base        []string // The grade that was last written comes first, and then the one that it replaced.
+	writtenInto string   // This is the date of the attempt into which base[0] was written.
+	typedBefore string   // An earlier sheet had this typed grade.
+	readBefore  []string // These are the texts of the earlier sheets, the oldest first.
+
+	accepted, lastAccepted                       *uploaded.Acceptance
+	wasFilled, wasReopened, repeated, newerFiles bool
+
+	// resubmissionHook sets [Options.Resubmission], as older callers of the library do.
+	resubmissionHook bool
+}
+
+// run fills or verifies a newly read sheet.
+func (s situation) run(t *testing.T) Filling {
+	t.Helper()
+	sheet, err := Read("sheet.csv", []byte(cmp.Or(s.sheet, plainSheet)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	ann := &sheet.list.Students[0]
+	s.editRow(ann)
+	results, options := s.results(), s.options()
+	options.Known = []report.SheetRow{s.knownRow(ann.Keys)}
+	if s.ungraded {
+		options.Ungraded, results = results, nil
+	}
+	filling, err := sheet.process(results, options, s.verify)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return filling
+}
+
+func (s situation) editRow(ann *gradesheet.Student) {
+	ann.Row.Cells[2].Text = s.cell
+	ann.Status = cmp.Or(s.status, ann.Status)
+	ann.Modified, ann.Extension, ann.OwnDueDate = s.modified, s.extension, s.ownDueDate
+	ann.Locked, ann.HasGradeDate, ann.IsTest = s.locked, s.hasGradeDate, s.testStudent
+	if s.handedIn {
+		ann.HandedIn, ann.NoSubmission = true, false
+	}
+	if s.reopened {
+		ann.Reopened, ann.Modified = true, friday
+	}
+	if s.lateInSheet {
+		ann.Late = "late"
+	}
+	if s.nameless {
+		ann.Name = ""
+	}
+}
+
+func (s situation) results() []result.Result {
+	if s.absent {
+		return nil
+	}
+	r := fromMoodle("Ann Ash", "5", 8000)
+	if s.result != nil {
+		r = *s.result
+	}
+	r.PointsSet, r.Members = s.pointsSet, s.members
+	if s.graderFails {
+		r.Verdict = result.JudgeError
+	}
+	if s.noPath {
+		r.Program = ""
+	}
+	if s.deducted {
+		r.GradedScore = new(result.Points(9000))
+	}
+	if s.late {
+		r.Late = "late"
+	}
+	return append([]result.Result{r}, s.others...)
+}
+
+func (s situation) options() Options {
+	o := Options{
+		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled, Ungraded: s.ungradedOthers,
+	}
+	conclusion := report.Conclusion{IsHeld: s.held}
+	if s.stale {
+		conclusion.Stale = "handed in again"
+	}
+	o.Conclude = func([]report.SheetRow) map[string]report.Conclusion {
+		return map[string]report.Conclusion{"5": conclusion}
+	}
+	if s.accept {
+		o.Accept = []string{"Ann Ash"}
+	}
+	if s.replace {
+		o.Replace = []string{"Ann Ash"}
+	}
+	if s.typedText {
+		o.NoProgram = []result.Person{{ID: "5", Name: "Ann Ash"}}
+	}
+	if s.gone {
+		o.Gone = []result.Person{{ID: "5", Name: "Ann Ash"}}
+	}
+	if s.resubmissionHook {
+		o.Resubmission = func(report.SheetRow) string { return "" }
+	}
+	for _, text := range s.readBefore {
+		o.ReadBefore = append(o.ReadBefore, fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))))
+	}
+	return o
+}
+
+func (s situation) knownRow(keys []string) uploaded.Row {
+	known := uploaded.Row{IsRepeated: s.repeated, Accepted: s.accepted, LastAccepted: s.lastAccepted}
+	known.Keys = keys
+	known.Submission = uploaded.Submission{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
+	for _, cell := range s.base {
+		points, isForeign := strings.CutPrefix(cell, "foreign ")
+		grade := gradeOf(points)
+		grade.IsForeign = isForeign
+		known.Base = append(known.Base, grade)
+	}
+	if s.writtenInto != "" {
+		known.Base[0].Attempt = s.writtenInto
+	}
+	if s.typedBefore != "" {
+		known.Typed = new(gradeOf(s.typedBefore))
+	}
+	return known
+}
+
+func gradeOf(cell string) uploaded.Grade { return new(filler).grade(cell) }
+
+// acceptance returns the record that a cell was accepted while Ann had the given scores.
+func acceptance(cell string, scores ...result.Points) *uploaded.Acceptance {
+	return &uploaded.Acceptance{Cell: gradeOf(cell), Scores: scores}
+}
+
+// byEmail returns a further submission of Ann's, which is filed under her address.
+func byEmail(score result.Points) []result.Result {
+	return []result.Result{resultOf("ann@x.org", score)}
+}

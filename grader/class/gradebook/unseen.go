@@ -1,0 +1,41 @@
+package gradebook
+
+import (
+	"fmt"
+
+	"isrgrade/grader/class/gradesheet"
+	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
+)
+
+// Unseen is a submission that has arrived or changed since the last run.
+type Unseen struct {
+	Author result.Result // only the fields that identify the student are set
+	Digest string        // of the files
+}
+
+// assignUnseen finds the students who may be the authors of Options.Unseen, and warns of that work.
+func (f *filler) assignUnseen(matcher gradesheet.Matcher) {
+	var names []string
+	for _, work := range f.Unseen {
+		names = append(names, work.Author.Program)
+		for person, match := range matches(matcher, work.Author) {
+			f.exemptFromZero(work.Author, person, match, "the ungraded submission")
+			person.Name = work.Author.Name
+			rows, _ := f.sheet.list.Claimants(person, match)
+			for _, at := range rows {
+				f.unseen[at] += work.Digest
+			}
+		}
+	}
+	if names == nil {
+		return
+	}
+	const maxNamed = 5
+	list := textfmt.QuoteAll(names[:min(len(names), maxNamed)])
+	if len(names) > maxNamed {
+		list += fmt.Sprintf(", and %d more", len(names)-maxNamed)
+	}
+	f.filling.Warnings = append(f.filling.Warnings,
+		"the folder of submissions has work that the last batch did not see: "+list+". Run batch to grade it")
+}

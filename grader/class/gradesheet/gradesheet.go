@@ -1,0 +1,233 @@
+// Package gradesheet finds the students in a roster or a grade sheet, and decides
+// which of them a submission belongs to.
+package gradesheet
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/internal/table"
+)
+
+// List is a table with one row for each student.
+type List struct {
+	Header    table.Row
+	Rows      []table.Row // all rows below the header
+	Students  []Student   // the rows that have an id
+	Worksheet Worksheet   // the indices of the columns that only Moodle's grading worksheet has
+	columns   columns
+	// In Moodle's grading worksheet, ids look like "Participant 501". participantPrefix holds that
+	// word, in the worksheet's language, and participants indexes the rows by the number. Both are
+	// empty for other tables.
+	participantPrefix string
+	participants      keyColumn
+}
+
+// Student is one student of a roster or grade sheet. It is read from a row that has an id, a login or an email address.
+type Student struct {
+	Row              table.Row
+	DisplayID        string   // the first of the student's ids, exactly as the table writes it
+	Keys             []string // ids, logins and email addresses
+	Name, Email      string
+	Identifier, Late string // the cells in the columns titled "Identifier" and "Late"
+	IsTest           bool   // the account that Canvas adds when an instructor opens the Student View
+	// The remaining fields come from Moodle's grading worksheet.
+	Status       string
+	NoSubmission bool   // the status is a known phrase for "nothing was handed in"
+	Draft        bool   // files were uploaded and never submitted
+	HandedIn     bool   // there is a draft or a submission
+	Reopened     bool   // an earlier attempt was handed in, and the new one is still empty
+	Extension    string // the status, if it mentions an extension
+	Modified     string // the date of the submission's last change; "-" without a submission
+	FollowUp     bool   // the submission is newer than the grade
+	Locked       bool   // the grade cannot be changed
+	GradeDate    string // the date of the last change to the grade or feedback; "-" without one
+	HasGradeDate bool   // somebody has saved a grade or feedback
+	OwnDueDate   string // the student's due date or "none", if it is not that of the class and may not have passed
+
+	parsedName personName // Name, parsed
+}
+
+// Problem describes a mistake in a table and how to correct it.
+type Problem struct {
+	Line         int // the line number, counting from 1
+	What, Remedy string
+}
+
+// FromCSV reads a list from UTF-8 text. It tries each possible separator, and uses the one that yields the most
+// recognized columns.
+func FromCSV(text []byte) (*List, *Problem) {
+	var best []table.Row
+	var firstProblem *table.Problem // the syntax error with the most likely separator
+	bestKnown := -1
+	for i, separator := range table.Separators(text) {
+		rows, problem := table.Rows(text, separator)
+		if i == 0 {
+			firstProblem = problem
+		}
+		_, known := findHeader(rows)
+		if known == 0 && problem == nil {
+			// No title is recognized, but the rows still form a list if they are a Moodle worksheet in an unknown language.
+			if _, listProblem := FromRows(rows); listProblem == nil {
+				known = 1
+			}
+		}
+		if problem == nil && known > bestKnown {
+			best, bestKnown = rows, known
+		}
+	}
+	if bestKnown <= 0 && firstProblem != nil {
+		return nil, &Problem{firstProblem.Line, firstProblem.What, "use the file as the platform or a spreadsheet wrote it"}
+	}
+	return FromRows(best)
+}
+
+// FromRows reads a list from rows. Title rows may precede the header.
+func FromRows(rows []table.Row) (*List, *Problem) {
+	if len(rows) == 0 {
+		return nil, &Problem{1, "the file is empty", "start with a header row such as id,name"}
+	}
+	at, known := findHeader(rows)
+	if known == 0 {
+		at = findWorksheetHeader(rows)
+	}
+	l := &List{Header: rows[at], Rows: rows[at+1:], columns: findColumns(rows[at])}
+	l.findWorksheet()
+	if len(l.columns.keys) == 0 {
+		if list, problem := fromUnknownHeadings(rows); list != nil || problem != nil {
+			return list, problem
+		}
+		return nil, &Problem{rows[0].Line, fmt.Sprintf("no column of %q holds an id", rows[0].Texts()),
+			"a header such as ID, SIS Login ID, Identifier, Username or Email address is needed; if the headers are in another language, download the file again in English"}
+	}
+	if problem := l.addRows(); problem != nil {
+		return nil, problem
+	}
+	return l, nil
+}
+
+// add indexes a row. It skips a repeated header and rows without an id, such as Canvas's
+// "Points Possible".
+func (l *List) add(row table.Row) *Problem {
+	if !l.HasID(row) || slices.Equal(row.Texts(), l.Header.Texts()) {
+		return nil
+	}
+	if extra := row.Texts()[min(len(row.Cells), len(l.Header.Cells)):]; strings.Join(extra, "") != "" {
+		return &Problem{row.Line, fmt.Sprintf("the row has %d cells and the header %d", len(row.Cells), len(l.Header.Cells)), "put quotes around a cell that contains the separator"}
+	}
+	c := l.columns
+	student := Student{Row: row, Identifier: row.Text(c.identifier), Late: row.Text(c.late)}
+	student.Name = cmp.Or(row.Text(c.name), strings.TrimSpace(row.Text(c.firstName)+" "+row.Text(c.lastName)))
+	student.parsedName = parseName(student.Name)
+	student.IsTest = l.isTestStudent(student)
+	l.Worksheet.fillStudent(&student)
+	for _, column := range c.keys { // the columns of ids, logins and email addresses
+		text := row.Text(column.index)
+		key := normalizeKey(text)
+		if key == "" {
+			continue
+		}
+		if table.IsShortened(text) {
+			return &Problem{row.Line, fmt.Sprintf("a spreadsheet shortened the id %q", text), table.KeepIDs}
+		}
+		if before, taken := column.rows[key]; taken {
+			return &Problem{row.Line, fmt.Sprintf("%q also appears on line %d", text, l.Students[before].Row.Line), "each student needs exactly one row"}
+		}
+		column.rows[key] = len(l.Students)
+		student.DisplayID = cmp.Or(student.DisplayID, text)
+		if !slices.Contains(student.Keys, table.ID(text)) {
+			student.Keys = append(student.Keys, table.ID(text))
+		}
+		if column.kind == emailKey {
+			student.Email = cmp.Or(student.Email, text)
+		}
+	}
+	l.Students = append(l.Students, student)
+	return nil
+}
+
+// isTestStudent recognizes Canvas's test student. Unlike a real student of that name, it has no id in the school's system.
+func (l *List) isTestStudent(student Student) bool {
+	c := l.columns
+	isCanvas := c.hasCanvasIDs() || NormalizeTitle(l.Header.Text(c.name)) == "student"
+	hasSchoolID := slices.ContainsFunc(c.keysTitled("sis user id"), func(key keyColumn) bool { return student.Row.Text(key.index) != "" })
+	return isCanvas && !hasSchoolID && slices.Contains([]string{"student, test", "test student"}, NormalizeTitle(student.Name))
+}
+
+// findParticipants recognizes Moodle's grading worksheet in any language: a column of
+// ids in which every cell is the same word followed by a number.
+func (l *List) findParticipants() {
+	for _, column := range l.columns.keys {
+		word, rows := "", map[string]int{}
+		for i, student := range l.Students {
+			text := student.Row.Text(column.index)
+			prefix := participantWord(text)
+			if prefix == "" || i > 0 && prefix != word {
+				break
+			}
+			word, rows[text[len(prefix):]] = prefix, i
+		}
+		if column.kind == idKey && len(rows) == len(l.Students) && word != "" {
+			column.rows = rows
+			l.participantPrefix, l.participants = strings.TrimSpace(word), column
+			return
+		}
+	}
+}
+
+// ParticipantPrefix returns the word that precedes the numbers in ids such as "Participant 501", if the list
+// looks like Moodle's grading worksheet. Otherwise it returns "".
+func (l *List) ParticipantPrefix() string { return l.participantPrefix }
+
+// ParticipantNumber returns the number in an id such as "Participant 501", or "" if the student has no such id.
+func (s Student) ParticipantNumber() string {
+	id := cmp.Or(s.Identifier, s.Row.Text(0))
+	if word := participantWord(id); word != "" {
+		return id[len(word):]
+	}
+	return ""
+}
+
+// GroupCells returns a student's cells in the columns that may hold the group.
+func (l *List) GroupCells(student Student) (cells []string) {
+	for _, at := range l.columns.groups {
+		cells = append(cells, student.Row.Text(at))
+	}
+	return cells
+}
+
+// IsIDColumn reports whether a column identifies students.
+func (l *List) IsIDColumn(at int) bool {
+	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return key.index == at })
+}
+
+// HasID reports whether a row has an id.
+func (l *List) HasID(row table.Row) bool {
+	return slices.ContainsFunc(l.columns.keys, func(key keyColumn) bool { return normalizeKey(row.Text(key.index)) != "" })
+}
+
+// normalizeKey returns an id, login or email address in the form in which keys are compared.
+func normalizeKey(key string) string { return strings.ToLower(table.ID(key)) }
+
+// WorkbookFormat describes the format of content if it is a binary spreadsheet or a zip archive. For anything
+// else, such as CSV, it returns "".
+func WorkbookFormat(content []byte) string {
+	switch {
+	case bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0")):
+		return "an old or encrypted Excel workbook (.xls)"
+	case !bytes.HasPrefix(content, []byte("PK\x03\x04")):
+		return ""
+	case bytes.Contains(content, []byte("xl/workbook.xml")):
+		return XLSX
+	case bytes.Contains(content, []byte("opendocument.spreadsheet")):
+		return "an OpenDocument spreadsheet (.ods)"
+	default:
+		return "a zip archive or a workbook in an unknown format"
+	}
+}
+
+// XLSX is the description that [WorkbookFormat] returns for an .xlsx file.
+const XLSX = "an Excel workbook (.xlsx)"

@@ -1,0 +1,91 @@
+package manifest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
+)
+
+// This file checks that a new run may reuse an existing output folder, which must hold the same shard, track and class.
+
+// ShardError reports that an output folder belongs to another shard.
+type ShardError struct {
+	Out        string
+	Has, Wants Shard // the shards of the stored results and of this run
+}
+
+func (e *ShardError) Error() string {
+	return fmt.Sprintf("%s holds shard %s, and this is shard %s; give each shard an output folder of its own", e.Out, e.Has, e.Wants)
+}
+
+// OtherTrackError reports that an output folder holds the results of another exercise.
+type OtherTrackError struct {
+	Out        string
+	Has, Wants string // the track ids of the stored results and of this run
+}
+
+func (e *OtherTrackError) Error() string {
+	const text = "%s holds results of the track %s, and this run is of %s; give each assignment an output folder of its own"
+	return fmt.Sprintf(text, e.Out, e.Has, e.Wants)
+}
+
+// OtherClassError reports that an output folder holds the gradebook of another class, which
+// would be lost.
+type OtherClassError struct {
+	Out        string
+	Has, Wants string // the folders of submissions of the earlier run and of this run
+	Count      int    // the number of submissions that have results in Out
+}
+
+func (e *OtherClassError) Error() string {
+	return fmt.Sprintf("%s holds the results of %d submissions from %s, and none of them is in %s; "+
+		"to add late work, put it with the other submissions or download them all again, and grade the whole class; "+
+		"for another class, give another output folder",
+		e.Out, e.Count, e.Has, e.Wants)
+}
+
+// CheckClass prevents the results in the output folder out from being replaced by those of another class. The receiver
+// describes the folder's last run, and entries holds the submissions of the new run, from the folder in. The two count as the
+// same class if they share at least one submission id, whatever their paths. CheckClass returns the submissions that were
+// graded earlier and are not in entries, or an *OtherClassError.
+func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []students.Student) (gone []students.Student, err error) {
+	inClass := map[string]bool{}
+	for _, entry := range entries {
+		// An entry without files exists only because the instructor set points, so it does not count as a submission.
+		inClass[entry.ID] = inClass[entry.ID] || !entry.IsAbsent()
+	}
+	count, anyPresent := 0, false
+	for _, stored := range m.Entries {
+		anyPresent = anyPresent || inClass[stored.ID]
+		if _, found := graded.ByID[stored.ID]; !found || stored.IsAbsent() {
+			continue
+		}
+		count++
+		if !inClass[stored.ID] {
+			gone = append(gone, stored)
+		}
+	}
+	if count > 0 && !anyPresent {
+		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), in, count}
+	}
+	return gone, nil
+}
+
+// MergeGone combines several values of [Run.Gone] into one list. It omits duplicates, and the students who have a submission in
+// entries again.
+func MergeGone(entries []students.Student, lists ...[]students.Student) []students.Student {
+	skip := map[string]bool{}
+	for _, entry := range entries {
+		skip[entry.ID] = !entry.IsAbsent()
+	}
+	var gone []students.Student
+	for _, entry := range slices.Concat(lists...) {
+		if !skip[entry.ID] {
+			gone, skip[entry.ID] = append(gone, entry), true
+		}
+	}
+	return gone
+}

@@ -1,0 +1,205 @@
+// Package manifest defines the manifest of an output folder, which describes the folder's last run: its settings, students and
+// overrides. The package does no I/O; package folder reads and writes the manifest.
+package manifest
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
+)
+
+// Run.Schema, the version of an output folder's format, consists of SchemaPrefix and a number. Every release refuses a folder
+// whose number is higher than its own SchemaNumber. Raise SchemaNumber whenever an older release would lose something that this
+// one stores.
+const (
+	SchemaPrefix = "isrgrade-run/"
+	SchemaNumber = 14
+)
+
+// Run describes a run. It has enough information to write the reports from the journal (the file
+// of stored results), and to check that several shards (separately graded parts) make up one class.
+type Run struct {
+	Schema  string             `json:"schema"`
+	Title   string             `json:"title"`
+	Site    string             `json:"site,omitempty"`   // the web site that the pages link to
+	Date    string             `json:"date,omitempty"`   // the date of the run
+	Time    time.Time          `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
+	Folder  string             `json:"folder,omitempty"` // the absolute path of the folder of submissions
+	Shard   Shard              `json:"shard"`
+	Show    result.Show        `json:"show"`             // how much the reports reveal of hidden cases
+	Key     journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
+	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
+	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// LastingShow takes the place of a Show that holds for only one run; see [Run.Lasting].
+	LastingShow result.Show `json:"-"`
+	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since. They
+	// are graded again even if another build of isrgrade has stored them.
+	Outdated []string `json:"outdated,omitempty"`
+	// AcceptedTrack is the other exercise that most programs were for when the instructor insisted on the track.
+	AcceptedTrack string `json:"accepted_track,omitempty"`
+	// Versions has all tools of the machine, for the results that were graded while a version could not be read.
+	Versions journal.Versions `json:"versions,omitempty"`
+	// Contents holds, by id, the digest of every readable submission of the class, so that a merge can notice a stale shard.
+	// Only shards since release 1.11.0 have it.
+	Contents map[string]string `json:"contents,omitempty"`
+	// Feedback is the learning platform for which the students' pages are also packed into feedback.zip, or "" for none.
+	Feedback string `json:"feedback,omitempty"`
+	// FirstSuite is the digest of this run's cases (Key.Suite), computed in the way of the first of the two releases called
+	// 1.0.0. It can be compared with the keys of the results that that release stored. Releases up to 1.13.0
+	// wrote it; later ones convert those keys instead.
+	FirstSuite string `json:"first_suite,omitempty"`
+	// PageShow holds, by submission id, the exceptions to Show for single students' pages. They come from running batch with
+	// both --only and --show.
+	PageShow  map[string]result.Show `json:"page_show,omitempty"`
+	Overrides decision.Overrides     `json:"overrides,omitempty"` // the instructor's manual corrections of grades
+	// MergedOverrides holds the overrides that the other folders had at the last merge into this one. The next merge compares
+	// the overrides of a newly graded folder with them, to tell which have changed (see [decision.Store.MergeOverride]).
+	MergedOverrides decision.Overrides `json:"merged_overrides,omitempty"`
+	// Programs holds, by student id, the programs that the instructor had chosen with "decide --program" when the run began. A
+	// choice that differs from this one has not been graded yet.
+	Programs map[string]string `json:"programs,omitempty"`
+	// Bases holds, by student id, the facts that each override was written for, as releases 1.2.0 and 1.3.0 stored them. It is
+	// no longer written, and is read only to upgrade a folder of those releases.
+	Bases map[string]OverrideBasis `json:"override_bases,omitempty"`
+	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
+	Gone []students.Student `json:"gone,omitempty"`
+	// Rollbacks holds, by id, the submissions that have gone back to older files.
+	Rollbacks map[string]Rollback `json:"returns,omitempty"`
+	// LostByFileTime holds, by id, the digest of the files that a merge has rejected only because their times are the
+	// earlier ones. They may be a resubmission all the same. The next batch clears it.
+	LostByFileTime map[string]string `json:"lost_by_file_time,omitempty"`
+	// Newest holds, by id, the newest version that any run has seen.
+	Newest      map[string]Seen `json:"newest,omitempty"`
+	HiddenCases int             `json:"hidden_cases,omitempty"`
+	// Edition is that of the run's cases; see [result.Result.Edition]. Releases before 1.18.0 did not store it.
+	Edition int `json:"edition,omitempty"`
+	// OtherEdition is a warning that the settings file has another one; see [Stated].
+	OtherEdition string `json:"other_edition,omitempty"`
+
+	Settings      []byte                  `json:"settings,omitempty"`       // the grading options, in an encoding that the caller chooses
+	Values        map[string]string       `json:"values,omitempty"`         // the value of each setting; see [Stated]
+	Named         []string                `json:"named,omitempty"`          // the settings that were set explicitly; see [Stated]
+	PublicDigests map[string]string       `json:"public_digests,omitempty"` // see [result.FolderSettings]
+	Dropped       map[string]string       `json:"dropped,omitempty"`        // earlier values of settings; see [DroppedSettings]
+	Config        ConfigFile              `json:"config,omitzero"`
+	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
+	EarlierScores map[string]EarlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
+	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score changed with the settings
+	// HadOutputPenalty is set once a batch of release 1.16.0 or later has applied that setting, and has said whose older
+	// results may gain from being graded again.
+	HadOutputPenalty bool `json:"had_output_penalty,omitempty"`
+	// Ungraded lists the submissions that have no current result because of --only.
+	Ungraded []string `json:"ungraded,omitempty"`
+}
+
+// Lasting returns the run as it is stored. That lacks the flags that revealed hidden cases, so that no later command
+// writes them into a page.
+func (m Run) Lasting() Run {
+	if m.Show.RevealsInput() {
+		m.Show = cmp.Or(m.LastingShow, m.Show)
+	}
+	m.LastingShow = ""
+	m.PageShow = maps.Clone(m.PageShow)
+	maps.DeleteFunc(m.PageShow, func(_ string, show result.Show) bool { return show.RevealsInput() })
+	return m
+}
+
+// EarlierScore is the score of an unchanged submission before the settings changed.
+type EarlierScore struct {
+	Content string        `json:"content"` // the digest of the submission
+	Score   result.Points `json:"score"`
+	Changed []string      `json:"changed"` // the settings that changed, under the names that messages use
+}
+
+// An OverrideBasis describes a submission at the time when its override was written. Releases 1.2.0 and 1.3.0 stored it, and
+// later ones store [decision.Facts] instead.
+type OverrideBasis struct {
+	Content string `json:"content"`            // the digest of the submission at that time
+	Changed bool   `json:"changed,omitempty"`  // whether the submission has changed since then
+	Score   string `json:"measured,omitempty"` // the measured score at that time; "" if unknown
+	Absent  bool   `json:"absent,omitempty"`   // whether the student had no submission then
+}
+
+// Known returns all students whom the output folder knows, in the order in which they are searched for a name: students with a
+// submission, students of the roster without one, students whose submission is gone, and students who occur only in a decision
+// or a grade sheet. A student may occur more than once.
+//
+// The run stores only the id and name of a student without a submission. A caller that has the roster can pass these students
+// as missing, with their logins and email addresses. Otherwise missing is nil.
+func (m Run) Known(facts decision.Store, missing []students.Student) []students.Student {
+	var known []students.Student
+	inSheets := facts.Rows.Students()
+	for _, entry := range m.Entries {
+		known = append(known, entry.WithSheet(inSheets))
+	}
+	if missing == nil && m.Roster != nil {
+		for _, person := range m.Roster.Missing {
+			missing = append(missing, students.Student{ID: person.ID, Name: person.Name})
+		}
+	}
+	known = append(known, missing...)
+	for _, gone := range m.Gone {
+		known = append(known, gone.Identity())
+	}
+	known = append(known, facts.Students()...)
+	for _, id := range decision.IDs(m.Overrides, facts.Removed) {
+		known = append(known, students.Student{ID: id})
+	}
+	return known
+}
+
+// Person returns the id and name of a student together with the given note, for use in a message. The student need not have a
+// submission.
+func (m Run) Person(id string, facts decision.Store, note string) result.Person {
+	person := result.Person{ID: id, Note: note}
+	known := m.Entries
+	if students.Index(known, id) < 0 {
+		known = m.Known(facts, nil)
+	}
+	if at := students.Index(known, id); at >= 0 {
+		person.Name = known[at].Name
+	}
+	return person
+}
+
+// A student's id can change between runs: it is the platform's id while the student has a submission, and the roster's id
+// otherwise. The following two methods find the id that a student had in an earlier run.
+
+// OverrideID returns the id under which the run stored the override of a submission's author. It
+// is one of the roster's ids (entry.Keys) instead of entry.ID if the author had no submission then.
+func (m Run) OverrideID(entry students.Student) string {
+	if _, found := m.Overrides[entry.ID]; found {
+		return entry.ID
+	}
+	for _, key := range entry.Keys {
+		_, overridden := m.Overrides[key]
+		if at := students.Index(m.Entries, key); overridden && (at < 0 || m.Entries[at].IsAbsent()) {
+			return key
+		}
+	}
+	return entry.ID
+}
+
+// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument entries holds the
+// submissions of the later run. If it finds no other id, FormerID returns id.
+func (m Run) FormerID(id string, entries []students.Student) string {
+	if at := students.Index(entries, id); at >= 0 && !entries[at].IsAbsent() {
+		return m.OverrideID(entries[at])
+	}
+	if _, found := m.Overrides[id]; found || students.Index(m.Entries, id) >= 0 {
+		return id
+	}
+	for _, entry := range slices.Concat(m.Entries, m.Gone) {
+		_, overridden := m.Overrides[entry.ID]
+		if slices.Contains(entry.Keys, id) && students.Index(entries, entry.ID) < 0 && (overridden || students.Index(m.Entries, entry.ID) >= 0) {
+			return entry.ID
+		}
+	}
+	return id
+}

@@ -1,0 +1,59 @@
+package manifest
+
+import (
+	"maps"
+	"slices"
+
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
+)
+
+// WithStudent returns m with one student's data replaced by that of the other run: the submission, the chosen program, and the
+// mismatches with the roster. If the other run has no submission of that student, neither does the result. The caller must sort
+// Entries afterwards.
+func (m Run) WithStudent(id string, other Run) Run {
+	// keys collects the student's ids in the roster. Roster.Missing lists a student who has no submission under one of them.
+	var keys []string
+	for _, entries := range [][]students.Student{m.Entries, other.Entries} {
+		if at := students.Index(entries, id); at >= 0 {
+			keys = slices.Concat(keys, entries[at].Keys)
+		}
+	}
+	m.Entries = replace(m.Entries, other.Entries, func(s students.Student) bool { return s.ID == id })
+	m.Programs = maps.Clone(m.Programs)
+	if delete(m.Programs, id); other.Programs[id] != "" {
+		m.Programs = with(m.Programs, id, other.Programs[id])
+	}
+	if m.Roster == nil {
+		return m
+	}
+	gaps, theirs := *m.Roster, result.RosterGaps{}
+	if other.Roster != nil {
+		theirs = *other.Roster
+	}
+	hasID := func(p result.Person) bool { return p.ID == id }
+	gaps.Missing = replace(gaps.Missing, theirs.Missing, func(p result.Person) bool { return p.ID == id || slices.Contains(keys, p.ID) })
+	gaps.Unknown, gaps.Drafts = replace(gaps.Unknown, theirs.Unknown, hasID), replace(gaps.Drafts, theirs.Drafts, hasID)
+	gaps.Several = replace(gaps.Several, theirs.Several, func(s result.PersonSubmissions) bool { return slices.Contains(s.Submissions, id) })
+	m.Roster = &gaps
+	return m
+}
+
+// replace returns a copy of ours without the elements that match, followed by the elements of theirs that match.
+func replace[T any](ours, theirs []T, matches func(T) bool) []T {
+	ours = slices.DeleteFunc(slices.Clone(ours), matches)
+	for _, element := range theirs {
+		if matches(element) {
+			ours = append(ours, element)
+		}
+	}
+	return ours
+}
+
+func with(values map[string]string, key, value string) map[string]string {
+	if values == nil {
+		values = map[string]string{}
+	}
+	values[key] = value
+	return values
+}

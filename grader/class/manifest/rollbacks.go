@@ -1,0 +1,178 @@
+package manifest
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
+)
+
+// A Rollback records that a submission went back to older files, which newer ones had already replaced. Usually the instructor
+// has graded an old download by mistake. But the student may also have handed in the old files again, so the rollback is listed
+// for the instructor to decide.
+//
+// Rollbacks are stored in the manifest because they cannot be derived from the journal. There, undoing a choice of program
+// looks the same, since it also brings back an earlier digest.
+type Rollback struct {
+	Files string    `json:"files"` // the digest of the graded files; the rollback is dropped when they change
+	Newer string    `json:"newer"` // the digest of the files that had replaced the old ones
+	Time  time.Time `json:"time"`  // the time of the run that found the rollback
+	// Reverted is set if a merge has undone the rollback, by taking the newer files from another folder.
+	Reverted bool `json:"reverted,omitempty"`
+	// ByFileTime is set if a merge had replaced the files only because of their times; see [Run.LostByFileTime].
+	ByFileTime bool `json:"by_file_time,omitempty"`
+}
+
+func (r Rollback) entry(id string) decision.Entry {
+	return decision.Entry{Kind: decision.KindRollback, ID: id, Detail: r.Time.Format(time.RFC3339Nano), IsReverted: r.Reverted}
+}
+
+func (m Run) rollbackEntries() []decision.Entry {
+	var entries []decision.Entry
+	for _, student := range m.Entries {
+		r, found := m.Rollbacks[student.ID]
+		if !found {
+			continue
+		}
+		message := decision.Message{
+			Student: student.Person().Label(),
+			Problem: "the older files are graded, as in an old download",
+			Advice:  "if that is wrong, run batch on the newest download",
+		}
+		newest := m.Newest[student.ID].Version
+		if order, _ := student.Version.Compare(newest); order < 0 && newest.Commit != "" {
+			message.Problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)", student.Version.Commit, newest.Commit)
+		}
+		if r.ByFileTime {
+			message.Problem = "a merge had taken other files, only because their times are later, and this run has " +
+				"undone that"
+			message.Advice = "accept the score if these files are a resubmission, and otherwise run batch on the " +
+				"newest download"
+		}
+		if student.Version.IsOfClone() {
+			message.Advice = "if that is wrong, " + attention.CheckOut
+		}
+		if student.IsAbsent() {
+			message.Problem = "the points that you set count, and this download lacks a submission that arrived since"
+		}
+		if r.Reverted {
+			message.Problem = "one of the merged folders went back to older files, and the newer ones are graded"
+			message.Advice = ""
+		}
+		entries = append(entries, r.entry(student.ID).Saying(message))
+	}
+	return entries
+}
+
+// HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
+// reverted by a merge nor accepted by a decision.
+func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
+	_, found := m.Rollbacks[id]
+	return found && m.isRollbackOpenDespite(id, m.Decisions(facts)[id])
+}
+
+// isRollbackOpenDespite is like [Run.HasOpenRollback], but is given the student's decision.
+func (m Run) isRollbackOpenDespite(id string, decided decision.Decision) bool {
+	r, found := m.Rollbacks[id]
+	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.entry(id).Key())
+}
+
+// A FileChange describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].
+type FileChange struct {
+	ID       string
+	From, To string // the digests of the files that were last graded, and of the current files
+	// SameFiles is set if the current files are those that the last reports showed. From and To may differ even then, because
+	// the digest also depends on the release and on the chosen program.
+	SameFiles bool
+	Version   students.Version // of the current files
+	Time      time.Time
+}
+
+// RollbackAfter returns the rollback to record for a submission in the run that follows m, and whether there is one. A rollback
+// from m is carried over as long as the files stay the same. Otherwise there is a rollback if the version or the journal shows
+// that the current files are older than those that they replace.
+func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *journal.Journal) (Rollback, bool) {
+	last, found := m.Rollbacks[change.ID]
+	newest := m.Newest[change.ID]
+	order, isOrdered := change.Version.Compare(newest.Version)
+	isNewest := order > 0 || isOrdered && newest.Files == change.To || change.Version.HasProgramOf(newest.Version)
+	if isNewest && !last.Reverted {
+		return Rollback{}, false
+	}
+	if last.Files == change.To || found && last.Files == change.From && change.SameFiles {
+		last.Files = change.To
+		return last, true
+	}
+	next := Rollback{Files: change.To, Newer: change.From, Time: change.Time}
+	next.ByFileTime = m.LostByFileTime[change.ID] == change.To
+	switch {
+	case order < 0:
+		next.Newer = newest.Files
+		return next, true
+		// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
+	// those again ends the rollback.
+	case m.HasOpenRollback(change.ID, facts):
+		next.Newer = last.Newer
+	case change.SameFiles:
+		return Rollback{}, false
+	// The instructor accepted the last rollback, so the files that it displaced now count as the old ones. Going back to them
+	// is a new rollback.
+	case !last.Reverted && last.Newer == change.To:
+		return next, true
+	}
+	return next, results.Precedes(change.ID, change.To, next.Newer)
+}
+
+// RollbackToNothing is like [Run.RollbackAfter] for a student who now has points, but no submission. There is a
+// rollback if the student has lost files that were newer than those points. The student had the id lastID in
+// the run m; see [Run.FormerID].
+func (m Run) RollbackToNothing(change FileChange, lastID string, facts decision.Store) (Rollback, bool) {
+	if last := m.Rollbacks[change.ID]; last.Files == change.To {
+		return last, true
+	}
+	lost := facts.Shown[lastID].Files
+	if lost == "" {
+		return Rollback{}, false
+	}
+	// A decision made with "isrgrade decide" is already stored under the student's new id. One from the overrides of
+	// the last run is still under the old id.
+	decisions := m.Decisions(facts)
+	decided, found := decisions[change.ID]
+	if !found {
+		decided = decisions[lastID]
+	}
+	isOutdated := decided.Points != nil && decided.Seen.Files != lost
+	next := Rollback{Files: change.To, Newer: lost, Time: change.Time}
+	return next, isOutdated || m.isRollbackOpenDespite(lastID, decided)
+}
+
+// Seen is a version of a submission, with the digest of its files.
+type Seen struct {
+	Version students.Version `json:"version"`
+	Files   string           `json:"files"`
+}
+
+// Later returns the later of two versions. If their order is not known, it returns next, unless that has no version.
+func (s Seen) Later(next Seen) Seen {
+	if order, _ := next.Version.Compare(s.Version); order < 0 || !next.Version.IsKnown() {
+		return s
+	}
+	return next
+}
+
+// JoinNewest combines several values of [Run.Newest].
+func JoinNewest(all ...map[string]Seen) map[string]Seen {
+	joined := map[string]Seen{}
+	for _, newest := range all {
+		for id, seen := range newest {
+			if later := joined[id].Later(seen); later != (Seen{}) {
+				joined[id] = later
+			}
+		}
+	}
+	return joined
+}

@@ -1,0 +1,132 @@
+// Package merge computes what an output folder should hold after other output folders are merged into it. These are either the
+// shards of a class, or copies of a folder with the whole class. The package writes nothing; the caller copies the results and
+// stores the outcome.
+package merge
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/internal/intake/downloadname"
+)
+
+// A Target is the output folder into which the others are merged, as it was before the merge.
+type Target struct {
+	Source      *Source
+	Interrupted bool           // whether the folder's last run is unfinished
+	Stamp       decision.Stamp // the time and user for the records that the merge adds to the decision log
+}
+
+// A Merger accumulates the outcome of a merge. It starts with the state of the target folder, and [Merger.Add] merges other
+// folders into that state. Its maps are indexed by student id.
+type Merger struct {
+	Run      manifest.Run
+	Facts    decision.Store
+	Settings *Source                               // the folder from which Run takes its settings, cases and roster
+	InShards map[string]decision.OverrideWithFacts // the other folders' overrides, with the facts that they were written for
+	Arrived  decision.Arrivals                     // when the files that count were downloaded
+	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version was
+	// kept instead of another folder's. Taken describes the decisions that the merge has changed.
+	Kept, Taken []string
+
+	own     Target
+	holders map[string]*Source // the folder whose result counts for each student; no key means the target
+	added   []*Source
+
+	lostByFileTime map[string]string // see [manifest.Run.LostByFileTime]
+}
+
+// Into returns a Merger that starts with the state of the target folder.
+func Into(own Target) *Merger {
+	return &Merger{
+		Run: own.Source.Run, Facts: own.Source.Facts, Settings: own.Source, own: own,
+		InShards: map[string]decision.OverrideWithFacts{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
+		lostByFileTime: map[string]string{},
+	}
+}
+
+// Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
+func (m *Merger) Add(class Class) error {
+	theirs, ours := class.run(), m.Run
+	if err := m.checkIDs(class); err != nil {
+		return err
+	}
+	m.addResults(class, theirs)
+	order := downloadname.IDOrder()
+	slices.SortStableFunc(m.Run.Entries, func(a, b students.Student) int { return order(a.ID, b.ID) })
+	m.Run.Shard, m.Run.Bases, m.Run.Date = manifest.Shard{}, nil, max(ours.Date, theirs.Date)
+	m.Run.Gone = manifest.MergeGone(m.Run.Entries, ours.Gone, theirs.Gone)
+	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
+	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
+		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
+			return mergeError("run batch there again with the same settings", "%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
+		}
+	}
+	for _, source := range class {
+		m.Facts.Sheets = m.Facts.Joined(source.Facts.Sheets)
+	}
+	m.added = append(m.added, class...)
+	return nil
+}
+
+// allStudents returns the submissions, and the students of the roster who have none.
+func (m *Merger) allStudents() []students.Student {
+	var list *students.Roster
+	if stored, err := folder.Folder(m.Settings.Path).Roster(); err == nil && stored.File != "" {
+		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
+		list, _ = students.ParseRoster(stored.File, stored.Content)
+	}
+	return append(slices.DeleteFunc(slices.Clone(m.Run.Entries), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
+}
+
+// addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
+// ours is m.Run as it was before class was added.
+func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides {
+	present, isNew := m.Facts.Rows.WithKeys(m.allStudents()), len(m.Facts.Shown) == 0
+	m.Facts.UpdateIDs(present, m.own.Stamp)
+	before := m.Facts.Clone()
+	for _, source := range class {
+		m.Facts.MergeCommands(source.decisions(), present, m.own.Stamp)
+		if isNew {
+			m.Facts.MergeRemovals(source.decisions(), m.own.Stamp)
+		}
+	}
+	overrides := decision.Overrides{}
+	for _, id := range decision.IDs(ours.Overrides, class[0].Run.Overrides) {
+		source := class.holderOf(id)
+		if written, found := source.Facts.Overrides[id]; found {
+			m.InShards[id] = written
+		}
+		merged := m.Facts.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id], source.decisions(), m.own.Stamp)
+		overrides[id] = m.Facts.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), m.own.Stamp)
+	}
+	maps.DeleteFunc(overrides, func(_ string, o decision.Override) bool { return o == decision.Override{} })
+	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Facts.Combined(overrides)) {
+		was, now := before.Describe(id, ours.Overrides, "an override"), m.Facts.Describe(id, overrides, "an override")
+		if was != now && !isNew {
+			m.Taken = append(m.Taken, m.Run.Person(id, m.Facts, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())
+		}
+	}
+	if len(overrides) == 0 {
+		return nil // not an empty map, to match the manifest of a batch without overrides
+	}
+	return overrides
+}
+
+// checkIDs refuses folders in which an id stands for another submission. New folders do not know the permanent ids.
+func (m *Merger) checkIDs(class Class) error {
+	ours := byID(slices.Concat(m.Run.Gone, m.Run.Entries))
+	for _, theirs := range class[0].Run.Entries {
+		own := ours[theirs.ID]
+		if own.Stem() != theirs.Stem() && !own.IsAbsent() && own.HasIDFromName() && theirs.HasIDFromName() {
+			return mergeError("run batch with -o "+m.own.Source.Path+" instead", "the id %q stands for %q, but in %s for %q",
+				own.ID, own.Program, class.name(), theirs.Program)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,222 @@
+package merge
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
+)
+
+// This file opens the folders that are merged, and checks that they fit together.
+
+// MergeError reports why output folders cannot be merged.
+type MergeError struct{ What, Want string } // the problem and its remedy
+
+func (e *MergeError) Error() string { return e.What + "; " + e.Want }
+
+func mergeError(remedy, format string, args ...any) error {
+	return &MergeError{fmt.Sprintf(format, args...), remedy}
+}
+
+// A Source is an opened output folder: a shard, or a whole class.
+type Source struct {
+	Path    string
+	Run     manifest.Run     // the manifest of the folder's last run
+	Journal *journal.Journal // the folder's stored results
+	Facts   decision.Store
+}
+
+// Open opens an output folder that is to be merged into out. The path may also name a report file in that folder.
+// The caller closes the journal.
+func Open(path, out string, upgrader folder.Upgrader) (*Source, error) {
+	if info, err := os.Stat(path); err == nil && !info.IsDir() {
+		path = filepath.Dir(path)
+	}
+	if osfile.RealPath(path) == osfile.RealPath(out) {
+		return nil, mergeError("name only the other folders, since the output folder keeps what it has", "%s is also the output folder", path)
+	}
+	f := folder.Folder(path)
+	_, err := f.Manifest()
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", path)
+	}
+	if err != nil {
+		return nil, err
+	}
+	s := &Source{Path: path}
+	if s.Journal, err = f.ReadJournal(); err != nil {
+		return nil, err
+	}
+	// Read the manifest again, because another process may have changed it while ReadJournal waited for the lock.
+	state, err := f.Load(s.Journal, upgrader)
+	if err != nil {
+		return nil, errors.Join(err, s.Journal.Close())
+	}
+	s.Run = state.Run
+	s.Facts = state.Facts
+	return s, nil
+}
+
+// Submissions returns the submissions of the folder's last run, and those that earlier runs graded and that are now gone.
+// Including the latter lets a merge recognize the class even if the last run covered only one section of the course.
+func (f *Source) Submissions() []students.Student { return slices.Concat(f.Run.Entries, f.Run.Gone) }
+
+func (f *Source) decisions() decision.Source {
+	if f.Run.Shard.IsWhole() {
+		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Facts}
+	}
+	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Facts}
+}
+
+// A Class is a set of output folders that together hold one whole class: either all of its shards, or a single folder.
+type Class []*Source
+
+// Group sorts the folders to merge into classes, and checks that they fit together. If any folder is a shard, all folders must
+// be the shards of one class, and Group returns one Class. Otherwise each folder holds the whole class, and becomes its own
+// Class.
+func Group(sources []*Source) ([]Class, error) {
+	first := sources[0]
+	if slices.ContainsFunc(sources, func(f *Source) bool { return !f.Run.Shard.IsWhole() }) {
+		return []Class{sources}, checkShards(sources)
+	}
+	var classes []Class
+	for _, f := range sources {
+		ourTrack, ourErr := first.Journal.Track()
+		theirTrack, theirErr := f.Journal.Track()
+		if err := errors.Join(ourErr, theirErr, checkShards([]*Source{f})); err != nil {
+			return nil, err
+		}
+		if _, err := first.Run.CheckClass(first.Path, f.Path, first.Journal, f.Submissions()); err != nil || ourTrack != theirTrack {
+			return nil, mergeError("give copies of one output folder; to add late work, put it with the other submissions, and run batch",
+				"%s and %s have no submission in common, or hold different exercises", first.Path, f.Path)
+		}
+		classes = append(classes, Class{f})
+	}
+	return classes, nil
+}
+
+func (c Class) name() string {
+	if len(c) > 1 {
+		return "the shards"
+	}
+	return c[0].Path
+}
+
+// Time returns when the last of the folders' runs began.
+func (c Class) Time() time.Time { return c.run().Time }
+
+// holderOf returns the shard to which a student belongs.
+func (c Class) holderOf(id string) *Source {
+	return c[slices.IndexFunc(c, func(f *Source) bool { return f.Run.Shard.Has(id) })]
+}
+
+// run combines the manifests of the shards into one manifest for the whole class. It starts from the first shard's, because
+// they differ only in their date and time, PageShow, Gone, Rollbacks and Newest.
+func (c Class) run() manifest.Run {
+	whole := c[0].Run
+	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
+	whole.Rollbacks, whole.Contents = map[string]manifest.Rollback{}, nil
+	for _, shard := range c {
+		whole.Date = max(whole.Date, shard.Run.Date)
+		if shard.Run.Time.After(whole.Time) {
+			whole.Time = shard.Run.Time
+		}
+		maps.Copy(whole.Rollbacks, shard.Run.Rollbacks)
+		whole.Newest = manifest.JoinNewest(whole.Newest, shard.Run.Newest)
+		maps.Copy(whole.PageShow, shard.Run.PageShow)
+		whole.Gone = append(whole.Gone, shard.Run.Gone...)
+	}
+	return whole
+}
+
+// checkShards checks that all shards were graded with the same settings, that each shard of the class is
+// present exactly once, and that each was graded to the end.
+func checkShards(shards []*Source) error {
+	first := shards[0]
+	seen := map[string]string{} // the path of each folder, by the name of its shard
+	for _, shard := range shards {
+		if err := checkSameClass(first, shard); err != nil {
+			return err
+		}
+		name := shard.Run.Shard.String()
+		if before, found := seen[name]; found {
+			return mergeError("give each shard once", "%s and %s both hold shard %s", before, shard.Path, name)
+		}
+		seen[name] = shard.Path
+	}
+	for i := range max(1, first.Run.Shard.Count) {
+		if name := (manifest.Shard{Index: i + 1, Count: first.Run.Shard.Count}).String(); seen[name] == "" {
+			return mergeError("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
+		}
+	}
+	if err := cmp.Or(checkSameFiles(shards), checkComplete(shards)); err != nil {
+		return err
+	}
+	for _, shard := range shards {
+		if folder.Folder(shard.Path).Has(folder.Unfinished) {
+			return mergeError("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.Path)
+		}
+	}
+	return checkSameTools(shards)
+}
+
+func checkSameClass(first, shard *Source) error {
+	if changed := journal.PartNames(shard.Run.Key.Diff(first.Run.Key)); len(changed) > 0 {
+		return mergeError("grade all shards with the same build of isrgrade, and the same cases and options",
+			"%s and %s were graded differently: not the same %s", first.Path, shard.Path, strings.Join(changed, ", "))
+	}
+	if shard.Run.Shard.Count != first.Run.Shard.Count {
+		return mergeError("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
+	}
+	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
+		return mergeError("run every shard again with the same settings; changed points grade nothing again", "%s and %s have different overrides", first.Path, shard.Path)
+	}
+	return nil
+}
+
+// checkComplete checks that every submission has a current result in the shard to which it belongs.
+func checkComplete(shards []*Source) error {
+	var missing []string
+	for _, shard := range shards {
+		for _, entry := range shard.Run.Entries {
+			if !shard.Run.Shard.Has(entry.ID) {
+				continue
+			}
+			at, found := shard.Journal.ByID[entry.ID]
+			if !found || slices.Contains(shard.Run.Ungraded, entry.ID) {
+				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", entry.ID, shard.Run.Shard), " (shard 1/1)"))
+			} else if !at.Key.CountsIn(shard.Run.Key) {
+				changed := journal.PartNames(at.Key.WithoutContent().Diff(shard.Run.Key))
+				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", entry.ID, shard.Path, strings.Join(changed, ", "))
+			}
+		}
+	}
+	if len(missing) == 0 {
+		return nil
+	}
+	const shown = 10
+	more := ""
+	if len(missing) > shown {
+		more = fmt.Sprintf(" and %d more", len(missing)-shown)
+		missing = missing[:shown]
+	}
+	if len(shards) == 1 {
+		return mergeError("run batch there without --only", "not graded yet in %s: %s%s", shards[0].Path, strings.Join(missing, ", "), more)
+	}
+	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
+}

@@ -1,0 +1,169 @@
+package pages
+
+import (
+	"archive/zip"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/folder"
+
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/internal/osfile"
+)
+
+// Platform is a learning platform that takes feedback files in a zip archive.
+type Platform string
+
+// The platforms.
+const (
+	Moodle Platform = "moodle"
+	Canvas Platform = "canvas"
+)
+
+// FeedbackError reports that no feedback can be written for a platform.
+type FeedbackError struct{ What, Want string } // the problem and its remedy
+
+func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
+
+// CheckFeedback returns a *FeedbackError if the platform is unknown, or if no submission's name has the ids that the
+// platform needs. The argument in names the folder of submissions for the error message.
+func CheckFeedback(p Platform, entries []students.Student, in string) error {
+	hasFileName := func(entry students.Student) bool { return FeedbackName(p, entry.ID, entry.Program) != "" }
+	switch {
+	case p == "":
+		return nil
+	case p != Moodle && p != Canvas:
+		return &FeedbackError{fmt.Sprintf("the platform is %q", p), "give moodle or canvas"}
+	case !slices.ContainsFunc(entries, hasFileName):
+		return &FeedbackError{fmt.Sprintf("no name in %s has the ids that the upload to %s needs", in, p), "grade the platform's download with its names unchanged"}
+	}
+	return nil
+}
+
+var moodleParticipant = regexp.MustCompile(`^.+?_(\d+)_assignsubmission_`)
+
+// FeedbackName returns the name of a submission's feedback file, given the submission's id and its path in the
+// download. It returns "" if that path lacks the platform's ids. Both platforms split the file name at underscores to
+// find the student, so the name must not contain any text that a student chose.
+//
+// Moodle reads the second field as the id of the participant or group, and the next two as the plugin (see
+// mod/assign/feedback/file/importziplib.php in Moodle). Canvas reads the first two numbers as the ids of the user and
+// of an attachment (see infer_comment_context_from_filename in Canvas).
+func FeedbackName(p Platform, id, program string) string {
+	// An id such as "tue/501" means that the student has submissions in several sections. The platform takes only one page for
+	// each student, so none of these submissions gets a feedback file.
+	if strings.Contains(id, "/") {
+		return ""
+	}
+	item := path.Base(program)
+	if p == Moodle {
+		// A file whose name could belong to several students has that whole name as its id. It belongs
+		// to no participant, so it gets no feedback file.
+		match := moodleParticipant.FindStringSubmatch(item)
+		if match == nil || !slices.Contains(students.Words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
+			return ""
+		}
+		return "participant_" + match[1] + "_assignsubmission_file_feedback.html"
+	}
+	// In a Canvas download, the numeric user id is followed by the id of the attachment.
+	if id == "" || strings.Trim(id, "0123456789") != "" {
+		return ""
+	}
+	match := regexp.MustCompile(`_` + id + `_(\d+)_`).FindStringSubmatch(item)
+	if match == nil {
+		return ""
+	}
+	return "student_" + id + "_" + match[1] + "_feedback.html"
+}
+
+// WriteFeedback replaces folder.FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
+// left out because they have no grade, or because [FeedbackName] has no name for them.
+func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id string) bool) (omitted []string, err error) {
+	if p == "" {
+		return nil, nil
+	}
+	names := pageNames(run.Entries)
+	err = replaceFile(out, folder.FeedbackFile, func(w io.Writer) error {
+		zipped := zip.NewWriter(w)
+		for _, entry := range run.Entries {
+			if !run.Shard.Has(entry.ID) {
+				continue
+			}
+			if name := FeedbackName(p, entry.ID, entry.Program); name == "" || !isGraded(entry.ID) {
+				omitted = append(omitted, entry.ID)
+			} else if err := addPage(zipped, name, filepath.Join(out, folder.PageFolder, names[entry.ID])); err != nil {
+				return err
+			}
+		}
+		return zipped.Close()
+	})
+	return omitted, err
+}
+
+// RememberedFeedback returns the platform for which the run in the output folder out wrote feedback, or "". Releases up to
+// 1.9.0 did not store the platform in the manifest, so for their folders it is inferred from the names in folder.FeedbackFile.
+func RememberedFeedback(out string, run manifest.Run) Platform {
+	if run.Feedback != "" {
+		return Platform(run.Feedback)
+	}
+	return StoredFeedback(out)
+}
+
+// StoredFeedback returns the platform for which the folder.FeedbackFile in out was written, or "" if there is no such file.
+func StoredFeedback(out string) Platform {
+	zipped, err := zip.OpenReader(filepath.Join(out, folder.FeedbackFile))
+	if err != nil {
+		return ""
+	}
+	defer zipped.Close()
+	if len(zipped.File) > 0 && strings.HasPrefix(zipped.File[0].Name, "participant_") {
+		return Moodle
+	}
+	return Canvas
+}
+
+// FeedbackChecksums returns the checksum of each page in the folder.FeedbackFile in out, or nil if there is no such file.
+func FeedbackChecksums(out string) map[string]uint32 {
+	zipped, err := zip.OpenReader(filepath.Join(out, folder.FeedbackFile))
+	if err != nil {
+		return nil
+	}
+	defer zipped.Close()
+	checksums := map[string]uint32{}
+	for _, page := range zipped.File {
+		checksums[page.Name] = page.CRC32
+	}
+	return checksums
+}
+
+func addPage(zipped *zip.Writer, name, page string) error {
+	info, err := os.Stat(page)
+	if err != nil {
+		return err
+	}
+	text, err := os.ReadFile(page)
+	if err != nil {
+		return err
+	}
+	w, err := zipped.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: info.ModTime()})
+	if err != nil {
+		return err
+	}
+	_, err = w.Write(text)
+	return err
+}
+
+// RemoveFeedback deletes folder.FeedbackFile, so that pages with outdated scores cannot be uploaded.
+func RemoveFeedback(out string) error {
+	if err := osfile.RemoveIfExists(filepath.Join(out, folder.FeedbackFile)); err != nil {
+		return fmt.Errorf("remove the outdated feedback: %w", err)
+	}
+	return nil
+}

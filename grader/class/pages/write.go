@@ -1,0 +1,209 @@
+// Package pages writes the reports of a class into its output folder: the results in each format, the class page, a
+// page for each student, and the archive of feedback.
+package pages
+
+import (
+	"bufio"
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"path"
+	"path/filepath"
+
+	"isrgrade/grader/class/folder"
+
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+	"isrgrade/internal/osfile"
+)
+
+// A Class is what the reports are made from.
+type Class struct {
+	Out    string
+	Run    manifest.Run
+	Tracks report.Tracks
+	Index  report.Index // the input for the class page; Write fills in its Summaries
+	// IDs lists the submissions that have a current result, in order. The functions below take one of these ids.
+	IDs    []string
+	Result func(id string) (result.Result, error)
+	Source func(id string) report.Source
+	// Inputs returns a string that changes whenever the submission's result or source code changes. Write uses it to skip the
+	// pages that are up to date.
+	Inputs func(id string) string
+}
+
+// Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
+// the reports that are already in the folder. The caller must set Inputs in the returned Record.
+func Write(class Class, last Record) (Record, error) {
+	if err := folder.Folder(class.Out).MakePageFolder(); err != nil {
+		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
+	}
+	w := writer{Class: class, last: last, names: pageNames(class.Run.Entries), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}
+	// Concealing hidden cases removes a result's fingerprint, a hash of the program's output. The
+	// instructor's index page needs it to point out programs that behave alike.
+	fingerprints := map[string]string{}
+	concealed := func(yield func(result.Result, error) bool) {
+		for _, id := range class.IDs {
+			r, err := class.Result(id)
+			fingerprints[id] = r.Fingerprint
+			if !yield(result.Conceal(r, class.Run.Show), err) {
+				return
+			}
+		}
+	}
+	stages, err := stageIDs(concealed)
+	if err != nil {
+		return Record{}, err
+	}
+	toFile := func(name string, write func(io.Writer, resultSeq) error) func(resultSeq) error {
+		return func(results resultSeq) error {
+			return replaceFile(class.Out, name, func(w io.Writer) error { return write(w, results) })
+		}
+	}
+	index := class.Index
+	err = broadcast(concealed, // passes each result to all of these writers
+		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, class.Run.Roster, results) }),
+		toFile(folder.JUnitFile, report.WriteClassJUnit),
+		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
+		func(results resultSeq) (err error) {
+			index.Summaries, err = w.writePages(results)
+			return err
+		},
+	)
+	if err != nil {
+		return Record{}, err
+	}
+	if err := removeOldPages(filepath.Join(class.Out, folder.PageFolder), w.names, index.Summaries); err != nil {
+		return Record{}, err
+	}
+	for i, summary := range index.Summaries {
+		index.Summaries[i].Fingerprint = fingerprints[summary.ID]
+	}
+	if class.Tracks != nil && len(index.Summaries) > 0 {
+		if track, found := class.Tracks(index.Summaries[0].Track); found {
+			index.Topic = track.TopicOf
+		}
+	}
+	index.Page = func(summary report.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
+	writeIndex := func(w io.Writer) error { return report.WriteIndex(w, index) }
+	if err := replaceFile(class.Out, folder.IndexFile, writeIndex); err != nil {
+		return Record{}, err
+	}
+	sizes, err := fileSizes(class.Out)
+	return Record{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
+}
+
+// stageIDs returns the stage ids of the first result. All results of a run have the same stages.
+func stageIDs(results resultSeq) ([]string, error) {
+	for r, err := range results {
+		var ids []string
+		for _, stage := range r.Stages {
+			ids = append(ids, stage.ID)
+		}
+		return ids, err
+	}
+	return nil, nil
+}
+
+// replaceFile atomically replaces a report in the output folder out with the output of write.
+func replaceFile(out, name string, write func(io.Writer) error) error {
+	file := filepath.Join(out, name)
+	err := osfile.Replace(file, folder.Folder(out).ReportMode(file), func(w io.Writer) error {
+		buffered := bufio.NewWriterSize(w, 64<<10)
+		if err := write(buffered); err != nil {
+			return err
+		}
+		return buffered.Flush()
+	})
+	if err != nil {
+		return fmt.Errorf("write %s: %w", file, err)
+	}
+	return nil
+}
+
+// A writer writes the students' pages.
+type writer struct {
+	Class
+	last    Record
+	names   map[string]string // file names, by id
+	page    report.PageWriter
+	digests map[string]string // the digest of each page's inputs, by id
+}
+
+// writePages writes the pages whose inputs have changed, and returns the summaries of all results.
+func (w writer) writePages(results resultSeq) ([]report.Summary, error) {
+	var summaries []report.Summary
+	for r, err := range results {
+		if err != nil {
+			return nil, err
+		}
+		summaries = append(summaries, report.Summarize(r))
+		name := filepath.Join(folder.PageFolder, w.names[r.ID])
+		w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID]}))
+		if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
+			continue
+		}
+		var page bytes.Buffer
+		if err := w.render(&page, r); err != nil {
+			return nil, fmt.Errorf("write the page of %s: %w", r.ID, err)
+		}
+		if err := writeIfChanged(w.Out, name, page.Bytes()); err != nil {
+			return nil, err
+		}
+	}
+	return summaries, nil
+}
+
+// render writes a student's page. The result's hidden cases are concealed according to the setting for
+// the whole class, so render reloads the result if the page has its own setting.
+func (w writer) render(page io.Writer, r result.Result) error {
+	if show, found := w.Run.PageShow[r.ID]; found {
+		full, err := w.Result(r.ID)
+		if err != nil {
+			return err
+		}
+		r = result.Conceal(full, show)
+	}
+	r.Site = w.Run.Site // the web site that the page links to
+	return w.page(page, r, w.Source(r.ID))
+}
+
+func writeIfChanged(out, name string, content []byte) error {
+	file := filepath.Join(out, name)
+	if before, err := os.ReadFile(file); err == nil && bytes.Equal(before, content) {
+		return nil
+	}
+	if err := osfile.WriteFile(file, content, folder.Folder(out).ReportMode(file)); err != nil {
+		return fmt.Errorf("write %s: %w", file, err)
+	}
+	return nil
+}
+
+// removeOldPages removes the pages of submissions that have no current result. It tells them from the instructor's own
+// files by the content security policy that all our pages have.
+func removeOldPages(folder string, pages map[string]string, summaries []report.Summary) error {
+	keep := map[string]bool{}
+	for _, summary := range summaries {
+		keep[pages[summary.ID]] = true
+	}
+	files, err := os.ReadDir(folder)
+	if err != nil {
+		return fmt.Errorf("read the folder of the pages: %w", err)
+	}
+	for _, file := range files {
+		if keep[file.Name()] || path.Ext(file.Name()) != ".html" {
+			continue
+		}
+		text, _ := os.ReadFile(filepath.Join(folder, file.Name())) // a file that cannot be read stays
+		if !bytes.Contains(text, []byte(`"Content-Security-Policy" content="default-src &#39;none&#39;`)) {
+			continue
+		}
+		if err := osfile.RemoveIfExists(filepath.Join(folder, file.Name())); err != nil {
+			return fmt.Errorf("remove an old page: %w", err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,260 @@
+// Package uploaded remembers the grade that a learning platform has for each person, and finds the people whose grade
+// there differs from their final score. It does no I/O.
+//
+// isrgrade cannot observe an upload. It therefore remembers, for each person, the grade that "grades verify" last saw or
+// "grades fill" last wrote. It also remembers a [Base], with which it distinguishes the grades that it wrote from those that
+// were set on the platform. Reading a sheet updates only the people in that sheet, so course sections, groups, late policies
+// and late enrolment need no special rules.
+package uploaded
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
+)
+
+// A Row is one person in a grade sheet. Its ID is that of the person's submission, so the members of a group share
+// an ID, and a person with two submissions has two rows.
+type Row struct {
+	students.Student
+	Grade *Grade `json:"grade,omitempty"` // the grade last written or seen; nil if no such sheet was filled or verified
+	Base  Base   `json:"base,omitempty"`
+	// IsRepeated is set if the last write was a second attempt to give the platform this person's score, because the cell still
+	// showed another grade after the first. If the old grade then appears once more, the platform may be undoing the upload, as
+	// a late policy does.
+	IsRepeated bool `json:"repeated,omitempty"`
+	// Accepted is set if the instructor has accepted the cell as right, although it differs from the results.
+	Accepted *Acceptance `json:"accepted,omitempty"`
+	// LastAccepted is the instructor's latest acceptance of the cell's current content. Unlike Accepted, it is kept when the
+	// score or the submission changes, so that a message can say for which score the cell was accepted.
+	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
+	// Typed is the grade that somebody had set on the platform, according to the last sheet that was certainly new.
+	Typed      *Grade     `json:"typed,omitempty"`
+	Submission Submission `json:"submission,omitzero"`
+	Snapshot   Snapshot   `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
+	// HasRosterZero is set once "grades fill" has written 0 for a missing submission into a plain roster.
+	HasRosterZero bool `json:"roster_zero,omitempty"`
+	// Export is the digest of the newest sheet without dates that had this person. Releases up to 1.18.0 stored none.
+	Export string `json:"export,omitempty"`
+	// Column identifies the sheet's column that the remembered grade belongs to. It is "" for Moodle's worksheet.
+	Column       string          `json:"column,omitempty"`
+	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // what is remembered of other columns, by their ids
+}
+
+// A Cell holds what is remembered of a person's grade in a column other than Row.Column, the column that was used last. Its
+// fields have the same meaning as in [Row].
+type Cell struct {
+	Grade        *Grade      `json:"grade,omitempty"`
+	Base         Base        `json:"base,omitempty"`
+	IsRepeated   bool        `json:"repeated,omitempty"`
+	Accepted     *Acceptance `json:"accepted,omitempty"`
+	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
+	Typed        *Grade      `json:"typed,omitempty"`
+}
+
+// inColumn returns the row switched to the given column: its grade, base and acceptances are those remembered for that column,
+// and those of the previous column move to OtherColumns. If either column has no id, the two are assumed to be the same.
+func (r Row) inColumn(column string) Row {
+	if column == "" || r.Column == "" || column == r.Column {
+		r.Column = cmp.Or(column, r.Column)
+		return r
+	}
+	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted, r.LastAccepted, r.Typed}}
+	maps.Copy(cells, r.OtherColumns)
+	cell := cells[column]
+	delete(cells, column)
+	r.Column, r.OtherColumns = column, cells
+	r.Grade, r.Base, r.IsRepeated, r.Accepted = cell.Grade, cell.Base, cell.IsRepeated, cell.Accepted
+	r.LastAccepted = cell.LastAccepted
+	r.Typed = cell.Typed
+	return r
+}
+
+// person returns a string that distinguishes the row's person from the others in the same sheet.
+func (r Row) person() string { return cmp.Or(cmp.Or(r.Keys...), r.ID) }
+
+// names returns the strings by which the person can be recognized in another sheet or in a roster. A numeric id is
+// included only if it is the first key, because numbers from different columns can be equal by coincidence.
+func (r Row) names() []string {
+	var names []string
+	for i, key := range r.Keys {
+		if i == 0 || strings.Trim(key, "0123456789") != "" {
+			names = append(names, strings.ToLower(key))
+		}
+	}
+	if r.Name != "" {
+		names = append(names, r.ID+"\n"+r.Name)
+	}
+	return names
+}
+
+// Rows holds the people of all grade sheets that have been read so far.
+type Rows []Row
+
+// Students returns the student of each row, without the grade and the state of the submission.
+func (rows Rows) Students() []students.Student {
+	var all []students.Student
+	for _, row := range rows {
+		all = append(all, row.Student)
+	}
+	return all
+}
+
+// WithKeys returns the students, among whom a clone that no roster has named gets the keys of its row.
+func (rows Rows) WithKeys(all []students.Student) []students.Student {
+	all = slices.Clone(all)
+	for _, row := range rows {
+		if at := students.Index(all, row.ID); at >= 0 && all[at].Keys == nil && all[at].Prefix() != "" {
+			all[at].Keys = row.Keys
+		}
+	}
+	return all
+}
+
+// HasGrades reports whether any sheet was filled or verified.
+func (rows Rows) HasGrades() bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
+}
+
+// DescribeScaled converts a score to the maximum of the last grade sheet, and returns a text such as "80 of 100, which is 8 of
+// 10 in the sheet". It returns "" if the sheet's maximum is unknown or equals outOf.
+func (rows Rows) DescribeScaled(score, outOf result.Points) string {
+	if len(rows) == 0 {
+		return ""
+	}
+	last := rows[len(rows)-1].Grade
+	if last == nil || last.Max == 0 || last.Max == outOf {
+		return ""
+	}
+	return fmt.Sprintf("%s of %s, which is %s of %s in the sheet", score, outOf, Scale(score, outOf, last.Max), last.Max)
+}
+
+// finder returns a function that looks up what rows remembers about the person in a row of a new sheet.
+func (rows Rows) finder() func(Row) Row {
+	byName := map[string]Row{}
+	for _, row := range rows {
+		for _, name := range row.names() {
+			byName[name] = row
+		}
+	}
+	return func(row Row) Row {
+		for _, name := range row.names() {
+			if known, found := byName[name]; found {
+				return known
+			}
+		}
+		return Row{}
+	}
+}
+
+// Updater returns a function that merges a row of a new sheet with what rows remembers about the same person. If the new row
+// has no grade, the remembered grade, base and acceptances are kept.
+func (rows Rows) Updater() func(Row) Row {
+	find := rows.finder()
+	return func(row Row) Row {
+		old := find(row)
+		if old.Base == nil && old.Grade != nil { // releases up to 1.7.0 stored only the grade, and no [Base]
+			old.Base = Base{*old.Grade}
+		}
+		old = old.inColumn(row.Column)
+		row.Column = old.Column
+		if old.OtherColumns != nil {
+			row.OtherColumns = old.OtherColumns
+		}
+		row.Submission = old.Submission.next(row.Submission)
+		row.Snapshot = cmp.Or(row.Snapshot, old.Snapshot)
+		row.Export = cmp.Or(row.Export, old.Export)
+		row.HasRosterZero = row.HasRosterZero || old.HasRosterZero
+		old.LastAccepted = cmp.Or(old.Accepted, old.LastAccepted)
+		if row.Submission.Changes != old.Submission.Changes {
+			old.Accepted = nil
+		}
+		if row.Grade == nil {
+			row.Grade, row.Base, row.IsRepeated, row.Accepted = old.Grade, old.Base, old.IsRepeated, old.Accepted
+			row.LastAccepted = old.LastAccepted
+			row.Typed = cmp.Or(row.Typed, old.Typed)
+		}
+		return row
+	}
+}
+
+// With returns the rows updated with a new sheet. People who are not in that sheet keep their rows.
+func (rows Rows) With(sheet Rows) Rows {
+	inSheet, hasID := map[string]bool{}, map[string]bool{}
+	for _, row := range sheet {
+		hasID[row.ID] = true
+		for _, name := range row.names() {
+			inSheet[name] = true
+		}
+	}
+	var all Rows
+	for _, old := range rows {
+		if slices.ContainsFunc(old.names(), func(name string) bool { return inSheet[name] }) || hasID[old.ID] && len(old.Keys) == 0 {
+			continue
+		}
+		all = append(all, old)
+	}
+	update := rows.Updater()
+	for _, row := range sheet {
+		all = append(all, update(row))
+	}
+	return all
+}
+
+// Joined is used in a merge. It returns rows together with the grades that only another copy of the output folder remembers. If
+// both remember a grade for a person, the one in rows is kept. That is safe: a grade that only the other copy has uploaded then
+// looks as if someone had changed it on the platform, so "grades fill" does not overwrite it.
+func (rows Rows) Joined(other Rows) Rows {
+	known := rows.Updater()
+	return rows.With(slices.DeleteFunc(rows.MarkRewrittenDates(other), func(row Row) bool {
+		return row.Grade == nil && !row.HasRosterZero || known(Row{Student: row.Student}).Grade != nil
+	}))
+}
+
+// Follow returns the rows with their ids updated for a new run, given the students of the last run and of the new one.
+// A sheet may be newer than the roster, so a person moves to another group only if the roster itself has changed.
+func (rows Rows) Follow(last, present []students.Student) Rows {
+	groupBefore, groupNow := groupFinder(last), groupFinder(present)
+	rows = slices.Clone(rows)
+	for i, row := range rows {
+		switch before, now := groupBefore(row), groupNow(row); {
+		case now != "" && now != before:
+			rows[i].ID = now
+		case now == "" && before == row.ID && hasMembers(present, before): // the person has left a group that still exists
+			row.ID = students.OtherID(row.person())
+			rows[i].ID = students.CurrentID(row.Student, present)
+		case now == "":
+			rows[i].ID = students.CurrentID(row.Student, present)
+		}
+	}
+	return rows
+}
+
+func hasMembers(all []students.Student, id string) bool {
+	at := students.Index(all, id)
+	return at >= 0 && len(all[at].Members) > 0
+}
+
+// groupFinder returns a function that looks up the group of a row's person. That function returns the id of the group's
+// submission, or "" if the person is in no group.
+func groupFinder(all []students.Student) func(Row) string {
+	groups := map[string]string{}
+	for _, student := range all {
+		for _, member := range student.Members {
+			groups[strings.ToLower(member.ID)], groups[strings.ToLower(member.Email)] = student.ID, student.ID
+		}
+	}
+	return func(row Row) string {
+		for _, name := range row.names() {
+			if id, found := groups[name]; found {
+				return id
+			}
+		}
+		return ""
+	}
+}

@@ -1,0 +1,29 @@
+package diagnosis
+
+import (
+	"testing"
+
+	"isrgrade/cases"
+	"isrgrade/reference/isr"
+)
+
+func TestACrashIsReducedUnlessAWrongReplyPrecedesIt(t *testing.T) {
+	t.Parallel()
+	for _, isWrong := range []bool{false, true} {
+		// A follower rejoins only after a STATUS has removed it, so there is a reply before the crash.
+		replies := programOf(wrongWhen(rulesWith(), func(*isr.Config, *isr.State) bool { return isWrong }))
+		s := subjectOf(t, func(trace *cases.Trace) []string {
+			if hasRejoin(trace) {
+				return nil
+			}
+			return replies(trace)
+		})
+		crash, wrongReply, err := s.describeCrash(t.Context(), s.runs, nil /* named */, nil /* example */)
+		if err != nil || crash.AfterWrongReply != isWrong || (wrongReply != nil) != isWrong {
+			t.Fatalf("with a wrong reply: %t; got %+v, %v", isWrong, crash, err)
+		}
+		if !isWrong && crash.Counterexample.Commands > 3 { // STATUS and FETCH, and an APPEND for the offset
+			t.Errorf("the trace is not reduced:\n%s", crash.Counterexample.Trace)
+		}
+	}
+}

@@ -1,0 +1,62 @@
+package diagnosis
+
+import (
+	"reflect"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage
+// if it is the same trace.
+func (s *subject) markDecidingNotes(f *findings) error {
+	for _, claim := range f.claims {
+		if claim.Counterexample == nil || s.Engine().Find(claim.ID) < 0 {
+			continue
+		}
+		c, err := s.CounterexampleCase(claim.Counterexample)
+		if err != nil {
+			return err
+		}
+		mutant := s.exercise.NewPlayer(reference.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Way})
+		step := actingStep(c.Trace, claim.Counterexample, mutant)
+		markNote(claim.Counterexample, step)
+		if f.step != nil && f.step.Counterexample != nil && f.step.Counterexample.Trace == claim.Counterexample.Trace {
+			markNote(f.step.Counterexample, step)
+		}
+	}
+	return nil
+}
+
+// actingStep returns the position, from 1, of the last command of an example at which the state of a mutant begins to
+// differ from the right one. It returns 0 if the state never differs.
+func actingStep(trace *cases.Trace, example *result.Counterexample, mutant reference.Simulator) (step int) {
+	right := trace.Model.NewPlayer()
+	right.Begin(&trace.Config)
+	mutant.Begin(&trace.Config)
+	var reply reference.Reply
+	for i, command := range trace.Commands() {
+		if example.Difference != nil && i >= example.Difference.Step {
+			break
+		}
+		wasSame := reflect.DeepEqual(right.View(), mutant.View())
+		right.Step(&command, &reply)
+		mutant.Step(&command, &reply)
+		if wasSame && !reflect.DeepEqual(right.View(), mutant.View()) {
+			step = i + 1
+		}
+	}
+	return step
+}
+
+// markNote marks the last note on a command, which gives its outcome.
+func markNote(example *result.Counterexample, step int) {
+	for i, note := range slices.Backward(example.Notes) {
+		if note.Step == step {
+			example.Notes[i].IsDeciding = true
+			return
+		}
+	}
+}

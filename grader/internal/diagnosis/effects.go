@@ -1,0 +1,187 @@
+package diagnosis
+
+import (
+	"context"
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/cases/gen"
+	"isrgrade/grader/internal/analysis/reduce"
+	"isrgrade/grader/internal/analysis/size"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
+	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
+)
+
+// nameEffects adds the mistakes that a [gen.Effect] recognizes. It runs outside the budget, so that check and batch
+// agree.
+func (s *subject) nameEffects(ctx context.Context, f *findings) error {
+	effects := s.openEffects(f.explanation)
+	passesAll := s.passed() && s.coversAllRules() && f.counterexample == nil
+	if len(effects) == 0 || passesAll || f.absentHeader != nil || !s.begin(ctx, "effects") {
+		return nil
+	}
+	defer s.leaveBudget()()
+	for _, effect := range effects {
+		run, err := s.findEffect(ctx, effect, f.size)
+		if err != nil {
+			return err
+		}
+		if run == nil || s.isSymptom(f.explanation, effect, run.Trace) {
+			continue
+		}
+		if *run, err = s.shortenEffect(ctx, effect, *run); err != nil {
+			return err
+		}
+		s.addEffect(f, effect, run)
+	}
+	return nil
+}
+
+// openEffects returns the effects that may add a name to e, or a clearer example.
+func (s *subject) openEffects(e explanation) []gen.Effect {
+	if !s.canTest() || e.coverage.endsSearch() {
+		return nil
+	}
+	isComplete := e.coverage == byMistakes && len(s.shownMistakes(e)) == len(e.claims)
+	return lists.Filter(s.exercise.Judge.Effects, func(effect gen.Effect) bool {
+		if at := e.indexOf(effect.ID); at >= 0 {
+			return !e.claims[at].Certain || !s.hasExampleOf(e.claims[at], effect)
+		}
+		mistake, found := s.exercise.Named(effect.ID) // a dialect may allow the mistake
+		return found && !isComplete && s.exercise.StageIndex(mistake.Stage) <= s.lastStage()
+	})
+}
+
+func (s *subject) hasExampleOf(claim result.Claim, effect gen.Effect) bool {
+	return claim.Counterexample != nil && claim.Counterexample.Field == s.exercise.Word(effect.Field)
+}
+
+// findEffect returns a visible run that shows an effect, or nil. The effect's own traces come first.
+func (s *subject) findEffect(ctx context.Context, effect gen.Effect, limit sizeFault) (*trial.Run, error) {
+	runs := s.usableRuns
+	if s.passed() {
+		runs = s.visibleRuns()
+	}
+	runs = lists.Filter(limit.within(runs), func(r trial.Run) bool {
+		return !r.Hidden && r.Failed() && !size.HasLargeValue(s.exercise.ID, r.Trace)
+	})
+	shows := func(r trial.Run) bool { return effect.Reply(r.Trace, r.Lines) >= 0 && s.exercise.Open.Fair(r.Trace) }
+	found := shortestRun(runs, shows)
+	// The report on a selection of cases is about their failures and their stages.
+	mistake, _ := s.exercise.Named(effect.ID)
+	inStage := lists.Filter(s.Cases, func(c trial.Case) bool { return c.Stage == mistake.Stage })
+	if s.IsSubset && found == nil && len(inStage) < 2 {
+		return nil, nil
+	}
+	own, err := s.runOwnTraces(ctx, effect)
+	if at := slices.IndexFunc(own, shows); at >= 0 {
+		found = &own[at]
+	}
+	qualifies := func(r trial.Run) bool { return effect.Precondition == nil || effect.Precondition(r.Trace, r.Lines) }
+	if err != nil || found == nil || !slices.ContainsFunc(slices.Concat(own, s.runs), qualifies) {
+		return nil, err
+	}
+	return found, nil
+}
+
+func (s *subject) runOwnTraces(ctx context.Context, effect gen.Effect) (runs []trial.Run, err error) {
+	for _, trace := range effect.Traces(&s.exercise.Track) {
+		if trace = s.exercise.Open.Adapt(trace); trace == nil || s.timeouts >= maxTimeouts {
+			continue
+		}
+		run, err := s.runCached(ctx, trace)
+		if err != nil {
+			return nil, err
+		}
+		runs = append(runs, run)
+	}
+	return runs, nil
+}
+
+// isSymptom reports whether the effect on a trace has a known cause that goes by another name: a named mistake, or an
+// exact description of another rule.
+func (s *subject) isSymptom(e explanation, effect gen.Effect, trace *cases.Trace) bool {
+	if e.indexOf(effect.ID) >= 0 {
+		return false
+	}
+	shown := s.shownMistakes(e)
+	hasEffect := func(m mistakesearch.Mutation) bool { return s.modelShows(mistakesearch.Hypothesis{m}, effect, trace) }
+	if s.modelShows(shown, effect, trace) || slices.ContainsFunc(shown, hasEffect) {
+		return true
+	}
+	return e.coverage == byEdits && s.modelShows(e.named, effect, trace) && s.formOf(e, effect, trace) < 0
+}
+
+// formOf returns the index of the behavior that is a form of the effect's mistake, or -1. Such a behavior changes the
+// mistake's own rule, and the effect shows on the trace because of it.
+func (s *subject) formOf(e explanation, effect gen.Effect, trace *cases.Trace) int {
+	for i, edit := range e.edits {
+		alone := mistakesearch.Hypothesis{edit}
+		isNeeded := s.modelShows(e.named, effect, trace) && !s.modelShows(e.named.Except(alone), effect, trace)
+		if e.behaviors[i].Rule == effect.EditedRule && (isNeeded || s.modelShows(alone, effect, trace)) {
+			return i
+		}
+	}
+	return -1
+}
+
+func (s *subject) modelShows(model mistakesearch.Hypothesis, effect gen.Effect, trace *cases.Trace) bool {
+	return effect.Reply(trace, s.linesOf(model, trace)) >= 0
+}
+
+// shortenEffect drops the commands that the effect does not need, as long as no further value becomes wrong.
+func (s *subject) shortenEffect(ctx context.Context, effect gen.Effect, best trial.Run) (trial.Run, error) {
+	const maxRuns = 30
+	last := best.CommandOf(effect.Reply(best.Trace, best.Lines))
+	from, to := last+1, len(best.Trace.Steps)
+	for ; from >= max(0, last-maxRuns) && s.timeouts == 0; from, to = from-1, from {
+		smaller := reduce.WithoutCommands(best.Trace, from, to)
+		if from == last || smaller == nil || !s.exercise.Open.Fair(smaller) {
+			continue
+		}
+		run, err := s.runCached(ctx, smaller)
+		if err != nil {
+			return best, err
+		}
+		if effect.Reply(smaller, run.Lines) >= 0 && wrongValues(run) <= wrongValues(best) {
+			best = run
+		}
+	}
+	return best, nil
+}
+
+func wrongValues(run trial.Run) (count int) {
+	lines := run.AsRead().NormalizedLines
+	for i := range min(len(lines), len(run.Expected)) {
+		count += len(trial.DifferingFields(run.Expected[i], lines[i]))
+	}
+	return count
+}
+
+// addEffect records a mistake that a run shows, and links the behavior and the broken rules that describe it too.
+func (s *subject) addEffect(f *findings, effect gen.Effect, run *trial.Run) {
+	example := exampleAt(new(run.AsRead()), effect.Reply(run.Trace, run.Lines), s.exercise.Word(effect.Field))
+	if f.indexOf(effect.ID) < 0 {
+		mistake, _ := s.exercise.Named(effect.ID)
+		claim := claimOf(mistake, 0)
+		claim.ByEffect = true
+		claim.Fields = example.Field
+		f.claims = append(f.claims, claim)
+		f.likeness = slices.DeleteFunc(f.likeness, func(id string) bool { return id == effect.ID })
+		if at := s.formOf(f.explanation, effect, run.Trace); at >= 0 {
+			f.behaviors[at].Mistake = effect.ID
+		}
+	}
+	claim := &f.claims[f.indexOf(effect.ID)]
+	claim.Proven = true
+	if !s.hasExampleOf(*claim, effect) {
+		setTrace(claim, example)
+	}
+	for i, rule := range f.rules {
+		if rule.State == result.RuleBroken && rule.Faults == nil && slices.Contains(effect.Rules, rule.ID) {
+			f.rules[i].Faults = []string{effect.ID}
+		}
+	}
+}

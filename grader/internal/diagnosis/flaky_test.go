@@ -1,0 +1,28 @@
+package diagnosis
+
+import (
+	"context"
+	"testing"
+
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+	"isrgrade/runner"
+)
+
+func TestATimeLimitAloneIsNotFlaky(t *testing.T) {
+	t.Parallel()
+	for verdict, want := range map[result.Verdict]bool{result.TimeLimitExceeded: false, result.RunTimeError: true} {
+		in := inputOf(t, programOf(rulesWith("never-shrinks")), flakyRepeats)
+		rerun := func(_ context.Context, all []trial.Case, _ Settings) (runs []trial.Run, _ error) {
+			for _, c := range all {
+				runs = append(runs, trial.Run{Case: c, Verdict: verdict})
+			}
+			return runs, nil
+		}
+		in.Experimenter = NewExperimenter(rerun, runner.DefaultLimits(), flakyRepeats, 0)
+		flaky, err := newSubject(in).findFlaky(t.Context(), in.Runs)
+		if err != nil || (flaky != nil) != want {
+			t.Errorf("reruns end with %s: got %v, %v; want flaky = %v", verdict, flaky, err, want)
+		}
+	}
+}

@@ -1,0 +1,74 @@
+package diagnosis_test
+
+import (
+	"reflect"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/grader"
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/gradertest"
+	"isrgrade/grader/result"
+	"isrgrade/reference/isr"
+	"isrgrade/runner"
+)
+
+// replacing returns a program with the rules whose output is rewritten by a regular expression.
+func replacing(rules isr.Rules, pattern, with string) *gradertest.Program {
+	program, matches := gradertest.ProgramOf(rules), regexp.MustCompile(pattern)
+	program.Edit = func(_ int, output string) runner.Outcome {
+		return gradertest.Printed(matches.ReplaceAllString(output, with))
+	}
+	return program
+}
+
+func TestEachOutputErrorHasOneHint(t *testing.T) {
+	for _, test := range []struct{ pattern, with, id, text string }{
+		{`HW=\d+`, "HW=NaN", "not-a-value", "`NaN`"},
+		{`HW=\d+`, "HW=undefined", "not-a-value", "`undefined`"},
+		{`ISR=`, "ISR=null,", "not-a-value", "`null`"},
+		{`ISR=`, "ISR=,", "empty-entry", "empty entry"},
+		{`(ISR=\S+)`, "$1,", "empty-entry", "empty entry"},
+		{`HW=\d+`, "HW=-", "malformed-reply", "`HW=-`, which is malformed"},
+		{`ISR=(\S+)`, "ISR=[$1]", "format", "`ISR=["},
+		{`LEO=`, "LEO:", "format", "`LEO:0` instead of `LEO=0`"},
+		{` `, "\n", "format", "instead of `t=0 LEO=0"},
+		{`REPLICAS\n`, "REPLICAS", "no-line-ends", "no newline after the reply"},
+		{`(.*=)(NOT_\w+)`, "$2\n${1}None", "not-a-value", "printed instead of returned"},
+		{`(?m)^(t=\d+ LEO=\d+ )(.*\n)(.*\n)`, "$1$3$2", "no-line-ends", "in the middle of another"},
+		{`(?m)^t=.*`, "hello", "malformed-reply", "`hello`, which is not a reply"},
+		{`(.*\n)\z`, "$1$1", "last-command-twice", "last reply twice"},
+		{`(?m)^t=`, ">>> checking\nt=", hints.DebugPrint, "`>>> checking`"},
+		{`(?m)^t=`, "t=1 HW=None LEO=3\nt=", hints.DebugPrint, "Its other lines are right"},
+		{`\n`, "\n\n", hints.DebugPrint, "an empty line"},
+	} {
+		options := grader.Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
+		program := replacing(isr.CorrectRules(), test.pattern, test.with)
+		result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, grader.Program{}, options, nil)
+		if fault := result.IOError; err != nil || fault == nil || fault.ID != test.id || fault.Title == "" ||
+			!strings.Contains(fault.Hint, test.text) || !slices.Equal(result.Hints, []string{fault.Hint}) {
+			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q", test.with, fault, result.Hints, err, test.id, test.text)
+		}
+	}
+}
+
+func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
+	for _, ids := range [][]string{nil, {"shrink-at-limit"}} {
+		rules := gradertest.RulesWith(t, ids...)
+		options := grader.Options{Limits: runner.DefaultLimits()}
+		plain := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
+		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, grader.Program{}, options, nil)
+		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
+			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, noisy.IOError, err)
+		}
+		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) ||
+			ids != nil && !reflect.DeepEqual(noisy.Examples(), plain.Examples()) {
+			t.Errorf("%v: the mistakes are %+v, but %+v without the debug print", ids, noisy.Mistakes, plain.Mistakes)
+		}
+		if right := strings.Contains(noisy.IOError.Hint, "other lines are right"); right != (ids == nil) {
+			t.Errorf("%v: the hint is %q", ids, noisy.IOError.Hint)
+		}
+	}
+}

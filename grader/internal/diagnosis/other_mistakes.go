@@ -1,0 +1,97 @@
+package diagnosis
+
+import (
+	"slices"
+
+	"isrgrade/cases"
+	"isrgrade/grader/internal/analysis/stored"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
+	"isrgrade/grader/result"
+	"isrgrade/reference"
+)
+
+// A MistakeExample is the shortest trace of a mistake, with the replies that the mistake gives.
+type MistakeExample struct {
+	trial.Case
+	right, wrong []string // in the handout's format
+	// Hides reports whether the mistake would make up for the program's named mistakes on a trace.
+	Hides func(*cases.Trace) bool
+}
+
+// OtherMistakes returns the stored example of each mistake that a result does not name. It leaves out the missing rules
+// of the stages after the first failed one, which a fix of an earlier stage may well bring to light.
+func (x *Exercise) OtherMistakes(r result.Result) (all []MistakeExample) {
+	for entry, mistake := range x.exercise.Catalogue {
+		isNamed := slices.ContainsFunc(r.Mistakes, func(claim result.Claim) bool { return claim.ID == mistake.ID })
+		if isNamed && !r.FailedHiddenCase() || x.Engine().Entries[entry].Unwritten > r.NextStage {
+			continue
+		}
+		// The traces are embedded, and a test checks that they can be read.
+		trace, _ := stored.Shortest(&x.exercise.Track, reference.Mutation{Entry: entry})
+		if trace == nil {
+			continue
+		}
+		all = append(all, MistakeExample{
+			Case:  newExperimentCase(trace, trial.Visible),
+			right: x.Engine().Lines(nil, trace),
+			wrong: x.Engine().Lines(mistakesearch.Hypothesis{{Entry: entry}}, trace),
+			Hides: x.hides(entry, r.SimulatedMistakes()),
+		})
+	}
+	return all
+}
+
+func (x *Exercise) hides(entry int, named []result.Claim) func(*cases.Trace) bool {
+	engine := x.Engine()
+	return func(trace *cases.Trace) bool {
+		return slices.ContainsFunc(named, func(claim result.Claim) bool {
+			made := mistakesearch.Hypothesis{{Entry: engine.Find(claim.ID), Way: claim.Way}}
+			return engine.Compatible(entry, made[0].Entry) && engine.Shows(made, trace) &&
+				!engine.Shows(made.With(mistakesearch.Mutation{Entry: entry}), trace)
+		})
+	}
+}
+
+// ShowsIn reports whether a program's output for the trace has the mistake. If that only changes some values, just
+// those are compared, so that another fault of the program does not hide it.
+func (m MistakeExample) ShowsIn(output []byte) bool { return m.agrees(output, m.wrong, m.right) }
+
+// IsNewIn reports whether an edit has brought in the mistake that its output shows, given the output of the unedited
+// program. If the edit also changes an earlier reply, the unedited program may just not have reached the situation.
+func (m MistakeExample) IsNewIn(edited, unedited []byte) bool {
+	same := 0
+	for same < min(len(m.right), len(m.wrong)) && m.right[same] == m.wrong[same] {
+		same++
+	}
+	earlier := func(output []byte) []string {
+		replies := m.repliesIn(output)
+		return replies[:min(same, len(replies))]
+	}
+	return m.agrees(unedited, m.right, m.wrong) && slices.Equal(earlier(edited), earlier(unedited))
+}
+
+func (m MistakeExample) repliesIn(output []byte) []string {
+	run := trial.Run{Case: m.Case}
+	run.Judge(output, false /* strict */)
+	return run.ReadReplies()
+}
+
+// agrees reports whether the output has the replies in want wherever they differ from those in other.
+func (m MistakeExample) agrees(output []byte, want, other []string) bool {
+	replies := m.repliesIn(output)
+	if len(other) != len(want) || len(replies) != len(want) {
+		return slices.Equal(replies, want)
+	}
+	for i, line := range want {
+		fields := trial.DifferingFields(other[i], line)
+		if len(fields) == 0 && other[i] != line && replies[i] != line {
+			return false
+		}
+		got, wanted := trial.FieldValues(replies[i]), trial.FieldValues(line)
+		if slices.ContainsFunc(fields, func(name string) bool { return got[name] != wanted[name] }) {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,168 @@
+package diagnosis
+
+import (
+	"context"
+
+	"isrgrade/grader/internal/analysis/hints"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
+)
+
+// diagnose takes the phases of the diagnosis in order, and records their results in f.
+func (s *subject) diagnose(ctx context.Context, f *findings) error {
+	// A program that passes every case may still fail a longer trace.
+	if s.passed() {
+		if err := s.tryFurtherTraces(ctx, f); err != nil {
+			return err
+		}
+		return s.finishExamples(ctx, f)
+	}
+	// 1. Look for one cause of all failures: faults of output, an absent header line, known mistakes that reproduce
+	// every run, output that varies, or the size of the input.
+	search, err := s.findSoleCause(ctx, f)
+	if err != nil {
+		return err
+	}
+	if f.coverage.endsSearch() {
+		return s.finishExamples(ctx, f)
+	}
+	// 2. Name the mistakes and the broken rules, and find a trace for each.
+	if err := s.nameFaults(ctx, search, f); err != nil {
+		return err
+	}
+	// 3. Describe what is left: a hang, the stage to write next, the unexplained failures, what their inputs share,
+	// and a crash.
+	if err := s.describeUnexplained(ctx, f); err != nil {
+		return err
+	}
+	// 4. Make the traces easy to read, mark a suspect step, name the mistakes that their effect defines, and rerun the
+	// trace of the previous check. Coming last, these runs affect no search.
+	return s.finishExamples(ctx, f)
+}
+
+func (s *subject) tryFurtherTraces(ctx context.Context, f *findings) (err error) {
+	if f.counterexample, f.risks, err = s.tryUnscored(ctx); err != nil || f.counterexample == nil {
+		return err
+	}
+	if f.size, f.coverage, err = s.findSizeFault(ctx); err != nil || f.coverage == bySize {
+		return err
+	}
+	f.condition, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size)
+	return err
+}
+
+// findSoleCause returns the state of the search for mistakes, which nameFaults continues.
+func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistakeSearch, err error) {
+	if s.runs, s.Tolerance, f.coverage = s.overlookOutputFaults(ctx); f.coverage == byOutputFaults {
+		f.counterexample, err = s.reduceSmallest(ctx, s.runs)
+		return search, err
+	}
+	s.usableRuns = s.UsableRuns(s.runs)
+	s.reserve(s.runsForRules()) // so that the search leaves runs for judgeProgram
+	if f.absentHeader, err = s.findAbsentHeader(ctx, s.runs); err != nil {
+		return search, err
+	}
+	if f.absentHeader != nil {
+		s.releaseReserved() // no rule will be judged
+	} else if search, err = s.searchCatalogue(ctx); err != nil || search.verdict.Certain {
+		return search, err
+	}
+	if f.flaky, err = s.findFlaky(ctx, s.runs); err != nil {
+		return search, err
+	}
+	if f.flaky != nil {
+		f.coverage = byVaryingOutput
+		return search, nil
+	}
+	f.size, f.coverage, err = s.findSizeFault(ctx)
+	return search, err
+}
+
+func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findings) (err error) {
+	if f.absentHeader != nil { // most runs then say nothing about the rules
+		f.explanation, err = s.withTestedMistakes(ctx, f.explanation)
+		return err
+	}
+	if f.explanation, err = s.nameMistakes(ctx, search); err != nil {
+		return err
+	}
+	f.hints = s.exactHints(ctx, f.coverage)
+	f.general = append(f.general, s.absentHeaderBeside(f.explanation)...)
+	s.releaseReserved()
+	if f.rules, err = s.judgeProgram(ctx, f.coverage, f.size); err != nil {
+		return err
+	}
+	if f.explanation, err = s.withFaultTraces(ctx, f.explanation); err != nil {
+		return err
+	}
+	if f.explanation, err = s.withTestedMistakes(ctx, f.explanation); err != nil {
+		return err
+	}
+	f.rules, err = s.withCauses(ctx, f.rules, f.explanation)
+	return err
+}
+
+func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err error) {
+	runs := f.size.within(s.runs)
+	if f.hung, err = s.findHang(ctx, runs); err != nil {
+		return err
+	}
+	if f.hung != nil {
+		f.hints = new(hints.For(withRun(s.Runs, *f.hung), s.Folder))
+	}
+	if !anyBroken(f.rules) {
+		hasIOError := f.absentHeader != nil || s.Scored.IOError != nil
+		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, hasIOError, runs); err != nil {
+			return err
+		}
+	}
+	if f.absentHeader == nil {
+		f.residual = s.findResidual(ctx, f.explanation, runs)
+	}
+	if f.firstExample() == nil && f.counterexample == nil {
+		if f.counterexample, err = s.reduceSmallest(ctx, runs); err != nil {
+			return err
+		}
+	}
+	if f.step != nil { // the other failures are due to the stages that are not written yet
+		return nil
+	}
+	if f.residual, err = s.withResidualTrace(ctx, f.residual, s.shownFaults(f.explanation), f.size, f.counterexample); err != nil {
+		return err
+	}
+	f.condition, err = s.findCondition(ctx, f.explanation, s.runs, f.size)
+	if err != nil {
+		return err
+	}
+	var wrongReply *trial.Run
+	f.crash, wrongReply, err = s.describeCrash(ctx, runs, s.shownFaults(f.explanation), f.counterexample)
+	if wrongReply != nil && f.counterexample != nil && f.counterexample.Verdict == result.RunTimeError {
+		f.counterexample, err = s.reduce(ctx, wrongReply, s.exercise.Open.Fair, nil)
+	}
+	return err
+}
+
+func (s *subject) finishExamples(ctx context.Context, f *findings) (err error) {
+	if f.coverage == byVaryingOutput { // another run would prove nothing
+		return nil
+	}
+	if f.coverage != bySize {
+		if err := s.renumberExamples(ctx, f.diagnosis(), f.named); err != nil {
+			return err
+		}
+	}
+	if f.rules, err = s.withRuleExamples(ctx, f.rules); err != nil {
+		return err
+	}
+	if example := f.symptomExample(); example != nil {
+		example.Suspect = s.findSuspectStep(ctx, example, s.shownFaults(f.explanation))
+	}
+	if err := s.nameEffects(ctx, f); err != nil {
+		return err
+	}
+	if err := s.markDecidingNotes(f); err != nil {
+		return err
+	}
+	f.lastFindingIsGone, err = s.recheckLastFinding(ctx)
+	return err
+}

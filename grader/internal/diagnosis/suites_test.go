@@ -1,0 +1,96 @@
+package diagnosis_test
+
+import (
+	"slices"
+	"sync"
+	"testing"
+
+	"isrgrade/cases/gen"
+	"isrgrade/cases/tracks"
+	"isrgrade/grader"
+	"isrgrade/grader/internal/diagnosis"
+	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
+	"isrgrade/grader/result"
+	"isrgrade/runner"
+)
+
+// The tests of package explain_test grade simulated programs with package grader, and check the findings in the result.
+
+const totalPoints result.Points = 100_00 // in hundredths
+
+// A testSuite is a suite together with what the tests need to predict its findings.
+type testSuite struct {
+	*grader.Suite
+	exercise *gen.Exercise
+	cases    []trial.Case
+	analyzed *diagnosis.Exercise
+}
+
+func (s *testSuite) engine() *mistakesearch.Engine { return s.analyzed.Engine() }
+
+func newSuite(exercise *gen.Exercise, parts []grader.Part) (_ *testSuite, err error) {
+	s := &testSuite{exercise: exercise}
+	for _, part := range parts {
+		for _, c := range part.Cases {
+			s.cases = append(s.cases, trial.NewCase(c))
+		}
+	}
+	if s.Suite, err = grader.NewSuite(exercise, parts); err != nil {
+		return nil, err
+	}
+	s.analyzed = diagnosis.NewExercise(exercise)
+	return s, nil
+}
+
+// makeSuites builds each track's suite of built-in cases once, so that the tests share its caches.
+var makeSuites = sync.OnceValues(func() (suites []*testSuite, _ error) {
+	for _, exercise := range tracks.Exercises() {
+		found, err := exercise.BuiltIn()
+		if err != nil {
+			return nil, err
+		}
+		suite, err := newSuite(&exercise, grader.StageParts(&exercise.Track, found))
+		if err != nil {
+			return nil, err
+		}
+		suites = append(suites, suite)
+	}
+	return suites, nil
+})
+
+// forEachTrack runs test as a subtest for each track's suite.
+func forEachTrack(t *testing.T, test func(*testing.T, *testSuite)) {
+	t.Helper()
+	suites, err := makeSuites()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, suite := range suites {
+		t.Run(suite.exercise.ID, func(t *testing.T) { test(t, suite) })
+	}
+}
+
+// builtInSuite returns the suite of the track isr.
+func builtInSuite(t testing.TB) *testSuite {
+	t.Helper()
+	suites, err := makeSuites()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return suites[slices.IndexFunc(suites, func(s *testSuite) bool { return s.exercise.ID == "isr" })]
+}
+
+func gradeProgram(t testing.TB, suite *testSuite, program runner.Runner) result.Result {
+	t.Helper()
+	return gradeWith(t, suite, program, grader.Options{Limits: runner.DefaultLimits()})
+}
+
+func gradeWith(t testing.TB, suite *testSuite, program runner.Runner, options grader.Options) result.Result {
+	t.Helper()
+	r, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: "test"}, options, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}

@@ -1,0 +1,178 @@
+//go:build unix
+
+package warm
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"isrgrade/internal/testing/tier"
+	"isrgrade/runner"
+	"isrgrade/runner/driver"
+	"isrgrade/runner/toolchain"
+)
+
+func openRunner(t *testing.T, level runner.Level) runner.Runner {
+	r, err := runner.Open(t.Context(), runner.Options{Level: level})
+	if err != nil {
+		t.Skip(err)
+	}
+	t.Cleanup(func() { r.Close() })
+	return r
+}
+
+func writeFile(t *testing.T, folder, name, text string) string {
+	path := filepath.Join(folder, name)
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return path
+}
+
+// behaviorOf returns what a report can show of a run.
+func behaviorOf(o runner.Outcome) string {
+	if o.ExitCode == 0 {
+		o.Stderr = nil // debug output often has times and addresses
+	}
+	return fmt.Sprintf("%s %d %q %q", o.Ending, o.ExitCode, o.Stdout, o.Stderr)
+}
+
+// compareWithFresh runs a program warm on two inputs. A fresh process is the oracle for each.
+func compareWithFresh(t *testing.T, level runner.Level, launch driver.Launch, spec runner.Spec, want int) {
+	r := openRunner(t, level)
+	session := NewSession(t.Context(), Hosts{First: openRunner(t, level), Level: r.Confinement().Level}, launch, spec, runner.Limits{})
+	// A busy machine must not make a server fail. Only an endless program needs the short limits.
+	if want > 0 {
+		session.startTimeout, session.runTimeout = maxLifetime, maxLifetime
+	}
+	session.servers = session.newPool(false)
+	defer session.Close()
+	for i, input := range []string{"one\n", "two é\n"} {
+		warm, err := session.servers.run([]byte(input))
+		if (err == nil) != (i < want) {
+			t.Fatalf("run %d: the error is %v, want %d warm runs", i, err, want)
+		}
+		if err != nil {
+			return
+		}
+		fresh, err := r.Run(t.Context(), spec, []byte(input), runner.Limits{})
+		if err != nil || behaviorOf(warm) != behaviorOf(fresh) {
+			t.Errorf("run %d: warm %d, %q, %q; fresh %d, %q, %q, %v", i, warm.ExitCode, warm.Stdout, warm.Stderr, fresh.ExitCode, fresh.Stdout, fresh.Stderr, err)
+		}
+	}
+}
+
+// findPython returns a function that builds the spec for running a Python file in a folder.
+func findPython(t *testing.T) func(folder, file string) runner.Spec {
+	found, err := exec.Command("python3", "-c", "import sys; print(sys.executable); print(sys.prefix); print(sys.base_prefix)").Output()
+	if err != nil {
+		t.Skipf("needs python3: %v", err)
+	}
+	python := strings.Split(strings.TrimSpace(string(found)), "\n")
+	return func(folder, file string) runner.Spec {
+		spec := pythonSpec(python[0], file, "--flag")
+		spec.Read = []string{folder, python[1], python[2]}
+		return spec
+	}
+}
+
+func TestIntegrationServerWorksAtEveryLevel(t *testing.T) {
+	tier.Integration(t)
+	command, folder := findPython(t), t.TempDir()
+	spec := command(folder, writeFile(t, folder, "main.py", "print(input())"))
+	for _, level := range runner.Levels() {
+		t.Run(level.String(), func(t *testing.T) { compareWithFresh(t, level, pythonLaunch(spec), spec, 2) })
+	}
+}
+
+func TestIntegrationPythonChildrenBehaveLikeFreshProcesses(t *testing.T) {
+	tier.Integration(t)
+	command := findPython(t)
+	tests := []struct {
+		name, source string
+		beside       string // a module next to the program
+		warm         int    // how many of two runs are warm
+	}{
+		{"main", "import sys, __main__\nprint(__name__, __file__, sys.argv, sys.path, sorted(vars(__main__)), hash('a'), input())", "", 2},
+		{"atexit", "import atexit, os\natexit.register(print, 'c')\natexit.register(os.write, 1, b'b')\nprint(input())", "", 2},
+		{"os.write", "import os\nprint('late')\nos.write(1, os.read(0, 99))\nprint(os.open('/dev/null', 0))", "", 2},
+		{"sys.exit", "import sys\nprint(input())\nsys.exit(3)", "", 2},
+		{"sys.exit(main())", "import sys\nsys.exit(print(input()))", "", 2},
+		{"sys.exit with a float", "import sys\nsys.exit(0.0)", "", 2},
+		{"exception and an unclosed file", "out = open(1, 'w')\nout.write(input())\n1 / 0", "", 2},
+		{"exception and a destructor", "class A:\n  def __del__(self): print('end')\ndef f(a): 1 / 0\nf(A())", "", 2},
+		{"os._exit", "import os\nprint(input())\nos._exit(0)", "", 2},
+		{"exception", "def f(): 1 / 0\nprint(input())\ntry: f()\nfinally: [][0]", "", 2},
+		{"unclosed files", "out = open(1, 'w')\ndef f(): pass\nout.write(open(0).read())", "", 2},
+		{"destructor", "class A:\n  def __del__(self): print(text)\na, text = A(), input()", "", 2},
+		{"cached globals", "import typing\nclass A:\n  def __del__(self): print('end')\na: typing.List[A] = A()", "", 2},
+		{"closed stdout", "import sys\nprint(input())\nsys.stdout.close()", "", 2},
+		{"thread", "import threading\nthreading.Timer(0.01, lambda: print(input())).start()", "", 2},
+		{"annotations", "import dataclasses\n@dataclasses.dataclass\nclass A:\n  x: int\nprint(dataclasses.fields(A)[0].type)", "", 2},
+		{"module state", "import helper, json\njson.n = getattr(json, 'n', 0) + helper.one\nprint(json.n)", "helper.py", 2},
+		{"shadowed module", "import json\nprint(json.one)", "json.py", 0},
+		{"file left behind", "import os\nprint(os.listdir())\nopen('state', 'w')", "", 1},
+		{"process", "import os\nos.system('true')", "", 0},
+		{"spawned pool", "import multiprocessing as m\nif __name__ == '__main__': m.get_context('spawn').Pool(1).close()", "", 0},
+		{"endless loop", "while True: pass", "", 0},
+		{"sleep", "import time\ntime.sleep(99)", "", 0},
+	}
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			folder := t.TempDir()
+			if test.beside != "" {
+				writeFile(t, folder, test.beside, "one = 1")
+			}
+			spec := command(folder, writeFile(t, folder, "main.py", test.source))
+			compareWithFresh(t, runner.LevelAuto, pythonLaunch(spec), spec, test.warm)
+		})
+	}
+}
+
+func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
+	tier.Integration(t)
+	if _, err := exec.LookPath("javac"); err != nil {
+		t.Skipf("needs javac: %v", err)
+	}
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	tests := []struct {
+		name, body string
+		warm       int
+	}{
+		{"Static", `System.out.println(++count + args[0] + new Scanner(System.in).nextLine());`, 2},
+		{"Unflushed", `System.out.println(1); System.out.write('a'); new PrintWriter(System.out).print(2);`, 2},
+		{"Closed", `System.out.println(1); System.in.close(); System.out.close(); System.out.println(2);`, 2},
+		{"Threads", `new Timer().schedule(new TimerTask() { public void run() { System.out.println(1); throw new Error(); } }, 50);`, 2},
+		{"Crash", `System.out.println(1); Integer.parseInt(new Scanner(System.in).next());`, 2},
+		{"LeftFile", `System.out.println(new File("state").createNewFile());`, 1},
+		{"Exit", `System.exit(0);`, 0},
+		{"Descriptor", `new FileOutputStream(FileDescriptor.out).write('a');`, 0},
+		{"Daemon", `new Timer(true);`, 0},
+		{"MapOf", `Map.of(1, 2, 3, 4);`, 0},
+		{"SetOf", `Set.of(1, 2);`, 0},
+		{"SetCopy", `Set.copyOf(List.of(1, 2));`, 0},
+		{"ListOf", `Map<Integer, Integer> m = new HashMap<>(); m.keySet().removeAll(List.of(1, 2));`, 2},
+	}
+	source := "import java.io.*; import java.util.*; class Main { public static void main(String[] args) {} }\n"
+	for _, test := range tests {
+		source += "class " + test.name + " { static int count; public static void main(String[] args) throws Exception { " + test.body + " } }\n"
+	}
+	submission := toolchain.Submission{Path: writeFile(t, t.TempDir(), "Main.java", source)}
+	prepared, err := toolchain.Prepare(t.Context(), openRunner(t, runner.LevelAuto), submission, toolchain.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer prepared.Close()
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			spec, launch := prepared.Spec, prepared.Launch
+			launch.Main, launch.Args, launch.IsGrade = test.name, []string{"--flag"}, true
+			spec.Argv = launch.Argv()
+			compareWithFresh(t, runner.LevelAuto, launch, spec, test.warm)
+		})
+	}
+}

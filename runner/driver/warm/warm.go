@@ -1,0 +1,214 @@
+// Package warm avoids starting a program's runtime for each input. It keeps a server, which is Python,
+// Node.js or a JVM, running in the sandbox. For each input, Python forks a child, Node.js makes a new context, and the JVM
+// uses a new class loader. Such a run is called warm.
+//
+// A warm run can give a different result than a fresh process. The caller therefore repeats the important runs in fresh
+// processes, and grades the program again if a result differs.
+//
+// A secret input is one that must not leak to other runs, such as a hidden case; see runner.Spec.Secret. A server's
+// memory may retain earlier inputs. So a server that has run a secret input runs only secret inputs, and servers for
+// secret inputs never exist at the same time as servers for other inputs.
+package warm
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"reflect"
+	"sync"
+	"time"
+
+	"isrgrade/internal/debuglog"
+	"isrgrade/runner"
+	"isrgrade/runner/driver"
+)
+
+var errNearLimit = errors.New("the run used more than half of a limit")
+
+// Session manages the warm runs of one program, in which a long-lived server runs the program on many inputs. Once a
+// server fails, the session starts a fresh process for each run instead. A nil Session is valid, and always uses fresh
+// processes.
+type Session struct {
+	spec    runner.Spec
+	limits  runner.Limits
+	newPool func(secret bool) *pool
+	// A server that needs longer than this to start, or to run one input, has failed.
+	startTimeout, runTimeout time.Duration
+
+	mutex       sync.Mutex
+	servers     *pool // nil until a run needs a server, and after Close
+	secret      bool  // whether the latest input was secret; the current servers run only inputs of that kind
+	secretEnded bool  // EndSecretRuns was called, so secret inputs run in fresh processes
+	failed      bool  // a server has failed, so all further inputs run in fresh processes
+	// ranWarm has an entry for each input that was run or excluded. The value is true if the input had a warm run.
+	ranWarm map[string]bool
+}
+
+// NewSession returns a session whose servers will run in hosts, or nil if the program cannot be
+// run warm. The caller closes the session.
+func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec runner.Spec, limits runner.Limits) *Session {
+	var command driver.ServerCommand
+	if launch.Warm != nil && !spec.Secret {
+		command = launch.Warm(launch, spec)
+	}
+	if command == nil {
+		debuglog.Fallback(ctx, "warm runs", "they need `node FILE`, `java -cp FOLDER CLASS` or, except on Windows, `python FILE`")
+		return nil
+	}
+	session := &Session{spec: spec, limits: limits, ranWarm: map[string]bool{}}
+	session.startTimeout, session.runTimeout = startTimeout, runTimeout
+	session.newPool = func(secret bool) *pool {
+		return newPool(ctx, hosts, func(host runner.Runner) (*server, error) {
+			defer debuglog.Phase(ctx, "start warm driver")()
+			serverSpec, err := command(ctx, host, writableFolders(hosts.Level))
+			if err != nil {
+				return nil, err
+			}
+			serverSpec.Secret = secret
+			return startServer(ctx, host, serverSpec, limits, session.startTimeout, session.runTimeout)
+		})
+	}
+	return session
+}
+
+// writableFolders lists, separated by colons, the temporary folders that a program can write to at the given
+// confinement level. A fresh process finds them empty, so a server must check that no warm run leaves files there.
+func writableFolders(level runner.Level) string {
+	if level == runner.LevelFull {
+		return ".:/tmp:/dev/shm"
+	}
+	return "."
+}
+
+// Wrap returns a replacement for each of the given runners. A replacement runs the session's program in a server if it
+// can, and otherwise passes the run on to the original runner. The caller must not run secret and non-secret inputs
+// (see runner.Spec.Secret) at the same time, because switching between the two kinds stops the servers.
+func (s *Session) Wrap(fresh []runner.Runner) []runner.Runner {
+	if s == nil {
+		return fresh
+	}
+	wrapped := make([]runner.Runner, len(fresh))
+	for i := range fresh {
+		wrapped[i] = &sessionRunner{Runner: fresh[i], session: s}
+	}
+	return wrapped
+}
+
+// RanWarm reports whether the program was run on the input in a server, rather than only in fresh processes.
+func (s *Session) RanWarm(input []byte) bool {
+	if s == nil {
+		return false
+	}
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	return s.ranWarm[string(input)]
+}
+
+// Exclude makes every run of the given input use a fresh process instead of a server. Call it before the input is run.
+func (s *Session) Exclude(input []byte) {
+	if s == nil {
+		return
+	}
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.ranWarm[string(input)] = false
+}
+
+// EndSecretRuns stops the servers if they have run secret inputs, such as hidden cases. Later runs of secret inputs use
+// fresh processes.
+func (s *Session) EndSecretRuns() {
+	if s == nil {
+		return
+	}
+	s.secretEnded = true
+	if s.secret {
+		s.Close()
+	}
+}
+
+// Close stops the session's servers. It must not be called while a run is in progress.
+func (s *Session) Close() {
+	if s != nil && s.servers != nil {
+		s.failed = s.servers.close()
+		s.servers = nil
+	}
+}
+
+// try runs the program on an input in a server. It reports false if the caller must use a fresh process instead:
+// because no server may run the input, the server failed, or the run came close to a limit.
+func (s *Session) try(ctx context.Context, input []byte, secret bool, limits runner.Limits) (runner.Outcome, bool) {
+	servers := s.serversFor(input, secret)
+	if servers == nil {
+		return runner.Outcome{}, false
+	}
+	outcome, err := servers.run(input)
+	if err != nil {
+		return runner.Outcome{}, false // the pool has logged why
+	}
+	if !wellWithin(outcome, limits) || outcome.Wall > cmp.Or(limits.CPU, runner.DefaultLimits().CPU) {
+		debuglog.Fallback(ctx, "warm run", errNearLimit)
+		return runner.Outcome{}, false
+	}
+	if secret {
+		// The server has seen other secret inputs, which the program could leak through its standard error.
+		outcome.Stderr = nil
+	}
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	s.ranWarm[string(input)] = true
+	return outcome, true
+}
+
+// serversFor returns the pool of servers that may run an input, or nil if the input needs a fresh process. The
+// session's first input needs one, so that the caller learns how long a fresh process takes. So does an input that was
+// run before, because the grader repeats an input only to check its result.
+func (s *Session) serversFor(input []byte, secret bool) *pool {
+	s.mutex.Lock()
+	defer s.mutex.Unlock()
+	// Stop the servers when the inputs switch between secret and non-secret. Do so even if this input will get a fresh
+	// process, because that process could pass information to a running server by sending it signals.
+	if secret != s.secret {
+		s.Close()
+		s.secret = secret
+	}
+	wasWarm, seen := s.ranWarm[string(input)]
+	s.ranWarm[string(input)] = wasWarm
+	if seen || len(s.ranWarm) == 1 || s.failed || secret && s.secretEnded {
+		return nil
+	}
+	if s.servers == nil {
+		s.servers = s.newPool(secret)
+	}
+	return s.servers
+}
+
+// WellWithinLimits reports whether a run used at most half of the session's limits on CPU time, memory and standard output,
+// and kept the limit on standard error.
+func (s *Session) WellWithinLimits(o runner.Outcome) bool { return wellWithin(o, s.limits) }
+
+// wellWithin is [Session.WellWithinLimits] for the given limits. The unused half leaves a margin for
+// the overhead of a fresh process.
+func wellWithin(o runner.Outcome, limits runner.Limits) bool {
+	defaults := runner.DefaultLimits()
+	return o.CPU <= cmp.Or(limits.CPU, defaults.CPU)/2 &&
+		o.PeakRSS <= cmp.Or(limits.Memory, defaults.Memory)/2 &&
+		o.StdoutBytes <= cmp.Or(limits.Stdout, defaults.Stdout)/2 &&
+		o.StderrBytes <= cmp.Or(limits.Stderr, defaults.Stderr)
+}
+
+// sessionRunner tries a warm run before it starts a fresh process.
+type sessionRunner struct {
+	runner.Runner
+	session *Session
+}
+
+func (r *sessionRunner) Run(ctx context.Context, spec runner.Spec, input []byte, limits runner.Limits) (runner.Outcome, error) {
+	program := r.session.spec
+	program.Secret = spec.Secret
+	if ctx.Err() == nil && reflect.DeepEqual(spec, program) {
+		if outcome, ok := r.session.try(ctx, input, spec.Secret, limits); ok {
+			return outcome, nil
+		}
+	}
+	return r.Runner.Run(ctx, spec, input, limits)
+}
