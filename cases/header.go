@@ -109,7 +109,7 @@ func (r *Reader) readBrokers(want *reference.HeaderLine, rest []byte) {
 	}
 	for word := range bytes.FieldsSeq(rest) {
 		if len(want.Args) > 1 {
-			separator, minEpoch := want.Args[1].Joint, want.Args[1].Least
+			separator, minEpoch := want.Args[1].Joint, want.Args[1].Min
 			idText, epochText, joined := bytes.Cut(word, []byte(separator))
 			epoch, ok := parseNumber(epochText)
 			if !joined || !ok || epoch < minEpoch {

@@ -116,7 +116,7 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 		return false
 	}
 	numbers := slices.Concat(trace.Config.Numbers, trace.Config.Brokers)
-	commands, simulator := trace.Commands(), trace.Model.NewPlayer()
+	commands, simulator := trace.Commands(), trace.Model.NewSimulator()
 	reference.Play(simulator, &trace.Config, commands, func(i int, _ *reference.Reply) bool {
 		numbers = append(append(numbers, commands[i].Time), commands[i].Args[:]...)
 		return true

@@ -63,7 +63,7 @@ func reproduces(ids []string) string {
 // catalogue.
 func (t *Track) mistakesBehind(files []*caseFile) (allowed, named []string) {
 	add := func(ids []string, mutation reference.Mutation) []string {
-		id, mutant := t.Metadata(mutation.Entry).ID, t.NewPlayer(mutation)
+		id, mutant := t.Metadata(mutation.Entry).ID, t.NewSimulator(mutation)
 		if slices.Contains(ids, id) || slices.ContainsFunc(files, func(f *caseFile) bool { return !f.isReproducedBy(mutant) }) {
 			return ids
 		}
@@ -75,7 +75,7 @@ func (t *Track) mistakesBehind(files []*caseFile) (allowed, named []string) {
 		}
 	}
 	for entry := range t.Catalogue {
-		for variant := range t.Ways[entry] {
+		for variant := range t.Variants[entry] {
 			named = add(named, reference.Mutation{Entry: entry, Variant: variant})
 		}
 	}

@@ -47,7 +47,7 @@ type Reader struct {
 // only in error messages.
 func NewReader(model *reference.Model, file string, in io.Reader) *Reader {
 	return &Reader{
-		model: model, validator: model.NewLedger(), file: file,
+		model: model, validator: model.NewValidator(), file: file,
 		in: bufio.NewReader(inputfile.DecodingReader(in)), next: &Step{}, step: &Step{},
 	}
 }

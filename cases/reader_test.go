@@ -25,12 +25,12 @@ var testGrammar = reference.Grammar{
 		{Name: "CALL", Args: []reference.Arg{
 			{Kind: reference.Broker}, {Kind: reference.Epoch, Joint: "@"}, {Label: "at", Kind: reference.Offset},
 			{Label: "last", Kind: reference.Epoch, Optional: true},
-		}, Example: "t=0 CALL 5@50 at 1", Speaks: true, MostLines: 2},
+		}, Example: "t=0 CALL 5@50 at 1", Speaks: true, MaxLines: 2},
 		{Name: "SEAT", Args: []reference.Arg{{Label: "all", Kind: reference.Brokers}, {Label: "some", Kind: reference.Brokers}},
 			Example: "t=0 SEAT all 5,6 some 6"},
 		{Name: "NAME", Args: []reference.Arg{
 			{Kind: reference.Name}, {Label: "for", Kind: reference.Choice, Words: []string{"0", "1", "ever"}},
-			{Label: "times", Kind: reference.Count, Least: 1},
+			{Label: "times", Kind: reference.Count, Min: 1},
 		}, Example: "t=0 NAME red for ever times 1"},
 		{Name: "ASK", Example: "t=0 ASK", Speaks: true},
 	},

@@ -21,7 +21,7 @@ func (r *Reader) readReply(line []byte) {
 		return
 	}
 	verb := r.model.Grammar.Verbs[r.next.Command.Verb]
-	if maxLines := verb.MostLines; maxLines > 0 && len(r.next.Replies) >= maxLines {
+	if maxLines := verb.MaxLines; maxLines > 0 && len(r.next.Replies) >= maxLines {
 		if maxLines == 1 {
 			r.fail("keep one", "this %s has a second reply", verb.Name)
 			return

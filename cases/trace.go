@@ -136,8 +136,8 @@ func (t *Trace) Title() string {
 	return strings.TrimSpace(t.Intro[0])
 }
 
-// Expected returns the correct output lines of each command. NewPlayer() simulates a correct program.
-func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewPlayer()) }
+// Expected returns the correct output lines of each command. NewSimulator() simulates a correct program.
+func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewSimulator()) }
 
 // RepliesOf returns the lines that a simulated program prints for each command.
 func (t *Trace) RepliesOf(simulator reference.Simulator) [][]string {
@@ -171,7 +171,7 @@ func (t *Trace) Output() []byte {
 }
 
 // WithReplies returns a copy of t with the correct replies.
-func (t *Trace) WithReplies() *Trace { return t.WithRepliesOf(t.Model.NewPlayer()) }
+func (t *Trace) WithReplies() *Trace { return t.WithRepliesOf(t.Model.NewSimulator()) }
 
 // WithRepliesOf returns a copy of t with the replies of a simulated program.
 func (t *Trace) WithRepliesOf(simulator reference.Simulator) *Trace {

@@ -30,8 +30,6 @@ type Track struct {
 	// Editions holds every edition of the built-in cases, the oldest first. It is nil if they never changed. Files and
 	// FairFiles are those of the newest, unless the track comes from [Track.InEdition].
 	Editions []Edition
-	// Deprecated: The diagnosis chooses its own traces, and ignores Probes.
-	Probes fs.FS
 	// Scenes names the built-in cases that the playground offers as examples.
 	Scenes  []string
 	Buttons []Button // the playground's buttons

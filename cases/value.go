@@ -66,7 +66,7 @@ func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 		return r.parseName(word)
 	default:
 		n, ok := parseNumber(word)
-		return n, ok && n >= arg.Min()
+		return n, ok && n >= arg.Min
 	}
 }
 
@@ -143,6 +143,6 @@ func adviceFor(arg *reference.Arg, example string) string {
 	case reference.Brokers:
 		return "list ids of brokers, each once" + asInExample
 	default:
-		return "give a number " + strings.Replace(numberForm, "from 0", "from "+strconv.FormatInt(arg.Least, 10), 1) + asInExample
+		return "give a number " + strings.Replace(numberForm, "from 0", "from "+strconv.FormatInt(arg.Min, 10), 1) + asInExample
 	}
 }

@@ -83,7 +83,7 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	isEvidence := func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }
 	known := g.suite.analyzed.ClosestMistakes(lists.Filter(g.suite.analyzed.UsableRuns(runs), isEvidence))
 	return slices.DeleteFunc(failures, func(i int) bool {
-		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Set, runs[i].Trace))
+		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Hypothesis, runs[i].Trace))
 	})
 }
 

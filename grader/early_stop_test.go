@@ -18,7 +18,7 @@ import (
 // The options for grading a class and for a student's interactive check.
 var (
 	batchOptions       = Options{Limits: runner.DefaultLimits()}
-	interactiveOptions = Options{Limits: runner.DefaultLimits(), MostTimeouts: 2}
+	interactiveOptions = Options{Limits: runner.DefaultLimits(), MaxTimeouts: 2}
 )
 
 func gradeWith(t *testing.T, options Options, runners ...runner.Runner) result.Result {

@@ -48,7 +48,7 @@ func ExampleSuite_Grade() {
 	}
 
 	mistake := reference.Mutation{Entry: exercise.Find("shrink-at-limit")}
-	mutant := simulated{&exercise.Track, exercise.NewPlayer(mistake)}
+	mutant := simulated{&exercise.Track, exercise.NewSimulator(mistake)}
 	options := grader.Options{Limits: runner.DefaultLimits()}
 	result, err := suite.Grade(context.Background(), []runner.Runner{mutant}, grader.Program{}, options, nil)
 	if err != nil {

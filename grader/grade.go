@@ -71,8 +71,8 @@ func (o Options) stopReason(runs []trial.Run, err error) string {
 		return "it was interrupted"
 	case o.FailFast:
 		return "of the first failure (--fail-fast)"
-	case o.MostTimeouts > 0:
-		return fmt.Sprintf("%d cases ran into %s; --all runs everything", o.MostTimeouts, limit)
+	case o.MaxTimeouts > 0:
+		return fmt.Sprintf("%d cases ran into %s; --all runs everything", o.MaxTimeouts, limit)
 	default:
 		return fmt.Sprintf("each of the first %d cases ran into %s", o.HopelessAfter, limit)
 	}

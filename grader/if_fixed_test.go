@@ -110,7 +110,7 @@ func measureWith(t *testing.T, suite *Suite, fault outputFault, mistakes ...refe
 
 func measureWithMishap(t *testing.T, suite *Suite, fault outputFault, m mishap,
 	mistakes ...reference.Mutation) result.Result {
-	program := faultyProgram{nil, suite, suite.exercise.NewPlayer(mistakes...), regexp.MustCompile(fault.pattern), fault, m}
+	program := faultyProgram{nil, suite, suite.exercise.NewSimulator(mistakes...), regexp.MustCompile(fault.pattern), fault, m}
 	r, err := suite.Measure(t.Context(), []runner.Runner{program}, Program{}, Options{ForInstructor: true})
 	if err != nil {
 		t.Fatal(err)
@@ -143,7 +143,7 @@ func suitesOfAllExercises(t *testing.T) map[string]*Suite {
 func scoreByHand(suite *Suite, penalty result.Points, m mishap, mistakes ...reference.Mutation) result.Points {
 	var passed, withAnyStatus result.Points
 	for _, c := range suite.cases {
-		replies := slices.Concat(c.Trace.RepliesOf(suite.exercise.NewPlayer(mistakes...))...)
+		replies := slices.Concat(c.Trace.RepliesOf(suite.exercise.NewSimulator(mistakes...))...)
 		outcome := runner.Outcome{Ending: runner.Exited}
 		if m != nil && len(c.Input)%3 == 0 {
 			replies, outcome = m(replies)

@@ -53,8 +53,8 @@ func (s *Suite) recomputeCosts(claims []result.Claim, failed []*trial.Case) ([]r
 		if entry < 0 {
 			return nil, fmt.Errorf("rescore a result: unknown mistake %s", claims[i].ID)
 		}
-		// A mistake can have several variants. The field Way says which of them the program has.
-		mistake := mistakesearch.Hypothesis{{Entry: entry, Way: claims[i].Way}}
+		// A mistake can have several variants. The field Variant says which of them the program has.
+		mistake := mistakesearch.Hypothesis{{Entry: entry, Variant: claims[i].Variant}}
 		claims[i].Costs = 0
 		for _, c := range failed {
 			if engine.Shows(mistake, c.Trace) { // the mistake changes the output

@@ -37,30 +37,28 @@ type Options struct {
 	Limits   runner.Limits
 	Strict   bool // require the exact output format, even in line ends and blanks
 	FailFast bool // stop at the first case that fails
-	// MostTimeouts is the maximum number of timeouts, after which grading stops; 0 means no limit.
+	// MaxTimeouts is the maximum number of timeouts, after which grading stops; 0 means no limit.
 	// Skipped cases get no points.
-	MostTimeouts int
-	// Deprecated: StageByStage has no effect. An unfinished program may pass cases of any stage.
-	StageByStage bool
+	MaxTimeouts int
 	// Tell, if not nil, reports progress: it is called with a short description of each phase.
-	Tell func(phase string) `json:"-"`
+	Tell func(phase string)
 	// Warn, if not nil, receives a sentence that explains why grading takes long.
-	Warn func(text string) `json:"-"`
+	Warn func(text string)
 	// Scored, if not nil, receives the result as soon as the points are known, before the diagnosis. [Suite.Grade]
 	// calls it only for a failing program.
-	Scored func(result.Result) `json:"-"`
+	Scored func(result.Result)
 	// HopelessAfter stops grading if this many cases have run and all reached the limit on time or on output; 0 means never.
 	// If it is set, a program with an endless loop also gets a short time limit in most small cases.
 	HopelessAfter int
 	// UntilTimeout stops at the first case that reaches the time limit.
-	UntilTimeout bool `json:"-"`
+	UntilTimeout bool
 	// PairVariations runs each hidden variation directly after the visible case that it varies. If a deadline cuts grading
 	// short, the program then loses visible and hidden cases in equal measure; otherwise the result is unaffected. Pairing is
 	// slow, because the cases get no warm runs and use one runner at a time, so set it only if there is a deadline.
-	PairVariations bool `json:"-"`
+	PairVariations bool
 	// DiagnoseVisibleOnly derives the hints and the diagnosis from the visible cases alone, so that they say
 	// nothing about the hidden ones. It does not change the points.
-	DiagnoseVisibleOnly bool `json:"-"`
+	DiagnoseVisibleOnly bool
 	// ExperimentRuns and ExperimentTime limit the extra runs that diagnose a failed program; 0 means
 	// 400 runs and five minutes. The findings depend on timing only if ExperimentTime is reached
 	// first, which sets Result.EndedByClock.
@@ -70,25 +68,25 @@ type Options struct {
 	// the first case of each kind of failure.
 	EvidenceForAll bool
 	// ScoreOnly skips the diagnosis of a program that fails a case.
-	ScoreOnly bool `json:"-"`
+	ScoreOnly bool
 	// DiffOnly skips every diagnosis, and keeps the whole diff of every failed case.
-	DiffOnly bool `json:"-"`
+	DiffOnly bool
 	// Local marks the program as the user's own, so hints may name files on this machine.
-	Local bool `json:"-"`
+	Local bool
 	// Warm and OpenWarm enable warm runs, in which one Python interpreter or JVM is kept running for many cases. Each such
 	// process needs a runner of its own, which must not share a [runner.Gate] with the ordinary runners. Warm is the runner
 	// for the first process. OpenWarm opens a runner for each further process, and grading closes those runners. Either may be
 	// nil.
-	Warm     runner.Runner                 `json:"-"`
-	OpenWarm func() (runner.Runner, error) `json:"-"`
+	Warm     runner.Runner
+	OpenWarm func() (runner.Runner, error)
 	// IsGrade says that the result is stored or handed out as a grade. A program then gets no warm runs if its output may
 	// depend on a random choice that the runtime makes once at startup, such as the iteration order of Java's Set.of.
-	IsGrade bool `json:"-"`
+	IsGrade bool
 	// ForInstructor adds what only an instructor is shown: Result.ScoreIfFixed and Result.SoleFault.
-	ForInstructor bool `json:"-"`
+	ForInstructor bool
 	// LastFinding is the first finding in the report of the previous check, if there was one. The diagnosis runs its trace
 	// again, so that the new report can say whether that fault is fixed.
-	LastFinding result.FirstFinding `json:"-"`
+	LastFinding result.FirstFinding
 
 	waiter *waiter
 }
@@ -100,7 +98,7 @@ func (o Options) WithoutWarmRuns() Options {
 }
 
 func (o Options) withoutEarlyStop() Options {
-	o.FailFast, o.MostTimeouts, o.HopelessAfter, o.UntilTimeout = false, 0, 0, false
+	o.FailFast, o.MaxTimeouts, o.HopelessAfter, o.UntilTimeout = false, 0, 0, false
 	return o
 }
 
@@ -145,8 +143,8 @@ func runCase(ctx context.Context, r runner.Runner, program Program, c trial.Case
 func runProgram(
 	ctx context.Context, r runner.Runner, spec runner.Spec, input []byte, options Options,
 ) (runner.Outcome, runner.Limits, error) {
-	// MostTimeouts and Patience are both set only in an interactive check.
-	userIsWaiting := options.MostTimeouts > 0 && options.Limits.Patience > 0
+	// MaxTimeouts and Patience are both set only in an interactive check.
+	userIsWaiting := options.MaxTimeouts > 0 && options.Limits.Patience > 0
 	if userIsWaiting && options.Limits.Linger == 0 {
 		return options.waiter.run(ctx, r, spec, input, options)
 	}

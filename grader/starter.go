@@ -54,7 +54,7 @@ func (s *Suite) newStarter() reference.Simulator {
 			mutations = append(mutations, reference.Mutation{Entry: entry})
 		}
 	}
-	return s.exercise.NewPlayer(mutations...)
+	return s.exercise.NewSimulator(mutations...)
 }
 
 // isStarter reports whether a program's replies in all visible cases are those of the track's starter,

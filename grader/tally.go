@@ -37,7 +37,7 @@ func newTally(options Options) *tally {
 func (t *tally) start() bool {
 	t.mutex.Lock()
 	defer t.mutex.Unlock()
-	limit := t.options.MostTimeouts
+	limit := t.options.MaxTimeouts
 	for limit > 0 && t.timeouts > 0 && t.running > 0 && t.timeouts+t.running >= limit {
 		t.ended.Wait()
 	}
@@ -85,9 +85,9 @@ func (t *tally) optionsFor(c trial.Case) (options Options, isShort bool) {
 
 // shouldStop reports whether no further case should run. The caller holds the mutex.
 func (t *tally) shouldStop() bool {
-	first := cmp.Or(t.options.HopelessAfter, t.options.MostTimeouts)
+	first := cmp.Or(t.options.HopelessAfter, t.options.MaxTimeouts)
 	allEndless := first > 0 && t.endless >= first && t.endless == t.finished
-	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 || t.options.MostTimeouts > 0 && t.timeouts >= t.options.MostTimeouts
+	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 || t.options.MaxTimeouts > 0 && t.timeouts >= t.options.MaxTimeouts
 	return allEndless || enoughTimeouts || t.options.FailFast && t.failed > 0
 }
 

@@ -19,13 +19,13 @@ func TestTallyStopsAtTheLimits(t *testing.T) {
 		{"no limit is set", Options{}, []result.Verdict{slow, wrong, slow}, false},
 		{"every run timed out", Options{HopelessAfter: 2}, []result.Verdict{slow, slow}, true},
 		{"endless output", Options{HopelessAfter: 2}, []result.Verdict{result.OutputLimitExceeded, slow}, true},
-		{"endless output in a check", Options{MostTimeouts: 1}, []result.Verdict{result.OutputLimitExceeded}, true},
-		{"endless output after a pass", Options{MostTimeouts: 1}, []result.Verdict{right, result.OutputLimitExceeded}, false},
+		{"endless output in a check", Options{MaxTimeouts: 1}, []result.Verdict{result.OutputLimitExceeded}, true},
+		{"endless output after a pass", Options{MaxTimeouts: 1}, []result.Verdict{right, result.OutputLimitExceeded}, false},
 		{"one is too few", Options{HopelessAfter: 2}, []result.Verdict{slow}, false},
 		{"enough timeouts, but one run finished", Options{HopelessAfter: 2}, []result.Verdict{right, slow, slow}, false},
 		{"a wrong answer counts as finished", Options{HopelessAfter: 2}, []result.Verdict{slow, wrong, slow}, false},
-		{"the maximum number of timeouts, regardless of other runs", Options{MostTimeouts: 2}, []result.Verdict{slow, right, slow}, true},
-		{"one timeout fewer", Options{MostTimeouts: 2}, []result.Verdict{slow, right, wrong}, false},
+		{"the maximum number of timeouts, regardless of other runs", Options{MaxTimeouts: 2}, []result.Verdict{slow, right, slow}, true},
+		{"one timeout fewer", Options{MaxTimeouts: 2}, []result.Verdict{slow, right, wrong}, false},
 		{"the first failure", Options{FailFast: true}, []result.Verdict{right, wrong}, true},
 		{"no failure", Options{FailFast: true}, []result.Verdict{right, right}, false},
 	} {
@@ -51,7 +51,7 @@ func TestWhenNoFurtherCaseRuns(t *testing.T) {
 		stops     rune
 	}{
 		{"every case is endless", Options{HopelessAfter: 2}, "T", 'O'},
-		{"not every case", Options{HopelessAfter: 2, MostTimeouts: 3}, "WTT", 'T'},
+		{"not every case", Options{HopelessAfter: 2, MaxTimeouts: 3}, "WTT", 'T'},
 		{"until a timeout", Options{UntilTimeout: true}, "OW", 'T'},
 		{"until a failure", Options{FailFast: true}, "AA", 'W'},
 	} {

@@ -71,15 +71,15 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 
 // Allowing returns a copy of the model that treats the mistakes with these ids as correct behaviour.
 // In the copy, they move from Model.Catalogue to the end of Model.Nameless, the list of rule changes
-// that are never reported. They are marked there as equivalent rewrites (the field Spelling), which
+// that are never reported. They are marked there as equivalent rewrites (the field IsRewrite), which
 // are other correct ways to write a rule.
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
-	allowing.Catalogue, allowing.Nameless, allowing.Ways, allowing.Altered = nil, nil, nil, nil
-	// Ways and Altered hold counts of variants. Both have one element for each entry of Catalogue and of Nameless, so
+	allowing.Catalogue, allowing.Nameless, allowing.Variants, allowing.Altered = nil, nil, nil, nil
+	// Variants and Altered hold counts of variants. Both have one element for each entry of Catalogue and of Nameless, so
 	// this loop visits all entries.
 	var kept, allowed []int
-	for entry := range m.Ways {
+	for entry := range m.Variants {
 		if entry < len(m.Catalogue) && slices.Contains(ids, m.Catalogue[entry].ID) {
 			allowed = append(allowed, entry)
 		} else {
@@ -91,14 +91,14 @@ func (m *Model) Allowing(ids []string) *Model {
 	for _, entry := range original {
 		metadata := *m.Metadata(entry)
 		if slices.Contains(allowed, entry) {
-			metadata = Metadata{ID: metadata.ID, Replaces: metadata.Replaces, Bends: metadata.Bends, Nameless: true, Spelling: true}
+			metadata = Metadata{ID: metadata.ID, Replaces: metadata.Replaces, Wraps: metadata.Wraps, Nameless: true, IsRewrite: true}
 		}
 		if metadata.Nameless {
 			allowing.Nameless = append(allowing.Nameless, metadata)
 		} else {
 			allowing.Catalogue = append(allowing.Catalogue, metadata)
 		}
-		allowing.Ways = append(allowing.Ways, m.Ways[entry])
+		allowing.Variants = append(allowing.Variants, m.Variants[entry])
 		allowing.Altered = append(allowing.Altered, m.Altered[entry])
 	}
 	renumbered := func(mutations []Mutation) []Mutation {
@@ -108,9 +108,9 @@ func (m *Model) Allowing(ids []string) *Model {
 		}
 		return mutations
 	}
-	// The copy numbers its entries differently from m. The functions that take mutations (NewPlayer creates a
+	// The copy numbers its entries differently from m. The functions that take mutations (NewSimulator creates a
 	// simulator, and Remake changes an existing one) must therefore translate the numbers back before they call m.
-	allowing.NewPlayer = func(mutations ...Mutation) Simulator { return m.NewPlayer(renumbered(mutations)...) }
+	allowing.NewSimulator = func(mutations ...Mutation) Simulator { return m.NewSimulator(renumbered(mutations)...) }
 	allowing.Remake = func(sim Simulator, mutations ...Mutation) { m.Remake(sim, renumbered(mutations)...) }
 	return &allowing
 }

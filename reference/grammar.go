@@ -42,9 +42,9 @@ type Verb struct {
 	// Speaks is set if the command can print a reply. A search for a trace that tells two programs apart compares their
 	// output only after such commands.
 	Speaks bool
-	// MostLines is the maximum number of lines that the command prints, or 0 for no limit.
-	MostLines int
-	Example   string // a valid command with its time, shown in error messages
+	// MaxLines is the maximum number of lines that the command prints, or 0 for no limit.
+	MaxLines int
+	Example  string // a valid command with its time, shown in error messages
 }
 
 // Shape describes the syntax of one kind of reply line. Every such line consists of t=TIME, followed by the values that
@@ -66,8 +66,8 @@ type Arg struct {
 	// Placeholder is the name by which a dialect file (see [Dialect]) refers to the value, as in {offset}. It is "" in
 	// a track without dialects.
 	Placeholder string
-	// Least is the minimum valid value. Reducing a failing trace never makes the value smaller than this.
-	Least int64
+	// Min is the minimum valid value. Reducing a failing trace never makes the value smaller than this.
+	Min   int64
 	Words []string // the allowed words, if Kind is Choice
 	// Joint, if not empty, is the separator that attaches the value to the previous one in place of
 	// a space, such as "@" in 6@60 or "-" in 0-3.

@@ -37,8 +37,8 @@ type Machine[C, S, R any] struct {
 	Explain func(c *C, s *S, command *Command) []string
 	// Notes, which is optional, is like Explain, but also says which branch of a rule each line belongs to.
 	Notes func(c *C, s *S, command *Command) []Note
-	// Laws checks the invariants. It returns an error if the step from before to after violates one.
-	Laws func(c *C, before, after *S, command *Command) error
+	// Invariants checks the invariants. It returns an error if the step from before to after violates one.
+	Invariants func(c *C, before, after *S, command *Command) error
 }
 
 // Simulator simulates a program with one set of rules. It is not safe for concurrent use.

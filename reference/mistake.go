@@ -17,42 +17,45 @@ type Metadata struct {
 	Stage  string // the id of the stage that introduces the rule that this mistake breaks
 	Lesson bool   // whether the course lesson on which the exercise is based mentions this mistake
 	Seen   string // where the mistake has occurred, printed after "seen in"; may be empty
-	Often  int    // the prior: an estimate of how common the mistake is, relative to the other entries
+	Prior  int    // the prior: an estimate of how common the mistake is, relative to the other entries
 
 	Does string // a description of the mistake, which begins "The program"
-	// OtherWays holds a description for each element of Mistake.Variants, in the same order. Where an element is empty
+	// VariantDoes holds a description for each element of Mistake.Variants, in the same order. Where an element is empty
 	// or missing, the description of the mistake's main form, in the field Does, applies.
-	OtherWays  []string
-	Tempting   string // why the mistake looks right to a student
-	LessonSays string // the correct rule, as the lesson or another source states it
-	Shows      string // an example: a short trace, with the right output and the output under this mistake
+	VariantDoes []string
+	Tempting    string // why the mistake looks right to a student
+	LessonSays  string // the correct rule, as the lesson or another source states it
+	Shows       string // an example: a short trace, with the right output and the output under this mistake
 	// Hint is a hint that does not reveal the solution. Every question in it is a yes/no question,
 	// and "yes" means that the student has found the fault.
 	Hint string
 
 	// Replaces names the field of the rules that the mistake changes.
 	Replaces string
-	// Bends is set if the mistake wraps the existing rule instead of replacing it. Such a mistake
+	// Wraps is set if the mistake wraps the existing rule instead of replacing it. Such a mistake
 	// can be combined with one that replaces the same rule, and then wraps the replacement.
-	Bends bool
+	Wraps bool
 	// Parts are the ids of mistakes whose combination is equivalent to this one.
 	Parts []string
 	// Nameless is set for entries that are never reported as a mistake. There are three kinds:
-	// decoys (see Unlisted), equivalent rewrites (see Spelling), and entries that model a program
+	// decoys (see IsDecoy), equivalent rewrites (see IsRewrite), and entries that model a program
 	// in which a stage is not written yet, whose ID is the id of that stage. Nameless entries come
 	// last in a catalogue, and Model.Catalogue omits them.
 	Nameless bool
-	// Unlisted marks a nameless entry as a decoy: a wrong rule that has no ID and exists only to
+	// IsDecoy marks a nameless entry as a decoy: a wrong rule that has no ID and exists only to
 	// prevent false diagnoses. If a decoy matches a program's output better than a similar named
 	// mistake does, the diagnosis does not report that mistake.
-	Unlisted bool
-	// Spelling marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
+	IsDecoy bool
+	// IsRewrite marks a nameless entry as an equivalent rewrite: a correct way to write a rule that
 	// changes the output only in combination with a mistake. Only tests use its ID.
-	Spelling bool
+	IsRewrite bool
 	// Describe returns the text that a report prints about one variant of a decoy, when it says what a program does
 	// without naming a mistake. It is nil if reports never mention the entry's variants.
 	Describe func(variant int) Edit `json:"-"`
 }
+
+// IsEdit reports whether the entry is a decoy that a report can describe.
+func (m Metadata) IsEdit() bool { return m.Describe != nil }
 
 // Edit describes a small change to a track's rules, such as a wrong operator. A report uses it to say
 // what a program does when no named mistake matches.
@@ -73,13 +76,13 @@ type Edit struct {
 
 // Mistake is one entry of a track's catalogue: a change to one rule, and its description.
 type Mistake[R any] struct {
-	Words // the entry's [Metadata]
+	Metadata
 	Apply func(rules *R)
 	// Variants are other forms of the same mistake whose output differs from Apply's on
 	// some traces. Only the diagnosis needs them.
 	Variants []func(rules *R)
 	// Altered holds versions of the mistake with different constants. They serve as decoys (see
-	// Metadata.Unlisted): a program that matches one of them must not be reported as making this
+	// Metadata.IsDecoy): a program that matches one of them must not be reported as making this
 	// mistake.
 	Altered []func(rules *R)
 }
@@ -100,8 +103,8 @@ func Except[R any](variants []func(rules *R), indices ...int) []func(rules *R) {
 // DescribeVariant describes what a program does if it has the given variant of the mistake. Variant 0 is the main form,
 // and variant i is Mistake.Variants[i-1].
 func (m *Metadata) DescribeVariant(variant int) string {
-	if variant > 0 && variant <= len(m.OtherWays) && m.OtherWays[variant-1] != "" {
-		return m.OtherWays[variant-1]
+	if variant > 0 && variant <= len(m.VariantDoes) && m.VariantDoes[variant-1] != "" {
+		return m.VariantDoes[variant-1]
 	}
 	return m.Does
 }

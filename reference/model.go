@@ -18,18 +18,18 @@ type Model struct {
 	// EffectOnly describes the named mistakes that have no entry, because only their effect defines them. They cannot
 	// be simulated, and no generated trace aims at them.
 	EffectOnly []Metadata
-	// NewLedger returns an input validator. Call its Begin method before any other.
-	NewLedger func() Validator
-	// NewPlayer returns a simulator of a program with these mistakes, or of a correct program if
+	// NewValidator returns an input validator. Call its Begin method before any other.
+	NewValidator func() Validator
+	// NewSimulator returns a simulator of a program with these mistakes, or of a correct program if
 	// there are none. The mistakes are applied in catalogue order, except that those that wrap a
-	// rule (Metadata.Bends) come last.
-	NewPlayer func(mutations ...Mutation) Simulator
-	// Remake replaces the mistakes of a simulator that NewPlayer returned, which is much cheaper
+	// rule (Metadata.Wraps) come last.
+	NewSimulator func(mutations ...Mutation) Simulator
+	// Remake replaces the mistakes of a simulator that NewSimulator returned, which is much cheaper
 	// than creating a new one. Call the simulator's Begin method afterwards.
 	Remake func(sim Simulator, mutations ...Mutation)
-	// Ways holds the number of variants of each entry, including the main form, Mistake.Apply. It is indexed by
+	// Variants holds the number of variants of each entry, including the main form, Mistake.Apply. It is indexed by
 	// Mutation.Entry.
-	Ways []int
+	Variants []int
 	// Nameless describes the entries that are never reported as a mistake; see Metadata.Nameless. The
 	// Mutation.Entry of Nameless[i] is len(Catalogue)+i.
 	Nameless []Metadata
@@ -38,9 +38,9 @@ type Model struct {
 	Altered []int
 	// Fields describes the numbers into which Simulator.Row flattens a state, for the given header.
 	Fields func(config *Config) []Field
-	// CheckLaws runs the commands with the correct rules and returns the first violation
+	// CheckInvariants runs the commands with the correct rules and returns the first violation
 	// of an invariant.
-	CheckLaws func(config *Config, commands []Command) error
+	CheckInvariants func(config *Config, commands []Command) error
 	// Broken, if not nil, checks a program's output against the track's invariants. It returns the
 	// lines of a message that tells the student about a violation, or no lines if it finds none.
 	// The program's output is untrusted, so the message must not quote it.
@@ -55,17 +55,17 @@ type Model struct {
 func NewModel[C, S, R any](
 	grammar Grammar, newValidator func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], modifiedRules ...string,
 ) *Model {
-	model := &Model{Grammar: grammar, NewLedger: newValidator, modifiedRules: modifiedRules}
+	model := &Model{Grammar: grammar, NewValidator: newValidator, modifiedRules: modifiedRules}
 	for _, mistake := range catalogue {
 		if mistake.Nameless {
-			model.Nameless = append(model.Nameless, mistake.Words)
+			model.Nameless = append(model.Nameless, mistake.Metadata)
 		} else {
-			model.Catalogue = append(model.Catalogue, mistake.Words)
+			model.Catalogue = append(model.Catalogue, mistake.Metadata)
 		}
-		model.Ways = append(model.Ways, 1+len(mistake.Variants))
+		model.Variants = append(model.Variants, 1+len(mistake.Variants))
 		model.Altered = append(model.Altered, len(mistake.Altered))
 	}
-	model.NewPlayer = func(mutations ...Mutation) Simulator {
+	model.NewSimulator = func(mutations ...Mutation) Simulator {
 		p := &simulator[C, S, R]{machine: &machine, rules: machine.Right()}
 		applyAll(&p.rules, catalogue, mutations)
 		return p
@@ -79,7 +79,7 @@ func NewModel[C, S, R any](
 		c := machine.Read(config)
 		return machine.Fields(&c)
 	}
-	model.CheckLaws = func(config *Config, commands []Command) error {
+	model.CheckInvariants = func(config *Config, commands []Command) error {
 		return checkInvariants(&machine, config, commands)
 	}
 	return model
@@ -89,7 +89,7 @@ func NewModel[C, S, R any](
 // that replaces a rule would otherwise discard the wrapper around it.
 func applyAll[R any](rules *R, catalogue []Mistake[R], mutations []Mutation) {
 	rank := func(mutation Mutation) int {
-		if catalogue[mutation.Entry].Bends {
+		if catalogue[mutation.Entry].Wraps {
 			return mutation.Entry + len(catalogue)
 		}
 		return mutation.Entry
@@ -122,7 +122,7 @@ func checkInvariants[C, S, R any](machine *Machine[C, S, R], config *Config, com
 		before := machine.Clone(&state)
 		reply.Reset()
 		machine.Step(&c, &state, &rules, &commands[i], &reply)
-		if err := machine.Laws(&c, &before, &state, &commands[i]); err != nil {
+		if err := machine.Invariants(&c, &before, &state, &commands[i]); err != nil {
 			return fmt.Errorf("command %d: %w", i+1, err)
 		}
 	}
@@ -139,7 +139,7 @@ func (m *Model) Find(id string) int {
 // replacing (see [NewModel]).
 func (m *Model) Compatible(a, b int) bool {
 	first, second := m.Metadata(a), m.Metadata(b)
-	return a != b && (first.Replaces != second.Replaces || first.Bends || second.Bends || slices.Contains(m.modifiedRules, first.Replaces))
+	return a != b && (first.Replaces != second.Replaces || first.Wraps || second.Wraps || slices.Contains(m.modifiedRules, first.Replaces))
 }
 
 // Metadata returns the description of the entry with this number, from Catalogue or from Nameless. The entries are

@@ -49,7 +49,7 @@ func (m *Model) parseMutation(name string) (Mutation, error) {
 	if !hasVariant {
 		return Mutation{Entry: entry}, nil
 	}
-	numVariants := m.Ways[entry]
+	numVariants := m.Variants[entry]
 	variant, err := strconv.Atoi(suffix)
 	if err != nil || variant < 0 || variant >= numVariants {
 		return Mutation{}, UnknownVariantError{id, suffix, numVariants}
@@ -116,19 +116,19 @@ func (e UnknownMistakeError) Error() string {
 
 // UnknownVariantError is returned for a variant that the mistake does not have.
 type UnknownVariantError struct {
-	ID, Way string // the mistake, and the variant that was asked for
-	Ways    int    // the number of variants
+	ID, Variant string // the mistake, and the variant that was asked for
+	Variants    int    // the number of variants
 }
 
 func (e UnknownVariantError) Error() string {
-	if e.Ways == 1 {
-		return fmt.Sprintf("mistake %s has no variant %q; use %s without a number", e.ID, e.Way, e.ID)
+	if e.Variants == 1 {
+		return fmt.Sprintf("mistake %s has no variant %q; use %s without a number", e.ID, e.Variant, e.ID)
 	}
 	known := e.ID
-	for variant := 1; variant < e.Ways; variant++ {
+	for variant := 1; variant < e.Variants; variant++ {
 		known += ", " + NameOf(e.ID, variant)
 	}
-	return fmt.Sprintf("mistake %s has no variant %q; choose one of %s", e.ID, e.Way, known)
+	return fmt.Sprintf("mistake %s has no variant %q; choose one of %s", e.ID, e.Variant, known)
 }
 
 // ConflictError is returned for two mistakes that replace the same rule.

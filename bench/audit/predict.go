@@ -46,12 +46,12 @@ func (a *claimAudit) makesMistake(claim result.Claim) bool {
 			values := append([]string{""}, where(words, func(word string) bool { return strings.HasPrefix(word, field) })...)
 			return values[len(values)-1]
 		}
-		predicted := last(wordsOf(trace.RepliesOf(a.exercise.NewPlayer(a.mutations(claim)...))))
+		predicted := last(wordsOf(trace.RepliesOf(a.exercise.NewSimulator(a.mutations(claim)...))))
 		if last(got) == predicted && predicted != last(wordsOf(trace.Expected())) {
 			return true
 		}
 	}
-	expected, predicted := trace.Expected(), trace.RepliesOf(a.exercise.NewPlayer(a.mutations(claim)...))
+	expected, predicted := trace.Expected(), trace.RepliesOf(a.exercise.NewSimulator(a.mutations(claim)...))
 	for i := range expected {
 		if !slices.Equal(predicted[i], expected[i]) {
 			want := wordsOf(predicted[:i+1])
@@ -78,14 +78,14 @@ func (a *claimAudit) refuteOn(traces []*cases.Trace, r result.Result) string {
 		outputs[trace], _ = a.process.output(trace) // ignore the exit code, since a crash shows as missing output
 	}
 	refute := func(hypothesis []reference.Mutation) string {
-		simulator := a.exercise.NewPlayer(hypothesis...)
+		simulator := a.exercise.NewSimulator(hypothesis...)
 		return firstWhere(traces, func(trace *cases.Trace) bool {
 			return !slices.Equal(outputs[trace], wordsOf(trace.RepliesOf(simulator)))
 		})
 	}
 	var rewrites []reference.Mutation
 	for i, metadata := range a.exercise.Nameless {
-		if !metadata.IsDecoy() {
+		if !metadata.IsDecoy {
 			rewrites = append(rewrites, reference.Mutation{Entry: len(a.exercise.Catalogue) + i})
 		}
 	}
@@ -115,7 +115,7 @@ func (a *claimAudit) refuteCondition() string {
 		holds = a.exercise.Conditions[at].Holds
 	}
 	shown := where(a.result.SimulatedMistakes(), func(claim result.Claim) bool { return claim.IsShown() })
-	simulator := a.exercise.NewPlayer(a.mutations(shown...)...)
+	simulator := a.exercise.NewSimulator(a.mutations(shown...)...)
 	fails := func(trace *cases.Trace) bool {
 		got, ok := a.process.output(trace)
 		return !ok || !slices.Equal(got, wordsOf(trace.RepliesOf(simulator)))
@@ -151,7 +151,7 @@ func (a *claimAudit) refuteCondition() string {
 func (a *claimAudit) mutations(claims ...result.Claim) []reference.Mutation {
 	var all []reference.Mutation
 	for _, claim := range claims {
-		all = append(all, reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Way})
+		all = append(all, reference.Mutation{Entry: a.exercise.Find(claim.ID), Variant: claim.Variant})
 	}
 	return all
 }
@@ -161,7 +161,7 @@ func (a *claimAudit) edits(description string) []reference.Mutation {
 	var found []reference.Mutation
 	for i, metadata := range a.exercise.Nameless {
 		entry := len(a.exercise.Catalogue) + i
-		for variant := range a.exercise.Variants(entry) {
+		for variant := range a.exercise.Variants[entry] {
 			if metadata.Describe != nil && metadata.Describe(variant).Does == description {
 				found = append(found, reference.Mutation{Entry: entry, Variant: variant})
 			}

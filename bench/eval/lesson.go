@@ -22,7 +22,7 @@ func (ev *evaluator) measureLesson(all []faults.Fault, badOutput bool, random *r
 			if !mistake.Lesson || !fault.Allows(mistake) {
 				continue
 			}
-			first := reference.Mutation{Entry: entry, Variant: random.IntN(ev.exercise.Ways[entry])}
+			first := reference.Mutation{Entry: entry, Variant: random.IntN(ev.exercise.Variants[entry])}
 			mistakes := fault.DrawWith(random, ev.exercise, 1+random.IntN(3), []reference.Mutation{first})
 			program := faults.Runner{Exercise: ev.exercise, Simulator: fault.Simulator(mistakes...)}
 			if badOutput {

@@ -205,17 +205,17 @@ func (ev *evaluator) isExact(program reference.Simulator, r result.Result) bool 
 	}
 	var named, omitted []reference.Mutation
 	for _, claim := range r.Mistakes {
-		named = append(named, reference.Mutation{Entry: ev.exercise.Find(claim.ID), Variant: claim.Way})
+		named = append(named, reference.Mutation{Entry: ev.exercise.Find(claim.ID), Variant: claim.Variant})
 	}
 	// Nameless lists the rule changes that have no name. A Mutation numbers them after the catalogue's mistakes, so their
 	// indices start at len(Catalogue).
 	for i, metadata := range ev.exercise.Nameless {
-		if !metadata.IsDecoy() {
+		if !metadata.IsDecoy {
 			omitted = append(omitted, reference.Mutation{Entry: len(ev.exercise.Catalogue) + i})
 		}
 	}
 	matchesWith := func(more ...reference.Mutation) bool {
-		return !faults.Differ(program, ev.exercise.NewPlayer(slices.Concat(named, more)...), ev.unseen)
+		return !faults.Differ(program, ev.exercise.NewSimulator(slices.Concat(named, more)...), ev.unseen)
 	}
 	found := matchesWith()
 	for i := 0; i < len(omitted) && !found; i++ {

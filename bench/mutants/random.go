@@ -30,7 +30,7 @@ type generator struct {
 // randomTrace returns a valid trace within the limits of the handout.
 func randomTrace(track *cases.Track, random gen.Rand) *cases.Trace {
 	for {
-		g := &generator{Rand: random, limits: limits.Of(track.ID), validator: track.NewLedger()}
+		g := &generator{Rand: random, limits: limits.Of(track.ID), validator: track.NewValidator()}
 		trace := g.draw(track)
 		if limits.Exceeded(track.ID, trace) == nil {
 			return trace

@@ -17,6 +17,6 @@ const Count = 7
 func First(track *cases.Track) []reference.Metadata {
 	rank := func(m reference.Metadata) int64 { return reference.Bit(m.Lesson || m.CommonName != "") }
 	return slices.SortedStableFunc(slices.Values(track.Names()), func(a, b reference.Metadata) int {
-		return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(b.Often, a.Often))
+		return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(b.Prior, a.Prior))
 	})
 }

@@ -131,7 +131,7 @@ func TestCourseCasesAreFairAndExposeEveryOtherMistake(t *testing.T) {
 			}
 			for _, id := range []string{"hw-not-on-append", "hw-not-on-fetch", "hw-only-at-status"} {
 				mutations, _ := handout.ParseMutations(id)
-				if fmt.Sprint(c.Trace.RepliesOf(handout.NewPlayer(mutations...))) != fmt.Sprint(c.Trace.Expected()) {
+				if fmt.Sprint(c.Trace.RepliesOf(handout.NewSimulator(mutations...))) != fmt.Sprint(c.Trace.Expected()) {
 					t.Errorf("%s exposes %s", c.Name, id)
 				}
 			}

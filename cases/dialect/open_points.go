@@ -36,8 +36,8 @@ func (f *file) readDefaults(d *Dialect, track *cases.Track) error {
 		if !given {
 			continue
 		}
-		if value < arg.Least {
-			return f.errorAt("defaults."+arg.Placeholder, fmt.Sprintf("give %d or more", arg.Least), "it is %d", value)
+		if value < arg.Min {
+			return f.errorAt("defaults."+arg.Placeholder, fmt.Sprintf("give %d or more", arg.Min), "it is %d", value)
 		}
 		d.defaultLines[line.Name] = fmt.Sprintf("%s %d", line.Name, value)
 	}

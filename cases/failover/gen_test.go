@@ -45,7 +45,7 @@ func TestTheRareMistakesShowInManyCandidates(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if tracktest.Exposes(track.NewPlayer(reference.Mutation{Entry: track.Find(id)}), trace) {
+			if tracktest.Exposes(track.NewSimulator(reference.Mutation{Entry: track.Find(id)}), trace) {
 				exposed++
 			}
 		}

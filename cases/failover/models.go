@@ -9,7 +9,7 @@ import (
 // Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	return gen.Exercise{
-		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
+		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers,
 		Search: searchModels(),
 		// The limits of the search for shortest traces, as told to the user.
 		Bounds: "two or three brokers, MIN_ISR 1 or 2, ELR on or off, one or two PRODUCE, lost 0 or 1, " +

@@ -83,13 +83,13 @@ func caseNamed(t *testing.T, name string) cases.Case {
 func newSimulator(t *testing.T, mistake string) reference.Simulator {
 	t.Helper()
 	if mistake == "" {
-		return track.NewPlayer()
+		return track.NewSimulator()
 	}
 	entry := track.Find(mistake)
 	if entry < 0 {
 		t.Fatalf("the catalogue has no %s", mistake)
 	}
-	return track.NewPlayer(reference.Mutation{Entry: entry})
+	return track.NewSimulator(reference.Mutation{Entry: entry})
 }
 
 // The dimensions of a picture, in pixels. Each row is a command and each column is a broker.

@@ -42,7 +42,7 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Chance, stage: stageELR, rules: failover.CorrectRules()}
+	s := &script{Draft: draft, rand: draft.Rand, stage: stageELR, rules: failover.CorrectRules()}
 	if options.Stage != "" {
 		s.stage = slices.IndexFunc(stages(), func(stage cases.Stage) bool { return strings.EqualFold(stage.ID, options.Stage) })
 	}

@@ -47,7 +47,7 @@ func (g generator) generate(number int) candidate {
 	model, unspecified := g.exercise.Model, g.exercise.Open
 	for attempt := 0; ; attempt++ {
 		stream := uint64(attempt)<<32 + uint64(number) // each candidate and attempt gets a different random sequence
-		draft := &Draft{Chance: NewRand(g.options.Seed, stream), model: model, limits: g.limits}
+		draft := &Draft{Rand: NewRand(g.options.Seed, stream), model: model, limits: g.limits}
 		description := g.exercise.Write(draft, g.options, number+attempt) // fills the draft with commands
 		if unspecified == nil {
 			return candidate{description: description, config: draft.Config, commands: draft.commands}

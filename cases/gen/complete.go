@@ -129,7 +129,7 @@ func (c *completion) vary(trace *cases.Trace, a, b, number int) *candidate {
 // separating converts the trace to a candidate for the suite. It returns nil if the dialect, the stage or the limit on
 // commands does not allow the trace, or if the programs a and b print the same on it.
 func (c *completion) separating(trace *cases.Trace, a, b int) *candidate {
-	if trace = c.exercise.Open.Adapt(trace); trace == nil || c.exercise.NewLedger().Begin(&trace.Config) != nil {
+	if trace = c.exercise.Open.Adapt(trace); trace == nil || c.exercise.NewValidator().Begin(&trace.Config) != nil {
 		return nil
 	}
 	draft := &Draft{model: c.exercise.Model, limits: c.limits}

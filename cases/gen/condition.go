@@ -15,8 +15,6 @@ type Condition struct {
 	Text  string
 	Holds func(*cases.Trace) bool
 	Slips []Slip // the usual causes of such failures
-	// Deprecated: The search for the faulty line does not use keywords.
-	Words []string
 }
 
 // Slip is a programming error that often causes failures under a condition.

@@ -9,7 +9,7 @@ import (
 // Draft is a trace under construction. A track's generator proposes commands, and the draft accepts
 // only those that are valid and that suit the stage for which the trace is generated.
 type Draft struct {
-	Chance           // the trace's source of random choices, a [Rand]
+	Rand             // the trace's source of random choices
 	Config           reference.Config
 	Limit            int // the maximum number of commands
 	model            *reference.Model
@@ -31,17 +31,17 @@ type Draft struct {
 func (d *Draft) Begin(config reference.Config, limit int) {
 	d.Config, d.Limit = config, limit
 	d.commands = make([]reference.Command, 0, limit)
-	d.validator = d.model.NewLedger() // an input validator
+	d.validator = d.model.NewValidator() // an input validator
 	// The error is ignored because the tracks' generators produce only valid headers.
 	_ = d.validator.Begin(&d.Config)
 	mutations := d.limits.tolerated()
 	if len(mutations) == 0 {
 		return
 	}
-	d.correct = d.model.NewPlayer() // a simulator without mistakes
+	d.correct = d.model.NewSimulator() // a simulator without mistakes
 	d.correct.Begin(&d.Config)
 	for _, mutation := range mutations {
-		simulator := d.model.NewPlayer(mutation)
+		simulator := d.model.NewSimulator(mutation)
 		simulator.Begin(&d.Config)
 		d.tolerated = append(d.tolerated, simulator)
 	}

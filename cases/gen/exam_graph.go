@@ -39,7 +39,7 @@ const (
 	none = stategraph.None
 )
 
-// newExamGraph explores a model. It fails if the model exceeds MostStates, its maximum number of states.
+// newExamGraph explores a model. It fails if the model exceeds MaxStates, its maximum number of states.
 func newExamGraph(ctx context.Context, track *reference.Model, bounds *ExamModel) (*examGraph, error) {
 	m, err := newBoundedModel(track, bounds)
 	if err != nil {
@@ -50,10 +50,10 @@ func newExamGraph(ctx context.Context, track *reference.Model, bounds *ExamModel
 		Start:      m.start(),
 		Key:        func(s stateID) (stateID, bool) { return s, s != outOfBounds },
 		Successors: g.successors,
-		MaxStates:  m.MostStates,
+		MaxStates:  m.MaxStates,
 	})
 	if errors.Is(err, stategraph.ErrTooLarge) {
-		return nil, fmt.Errorf("the exam's world %s has more than %d states", m.Name, m.MostStates)
+		return nil, fmt.Errorf("the exam's world %s has more than %d states", m.Name, m.MaxStates)
 	}
 	if err != nil {
 		return nil, err

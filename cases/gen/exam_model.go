@@ -62,7 +62,7 @@ type moveResult struct {
 func newBoundedModel(track *reference.Model, bounds *ExamModel) (*boundedModel, error) {
 	m := &boundedModel{
 		ExamModel: bounds, verbs: track.Grammar.Verbs, stateIDs: map[string]stateID{},
-		validator: track.NewLedger(), simulator: track.NewPlayer(),
+		validator: track.NewValidator(), simulator: track.NewSimulator(),
 	}
 	if problem := m.validator.Begin(&m.Config); problem != nil {
 		return nil, fmt.Errorf("the exam's world %s has no valid header: %s; %s", m.Name, problem.What, problem.Want)

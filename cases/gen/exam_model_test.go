@@ -65,10 +65,10 @@ func newFakeModel(t *testing.T) (*boundedModel, *fakeSimulator) {
 	}
 	simulator := &fakeSimulator{fakeState{row: []int64{0, 0, 0, reference.Missing, reference.Missing, reference.Missing, 0, 0}}}
 	model := &reference.Model{
-		Grammar:   reference.Grammar{Verbs: []reference.Verb{{Name: "GO"}}},
-		NewLedger: func() reference.Validator { return &fakeValidator{} },
-		NewPlayer: func(...reference.Mutation) reference.Simulator { return simulator },
-		Fields:    func(*reference.Config) []reference.Field { return fields },
+		Grammar:      reference.Grammar{Verbs: []reference.Verb{{Name: "GO"}}},
+		NewValidator: func() reference.Validator { return &fakeValidator{} },
+		NewSimulator: func(...reference.Mutation) reference.Simulator { return simulator },
+		Fields:       func(*reference.Config) []reference.Field { return fields },
 	}
 	bounds := &ExamModel{Name: "rows", Waits: []int64{0, 1, 2, 3}, Anchor: anchorField, Moves: []reference.Command{{}, {}}}
 	m, err := newBoundedModel(model, bounds)

@@ -25,9 +25,9 @@ type Exercise struct {
 	// they are tested. Each condition must hold for some of these traces and not for others.
 	Conditions []Condition
 	WritePlain func(draft *Draft, options Options, index int) (description string)
-	// MostFollowers is the maximum of Options.Followers, or 0 if the track has no such
+	// MaxFollowers is the maximum of Options.Followers, or 0 if the track has no such
 	// option.
-	MostFollowers int
+	MaxFollowers int
 	// MaxCommands, if not 0, limits the commands of a random trace whatever Options.Commands says.
 	MaxCommands int
 	// Search lists the models in which to search for shortest traces, preferred ones first. Bounds
@@ -95,8 +95,8 @@ type ExamModel struct {
 	// wrong value in one field of a program's state after one transition. In a large model,
 	// exposing the last few faults would take as many commands as exposing all the others.
 	PerMille int
-	// MostStates limits the number of states. Exceeding it is an error.
-	MostStates int
+	// MaxStates limits the number of states. Exceeding it is an error.
+	MaxStates int
 	// Tour, if not nil, replaces this package's algorithm for generating the exam traces. It is
 	// meant for models whose moves do not lead back to the start state. It returns statistics and
 	// the commands of each trace. If Tour is set, the only other fields needed are Name, Config and

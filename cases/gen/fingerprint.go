@@ -21,9 +21,9 @@ func programWith(mistake int) int { return 1 + mistake }
 
 // newPrograms returns the programs for a list of mistakes, given as indices into the catalogue.
 func newPrograms(model *reference.Model, entries []int) *programs {
-	p := &programs{simulators: []reference.Simulator{model.NewPlayer()}}
+	p := &programs{simulators: []reference.Simulator{model.NewSimulator()}}
 	for _, entry := range entries {
-		p.simulators = append(p.simulators, model.NewPlayer(reference.Mutation{Entry: entry}))
+		p.simulators = append(p.simulators, model.NewSimulator(reference.Mutation{Entry: entry}))
 	}
 	return p
 }

@@ -52,7 +52,7 @@ type Options struct {
 	// then reports which of these variants the suite exposes and tells apart. The choice of traces is not affected: they are
 	// always chosen to expose variant 0.
 	Variants []int
-	// Followers is the number of followers in every trace, from 1 to Exercise.MostFollowers. If it
+	// Followers is the number of followers in every trace, from 1 to Exercise.MaxFollowers. If it
 	// is 0, the number varies from trace to trace.
 	Followers int
 	// Commands is the maximum number of commands per trace. 0 means MaxCommands.

@@ -29,7 +29,7 @@ func (o Options) withDefaults(track *cases.Track) Options {
 func (o Options) check(exercise *Exercise) error {
 	return cmp.Or(
 		checkRange("the number of traces", o.Count, maxCountOption),
-		checkRange("the number of followers", o.Followers, exercise.MostFollowers),
+		checkRange("the number of followers", o.Followers, exercise.MaxFollowers),
 		checkRange("the number of commands", o.Commands, maxCommandsOption),
 		o.checkStage(&exercise.Track),
 		o.checkMistakes(&exercise.Track),

@@ -62,16 +62,16 @@ const noParent = -1
 func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Mutation, limits stageLimits) *search {
 	s := &search{
 		model: model, maxAge: model.Oldest, verbs: track.Grammar.Verbs, laterVerbs: limits.laterVerbs, seen: map[string]struct{}{},
-		validator: track.NewLedger(), programs: []reference.Simulator{track.NewPlayer(a...), track.NewPlayer(b...)},
+		validator: track.NewValidator(), programs: []reference.Simulator{track.NewSimulator(a...), track.NewSimulator(b...)},
 	}
 	if s.validator.Begin(&model.Config) != nil {
 		return s // an invalid model has no states
 	}
 	for i, mutation := range limits.tolerated() {
 		if i == 0 {
-			s.programs = append(s.programs, track.NewPlayer())
+			s.programs = append(s.programs, track.NewSimulator())
 		}
-		s.programs = append(s.programs, track.NewPlayer(mutation))
+		s.programs = append(s.programs, track.NewSimulator(mutation))
 	}
 	fields := [][]reference.Field{s.validator.Fields()}
 	for _, program := range s.programs {

@@ -54,7 +54,7 @@ func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mu
 	}
 	var found Found
 	if commands != nil {
-		simulator := exercise.NewPlayer(a...)
+		simulator := exercise.NewSimulator(a...)
 		found.Trace = cases.NewTrace(exercise.Model, winner.model.Config, commands).WithRepliesOf(simulator)
 	}
 	for _, s := range searches {

@@ -64,7 +64,7 @@ func (l stageLimits) tolerated() []reference.Mutation {
 func (l stageLimits) areExceededBy(trace *cases.Trace) bool {
 	hasLaterVerb := slices.ContainsFunc(trace.Steps, func(step cases.Step) bool { return slices.Contains(l.laterVerbs, step.Command.Verb) })
 	return hasLaterVerb || slices.ContainsFunc(l.laterRules, func(rule reference.Mutation) bool {
-		return !slices.EqualFunc(trace.Expected(), trace.RepliesOf(trace.Model.NewPlayer(rule)), slices.Equal)
+		return !slices.EqualFunc(trace.Expected(), trace.RepliesOf(trace.Model.NewSimulator(rule)), slices.Equal)
 	})
 }
 

@@ -110,11 +110,11 @@ func withVariants(model *reference.Model, options Options) *reference.Model {
 		variants[entry] = options.Variants[i]
 		changed.Catalogue[entry].ID = reference.NameOf(model.Catalogue[entry].ID, variants[entry])
 	}
-	changed.NewPlayer = func(mutations ...reference.Mutation) reference.Simulator {
+	changed.NewSimulator = func(mutations ...reference.Mutation) reference.Simulator {
 		for i := range mutations {
 			mutations[i].Variant = variants[mutations[i].Entry]
 		}
-		return model.NewPlayer(mutations...)
+		return model.NewSimulator(mutations...)
 	}
 	return &changed
 }

@@ -148,7 +148,7 @@ func TestIntegrationTheExamIsValidAndExposesEveryMistakeThatSmallNumbersCanShow(
 	model, exam := mistakes.Model(), newExam(t).Cases
 	tracktest.Exam(t, model, tracktest.TracesOf(exam), needLargeNumbers...)
 	for _, id := range needLargeNumbers {
-		program := model.NewPlayer(reference.Mutation{Entry: model.Find(id)})
+		program := model.NewSimulator(reference.Mutation{Entry: model.Find(id)})
 		if slices.ContainsFunc(exam, func(tc cases.Case) bool { return tracktest.Exposes(program, tc.Trace) }) {
 			t.Errorf("the exam exposes %s, which is listed as needing large numbers", id)
 		}

@@ -13,7 +13,7 @@ import (
 
 // confirmed returns the mistakes that the direct tests find in the reference with some mutations.
 func confirmed(exercise gen.Exercise, mutations ...reference.Mutation) (ids []string) {
-	simulator := exercise.NewPlayer(mutations...)
+	simulator := exercise.NewSimulator(mutations...)
 	run := func(trace *cases.Trace) []string { return slices.Concat(trace.RepliesOf(simulator)...) }
 	for _, test := range exercise.Judge.Mistakes {
 		if trigger, _ := test.Test(&exercise.Track, run); trigger != nil {
@@ -33,7 +33,7 @@ func TestTheDirectTestsTellTheMistakesOfTheCatalogueApart(t *testing.T) {
 		if mistake.Lesson {
 			want = []string{mistake.ID}
 		}
-		for variant := range exercise.Ways[entry] {
+		for variant := range exercise.Variants[entry] {
 			if got := confirmed(exercise, reference.Mutation{Entry: entry, Variant: variant}); !slices.Equal(got, want) {
 				t.Errorf("%s/%d is taken for %v", mistake.ID, variant, got)
 			}
@@ -55,7 +55,7 @@ func TestTheMistakesOfShrinkingShowInAProgramThatCrashesAtTheNextCheck(t *testin
 	exercise := Exercise()
 	for _, id := range []string{"shrink-at-limit", "no-second-branch"} {
 		t.Run(id, func(t *testing.T) {
-			simulator := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find(id)})
+			simulator := exercise.NewSimulator(reference.Mutation{Entry: exercise.Find(id)})
 			untilOneLeaves := func(trace *cases.Trace) []string {
 				replies := slices.Concat(trace.RepliesOf(simulator)...)
 				for i, reply := range replies {
@@ -76,7 +76,7 @@ func TestTheMistakesOfShrinkingShowInAProgramThatCrashesAtTheNextCheck(t *testin
 func TestTheTracesOfTheDirectTestsAreValid(t *testing.T) {
 	exercise := Exercise()
 	for _, test := range exercise.Judge.Mistakes {
-		simulator := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find(test.ID)})
+		simulator := exercise.NewSimulator(reference.Mutation{Entry: exercise.Find(test.ID)})
 		test.Test(&exercise.Track, func(trace *cases.Trace) []string {
 			if _, err := exercise.Parse(test.ID, trace.Input()); err != nil {
 				t.Error(err)
@@ -91,7 +91,7 @@ func TestAMissingSecondBranchShowsInAProgramWhoseRepliesComeOneStatusLate(t *tes
 	const id = "no-second-branch"
 	at := slices.IndexFunc(exercise.Judge.Mistakes, func(test gen.MistakeTest) bool { return test.ID == id })
 	isConfirmed := func(mutations ...reference.Mutation) bool {
-		simulator := exercise.NewPlayer(mutations...)
+		simulator := exercise.NewSimulator(mutations...)
 		late := func(trace *cases.Trace) []string {
 			replies := slices.Concat(trace.RepliesOf(simulator)...)
 			everybody := strings.Trim(strings.ReplaceAll(fmt.Sprint(trace.Config.Brokers), " ", ","), "[]")

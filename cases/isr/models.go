@@ -13,7 +13,7 @@ import (
 func Exercise() gen.Exercise {
 	bounds := defaultBounds()
 	return gen.Exercise{
-		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
+		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers,
 		Conditions: conditions(), WritePlain: generatePlainTrace, Judge: newJudge(),
 		Search: bounds.models(), Bounds: bounds.String(),
 		Exam: []gen.ExamModel{
@@ -158,7 +158,7 @@ func newExamModel(followers, faultsPerMille int) gen.ExamModel {
 		Anchor: isr.RowLEO, // offsets are relative to the leader's LEO
 		// A trace first grows the log to Length records, one by one (Opening) or at once (Leap).
 		Opening: moveAppendOne, Leap: moveAppendTwo, Length: numDistances - 1,
-		PerMille: faultsPerMille, MostStates: 10_000,
+		PerMille: faultsPerMille, MaxStates: 10_000,
 	}
 }
 

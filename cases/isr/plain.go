@@ -11,7 +11,7 @@ import (
 // and offsets are each ordinary more often than not, so that a failure can be attributed to one of
 // them. A value is repeated in a list to make it more likely.
 func generatePlainTrace(draft *gen.Draft, options gen.Options, _ int) string {
-	s := &script{Draft: draft, random: draft.Chance, rules: isr.CorrectRules()}
+	s := &script{Draft: draft, random: draft.Rand, rules: isr.CorrectRules()}
 	followers := gen.Pick(s.random, []int{0, 1, 1, 1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 4})
 	s.config = isr.Config{LagMax: gen.Pick(s.random, []int64{10, 100, 500, 1000}), MinISR: s.Between(1, followers+1), Replicas: s.plainIDs(followers + 1)}
 	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 4, 9, 95}}) // records per APPEND

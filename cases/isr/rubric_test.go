@@ -58,7 +58,7 @@ func TestAMistakeOfTheLessonCostsHalfOfItsOwnStageAndLessOfEveryOther(t *testing
 		losses := map[string]loss{"lenient-shrink": lossOf(suite, "3-shrink", oneMillisecondTooLenient())}
 		for entry, mistake := range track.Catalogue {
 			if mistake.Lesson && mistake.ID != "equality-to-stay" { // that one spoils nearly every reply
-				losses[mistake.ID] = lossOf(suite, mistake.Stage, track.NewPlayer(reference.Mutation{Entry: entry}))
+				losses[mistake.ID] = lossOf(suite, mistake.Stage, track.NewSimulator(reference.Mutation{Entry: entry}))
 			}
 		}
 		if len(losses) != 6 {
@@ -77,7 +77,7 @@ func TestMostMistakesOfTheCatalogueCostMostInTheirOwnStage(t *testing.T) {
 	suite := slices.DeleteFunc(tracktest.BuiltIn(t, &track), tracktest.HasAllRules)
 	var cheap, misplaced []string
 	for entry, mistake := range track.Catalogue {
-		l := lossOf(suite, mistake.Stage, track.NewPlayer(reference.Mutation{Entry: entry}))
+		l := lossOf(suite, mistake.Stage, track.NewSimulator(reference.Mutation{Entry: entry}))
 		if l.own < 0.25 {
 			cheap = append(cheap, mistake.ID)
 		}

@@ -24,7 +24,7 @@ type script struct {
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	all := allScenes()
 	firstScene := all[index%len(all)]
-	s := &script{Draft: draft, random: draft.Chance, rules: isr.CorrectRules()}
+	s := &script{Draft: draft, random: draft.Rand, rules: isr.CorrectRules()}
 	s.config = s.newConfig(options.Followers)
 	size := gen.Pick(s.random, sizeSets())
 	s.sizes = size.sizes(s.config.LagMax)

@@ -27,8 +27,8 @@ func checkNeedsNoLaterRule(t *testing.T, c cases.Case) {
 		if theTrack.StageIndex(mistake.Stage) <= theTrack.StageIndex(c.Stage) {
 			continue
 		}
-		for variant := range theTrack.Ways[i] {
-			if tracktest.Exposes(theTrack.NewPlayer(reference.Mutation{Entry: i, Variant: variant}), c.Trace) {
+		for variant := range theTrack.Variants[i] {
+			if tracktest.Exposes(theTrack.NewSimulator(reference.Mutation{Entry: i, Variant: variant}), c.Trace) {
 				t.Errorf("%s needs the rule that %s of stage %s (variant %d) gets wrong\n%s", c.Name, mistake.ID, mistake.Stage, variant, c.Trace)
 			}
 		}

@@ -9,7 +9,7 @@ import (
 // Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	return gen.Exercise{
-		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers,
+		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers,
 		Search: searchModels(), Bounds: searchBounds, Exam: exam(),
 	}
 }

@@ -39,7 +39,7 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Chance, rules: kafka.CorrectRules(), stage: stageEpochs}
+	s := &script{Draft: draft, rand: draft.Rand, rules: kafka.CorrectRules(), stage: stageEpochs}
 	if i := slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == options.Stage }); i >= 0 {
 		s.stage = i
 	}

@@ -94,7 +94,7 @@ func TestSampledSeedsKeepTheLimits(t *testing.T) {
 			options := gen.Options{
 				Seed:      seed,
 				Stage:     gen.Pick(random, exercise.Stages).ID,
-				Followers: random.Between(0, exercise.MostFollowers),
+				Followers: random.Between(0, exercise.MaxFollowers),
 				Commands:  gen.Pick(random, []int{0, 0, 0, 100}),
 			}
 			trace, err := gen.Candidate(exercise, options, round)
@@ -109,8 +109,8 @@ func TestSampledSeedsKeepTheLimits(t *testing.T) {
 func TestGenOffersAsManyFollowersAsTheHandoutAllows(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, exercise *gen.Exercise) {
 		limit := int(Of(exercise.ID)[Brokers])
-		if exercise.MostFollowers != limit-1 {
-			t.Errorf("gen allows %d followers, and the handout %d brokers", exercise.MostFollowers, limit)
+		if exercise.MaxFollowers != limit-1 {
+			t.Errorf("gen allows %d followers, and the handout %d brokers", exercise.MaxFollowers, limit)
 		}
 		for followers := 1; followers < limit; followers++ {
 			trace, err := gen.Candidate(exercise, gen.Options{Followers: followers}, followers)

@@ -75,7 +75,7 @@ func Sums(numbers []Number) [][3]int64 {
 func Replace(track string, trace *cases.Trace, replace func(Number) int64) *cases.Trace {
 	r := replacer{trace, replace}
 	config, commands := r.header(), trace.Commands()
-	validator := trace.Model.NewLedger()
+	validator := trace.Model.NewValidator()
 	validator.Begin(&trace.Config)
 	leo, _ := stateOf(track, validator)
 	for i, command := range commands {

@@ -64,7 +64,7 @@ func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder,
 	if err != nil {
 		return nil, false
 	}
-	simulator := track.NewPlayer()
+	simulator := track.NewSimulator()
 	reference.Play(simulator, &trace.Config, trace.Commands(), func(int, *reference.Reply) bool { return true }) // run all commands
 	return &buttonBuilder{
 		track: track, text: text, time: "t=" + strconv.FormatInt(t, 10) + " ",

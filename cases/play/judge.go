@@ -67,7 +67,7 @@ func (q *Quiz) Judge(answers []Answered) (Judged, bool) {
 // it.
 func (item *quizItem) reasoning(model *reference.Model) []string {
 	var lines []string
-	simulator := model.NewPlayer()
+	simulator := model.NewSimulator()
 	simulator.Begin(&item.trace.Config)
 	var reply reference.Reply
 	for i := range item.step + 1 {

@@ -118,7 +118,7 @@ type simulation struct {
 }
 
 func newSimulation(model *reference.Model, config *reference.Config, mutations []reference.Mutation) *simulation {
-	s := &simulation{Simulator: model.NewPlayer(mutations...), config: config}
+	s := &simulation{Simulator: model.NewSimulator(mutations...), config: config}
 	s.Begin(config)
 	s.view = s.View()
 	return s

@@ -71,7 +71,7 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 	expected := trace.Expected()
 	mistakeReplies := make([][][]string, len(q.track.Catalogue))
 	for entry := range mistakeReplies {
-		mistakeReplies[entry] = trace.RepliesOf(q.track.NewPlayer(reference.Mutation{Entry: entry}))
+		mistakeReplies[entry] = trace.RepliesOf(q.track.NewSimulator(reference.Mutation{Entry: entry}))
 	}
 	for step := range min(len(trace.Steps), maxQuestionCommands) {
 		item := quizItem{trace: trace, step: step, correctAnswer: normalizeAnswer(expected[step])}

@@ -44,7 +44,7 @@ func answerAs(t *testing.T, track *cases.Track, question play.Question, mutation
 	if err != nil {
 		t.Fatal(err)
 	}
-	replies := trace.RepliesOf(track.NewPlayer(mutations...))
+	replies := trace.RepliesOf(track.NewSimulator(mutations...))
 	return strings.Join(replies[len(replies)-1], "\n")
 }
 

@@ -40,7 +40,7 @@ func differingExample(track *cases.Track, ids []string) (Opening, error) {
 	var best *cases.Trace
 	soonest := math.MaxInt
 	for _, c := range builtIn {
-		actual := c.Trace.RepliesOf(track.NewPlayer(mutations...))
+		actual := c.Trace.RepliesOf(track.NewSimulator(mutations...))
 		for step, expected := range c.Trace.Expected() {
 			if step < soonest && !slices.Equal(expected, actual[step]) {
 				best = c.Trace

@@ -10,7 +10,7 @@ import (
 // Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
 	exercise := gen.Exercise{
-		Track: Track(), Write: generateTrace, MostFollowers: maxFollowers, MaxCommands: maxCommands,
+		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers, MaxCommands: maxCommands,
 		// The limits of the bounded models (models.go), as told to the user.
 		Bounds:     "the seven small worlds of the exercise: one or two followers, LAG_MAX 1, a log of at most 2 records",
 		Untargeted: "they are not aimed at the mistakes of the first exercise (isr), and may pass them; use the built-in cases too",
@@ -57,7 +57,7 @@ func (m boundedModel) examModel() gen.ExamModel {
 		Anchor: produce.RowLEO, // offsets are relative to the leader's LEO
 		// Every trace begins by appending until the log has Length records.
 		Opening: moveAppend, Leap: moveAppend, Length: m.maxLogLength,
-		PerMille: m.faultsPerMille(), MostStates: 20_000,
+		PerMille: m.faultsPerMille(), MaxStates: 20_000,
 	}
 }
 

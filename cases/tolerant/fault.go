@@ -15,7 +15,7 @@ const (
 	Prompt                     // text before a reply on the same line, or after the last reply
 	Separator                  // other blanks or punctuation, or a line end within a reply
 	LetterCase                 // upper for lower case, or the reverse
-	Spelling                   // another word, another form of a number, or another order of the fields
+	IsRewrite                  // another word, another form of a number, or another order of the fields
 	MissingNewline             // a reply that the next one follows on the same line
 	UnaskedReply               // the state, printed after every command
 	RepeatedReply              // the last reply, printed once more
@@ -36,7 +36,7 @@ type Fault struct {
 	Text string // the line, prompt or reply, as printed
 	// Field is the malformed field of the reply, such as "ISR=5, 6". It is "" unless the field has the right label.
 	Field string
-	// Want is Field, or else Text, in the right format. It is set for Separator, LetterCase and Spelling.
+	// Want is Field, or else Text, in the right format. It is set for Separator, LetterCase and IsRewrite.
 	Want string
 	// Labels names the fields that are missing, or the one whose value cannot be read.
 	Labels []string
@@ -50,7 +50,7 @@ func formatFaults(printed, want string, fields []field) []Fault {
 	if printed == want {
 		return nil
 	}
-	fault := Fault{Kind: Spelling, Text: printed, Want: want}
+	fault := Fault{Kind: IsRewrite, Text: printed, Want: want}
 	switch a, b := lettersAndDigits(printed), lettersAndDigits(want); {
 	case a == b:
 		fault.Kind = Separator
@@ -118,7 +118,7 @@ func (r *Reply) addPrompt(text string) {
 	if r.IsComplete {
 		r.likeness = afterPrompt
 	} else {
-		r.likeness = min(r.likeness, mostLabels)
+		r.likeness = min(r.likeness, maxLabels)
 	}
 }
 

@@ -16,7 +16,7 @@ type likeness int
 const (
 	unlike      likeness = iota
 	someLabels           // it begins with the time, and has nothing but fields of a reply
-	mostLabels           // it has more than half of the labels of a reply
+	maxLabels            // it has more than half of the labels of a reply
 	allLabels            // it begins with the time and has every label, but a value cannot be read
 	afterPrompt          // it is a complete reply after some other text
 	complete
@@ -38,7 +38,7 @@ func likenessOf(fields []field, beginsLine bool) likeness {
 	case beginsWithTime && found == labels:
 		return allLabels
 	case 2*found > labels:
-		return mostLabels
+		return maxLabels
 	case beginsWithTime && fields[0].text != "" && read == found:
 		return someLabels
 	}
@@ -59,7 +59,7 @@ func minLikeness(lines []Reply, wanted int) likeness {
 		return complete
 	}
 	found := counts[complete]
-	for least := afterPrompt; least >= mostLabels; least-- {
+	for least := afterPrompt; least >= maxLabels; least-- {
 		if found += counts[least]; found >= wanted {
 			return least
 		}
@@ -67,7 +67,7 @@ func minLikeness(lines []Reply, wanted int) likeness {
 	if found == 0 {
 		return someLabels
 	}
-	return mostLabels
+	return maxLabels
 }
 
 // StateCommand returns the name of the command that prints the state, or "". It is the one that has no arguments, and

@@ -186,7 +186,7 @@ func (o *Output) skip(read Reply, line string, isUnterminated bool) {
 	if read.IsComplete {
 		o.IsAmbiguous = true
 	} else if len(o.Skipped) < maxOutlines {
-		o.Skipped[Outline(read.Printed)] = read.likeness >= mostLabels
+		o.Skipped[Outline(read.Printed)] = read.likeness >= maxLabels
 	}
 	fault := Fault{Kind: ExtraLine, Line: read.Line, Text: strings.TrimSpace(line)}
 	if isUnterminated && (o.Has(Prompt) || endsLikePrompt(line)) {

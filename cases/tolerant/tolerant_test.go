@@ -52,7 +52,7 @@ func TestEachFaultHasItsKind(t *testing.T) {
 		"a colon":                  {with("LEO=", "LEO:"), tolerant.Separator},
 		"a line for each field":    {with(" ", "\n"), tolerant.Separator},
 		"lower case":               {with("OK", "ok"), tolerant.LetterCase},
-		"a truth value":            {with("OK", "True"), tolerant.Spelling},
+		"a truth value":            {with("OK", "True"), tolerant.IsRewrite},
 		"no newline":               {with("\n", ""), tolerant.MissingNewline},
 		"a reply to APPEND":        {with("t=2", "t=1"+state+"t=2"), tolerant.UnaskedReply},
 		"standard error":           {tolerant.Printed{Stderr: []byte("hello\n" + right)}, tolerant.WrongStream},

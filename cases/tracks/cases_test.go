@@ -256,7 +256,7 @@ func TestNoCaseNeedsARuleOfALaterStage(t *testing.T) {
 func checkNoLaterRule(t *testing.T, track *cases.Track, tc cases.Case) {
 	t.Helper()
 	for _, entry := range gen.LaterRules(track, tc.Stage) {
-		if tracktest.Exposes(track.NewPlayer(reference.Mutation{Entry: entry}), tc.Trace) {
+		if tracktest.Exposes(track.NewSimulator(reference.Mutation{Entry: entry}), tc.Trace) {
 			t.Errorf("%s fails a program that lacks a later rule only: %s\n%s", tc.Name, track.Catalogue[entry].ID, tc.Trace)
 		}
 	}
@@ -277,7 +277,7 @@ func TestWhatAStageLeavesOutIsInTheCatalogue(t *testing.T) {
 func TestEveryMistakeIsExposedByACaseOfItsStage(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, track *cases.Track, suite []cases.Case) {
 		for entry, mistake := range track.Catalogue {
-			program := track.NewPlayer(reference.Mutation{Entry: entry})
+			program := track.NewSimulator(reference.Mutation{Entry: entry})
 			if !slices.ContainsFunc(suite, func(tc cases.Case) bool {
 				return tc.Stage == mistake.Stage && tracktest.Exposes(program, tc.Trace)
 			}) {
@@ -309,7 +309,7 @@ func checkSeparatesAllMistakes(t *testing.T, track *cases.Track, suite []cases.C
 func printed(track *cases.Track, suite []cases.Case, mutations ...reference.Mutation) string {
 	var text strings.Builder
 	for _, tc := range suite {
-		for _, lines := range tc.Trace.RepliesOf(track.NewPlayer(mutations...)) {
+		for _, lines := range tc.Trace.RepliesOf(track.NewSimulator(mutations...)) {
 			text.WriteString(strings.Join(lines, "\n") + "\n\n")
 		}
 	}

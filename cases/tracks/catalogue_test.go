@@ -67,7 +67,7 @@ func TestTheProgramIsTheSubjectOfEveryTitleAndDescription(t *testing.T) {
 		if !strings.HasPrefix(mistake.Title, "the program ") && !strings.Contains(mistake.Title, " has no effect") {
 			t.Errorf(`%s: the title must begin with "the program ": %q`, mistake.ID, mistake.Title)
 		}
-		for variant := range len(mistake.OtherWays) + 1 {
+		for variant := range len(mistake.VariantDoes) + 1 {
 			if text := mistake.DescribeVariant(variant); !strings.HasPrefix(text, "The program ") {
 				t.Errorf(`%s: the description of variant %d must begin with "The program ": %q`, mistake.ID, variant, text)
 			}
@@ -135,7 +135,7 @@ type program struct {
 func everyProgram(track *cases.Track) []program {
 	programs := []program{{name: "a right program"}}
 	for entry, mistake := range track.Catalogue {
-		for variant := range track.Ways[entry] {
+		for variant := range track.Variants[entry] {
 			programs = append(programs, program{fmt.Sprintf("variant %d of %s", variant, mistake.ID), []reference.Mutation{{Entry: entry, Variant: variant}}})
 		}
 	}

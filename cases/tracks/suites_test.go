@@ -97,7 +97,7 @@ func checkSuiteOfStage(t *testing.T, exercise *gen.Exercise, options gen.Options
 func TestIntegrationTheSearchAddsTracesThatVaryBySeedAndChangesNoRandomTrace(t *testing.T) {
 	tier.Integration(t)
 	exercise, _ := Find("isr")
-	mutant := exercise.NewPlayer(reference.Mutation{Entry: exercise.Find("early-rejoin")})
+	mutant := exercise.NewSimulator(reference.Mutation{Entry: exercise.Find("early-rejoin")})
 	inputs := map[string]bool{}
 	for seed := uint64(6); seed <= 8; seed++ {
 		options := gen.Options{Seed: seed, Stage: "5-rejoin"}
@@ -175,7 +175,7 @@ func TestEveryCandidateIsAValidTrace(t *testing.T) {
 		rapid.Check(t, func(t *rapid.T) {
 			options := gen.Options{
 				Seed:      rapid.Uint64().Draw(t, "seed"),
-				Followers: rapid.IntRange(0, exercise.MostFollowers).Draw(t, "followers"),
+				Followers: rapid.IntRange(0, exercise.MaxFollowers).Draw(t, "followers"),
 				Commands:  rapid.IntRange(1, 120).Draw(t, "commands"),
 				Stage:     rapid.SampledFrom(stages).Draw(t, "stage"),
 			}

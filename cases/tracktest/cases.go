@@ -43,7 +43,7 @@ func Exposes(program reference.Simulator, trace *cases.Trace) bool {
 
 func correctReplies(trace *cases.Trace, commands []reference.Command) []reference.Reply {
 	replies := make([]reference.Reply, len(commands))
-	reference.Play(trace.Model.NewPlayer(), &trace.Config, commands, func(i int, reply *reference.Reply) bool {
+	reference.Play(trace.Model.NewSimulator(), &trace.Config, commands, func(i int, reply *reference.Reply) bool {
 		replies[i] = reply.Clone()
 		return true
 	})

@@ -31,7 +31,7 @@ func Exam(t *testing.T, model *reference.Model, exam iter.Seq[*cases.Trace], exc
 		commands := trace.Commands()
 		expected := correctReplies(trace, commands)
 		unexposed = slices.DeleteFunc(unexposed, func(entry int) bool {
-			return differs(model.NewPlayer(reference.Mutation{Entry: entry}), &trace.Config, commands, expected)
+			return differs(model.NewSimulator(reference.Mutation{Entry: entry}), &trace.Config, commands, expected)
 		})
 	}
 	for _, entry := range unexposed {

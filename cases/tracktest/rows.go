@@ -12,9 +12,9 @@ import (
 // with particular mistakes. The expected output must be worked out from the handout and from the
 // definition of each mistake, not by running the code.
 type Row struct {
-	Trace string
-	Ways  []Variant // the mistakes to simulate
-	Why   string    // describes the row in failure messages
+	Trace    string
+	Variants []Variant // the mistakes to simulate
+	Why      string    // describes the row in failure messages
 }
 
 // Variant names one variant of a mistake and gives the output expected from it. A mistake in the
@@ -37,20 +37,20 @@ func Rows(t *testing.T, model *reference.Model, rows []Row, format func(lines []
 		if err != nil {
 			t.Fatalf("%s: %v", row.Why, err)
 		}
-		for _, v := range row.Ways {
+		for _, v := range row.Variants {
 			mutation := reference.Mutation{Entry: model.Find(v.ID), Variant: v.Variant}
 			if mutation.Entry < 0 {
 				t.Fatalf("%s: the catalogue has no %s", row.Why, v.ID)
 			}
 			tried[mutation] = true
-			if got := format(slices.Concat(trace.RepliesOf(model.NewPlayer(mutation))...)); got != v.Want {
+			if got := format(slices.Concat(trace.RepliesOf(model.NewSimulator(mutation))...)); got != v.Want {
 				t.Errorf("%s: variant %d of %s prints %q, want %q", row.Why, v.Variant, v.ID, got, v.Want)
 			}
 		}
 	}
 	for entry := range model.Catalogue {
-		// model.Ways[entry] is the number of variants of that mistake. Variant 0 needs no row.
-		for variant := 1; variant < model.Ways[entry]; variant++ {
+		// model.Variants[entry] is the number of variants of that mistake. Variant 0 needs no row.
+		for variant := 1; variant < model.Variants[entry]; variant++ {
 			if !tried[reference.Mutation{Entry: entry, Variant: variant}] {
 				t.Errorf("variant %d of %s has no row", variant, model.Catalogue[entry].ID)
 			}

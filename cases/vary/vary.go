@@ -68,8 +68,8 @@ func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed
 func mutantsOf(track *cases.Track) []reference.Simulator {
 	var mutants []reference.Simulator
 	for entry := range track.Catalogue {
-		for variant := range track.Ways[entry] {
-			mutants = append(mutants, track.NewPlayer(reference.Mutation{Entry: entry, Variant: variant}))
+		for variant := range track.Variants[entry] {
+			mutants = append(mutants, track.NewSimulator(reference.Mutation{Entry: entry, Variant: variant}))
 		}
 	}
 	return mutants
@@ -244,7 +244,7 @@ func (v *varier) accepts(trace *cases.Trace, previous []byte) bool {
 func (v *varier) exposedBy(trace *cases.Trace) []bool {
 	commands := trace.Commands()
 	var right []reference.Reply
-	reference.Play(v.track.NewPlayer(), &trace.Config, commands, func(_ int, reply *reference.Reply) bool {
+	reference.Play(v.track.NewSimulator(), &trace.Config, commands, func(_ int, reply *reference.Reply) bool {
 		right = append(right, reply.Clone())
 		return true
 	})

@@ -92,7 +92,7 @@ func (a *fakeRunner) answers(ids []string, input []byte) (runner.Outcome, error)
 		return runner.Outcome{}, err
 	}
 	var output bytes.Buffer
-	for _, lines := range trace.RepliesOf(a.track.NewPlayer(mutations...)) {
+	for _, lines := range trace.RepliesOf(a.track.NewSimulator(mutations...)) {
 		for _, line := range lines {
 			fmt.Fprintln(&output, line)
 		}

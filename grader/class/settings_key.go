@@ -7,10 +7,12 @@ import (
 	"io"
 	"os"
 	"sync"
+	"time"
 
 	"isrgrade/grader"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/submission"
+	"isrgrade/runner"
 )
 
 // This file hashes what all results of a run depend on: the cases, the options and isrgrade itself.
@@ -35,15 +37,34 @@ func suiteDigest(grading submission.Grader) string {
 	return journal.HexDigest(fmt.Sprintf("%s %d", grading.Suite.CasesDigest(), grading.Seed))
 }
 
-// optionsDigest hashes all options, so that a new field is included automatically. The locate argument is
-// set if faulty lines are searched for, and allowRead lists further paths that programs may read.
+// hashedOptions has the options that a result depends on. Output folders store the digest of its JSON, so its names and
+// their order never change, and a new field must be omitted at its zero value.
+type hashedOptions struct {
+	Limits         runner.Limits
+	Strict         bool
+	FailFast       bool
+	MaxTimeouts    int  `json:"MostTimeouts"`
+	StageByStage   bool // always false
+	HopelessAfter  int
+	ExperimentRuns int
+	ExperimentTime time.Duration
+	EvidenceForAll bool
+}
+
+// optionsDigest hashes the options. The locate argument is set if faulty lines are searched for, and allowRead lists
+// further paths that programs may read.
 func optionsDigest(options grader.Options, level string, locate bool, allowRead ...string) (string, error) {
+	hashed := hashedOptions{
+		Limits: options.Limits, Strict: options.Strict, FailFast: options.FailFast, MaxTimeouts: options.MaxTimeouts,
+		HopelessAfter: options.HopelessAfter, ExperimentRuns: options.ExperimentRuns,
+		ExperimentTime: options.ExperimentTime, EvidenceForAll: options.EvidenceForAll,
+	}
 	text, err := json.Marshal(struct {
-		Options   grader.Options
+		Options   hashedOptions
 		Level     string
-		Locate    bool     `json:",omitempty"` // omitted if false, so that keys older than this field stay valid
+		Locate    bool     `json:",omitempty"`
 		AllowRead []string `json:",omitempty"`
-	}{options, level, locate, allowRead})
+	}{hashed, level, locate, allowRead})
 	if err != nil {
 		return "", fmt.Errorf("digest the options: %w", err)
 	}

@@ -69,7 +69,7 @@ func (m *platformModel) decide(r *rapid.T) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{{Override: Override{Points: value}}, {Override: Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
-	decided, err := Decide(m.class.plan.Out, request, findTrack)
+	decided, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
 	if errors.As(err, new(*RequestError)) || errors.As(err, new(*UnknownIDError)) {
 		return
 	}

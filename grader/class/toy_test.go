@@ -29,10 +29,10 @@ const toyAdd, toyWait, toyAsk = 0, 1, 2
 
 func toyGrammar() reference.Grammar {
 	return reference.Grammar{
-		Header: []reference.HeaderLine{{Name: "TOP", Args: []reference.Arg{{Kind: reference.Count, Least: 1}}, Example: "TOP 3"}},
+		Header: []reference.HeaderLine{{Name: "TOP", Args: []reference.Arg{{Kind: reference.Count, Min: 1}}, Example: "TOP 3"}},
 		Verbs: []reference.Verb{
-			{Name: "ADD", Args: []reference.Arg{{Kind: reference.Count, Least: 1}}, Speaks: true, Example: "t=0 ADD 2"},
-			{Name: "WAIT", Args: []reference.Arg{{Kind: reference.Millis, Least: 1}}, Speaks: true, Example: "t=1 WAIT 5"},
+			{Name: "ADD", Args: []reference.Arg{{Kind: reference.Count, Min: 1}}, Speaks: true, Example: "t=0 ADD 2"},
+			{Name: "WAIT", Args: []reference.Arg{{Kind: reference.Millis, Min: 1}}, Speaks: true, Example: "t=1 WAIT 5"},
 			{Name: "ASK", Speaks: true, Example: "t=9 ASK"},
 		},
 		Replies: []reference.Shape{
@@ -69,7 +69,7 @@ func toyMachine() reference.Machine[toyConfig, toyState, toyRules] {
 		Explain: func(c *toyConfig, s *toyState, _ *reference.Command) []string {
 			return []string{"the total is " + fmt.Sprint(s.total)}
 		},
-		Laws: func(c *toyConfig, before, after *toyState, _ *reference.Command) error {
+		Invariants: func(c *toyConfig, before, after *toyState, _ *reference.Command) error {
 			return brokenIf(after.total < before.total && before.total < c.top || after.total > c.top, "the total falls only at TOP, and never exceeds it")
 		},
 	}
@@ -109,10 +109,10 @@ func toyMistakes() []reference.Mistake[toyRules] {
 		return reference.Metadata{ID: id, Stage: stage, Replaces: rule}
 	}
 	return []reference.Mistake[toyRules]{
-		{Words: words("no-top", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(_ *toyConfig, total, n int64) int64 { return total + n } }},
-		{Words: words("adds-one", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(c *toyConfig, total, _ int64) int64 { return min(c.top, total+1) } }},
-		{Words: words("late-alarm", "2-wait", "Due"), Apply: func(r *toyRules) { r.Due = func(alarm, t int64) bool { return alarm < t } }},
-		{Words: words("full-early", "1-count", "Full"), Apply: func(r *toyRules) { r.Full = func(c *toyConfig, total int64) bool { return total >= c.top-1 } }},
+		{Metadata: words("no-top", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(_ *toyConfig, total, n int64) int64 { return total + n } }},
+		{Metadata: words("adds-one", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(c *toyConfig, total, _ int64) int64 { return min(c.top, total+1) } }},
+		{Metadata: words("late-alarm", "2-wait", "Due"), Apply: func(r *toyRules) { r.Due = func(alarm, t int64) bool { return alarm < t } }},
+		{Metadata: words("full-early", "1-count", "Full"), Apply: func(r *toyRules) { r.Full = func(c *toyConfig, total int64) bool { return total >= c.top-1 } }},
 	}
 }
 
@@ -128,7 +128,7 @@ func toyMoves(_ reference.Validator, commands []reference.Command) []reference.C
 func toyWrite(draft *gen.Draft, options gen.Options, _ int) string {
 	draft.Begin(reference.Config{Numbers: []int64{3}}, options.Commands)
 	for now := int64(0); !draft.Full(); now += int64(draft.Below(3)) {
-		command := gen.Pick(draft.Chance, toyMoves(nil, nil))
+		command := gen.Pick(draft.Rand, toyMoves(nil, nil))
 		command.Time = now
 		draft.Add(command)
 	}
@@ -144,7 +144,7 @@ func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 		Write:  toyWrite,
 		Search: []gen.SearchModel{{Config: config(0), Commands: toyMoves, Oldest: 4}},
 		Exam: []gen.ExamModel{{Name: "toy", Config: config(0), Configs: config, Moves: toyMoves(nil, nil)[:4], Waits: []int64{0, 1, 2},
-			Anchor: gen.NoAnchor, PerMille: 1000, MostStates: 100}},
+			Anchor: gen.NoAnchor, PerMille: 1000, MaxStates: 100}},
 	}
 }
 
@@ -180,7 +180,7 @@ func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	t.Parallel()
 	s := newClassroomOf(t, toy(), completeSuite(t, toy()), nil, map[string]string{
 		"right.sh": scriptWith(), "two.sh": scriptWith("adds-one", "late-alarm"), "unknown.sh": scriptWith("starts-over")})
-	s.track = &toy(reference.Mistake[toyRules]{Words: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
+	s.track = &toy(reference.Mistake[toyRules]{Metadata: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
 		r.Add = func(_ *toyConfig, total, n int64) int64 { return (total + n) % 3 }
 	}}).Track // which the catalogue of the suite lacks
 	s.run()

@@ -24,7 +24,7 @@ func completeSuite(t *testing.T, exercise *gen.Exercise) []cases.Case {
 		if _, err := exercise.Parse(one.Name, []byte(one.Trace.String())); err != nil {
 			t.Error(err)
 		}
-		if err := exercise.CheckLaws(&one.Trace.Config, one.Trace.Commands()); err != nil {
+		if err := exercise.CheckInvariants(&one.Trace.Config, one.Trace.Commands()); err != nil {
 			t.Error(err)
 		}
 	}

@@ -13,12 +13,12 @@ import (
 // is a hypothesis that reproduces every run with the help of one or two edits. An edit is a small change to
 // the correct rules that has no name, but has a description that a report can print.
 type Account struct {
-	// Set is the whole hypothesis: the edits, and any mistakes and equivalent rewrites that go with them.
-	Set Hypothesis
+	// Hypothesis has the edits, and any mistakes and equivalent rewrites that go with them.
+	Hypothesis Hypothesis
 	// Changes[i] holds the descriptions of Edits[i] and of the edits that could replace it with the same
 	// output. The first describes the effect best; the others are ordered by how plausible they are.
 	Changes [][]reference.Edit
-	// Edits holds those edits in Set that change the output even on their own.
+	// Edits holds those edits in Hypothesis that change the output even on their own.
 	Edits Hypothesis
 	// NotBegun is set by [Session.Restate] to the id of a stage, if a program that leaves that stage unimplemented has the
 	// same output as the account.
@@ -65,13 +65,13 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 // Values for the argument of accountMutations.
 const editsOnly, editsAndMistakes = false, true
 
-// accountMutations returns every variant (Entry.Ways counts them) of every edit. If withMistakes is set, it
+// accountMutations returns every variant (Entry.Variants counts them) of every edit. If withMistakes is set, it
 // also returns the mistakes and the equivalent rewrites.
 func (t *Track) accountMutations(withMistakes bool) []Mutation {
 	var all []Mutation
 	for entry, e := range t.Entries {
-		if e.Edit || withMistakes && !e.isDecoy() && !e.IsUnwrittenStage() {
-			for variant := range e.Ways {
+		if e.Edit || withMistakes && !e.IsDecoy && !e.IsUnwrittenStage() {
+			for variant := range e.Variants {
 				all = append(all, Mutation{entry, variant})
 			}
 		}
@@ -204,7 +204,7 @@ func (s *Session) confirmAccounts(ctx context.Context, hypotheses []Hypothesis) 
 			return nil, err
 		}
 	}
-	undescribed := func(m Mutation) bool { return s.engine.Entries[m.Entry].isDecoy() && !s.engine.Entries[m.Entry].Edit }
+	undescribed := func(m Mutation) bool { return s.engine.Entries[m.Entry].IsDecoy && !s.engine.Entries[m.Entry].Edit }
 	all = slices.DeleteFunc(all, func(h Hypothesis) bool {
 		return slices.ContainsFunc(h, undescribed) || s.engine.editCount(h) == 0
 	})
@@ -232,7 +232,7 @@ func (s *Search) replacements(h Hypothesis, known []Hypothesis) []Hypothesis {
 	sieve := s.newSieve()
 	var decoys []Mutation
 	for entry, e := range s.Entries {
-		for variant := 0; e.isDecoy() && variant < e.Ways; variant++ {
+		for variant := 0; e.IsDecoy && variant < e.Variants; variant++ {
 			decoys = append(decoys, Mutation{entry, variant})
 		}
 	}

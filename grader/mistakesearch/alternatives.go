@@ -11,14 +11,14 @@ import "slices"
 func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 	all := []ScoredHypothesis{exact}
 	subsets := slices.Concat(exact.subsetsWithout(1), exact.subsetsWithout(2))
-	if withoutDecoy := s.WithoutDecoys(exact.Set); exact.hasDecoy {
+	if withoutDecoy := s.WithoutDecoys(exact.Hypothesis); exact.hasDecoy {
 		subsets = append(subsets, withoutDecoy.subsetsWithout(2)...)
 		scored := s.Score(withoutDecoy)
 		all = append(all, s.exactPairExtensions(&scored)...)
 		// A decoy may have the same output as a mistake together with an equivalent rewrite. Hill climbing misses such a pair
 		// if neither improves the fit alone, so try every rewrite with every other mutation.
 		sieve := s.sieveAround(&scored)
-		for rewritten := range s.extensions(withoutDecoy, func(entry int) bool { return s.Entries[entry].isRewrite() }) {
+		for rewritten := range s.extensions(withoutDecoy, func(entry int) bool { return s.Entries[entry].IsRewrite }) {
 			all = append(all, sieve.keepExact(s.extensionsFrom(rewritten, nonDecoys))...)
 		}
 	}
@@ -26,12 +26,12 @@ func (s *Search) allExact(exact ScoredHypothesis) []ScoredHypothesis {
 		all = append(all, s.exactExtensions(rest, nonDecoys, decoys)...)
 	}
 	for _, next := range s.successorsOfEach(exact.subsetsWithout(2), nonDecoys) { // drop two and add two
-		if !next.isSubsetOf(exact.Set) && !next.Exact() {
-			all = append(all, s.exactExtensions(next.Set, nonDecoys)...)
+		if !next.isSubsetOf(exact.Hypothesis) && !next.Exact() {
+			all = append(all, s.exactExtensions(next.Hypothesis, nonDecoys)...)
 		}
 	}
-	all = append(all, s.withRewrite(exact.Set)...)
-	if !s.AllStagesBegun(exact.Set) && s.CountWrittenFaults(exact.Set) > 1 {
+	all = append(all, s.withRewrite(exact.Hypothesis)...)
+	if !s.AllStagesBegun(exact.Hypothesis) && s.CountWrittenFaults(exact.Hypothesis) > 1 {
 		all = append(all, s.withMissingRules(s.sieveAround(&exact), nil, 0)...)
 	}
 	if all = s.minimize(all); s.compareLikelihood(all[0], exact) < 0 {
@@ -47,11 +47,11 @@ func (s *Search) withRewrite(h Hypothesis) []ScoredHypothesis {
 	for _, mutation := range s.Named(h) {
 		rest := s.Score(h.Without(slices.Index(h, mutation)))
 		sieve := s.sieveAround(&rest)
-		rewrite := func(entry int) bool { return s.Entries[entry].isRewrite() && s.canAdd(h, nonDecoys) }
+		rewrite := func(entry int) bool { return s.Entries[entry].IsRewrite && s.canAdd(h, nonDecoys) }
 		other := func(entry int) bool {
 			return entry != mutation.Entry && !s.Entries[entry].Nameless && s.Entries[entry].Topic == s.Entries[mutation.Entry].Topic
 		}
-		for rewritten := range s.extensions(rest.Set, rewrite) {
+		for rewritten := range s.extensions(rest.Hypothesis, rewrite) {
 			all = append(all, sieve.keepExact(s.extensions(rewritten, other))...)
 		}
 	}
@@ -59,16 +59,16 @@ func (s *Search) withRewrite(h Hypothesis) []ScoredHypothesis {
 }
 
 // commonFirst prefers common mistakes to those that have never been seen in a student's program (their
-// prior, [Entry.Often], is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
+// prior, [Entry.Prior], is zero). It moves a hypothesis to the front if it has fewer never-seen mistakes than the
 // current first one and needs just one more equivalent rewrite.
 func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
 	unseenMistakes := func(scored ScoredHypothesis) int {
-		return len(slices.DeleteFunc(t.Named(scored.Set), func(m Mutation) bool { return t.Entries[m.Entry].Often > 0 }))
+		return len(slices.DeleteFunc(t.Named(scored.Hypothesis), func(m Mutation) bool { return t.Entries[m.Entry].Prior > 0 }))
 	}
 	first := all[0]
 	at := slices.IndexFunc(all, func(scored ScoredHypothesis) bool {
 		return scored.rewrites == first.rewrites+1 && scored.complexity() == first.complexity()+1 &&
-			t.AllStagesBegun(scored.Set) && unseenMistakes(scored) < unseenMistakes(first)
+			t.AllStagesBegun(scored.Hypothesis) && unseenMistakes(scored) < unseenMistakes(first)
 	})
 	if at > 0 {
 		all[0], all[at] = all[at], first

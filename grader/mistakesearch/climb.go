@@ -16,9 +16,9 @@ func (s *Search) Best() []ScoredHypothesis {
 		all = s.commonFirst(s.allExact(best))
 	}
 	if all[0].hasDecoy {
-		s.lastWithDecoy = all[0].Set
+		s.lastWithDecoy = all[0].Hypothesis
 	} else {
-		s.lastWithoutDecoy = all[0].Set
+		s.lastWithoutDecoy = all[0].Hypothesis
 	}
 	return all
 }
@@ -62,7 +62,7 @@ func (s *Search) climb(current ScoredHypothesis) ScoredHypothesis {
 		}
 		current = next
 	}
-	if smallest := s.Smallest(current); len(smallest.Set) < len(current.Set) {
+	if smallest := s.Smallest(current); len(smallest.Hypothesis) < len(current.Hypothesis) {
 		return s.climb(smallest)
 	}
 	return current
@@ -71,7 +71,7 @@ func (s *Search) climb(current ScoredHypothesis) ScoredHypothesis {
 // bestFrom climbs from the most promising hypotheses in starts, and returns the first result that is an
 // improvement on best. If there is none, it returns best unchanged.
 func (s *Search) bestFrom(best ScoredHypothesis, starts []ScoredHypothesis) ScoredHypothesis {
-	starts = slices.DeleteFunc(slices.Clone(starts), func(start ScoredHypothesis) bool { return start.isSubsetOf(best.Set) })
+	starts = slices.DeleteFunc(slices.Clone(starts), func(start ScoredHypothesis) bool { return start.isSubsetOf(best.Hypothesis) })
 	slices.SortStableFunc(starts, s.compareLikelihood)
 	for _, start := range starts[:min(len(starts), tuning.maxStarts)] {
 		if result := s.climb(start); compareLoss(&result, &best) < 0 {

@@ -34,7 +34,7 @@ func (p *candidateProgram) Next() *reference.Line {
 
 func candidateTrack() *Track {
 	return &Track{
-		Entries:    []Entry{{ID: "candidate", Topic: "same", Ways: 1}, {ID: "alternative", Topic: "same", Ways: 1}},
+		Entries:    []Entry{{ID: "candidate", Topic: "same", Variants: 1}, {ID: "alternative", Topic: "same", Variants: 1}},
 		Compatible: func(a, b int) bool { return false },
 		Program: func(h Hypothesis) Program {
 			p := &candidateProgram{}
@@ -102,7 +102,7 @@ func TestCandidateIsConfirmedOnlyIfExperimentsSupportIt(t *testing.T) {
 }
 
 func TestVerdictWithDecoyListsTwoHypothesesOrTheCommonMistakes(t *testing.T) {
-	entries := []Entry{{ID: "a"}, {ID: "b"}, {ID: "c"}, {ID: "u", Unlisted: true}, {ID: "v", Unlisted: true}}
+	entries := []Entry{{ID: "a"}, {ID: "b"}, {ID: "c"}, {ID: "u", IsDecoy: true}, {ID: "v", IsDecoy: true}}
 	track := &Track{Entries: entries}
 	h := func(entries ...int) (h Hypothesis) {
 		for _, entry := range entries {

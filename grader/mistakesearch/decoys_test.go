@@ -19,13 +19,13 @@ func TestEvalNearlyAllDecoysChangeTheOutput(t *testing.T) {
 		track, all, hidden := engine.Track, 0, 0
 		traces := faults.Unseen(engine.exercise)
 		for entry := range track.Entries {
-			variants := track.Entries[entry].Ways
-			if !track.Entries[entry].Unlisted {
+			variants := track.Entries[entry].Variants
+			if !track.Entries[entry].IsDecoy {
 				continue
 			}
 			same := 0
 			for variant := range variants {
-				if !faults.Differ(engine.exercise.NewPlayer(Hypothesis{{entry, variant}}.Mutations()...), engine.exercise.NewPlayer(), traces) {
+				if !faults.Differ(engine.exercise.NewSimulator(Hypothesis{{entry, variant}}.Mutations()...), engine.exercise.NewSimulator(), traces) {
 					same++
 				}
 			}
@@ -63,7 +63,7 @@ func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 			for _, decoy := range decoysFound[outputDigest(track, h, builtIn(engine))] {
 				if outputDigest(track, decoy, further) == outputDigest(track, h, further) {
 					metadata := engine.exercise.Metadata(decoy[0].Entry)
-					t.Errorf("variant %d of what replaces %s, wrapping it: %v, prints what %v prints", decoy[0].Way, metadata.Replaces, metadata.Bends, track.IDs(h))
+					t.Errorf("variant %d of what replaces %s, wrapping it: %v, prints what %v prints", decoy[0].Variant, metadata.Replaces, metadata.Wraps, track.IDs(h))
 				}
 			}
 		}
@@ -74,8 +74,8 @@ func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 func decoysByOutput(track *Track, traces []*cases.Trace) map[[sha256.Size]byte][]Hypothesis {
 	byDigest := map[[sha256.Size]byte][]Hypothesis{}
 	for entry := range track.Entries {
-		for variant := range track.Entries[entry].Ways {
-			if decoy := (Hypothesis{{Entry: entry, Way: variant}}); track.Entries[entry].Unlisted {
+		for variant := range track.Entries[entry].Variants {
+			if decoy := (Hypothesis{{Entry: entry, Variant: variant}}); track.Entries[entry].IsDecoy {
 				digest := outputDigest(track, decoy, traces)
 				byDigest[digest] = append(byDigest[digest], decoy)
 			}
@@ -90,11 +90,11 @@ func hypothesesUpToTwo(track *Track) []Hypothesis {
 	for size := range 2 {
 		for _, h := range hypotheses {
 			for entry := range track.Entries {
-				if len(h) != size || size > 0 && entry < h[0].Entry || track.Entries[entry].Unlisted || !track.Allows(h, entry) {
+				if len(h) != size || size > 0 && entry < h[0].Entry || track.Entries[entry].IsDecoy || !track.Allows(h, entry) {
 					continue
 				}
-				for variant := range track.Entries[entry].Ways {
-					hypotheses = append(hypotheses, h.With(Mutation{Entry: entry, Way: variant}))
+				for variant := range track.Entries[entry].Variants {
+					hypotheses = append(hypotheses, h.With(Mutation{Entry: entry, Variant: variant}))
 				}
 			}
 		}

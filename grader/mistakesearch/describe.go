@@ -17,7 +17,7 @@ func (s *Session) describe(hypotheses []Hypothesis) *Account {
 		return cmp.Or(s.countDoubtfulMistakes(a, hypotheses)-s.countDoubtfulMistakes(b, hypotheses), s.engine.editCount(a)-s.engine.editCount(b),
 			len(a)-len(b), s.engine.editPrior(b)-s.engine.editPrior(a))
 	})
-	account := &Account{Set: best}
+	account := &Account{Hypothesis: best}
 	for i, mutation := range best {
 		if s.engine.Entries[mutation.Entry].Edit && !s.sameOutput(Hypothesis{mutation}, correctProgram()) {
 			account.Changes = append(account.Changes, s.equivalents(best, i, hypotheses))
@@ -49,7 +49,7 @@ func (s *Session) Restate(verdict Verdict) *Account {
 }
 
 func (e *Engine) edit(mutation Mutation) reference.Edit {
-	return e.exercise.Metadata(mutation.Entry).Describe(mutation.variant())
+	return e.exercise.Metadata(mutation.Entry).Describe(mutation.Variant)
 }
 
 // editPrior returns how plausible the edits of a hypothesis are, as the sum of their priors.

@@ -19,7 +19,7 @@ type turn struct {
 // dialTrack returns a track in which entries[i] applies turns[i].
 func dialTrack(entries []Entry, turns [][]turn) *Track {
 	for i := range entries {
-		entries[i].Ways = 1
+		entries[i].Variants = 1
 	}
 	return &Track{
 		Entries:    entries,

@@ -29,9 +29,9 @@ func (s *Search) effectsOn(base *ScoredHypothesis, runs []int) []*effects {
 	for k, run := range runs {
 		key := effectsKey{run: run}
 		if s.Reach == Thorough { // Reach is the effort of the search
-			key.hypothesis = s.fitCacheOf(base.Set)
+			key.hypothesis = s.fitCacheOf(base.Hypothesis)
 		} else if !base.Explains(run) {
-			key.output = hashOutput(s.sharedProgram(base.Set), s.Runs[run].Trace)
+			key.output = hashOutput(s.sharedProgram(base.Hypothesis), s.Runs[run].Trace)
 		}
 		if s.effects[key] == nil {
 			s.effects[key] = &effects{run: run}
@@ -44,7 +44,7 @@ func (s *Search) effectsOn(base *ScoredHypothesis, runs []int) []*effects {
 // estimate returns the estimated loss of h, which adds mutations to base. The loss is summed over the runs
 // whose cached effects are given. It also reports whether h fits any of those runs better than base does.
 func (s *Search) estimate(base *ScoredHypothesis, h Hypothesis, cached []*effects) (loss int32, helps bool) {
-	added, addsOneMutation := s.mutationIndex(h.FirstNotIn(base.Set)), len(h) == len(base.Set)+1 && base.isSubsetOf(h)
+	added, addsOneMutation := s.mutationIndex(h.FirstNotIn(base.Hypothesis)), len(h) == len(base.Hypothesis)+1 && base.isSubsetOf(h)
 	for _, onRun := range cached {
 		result := &fit{divergence: notScored}
 		if addsOneMutation {
@@ -71,8 +71,8 @@ func (e *effects) fitWith(mutation int) *fit {
 
 // mutationIndex returns the index of a mutation in a list that holds every variant of every [Entry], in order.
 func (s *Search) mutationIndex(mutation Mutation) int {
-	for variants := 0; len(s.firstIndex) < len(s.Entries); variants += s.Entries[len(s.firstIndex)-1].variants() {
+	for variants := 0; len(s.firstIndex) < len(s.Entries); variants += s.Entries[len(s.firstIndex)-1].Variants {
 		s.firstIndex = append(s.firstIndex, variants)
 	}
-	return s.firstIndex[mutation.Entry] + mutation.variant()
+	return s.firstIndex[mutation.Entry] + mutation.Variant
 }

@@ -84,7 +84,7 @@ func TestStoredTracesAreValidAndEachMistakeHasOneThatShowsIt(t *testing.T) {
 			}
 		}
 		for entry, metadata := range engine.exercise.Catalogue {
-			for variant := range engine.exercise.Ways[entry] {
+			for variant := range engine.exercise.Variants[entry] {
 				trace, err := stored.Shortest(&engine.exercise.Track, reference.Mutation{Entry: entry, Variant: variant})
 				if trace == nil && err == nil && variant > 0 {
 					continue // the bounded models may not show a variant

@@ -53,7 +53,7 @@ func TestCandidateIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
 	track := toy()
 	h := Hypothesis{{Entry: addsOne}, {Entry: aboveTen}}
 	want := []Hypothesis{
-		{{Entry: addsOne}, {Entry: aboveTen, Way: 1}},
+		{{Entry: addsOne}, {Entry: aboveTen, Variant: 1}},
 		{{Entry: addsOne}, {Entry: neverLevel}},
 		{{Entry: addsOne}, {Entry: evenOnly}},
 	}

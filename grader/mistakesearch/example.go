@@ -34,7 +34,7 @@ func ShortestTrace(ctx context.Context, exercise *gen.Exercise, mutation referen
 // times and offsets are made to differ from each other, as far as the trace then still exposes the mistake. A reader can thus
 // tell where each number in a reply comes from.
 func WithDistinctNumbers(exercise *gen.Exercise, mutation reference.Mutation, trace *cases.Trace) *cases.Trace {
-	mutants := []reference.Simulator{exercise.NewPlayer(mutation)}
+	mutants := []reference.Simulator{exercise.NewSimulator(mutation)}
 	return reduce.WithDistinctNumbers(exercise, trace, mutants, func(*cases.Trace) bool { return true }).WithReplies()
 }
 
@@ -52,7 +52,7 @@ func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error
 	if cached, found := e.examples.Load(mutation); found {
 		return cached.(Example), nil
 	}
-	mistake := reference.Mutation{Entry: mutation.Entry, Variant: mutation.Way}
+	mistake := reference.Mutation{Entry: mutation.Entry, Variant: mutation.Variant}
 	shortest, err := ShortestTrace(ctx, e.exercise, mistake)
 	if err != nil {
 		return Example{}, err
@@ -71,7 +71,7 @@ func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error
 // storedExample is like Example, but returns nil instead of searching for a shortest trace.
 func (e *Engine) storedExample(ctx context.Context, mutation Mutation) (*cases.Trace, error) {
 	if _, cached := e.examples.Load(mutation); !cached {
-		trace, err := stored.Shortest(&e.exercise.Track, reference.Mutation{Entry: mutation.Entry, Variant: mutation.Way})
+		trace, err := stored.Shortest(&e.exercise.Track, reference.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
 		if trace == nil {
 			return nil, err
 		}

@@ -58,10 +58,10 @@ func (t *Track) alternativesTo(h Hypothesis, i int) []Hypothesis {
 	var alternatives []Hypothesis
 	for entry := range t.Entries {
 		other := &t.Entries[entry]
-		if other.Topic != t.Entries[tested.Entry].Topic || other.isDecoy() || !t.Allows(rest, entry) {
+		if other.Topic != t.Entries[tested.Entry].Topic || other.IsDecoy || !t.Allows(rest, entry) {
 			continue
 		}
-		variants, withOtherConstants := other.Ways, other.Altered
+		variants, withOtherConstants := other.Variants, other.Altered
 		if entry == tested.Entry {
 			variants += withOtherConstants
 		}

@@ -26,7 +26,7 @@ func (s *Search) canAdd(h Hypothesis, from pool) bool {
 func (s *Search) extensionsFrom(h Hypothesis, from pool) candidates {
 	allowed := s.canAdd(h, from)
 	return s.extensions(h, func(entry int) bool {
-		return allowed && !s.banned.Has(entry) && pool(s.Entries[entry].isDecoy()) == from
+		return allowed && !s.banned.Has(entry) && pool(s.Entries[entry].IsDecoy) == from
 	})
 }
 
@@ -41,7 +41,7 @@ func (t *Track) extensions(h Hypothesis, wanted func(entry int) bool) candidates
 			}
 			at, _ := slices.BinarySearchFunc(h, Mutation{Entry: entry}, Mutation.compare)
 			longer = slices.Insert(append(longer[:0], h...), at, Mutation{Entry: entry})
-			for longer[at].Way = range t.Entries[entry].Ways { // each variant
+			for longer[at].Variant = range t.Entries[entry].Variants { // each variant
 				if !yield(longer) {
 					return
 				}
@@ -53,7 +53,7 @@ func (t *Track) extensions(h Hypothesis, wanted func(entry int) bool) candidates
 // pairExtensions is like [Track.extensions], but adds two mutations, neither of which is a decoy.
 func (t *Track) pairExtensions(h Hypothesis, wanted func(*Entry) bool) candidates {
 	eligible := func(entry int) bool {
-		return len(h)+2 <= MaxMistakes && !t.Entries[entry].isDecoy() && wanted(&t.Entries[entry])
+		return len(h)+2 <= MaxMistakes && !t.Entries[entry].IsDecoy && wanted(&t.Entries[entry])
 	}
 	return func(yield func(Hypothesis) bool) {
 		for withFirst := range t.extensions(h, eligible) {

@@ -16,9 +16,9 @@ type Entry struct {
 	ID    string
 	Topic string
 	Stage string // id of the stage that teaches the rule
-	// Ways is the number of variants of the entry, which are slightly different forms of the same change. It
+	// Variants is the number of variants of the entry, which are slightly different forms of the same change. It
 	// is at least 1.
-	Ways int
+	Variants int
 	// Altered is the number of extra variants that differ from the mistake only in a constant. They are
 	// never reported. Experiments must rule them out before the mistake itself is named.
 	Altered int
@@ -26,35 +26,32 @@ type Entry struct {
 	Unwritten string
 	// Nameless marks an entry that is never named: an unwritten stage, a decoy or an equivalent rewrite.
 	Nameless bool
-	// Unlisted marks a decoy: a wrong rule that no student is known to write.
-	Unlisted bool
+	// IsDecoy marks a decoy: a wrong rule that no student is known to write.
+	IsDecoy bool
 	// Edit marks a decoy that has a description, which a report can print.
 	Edit bool
-	// Spelling marks an equivalent rewrite: a correct rule that changes the output only in combination
+	// IsRewrite marks an equivalent rewrite: a correct rule that changes the output only in combination
 	// with a mistake.
-	Spelling bool
-	// Often is the entry's prior: how often the mistake has been seen, relative to the other entries.
-	Often int
+	IsRewrite bool
+	// Prior is how often the mistake has been seen, relative to the other entries.
+	Prior int
 	// Parts is set for a compound mistake. It lists the ids of the entries that together have the same
 	// effect.
 	Parts []string
 }
 
-func (m Mutation) variant() int { return m.Way }
-
-func (e *Entry) variants() int       { return e.Ways }
-func (e *Entry) isDecoy() bool       { return e.Unlisted }
-func (e *Entry) isRewrite() bool     { return e.Spelling }
 func (e *Entry) isMissingRule() bool { return e.Unwritten != "" }
 
 // IsUnwrittenStage reports whether the entry represents an entirely unimplemented stage.
-func (e *Entry) IsUnwrittenStage() bool { return e.Nameless && !e.isDecoy() && !e.isRewrite() }
+func (e *Entry) IsUnwrittenStage() bool { return e.Nameless && !e.IsDecoy && !e.IsRewrite }
 
-// Mutation is one change to the rules. Entry is an index into [Track.Entries], and Way is the number of
+// Mutation is one change to the rules. Entry is an index into [Track.Entries], and Variant is the number of
 // the entry's variant.
-type Mutation struct{ Entry, Way int }
+type Mutation struct{ Entry, Variant int }
 
-func (m Mutation) compare(other Mutation) int { return cmp.Or(m.Entry-other.Entry, m.Way-other.Way) }
+func (m Mutation) compare(other Mutation) int {
+	return cmp.Or(m.Entry-other.Entry, m.Variant-other.Variant)
+}
 
 // Hypothesis is a list of mutations, sorted by entry. The empty Hypothesis is a correct program.
 type Hypothesis []Mutation
@@ -121,7 +118,7 @@ func (h Hypothesis) SameEntries(other Hypothesis) bool {
 func (h Hypothesis) Key() string {
 	var key strings.Builder
 	for _, mutation := range h {
-		key.WriteString(strconv.Itoa(mutation.Entry) + "." + strconv.Itoa(mutation.Way) + " ")
+		key.WriteString(strconv.Itoa(mutation.Entry) + "." + strconv.Itoa(mutation.Variant) + " ")
 	}
 	return key.String()
 }
@@ -133,7 +130,7 @@ type identity [MaxMistakes + 2]struct{ entry, variant uint16 }
 func (h Hypothesis) identity() identity {
 	var id identity // stores each entry's index plus 1, so that 0 marks an unused element
 	for i, mutation := range h {
-		id[i].entry, id[i].variant = uint16(mutation.Entry+1), uint16(mutation.Way)
+		id[i].entry, id[i].variant = uint16(mutation.Entry+1), uint16(mutation.Variant)
 	}
 	return id
 }
@@ -145,24 +142,24 @@ func (t *Track) Allows(h Hypothesis, entry int) bool {
 
 // HasDecoy reports whether a hypothesis has a decoy.
 func (t *Track) HasDecoy(h Hypothesis) bool {
-	return slices.ContainsFunc(h, func(m Mutation) bool { return t.Entries[m.Entry].isDecoy() })
+	return slices.ContainsFunc(h, func(m Mutation) bool { return t.Entries[m.Entry].IsDecoy })
 }
 
 // Faults returns h without its equivalent rewrites.
 func (t *Track) Faults(h Hypothesis) Hypothesis {
-	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].isRewrite() })
+	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].IsRewrite })
 }
 
 // WithoutDecoys returns h without its decoys.
 func (t *Track) WithoutDecoys(h Hypothesis) Hypothesis {
-	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].isDecoy() })
+	return slices.DeleteFunc(slices.Clone(h), func(m Mutation) bool { return t.Entries[m.Entry].IsDecoy })
 }
 
-// Prior returns the prior of a hypothesis, which is the sum of [Entry.Often] over its mutations.
+// Prior returns the prior of a hypothesis, which is the sum of [Entry.Prior] over its mutations.
 func (t *Track) Prior(h Hypothesis) int {
 	prior := 0
 	for _, mutation := range h {
-		prior += t.Entries[mutation.Entry].Often
+		prior += t.Entries[mutation.Entry].Prior
 	}
 	return prior
 }
@@ -171,7 +168,7 @@ func (t *Track) Prior(h Hypothesis) int {
 // preferred. A later variant of mistake A often behaves like A and another mistake B together, so it may fit
 // a program that makes only B.
 func (t *Track) countLaterVariants(h Hypothesis) int {
-	return len(slices.DeleteFunc(t.Named(h), func(m Mutation) bool { return m.Way == 0 }))
+	return len(slices.DeleteFunc(t.Named(h), func(m Mutation) bool { return m.Variant == 0 }))
 }
 
 // AllStagesBegun reports whether h has no unwritten stage.

@@ -20,12 +20,12 @@ func NewTrack(track *cases.Track) *Track {
 		d.Entries = append(d.Entries, Entry{
 			ID: metadata.ID, Topic: metadata.Topic, Stage: metadata.Stage, Nameless: metadata.Nameless,
 			Unwritten: unwrittenStage(track, metadata),
-			Ways:      track.Variants(i),
+			Variants:  track.Variants[i],
 			Altered:   track.Altered[i],
-			Unlisted:  metadata.IsDecoy(),
+			IsDecoy:   metadata.IsDecoy,
 			Edit:      metadata.IsEdit(),
-			Spelling:  metadata.IsRewrite(),
-			Often:     metadata.Prior(),
+			IsRewrite: metadata.IsRewrite,
+			Prior:     metadata.Prior,
 			Parts:     metadata.Parts,
 		})
 		for k := range entries {
@@ -60,7 +60,7 @@ type simulatedProgram struct {
 }
 
 func newSimulatedProgram(model *reference.Model, h Hypothesis) Program {
-	return &simulatedProgram{simulator: model.NewPlayer(h.Mutations()...)}
+	return &simulatedProgram{simulator: model.NewSimulator(h.Mutations()...)}
 }
 
 func (p *simulatedProgram) reset(model *reference.Model, h Hypothesis) {
@@ -110,7 +110,7 @@ func (h Hypothesis) Mutations() []reference.Mutation {
 
 func appendMutations(mutations []reference.Mutation, h Hypothesis) []reference.Mutation {
 	for _, m := range h {
-		mutations = append(mutations, reference.Mutation{Entry: m.Entry, Variant: m.Way})
+		mutations = append(mutations, reference.Mutation{Entry: m.Entry, Variant: m.Variant})
 	}
 	return mutations
 }

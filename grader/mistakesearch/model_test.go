@@ -9,8 +9,8 @@ func TestReusedProgramEqualsANewOne(t *testing.T) {
 		track := engine
 		used := track.Program(nil)
 		for entry := range track.Entries {
-			for variant := range track.Entries[entry].Ways {
-				h := Hypothesis{{Entry: entry, Way: variant}}
+			for variant := range track.Entries[entry].Variants {
+				h := Hypothesis{{Entry: entry, Variant: variant}}
 				track.Reuse(used, h)
 				for _, trace := range engine.Random(0)[:10] {
 					if Differ(used, track.Program(h), trace) {

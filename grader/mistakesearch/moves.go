@@ -40,19 +40,19 @@ func (s *Search) exchangeMove(dropped int, from pool) move {
 func (s *Search) wideMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	short, _ := s.runsByLength()
 	runs := s.sampleRuns(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
-	return s.withinMargin(stuck, s.successiveHalving(stuck, s.firstRound(stuck, s.extensionsFrom(stuck.Set, nonDecoys), runs)))
+	return s.withinMargin(stuck, s.successiveHalving(stuck, s.firstRound(stuck, s.extensionsFrom(stuck.Hypothesis, nonDecoys), runs)))
 }
 
 // replaceDecoyMove tries another decoy. The new decoy replaces either the whole hypothesis, or the current decoy
 // together with one mistake, which may have been added only to make up for that decoy.
 func (s *Search) replaceDecoyMove(stuck *ScoredHypothesis) []ScoredHypothesis {
-	return s.successorsOfEach(append(s.WithoutDecoys(stuck.Set).subsetsWithout(1), nil), decoys)
+	return s.successorsOfEach(append(s.WithoutDecoys(stuck.Hypothesis).subsetsWithout(1), nil), decoys)
 }
 
 // replaceTopicMove replaces all the mistakes of one topic, if there are several, with one
 // decoy. The program may have a single unknown fault that resembles that combination.
 func (s *Search) replaceTopicMove(stuck *ScoredHypothesis) []ScoredHypothesis {
-	withoutDecoy := s.Faults(s.WithoutDecoys(stuck.Set))
+	withoutDecoy := s.Faults(s.WithoutDecoys(stuck.Hypothesis))
 	var rests []Hypothesis
 	for _, mutation := range withoutDecoy {
 		rest := slices.DeleteFunc(slices.Clone(withoutDecoy), func(m Mutation) bool {
@@ -71,7 +71,7 @@ func (s *Search) decoyAndMistakeMove(stuck *ScoredHypothesis) []ScoredHypothesis
 	if 10*stuck.Explained < 9*len(s.Runs) {
 		return nil
 	}
-	withoutDecoy := s.Score(s.WithoutDecoys(stuck.Set))
+	withoutDecoy := s.Score(s.WithoutDecoys(stuck.Hypothesis))
 	return s.successorsOfEach(slices.Concat(s.successors(&withoutDecoy, nonDecoys), s.lastWithoutDecoy.subsetsWithout(2)), decoys)
 }
 
@@ -100,11 +100,11 @@ func (s *Search) successorsOfEach(hypotheses []Hypothesis, from pool) []ScoredHy
 // every run. A thorough search finds them even if neither helps alone.
 func (s *Search) exactPairExtensions(stuck *ScoredHypothesis) []ScoredHypothesis {
 	if s.Reach == Thorough {
-		return s.sieveAround(stuck).keepExact(s.pairExtensions(stuck.Set, func(*Entry) bool { return true }))
+		return s.sieveAround(stuck).keepExact(s.pairExtensions(stuck.Hypothesis, func(*Entry) bool { return true }))
 	}
 	var all []ScoredHypothesis
 	sieve := s.sieveAround(stuck)
-	for _, first := range s.firstRound(stuck, s.extensionsFrom(stuck.Set, nonDecoys), s.firstRoundRuns(stuck)) {
+	for _, first := range s.firstRound(stuck, s.extensionsFrom(stuck.Hypothesis, nonDecoys), s.firstRoundRuns(stuck)) {
 		all = append(all, sieve.keepExact(s.extensionsFrom(first.Hypothesis, nonDecoys))...)
 	}
 	return all
@@ -122,12 +122,12 @@ func (s *Search) anyPairMove(*ScoredHypothesis) []ScoredHypothesis {
 // several mistakes.
 func (s *Search) tabuMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	var results []ScoredHypothesis
-	for i, mutation := range stuck.Set {
+	for i, mutation := range stuck.Hypothesis {
 		banned := Hypothesis{mutation}
 		found := s.searchWithout(stuck.Without(i), banned)
 		// Other mutations with the same loss only imitate the banned one, so they are banned too.
-		for len(banned) < MaxMistakes && found.loss == stuck.loss && len(found.Set.Except(stuck.Set)) > 0 {
-			banned = slices.Concat(banned, found.Set.Except(stuck.Set))
+		for len(banned) < MaxMistakes && found.loss == stuck.loss && len(found.Hypothesis.Except(stuck.Hypothesis)) > 0 {
+			banned = slices.Concat(banned, found.Hypothesis.Except(stuck.Hypothesis))
 			found = s.searchWithout(stuck.Without(i), banned)
 		}
 		results = append(results, found)

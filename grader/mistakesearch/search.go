@@ -26,7 +26,7 @@ type Run struct {
 // is from the program's output in the runs.
 type ScoredHypothesis struct {
 	// Set is the hypothesis that was scored. The embedded field keeps the earlier name of the type [Hypothesis].
-	Set
+	Hypothesis
 	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int
 	loss      int   // summed over all runs
@@ -54,8 +54,8 @@ func compareLoss(a, b *ScoredHypothesis) int {
 // compareLikelihood compares two hypotheses as [compareLoss] does, and breaks ties in favor of the more
 // plausible one.
 func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
-	return cmp.Or(compareLoss(&a, &b), t.CountWrittenFaults(a.Set)-t.CountWrittenFaults(b.Set), t.unwrittenStageRank(a.Set)-t.unwrittenStageRank(b.Set),
-		t.Prior(b.Set)-t.Prior(a.Set), t.countLaterVariants(a.Set)-t.countLaterVariants(b.Set), slices.CompareFunc(a.Set, b.Set, Mutation.compare))
+	return cmp.Or(compareLoss(&a, &b), t.CountWrittenFaults(a.Hypothesis)-t.CountWrittenFaults(b.Hypothesis), t.unwrittenStageRank(a.Hypothesis)-t.unwrittenStageRank(b.Hypothesis),
+		t.Prior(b.Hypothesis)-t.Prior(a.Hypothesis), t.countLaterVariants(a.Hypothesis)-t.countLaterVariants(b.Hypothesis), slices.CompareFunc(a.Hypothesis, b.Hypothesis, Mutation.compare))
 }
 
 // complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. A decoy
@@ -63,9 +63,9 @@ func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
 // preferred to such a decoy, but the decoy is preferred to three mistakes.
 func (h *ScoredHypothesis) complexity() int {
 	if h.hasDecoy {
-		return 2*(len(h.Set)-1) - h.rewrites + decoyComplexity
+		return 2*(len(h.Hypothesis)-1) - h.rewrites + decoyComplexity
 	}
-	return 2*len(h.Set) - h.rewrites
+	return 2*len(h.Hypothesis) - h.rewrites
 }
 
 // MaxMistakes is the maximum number of mistakes in a hypothesis.
@@ -107,7 +107,7 @@ type Search struct {
 // Score scores a hypothesis on all runs.
 func (s *Search) Score(h Hypothesis) ScoredHypothesis {
 	cache := s.fitCacheOf(h)
-	scored := ScoredHypothesis{Set: cache.hypothesis, hasDecoy: s.HasDecoy(h), rewrites: len(h) - len(s.Faults(h)), fits: cache.fits}
+	scored := ScoredHypothesis{Hypothesis: cache.hypothesis, hasDecoy: s.HasDecoy(h), rewrites: len(h) - len(s.Faults(h)), fits: cache.fits}
 	for i := range s.Runs {
 		scored.loss += int(s.fitOf(cache, i).loss)
 		if scored.Explains(i) {

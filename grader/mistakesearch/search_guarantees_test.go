@@ -32,21 +32,21 @@ func TestSearchFindsUpToEightMistakes(t *testing.T) {
 	all := tracePerNumber(0, 1, 2, 3, 4, 5, 6, 7, 8)
 	eight := Search{Track: track, Runs: runsOf(track, firstEntries(limit), all...)}
 	if best := eight.Best()[0]; !best.Exact() || best.Key() != firstEntries(limit).Key() {
-		t.Errorf("eight mistakes: best is %v, exact %v", best.Set, best.Exact())
+		t.Errorf("eight mistakes: best is %v, exact %v", best.Hypothesis, best.Exact())
 	}
 	nine := Search{Track: track, Runs: runsOf(track, firstEntries(limit+1), all...)}
-	if best := nine.Best()[0]; best.Exact() || len(best.Set) != limit {
-		t.Errorf("nine mistakes: best is %v, exact %v", best.Set, best.Exact())
+	if best := nine.Best()[0]; best.Exact() || len(best.Hypothesis) != limit {
+		t.Errorf("nine mistakes: best is %v, exact %v", best.Hypothesis, best.Exact())
 	}
 }
 
 func TestPriorOrdersMistakesWithTheSameOutput(t *testing.T) {
 	same := []turn{{at: 1, by: 1}}
-	track := dialTrack([]Entry{{ID: "seldom", Often: 2}, {ID: "often", Often: 5}, {ID: "never", Often: 0}}, [][]turn{same, same, same})
+	track := dialTrack([]Entry{{ID: "seldom", Prior: 2}, {ID: "often", Prior: 5}, {ID: "never", Prior: 0}}, [][]turn{same, same, same})
 	search := Search{Track: track, Runs: runsOf(track, single(0), dialTrace(1))}
 	var order []string
 	for _, e := range search.Best() {
-		order = append(order, track.IDs(e.Set)...)
+		order = append(order, track.IDs(e.Hypothesis)...)
 	}
 	if !slices.Equal(order, []string{"often", "seldom", "never"}) {
 		t.Errorf("the order is %v", order)
@@ -58,12 +58,12 @@ func TestPriorOrdersMistakesWithTheSameOutput(t *testing.T) {
 func TestMistakeIsPreferredToABlankStageWithTheSameOutput(t *testing.T) {
 	same := []turn{{at: 1, by: 1}}
 	track := dialTrack([]Entry{
-		{ID: "1-sum", Unwritten: "1-sum", Nameless: true, Often: 9},
+		{ID: "1-sum", Unwritten: "1-sum", Nameless: true, Prior: 9},
 		{ID: "never-adds", Unwritten: "1-sum"},
 	}, [][]turn{same, same})
 	search := Search{Track: track, Runs: runsOf(track, single(0), dialTrace(1))}
 	if best := search.Best(); len(best) != 2 || best[0].Key() != single(1).Key() {
-		t.Errorf("%d hypotheses, the first %v; want never-adds before 1-sum", len(best), track.IDs(best[0].Set))
+		t.Errorf("%d hypotheses, the first %v; want never-adds before 1-sum", len(best), track.IDs(best[0].Hypothesis))
 	}
 }
 
@@ -84,8 +84,8 @@ func TestSearchReturnsAllSmallestExactHypotheses(t *testing.T) {
 		t.Errorf("got %d hypotheses, want %d", len(best), 2*pairs)
 	}
 	for _, e := range best {
-		if !e.Exact() || len(e.Set) != 2 {
-			t.Errorf("got %v, exact %v", e.Set, e.Exact())
+		if !e.Exact() || len(e.Hypothesis) != 2 {
+			t.Errorf("got %v, exact %v", e.Hypothesis, e.Exact())
 		}
 	}
 }
@@ -120,7 +120,7 @@ func TestSearchFindsAMistakeAfterManyUnexplainedRuns(t *testing.T) {
 	}
 	search := Search{Track: track, Runs: append(runs, runsOf(track, single(0), tracePerNumber(0, 0)...)...)}
 	if best := search.Best()[0]; best.Key() != single(0).Key() || best.Explained != 2 {
-		t.Errorf("best is %v, which explains %d runs; want the mistake, which explains two", best.Set, best.Explained)
+		t.Errorf("best is %v, which explains %d runs; want the mistake, which explains two", best.Hypothesis, best.Explained)
 	}
 }
 
@@ -139,7 +139,7 @@ func TestSearchDropsALookAlikeForAnExactPair(t *testing.T) {
 	track := dialTrack(make([]Entry, alike+2), append(turns, first, second))
 	search := Search{Track: track, Runs: runsOf(track, planted, tracePerNumber(0, 0, 0, 1, 1, 1, 2, 3, 3)...)}
 	if best := search.Best()[0]; best.Key() != planted.Key() || !best.Exact() {
-		t.Errorf("best is %v, exact %v; want the two planted mistakes", best.Set, best.Exact())
+		t.Errorf("best is %v, exact %v; want the two planted mistakes", best.Hypothesis, best.Exact())
 	}
 }
 
@@ -152,7 +152,7 @@ func TestSearchFindsAMistakeThatAnotherPartlyMasks(t *testing.T) {
 	})
 	search := Search{Track: track, Runs: runsOf(track, firstEntries(2), tracePerNumber(0, 0, 0, 1)...)}
 	if best := search.Best()[0]; !best.Exact() {
-		t.Errorf("best is %v, which explains %d of 4 runs; want both mistakes", best.Set, best.Explained)
+		t.Errorf("best is %v, which explains %d of 4 runs; want both mistakes", best.Hypothesis, best.Explained)
 	}
 }
 
@@ -172,7 +172,7 @@ func TestSearchFindsMistakesThatResembleABlankStage(t *testing.T) {
 	track := dialTrack(entries, append(turns, blankStage))
 	search := Search{Track: track, Runs: runsOf(track, firstEntries(mistakes), tracePerNumber(0, 1, 2, 3, mistakes)...)}
 	if best := search.Best()[0]; best.Key() != firstEntries(mistakes).Key() {
-		t.Errorf("best is %v, exact %v; want the four mistakes", best.Set, best.Exact())
+		t.Errorf("best is %v, exact %v; want the four mistakes", best.Hypothesis, best.Exact())
 	}
 }
 

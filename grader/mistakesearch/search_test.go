@@ -25,7 +25,7 @@ func TestBestFindsThePlantedMistakes(t *testing.T) {
 	} {
 		search := Search{Track: track, Runs: runsOf(track, row.planted, distinguishingTraces()...)}
 		if best := search.Best()[0]; best.Key() != row.planted.Key() || !best.Exact() {
-			t.Errorf("%s: best is %v, exact %v; want %v", row.why, track.IDs(best.Set), best.Exact(), track.IDs(row.planted))
+			t.Errorf("%s: best is %v, exact %v; want %v", row.why, track.IDs(best.Hypothesis), best.Exact(), track.IDs(row.planted))
 		}
 	}
 }
@@ -35,7 +35,7 @@ func TestSmallestDropsNeedlessMutations(t *testing.T) {
 	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum reaches ten
 	scored := search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}})
 	if smallest := search.Smallest(scored); smallest.Key() != single(addsOne).Key() {
-		t.Errorf("smallest is %v, want adds-one alone", track.IDs(smallest.Set))
+		t.Errorf("smallest is %v, want adds-one alone", track.IDs(smallest.Hypothesis))
 	}
 }
 
@@ -45,7 +45,7 @@ func TestMinimizeDropsNeedlessMutationsAndDuplicates(t *testing.T) {
 	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum reaches ten
 	found := []ScoredHypothesis{search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}}), search.Score(single(addsOne))}
 	if kept := search.minimize(found); len(kept) != 1 || kept[0].Key() != single(addsOne).Key() {
-		t.Errorf("kept %d hypotheses, the first %v; want adds-one alone, once", len(kept), track.IDs(kept[0].Set))
+		t.Errorf("kept %d hypotheses, the first %v; want adds-one alone, once", len(kept), track.IDs(kept[0].Hypothesis))
 	}
 }
 
@@ -53,13 +53,13 @@ func TestSearchUsesDecoysOnlyIfAllowed(t *testing.T) {
 	track := toy()
 	runs := runsOf(track, single(skipsLarge), distinguishingTraces()...)
 	if best := (&Search{Track: track, Runs: runs}).Best()[0]; best.Exact() || best.Has(skipsLarge) {
-		t.Errorf("best is %v", track.IDs(best.Set))
+		t.Errorf("best is %v", track.IDs(best.Hypothesis))
 	}
 	best := (&Search{Track: track, Runs: runs, Reach: WithDecoy}).Best()[0]
 	if !best.Exact() || best.Key() != single(skipsLarge).Key() {
 		t.Errorf("best is %v, exact %v; want the decoy", best.Key(), best.Exact())
 	}
-	if listed := track.WithoutDecoys(best.Set); len(listed) > 0 {
+	if listed := track.WithoutDecoys(best.Hypothesis); len(listed) > 0 {
 		t.Errorf("%v has a name", track.IDs(listed))
 	}
 }
@@ -69,7 +69,7 @@ func TestHypothesisHasAtMostOneDecoy(t *testing.T) {
 	track := toy()
 	planted := Hypothesis{{Entry: skipsLarge}, {Entry: risesAgain}}
 	search := Search{Track: track, Reach: WithDecoy, Runs: runsOf(track, planted, append(distinguishingTraces(), toyTrace(1, 200, 3), toyTrace(99, 99, 99, 99, 99, 99, 99, 99, 99, 99, 99))...)}
-	if best := search.Best()[0]; best.Has(skipsLarge) && best.Has(risesAgain) || len(best.Set) == 0 {
+	if best := search.Best()[0]; best.Has(skipsLarge) && best.Has(risesAgain) || len(best.Hypothesis) == 0 {
 		t.Errorf("best is %v", best.Key())
 	}
 }
@@ -80,11 +80,11 @@ func TestCompareLossPenalizesComplexity(t *testing.T) {
 		good, bad ScoredHypothesis
 		why       string
 	}{
-		{ScoredHypothesis{Set: firstEntries(8)}, ScoredHypothesis{Set: one, loss: tuning.runLoss}, "an exact hypothesis wins regardless of its size"},
-		{ScoredHypothesis{Set: two, loss: 100}, ScoredHypothesis{Set: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
-		{ScoredHypothesis{Set: one, loss: 101}, ScoredHypothesis{Set: two, loss: 100}, "a line of a long run is not"},
-		{ScoredHypothesis{Set: two}, ScoredHypothesis{Set: one, hasDecoy: true}, "two known mistakes beat a decoy"},
-		{ScoredHypothesis{Set: one, hasDecoy: true}, ScoredHypothesis{Set: firstEntries(3)}, "but not three"},
+		{ScoredHypothesis{Hypothesis: firstEntries(8)}, ScoredHypothesis{Hypothesis: one, loss: tuning.runLoss}, "an exact hypothesis wins regardless of its size"},
+		{ScoredHypothesis{Hypothesis: two, loss: 100}, ScoredHypothesis{Hypothesis: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
+		{ScoredHypothesis{Hypothesis: one, loss: 101}, ScoredHypothesis{Hypothesis: two, loss: 100}, "a line of a long run is not"},
+		{ScoredHypothesis{Hypothesis: two}, ScoredHypothesis{Hypothesis: one, hasDecoy: true}, "two known mistakes beat a decoy"},
+		{ScoredHypothesis{Hypothesis: one, hasDecoy: true}, ScoredHypothesis{Hypothesis: firstEntries(3)}, "but not three"},
 	} {
 		if compareLoss(&row.good, &row.bad) >= 0 || compareLoss(&row.bad, &row.good) <= 0 {
 			t.Errorf("%s: %+v is not better than %+v", row.why, row.good, row.bad)
@@ -96,11 +96,11 @@ func TestCompareLossPenalizesComplexity(t *testing.T) {
 func TestTwoMistakesThatHideEachOtherAreFound(t *testing.T) {
 	track := toy()
 	planted := Hypothesis{{Entry: addsOne}, {Entry: risesAgain}}
-	track.Entries[risesAgain].Unlisted, track.Entries[risesAgain].Nameless = false, false
+	track.Entries[risesAgain].IsDecoy, track.Entries[risesAgain].Nameless = false, false
 	track.Program = withConstantLevel(track.Program)
 	search := Search{Track: track, Runs: runsOf(track, planted, toyTrace(3), toyTrace(7, 7), toyTrace(20))}
 	if best := search.Best()[0]; best.Key() != planted.Key() {
-		t.Errorf("best is %v, want %v", track.IDs(best.Set), track.IDs(planted))
+		t.Errorf("best is %v, want %v", track.IDs(best.Hypothesis), track.IDs(planted))
 	}
 }
 
@@ -151,8 +151,8 @@ func TestLikelierOfTwoExactHypothesesComesFirst(t *testing.T) {
 	} {
 		search := Search{Track: track, Runs: runsOf(track, single(row.planted), row.trace)}
 		best := search.Best()[0]
-		if row.first < 0 && len(best.Set) > 0 || row.first >= 0 && !best.Has(row.first) {
-			t.Errorf("%s: first is %v", row.why, track.IDs(best.Set))
+		if row.first < 0 && len(best.Hypothesis) > 0 || row.first >= 0 && !best.Has(row.first) {
+			t.Errorf("%s: first is %v", row.why, track.IDs(best.Hypothesis))
 		}
 	}
 	if track.Prior(single(addsOne)) <= track.Prior(single(keepsLast)) || track.Prior(Hypothesis{{Entry: addsOne}, {Entry: keepsLast}}) != 8 {
@@ -206,18 +206,18 @@ func TestLossGrowsWithEarlierAndLargerErrors(t *testing.T) {
 func TestASearchSeesTheRunsThatAreAddedToIt(t *testing.T) {
 	track := toy()
 	search := Search{Track: track, Runs: runsOf(track, single(keepsLast), toyTrace(4))}
-	if best := search.Best()[0]; len(best.Set) > 0 {
-		t.Fatalf("best is %v for a program that was correct so far", track.IDs(best.Set))
+	if best := search.Best()[0]; len(best.Hypothesis) > 0 {
+		t.Fatalf("best is %v for a program that was correct so far", track.IDs(best.Hypothesis))
 	}
 	search.Runs = append(search.Runs, runsOf(track, single(keepsLast), toyTrace(4, 3))...)
 	if best := search.Best()[0]; best.Key() != single(keepsLast).Key() {
-		t.Errorf("best is %v, want keeps-last", track.IDs(best.Set))
+		t.Errorf("best is %v, want keeps-last", track.IDs(best.Hypothesis))
 	}
 }
 
 func TestExactAlternativesAddOrReplaceOneMutation(t *testing.T) {
 	track := toy()
-	likeAddsOne, skips := Mutation{Entry: skipsLarge, Way: 1}, Mutation{Entry: skipsLarge}
+	likeAddsOne, skips := Mutation{Entry: skipsLarge, Variant: 1}, Mutation{Entry: skipsLarge}
 	for _, row := range []struct {
 		h      Hypothesis
 		traces []*cases.Trace
@@ -253,10 +253,10 @@ func TestHypothesisOperations(t *testing.T) {
 	if track.Allows(h, keepsLast) || track.Allows(h, addsOne) || !track.Allows(single(addsOne), neverLevel) {
 		t.Error("Allows must accept exactly the entries that replace another rule")
 	}
-	if !h.SameEntries(Hypothesis{{Entry: addsOne, Way: 1}, {Entry: aboveTen, Way: 1}}) || h.SameEntries(single(addsOne)) {
+	if !h.SameEntries(Hypothesis{{Entry: addsOne, Variant: 1}, {Entry: aboveTen, Variant: 1}}) || h.SameEntries(single(addsOne)) {
 		t.Error("SameEntries must compare entries and ignore variants")
 	}
-	if (Hypothesis{{Entry: 1, Way: 11}}).Key() == (Hypothesis{{Entry: 11, Way: 1}}).Key() {
+	if (Hypothesis{{Entry: 1, Variant: 11}}).Key() == (Hypothesis{{Entry: 11, Variant: 1}}).Key() {
 		t.Error("two hypotheses have the same key")
 	}
 	if !track.AllStagesBegun(single(skipsLarge)) || track.AllStagesBegun(single(noSum)) || !track.AllStagesBegun(single(neverLevel)) {

@@ -38,7 +38,7 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()
-		s.best = best[0].Set // Set is the hypothesis itself, without its score
+		s.best = best[0].Hypothesis // Set is the hypothesis itself, without its score
 		if !best[0].Exact() || s.engine.HasDecoy(s.best) && s.subject.Spent() {
 			return Verdict{}, false, nil
 		}
@@ -70,10 +70,10 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 func (s *Session) decoysLast(exact []ScoredHypothesis) []Hypothesis {
 	var withoutDecoy, withDecoy []Hypothesis
 	for _, scored := range exact {
-		if s.engine.HasDecoy(scored.Set) {
-			withDecoy = append(withDecoy, scored.Set)
+		if s.engine.HasDecoy(scored.Hypothesis) {
+			withDecoy = append(withDecoy, scored.Hypothesis)
 		} else {
-			withoutDecoy = append(withoutDecoy, scored.Set)
+			withoutDecoy = append(withoutDecoy, scored.Hypothesis)
 		}
 	}
 	return append(withoutDecoy, withDecoy...)

@@ -67,14 +67,14 @@ func toy() *Track {
 	}
 	return &Track{
 		Entries: []Entry{
-			addsOne:    {ID: "adds-one", Topic: "sum", Stage: "1-sum", Ways: 1, Often: 5},
-			keepsLast:  {ID: "keeps-last", Topic: "sum", Stage: "1-sum", Ways: 1, Often: 3},
-			aboveTen:   {ID: "above-ten", Topic: "level", Stage: "2-level", Ways: 1, Altered: 1},
-			neverLevel: {ID: "never-level", Topic: "level", Stage: "2-level", Ways: 1, Unwritten: "2-level"},
-			noSum:      {ID: "1-sum", Stage: "1-sum", Ways: 1, Unwritten: "1-sum", Nameless: true},
-			skipsLarge: {Topic: "sum", Ways: 2, Nameless: true, Unlisted: true},
-			evenOnly:   {ID: "even-only", Topic: "level", Stage: "2-level", Ways: 1},
-			risesAgain: {Topic: "level", Ways: 1, Nameless: true, Unlisted: true},
+			addsOne:    {ID: "adds-one", Topic: "sum", Stage: "1-sum", Variants: 1, Prior: 5},
+			keepsLast:  {ID: "keeps-last", Topic: "sum", Stage: "1-sum", Variants: 1, Prior: 3},
+			aboveTen:   {ID: "above-ten", Topic: "level", Stage: "2-level", Variants: 1, Altered: 1},
+			neverLevel: {ID: "never-level", Topic: "level", Stage: "2-level", Variants: 1, Unwritten: "2-level"},
+			noSum:      {ID: "1-sum", Stage: "1-sum", Variants: 1, Unwritten: "1-sum", Nameless: true},
+			skipsLarge: {Topic: "sum", Variants: 2, Nameless: true, IsDecoy: true},
+			evenOnly:   {ID: "even-only", Topic: "level", Stage: "2-level", Variants: 1},
+			risesAgain: {Topic: "level", Variants: 1, Nameless: true, IsDecoy: true},
 		},
 		Compatible: func(a, b int) bool { return a != b && sums(a) != sums(b) }, // one rule each
 		Program: func(h Hypothesis) Program {
@@ -83,7 +83,7 @@ func toy() *Track {
 				level: func(sum int64) int64 { return atLeast(sum, 10) },
 			}
 			for _, mutation := range h {
-				variants[mutation.Entry][mutation.Way](&rules)
+				variants[mutation.Entry][mutation.Variant](&rules)
 			}
 			return &toyProgram{toyRules: rules}
 		},

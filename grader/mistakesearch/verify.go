@@ -94,9 +94,9 @@ func (s *Search) Alternatives(h Hypothesis) []Hypothesis {
 		// Rewrites and decoys are never named, so adding one changes the named mistakes only if it takes the place of another
 		// mutation.
 		switch {
-		case added.isRewrite():
+		case added.IsRewrite:
 			return len(other) == len(h)
-		case !added.isDecoy():
+		case !added.IsDecoy:
 			return true
 		case s.HasDecoy(h) || len(other) > len(h):
 			return false

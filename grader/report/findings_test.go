@@ -288,7 +288,7 @@ func TestAConditionDoesNotHideACrashAndIsOmittedBesideBrokenRules(t *testing.T) 
 
 func TestAStageThatFailsByANamedMistakeIsNotRecited(t *testing.T) {
 	r := twoFaults()
-	claim := r.MistakesByStage()[0]
+	claim := slices.MinFunc(r.Mistakes, func(a, b result.Claim) int { return strings.Compare(a.Stage, b.Stage) })
 	r.Step = &result.Step{Stage: "1-log", Rule: "APPEND adds records.", Counterexample: claim.Counterexample}
 	r.Locations = []result.Location{{File: "main.py", Line: 29, Evidence: result.EvidenceEdit, Fault: result.FaultStep}}
 	text := textOf(t, r, report.TextOptions{})

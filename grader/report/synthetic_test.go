@@ -22,7 +22,7 @@ func outputOf(t *testing.T, trace *cases.Trace, ids ...string) []string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return slices.Concat(trace.RepliesOf(trace.Model.NewPlayer(mutations...))...)
+	return slices.Concat(trace.RepliesOf(trace.Model.NewSimulator(mutations...))...)
 }
 
 // resultWithMistake returns the result of a program with one mistake and the given trace as its

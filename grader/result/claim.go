@@ -35,8 +35,8 @@ type Claim struct {
 	Fields string `json:"fields,omitempty"`
 	// FailsFrom is the stage of the first failed visible case that triggers the mistake, or "" if that is not known.
 	FailsFrom string `json:"fails_from,omitempty"`
-	// Way is the variant of the mistake, counting from 0.
-	Way int `json:"way,omitempty"`
+	// Variant is the variant of the mistake, counting from 0.
+	Variant int `json:"way,omitempty"`
 	// NotBegun is set if the mistake is a missing rule. It is the stage that introduces the rule.
 	NotBegun string `json:"not_begun,omitempty"`
 

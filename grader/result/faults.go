@@ -1,7 +1,6 @@
 package result
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -115,8 +114,6 @@ type Condition struct {
 	Besides bool `json:"besides,omitempty"`
 	// Slips describes programming errors that usually cause such failures in the program's language, one sentence each.
 	Slips []string `json:"slips,omitempty"`
-	// Deprecated: The search for the faulty line does not use keywords.
-	Words []string `json:"-"`
 }
 
 // Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
@@ -135,13 +132,6 @@ func (r Result) IsUnfinished() bool { return r.Step != nil || len(r.NotBegun) > 
 // IsExact reports whether the named mistakes and the behaviors together reproduce every run.
 func (r Result) IsExact() bool {
 	return len(r.Behavior) > 0 || slices.ContainsFunc(r.Mistakes, Claim.Exact)
-}
-
-// MistakesByStage returns the named mistakes in the order of their stages.
-//
-// Deprecated: [Result.Mistakes] is in the order of the report.
-func (r Result) MistakesByStage() []Claim {
-	return slices.SortedStableFunc(slices.Values(r.Mistakes), func(a, b Claim) int { return cmp.Compare(a.Stage, b.Stage) })
 }
 
 // Example is a trace that shows one fault.

@@ -126,7 +126,7 @@ func causeOfFirstFailure(cause result.Hint, r result.Result) mismatch {
 // out will probably do so again, so it gets little time if a user is waiting.
 func (g Grader) retryOptions(timedOut bool) grader.Options {
 	options := g.Options
-	userIsWaiting := options.MostTimeouts > 0 && options.Limits.Patience > 0 // these settings cut slow runs short
+	userIsWaiting := options.MaxTimeouts > 0 && options.Limits.Patience > 0 // these settings cut slow runs short
 	if timedOut && userIsWaiting {
 		options.Limits.CPU = min(options.Limits.CPU, time.Second)
 		options.Limits.Linger = time.Second

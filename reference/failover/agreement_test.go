@@ -81,7 +81,7 @@ func disagreement(t *testing.T, draw draw, length int) string {
 		if got := grammar.Lines(config, &reply); !slices.Equal(got, o.printed) {
 			return fmt.Sprintf("%s\nprints %q, the oracle says %q", strings.Join(trace, "\n"), got, o.printed)
 		}
-		if err := machine.Laws(&typed, &before, &state, &c); err != nil {
+		if err := machine.Invariants(&typed, &before, &state, &c); err != nil {
 			return strings.Join(trace, "\n") + ": " + err.Error()
 		}
 	}

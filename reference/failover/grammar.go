@@ -47,12 +47,12 @@ func Grammar() reference.Grammar {
 
 const order = "Records are answered in the order of their offsets. STATUS prints the partition, and then each broker in the order of REPLICAS."
 
-// header describes the lines that begin a trace. In each argument, Least is the minimum value, and Want is the advice
+// header describes the lines that begin a trace. In each argument, Min is the minimum value, and Want is the advice
 // to print if the value is invalid. The line ELR enables or disables Kafka's eligible leader replicas.
 func header() []reference.HeaderLine {
 	return []reference.HeaderLine{
 		{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{
-			{Kind: reference.Count, Least: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
+			{Kind: reference.Count, Min: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
 		}},
 		{Name: "REPLICAS", Example: "REPLICAS 5 6 7", Args: []reference.Arg{
 			{Kind: reference.Brokers, Want: "list distinct broker ids, the initial leader first, as in REPLICAS 5 6 7"},

@@ -25,7 +25,7 @@ const (
 // numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// Grammar returns the syntax of traces and replies, as docs/exercises/isr.md specifies it. In an Arg, Least is the minimum value,
+// Grammar returns the syntax of traces and replies, as docs/exercises/isr.md specifies it. In an Arg, Min is the minimum value,
 // Want describes a valid value in error messages, and Placeholder is the value's name in dialect files, which define
 // other text formats.
 func Grammar() reference.Grammar {
@@ -35,7 +35,7 @@ func Grammar() reference.Grammar {
 				{Placeholder: "lag_max", Kind: reference.Millis, Want: "give milliseconds " + numberForm + ", as in LAG_MAX 500"},
 			}},
 			{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{
-				{Placeholder: "min_isr", Kind: reference.Count, Least: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
+				{Placeholder: "min_isr", Kind: reference.Count, Min: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
 			}},
 			{Name: "REPLICAS", Example: "REPLICAS 5 6 7", Args: []reference.Arg{
 				{Placeholder: "replicas", Kind: reference.Brokers, Want: "list distinct broker ids, the leader first, as in REPLICAS 5 6 7"},
@@ -43,14 +43,14 @@ func Grammar() reference.Grammar {
 		},
 		Verbs: []reference.Verb{
 			{Name: "APPEND", Example: "t=0 APPEND 4", Args: []reference.Arg{
-				{Placeholder: "records", Kind: reference.Count, Least: 1, Want: "append 1 to 2^63-1 records, as in APPEND 4"},
+				{Placeholder: "records", Kind: reference.Count, Min: 1, Want: "append 1 to 2^63-1 records, as in APPEND 4"},
 			}},
 			{Name: "FETCH", Example: "t=100 FETCH 6 offset 4", Args: []reference.Arg{
 				{Placeholder: "follower", Kind: reference.Broker, Want: wantFollower},
 				{Placeholder: "offset", Label: "offset", Kind: reference.Offset, Want: wantOffset},
 			}},
 			// STATUS is the only command that prints (Speaks), and it prints one line.
-			{Name: "STATUS", Example: "t=130 STATUS", Speaks: true, MostLines: 1},
+			{Name: "STATUS", Example: "t=130 STATUS", Speaks: true, MaxLines: 1},
 		},
 		Replies: []reference.Shape{{Name: "STATUS", Fields: []reference.Arg{
 			{Placeholder: "leo", Label: "LEO", Kind: reference.Offset},

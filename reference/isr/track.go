@@ -6,7 +6,7 @@ import "isrgrade/reference"
 // replies that all tracks share, and the typed ones that the rules use.
 
 // Machine returns the leader as a reference.Machine. Its field Right returns the correct rules, and
-// Laws checks the invariants. Fields, Row and SetRow describe, save and restore a state as a
+// Invariants checks the invariants. Fields, Row and SetRow describe, save and restore a state as a
 // []int64.
 func Machine() reference.Machine[Config, State, Rules] {
 	return reference.Machine[Config, State, Rules]{
@@ -26,7 +26,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
 			return Notes(c, s, FromGeneric(command))
 		},
-		Laws: func(c *Config, before, after *State, command *reference.Command) error {
+		Invariants: func(c *Config, before, after *State, command *reference.Command) error {
 			return CheckInvariants(c, before, after, FromGeneric(command))
 		},
 	}

@@ -25,9 +25,9 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 		want := rules.Run(&config, commands)
 		uniformConfig := isr.Header(config)
 		header := &uniformConfig
-		simulator := model.NewPlayer(reference.Mutation{Entry: entry})
+		simulator := model.NewSimulator(reference.Mutation{Entry: entry})
 		simulator.Begin(header)
-		if problem := model.NewLedger().Begin(header); problem != nil {
+		if problem := model.NewValidator().Begin(header); problem != nil {
 			t.Fatalf("the validator refuses the header: %v", problem)
 		}
 		var reply reference.Reply
@@ -36,7 +36,7 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 				t.Fatalf("the command is written %q, want %q", line, commands[i].Text(&config))
 			}
 			if row, fits := simulator.Row(nil); fits {
-				simulator = model.NewPlayer(reference.Mutation{Entry: entry})
+				simulator = model.NewSimulator(reference.Mutation{Entry: entry})
 				simulator.Begin(header)
 				simulator.SetRow(row)
 			}
@@ -59,11 +59,11 @@ func TestTheModelPrintsWhatTheRulesPrint(t *testing.T) {
 
 func TestARowRestoresEveryMistakeAndDecoyIntoANewSimulator(t *testing.T) {
 	model, random := mistakes.Model(), rand.New(rand.NewPCG(1, 1))
-	for entry, variants := range model.Ways {
+	for entry, variants := range model.Variants {
 		for variant := range variants {
 			config, commands := randomTrace(random.IntN, 60)
 			header, mutation := isr.Header(config), reference.Mutation{Entry: entry, Variant: variant}
-			original, restored := model.NewPlayer(mutation), model.NewPlayer(mutation)
+			original, restored := model.NewSimulator(mutation), model.NewSimulator(mutation)
 			original.Begin(&header)
 			for _, command := range isr.AllToGeneric(commands) {
 				row, fits := original.Row(nil)

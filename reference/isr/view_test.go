@@ -11,7 +11,7 @@ import (
 // up at 100; broker 7 has two, so the HW is 2.
 func TestViewShowsWhatTheLeaderKeeps(t *testing.T) {
 	model := mistakes.Model()
-	simulator := model.NewPlayer()
+	simulator := model.NewSimulator()
 	simulator.Begin(&reference.Config{Numbers: []int64{500, 1}, Brokers: []int64{5, 6, 7}})
 	var reply reference.Reply
 	for _, command := range []reference.Command{

@@ -66,13 +66,13 @@ func Grammar() reference.Grammar {
 
 const order = "A request to the controller comes first, then the answers to APPEND by ascending offset, and then the answer to the FETCH."
 
-// header describes the lines that begin a trace. In each argument, Least is the minimum value, Want is the advice to
+// header describes the lines that begin a trace. In each argument, Min is the minimum value, Want is the advice to
 // print if the value is invalid, and Joint is the character that attaches the value to the previous one, such as the @
 // in 5@50.
 func header() []reference.HeaderLine {
 	return []reference.HeaderLine{
 		{Name: "LAG_MAX", Example: "LAG_MAX 500", Args: []reference.Arg{{Kind: reference.Millis}}},
-		{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{{Kind: reference.Count, Least: 1}}},
+		{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{{Kind: reference.Count, Min: 1}}},
 		{Name: "BROKERS", Example: "BROKERS 5@50 6@60 7@70", Args: []reference.Arg{
 			{Kind: reference.Brokers, Want: "list distinct brokers, each with its broker epoch, this one first, as in BROKERS 5@50 6@60 7@70"},
 			{Kind: reference.Epoch, Joint: "@"},
@@ -95,7 +95,7 @@ func verbs() []reference.Verb {
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
 		{Name: "LEADER", Speaks: true, Example: "LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6", Args: []reference.Arg{
-			{Label: "epoch", Kind: reference.Epoch, Least: 1, Want: "leader epochs begin at 1: epoch 0 is reserved for the initial log"},
+			{Label: "epoch", Kind: reference.Epoch, Min: 1, Want: "leader epochs begin at 1: epoch 0 is reserved for the initial log"},
 			{Label: "version", Kind: reference.Epoch},
 			{Label: "replicas", Kind: reference.Brokers, Want: wantLeader},
 			{Label: "isr", Kind: reference.Brokers, Want: wantLeader},
@@ -103,7 +103,7 @@ func verbs() []reference.Verb {
 		{Name: "BROKER", Example: "BROKER 6@61 ALIVE", Args: append(slices.Clone(broker),
 			reference.Arg{Kind: reference.Choice, Words: healthNames[:]})},
 		{Name: "APPEND", Speaks: true, Example: "APPEND 2 acks all", Args: []reference.Arg{
-			{Kind: reference.Count, Least: 1}, {Label: "acks", Kind: reference.Choice, Words: acksNames},
+			{Kind: reference.Count, Min: 1}, {Label: "acks", Kind: reference.Choice, Words: acksNames},
 		}},
 		{Name: "FETCH", Speaks: true, Example: "FETCH 6@60 offset 4 epoch 1 last 1", Args: append(slices.Clone(broker),
 			reference.Arg{Label: "offset", Kind: reference.Offset},

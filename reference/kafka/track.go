@@ -26,7 +26,7 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
 			return notes(c, s, fromGeneric(command))
 		},
-		Laws: func(c *Config, before, after *State, command *reference.Command) error {
+		Invariants: func(c *Config, before, after *State, command *reference.Command) error {
 			return CheckInvariants(c, before, after, fromGeneric(command))
 		},
 	}

@@ -54,14 +54,14 @@ const (
 
 // Grammar returns the syntax of traces and replies. It extends the grammar of the isr track with
 // client requests and their answers. Any command can cause a waiting request to be answered. In an
-// Arg, Least is the minimum value, Want describes a valid value in error messages, and Empty is how
+// Arg, Min is the minimum value, Want describes a valid value in error messages, and Empty is how
 // an empty list is printed.
 func Grammar() reference.Grammar {
 	base := isr.Grammar()
 	verbs := append(base.Verbs, produceVerb(), consumeVerb(),
 		reference.Verb{Name: "RESIGN", Example: "t=940 RESIGN"})
 	for i := range verbs {
-		verbs[i].Speaks, verbs[i].MostLines = true, 0 // every command may print any number of lines
+		verbs[i].Speaks, verbs[i].MaxLines = true, 0 // every command may print any number of lines
 	}
 	return reference.Grammar{
 		Header:  base.Header,
@@ -84,7 +84,7 @@ func produceVerb() reference.Verb {
 	return reference.Verb{Name: "PRODUCE", Example: "t=0 PRODUCE 1 acks all records 4 timeout 1000", Args: []reference.Arg{
 		{Kind: reference.ID, Want: wantID},
 		{Label: "acks", Kind: reference.Choice, Words: []string{"0", "1", "all"}, Want: wantAcks},
-		{Label: "records", Kind: reference.Count, Least: 1, Want: wantRecords},
+		{Label: "records", Kind: reference.Count, Min: 1, Want: wantRecords},
 		{Label: "timeout", Kind: reference.Millis, Want: wantMillis},
 	}}
 }

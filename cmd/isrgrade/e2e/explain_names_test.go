@@ -22,7 +22,7 @@ func TestExplainAcceptsEveryNameOfAFinding(t *testing.T) {
 			}
 		}
 		for i, entry := range track.Nameless {
-			for variant := 0; entry.Describe != nil && variant < track.Ways[len(track.Catalogue)+i]; variant++ {
+			for variant := 0; entry.Describe != nil && variant < track.Variants[len(track.Catalogue)+i]; variant++ {
 				names[entry.Describe(variant).Rule] = true
 			}
 		}

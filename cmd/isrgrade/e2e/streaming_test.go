@@ -90,7 +90,7 @@ func (e *endlessTrace) write(to *io.PipeWriter, commands int) {
 
 // expectSteps acts as expect does, explainSteps as explain does.
 func expectSteps(model *reference.Model, config *reference.Config) func(*cases.Step) {
-	simulator := model.NewPlayer()
+	simulator := model.NewSimulator()
 	simulator.Begin(config)
 	var reply reference.Reply
 	return func(step *cases.Step) { simulator.Step(&step.Command, &reply) }

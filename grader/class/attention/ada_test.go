@@ -48,7 +48,7 @@ func (a adasRecord) build() Record {
 	}
 	if a.seen != nil {
 		r.Decision = &decision.Decision{
-			Seen: *a.seen, Now: *a.now, CanUndo: true, ChoosesProgram: a.choosesProgram, Inherited: a.inherited,
+			Seen: *a.seen, Now: *a.now, CanUndo: true, ChoosesProgram: a.choosesProgram, FromFirstRun: a.inherited,
 		}
 	}
 	return r

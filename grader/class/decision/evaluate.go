@@ -38,7 +38,7 @@ type Decision struct {
 
 	Points, Deduct *result.Points // the final score, or the points to subtract from the measured score
 	Confirmed      bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
-	Inherited      bool           // whether it is an override that the output folder's first run already had
+	FromFirstRun   bool           // whether it is an override that the output folder's first run already had
 	CanUndo        bool           // whether a command changes the grade, so that "decide --undo" would revert that
 	ChoosesProgram bool           // whether it says which of the student's files is graded
 	Pending        bool           // whether it chooses a program that no run has graded yet
@@ -63,7 +63,7 @@ func (d Decision) Evaluate() Outcome {
 	}
 	list(KindOutdated, d.outdated())
 	list(KindOneMember, Message{Problem: d.OneMember})
-	if d.Inherited && !d.Confirmed {
+	if d.FromFirstRun && !d.Confirmed {
 		list(KindFromFirstRun, Message{Problem: d.Does})
 	}
 	return outcome

@@ -80,7 +80,7 @@ func TestAnInheritedOverrideIsListedUntilItIsAccepted(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			d := unchangedDecision()
-			d.Inherited, d.Confirmed = test.inherited, test.confirmed
+			d.FromFirstRun, d.Confirmed = test.inherited, test.confirmed
 			if got := len(d.Evaluate().Listed); got != test.want {
 				t.Errorf("listed entries: got %d, want %d", got, test.want)
 			}

@@ -150,7 +150,7 @@ func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
 		}
 		d := decision.Decision{
 			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
-			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), Inherited: inForce.FromFirstRun,
+			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), FromFirstRun: inForce.FromFirstRun,
 			CanUndo: c.Override.ChangesGrade(), ChoosesProgram: joint.Program != "",
 		}
 		if override == (decision.Override{}) && !joint.ChangesGrade() {

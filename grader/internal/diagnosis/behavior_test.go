@@ -75,7 +75,7 @@ func TestAFaultThatNoEditReproducesIsNotDescribed(t *testing.T) {
 func randomEdits(random *rand.Rand, suite *testSuite) (mutations []reference.Mutation) {
 	var all []reference.Mutation
 	for entry, e := range suite.engine().Entries {
-		for variant := 0; e.Edit && variant < e.Ways; variant++ {
+		for variant := 0; e.Edit && variant < e.Variants; variant++ {
 			all = append(all, reference.Mutation{Entry: entry, Variant: variant})
 		}
 	}
@@ -94,7 +94,7 @@ func checkMinimal(t *testing.T, suite *testSuite, mutations []reference.Mutation
 		t.Fatal(err)
 	}
 	fails := func(trace *cases.Trace) bool {
-		return trace != nil && faults.Differ(suite.exercise.NewPlayer(mutations...), suite.exercise.NewPlayer(), []*cases.Trace{trace})
+		return trace != nil && faults.Differ(suite.exercise.NewSimulator(mutations...), suite.exercise.NewSimulator(), []*cases.Trace{trace})
 	}
 	if !fails(trace) {
 		t.Errorf("%v passes\n%s", mutations, example.Trace)

@@ -117,7 +117,7 @@ func TestConditionHoldsOnOtherTraces(t *testing.T) {
 				continue
 			}
 			claimed++
-			if others := slices.DeleteFunc(slices.Clone(traces), c.Holds); faults.Differ(fault.Simulator(), exercise.NewPlayer(), others) {
+			if others := slices.DeleteFunc(slices.Clone(traces), c.Holds); faults.Differ(fault.Simulator(), exercise.NewSimulator(), others) {
 				t.Errorf("%q also fails without %s", fault.Name, c.ID)
 			}
 		}

@@ -20,7 +20,7 @@ func (s *subject) markDecidingNotes(f *findings) error {
 		if err != nil {
 			return err
 		}
-		mutant := s.exercise.NewPlayer(reference.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Way})
+		mutant := s.exercise.NewSimulator(reference.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Variant})
 		step := actingStep(c.Trace, claim.Counterexample, mutant)
 		markNote(claim.Counterexample, step)
 		if f.step != nil && f.step.Counterexample != nil && f.step.Counterexample.Trace == claim.Counterexample.Trace {
@@ -33,7 +33,7 @@ func (s *subject) markDecidingNotes(f *findings) error {
 // actingStep returns the position, from 1, of the last command of an example at which the state of a mutant begins to
 // differ from the right one. It returns 0 if the state never differs.
 func actingStep(trace *cases.Trace, example *result.Counterexample, mutant reference.Simulator) (step int) {
-	right := trace.Model.NewPlayer()
+	right := trace.Model.NewSimulator()
 	right.Begin(&trace.Config)
 	mutant.Begin(&trace.Config)
 	var reply reference.Reply

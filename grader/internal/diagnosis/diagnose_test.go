@@ -51,7 +51,7 @@ func gradedWith(t *testing.T, mistake mistakes.Mistake) gradings {
 		return known.(gradings)
 	}
 	suite, program := builtInSuite(t), gradertest.ProgramOf(mistakes.Apply(mistake))
-	byStage := grader.Options{Limits: runner.DefaultLimits(), MostTimeouts: 2}
+	byStage := grader.Options{Limits: runner.DefaultLimits(), MaxTimeouts: 2}
 	graded := gradings{gradeProgram(t, suite, program), gradeWith(t, suite, program, byStage)}
 	gradingsCache.Store(mistake.ID, graded)
 	return graded

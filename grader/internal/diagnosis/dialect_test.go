@@ -35,7 +35,7 @@ func (r *courseRunner) Run(_ context.Context, _ runner.Spec, input []byte, _ run
 func (r *courseRunner) answer(trace *cases.Trace) (runner.Outcome, error) {
 	handout := gradertest.Exercise()
 	mutations, err := handout.ParseMutations(r.ids...)
-	lines := slices.Concat(trace.RepliesOf(handout.NewPlayer(mutations...))...)
+	lines := slices.Concat(trace.RepliesOf(handout.NewSimulator(mutations...))...)
 	return gradertest.Printed(strings.Join(lines, "\n")), err
 }
 
@@ -64,7 +64,7 @@ func isObservable(suite *testSuite, id string, all []string) bool {
 	with, _ := handout.ParseMutations(all...)
 	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(other string) bool { return other == id })...)
 	return slices.ContainsFunc(suite.cases, func(c trial.Case) bool {
-		return !slices.EqualFunc(c.Trace.RepliesOf(handout.NewPlayer(with...)), c.Trace.RepliesOf(handout.NewPlayer(without...)), slices.Equal)
+		return !slices.EqualFunc(c.Trace.RepliesOf(handout.NewSimulator(with...)), c.Trace.RepliesOf(handout.NewSimulator(without...)), slices.Equal)
 	})
 }
 

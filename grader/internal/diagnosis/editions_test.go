@@ -18,10 +18,10 @@ import (
 // of the decoys, the tuning and held-out faults, and the coupled faults.
 func wrongPrograms(exercise *gen.Exercise) map[string]reference.Simulator {
 	all := map[string]reference.Simulator{}
-	for entry, variants := range exercise.Ways {
+	for entry, variants := range exercise.Variants {
 		for variant := range variants + exercise.Altered[entry] {
 			name := fmt.Sprintf("variant %d of entry %d (%s)", variant, entry, exercise.Metadata(entry).ID)
-			all[name] = exercise.NewPlayer(reference.Mutation{Entry: entry, Variant: variant})
+			all[name] = exercise.NewSimulator(reference.Mutation{Entry: entry, Variant: variant})
 		}
 	}
 	for _, fault := range slices.Concat(faults.Of(exercise), faults.Coupled(exercise)) {
@@ -44,7 +44,7 @@ func tracesOfEditions(t *testing.T, track cases.Track, dialectName string) (newe
 }
 
 func checkLosesNoFault(t *testing.T, exercise *gen.Exercise, newest, others []*cases.Trace) {
-	right, exposed := exercise.NewPlayer(), 0
+	right, exposed := exercise.NewSimulator(), 0
 	for name, program := range wrongPrograms(exercise) {
 		if faults.Differ(program, right, newest) {
 			exposed++

@@ -61,7 +61,7 @@ func (x *Exercise) ClosestMistakes(runs []trial.Run) mistakesearch.ScoredHypothe
 func (x *Exercise) Exposes(trace *cases.Trace, mistakes []result.Claim) bool {
 	var hypothesis mistakesearch.Hypothesis
 	for _, claim := range (result.Result{Mistakes: mistakes}).SimulatedMistakes() {
-		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Way: claim.Way})
+		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant})
 	}
 	right := slices.Clone(x.Engine().Lines(nil, trace))
 	return !slices.Equal(right, x.Engine().Lines(hypothesis, trace))

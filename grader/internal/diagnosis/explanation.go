@@ -63,7 +63,7 @@ func (s *subject) shownFaults(e explanation) mistakesearch.Hypothesis {
 // instead of the verdict. An account is a hypothesis with small edits of the rules that reproduces every run.
 func (s *subject) newExplanation(verdict mistakesearch.Verdict, account *mistakesearch.Account) (e explanation) {
 	if account != nil && len(account.Changes) > 0 {
-		verdict = mistakesearch.Verdict{Named: account.Set}
+		verdict = mistakesearch.Verdict{Named: account.Hypothesis}
 		e.coverage, e.edits = byEdits, account.Edits
 		for i, edits := range account.Changes {
 			behavior := s.newBehavior(edits, account.NotBegun)
@@ -110,7 +110,7 @@ func (s *subject) withClaims(e explanation, verdict mistakesearch.Verdict, runs 
 // counts all failed cases.
 func (s *subject) newClaim(mutation mistakesearch.Mutation, certain bool, runs []trial.Run) result.Claim {
 	metadata, entry := s.exercise.Metadata(mutation.Entry), s.Engine().Entries[mutation.Entry]
-	claim := claimOf(*metadata, mutation.Way)
+	claim := claimOf(*metadata, mutation.Variant)
 	claim.Certain = certain
 	claim.Of = trial.CountFailures(runs)
 	claim.NotBegun = entry.Unwritten
@@ -137,7 +137,7 @@ func (s *subject) failsFrom(mutation mistakesearch.Mutation) string {
 
 func claimOf(mistake reference.Metadata, variant int) result.Claim {
 	return result.Claim{
-		ID: mistake.ID, Title: mistake.Title, Stage: mistake.Stage, Way: variant, Classic: mistake.CommonName != "",
+		ID: mistake.ID, Title: mistake.Title, Stage: mistake.Stage, Variant: variant, Classic: mistake.CommonName != "",
 		Does: mistake.DescribeVariant(variant), LessonSays: mistake.LessonSays, Hint: mistake.Hint,
 	}
 }

@@ -40,7 +40,7 @@ func (s *subject) isolate(named mistakesearch.Hypothesis, mutation mistakesearch
 }
 
 func (s *subject) mutationOf(claim result.Claim) mistakesearch.Mutation {
-	return mistakesearch.Mutation{Entry: s.Engine().Find(claim.ID), Way: claim.Way}
+	return mistakesearch.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Variant}
 }
 
 // claimsWithTraces looks for a trace that shows each of e.claims in the program. It returns the claims, those with a

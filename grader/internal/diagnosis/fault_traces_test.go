@@ -52,7 +52,7 @@ func checkShown(t *testing.T, programs int) {
 			hypothesis := randomHypothesis(random, suite, 2)
 			result := gradeHypothesis(t, suite, hypothesis)
 			for _, claim := range result.Mistakes {
-				mutation := mistakesearch.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way}
+				mutation := mistakesearch.Mutation{Entry: suite.engine().Find(claim.ID), Variant: claim.Variant}
 				alone := func(trace *cases.Trace) bool { return actsAlone(suite, hypothesis, mutation, trace) }
 				switch {
 				case claim.Shown == nil:

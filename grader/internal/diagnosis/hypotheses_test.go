@@ -20,7 +20,7 @@ var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(gradert
 
 // sameOutput reports whether two hypotheses produce the same output on the unseen traces.
 func sameOutput(a, b mistakesearch.Hypothesis) bool {
-	return !faults.Differ(gradertest.Exercise().NewPlayer(a.Mutations()...), gradertest.Exercise().NewPlayer(b.Mutations()...), unseen())
+	return !faults.Differ(gradertest.Exercise().NewSimulator(a.Mutations()...), gradertest.Exercise().NewSimulator(b.Mutations()...), unseen())
 }
 
 // gradeHypothesis grades the program of a hypothesis.
@@ -30,13 +30,13 @@ func gradeHypothesis(t testing.TB, suite *testSuite, hypothesis mistakesearch.Hy
 }
 
 func simulatedProgram(suite *testSuite, mutations ...reference.Mutation) faults.Runner {
-	return faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mutations...)}
+	return faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewSimulator(mutations...)}
 }
 
 // randomHypothesis draws size compatible mistakes.
 func randomHypothesis(random *rand.Rand, suite *testSuite, size int) (hypothesis mistakesearch.Hypothesis) {
 	for _, mutation := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
-		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
+		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
 	}
 	return hypothesis
 }
@@ -68,7 +68,7 @@ func TestEvalEveryUnknownFaultShowsSomewhere(t *testing.T) {
 	forEachTrack(t, func(t *testing.T, suite *testSuite) {
 		traces := faults.Unseen(suite.exercise)
 		for _, fault := range faults.Of(suite.exercise) {
-			shows := faults.Differ(fault.Simulator(), suite.exercise.NewPlayer(), traces)
+			shows := faults.Differ(fault.Simulator(), suite.exercise.NewSimulator(), traces)
 			if want := !slices.Contains(exempt[suite.exercise.ID], fault.Name); shows != want {
 				t.Errorf("%q changes the output: %t, want %t", fault.Name, shows, want)
 			}

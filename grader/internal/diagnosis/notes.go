@@ -52,7 +52,7 @@ func leadingNotes(trace *cases.Trace, d *result.Difference) (notes []result.Note
 
 // notesUpTo returns the notes on the last commands among the given number.
 func notesUpTo(trace *cases.Trace, commands int) (all []stepNote) {
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	var reply reference.Reply
 	for i := range trace.Steps[:commands] {

@@ -32,7 +32,7 @@ func TestSampledAFaultOfOutputChangesNoName(t *testing.T) {
 		first := random.IntN(len(all))
 		for round := range tier.Rounds(t, 1, len(all)) {
 			mistakes := faults.None(suite.exercise).Draw(random, suite.exercise, 1+round%2)
-			program := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mistakes...)}
+			program := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewSimulator(mistakes...)}
 			want := namesOf(gradeProgram(t, suite, program))
 			program.Output = all[(first+round)%len(all)]
 			got := gradeProgram(t, suite, program)
@@ -73,7 +73,7 @@ func TestAReplyAfterEveryCommandIsAFaultOfOutput(t *testing.T) {
 	suite := builtInSuite(t)
 	for _, ids := range [][]string{nil, {"shrink-at-limit"}} {
 		mistakes, _ := suite.exercise.ParseMutations(ids...)
-		plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer(mistakes...)}
+		plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewSimulator(mistakes...)}
 		want := gradeProgram(t, suite, plain)
 		chatty := chattyProgram{plain, []string{"APPEND", "FETCH"}}
 		got := gradeWith(t, suite, chatty, grader.Options{ForInstructor: true})
@@ -91,7 +91,7 @@ func TestAReplyAfterOneKindOfCommandIsAFaultOfOutput(t *testing.T) {
 	for _, command := range []string{"APPEND", "FETCH"} {
 		t.Run(command, func(t *testing.T) {
 			suite := builtInSuite(t)
-			plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewPlayer()}
+			plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewSimulator()}
 			r := gradeWith(t, suite, chattyProgram{plain, []string{command}}, grader.Options{ForInstructor: true})
 			got := report.Summarize(r)
 			if len(got.OutputFaults) != 1 || got.OutputFaults[0].ID != result.HintExtraReply {

@@ -11,7 +11,7 @@ import (
 // also returns the positions in the trace, counted from 1, of the commands among them that make an important change to the
 // state; see [isImportant].
 func reasoningBetween(trace *cases.Trace, first, last int) (lines []string, changes []int) {
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	var reply reference.Reply
 	for i := range trace.Steps[:last+1] {

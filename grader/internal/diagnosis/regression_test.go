@@ -26,7 +26,7 @@ func hypothesisOfVariants(t *testing.T, engine *mistakesearch.Engine, members []
 		if entry < 0 {
 			t.Fatalf("no mistake %s", member.id)
 		}
-		hypothesis = hypothesis.With(mistakesearch.Mutation{Entry: entry, Way: member.variant})
+		hypothesis = hypothesis.With(mistakesearch.Mutation{Entry: entry, Variant: member.variant})
 	}
 	return hypothesis
 }
@@ -100,7 +100,7 @@ func TestSampledPreviouslyMissedCombinationsAreDiagnosed(t *testing.T) {
 		result.Mistakes = result.SimulatedMistakes()
 		var named []variantOf
 		for _, claim := range result.Mistakes {
-			named = append(named, variantOf{claim.ID, claim.Way})
+			named = append(named, variantOf{claim.ID, claim.Variant})
 		}
 		if !exact(result) || !sameOutput(hypothesis, hypothesisOfVariants(t, suite.engine(), named)) {
 			t.Errorf("%s: named %v, certain %v; planted %v", row.why, named, exact(result), row.mistakes)

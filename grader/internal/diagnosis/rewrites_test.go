@@ -14,7 +14,7 @@ func rewritesOf(t *testing.T, engine *mistakesearch.Engine) mistakesearch.Hypoth
 	t.Helper()
 	var all mistakesearch.Hypothesis
 	for entry := range engine.Entries {
-		if engine.Entries[entry].Spelling {
+		if engine.Entries[entry].IsRewrite {
 			all = append(all, mistakesearch.Mutation{Entry: entry})
 		}
 	}

@@ -21,7 +21,7 @@ import (
 func simulatedRuns(suite *testSuite, all []trial.Case, edit func(string) string, mutations ...reference.Mutation) []trial.Run {
 	var runs []trial.Run
 	for _, c := range all {
-		output := strings.Join(slices.Concat(c.Trace.RepliesOf(suite.exercise.NewPlayer(mutations...))...), "\n") + "\n"
+		output := strings.Join(slices.Concat(c.Trace.RepliesOf(suite.exercise.NewSimulator(mutations...))...), "\n") + "\n"
 		run := trial.Run{Case: c}
 		run.Judge([]byte(edit(output)), false)
 		runs = append(runs, run)
@@ -114,7 +114,7 @@ func TestAnEditOfTheSecondBranchIsNotBlamedOnRejoining(t *testing.T) {
 	suite := builtInSuite(t)
 	tried := 0
 	for entry, e := range suite.engine().Entries {
-		for variant := 0; e.Edit && variant < e.Ways; variant++ {
+		for variant := 0; e.Edit && variant < e.Variants; variant++ {
 			edit := suite.exercise.Metadata(entry).Describe(variant)
 			if !strings.Contains(edit.Does, "took the second branch") {
 				continue

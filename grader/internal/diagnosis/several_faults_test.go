@@ -74,7 +74,7 @@ func TestTheSentenceOfAnExampleIsAboutTheFieldOfItsMistake(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := gradeProgram(t, builtInSuite(t), faults.Runner{Exercise: exercise, Simulator: exercise.NewPlayer(mistakes...)})
+	r := gradeProgram(t, builtInSuite(t), faults.Runner{Exercise: exercise, Simulator: exercise.NewSimulator(mistakes...)})
 	if got := shownClaim(t, r, "hw-decreases").Counterexample.Difference; !strings.Contains(got.Text, "HW has") {
 		t.Errorf("the difference is %+v; want a sentence about the HW", got)
 	}

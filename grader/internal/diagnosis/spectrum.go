@@ -117,7 +117,7 @@ func (c caseCounts) with(run trial.Run, isBlamed bool) caseCounts {
 }
 
 func stepsOf(trace *cases.Trace) (steps []notedStep) {
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	var reply reference.Reply
 	for i := range trace.Steps {

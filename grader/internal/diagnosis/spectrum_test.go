@@ -14,7 +14,7 @@ import (
 
 // hasRejoin reports whether a follower returns to the ISR, by the reference's state and not by its notes.
 func hasRejoin(trace *cases.Trace) bool {
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	for _, command := range trace.Commands() {
 		before := simulator.View()

@@ -30,7 +30,7 @@ func TestEvalAMistakeInAWrittenStageIsNamedAndNoOther(t *testing.T) {
 			if random.IntN(sampleInterval) != 0 {
 				continue
 			}
-			h.planted = mistakesearch.Hypothesis{{Entry: entry, Way: random.IntN(e.Ways)}}
+			h.planted = mistakesearch.Hypothesis{{Entry: entry, Variant: random.IntN(e.Variants)}}
 			result := gradeHypothesis(t, suite, h.hypothesis())
 			for _, wrong := range h.diagnosisErrors(suite, result) {
 				t.Errorf("%v %v: %s; named %v, not begun %v, like %v, the same %v", h, engine.IDs(h.hypothesis()), wrong, ids(result), result.NotBegun, result.Likeness, result.PrintsTheSame)

@@ -118,7 +118,7 @@ func (h partialProgram) equalsUnwritten(suite *testSuite, stage string) bool {
 func (h partialProgram) matchesClaims(suite *testSuite, r result.Result) bool {
 	var claimedHypothesis mistakesearch.Hypothesis
 	for _, claim := range r.Mistakes {
-		claimedHypothesis = claimedHypothesis.With(mistakesearch.Mutation{Entry: suite.engine().Find(claim.ID), Way: claim.Way})
+		claimedHypothesis = claimedHypothesis.With(mistakesearch.Mutation{Entry: suite.engine().Find(claim.ID), Variant: claim.Variant})
 	}
 	program, actual, traces := suite.engine().Program(claimedHypothesis), suite.engine().Program(h.hypothesis()), suite.engine().Random(0)
 	for _, c := range suite.cases {
@@ -135,7 +135,7 @@ func (h partialProgram) matchesClaims(suite *testSuite, r result.Result) bool {
 func (s *testSuite) couldBeRight(hypothesis, part mistakesearch.Hypothesis) bool {
 	engine, rest := s.engine(), hypothesis.Except(part)
 	for entry := range engine.Entries {
-		if engine.Entries[entry].Spelling && engine.Allows(rest, entry) && sameOutput(hypothesis, rest.With(mistakesearch.Mutation{Entry: entry})) {
+		if engine.Entries[entry].IsRewrite && engine.Allows(rest, entry) && sameOutput(hypothesis, rest.With(mistakesearch.Mutation{Entry: entry})) {
 			return true
 		}
 	}

@@ -75,7 +75,7 @@ func (r Run) AsRead() Run {
 
 // IsRewritten reports whether reading the output took more than to skip lines that are no replies.
 func (r *Run) IsRewritten() bool {
-	return r.Output.Has(tolerant.Prompt, tolerant.Separator, tolerant.LetterCase, tolerant.Spelling,
+	return r.Output.Has(tolerant.Prompt, tolerant.Separator, tolerant.LetterCase, tolerant.IsRewrite,
 		tolerant.MissingNewline, tolerant.UnaskedReply, tolerant.RepeatedReply, tolerant.WrongStream)
 }
 

@@ -172,7 +172,7 @@ func playsEveryTrace(t *testing.T, b browsertest.Tab, dir string) {
 
 // expectedSteps returns the explanation and the replies for each command of a trace.
 func expectedSteps(trace *cases.Trace) []playedStep {
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	replies := trace.Expected()
 	var reply reference.Reply

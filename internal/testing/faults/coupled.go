@@ -50,7 +50,7 @@ func couple[C, S, R any](
 				}
 				machine.Step(c, s, rules, command, reply)
 			}
-			model := reference.NewModel(exercise.Grammar, exercise.NewLedger, faulty, nil)
+			model := reference.NewModel(exercise.Grammar, exercise.NewValidator, faulty, nil)
 			all = append(all, Fault{Name: d.name + " while " + when.name, rule: d.rule, model: model})
 		}
 	}

@@ -34,7 +34,7 @@ func None(exercise *gen.Exercise) Fault { return Fault{Name: "no fault", model: 
 
 // Simulator returns a simulated program that has the fault and also the given mistakes of the catalogue.
 func (f Fault) Simulator(mistakes ...reference.Mutation) reference.Simulator {
-	return f.model.NewPlayer(mistakes...)
+	return f.model.NewSimulator(mistakes...)
 }
 
 // Draw returns count random mistakes of the catalogue, in catalogue order. One program can have all of them and the fault f
@@ -56,7 +56,7 @@ func (f Fault) DrawWith(
 		if !f.Allows(exercise.Catalogue[entry]) || slices.ContainsFunc(mistakes, conflicts) {
 			continue
 		}
-		variantCount := exercise.Ways[entry]
+		variantCount := exercise.Variants[entry]
 		mistakes = append(mistakes, reference.Mutation{Entry: entry, Variant: random.IntN(variantCount)})
 	}
 	slices.SortFunc(mistakes, func(a, b reference.Mutation) int { return a.Entry - b.Entry })

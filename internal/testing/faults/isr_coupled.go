@@ -86,7 +86,7 @@ func (k coupling) fault(exercise *gen.Exercise) Fault {
 		machine.Step(c, s, &rules, command, reply)
 	}
 	name := fmt.Sprintf("%s is %t while %s", k.decision, k.answer, k.when.name)
-	return Fault{Name: name, model: reference.NewModel(exercise.Grammar, exercise.NewLedger, faulty, nil)}
+	return Fault{Name: name, model: reference.NewModel(exercise.Grammar, exercise.NewValidator, faulty, nil)}
 }
 
 // rulesFor returns the rules for one command, given the state before it.

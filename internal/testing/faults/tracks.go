@@ -50,8 +50,8 @@ func Of(exercise *gen.Exercise) []Fault {
 func isrCatalogue() []reference.Mistake[isr.Rules] {
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
-		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Bends: m.Bends}
-		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Words: metadata, Apply: m.Apply, Variants: m.Variants})
+		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Wraps: m.Wraps}
+		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Metadata: metadata, Apply: m.Apply, Variants: m.Variants})
 	}
 	return catalogue
 }
@@ -71,7 +71,7 @@ func newFaults[Config, State, Rules any](
 			d.apply(&rules)
 			return rules
 		}
-		model := reference.NewModel(exercise.Grammar, exercise.NewLedger, faulty, catalogue)
+		model := reference.NewModel(exercise.Grammar, exercise.NewValidator, faulty, catalogue)
 		all = append(all, Fault{Name: d.name, Includes: d.includes, HeldOut: i >= len(tuning), rule: d.rule, model: model})
 	}
 	return all

@@ -18,7 +18,7 @@ func copies() []Mistake {
 
 func acksOnAppend() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-on-append", Title: "the program answers PRODUCE once the leader has the record",
 			Topic: Copies, Stage: "1-copies", Seen: "acks=1, taken for acks=all",
 			Does: "The program answers PRODUCE with NONE when the record is in the leader's log, without waiting " +
@@ -40,7 +40,7 @@ func acksOnAppend() Mistake {
 
 func sentIsReceived() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "sent-is-received", Title: "the program treats sent records as received",
 			Topic: Copies, Stage: "1-copies",
 			Does: "The program sets a follower's LEO to the leader's LEO at a fetch. So the records that were just " +
@@ -62,7 +62,7 @@ func sentIsReceived() Mistake {
 
 func hwOverAllReplicas() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-over-all-replicas", Title: "the program makes the HW wait for brokers outside the ISR",
 			Topic: Copies, Stage: "2-members", Lesson: true,
 			Does: "The program takes the smallest LEO of all replicas as the high watermark, including dead ones " +
@@ -84,7 +84,7 @@ func hwOverAllReplicas() Mistake {
 
 func followerHWEarly() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "follower-hw-early", Title: "the program replies to a fetch with the HW after the fetch",
 			Topic: Copies, Stage: "1-copies",
 			Does: "The program replies to a fetch with the HW that this same fetch has just raised. So the follower " +
@@ -105,7 +105,7 @@ func followerHWEarly() Mistake {
 
 func followerHWIsLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "follower-hw-is-leo", Title: "the program prints a follower's LEO as its HW",
 			Topic: Copies, Stage: "1-copies", Seen: "KAFKA-14704, which shows the effect of a HW above uncommitted records",
 			Does: "The program sets a follower's high watermark to the end of its log after the follower copies " +
@@ -126,7 +126,7 @@ func followerHWIsLEO() Mistake {
 
 func followerHWNeverBack() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "follower-hw-never-back", Title: "the program keeps a follower's HW when a lower one arrives",
 			Topic: Copies, Stage: "3-election",
 			Does: "The program only ever raises a follower's high watermark: it keeps the old value when a new " +

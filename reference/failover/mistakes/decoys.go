@@ -7,16 +7,16 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// This file defines the decoys (see [reference.Metadata.Unlisted]): rules that no student is known to write, such as
+// This file defines the decoys (see [reference.Metadata.IsDecoy]): rules that no student is known to write, such as
 // one with a different bound or a different order of steps.
 
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*rules)
 
 // decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
-// that rule's field in [failover.Rules]. The flags Nameless and Unlisted together mark the entry as a decoy.
+// that rule's field in [failover.Rules]. The flags Nameless and IsDecoy together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
-	return Mistake{Words: metadata{Replaces: replaces, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
+	return Mistake{Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:]}
 }
 
 func decoys() []Mistake {

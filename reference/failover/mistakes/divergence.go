@@ -17,7 +17,7 @@ func divergence() []Mistake {
 
 func divergenceByOffsetOnly() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "divergence-by-offset-only", Title: "the program keeps records of an epoch that the leader never had",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program finds that the logs diverge only if the epoch ends below the follower's LEO. It does " +
@@ -39,7 +39,7 @@ func divergenceByOffsetOnly() Mistake {
 
 func divergenceByEpochOnly() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "divergence-by-epoch-only", Title: "the program keeps extra records of an epoch that the leader knows",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program finds that the logs diverge only if the leader does not know the follower's last " +
@@ -61,7 +61,7 @@ func divergenceByEpochOnly() Mistake {
 
 func leaderEndOnly() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "leader-end-only", Title: "the program ignores where the epoch ends in the follower's own log",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-6361 and KIP-279",
 			Does: "The program cuts the follower's log where the epoch ends in the leader's log. It does so even if " +
@@ -81,7 +81,7 @@ func leaderEndOnly() Mistake {
 
 func divergenceCountsAsFetch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "divergence-counts-as-fetch", Title: "the program counts a fetch although the logs diverge",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program uses the offset of a fetch although the logs diverge: it notes the follower's LEO, " +
@@ -108,7 +108,7 @@ func copiedLogs() []Mistake { return []Mistake{recordsRestamped(), hwAboveLog()}
 
 func recordsRestamped() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "records-restamped", Title: "the program gives copied records the current epoch",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program gives copied records the current leader's epoch, even those that an earlier leader " +
@@ -130,7 +130,7 @@ func recordsRestamped() Mistake {
 
 func hwAboveLog() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-above-log", Title: "the program leaves the HW above the end of a log it cuts",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KAFKA-9491, a similar bug at the start of the log",
 			Does: "The program leaves a broker's high watermark where it was when the log gets shorter, above the " +

@@ -19,7 +19,7 @@ func candidates() []Mistake {
 
 func anyLiveLeader() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "any-live-leader", Title: "the program elects the first broker that is up, in the ISR or not",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program elects the first broker of REPLICAS that is up, even if that broker is not in the ISR.",
@@ -39,7 +39,7 @@ func anyLiveLeader() Mistake {
 
 func uncleanByItself() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "unclean-by-itself", Title: "the program elects a broker outside the ISR without ELECT unclean",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka's default before 0.11 (KIP-106)",
 			Does: "The program elects the first broker that is up when no member of the ISR is up, without an ELECT " +
@@ -61,7 +61,7 @@ func uncleanByItself() Mistake {
 
 func longestLogInISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "longest-log-in-isr", Title: "the program elects the member of the ISR with the longest log",
 			Topic: Elections, Stage: "3-election",
 			Does:       "The program elects the broker with the longest log among the members of the ISR that are up.",
@@ -83,7 +83,7 @@ func longestLogInISR() Mistake {
 
 func longestLogOfAll() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "longest-log-of-all", Title: "the program elects the broker with the longest log, in the ISR or not",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program elects the broker with the longest log among all brokers that are up, in the ISR or not.",
@@ -125,7 +125,7 @@ func bestBroker(s *failover.State, isCandidate func(*failover.Broker) bool, bett
 
 func lowestIDLeader() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "lowest-id-leader", Title: "the program elects the member of the ISR with the lowest id",
 			Topic: Elections, Stage: "3-election",
 			Does:       "The program elects the broker with the lowest id among the members of the ISR that are up.",
@@ -145,7 +145,7 @@ func lowestIDLeader() Mistake {
 
 func firstTakesBack() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "first-takes-back", Title: "the program makes the first of REPLICAS the leader when it starts",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program makes the first broker of REPLICAS the leader again at its START, even if there is a " +

@@ -22,7 +22,7 @@ func eligible() []Mistake {
 
 func elrNeverFilled() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "elr-never-filled", Title: "the program never adds a broker to the ELR",
 			Topic: ELR, Stage: "8-elr", Seen: "Kafka before KIP-966",
 			Does:     "The program keeps the ELR empty: it never adds a broker that leaves the ISR.",
@@ -43,7 +43,7 @@ func elrNeverFilled() Mistake {
 
 func elrAtAnyShrink() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "elr-at-any-shrink", Title: "the program adds a broker to the ELR although MIN_ISR members remain",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program adds every broker that leaves the ISR to the ELR, even while MIN_ISR members remain " +
@@ -71,7 +71,7 @@ func elrAtAnyShrink() Mistake {
 
 func elrSurvivesCrash() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "elr-survives-crash", Title: "the program has a broker in the ELR after it comes back from a crash",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
 			Does: "The program keeps a broker in the ELR when it starts after a CRASH. At RESTART it keeps the " +
@@ -95,7 +95,7 @@ func elrSurvivesCrash() Mistake {
 
 func elrNotCleared() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "elr-not-cleared", Title: "the program keeps the ELR when the ISR is back at MIN_ISR",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program keeps the ELR when enough members are back in the ISR, and removes only the broker " +
@@ -120,7 +120,7 @@ func elrNotCleared() Mistake {
 
 func elrKeepsLeader() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "elr-keeps-leader", Title: "the program keeps a broker in the ELR after it is elected",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program puts a broker that is elected from the ELR into the ISR, and keeps it in the ELR as " +
@@ -141,7 +141,7 @@ func elrKeepsLeader() Mistake {
 
 func restartStaysInISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "restart-stays-in-isr", Title: "the program keeps a restarted broker in the ISR with ELR on",
 			Topic: ELR, Stage: "8-elr", Seen: "KIP-966, which describes the risk",
 			Does:     "The program leaves a broker in the ISR at RESTART, with ELR on as with ELR off.",
@@ -166,7 +166,7 @@ func lastLeader() []Mistake {
 
 func lastLeaderNotElected() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "last-leader-not-elected", Title: "the program elects nobody when ISR and ELR are both empty",
 			Topic: ELR, Stage: "8-elr",
 			Does:     "The program elects no leader when the ISR and the ELR are empty, not even the last known one.",
@@ -187,7 +187,7 @@ func lastLeaderNotElected() Mistake {
 
 func lastLeaderThoughDead() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "last-leader-though-dead", Title: "the program elects the last known leader while it is down",
 			Topic: ELR, Stage: "8-elr", Seen: "KAFKA-19522",
 			Does:     "The program elects the last known leader when ISR and ELR are empty, even if it is down.",
@@ -208,7 +208,7 @@ func lastLeaderThoughDead() Mistake {
 
 func lastLeaderBeforeELR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "last-leader-before-elr", Title: "the program elects the last known leader while the ELR is not empty",
 			Topic: ELR, Stage: "8-elr",
 			Does: "The program elects the last known leader as soon as it is up and the ISR is empty, even if the " +

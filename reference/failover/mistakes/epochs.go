@@ -12,7 +12,7 @@ func epochs() []Mistake {
 
 func epochNotBumped() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "epoch-not-bumped", Title: "the program never changes the epoch",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program leaves the leader epoch at 0 when the leader changes.",
@@ -31,7 +31,7 @@ func epochNotBumped() Mistake {
 
 func epochOnlyWithLeader() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "epoch-only-with-leader", Title: "the program keeps the epoch when the leader dies and nobody leads",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program raises the epoch when a broker becomes leader, but not when the leader goes down and " +
@@ -56,7 +56,7 @@ func epochOnlyWithLeader() Mistake {
 
 func epochOnISRChange() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "epoch-on-isr-change", Title: "the program raises the epoch at any change of the ISR",
 			Topic: Elections, Stage: "3-election", Seen: "Kafka before 3.6 (KAFKA-15021)",
 			Does:       "The program raises the epoch whenever the ISR changes, even if the leader stays the same.",

@@ -10,7 +10,7 @@ func loss() []Mistake { return []Mistake{lostCountsUnacknowledged(), lostForgive
 
 func lostCountsUnacknowledged() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "lost-counts-unacknowledged", Title: "the program lists records in LOST that were never acknowledged",
 			Topic: Loss, Stage: "5-loss",
 			Does: "The program lists in LOST every record that some broker has and the new leader does not, even if " +
@@ -59,7 +59,7 @@ func addMissing(lost []failover.Record, s *failover.State, leader *failover.Brok
 
 func lostForgiven() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "lost-forgiven", Title: "the program removes a record from LOST when a later leader has it",
 			Topic: Loss, Stage: "5-loss",
 			Does: "The program builds LOST again at each election. So a record leaves the list when a later leader " +
@@ -88,7 +88,7 @@ func operator() []Mistake { return []Mistake{uncleanKeepsISR(), preferredIgnores
 
 func uncleanKeepsISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "unclean-keeps-isr", Title: "the program keeps the old ISR after ELECT unclean",
 			Topic: Operator, Stage: "6-operator", Seen: "apache/kafka pull 10564, which fixed it",
 			Does:     "The program elects a leader at ELECT unclean, but leaves the old members in the ISR.",
@@ -111,7 +111,7 @@ func uncleanKeepsISR() Mistake {
 
 func preferredIgnoresISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "preferred-ignores-isr", Title: "the program elects a broker outside the ISR at ELECT preferred",
 			Topic: Operator, Stage: "6-operator",
 			Does: "The program makes the first of REPLICAS the leader at ELECT preferred whenever that broker is " +

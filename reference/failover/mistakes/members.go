@@ -18,7 +18,7 @@ func members() []Mistake {
 
 func isrKeepsDead() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "isr-keeps-dead", Title: "the program keeps a dead broker in the ISR",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-948 and KAFKA-3096",
 			Does:     "The program keeps a broker that dies in the ISR, so the high watermark waits for that broker.",
@@ -38,7 +38,7 @@ func isrKeepsDead() Mistake {
 
 func isrEmptied() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "isr-emptied", Title: "the program removes the last member from the ISR with ELR off",
 			Topic: Members, Stage: "3-election", Seen: "apache/fluss pull 769",
 			Does: "The program removes the last member of the ISR when it dies, even with ELR off, and so empties " +
@@ -60,7 +60,7 @@ func isrEmptied() Mistake {
 
 func hwNotOnShrink() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-not-on-shrink", Title: "the program does not raise the HW when a follower goes down",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-13091",
 			Does: "The program leaves the high watermark where it was when a member leaves the ISR, until the next " +
@@ -86,7 +86,7 @@ func hwNotOnShrink() Mistake {
 
 func rejoinOnStart() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "rejoin-on-start", Title: "the program adds a broker to the ISR as soon as it is up",
 			Topic: Members, Stage: "2-members",
 			Does:     "The program puts a broker back into the ISR at START, even if its log is behind.",
@@ -111,7 +111,7 @@ func rejoinOnStart() Mistake {
 
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "rejoin-at-leader-leo", Title: "the program lets a broker join the ISR only at the leader's LEO",
 			Topic: Members, Stage: "2-members", Seen: "KAFKA-4485",
 			Does:     "The program keeps a broker out of the ISR until it asks for the end of the leader's log.",
@@ -132,7 +132,7 @@ func rejoinAtLeaderLEO() Mistake {
 
 func hwLostOnStart() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-lost-on-start", Title: "the program starts a broker with HW 0",
 			Topic: Members, Stage: "2-members",
 			Does:       "The program gives a broker that comes up a high watermark of 0 instead of the one on its disk.",

@@ -13,7 +13,7 @@ func anyISRSize(*failover.Config, int) bool { return true }
 
 func hwBelowMinISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-below-min-isr", Title: "the program moves the HW although the ISR is below MIN_ISR",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule, and Kafka before KAFKA-15583",
 			Does: "The program raises the high watermark to the smallest LEO even while the ISR has fewer than " +
@@ -31,7 +31,7 @@ func hwBelowMinISR() Mistake {
 
 func minISRUnchecked() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-unchecked", Title: "the program accepts PRODUCE below MIN_ISR",
 			Topic: MinISR, Stage: "7-min-isr",
 			Does:     "The program appends the record of a PRODUCE even if the ISR has fewer than MIN_ISR members.",
@@ -49,7 +49,7 @@ func minISRUnchecked() Mistake {
 
 func rejoinAtHWOnly() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "rejoin-at-hw-only", Title: "the program lets a broker join below the offset where the epoch began",
 			Topic: MinISR, Stage: "7-min-isr", Seen: "the lesson's rule; the comment over maybeExpandIsr says why it is not enough",
 			Does: "The program lets a broker join the ISR when it has reached the high watermark, even if the " +

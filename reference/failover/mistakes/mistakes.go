@@ -18,7 +18,7 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// Mistake is one entry of the catalogue. Its field Words holds the texts for the student. The function Apply makes the
+// Mistake is one entry of the catalogue. Its field Metadata holds the texts for the student. The function Apply makes the
 // mistake, by changing the field of [failover.Rules] that Replaces names. Many mistakes edit the field Steps, which
 // lists the actions of each command or event; see [failover.Steps].
 //

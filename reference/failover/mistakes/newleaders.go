@@ -18,7 +18,7 @@ func newLeaders() []Mistake {
 
 func isrResetOnElection() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "isr-reset-on-election", Title: "the program removes all followers from the ISR at an election",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program leaves a new leader alone in the ISR, and keeps the others out until they join again " +
@@ -40,7 +40,7 @@ func isrResetOnElection() Mistake {
 
 func isrAllLiveOnElection() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "isr-all-live-on-election", Title: "the program adds every broker that is up to the ISR at an election",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program puts every broker that is up in a new leader's ISR, including those that were " +
@@ -60,7 +60,7 @@ func isrAllLiveOnElection() Mistake {
 
 func newLeaderHWIsLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "new-leader-hw-is-leo", Title: "the program sets a new leader's HW to its LEO",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program sets a new leader's high watermark to the end of its log.",
@@ -81,7 +81,7 @@ func newLeaderHWIsLEO() Mistake {
 
 func followersRemembered() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "followers-remembered", Title: "the program keeps the followers' LEOs after an election",
 			Topic: Elections, Stage: "3-election",
 			Does:     "The program lets a new leader use what the old one knew of the followers' LEOs.",
@@ -101,7 +101,7 @@ func followersRemembered() Mistake {
 
 func acksAfterElection() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-after-election", Title: "the program lets a new leader answer the old one's requests",
 			Topic: Elections, Stage: "3-election",
 			Does: "The program answers producers that waited for the old leader when the new one's high watermark " +

@@ -18,7 +18,7 @@ func truncationToHW() []Mistake {
 
 func truncateToHW() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-to-hw", Title: "the program cuts a follower's log to its HW",
 			Topic: Truncation, Stage: "4-truncation", Seen: "Kafka before 0.11 (KIP-101, both scenarios; KAFKA-1211)",
 			Does: "The program cuts a follower's log to the follower's own HW when it starts and when the leader " +
@@ -57,7 +57,7 @@ func addTruncationAtElection(r *rules) {
 
 func truncateToHWOnStart() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-to-hw-on-start", Title: "the program cuts a broker's log to its HW when it starts",
 			Topic: Truncation, Stage: "4-truncation", Seen: "KIP-101, its first scenario",
 			Does: "The program cuts a broker's log to the broker's own HW at START and RESTART. At a fetch it " +
@@ -76,7 +76,7 @@ func truncateToHWOnStart() Mistake {
 
 func noTruncation() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "no-truncation", Title: "the program never cuts a follower's log at a fetch",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program never cuts a follower's log at a fetch. The follower keeps records that the leader " +
@@ -110,7 +110,7 @@ func truncationOffsets() []Mistake {
 
 func truncateToLeaderLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-to-leader-leo", Title: "the program cuts a follower's log to the leader's LEO",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program cuts a follower's log only if it is longer than the leader's, and then to the " +
@@ -141,7 +141,7 @@ func truncatesTo(offset func(b *failover.Broker, leaderEnd failover.EpochEnd) in
 
 func truncateToHWOnDivergence() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-to-hw-on-divergence", Title: "the program cuts a diverging log to the follower's HW",
 			Topic: Truncation, Stage: "4-truncation", Seen: "the fallback of getOffsetTruncationState where no epoch is known",
 			Does: "The program cuts a diverging log to the follower's own HW, not to the end of the epoch that the " +
@@ -161,7 +161,7 @@ func truncateToHWOnDivergence() Mistake {
 
 func truncateEverything() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-everything", Title: "the program empties a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
 			Does:     "The program removes the follower's whole log when the logs diverge, and later copies from offset 0.",
@@ -180,7 +180,7 @@ func truncateEverything() Mistake {
 
 func truncateWholeEpoch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-whole-epoch", Title: "the program removes the whole last epoch of a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program removes all records of the follower's last epoch when the logs diverge, even those " +
@@ -203,7 +203,7 @@ func truncateWholeEpoch() Mistake {
 
 func truncateOneRecord() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-one-record", Title: "the program removes only one record of a diverging log",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program removes only the follower's last record when the logs diverge, and lets the follower " +
@@ -223,7 +223,7 @@ func truncateOneRecord() Mistake {
 
 func truncateAndFetch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "truncate-and-fetch", Title: "the program still copies records in a fetch whose logs diverge",
 			Topic: Truncation, Stage: "4-truncation",
 			Does: "The program cuts the log when the logs diverge, and then copies records and counts the fetch in " +

@@ -71,7 +71,7 @@ func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 		}
 		testRow := tracktest.Row{Trace: text, Why: row.why}
 		for variant, want := range row.variants {
-			testRow.Ways = append(testRow.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
+			testRow.Variants = append(testRow.Variants, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
 		}
 		rows = append(rows, testRow)
 	}

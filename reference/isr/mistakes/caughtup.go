@@ -125,7 +125,7 @@ func anyProgressCounts() Mistake {
 		Shows: "LAG_MAX 500, the leader has 100. Broker 6 fetches from 0, 10 and 20 at t=200, t=400 and " +
 			"t=600. At t=700 a right program prints ISR=5; this one prints ISR=5,6.",
 		Hint:     "Do you compare the offset with the follower's own LEO? Both branches compare it with a LEO of the leader.",
-		Replaces: "CaughtUp", Bends: true,
+		Replaces: "CaughtUp", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			original := r.CaughtUp
 			r.CaughtUp = func(s *isr.State, follower int, t, offset int64) int64 {
@@ -238,7 +238,7 @@ func clockStartsAtFirstFetch() Mistake {
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches for the first time at t=400, from offset 1. " +
 			"At t=600 a right program prints ISR=5, because 600 - 0 > 500; this one prints ISR=5,6.",
 		Hint:     "lastCaughtUpTime starts at 0. Do you start it at the time of the first fetch?",
-		Replaces: "CaughtUp", Bends: true,
+		Replaces: "CaughtUp", Wraps: true,
 		Apply: firstFetchIsCaughtUp,
 		Variants: []func(*isr.Rules){
 			func(r *isr.Rules) { // in this variant, STATUS also never removes a follower before its first fetch

@@ -25,7 +25,7 @@ func editDecoys() []catalogueEntry {
 	var entries []catalogueEntry
 	for _, group := range edits.Groups() {
 		entry := replacingDecoy(group.Field, group.Variants)
-		entry.Bends, entry.Describe = group.Wraps, group.Describe
+		entry.Wraps, entry.Describe = group.Wraps, group.Describe
 		entries = append(entries, entry)
 	}
 	return entries
@@ -56,11 +56,11 @@ func decoys() []catalogueEntry {
 }
 
 // replacingDecoy returns a decoy whose variants replace the named field of the rules. Nameless means
-// that the entry is never reported, and Unlisted that it is a decoy.
+// that the entry is never reported, and IsDecoy that it is a decoy.
 func replacingDecoy(field string, variants []mutator) catalogueEntry {
 	return catalogueEntry{
-		Words: reference.Metadata{Topic: string(topicOf[field]), Replaces: field, Nameless: true, Unlisted: true},
-		Apply: variants[0], Variants: variants[1:],
+		Metadata: reference.Metadata{Topic: string(topicOf[field]), Replaces: field, Nameless: true, IsDecoy: true},
+		Apply:    variants[0], Variants: variants[1:],
 	}
 }
 
@@ -68,7 +68,7 @@ func replacingDecoy(field string, variants []mutator) catalogueEntry {
 // combined with a mistake that replaces that rule.
 func wrappingDecoy(field string, variants []mutator) catalogueEntry {
 	entry := replacingDecoy(field, variants)
-	entry.Bends = true
+	entry.Wraps = true
 	return entry
 }
 

@@ -43,7 +43,7 @@ func hwSkipsNeverFetched() Mistake {
 			"right program prints HW=0 ISR=5,6,7; this one, which saw nobody to wait for at t=0, prints " +
 			"HW=4 ISR=5,6,7.",
 		Hint:     "Before its first fetch, a follower is in the ISR with LEO 0. Does your minimum skip it?",
-		Replaces: "HighWatermark", Bends: true,
+		Replaces: "HighWatermark", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {
@@ -76,7 +76,7 @@ func hwFrozenBelowMinISR() Mistake {
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=550 a right program prints HW=4 " +
 			"ISR=5; this one prints HW=0 ISR=5.",
 		Hint:     "MIN_ISR decides only whether writes are accepted. Does your HW depend on it?",
-		Replaces: "HighWatermark", Bends: true,
+		Replaces: "HighWatermark", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			highWatermark := r.HighWatermark
 			r.HighWatermark = func(c *isr.Config, s *isr.State, t int64) int64 {

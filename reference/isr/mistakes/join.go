@@ -167,7 +167,7 @@ func rejoinOnlyIfRecent() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 left at t=600, is late, but reaches HW=4 at t=620. It then counts at " +
 			"once: at t=660 a right program prints HW=8 ISR=5,6,7; this one kept it out: HW=12 ISR=5,7.",
 		Hint:     "Only the follower's LEO and the HW decide whether it rejoins. Do you also look at lastCaughtUpTime?",
-		Replaces: "Joins", Bends: true,
+		Replaces: "Joins", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			joins := r.Joins
 			r.Joins = func(c *isr.Config, s *isr.State, follower int, t int64) bool {

@@ -44,9 +44,9 @@ type Mistake struct {
 	// Replaces names the field of isr.Rules that Apply changes.
 	Replaces string
 	Apply    func(*isr.Rules)
-	// Bends is set if Apply wraps the existing rule instead of replacing it, so that it
+	// Wraps is set if Apply wraps the existing rule instead of replacing it, so that it
 	// can be combined with a mistake that replaces the same rule.
-	Bends bool
+	Wraps bool
 	// Parts are the ids of mistakes whose combination is equivalent to this one.
 	Parts []string
 	// Variants are other forms of the same mistake whose output differs from Apply's on
@@ -55,9 +55,9 @@ type Mistake struct {
 	// VariantDoes holds a description of each element of Variants. For an empty string, the text in
 	// the field Does is used.
 	VariantDoes []string
-	// Way says which variant the field Apply holds: 0 for the main form, or i+1 for Variants[i].
+	// Variant says which variant the field Apply holds: 0 for the main form, or i+1 for Variants[i].
 	// AllVariants sets it.
-	Way int
+	Variant int
 
 	applyOrder int // when several mistakes are combined, Apply applies them in increasing order of this number
 }
@@ -67,7 +67,7 @@ func (m Mistake) AllVariants() []Mistake {
 	all := []Mistake{m}
 	for i, apply := range m.Variants {
 		variant := m
-		variant.Apply, variant.Way = apply, i+1
+		variant.Apply, variant.Variant = apply, i+1
 		all = append(all, variant)
 	}
 	return all
@@ -105,7 +105,7 @@ func All() []Mistake {
 	all := slices.Concat(caughtUp(), shrink(), join(), highWatermark(), logAndOffsets(), startAndMinISR())
 	for i := range all {
 		all[i].applyOrder = i
-		if all[i].Bends { // a mistake that wraps a rule is applied after all that replace one
+		if all[i].Wraps { // a mistake that wraps a rule is applied after all that replace one
 			all[i].applyOrder += len(all)
 		}
 	}
@@ -124,7 +124,7 @@ func ByID(id string) (Mistake, bool) {
 
 // Apply returns the correct rules as changed by the chosen mistakes. The result depends on the
 // order of changes to the same rule, so Apply always uses catalogue order, except that mistakes
-// that wrap a rule (Mistake.Bends) come last.
+// that wrap a rule (Mistake.Wraps) come last.
 func Apply(chosen ...Mistake) isr.Rules {
 	rules := isr.CorrectRules()
 	byApplyOrder := func(a, b Mistake) int { return a.applyOrder - b.applyOrder }
@@ -137,7 +137,7 @@ func Apply(chosen ...Mistake) isr.Rules {
 // Compatible reports whether a program can make both mistakes. That is so if they change different
 // rules, if one of them only wraps the rule, or if both edit the lists of steps.
 func Compatible(a, b Mistake) bool {
-	return a.ID != b.ID && (a.Replaces != b.Replaces || a.Bends || b.Bends || a.Replaces == stepsField)
+	return a.ID != b.ID && (a.Replaces != b.Replaces || a.Wraps || b.Wraps || a.Replaces == stepsField)
 }
 
 // stepsField names the field of isr.Rules that lists the steps of each command. Mistakes edit those lists instead of

@@ -8,18 +8,18 @@ import (
 )
 
 // Model returns the model of the isr track, which combines the leader's state machine with this
-// catalogue. In the generic form of an entry, Words holds the metadata, Often the prior, OtherWays
+// catalogue. In the generic form of an entry, Words holds the metadata, Prior the prior, VariantDoes
 // the descriptions of the variants, and Altered versions of the mistake with other constants.
 func Model() *reference.Model {
 	all := All()
 	var catalogue []catalogueEntry
 	for _, m := range all {
 		catalogue = append(catalogue, catalogueEntry{
-			Words: reference.Metadata{
-				ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson, Often: prior(m, all),
+			Metadata: reference.Metadata{
+				ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson, Prior: prior(m, all),
 				CommonName: m.CommonName,
-				Does:       m.Does, OtherWays: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
-				Replaces: m.Replaces, Bends: m.Bends, Parts: m.Parts,
+				Does:       m.Does, VariantDoes: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
+				Replaces: m.Replaces, Wraps: m.Wraps, Parts: m.Parts,
 			},
 			Apply: m.Apply, Variants: m.Variants, Altered: alteredVariants(m),
 		})
@@ -52,7 +52,7 @@ func prior(m Mistake, all []Mistake) int {
 // has the id of its stage, and is marked Nameless so that it is never reported as a mistake.
 func unwrittenStages() []catalogueEntry {
 	unwritten := func(stage, field string, apply mutator) catalogueEntry {
-		return catalogueEntry{Words: reference.Metadata{ID: stage, Stage: stage, Replaces: field, Nameless: true}, Apply: apply}
+		return catalogueEntry{Metadata: reference.Metadata{ID: stage, Stage: stage, Replaces: field, Nameless: true}, Apply: apply}
 	}
 	return []catalogueEntry{
 		unwritten("1-log", "Grow", func(r *isr.Rules) {

@@ -107,7 +107,7 @@ func followerLEONeverBack() Mistake {
 		Shows: "The leader has 8. Broker 6 asks for offset 8 at t=10, then for 3 at t=20; broker 7 asks for " +
 			"8 at t=30. At t=40 a right program prints HW=3; this one prints HW=8.",
 		Hint:     "After a restart, a follower may fetch at a lower offset. Do you keep the larger, older offset as its LEO?",
-		Replaces: "FollowerLEO", Bends: true,
+		Replaces: "FollowerLEO", Wraps: true,
 		Apply: keepLargestOffset,
 		Variants: []func(*isr.Rules){
 			func(r *isr.Rules) { // in this variant, the caught-up rule also uses the largest offset so far

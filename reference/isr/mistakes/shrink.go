@@ -151,7 +151,7 @@ func equalLEOExempt() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=100 and falls silent. At t=700 a right program " +
 			"prints ISR=5, because 700 - 100 = 600; this one prints ISR=5,6.",
 		Hint:     "Only lastCaughtUpTime and LAG_MAX decide who leaves. Do you make an exception for a follower that has every record?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -172,7 +172,7 @@ func neverFetchedExempt() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=50, broker 7 never fetches. At t=501 a right " +
 			"program prints HW=4 ISR=5,6; this one prints HW=0 ISR=5,6,7.",
 		Hint:     "Before its first fetch, a follower's lastCaughtUpTime is 0. Does your STATUS skip such a follower?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -194,7 +194,7 @@ func neverFetchedOut() Mistake {
 		Shows: "LAG_MAX 500. 4 records at t=0 and no fetch so far. At t=100 a right program prints HW=0 " +
 			"ISR=5,6; this one prints HW=4 ISR=5.",
 		Hint:     "Before its first fetch, a follower's lastCaughtUpTime is 0. Do you always treat such a follower as late?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -241,7 +241,7 @@ func leaderRemovable() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=501. At t=502 a right program prints ISR=5,6; this " +
 			"one prints ISR=6.",
 		Hint:     "The leader never leaves. Does your STATUS check it like a follower?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply:    leaderCheckedToo,
 		Variants: []func(*isr.Rules){leaderRemovedHWFrozen, leaderFetchesByAppend},
 		VariantDoes: []string{
@@ -304,7 +304,7 @@ func keepsMinISR() Mistake {
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=501 a right program prints ISR=5 " +
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints ISR=5,6 WRITES=OK.",
 		Hint:     "A late follower leaves even if the ISR becomes too small. Does your check look at MIN_ISR?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -340,7 +340,7 @@ func expelsBelowHW() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 is caught up with 4 records at t=10, then asks for offset 2 at t=20. " +
 			"At t=30 a right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "The HW decides who rejoins, not who leaves. Does your check look at it?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {

@@ -92,7 +92,7 @@ func lagInTimeAndRecords() Mistake {
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=0; 501 records are appended at t=10. At t=20 a right program prints HW=0 " +
 			"ISR=5,6; this one prints HW=501 ISR=5.",
 		Hint:     "The rule for leaving the ISR is about time only. Does your check also count records?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			leaves := r.Leaves
 			r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
@@ -155,7 +155,7 @@ func neverCaughtUpExempt() Mistake {
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches from offset 0 at t=100 and is never caught up. " +
 			"At t=600 a right program prints HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
 		Hint:     "lastCaughtUpTime starts at 0. Does your STATUS skip a follower for which it is 0 or not set?",
-		Replaces: "Leaves", Bends: true,
+		Replaces: "Leaves", Wraps: true,
 		Apply: func(r *isr.Rules) {
 			r.Steps.Fetch = steplist.Prepend(r.Steps.Fetch, isr.NoteCredit) // sets Credited once the follower is caught up
 			leaves := r.Leaves

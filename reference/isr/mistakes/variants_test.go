@@ -13,8 +13,8 @@ import (
 func TestAllVariantsBeginsWithTheMainForm(t *testing.T) {
 	for _, mistake := range mistakes.All() {
 		variants := mistake.AllVariants()
-		if len(variants) != 1+len(mistake.Variants) || variants[0].Way != 0 || variants[0].ID != mistake.ID {
-			t.Errorf("%s: %d variants, the first of them %s/%d", mistake.ID, len(variants), variants[0].ID, variants[0].Way)
+		if len(variants) != 1+len(mistake.Variants) || variants[0].Variant != 0 || variants[0].ID != mistake.ID {
+			t.Errorf("%s: %d variants, the first of them %s/%d", mistake.ID, len(variants), variants[0].ID, variants[0].Variant)
 		}
 	}
 }
@@ -86,7 +86,7 @@ func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	for _, row := range variantRows {
 		rows = append(rows, tracktest.Row{
 			Trace: expandTrace(row.lagMax, row.trace), Why: row.why,
-			Ways: []tracktest.Variant{{ID: row.id, Variant: row.variant, Want: row.want}},
+			Variants: []tracktest.Variant{{ID: row.id, Variant: row.variant, Want: row.want}},
 		})
 	}
 	status := regexp.MustCompile(`^t=\d+ LEO=\d+ HW=(\d+) ISR=(\S*) .*$`)

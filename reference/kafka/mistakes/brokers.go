@@ -16,7 +16,7 @@ func brokers() []Mistake {
 
 func fencedMayJoin() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "fenced-may-join", Title: "the program lets a FENCED broker join",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program proposes a follower for the ISR although its broker is FENCED.",
@@ -38,7 +38,7 @@ func fencedMayJoin() Mistake {
 
 func shuttingDownMayJoin() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "shutting-down-may-join", Title: "the program lets a SHUTTING_DOWN broker join",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program proposes a follower for the ISR although its broker is SHUTTING_DOWN.",
@@ -60,7 +60,7 @@ func shuttingDownMayJoin() Mistake {
 
 func brokerEpochNotCompared() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "broker-epoch-not-compared", Title: "the program lets a broker join whatever its broker epoch is",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "The program lets an ALIVE follower join even if the broker epoch of its fetch differs from the " +
@@ -84,7 +84,7 @@ func brokerEpochNotCompared() Mistake {
 
 func oldIncarnationBelieved() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "old-incarnation-believed", Title: "the program accepts a fetch with an old broker epoch",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program accepts a fetch whose broker epoch is smaller than the one in the metadata.",
@@ -103,7 +103,7 @@ func oldIncarnationBelieved() Mistake {
 
 func newIncarnationRefused() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "new-incarnation-refused", Title: "the program refuses a fetch with a newer broker epoch",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program refuses a fetch whose broker epoch is greater than the one in the metadata.",
@@ -133,7 +133,7 @@ func newIncarnationRefused() Mistake {
 
 func fencedLeavesAtOnce() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "fenced-leaves-at-once", Title: "the program removes a FENCED broker from the ISR at once",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program removes a member from the ISR as soon as BROKER marks it as FENCED.",
@@ -170,7 +170,7 @@ func leavesWhen(leaves func(kafka.Health) bool) func(*kafka.Rules) {
 
 func fencedFetchRefused() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "fenced-fetch-refused", Title: "the program refuses a FENCED broker's fetch",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "The program answers fetches from a FENCED broker with NOT_LEADER_OR_FOLLOWER: either all of " +
@@ -197,7 +197,7 @@ func fencedFetchRefused() Mistake {
 
 func waitForEverybody() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "wait-for-everybody", Title: "the program makes the HW wait for a follower that may not join",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "The program makes the HW wait for every caught-up follower outside the ISR, even one that is not " +

@@ -18,7 +18,7 @@ func elections() []Mistake {
 
 func joinIgnoresEpochStart() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "join-ignores-epoch-start", Title: "the program lets a follower join below the epoch's first offset",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program lets a follower join once it reaches the HW, even if the leader epoch began at a " +
@@ -43,7 +43,7 @@ func joinIgnoresEpochStart() Mistake {
 
 func oldVersionApplied() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "old-version-applied", Title: "the program applies LEADER with an older version",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program applies every LEADER, whatever its version.",
@@ -62,7 +62,7 @@ func oldVersionApplied() Mistake {
 
 func sameVersionIgnored() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "same-version-ignored", Title: "the program ignores LEADER with the same version",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program applies LEADER only if its version is greater.",
@@ -84,7 +84,7 @@ func sameVersionIgnored() Mistake {
 
 func leaderKeepsPending() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "leader-keeps-pending", Title: "the program keeps a change pending at a LEADER with the same epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program keeps a change pending at LEADER unless a new leader epoch begins.",
@@ -106,7 +106,7 @@ func leaderKeepsPending() Mistake {
 
 func leaderAlwaysResets() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "leader-always-resets", Title: "the program resets followers' times at a LEADER with the same epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program sets the members' lastCaughtUpTime to the current time at every LEADER.",
@@ -125,7 +125,7 @@ func leaderAlwaysResets() Mistake {
 
 func reelectionForgetsLEOs() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "reelection-forgets-leos", Title: "the program forgets the followers' LEOs when it is elected again",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program makes all LEOs unknown at each new leader epoch, as it does at the first.",
@@ -151,7 +151,7 @@ func reelectionForgetsLEOs() Mistake {
 
 func reelectionNoReset() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "reelection-no-reset", Title: "the program keeps the followers' times when it is elected again",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program keeps the followers' times when a new leader epoch begins under the same leader.",
@@ -174,7 +174,7 @@ func reelectionNoReset() Mistake {
 
 func removedReplicaStays() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "removed-replica-stays", Title: "the program keeps a replica that LEADER no longer lists",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program adds new replicas, but keeps those that are no longer listed.",
@@ -195,7 +195,7 @@ func removedReplicaStays() Mistake {
 
 func hwNotAtLeader() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-not-at-leader", Title: "the program does not raise the HW at LEADER",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program does not raise the HW at LEADER, but only at a later APPEND, FETCH or ANSWER.",
@@ -220,7 +220,7 @@ func answersAfterLeader() []Mistake {
 
 func lateAnswerCounts() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "late-answer-counts", Title: "the program applies an answer although a LEADER came in between",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program takes the proposed ISR at ANSWER OK, even if a LEADER came between the request and " +
@@ -246,7 +246,7 @@ func lateAnswerCounts() Mistake {
 
 func askWhileUnanswered() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "ask-while-unanswered", Title: "the program sends a new request while one is unanswered",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program sends another request at the next CHECK or fetch after LEADER has cancelled a change.",
@@ -266,7 +266,7 @@ func askWhileUnanswered() Mistake {
 
 func retryLateAnswer() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "retry-late-answer", Title: "the program sends a request again although a LEADER came in between",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program sends the same request again after UNKNOWN_SERVER_ERROR, even if LEADER has " +

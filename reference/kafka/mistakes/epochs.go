@@ -31,7 +31,7 @@ func epochErrors(older, newer kafka.FetchError) mutation {
 
 func oldEpochServed() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "old-epoch-served", Title: "the program accepts a fetch with an older leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program does not answer FENCED_LEADER_EPOCH to a fetch whose leader epoch is smaller than " +
@@ -51,7 +51,7 @@ func oldEpochServed() Mistake {
 
 func newEpochServed() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "new-epoch-served", Title: "the program accepts a fetch with a newer leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program does not refuse a fetch for having a greater leader epoch than the leader's.",
@@ -70,7 +70,7 @@ func newEpochServed() Mistake {
 
 func epochErrorsSwapped() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "epoch-errors-swapped", Title: "the program swaps the two errors for a wrong leader epoch",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program answers an older leader epoch with UNKNOWN_LEADER_EPOCH, and a newer one with " +
@@ -90,7 +90,7 @@ func epochErrorsSwapped() Mistake {
 
 func strangerServedAsUnknownReplica() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "stranger-served-as-unknown-replica", Title: "the program gives the wrong error to a broker that is not a replica",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program answers NOT_LEADER_OR_FOLLOWER to a fetch from a broker that is not a replica.",
@@ -116,7 +116,7 @@ func diverging() []Mistake {
 
 func divergingNotSeen() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "diverging-not-seen", Title: "the program never answers DIVERGING",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program ignores \"last\" in a FETCH, which is the leader epoch of the follower's last record.",
@@ -138,7 +138,7 @@ func divergingNotSeen() Mistake {
 
 func divergingCounted() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "diverging-counted", Title: "the program updates the follower although it answers DIVERGING",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program replies DIVERGING, but records the follower's offset anyway.",
@@ -156,7 +156,7 @@ func divergingCounted() Mistake {
 
 func divergingEndIsLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "diverging-end-is-leo", Title: "the program ends every epoch at the leader's LEO",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program takes the leader's LEO as the end of every epoch, also of an older one.",
@@ -187,7 +187,7 @@ func divergingEndIsLEO() Mistake {
 
 func divergingEchoesEpoch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "diverging-echoes-epoch", Title: "the program prints the epoch asked for in DIVERGING, not the one found",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does: "The program prints the value of \"last\" as EPOCH in DIVERGING, even if the leader found a smaller " +
@@ -212,7 +212,7 @@ func divergingEchoesEpoch() Mistake {
 
 func emptyEpochKept() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "empty-epoch-kept", Title: "the program keeps an epoch without records in the list",
 			Topic: topicEpochs, Stage: "8-epochs",
 			Does:     "The program adds each new leader epoch to the list, and never takes one out.",

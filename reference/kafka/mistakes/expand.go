@@ -18,7 +18,7 @@ func expand() []Mistake {
 
 func joinNeedsLeaderLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "join-needs-leader-leo", Title: "the program lets a follower join only at the leader's LEO",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program proposes a follower for the ISR only when it asks for the end of the leader's log.",
@@ -41,7 +41,7 @@ func joinNeedsLeaderLEO() Mistake {
 
 func joinNeedsTime() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "join-needs-time", Title: "the program lets a follower join only if it was caught up recently",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program keeps out a follower that has the committed records, unless that follower was also " +
@@ -66,7 +66,7 @@ func joinNeedsTime() Mistake {
 
 func joinIgnoresHW() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "join-ignores-hw", Title: "the program lets a follower join the ISR at any offset",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program proposes a follower for the ISR at its first fetch, whatever its offset.",
@@ -86,7 +86,7 @@ func joinIgnoresHW() Mistake {
 
 func joinWhilePending() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "join-while-pending", Title: "the program proposes a join although a change is pending",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program sends a request at every fetch that meets the conditions for joining, even while " +
@@ -106,7 +106,7 @@ func joinWhilePending() Mistake {
 
 func resetOutsidersToo() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "reset-outsiders-too", Title: "the program counts every follower as caught up at a new epoch",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program sets every follower's lastCaughtUpTime to the current time at a new leader epoch.",
@@ -138,7 +138,7 @@ func expandHW() []Mistake {
 
 func hwOfCommittedISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-of-committed-isr", Title: "the program lets the HW pass a follower whose join is pending",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program does not count a follower for the HW just because its join is pending. It uses the " +
@@ -159,7 +159,7 @@ func hwOfCommittedISR() Mistake {
 
 func noWaitForJoiner() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "no-wait-for-joiner", Title: "the program lets the HW pass a caught-up follower outside the ISR",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program does not make the HW wait for a follower outside the ISR that is caught up and may " +
@@ -181,7 +181,7 @@ func noWaitForJoiner() Mistake {
 
 func acksAllByLEOs() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-by-leos", Title: "the program answers acks all by the members' LEOs, not by the HW",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program answers an append when every member of the ISR holds it, even if the HW has not " +
@@ -204,7 +204,7 @@ func acksAllByLEOs() Mistake {
 
 func hwBeforeJoin() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-before-join", Title: "the program raises the HW before it decides whether a follower joins",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program raises the HW at a fetch first, and only then tests whether the follower has reached " +
@@ -228,7 +228,7 @@ func hwBeforeJoin() Mistake {
 
 func hwAtEveryFetch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-at-every-fetch", Title: "the program raises the HW at a fetch that changes no LEO",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does: "The program recomputes the HW at every fetch that it serves, even when the follower asks for the " +
@@ -252,7 +252,7 @@ func hwAtEveryFetch() Mistake {
 
 func hwAtCheck() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-at-check", Title: "the program raises the HW at CHECK",
 			Topic: topicExpanding, Stage: "5-expand",
 			Does:     "The program raises the HW at CHECK, which should only propose to remove late members.",

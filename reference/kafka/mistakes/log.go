@@ -14,7 +14,7 @@ func log() []Mistake {
 
 func hwNotAtAppend() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-not-at-append", Title: "the program does not raise the HW at APPEND",
 			Topic: topicLog, Stage: "1-log",
 			Does: "The program moves the HW when followers fetch and when the ISR changes, but not when the leader " +
@@ -39,7 +39,7 @@ func fetch() []Mistake {
 
 func beyondEndIsEnd() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "beyond-end-is-end", Title: "the program treats an offset above the leader's LEO as that LEO",
 			Topic: topicFetches, Stage: "2-fetch",
 			Does: "The program serves a follower that asks for an offset that the leader does not have yet, as if " +
@@ -61,7 +61,7 @@ func beyondEndIsEnd() Mistake {
 
 func replyNewHW() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "reply-new-hw", Title: "the program replies to a fetch with the HW after the fetch",
 			Topic: topicFetches, Stage: "2-fetch",
 			Does:     "The program updates the follower, raises the HW, and answers with the new HW.",
@@ -83,7 +83,7 @@ func acks() []Mistake {
 
 func acksAllAtOnce() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-at-once", Title: "the program answers acks all at once",
 			Topic: topicAcksAll, Stage: "3-acks",
 			Does:     "The program answers every APPEND as soon as it is written, also with acks all.",
@@ -101,7 +101,7 @@ func acksAllAtOnce() Mistake {
 
 func acksOffByOne() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-off-by-one", Title: "the program answers acks all when the HW equals the last offset",
 			Topic: topicAcksAll, Stage: "3-acks",
 			Does: "The program answers an APPEND with acks all one record too early: for the offsets 0 to 1, as " +

@@ -13,7 +13,7 @@ func minISR() []Mistake {
 
 func hwBelowMinISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-below-min-isr", Title: "the program moves the HW although the ISR is below min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
 			Does: "The program raises the HW even while the committed ISR has too few members (below min ISR).",
@@ -36,7 +36,7 @@ func hwBelowMinISR() Mistake {
 
 func minISRNotCapped() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-not-capped", Title: "the program does not limit MIN_ISR to the number of replicas",
 			Topic: topicMinISR, Stage: "6-min-isr",
 			Does: "The program uses MIN_ISR even if it is greater than the number of replicas. With MIN_ISR 3 and " +
@@ -59,7 +59,7 @@ func minISRNotCapped() Mistake {
 
 func minISROfMaximal() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-of-maximal", Title: "the program counts a follower for MIN_ISR while its join is pending",
 			Topic: topicMinISR, Stage: "6-min-isr",
 			Does: "The program counts a follower for MIN_ISR as soon as it proposes that follower. So it accepts " +
@@ -87,7 +87,7 @@ func minISROfMaximal() Mistake {
 
 func minISRForAcks1() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-for-acks-1", Title: "the program also refuses acks 1 below min ISR",
 			Topic: topicMinISR, Stage: "6-min-isr",
 			Does:     "The program refuses every APPEND below min ISR, also one with acks 1.",

@@ -17,7 +17,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-// Mistake is one entry of the catalogue. Its field Words holds the texts for the student; in this track, the text
+// Mistake is one entry of the catalogue. Its field Metadata holds the texts for the student; in this track, the text
 // LessonSays states what Kafka does instead of the mistake. The function Apply makes the mistake, by changing the field
 // of [kafka.Rules] that Replaces names.
 //

@@ -19,7 +19,7 @@ func refusals() []Mistake {
 
 func refusalKeepsPending() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "refusal-keeps-pending", Title: "the program keeps a change pending after INELIGIBLE_REPLICA",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program leaves the change pending after the answer INELIGIBLE_REPLICA, instead of undoing it.",
@@ -42,7 +42,7 @@ func refusalKeepsPending() Mistake {
 
 func badVersionReverts() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "bad-version-reverts", Title: "the program undoes a change that should stay pending after an error",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does: "The program undoes the pending change after errors such as INVALID_UPDATE_VERSION and " +
@@ -70,7 +70,7 @@ func badVersionReverts() Mistake {
 
 func unknownErrorReverts() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "unknown-error-reverts", Title: "the program undoes a change after UNKNOWN_SERVER_ERROR",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program leaves nothing pending after UNKNOWN_SERVER_ERROR, and does not send the request again.",
@@ -89,7 +89,7 @@ func unknownErrorReverts() Mistake {
 
 func unknownErrorWaits() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "unknown-error-waits", Title: "the program does not ask again after UNKNOWN_SERVER_ERROR",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program keeps the change pending after UNKNOWN_SERVER_ERROR, but sends nothing.",
@@ -108,7 +108,7 @@ func unknownErrorWaits() Mistake {
 
 func hwAtRefusal() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-at-refusal", Title: "the program raises the HW when the controller refuses",
 			Topic: topicRefusals, Stage: "7-refusals",
 			Does:     "The program undoes the change after a refusal and then raises the HW, as it does after an OK.",

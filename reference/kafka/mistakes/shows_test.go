@@ -32,7 +32,7 @@ func TestEveryMistakeShowsAtTheLastCommandOfItsTrace(t *testing.T) {
 	model := mistakes.Model()
 	for i, mistake := range model.Catalogue {
 		trace := exampleTrace(t, mistake.ID)
-		right, wrong := trace.Expected(), trace.RepliesOf(model.NewPlayer(reference.Mutation{Entry: i}))
+		right, wrong := trace.Expected(), trace.RepliesOf(model.NewSimulator(reference.Mutation{Entry: i}))
 		last := len(right) - 1
 		for k := range last {
 			if !slices.Equal(right[k], wrong[k]) {

@@ -19,7 +19,7 @@ func shrink() []Mistake {
 
 func silenceIsEnough() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "silence-is-enough", Title: "the program counts a follower as late although it has every record",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program looks only at lastCaughtUpTime. So CHECK removes a follower that has not fetched for " +
@@ -42,7 +42,7 @@ func silenceIsEnough() Mistake {
 
 func noSecondBranch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "no-second-branch", Title: "the program sets lastCaughtUpTime only for a fetch at the leader's LEO",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program updates lastCaughtUpTime at a fetch only if the follower asks for the leader's LEO. " +
@@ -70,7 +70,7 @@ func noSecondBranch() Mistake {
 
 func secondBranchNow() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "second-branch-now", Title: "the program uses the time of this fetch, not of the previous one",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program sets lastCaughtUpTime to the time of the current fetch when a follower reaches the " +
@@ -98,7 +98,7 @@ func secondBranchNow() Mistake {
 
 func fetchTimeOnlyWhenCaughtUp() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "fetch-time-only-when-caught-up", Title: "the program does not update lastFetchTime at every fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program keeps the old lastFetchTime after a fetch whose offset is below both the leader's " +
@@ -127,7 +127,7 @@ func fetchTimeOnlyWhenCaughtUp() Mistake {
 
 func lagInclusive() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "lag-inclusive", Title: "the program counts exactly LAG_MAX as too late",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program treats a follower as not caught up when its lastCaughtUpTime is exactly LAG_MAX ago.",
@@ -147,7 +147,7 @@ func lagInclusive() Mistake {
 
 func lagFromLastFetch() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "lag-from-last-fetch", Title: "the program measures lag from the last fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program decides whether a follower is late by the time of its last fetch, not by its " +
@@ -167,7 +167,7 @@ func lagFromLastFetch() Mistake {
 
 func shrinkOneAtATime() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "shrink-one-at-a-time", Title: "the program proposes to remove only one follower at CHECK",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program proposes to remove only the member with the lowest id when several are late.",
@@ -186,7 +186,7 @@ func shrinkOneAtATime() Mistake {
 
 func checkWhilePending() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "check-while-pending", Title: "the program proposes at CHECK although a change is pending",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program sends a request at each CHECK while members are late, even when the controller has " +

@@ -16,7 +16,7 @@ func shrinkState() []Mistake {
 
 func unknownLEOIsZero() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "unknown-leo-is-zero", Title: "the program treats an unknown LEO as 0",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program gives LEO 0 to a follower that has never fetched, which equals the leader's LEO " +
@@ -36,7 +36,7 @@ func unknownLEOIsZero() Mistake {
 
 func resetMembersNever() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "reset-members-never", Title: "the program sets a member's lastCaughtUpTime to 0 at a new epoch",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program gives ISR members a lastCaughtUpTime of 0 at a new leader epoch, like the other " +
@@ -62,7 +62,7 @@ func resetMembersNever() Mistake {
 
 func isrAtOnce() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "isr-at-once", Title: "the program changes the ISR when it proposes the change",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes its ISR as soon as it sends the request.",
@@ -91,7 +91,7 @@ func isrAtOnce() Mistake {
 
 func hwOfProposedISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-of-proposed-isr", Title: "the program ignores a member for the HW while its removal is pending",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does: "The program takes the smallest LEO of the proposed ISR as the HW, even when that ISR is smaller " +
@@ -119,7 +119,7 @@ func hwOfProposedISR() Mistake {
 
 func hwNotAtAnswer() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-not-at-answer", Title: "the program does not raise the HW at ANSWER OK",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes the ISR at ANSWER OK, but raises the HW only at a later command.",
@@ -138,7 +138,7 @@ func hwNotAtAnswer() Mistake {
 
 func versionNotRaised() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "version-not-raised", Title: "the program does not raise the version at ANSWER OK",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program changes the ISR when the controller agrees, but not the version.",
@@ -157,7 +157,7 @@ func versionNotRaised() Mistake {
 
 func leoNeverBack() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "leo-never-back", Title: "the program never lowers a follower's LEO at a fetch",
 			Topic: topicShrinking, Stage: "4-shrink",
 			Does:     "The program keeps the greatest offset that a follower ever asked for as its LEO.",

@@ -125,7 +125,7 @@ func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 		header := fmt.Sprintf("LAG_MAX 500\nMIN_ISR 1\nBROKERS 5@50 6@60 7@70\nLOG %s HW %s\n", length, hw)
 		testRow := tracktest.Row{Trace: header + strings.ReplaceAll(row.trace, "; ", "\n") + "\n", Why: row.why}
 		for variant, want := range row.variants {
-			testRow.Ways = append(testRow.Ways, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
+			testRow.Variants = append(testRow.Variants, tracktest.Variant{ID: row.id, Variant: variant, Want: want})
 		}
 		rows = append(rows, testRow)
 	}

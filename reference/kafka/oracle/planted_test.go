@@ -81,7 +81,7 @@ func TestEvalFixturesDistinguishAllMistakes(t *testing.T) {
 	all := allStored(t)
 	byDigest := map[[sha256.Size]byte]string{}
 	for i, mistake := range model.Catalogue {
-		printed, simulator := sha256.New(), model.NewPlayer(reference.Mutation{Entry: i})
+		printed, simulator := sha256.New(), model.NewSimulator(reference.Mutation{Entry: i})
 		for _, s := range all {
 			printed.Write([]byte(answer(simulator, s.config, s.commands)))
 		}

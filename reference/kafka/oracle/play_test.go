@@ -11,7 +11,7 @@ import (
 
 var model = mistakes.Model()
 
-func correctSimulator() reference.Simulator { return model.NewPlayer() }
+func correctSimulator() reference.Simulator { return model.NewSimulator() }
 
 // mutantSimulator returns a simulator with changed rules.
 func mutantSimulator(change func(*kafka.Rules)) reference.Simulator {

@@ -22,7 +22,7 @@ func afterAppend() []Mistake {
 
 func afterAppendUnchecked() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "after-append-unknown", Title: "the program answers NONE although the ISR has become too small",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does: "The program answers NONE to a producer that has waited, even if the ISR is now below MIN_ISR. Using " +
@@ -46,7 +46,7 @@ func afterAppendAtOnce() Mistake {
 		return s.HW >= p.Need || s.ISRSize() < c.MinISR
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "after-append-at-once", Title: "the program gives waiting producers the MIN_ISR error too early",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does: "The program gives a waiting producer its error when the ISR is below MIN_ISR, although the high " +
@@ -69,7 +69,7 @@ func afterAppendWaits() Mistake {
 		return s.HW >= p.Need && s.ISRSize() >= c.MinISR
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "after-append-waits", Title: "the program keeps producers waiting below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "today's Kafka, which behaves this way in effect (KAFKA-15583)",
@@ -91,7 +91,7 @@ func afterAppendWaits() Mistake {
 
 func afterAppendWrongError() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "after-append-before-name", Title: "the program answers NOT_ENOUGH_REPLICAS after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "dpkp/kafka-python issue 1580, about codes 19 and 20",
@@ -119,7 +119,7 @@ func afterAppendWrongError() Mistake {
 
 func afterAppendNoOffset() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "after-append-no-offset", Title: "the program prints OFFSET=-1 with an error after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Does:       "The program prints OFFSET=-1 in the answer NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
@@ -137,7 +137,7 @@ func afterAppendNoOffset() Mistake {
 
 func afterAppendUndone() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "after-append-undone", Title: "the program removes records on an error after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen: "TableProApp/TablePro pull 3023, on what a replay then does",
@@ -177,7 +177,7 @@ func truncateToBase(s *produce.State, p *produce.Producer) {
 
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "hw-frozen-below-min-isr", Title: "the program does not raise the HW while the ISR is below MIN_ISR",
 			Topic: afterAppendTopic, Stage: "5-after-append",
 			Seen:     "today's Kafka, where it is right (KAFKA-15583, apache/kafka pull 18880)",

@@ -15,7 +15,7 @@ func answers() []Mistake {
 
 func acksZeroAnswered() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-zero-answered", Title: "the program answers an acks 0 request",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:     "grepplabs/kafka-proxy issue 54, which waited for that answer",
@@ -34,7 +34,7 @@ func acksZeroAnswered() Mistake {
 
 func acksOneWaits() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-one-waits", Title: "the program makes acks 1 wait for the HW",
 			Topic: answersTopic, Stage: "1-answers",
 			Does: "The program keeps a request with acks 1 until the high watermark has passed its records, like " +
@@ -55,7 +55,7 @@ func acksOneWaits() Mistake {
 
 func offsetIsLast() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "offset-is-last", Title: "the program answers with the offset of the last record",
 			Topic: answersTopic, Stage: "1-answers",
 			Does:       "The program prints the offset of the request's last record as OFFSET.",
@@ -72,7 +72,7 @@ func offsetIsLast() Mistake {
 
 func offsetIsEnd() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "offset-is-end", Title: "the program prints the LEO after the append as OFFSET",
 			Topic: answersTopic, Stage: "1-answers",
 			Does:     "The program prints the leader's LEO after the append as OFFSET.",
@@ -90,7 +90,7 @@ func offsetIsEnd() Mistake {
 
 func offsetMinusOne() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "offset-minus-one", Title: "the program prints OFFSET=-1 in a successful answer",
 			Topic: answersTopic, Stage: "1-answers",
 			Seen:       "clients with acks 0, which report -1 (the producer's documentation)",

@@ -26,7 +26,7 @@ func answersNotAtStatus() Mistake {
 	}
 	notInStatus := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeProducers) }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "answers-not-at-status", Title: "the program does not answer waiting producers at STATUS",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen: "KAFKA-13091 (apache/kafka pull 11245), linkedin/kafka pull 477",
@@ -52,7 +52,7 @@ func answersNotAtStatus() Mistake {
 
 func statusLineFirst() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "status-line-first", Title: "the program prints the STATUS line before it answers producers",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Does: "The program prints the STATUS line first, and then the answers to the producers that waited for the " +
@@ -80,7 +80,7 @@ func acksAllEveryReplica() Mistake {
 		return replicasWithRecords(s, p) == len(s.Replicas)
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-every-replica", Title: "the program makes acks all wait for all of REPLICAS",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen: "Snailclimb/JavaGuide issue 1832, the text of WaitForAll in sarama",
@@ -107,7 +107,7 @@ func acksAllISRAtArrival() Mistake {
 		return countReplicas(s, func(i int) bool { return p.Members[i] && s.Replicas[i].LEO < p.Need }) == 0
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-isr-at-arrival", Title: "the program makes acks all wait for followers that left the ISR",
 			Topic: shrinkTopic, Stage: "3-shrink",
 			Seen:     `kafka-source, section 5: "They sound the same but aren't"`,

@@ -28,7 +28,7 @@ func available(readable int64, consumer *produce.Consumer) int64 { return readab
 
 func consumeToLEO() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-to-leo", Title: "the program lets consumers read up to the LEO",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program gives a consumer all records that the leader has.",
@@ -57,7 +57,7 @@ func consumeToLEO() Mistake {
 
 func consumeMinIgnored() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-min-ignored", Title: "the program never makes a consumer wait",
 			Topic: consumeTopic, Stage: "7-consume",
 			Seen:       "streamnative/kop issue 699",
@@ -77,7 +77,7 @@ func consumeMinIgnored() Mistake {
 
 func consumeMinOne() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-min-one", Title: "the program treats one record as enough for any consumer",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program answers a waiting consumer as soon as there is one record for it, whatever min says.",
@@ -105,7 +105,7 @@ func consumeMinOne() Mistake {
 
 func consumeMinStrict() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-min-strict", Title: "the program makes a consumer wait for more than min records",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program keeps a consumer waiting when exactly min records are available.",
@@ -138,7 +138,7 @@ func consumeWaitsOnLEO() Mistake {
 		}
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-waits-on-leo", Title: "the program counts records up to the LEO to compare with min",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does: "The program answers a consumer as soon as the log is long enough. It returns only the records " +
@@ -156,7 +156,7 @@ func consumeWaitsOnLEO() Mistake {
 
 func consumeFrozen() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-frozen", Title: "the program counts a consumer's records when it arrives",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does: "The program counts the records when the request arrives, and prints that number when it answers " +
@@ -181,7 +181,7 @@ func consumeFrozen() Mistake {
 
 func consumeLateEmpty() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-late-empty", Title: "the program gives no records to a consumer that times out",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program answers RECORDS=0 to a consumer whose wait ends, although some records are available.",
@@ -199,7 +199,7 @@ func consumeLateEmpty() Mistake {
 
 func consumeLateSilent() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-late-silent", Title: "the program does not answer a consumer that times out",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program drops a consumer whose wait ends without answering it.",
@@ -218,7 +218,7 @@ func consumeLateSilent() Mistake {
 func consumeNotAtStatus() Mistake {
 	apply := func(r *produce.Rules) { r.Steps.Status = steplist.Without(r.Steps.Status, produce.WakeConsumers) }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-not-at-status", Title: "the program does not answer waiting consumers at STATUS",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program checks waiting consumers when a follower fetches, but not when the high watermark rises at STATUS.",
@@ -236,7 +236,7 @@ func consumeNotAtStatus() Mistake {
 func consumeInLine() Mistake {
 	apply := func(r *produce.Rules) { r.ConsumersTurn = untilNotReady }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "consume-in-line", Title: "the program lets a waiting consumer block later ones",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program checks consumers in order of arrival, and stops at the first one that must keep waiting.",
@@ -265,7 +265,7 @@ func untilNotReady(order []int, ready []bool) []int {
 
 func producersFirst() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "producers-first", Title: "the program answers producers before consumers",
 			Topic: consumeTopic, Stage: "7-consume",
 			Does:       "The program puts the producers first when a higher high watermark lets it answer both producers and consumers.",

@@ -9,22 +9,22 @@ import (
 	"isrgrade/reference/produce"
 )
 
-// This file defines the decoys (see [reference.Metadata.Unlisted]): rules with a different bound, order or constant.
+// This file defines the decoys (see [reference.Metadata.IsDecoy]): rules with a different bound, order or constant.
 
 // mutator changes a set of rules in place.
 type mutator = func(*produce.Rules)
 
 // replacingDecoy returns a decoy whose variants replace the named field of the rules. In its
-// metadata (Words), Nameless means that it is never reported, and Unlisted that it is a decoy.
+// metadata (Words), Nameless means that it is never reported, and IsDecoy that it is a decoy.
 func replacingDecoy(field string, variants []mutator) Mistake {
-	return Mistake{Words: metadata{Replaces: field, Nameless: true, Unlisted: true}, Apply: variants[0], Variants: variants[1:]}
+	return Mistake{Metadata: metadata{Replaces: field, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:]}
 }
 
 // wrappingDecoy returns a decoy whose variants wrap the current rule in the named field. It can be
 // combined with a mistake that replaces that rule.
 func wrappingDecoy(field string, variants []mutator) Mistake {
 	entry := replacingDecoy(field, variants)
-	entry.Bends = true
+	entry.Wraps = true
 	return entry
 }
 
@@ -60,7 +60,7 @@ func isrMistakes() []mutator {
 			continue
 		}
 		for _, variant := range m.AllVariants() {
-			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Way)) { // Way is the variant's number
+			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Variant)) { // Variant is the variant's number
 				variants = append(variants, func(r *produce.Rules) { variant.Apply(&r.Lesson) })
 			}
 		}

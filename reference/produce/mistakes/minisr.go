@@ -22,7 +22,7 @@ func minISRUnchecked() Mistake {
 		r.Refuses = func(*produce.Config, *produce.State, produce.Acks) bool { return false }
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-unchecked", Title: "the program does not refuse acks all below MIN_ISR",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program appends a request with acks all although the ISR is below MIN_ISR.",
@@ -51,7 +51,7 @@ func minISRForEveryAcks() Mistake {
 		}
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-for-every-acks", Title: "the program also refuses acks 1 below MIN_ISR",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program refuses requests with acks 1, like those with acks all, while the ISR is below MIN_ISR.",
@@ -87,7 +87,7 @@ func minISRStrict() Mistake {
 		r.Lesson.AcceptsWrites = func(c *produce.Config, isrSize int) bool { return isrSize > c.MinISR }
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "min-isr-strict", Title: "the program refuses acks all at exactly MIN_ISR members",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Seen:       "the isr track, where it is common",
@@ -108,7 +108,7 @@ func minISRStrict() Mistake {
 
 func refusedButAppended() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "refused-but-appended", Title: "the program appends a request that it refuses",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:     "The program answers NOT_ENOUGH_REPLICAS, but still appends the records.",
@@ -139,7 +139,7 @@ func isrCheckedAtProduce() Mistake {
 		}
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "isr-checked-at-produce", Title: "the program removes late followers at PRODUCE",
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program drops late followers from the ISR before it accepts a request.",

@@ -20,7 +20,7 @@ func answerOrder() []Mistake {
 func oneAnswerPerCommand() Mistake {
 	apply := func(r *produce.Rules) { r.ProducersTurn = onlyFirst(r.ProducersTurn) }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "one-answer-a-command", Title: "the program answers only one waiting producer per command",
 			Topic: waitTopic, Stage: "2-wait",
 			Does: "The program answers only the first of several waiting producers whose records the high watermark " +
@@ -51,7 +51,7 @@ func onlyFirst(rule orderRule) orderRule {
 func newestFirst() Mistake {
 	apply := func(r *produce.Rules) { r.ProducersTurn = reversed(r.ProducersTurn) }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "newest-first", Title: "the program answers the newest waiting producer first",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "The program puts the newest first when it answers several waiting producers in one command.",
@@ -86,7 +86,7 @@ func answersAtStatusOnly() Mistake {
 		}
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "answers-at-status-only", Title: "the program answers waiting producers only at STATUS",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers waiting producers only at STATUS, even if the high watermark passed their records earlier.",

@@ -38,7 +38,7 @@ func atResign(outcome produce.ResignOutcome) (apply, producersOnly func(*produce
 func resignForgets() Mistake {
 	apply, producersOnly := atResign(produce.ResignOutcome{Silent: true})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-forgets", Title: "the program does not answer waiting producers at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
@@ -57,7 +57,7 @@ func resignForgets() Mistake {
 func resignKeepsWaiting() Mistake {
 	apply, producersOnly := atResign(produce.ResignOutcome{Waits: true})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-keeps-waiting", Title: "the program keeps producers waiting after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Seen:       "KAFKA-5168 (apache/kafka pull 2965), which is about such leftovers",
@@ -76,7 +76,7 @@ func resignKeepsWaiting() Mistake {
 func resignAcknowledges() Mistake {
 	apply, producersOnly := atResign(produce.ResignOutcome{Error: produce.None})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-acknowledges", Title: "the program answers NONE to waiting producers at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:     "The program answers the waiting producers at RESIGN as if they had succeeded, and perhaps the consumers too.",
@@ -94,7 +94,7 @@ func resignAcknowledges() Mistake {
 
 func resignNoOffset() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-no-offset", Title: "the program gives a waiting producer OFFSET=-1 at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "The program prints OFFSET=-1 in the answer NOT_LEADER_OR_FOLLOWER to a waiting producer.",
@@ -113,7 +113,7 @@ func resignNoOffset() Mistake {
 func resignAccepts() Mistake {
 	apply := func(r *produce.Rules) { r.TurnsAway = func(*produce.State) bool { return false } }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-accepts", Title: "the program still accepts requests after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "The program handles PRODUCE and CONSUME after RESIGN as it did before.",
@@ -134,7 +134,7 @@ func resignAccepts() Mistake {
 
 func resignClosesNothing() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-closes-nothing", Title: "the program prints nothing for acks 0 after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does:       "The program drops a request with acks 0 after RESIGN, and prints nothing.",
@@ -160,7 +160,7 @@ func resignTimesOut() Mistake {
 		}
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "resign-times-out", Title: "the program answers REQUEST_TIMED_OUT to producers at RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
 			Does: "The program gives waiting producers REQUEST_TIMED_OUT at RESIGN. It may also answer waiting " +

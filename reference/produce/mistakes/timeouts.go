@@ -52,7 +52,7 @@ const pastDeadline = -1
 func noTimeout() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(int64, int64) bool { return false } }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "no-timeout", Title: "the program never lets a waiting request time out",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen: "kafka_ex issue 352, which shows the real thing",
@@ -73,7 +73,7 @@ func noTimeout() Mistake {
 
 func timeoutAtCommandTime() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-at-command-time", Title: "the program prints the next command's time for a timeout",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:     "The program prints the time of the next command for a timeout, not the deadline.",
@@ -91,7 +91,7 @@ func timeoutAtCommandTime() Mistake {
 
 func timeoutAfterCommand() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-after-command", Title: "the program handles timeouts after the command, not before it",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:     "The program executes a command first, and only then handles the deadlines that passed before it.",
@@ -113,7 +113,7 @@ func timeoutAfterCommand() Mistake {
 func timeoutStrict() Mistake {
 	apply := func(r *produce.Rules) { r.Due = func(deadline, t int64) bool { return deadline < t } }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-strict", Title: "the program keeps a request waiting exactly at its deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:       "Kafka's own MockTimer, which is strict here",
@@ -134,7 +134,7 @@ func timeoutStrict() Mistake {
 func timeoutAbsolute() Mistake {
 	apply := func(r *produce.Rules) { r.Deadline = func(_, timeout int64) int64 { return timeout } }
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-absolute", Title: "the program uses the timeout itself as the deadline",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does: "The program compares the number after timeout directly with the time of the commands, as if it " +
@@ -156,7 +156,7 @@ func timeoutAbsolute() Mistake {
 
 func timeoutByArrival() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-by-arrival", Title: "the program answers timeouts in order of arrival",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program answers in order of arrival when several requests have timed out.",
@@ -180,7 +180,7 @@ func timeoutAtStatusOnly() Mistake {
 		r.Steps.Status = steplist.Prepend(r.Steps.Status, produce.Expire)
 	}
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-at-status-only", Title: "the program lets waiting requests time out only at STATUS",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:     "The program answers a request that timed out only at the next STATUS.",
@@ -202,7 +202,7 @@ func timeoutAtStatusOnly() Mistake {
 
 func timeoutUndoes() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-undoes", Title: "the program removes the records on a timeout",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:     "TableProApp/TablePro pull 3023, on why a retry then doubles",
@@ -222,7 +222,7 @@ func timeoutUndoes() Mistake {
 
 func timeoutNoOffset() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-no-offset", Title: "the program prints OFFSET=-1 with REQUEST_TIMED_OUT",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Seen:       "kafka_ex issue 352, where the answer has its offset and request_timed_out",
@@ -240,7 +240,7 @@ func timeoutNoOffset() Mistake {
 
 func timeoutStillWaits() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-still-waits", Title: "the program answers a request again after it timed out",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does: "The program keeps a request on the list after REQUEST_TIMED_OUT, and answers it once more when " +
@@ -258,7 +258,7 @@ func timeoutStillWaits() Mistake {
 
 func timeoutZeroIsForever() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-zero-is-forever", Title: "the program treats timeout 0 as no limit",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:     "The program lets a request with timeout 0 wait without a deadline.",
@@ -285,7 +285,7 @@ func timeoutZeroIsForever() Mistake {
 
 func timeoutSaysNotEnough() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "timeout-says-not-enough", Title: "the program answers NOT_ENOUGH_REPLICAS on a timeout",
 			Topic: timeoutTopic, Stage: "6-timeout",
 			Does:       "The program gives the error NOT_ENOUGH_REPLICAS to a request that times out.",

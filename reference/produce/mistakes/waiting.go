@@ -34,7 +34,7 @@ func answeredWhen(reached func(c *produce.Config, s *produce.State, p *produce.P
 
 func acksAllAtOnce() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-at-once", Title: "the program answers acks all without waiting for the HW",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a request with acks all as soon as the leader has its records.",
@@ -55,7 +55,7 @@ func acksAllMinISR() Mistake {
 		return replicasWithRecords(s, p) >= c.MinISR
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-min-isr", Title: "the program makes acks all wait for MIN_ISR replicas",
 			Topic: waitTopic, Stage: "2-wait",
 			Seen: "IBM/sarama issue 793, librdkafka pull 2132, and Kafka's own documentation until " +
@@ -79,7 +79,7 @@ func acksAllMajority() Mistake {
 		return replicasWithRecords(s, p) > len(s.Replicas)/2
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-majority", Title: "the program makes acks all wait for a majority",
 			Topic: waitTopic, Stage: "2-wait",
 			Seen:     "Kafka's own documentation, whose sentence about a majority apache/kafka pull 19016 took out",
@@ -101,7 +101,7 @@ func acksAllAnyFollower() Mistake {
 		return countReplicas(s, func(i int) bool { return i != produce.Leader && s.Replicas[i].LEO >= p.Need }) > 0
 	})
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-any-follower", Title: "the program makes acks all wait for only one follower",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a request with acks all as soon as one follower has its records.",
@@ -120,7 +120,7 @@ func acksAllAnyFollower() Mistake {
 
 func acksAllWholeLog() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "acks-all-whole-log", Title: "the program makes acks all wait for the whole log",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a waiting request only when the high watermark reaches the leader's current LEO.",
@@ -146,7 +146,7 @@ func requiredOffset() []Mistake {
 
 func requiredIsLast() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "required-is-last", Title: "the program answers when the HW is at the last record",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a request as soon as the high watermark is at the offset of its last record.",
@@ -164,7 +164,7 @@ func requiredIsLast() Mistake {
 
 func requiredIsFirst() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "required-is-first", Title: "the program answers when the HW passes the first record",
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "The program answers a request as soon as the high watermark has passed the first of its records.",
@@ -181,7 +181,7 @@ func requiredIsFirst() Mistake {
 
 func requiredStrict() Mistake {
 	return Mistake{
-		Words: metadata{
+		Metadata: metadata{
 			ID: "required-strict", Title: "the program makes acks all wait for a HW that is one too high",
 			Topic: waitTopic, Stage: "2-wait",
 			Does: "The program answers a request only when the high watermark is larger than its base offset plus " +

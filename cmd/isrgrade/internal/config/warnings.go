@@ -213,7 +213,7 @@ func AllowedMistakes(track *cases.Track, all []cases.Case) (failed, passed []str
 		return nil, nil
 	}
 	for _, choice := range track.Open.Choices {
-		mutant, id := track.NewPlayer(choice), track.Metadata(choice.Entry).ID
+		mutant, id := track.NewSimulator(choice), track.Metadata(choice.Entry).ID
 		fails := func(c cases.Case) bool {
 			return !slices.EqualFunc(c.Trace.Expected(), c.Trace.RepliesOf(mutant), slices.Equal)
 		}

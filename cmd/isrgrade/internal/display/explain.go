@@ -29,7 +29,7 @@ type Explainer struct {
 
 // NewExplainer writes the header of a trace and returns an Explainer for its commands.
 func NewExplainer(out Output, model *reference.Model, config *reference.Config) *Explainer {
-	e := &Explainer{out: out, model: model, config: config, simulator: model.NewPlayer()}
+	e := &Explainer{out: out, model: model, config: config, simulator: model.NewSimulator()}
 	e.simulator.Begin(config)
 	_, _ = out.Write(cases.NewTrace(model, *config, nil).Input())
 	return e

@@ -88,7 +88,7 @@ func seenIn(where string) string {
 
 // writeExample explains a trace that exposes the mutation, and shows the wrong reply to its last command.
 func writeExample(ctx context.Context, out Output, track *gen.Exercise, mutation reference.Mutation) error {
-	example, err := mistakesearch.NewEngine(track).Example(ctx, mistakesearch.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
+	example, err := mistakesearch.NewEngine(track).Example(ctx, mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
 	if err != nil {
 		return err
 	}
@@ -104,7 +104,7 @@ func writeExample(ctx context.Context, out Output, track *gen.Exercise, mutation
 	}
 	fmt.Fprintf(out, "\n"+title+"\n", textfmt.Plural(len(trace.Steps), "command", "commands"))
 	Trace(out, trace)
-	replies := trace.RepliesOf(track.NewPlayer(mutation))
+	replies := trace.RepliesOf(track.NewSimulator(mutation))
 	for _, line := range replies[len(replies)-1] {
 		fmt.Fprintf(out, "  < %s   this program prints\n", line)
 	}

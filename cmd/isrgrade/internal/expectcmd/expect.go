@@ -74,7 +74,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		out := bufio.NewWriterSize(w, console.BufferSize)
 		err := traceinput.Read(c, ctx, cfg, func(trace *traceinput.Stream) error {
 			printer := replyPrinter{trace: trace, out: out, warnings: c.Stderr, inline: ctx.Bool("inline")}
-			return printer.print(handout.NewPlayer(mutations...))
+			return printer.print(handout.NewSimulator(mutations...))
 		})
 		if err != nil {
 			return err
@@ -139,7 +139,7 @@ type replyPrinter struct {
 }
 
 func (p *replyPrinter) print(simulator reference.Simulator) error {
-	correct := p.trace.Track.NewPlayer()
+	correct := p.trace.Track.NewSimulator()
 	correct.Begin(p.trace.Config)
 	simulator.Begin(p.trace.Config)
 	if p.inline {

@@ -99,7 +99,7 @@ func siteExample(ctx context.Context, exercise *gen.Exercise, mutation reference
 		return nil, err
 	}
 	trace = mistakesearch.WithDistinctNumbers(exercise, mutation, trace)
-	right, wrong, line := firstDifference(trace, exercise.NewPlayer(mutation))
+	right, wrong, line := firstDifference(trace, exercise.NewSimulator(mutation))
 	var picture bytes.Buffer
 	if err := report.WritePicture(&picture, trace, line, right, wrong); err != nil {
 		return nil, err

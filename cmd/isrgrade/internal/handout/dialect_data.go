@@ -28,7 +28,7 @@ type optionalLine struct {
 	Default int64
 	// If IsOpen is true, a program may assume any value from Least up in place of Default.
 	IsOpen bool
-	Least  int64
+	Min    int64
 }
 
 func newTemplateData(track *cases.Track) (*templateData, error) {

@@ -108,7 +108,7 @@ func (r Request) options(ctx context.Context, settings config.Settings) grader.O
 		options = grader.Options{Limits: options.Limits, Strict: options.Strict, EvidenceForAll: r.Verbose}
 	}
 	if r.Command == CheckLocally && !r.RunsAll {
-		options.MostTimeouts = MaxTimeouts
+		options.MaxTimeouts = MaxTimeouts
 		options.Limits.Patience = runner.PatienceFor(options.Limits.CPU)
 	}
 	options.FailFast = r.FailFast

@@ -72,7 +72,7 @@ func (s *Stream) read(consume func(*Stream) error) (err error) {
 	// Each element of others is a copy of the header with another permitted default for a line that the trace omits.
 	if others := s.Track.Open.OtherDefaults(s.Track.Model, s.Config); len(others) > 0 {
 		for _, header := range append([]reference.Config{*s.Config}, others...) {
-			simulator := s.Track.NewPlayer()
+			simulator := s.Track.NewSimulator()
 			simulator.Begin(&header)
 			s.simulators = append(s.simulators, simulator)
 		}

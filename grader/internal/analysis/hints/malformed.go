@@ -133,7 +133,7 @@ func noLineEnds(r *trial.Run) (string, bool) {
 
 // formatFault returns the fault of the first reply that could be read, but has the wrong format.
 func formatFault(r *trial.Run) (tolerant.Fault, bool) {
-	return r.Output.First(tolerant.Separator, tolerant.LetterCase, tolerant.Spelling)
+	return r.Output.First(tolerant.Separator, tolerant.LetterCase, tolerant.IsRewrite)
 }
 
 const formatAdvice = "Names, upper and lower case, blanks and punctuation must be exactly as in the exercise"

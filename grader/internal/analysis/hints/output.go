@@ -28,7 +28,7 @@ func answersLastCommand(r *trial.Run) bool {
 
 // requiredOutput describes what a program must print.
 func requiredOutput(r *trial.Run) string {
-	if verb, unique := onlyPrintingVerb(r); unique && verb.MostLines == 1 {
+	if verb, unique := onlyPrintingVerb(r); unique && verb.MaxLines == 1 {
 		return "one line for each " + r.Trace.Model.Word(verb.Name)
 	}
 	return "the lines that the commands ask for"

@@ -77,7 +77,7 @@ func referenceStates(trace *cases.Trace) []map[string][]int64 {
 	if len(trace.Steps) > maxStateCommands {
 		return []map[string][]int64{}
 	}
-	fields, simulator := trace.Model.Fields(&trace.Config), trace.Model.NewPlayer()
+	fields, simulator := trace.Model.Fields(&trace.Config), trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	states := []map[string][]int64{referenceState(fields, simulator)}
 	for _, command := range trace.Commands() {

@@ -18,7 +18,7 @@ import (
 // that number as little as possible. It drops the commands that stay invalid. The result has no comments
 // or replies, and is nil if the header cannot be repaired or the times are out of order.
 func repairTrace(model *reference.Model, config reference.Config, commands []reference.Command) *cases.Trace {
-	validator := model.NewLedger()
+	validator := model.NewValidator()
 	byTime := func(a, b reference.Command) int { return cmp.Compare(a.Time, b.Time) }
 	if !repairHeader(validator, model, &config) || !slices.IsSortedFunc(commands, byTime) {
 		return nil
@@ -42,7 +42,7 @@ func repairHeader(validator reference.Validator, model *reference.Model, config 
 	}
 	config.Numbers = slices.Clone(config.Numbers)
 	for i, arg := range headerNumbers(&model.Grammar) {
-		if canLower(arg.Kind) && lowerUntilValid(&config.Numbers[i], arg.Least, allowed) {
+		if canLower(arg.Kind) && lowerUntilValid(&config.Numbers[i], arg.Min, allowed) {
 			return true
 		}
 	}
@@ -53,7 +53,7 @@ func repairHeader(validator reference.Validator, model *reference.Model, config 
 func repairCommand(validator reference.Validator, args []reference.Arg, command *reference.Command) bool {
 	// Check each argument's lower bound here, because normally the parser does that, and the validator does not.
 	for i, arg := range args {
-		if canLower(arg.Kind) && command.Args[i] != reference.Missing && command.Args[i] < arg.Least {
+		if canLower(arg.Kind) && command.Args[i] != reference.Missing && command.Args[i] < arg.Min {
 			return false
 		}
 	}
@@ -62,7 +62,7 @@ func repairCommand(validator reference.Validator, args []reference.Arg, command 
 		return true
 	}
 	for i := range args {
-		if args[i].Kind == reference.Offset && command.Args[i] != reference.Missing && lowerUntilValid(&command.Args[i], args[i].Least, allowed) {
+		if args[i].Kind == reference.Offset && command.Args[i] != reference.Missing && lowerUntilValid(&command.Args[i], args[i].Min, allowed) {
 			return true
 		}
 	}

@@ -63,9 +63,9 @@ const minDuration = 2
 
 func minValue(arg *reference.Arg) int64 {
 	if arg.Kind == reference.Millis {
-		return max(arg.Least, minDuration)
+		return max(arg.Min, minDuration)
 	}
-	return arg.Least
+	return arg.Min
 }
 
 // canLower reports whether numbers of this kind are quantities rather than identifiers.

@@ -43,7 +43,7 @@ func Outline(expected, actual []string) string {
 func behavior(trace *cases.Trace, mutants []reference.Simulator) string {
 	var parts []string
 	var reply reference.Reply
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	for i := range trace.Steps {
 		command := &trace.Steps[i].Command

@@ -19,7 +19,7 @@ const noBroker = -1
 // replay runs a trace on the reference implementation. It returns the initial state and one step per
 // command.
 func replay(trace *cases.Trace) (start reference.View, steps []step) {
-	simulator := trace.Model.NewPlayer()
+	simulator := trace.Model.NewSimulator()
 	simulator.Begin(&trace.Config)
 	start = simulator.View()
 	var reply reference.Reply

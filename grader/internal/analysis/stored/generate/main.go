@@ -50,7 +50,7 @@ func main() {
 func writeShortest(ctx context.Context, exercise *gen.Exercise) error {
 	var archive txtar.Archive
 	for entry, metadata := range exercise.Catalogue {
-		for variant := range exercise.Variants(entry) {
+		for variant := range exercise.Variants[entry] {
 			found, err := gen.Shortest(ctx, exercise, reference.Mutation{Entry: entry, Variant: variant})
 			if err != nil {
 				return err

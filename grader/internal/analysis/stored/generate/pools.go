@@ -49,7 +49,7 @@ func randomHypotheses(exercise *gen.Exercise, count int) []mistakesearch.Hypothe
 	hypotheses := make([]mistakesearch.Hypothesis, count)
 	for i := range hypotheses {
 		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) { // catalogue mistakes only
-			hypotheses[i] = append(hypotheses[i], mistakesearch.Mutation{Entry: mutation.Entry, Way: mutation.Variant})
+			hypotheses[i] = append(hypotheses[i], mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
 		}
 	}
 	return hypotheses
@@ -139,11 +139,11 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 func singleMutations(track *mistakesearch.Track) []mistakesearch.Hypothesis {
 	var all []mistakesearch.Hypothesis
 	for entry, e := range track.Entries {
-		if isDecoy, isRewrite := e.Unlisted, e.Spelling; isDecoy || isRewrite {
+		if isDecoy, isRewrite := e.IsDecoy, e.IsRewrite; isDecoy || isRewrite {
 			continue
 		}
-		for variant := range e.Ways {
-			all = append(all, mistakesearch.Hypothesis{{Entry: entry, Way: variant}})
+		for variant := range e.Variants {
+			all = append(all, mistakesearch.Hypothesis{{Entry: entry, Variant: variant}})
 		}
 	}
 	return all

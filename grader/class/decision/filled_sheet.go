@@ -12,6 +12,3 @@ type FilledSheet struct {
 	PointsSet map[string]bool `json:"points_set,omitempty"`
 	Others    []string        `json:"others,omitempty"`
 }
-
-// Deprecated: Use WithKnownStatus.
-func (f Facts) Learn(status Status) Facts { return f.WithKnownStatus(status) }
