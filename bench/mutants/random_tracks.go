@@ -140,7 +140,7 @@ func (g *generator) kafkaFetch(s *kafka.State, broker int) kafka.Command {
 
 // subset returns a random set of brokers. It always includes the leader, and leaves out each other broker with probability
 // 1/n.
-func (g *generator) subset(n int) kafka.Hypothesis {
+func (g *generator) subset(n int) kafka.Set {
 	var set kafka.Hypothesis
 	for broker := range g.config.Brokers {
 		if broker == kafka.Leader || !g.OneIn(n) {

@@ -140,8 +140,8 @@ func folderWithTool(t *testing.T, name, version string) string {
 
 func TestTheKeyDependsOnTheGradersBuild(t *testing.T) {
 	t.Parallel()
-	one, other := Key{Content: "1", Grader: "a"}, Key{Content: "1", Grader: "b"}
-	if journal.Key(one).Digest() == journal.Key(other).Digest() || !slices.Equal(one.Changed(other), []string{"grader"}) {
+	one, other := journal.Key{Content: "1", Grader: "a"}, journal.Key{Content: "1", Grader: "b"}
+	if one.Digest() == other.Digest() || !slices.Equal(journal.PartNames(one.Diff(other)), []string{"grader"}) {
 		t.Error("changing Key.Grader does not change the key")
 	}
 }

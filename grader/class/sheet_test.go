@@ -69,7 +69,7 @@ func (m *platformModel) decide(r *rapid.T) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{{Override: Override{Points: value}}, {Override: Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
-	decided, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
+	_, done, err := RecordDecision(m.class.plan.Out, request, findTrack)
 	if errors.As(err, new(*RequestError)) || errors.As(err, new(*UnknownIDError)) {
 		return
 	}
@@ -77,8 +77,8 @@ func (m *platformModel) decide(r *rapid.T) {
 		r.Fatal(err)
 	}
 	list := m.list(r)
-	if m.checkList(r, list); decided[0].StaleSheets != reminderOf(list) {
-		r.Fatalf("decide says %q, and the list is %v", decided[0].StaleSheets, list)
+	if m.checkList(r, list); strings.Join(done.Summary.StaleSheets, "\n") != reminderOf(list) {
+		r.Fatalf("decide says %q, and the list is %v", done.Summary.StaleSheets, list)
 	}
 }
 
