@@ -141,7 +141,7 @@ func (g *generator) kafkaFetch(s *kafka.State, broker int) kafka.Command {
 // subset returns a random set of brokers. It always includes the leader, and leaves out each other broker with probability
 // 1/n.
 func (g *generator) subset(n int) kafka.Set {
-	var set kafka.Hypothesis
+	var set kafka.Set
 	for broker := range g.config.Brokers {
 		if broker == kafka.Leader || !g.OneIn(n) {
 			set = set.With(broker)
