@@ -110,7 +110,7 @@ func writeTree(t *testing.T, files map[string]string) string {
 			t.Fatal(err)
 		}
 		mode := os.FileMode(0o644)
-		if path.Base(name) == "leader" {
+		if path.Base(name) == "leader" || strings.HasPrefix(text, "#!") {
 			mode = 0o755
 		}
 		if err := os.WriteFile(file, []byte(text), mode); err != nil {

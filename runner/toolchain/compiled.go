@@ -70,7 +70,7 @@ func (c Compiled) Prepare(ctx context.Context, product string) (Prepared, error)
 		prepared, err = c.prepareProduct(ctx, product)
 		err = failure.WithSubject(c.submission.Path, err)
 	}
-	return prepared, publicError(err)
+	return prepared, err
 }
 
 // Close removes the build folder.
@@ -79,15 +79,6 @@ func (c Compiled) Close() error {
 		return nil
 	}
 	return c.build.dir.Temp.Remove()
-}
-
-// prepareOrClose is like [Compiled.Prepare], but removes the build folder if there is an error.
-func (c Compiled) prepareOrClose(ctx context.Context, product string) (Prepared, error) {
-	prepared, err := c.Prepare(ctx, product)
-	if err != nil {
-		_ = c.Close() // if this fails, a later build removes the leftover files
-	}
-	return prepared, err
 }
 
 // prepareProduct returns how to run one product of the build. If the caller chose it among several, the result's Main

@@ -23,8 +23,7 @@ type Risk = portability.Risk
 // valid or not. If the manifest is invalid, or its entry point is not a file in the folder, the error
 // is a *UsageError.
 func ReadCourse(folder string) (manifest Course, found bool, err error) {
-	manifest, found, err = course.Read(folder)
-	return manifest, found, publicError(err)
+	return course.Read(folder)
 }
 
 // CourseFolder looks for a folder that contains the file [CourseManifest]. It tries path itself, and then descends as

@@ -94,7 +94,7 @@ func (p Prepared) Copy(ctx context.Context) (*Copy, error) {
 		return nil, err
 	}
 	if _, err := workspace.CopyFolder(old.Src, w.Src, "node_modules"); err != nil {
-		return nil, errors.Join(publicError(err), w.Temp.Remove())
+		return nil, errors.Join(err, w.Temp.Remove())
 	}
 	if _, err := os.Stat(filepath.Join(old.Src, "node_modules")); err == nil {
 		// If the link cannot be created, a copy that imports an npm package fails every case. The only effect is that the
@@ -135,7 +135,7 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 		b.recipe.Language.BuildEnv = slices.Concat(b.recipe.Language.BuildEnv, b.recipe.Language.Diagnostics.QuickBuildEnv)
 	}
 	_, err = b.preparer.Compile(ctx, b.dir, b.recipe, b.tools)
-	return publicError(err)
+	return err
 }
 
 // WithVariable returns c.Spec with one more environment variable, which keeps its value until the next call. A command that

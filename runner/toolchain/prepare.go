@@ -41,10 +41,12 @@ type preparer struct {
 // it must therefore build the path from its own location. A relative path works only if an argument or
 // a wrapper script names the file.
 func Prepare(ctx context.Context, r runner.Runner, submission Submission, options Options) (Prepared, error) {
-	if options.Rate != nil {
-		return prepareBestProgram(ctx, r, submission, options)
+	compiled := Compile(ctx, r, submission, options)
+	prepared, err := compiled.Prepare(ctx, "")
+	if err != nil {
+		_ = compiled.Close() // if this fails, a later build removes the leftover files
 	}
-	return Compile(ctx, r, submission, options).prepareOrClose(ctx, "")
+	return prepared, err
 }
 
 // Compile is the first half of [Prepare], for a caller that chooses among the products (executables or main
@@ -120,7 +122,7 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 	switch courseFolder, isCourse := course.Folder(submission.Path); {
 	case submission.Program != nil && !submission.Program.Default: // the caller chose another program of the folder
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) {
-			return programs.Program(*submission.Program).CopyTo(w, submission.Path, programs.SourceChoice{})
+			return submission.Program.CopyTo(w, submission.Path, programs.SourceChoice{})
 		}
 	case isCourse:
 		// In the user's own course folder, compile the entry point as if the user had named that file.

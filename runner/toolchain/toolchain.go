@@ -24,8 +24,6 @@
 package toolchain
 
 import (
-	"context"
-
 	"isrgrade/runner"
 	"isrgrade/runner/driver"
 	"isrgrade/runner/internal/tempfolder"
@@ -66,12 +64,6 @@ type Options struct {
 	// single source file is then copied together with the files that it needs, and the build may read
 	// the packages that the user has downloaded.
 	Local bool
-	// Rate runs a program and rates its output. Prepare calls it to choose among several programs that
-	// a build produces or a folder holds. If Rate is nil, Prepare chooses by file name, preferring
-	// names such as main.
-	//
-	// Deprecated: Choose among [Programs] and [Compiled.Products] instead.
-	Rate func(context.Context, runner.Spec) (Rating, error)
 	// Progress, if not nil, is called with a message for the user when a slow one-time step begins, such as compiling Go's
 	// standard library. Builds that share the same Tools never call it concurrently.
 	Progress func(doing string)

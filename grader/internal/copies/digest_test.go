@@ -4,7 +4,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain"
 )
 
@@ -14,7 +13,7 @@ func FuzzStripSource(f *testing.F) {
 	f.Fuzz(func(t *testing.T, source string) {
 		for _, file := range []string{"a.c", "a.py", "a.lua", "a.php"} {
 			comments, _ := toolchain.CommentsOf(filepath.Ext(file))
-			if bare := stripSource(source, scan.Comments(comments)); len(bare) > len(source) {
+			if bare := stripSource(source, comments); len(bare) > len(source) {
 				t.Fatalf("%q became longer: %q", source, bare)
 			}
 		}

@@ -11,7 +11,6 @@ import (
 )
 
 // UsageError reports a submission that cannot be turned into a program on this machine.
-// Package toolchain converts it to its own UsageError, which has the same fields.
 type UsageError struct {
 	Subject string // the path or command that the error is about
 	Inside  string // Subject relative to the submission, for reports that hide local paths; may be ""
