@@ -2,6 +2,7 @@ package gen
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"isrgrade/cases"
@@ -22,7 +23,7 @@ func describe(track *cases.Track, options Options, c *candidate, place string, e
 		if mistake := &track.Catalogue[entry]; exposedBefore[i] {
 			exposedAgain = append(exposedAgain, mistake.ID)
 		} else {
-			newlyExposed = append(newlyExposed, fmt.Sprintf("%s (%s)", mistake.ID, citedTitle(track.ID, mistake)))
+			newlyExposed = append(newlyExposed, fmt.Sprintf("%s (%s)", mistake.ID, mistake.Title))
 		}
 		exposedBefore[i] = true
 	}
@@ -31,6 +32,13 @@ func describe(track *cases.Track, options Options, c *candidate, place string, e
 	lines = append(lines, wrapList("It is the first to expose ", newlyExposed)...)
 	return append(lines, wrapList("It exposes again ", exposedAgain)...)
 }
+
+// titlesPattern matches the comment lines in which [describe] cites the titles of mistakes.
+var titlesPattern = regexp.MustCompile(`(?m)^# It is the first to expose (?:.*\n#)*?.*\)\.\n`)
+
+// WithoutTitles returns the text of a generated trace without the comment that cites the titles of mistakes. A release
+// may reword a title, but the rest of the text depends only on the options.
+func WithoutTitles(text []byte) []byte { return titlesPattern.ReplaceAll(text, nil) }
 
 // wrapList returns comment lines that consist of prefix followed by the items. It returns nil if
 // there are no items.

@@ -86,9 +86,12 @@ func WriteSuite(
 func HasAny(dir string, files []File) bool {
 	return slices.ContainsFunc(files, func(file File) bool {
 		text, err := os.ReadFile(filepath.Join(dir, file.Name))
-		return err == nil && bytes.Equal(text, file.Data)
+		return err == nil && isSameCase(text, file.Data)
 	})
 }
+
+// isSameCase reports whether two files have the same content, even if different releases have generated them.
+func isSameCase(a, b []byte) bool { return bytes.Equal(gen.WithoutTitles(a), gen.WithoutTitles(b)) }
 
 // addFiles writes those of the files that a folder lacks.
 func addFiles(ctx context.Context, dir string, files []File) error {
@@ -162,7 +165,7 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 	}
 	for _, file := range files[min(numEarlier, len(files)):] {
 		name := filepath.Join(dir, filepath.FromSlash(file.Name))
-		if text, err := os.ReadFile(name); !os.IsNotExist(err) && !bytes.Equal(text, file.Data) {
+		if text, err := os.ReadFile(name); !os.IsNotExist(err) && !isSameCase(text, file.Data) {
 			return usage.Errorf("--output %s: %s already exists with different content; %w", dir, name, ErrOtherFiles)
 		}
 	}
