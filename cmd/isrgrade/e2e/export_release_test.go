@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/console"
-	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/export"
 )
 
@@ -20,23 +19,6 @@ func withRelease(t *testing.T, version string) string {
 	}
 	text := strings.ReplaceAll(string(data), "isrgrade "+console.Version, "isrgrade "+version)
 	return writeFile(t, t.TempDir(), export.BinaryName, text)
-}
-
-func TestAnExportKnowsTheReleaseOfItsExecutable(t *testing.T) {
-	needAutograder(t)
-	t.Parallel()
-	dir, old := t.TempDir(), withRelease(t, "1.16.0")
-	withKey := writeFile(t, dir, "key.yaml", "suites: {edition: 1}")
-	workflow := filepath.Join(dir, "workflow")
-
-	got := call(t, "export", "github", "--binary", old, "--config", withKey, workflow)
-	checkContains(t, got.errOut, "is isrgrade 1.16.0", "suites.edition needs 1.17.0")
-	if _, err := os.Stat(workflow); got.status != exit.Usage || err == nil {
-		t.Fatalf("the export has the status %d", got.status)
-	}
-
-	oldWorkflow(t, old, workflow)
-	checkContains(t, call(t, "export", "student", "--config", withKey, workflow).errOut, "the workflow fails until")
 }
 
 // oldWorkflow writes the workflow that an earlier release, whose executable is old, wrote without --config.

@@ -120,7 +120,7 @@ func TestStoredCasesHaveTheLowestEditionThatMatches(t *testing.T) {
 			digests = append(digests, digestOfCases(stored))
 			if got, want := editionOf(&track, stored), 1+slices.Index(digests, digests[n-1]); err != nil ||
 				got != want {
-				t.Errorf("%s: got edition %d (%v), want %d", track.ID, got, err, want)
+				t.Errorf("release %d: got edition %d (%v), want %d", track.ID, got, err, want)
 			}
 		}
 	}
@@ -167,24 +167,6 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 			err, notes := cfg.CheckUpdate(exported, "folder"), cfg.ChangeOfEdition(exported)
 			if (err != nil) != test.isRefused || (notes != nil) != test.isChanged {
 				t.Errorf("got the error %v and the notes %q", err, notes)
-			}
-		})
-	}
-}
-
-func TestWhichReleaseSettingsNeed(t *testing.T) {
-	for file, want := range map[string]Release{
-		noKey:                          0,
-		"suites: {extra: a}":           11,
-		"output-penalty: 5":            15,
-		first:                          17,
-		second + "\noutput-penalty: 5": 17,
-		"track: produce\n" + first:     17,
-		"track: produce\n" + second:    18,
-	} {
-		t.Run(file, func(t *testing.T) {
-			if got, _ := settingsFile(t, file).NeededRelease(); got != want {
-				t.Errorf("got %s, want %s", got, want)
 			}
 		})
 	}

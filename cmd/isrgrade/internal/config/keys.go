@@ -18,8 +18,6 @@ type Key struct {
 	Traits Trait
 	// Folder is set if the value is the path of some cases. It is the name of their copy in an export.
 	Folder string
-	// Since is the first release that knows the key, if older ones refuse it. The edition's depends on its value.
-	Since Release
 }
 
 // A Trait says who gets a setting, or what it changes.
@@ -51,16 +49,16 @@ func Keys() []Key {
 		{Name: "weights", Traits: public},
 		{Name: editionKey, Traits: public},
 		{Name: "suites.cases", Flag: "cases", Traits: public, Folder: "cases"},
-		{Name: "suites.extra", Traits: public, Folder: "extra", Since: 11},
+		{Name: "suites.extra", Traits: public, Folder: "extra"},
 		{Name: "suites.random.count", Flag: "random", Traits: public},
 		{Name: "suites.random.seed", Flag: "seed", Traits: public},
 		{Name: "suites.hidden.dir", Flag: "hidden", Traits: private, Folder: "hidden"},
 		{Name: "suites.hidden.seed", Flag: "hidden-seed", Traits: private},
 		{Name: "suites.hidden.count", Traits: private},
-		{Name: "suites.hidden.vary", Traits: private, Since: 9},
+		{Name: "suites.hidden.vary", Traits: private},
 		{Name: "strict", Flag: "strict", Traits: public},
 		{Name: "limits", Flag: "timeout", Traits: public},
-		{Name: result.OutputPenaltyKey, Traits: public, Since: 15},
+		{Name: result.OutputPenaltyKey, Traits: public},
 		{Name: "show", Flag: "show", Traits: Exported | Stored},
 		// The next two are not stored. A sandbox that was turned off for one run must not stay off, and the number of jobs
 		// depends on the machine.

@@ -240,8 +240,8 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 	text, err := yamlfile.Marshal(public)
 	// An older release refuses the key, and a student who then deleted it would silently get other cases.
 	line := fmt.Appendf(nil, "\n  edition: %d", c.Edition())
-	const comment = "%s # needs isrgrade %s or later; if yours refuses this line, upgrade, and do not delete it"
-	text = bytes.Replace(text, line, fmt.Appendf(nil, comment, line, c.releaseForEdition()), 1)
+	const comment = "%s # if your isrgrade refuses this line, upgrade, and do not delete it"
+	text = bytes.Replace(text, line, fmt.Appendf(nil, comment, line), 1)
 	const heading = "# The settings of this assignment, which isrgrade check reads. Changing them does not change your grade.\n"
 	return append([]byte(heading), text...), err
 }

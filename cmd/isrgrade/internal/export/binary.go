@@ -27,8 +27,7 @@ const (
 
 // Binary is an isrgrade executable for linux/amd64.
 type Binary struct {
-	Data    []byte
-	Release config.Release // 0 if it is not known
+	Data []byte
 	// Warnings are reasons why the executable may fail on the grading platform although it passed the
 	// checks.
 	Warnings []string
@@ -59,7 +58,7 @@ func ReadBinary(name string) (Binary, error) {
 	if err := checkBuild(info); err != nil {
 		return Binary{}, fmt.Errorf("%s %w; %s", subject, err, remedy)
 	}
-	binary := Binary{Data: data, Release: releaseOf(data)}
+	binary := Binary{Data: data}
 	if isDynamic(data) {
 		binary.Warnings = append(binary.Warnings, subject+" needs the C library of the machine it was built on; `make build`, or CGO_ENABLED=0 go build, makes one that runs anywhere")
 	}
@@ -80,16 +79,6 @@ func releaseOf(executable []byte) (release config.Release) {
 		release = max(release, config.Release(number))
 	}
 	return release
-}
-
-// TooOld returns a clause that says why a release cannot read the assignment's settings, or "" if it can. An unknown
-// release, which is 0, may be able to.
-func (a Assignment) TooOld(release config.Release) string {
-	needed, key := a.config.NeededRelease()
-	if release == 0 || release >= needed {
-		return ""
-	}
-	return fmt.Sprintf("is isrgrade %s, but the setting %s needs %s or later", release, key, needed)
 }
 
 func checkBuild(info *debug.BuildInfo) error {

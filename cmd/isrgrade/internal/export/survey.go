@@ -100,14 +100,14 @@ func (d Destination) Settings() *config.Config {
 	if _, isLost := d.record.Files[d.settingsName()]; isLost || exists {
 		return nil
 	}
-	if release, found := d.WorkflowRelease(); found {
+	if release, found := d.workflowRelease(); found {
 		return config.DefaultsOf(release, d.record.Flags["github"]["track"])
 	}
 	return nil
 }
 
-// WorkflowRelease returns the release of the executable that a workflow in the destination runs, if there is one.
-func (d Destination) WorkflowRelease() (release config.Release, found bool) {
+// workflowRelease returns the release of the executable that a workflow in the destination runs, if there is one.
+func (d Destination) workflowRelease() (release config.Release, found bool) {
 	if _, exists := d.read(Kind("github").signature()); !exists || !d.Kind.sharesFolder() {
 		return 0, false
 	}

@@ -14,7 +14,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/osfile"
-	"isrgrade/internal/textfmt"
 )
 
 const seeREADME = "see its README.md for the next steps"
@@ -53,7 +52,7 @@ func exportGradescope(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := platformBinary(c, ctx, assignment)
+	binary, err := platformBinary(c, ctx)
 	if err != nil {
 		return err
 	}
@@ -85,7 +84,7 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := platformBinary(c, ctx, public)
+	binary, err := platformBinary(c, ctx)
 	if err != nil {
 		return err
 	}
@@ -150,7 +149,7 @@ func exportClassroom50(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	binary, err := platformBinary(c, ctx, public)
+	binary, err := platformBinary(c, ctx)
 	if err != nil {
 		return err
 	}
@@ -166,14 +165,9 @@ func binaryFlag() cli.Flag {
 	return &cli.StringFlag{Name: "binary", Usage: "export the linux/amd64 isrgrade in `FILE` (default: this executable)"}
 }
 
-// platformBinary returns the executable that goes into the export of an assignment.
-func platformBinary(c *console.Console, ctx *cli.Context, assignment export.Assignment) (export.File, error) {
+// platformBinary returns the executable that goes into an export.
+func platformBinary(c *console.Console, ctx *cli.Context) (export.File, error) {
 	binary, err := export.ReadBinary(ctx.String("binary"))
-	if problem := assignment.TooOld(binary.Release); problem != "" {
-		return export.File{}, usage.Errorf("--binary %s %s; give the isrgrade from the linux/amd64 archive of "+
-			"release %s",
-			textfmt.Visible(ctx.String("binary")), problem, console.Version)
-	}
 	for _, warning := range binary.Warnings {
 		fmt.Fprintln(c.Stderr, "note: "+warning)
 	}

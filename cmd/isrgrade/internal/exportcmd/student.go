@@ -1,7 +1,6 @@
 package exportcmd
 
 import (
-	"fmt"
 	"path"
 
 	"github.com/urfave/cli/v2"
@@ -57,10 +56,6 @@ func exportStudent(c *console.Console, ctx *cli.Context) error {
 		return err
 	}
 	graded.Notes = public.Notes // the points of the grade are shown, as in the README
-	if release, _ := d.WorkflowRelease(); public.TooOld(release) != "" {
-		const text = "the workflow's executable %s; the workflow fails until you update that export too"
-		graded.Notes = append(graded.Notes, fmt.Sprintf(text, public.TooOld(release)))
-	}
 	return writeExport(c, ctx, d, graded, files, "hand it out to your students")
 }
 
