@@ -179,9 +179,7 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 func historyOf(settings checkSettings, r result.Result) program.History {
 	// The key of the default dialect is just the track's id. For any other dialect, its name is appended.
 	key := r.Track + strings.TrimPrefix(r.Dialect, reference.Handout)
-	history := program.HistoryOf(program.MainFile(settings.program, r), key, settings.config.Suites.Cases)
-	history.TakeOver(program.HistoryOf(settings.program, key, settings.config.Suites.Cases))
-	return history
+	return program.HistoryOf(program.MainFile(settings.program, r), key, settings.config.Suites.Cases)
 }
 
 // examResult returns a copy of size, the exam's counts of traces, states and transitions, with Passed

@@ -42,21 +42,6 @@ func HistoryOf(submission toolchain.Submission, track, casesFolder string) Histo
 	return History(filepath.Join(folder, "isrgrade", "checks", hex.EncodeToString(sum[:16])+".json"))
 }
 
-// TakeOver moves the history old to h, unless h is as recent. Releases up to 1.10.0 kept the history of a folder under the
-// folder's name. Like Save, TakeOver ignores errors.
-func (h History) TakeOver(old History) {
-	from, err := os.Stat(string(old))
-	if err != nil {
-		return
-	}
-	if to, err := os.Stat(string(h)); err == nil && !to.ModTime().Before(from.ModTime()) {
-		return
-	}
-	for _, suffix := range []string{"", ".scores", ".finding"} {
-		_ = os.Rename(string(old)+suffix, string(h)+suffix)
-	}
-}
-
 // Load returns which cases passed last time. A missing or damaged file counts as empty.
 func (h History) Load() map[string]bool {
 	passed := map[string]bool{}

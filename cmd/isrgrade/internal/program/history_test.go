@@ -80,18 +80,6 @@ func TestADamagedHistoryCountsAsEmpty(t *testing.T) {
 	}
 }
 
-func TestAHistoryTakesOverThatOfItsFolder(t *testing.T) {
-	dir := t.TempDir()
-	folder, file := History(filepath.Join(dir, "folder")), History(filepath.Join(dir, "file"))
-	folder.Save(map[string]bool{}, result.Result{Cases: []result.CaseResult{{Name: "a", Verdict: result.Accepted}}}, nil)
-	folder.SaveFirstFinding(result.FirstFinding{Heading: "first"})
-	file.TakeOver(folder)
-	file.TakeOver(file)
-	if !file.Load()["a"] || file.FirstFinding().Heading != "first" {
-		t.Errorf("got %v and %+v", file.Load(), file.FirstFinding())
-	}
-}
-
 func TestALuckyPassThatIsLostIsNoStepBack(t *testing.T) {
 	const luck = "Cases of later stages pass or fail by luck for now."
 	// A letter is a case, two for each of three stages. A capital letter has passed.
