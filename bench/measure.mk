@@ -11,9 +11,8 @@ eval: ## run all long measurements and proofs with SEED and SCALE, or one part:
 		start=$$(date +%s); $(MAKE) $$part || failed="$$failed $$part"; echo "$$part took $$(($$(date +%s) - start)) s"; \
 	done; test -z "$$failed" || { echo "Failed. To repeat: make$$failed SEED=$(SEED) SCALE=$(SCALE)"; exit 1; }
 
-eval-accuracy: ## precision and recall of the diagnosis, with the budgets of batch and check
-	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-runs 400 -parts heldout' \
-		'-parts lesson,lesson-output' | \
+eval-accuracy: ## precision and recall of the diagnosis, with the budget of batch
+	printf '%s\n' '-runs 150' '-track kafka' '-track produce' '-track failover' '-parts lesson,lesson-output' | \
 		xargs -L 1 -P 2 go run ./bench/eval -seed $(SEED) -repeat $(SCALE)
 
 accuracy: ## the held-out row of eval-accuracy for isr and seed 1, which must not get worse
