@@ -39,16 +39,3 @@ func (s *Suite) hasAllFields(line string) bool {
 		})
 	})
 }
-
-// UnfairCases returns the names of the cases whose expected output depends on something that the dialect
-// leaves unspecified (exercise.Open), so that a correct program could fail them. It ignores public cases, which
-// are a course's own tests.
-func (s *Suite) UnfairCases() []string {
-	var names []string
-	for _, c := range s.cases {
-		if !c.Public && !s.exercise.Open.Fair(c.Trace) {
-			names = append(names, c.Name)
-		}
-	}
-	return names
-}

@@ -2,7 +2,6 @@ package gen
 
 import (
 	"context"
-	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/reference"
@@ -55,13 +54,6 @@ type SearchModel struct {
 	Oldest int64
 	// Quick means that the model is small enough to search during a diagnosis.
 	Quick bool
-}
-
-// QuickModelsOnly returns a copy of the exercise that searches only the Quick models.
-func (e *Exercise) QuickModelsOnly() *Exercise {
-	quick := *e
-	quick.Search = slices.DeleteFunc(slices.Clone(e.Search), func(model SearchModel) bool { return !model.Quick })
-	return &quick
 }
 
 // ExamModel is a bounded model that is small enough for the exam to visit every state.

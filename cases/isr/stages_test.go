@@ -85,7 +85,7 @@ func gapFromMistakes(t *testing.T, ids ...string) gap {
 		}
 		chosen[i] = mistake
 	}
-	return gap{mistakes.IDs(chosen), func(rules *isr.Rules) {
+	return gap{strings.Join(ids, ", "), func(rules *isr.Rules) {
 		for _, mistake := range chosen {
 			mistake.Apply(rules)
 		}

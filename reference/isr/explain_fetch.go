@@ -17,11 +17,8 @@ type FetchReason struct {
 	PreviousTime   int64 // the time of the previous fetch
 }
 
-// Lines returns the explanation of the fetch: which branch of the caught-up rule applies, if any, and the resulting
+// Notes returns the explanation of the fetch: which branch of the caught-up rule applies, if any, and the resulting
 // lastCaughtUpTime. The text calls the fetch offset the follower's LEO, because the fetch sets the LEO to it.
-func (r FetchReason) Lines() []string { return reference.LinesOf(r.Notes()) }
-
-// Notes is like [FetchReason.Lines], but keeps the kind of the explanation.
 func (r FetchReason) Notes() []reference.Note {
 	return reference.AboutBroker(reference.CaughtUpTopic, r.Broker, r.branch())
 }

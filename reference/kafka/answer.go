@@ -1,7 +1,5 @@
 package kafka
 
-import "slices"
-
 // An Answer is the controller's response to the leader's request to change the ISR. The values
 // correspond to Kafka's enum Errors.
 type Answer uint8
@@ -26,9 +24,6 @@ var answerNames = [...]string{
 }
 
 func (a Answer) String() string { return answerNames[a] }
-
-// AnswerNames returns the names of all answers, indexed by Answer.
-func AnswerNames() []string { return slices.Clone(answerNames[:]) }
 
 // An Outcome is the effect that an [Answer] has on the pending change, the ISR change that the leader
 // has proposed.

@@ -58,7 +58,7 @@ type Options struct {
 	// CacheRoot is the folder that keeps compiled standard libraries between submissions; empty means
 	// the user's cache folder. A submission can only read from it.
 	CacheRoot string
-	// Limits bound each step of a build. A zero field takes its value from [BuildLimits].
+	// Limits bound each step of a build. A zero field gets a default, which is higher than for a student's program.
 	Limits runner.Limits
 	// Local marks the submission as the user's own, rather than a student's that is being graded. A
 	// single source file is then copied together with the files that it needs, and the build may read
@@ -136,7 +136,3 @@ func (p Prepared) Close() error {
 func NewTempFolder(parent, kind string) (*tempfolder.Folder, error) {
 	return workspace.ExecutableTempFolder(parent, kind, "")
 }
-
-// BuildLimits returns the default limits of one build step. They are higher than the limits for
-// running a student's program.
-func BuildLimits() runner.Limits { return build.DefaultLimits() }

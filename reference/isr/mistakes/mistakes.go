@@ -11,9 +11,7 @@
 package mistakes
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"isrgrade/reference/isr"
 )
@@ -79,14 +77,6 @@ func (m Mistake) AllVariants() []Mistake {
 // Notes is unused.
 type Seen struct{ Implementations, Notes int }
 
-// String formats s.Implementations and s.Notes for debugging. It returns "" if both are zero.
-func (s Seen) String() string {
-	if s == (Seen{}) {
-		return ""
-	}
-	return fmt.Sprintf("implementations: %d, notes: %d", s.Implementations, s.Notes)
-}
-
 // Topic is the part of the exercise that a mistake belongs to.
 type Topic string
 
@@ -134,21 +124,6 @@ func Apply(chosen ...Mistake) isr.Rules {
 	return rules
 }
 
-// Compatible reports whether a program can make both mistakes. That is so if they change different
-// rules, if one of them only wraps the rule, or if both edit the lists of steps.
-func Compatible(a, b Mistake) bool {
-	return a.ID != b.ID && (a.Replaces != b.Replaces || a.Wraps || b.Wraps || a.Replaces == stepsField)
-}
-
 // stepsField names the field of isr.Rules that lists the steps of each command. Mistakes edit those lists instead of
 // replacing them, so this is the only field that any number of mistakes can change together.
 const stepsField = "Steps"
-
-// IDs joins the ids of the mistakes for a message.
-func IDs(chosen []Mistake) string {
-	ids := make([]string, len(chosen))
-	for i, mistake := range chosen {
-		ids[i] = mistake.ID
-	}
-	return strings.Join(ids, ", ")
-}

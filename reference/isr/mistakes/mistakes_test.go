@@ -156,6 +156,7 @@ func TestByIDFindsEveryEntryAndNothingElse(t *testing.T) {
 }
 
 func TestCompatible(t *testing.T) {
+	model := mistakes.Model()
 	for _, test := range []struct {
 		reason, a, b string
 		want         bool
@@ -168,9 +169,8 @@ func TestCompatible(t *testing.T) {
 		{"one wraps what the other replaces", "leader-removable", "shrink-at-limit", true},
 		{"the same wrapper twice", "leader-removable", "leader-removable", false},
 	} {
-		a, _ := mistakes.ByID(test.a)
-		b, _ := mistakes.ByID(test.b)
-		if mistakes.Compatible(a, b) != test.want || mistakes.Compatible(b, a) != test.want {
+		a, b := model.Find(test.a), model.Find(test.b)
+		if model.Compatible(a, b) != test.want || model.Compatible(b, a) != test.want {
 			t.Errorf("%s: %s and %s: want %v both ways", test.reason, test.a, test.b, test.want)
 		}
 	}
@@ -240,12 +240,5 @@ func TestErrorsNameTheMistakesAndTheRemedy(t *testing.T) {
 				t.Errorf("%q does not say %s", test.err, part)
 			}
 		}
-	}
-}
-
-func TestIDsListsThemForAMessage(t *testing.T) {
-	all := mistakes.All()
-	if got, want := mistakes.IDs(all[:2]), "no-second-branch, second-branch-now"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

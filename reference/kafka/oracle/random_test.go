@@ -138,7 +138,7 @@ func (w *writer) fetch() {
 func (w *writer) answer() {
 	answer := kafka.OK
 	if w.IntN(3) == 0 {
-		answer = kafka.Answer(w.IntN(len(kafka.AnswerNames())))
+		answer = kafka.Answer(w.IntN(int(kafka.UnknownServerError) + 1))
 	}
 	w.add(kafka.Command{Kind: kafka.Respond, Answer: answer})
 }
