@@ -42,7 +42,7 @@ eval-audit: build ## check each claim in the reports of faulty programs by runni
 	go run ./bench/audit -isrgrade $(BIN) -set midwork claims
 	go run ./bench/audit -isrgrade $(BIN) -seed $(SEED) -sample $$((8 * $(SCALE))) claims
 
-eval-release: ## the JSON keys of all earlier releases, and the scores of the last two
+eval-release: ## the scores of the last two releases
 	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade/e2e
 
 bench: ## ns a command, a suite, a run at each level against plain exec

@@ -3,6 +3,7 @@ package e2e
 import (
 	"fmt"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -45,5 +46,32 @@ func releaseCondition(releases []earlierRelease, tested int) func(string) (bool,
 			return tested < named, nil
 		}
 		return tested == named, nil
+	}
+}
+
+func needsReleaseTools(t *testing.T) {
+	t.Helper()
+	for _, tool := range []string{"cc", "make", "python3", "git", "tar"} {
+		if _, err := exec.LookPath(tool); err != nil {
+			t.Skipf("the comparison needs %s: %v", tool, err)
+		}
+	}
+}
+
+func buildRelease(t *testing.T, commit string) string {
+	t.Helper()
+	dir := t.TempDir()
+	mustRunIn(t, root, "git", "archive", "-o", filepath.Join(dir, "release.tar"), commit)
+	mustRunIn(t, dir, "tar", "-xf", "release.tar")
+	mustRunIn(t, dir, "go", "build", "-trimpath", "-buildvcs=false", "-o", "isrgrade", "./cmd/isrgrade")
+	return filepath.Join(dir, "isrgrade")
+}
+
+func mustRunIn(t *testing.T, dir string, words ...string) {
+	t.Helper()
+	command := exec.CommandContext(t.Context(), words[0], words[1:]...)
+	command.Dir, command.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := command.CombinedOutput(); err != nil {
+		t.Fatalf("%s: %v\n%s", strings.Join(words, " "), err, out)
 	}
 }
