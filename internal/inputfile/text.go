@@ -1,16 +1,44 @@
 package inputfile
 
-import "unicode/utf8"
+import (
+	"bytes"
+	"fmt"
+	"io"
+	"unicode/utf8"
 
-// IndexNonText returns the index of the first byte that shows that text is not UTF-8 text, or -1 if
-// there is none. Such a byte is either invalid UTF-8 or a NUL, which suggests UTF-16.
-func IndexNonText(text []byte) int {
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+)
+
+// DecodingReader returns a reader of the text in r. If the text begins with a byte order mark, the reader removes the
+// mark and converts the text to UTF-8. Windows PowerShell writes UTF-16 with such a mark when output is redirected.
+func DecodingReader(r io.Reader) io.Reader {
+	return transform.NewReader(r, unicode.BOMOverride(transform.Nop))
+}
+
+// Decode is like [DecodingReader], but for text in memory.
+func Decode(text []byte) []byte {
+	decoded, _ := io.ReadAll(DecodingReader(bytes.NewReader(text))) // The decoders replace what is invalid.
+	return decoded
+}
+
+// A Problem says where and why a file is not text.
+type Problem struct {
+	Line int // counted from 1
+	What string
+}
+
+// Text is like [Decode], but refuses what is then not UTF-8, because a guess of the encoding would silently corrupt
+// names. It also refuses a NUL, which suggests UTF-16 without a byte order mark.
+func Text(content []byte) ([]byte, *Problem) {
+	text := Decode(content)
 	for at := 0; at < len(text); {
 		r, size := utf8.DecodeRune(text[at:])
 		if r == 0 || r == utf8.RuneError && size == 1 {
-			return at
+			line := 1 + bytes.Count(text[:at], []byte("\n"))
+			return nil, &Problem{line, fmt.Sprintf("this is not UTF-8 text (it has the byte %#02x)", text[at])}
 		}
 		at += size
 	}
-	return -1
+	return text, nil
 }

@@ -32,9 +32,9 @@ type File struct {
 // byte order mark. The help string is appended to error messages, and should say where the valid keys
 // are documented.
 func New(name string, text []byte, help string) (File, error) {
-	text = inputfile.Decode(text)
-	if at := inputfile.IndexNonText(text); at >= 0 {
-		return File{}, fmt.Errorf("%s:%d: this is not UTF-8 text; save the file as UTF-8", name, 1+bytes.Count(text[:at], []byte("\n")))
+	text, problem := inputfile.Text(text)
+	if problem != nil {
+		return File{}, fmt.Errorf("%s:%d: %s; save the file as UTF-8", name, problem.Line, problem.What)
 	}
 	text = bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n"))
 	if countEntries(text) > maxEntries {

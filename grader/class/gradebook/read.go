@@ -45,9 +45,8 @@ func encodingOf(content []byte) encoding.Encoding {
 
 // withText returns a copy of the sheet that has the given text.
 func (s Sheet) withText(text []byte) (*Sheet, error) {
-	if at := inputfile.IndexNonText(text); at >= 0 {
-		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return nil, &Error{s.file, line, "this is not UTF-8 text", useCSV}
+	if _, problem := inputfile.Text(text); problem != nil {
+		return nil, &Error{s.file, problem.Line, problem.What, useCSV}
 	}
 	list, problem := gradesheet.FromCSV(text)
 	if problem != nil {

@@ -1,11 +1,7 @@
 package students
 
 import (
-	"bytes"
 	"fmt"
-
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
 
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/internal/inputfile"
@@ -38,9 +34,9 @@ func ParseRoster(file string, content []byte) (*Roster, error) {
 	var problem *gradesheet.Problem
 	switch format := gradesheet.WorkbookFormat(content); format {
 	case "": // not a workbook
-		text, err := rosterText(file, content)
-		if err != nil {
-			return nil, err
+		text, notText := inputfile.Text(content)
+		if notText != nil {
+			return nil, &RosterError{file, notText.Line, notText.What, `save the file as "CSV UTF-8"`}
 		}
 		list, problem = gradesheet.FromCSV(text)
 	case gradesheet.XLSX:
@@ -52,20 +48,6 @@ func ParseRoster(file string, content []byte) (*Roster, error) {
 		return nil, &RosterError{file, problem.Line, problem.What, problem.Remedy}
 	}
 	return &Roster{file, list}, nil
-}
-
-// rosterText decodes UTF-8, or UTF-16 with a byte order mark. It returns a *RosterError for any other
-// encoding, because those cannot be told apart and a wrong guess would silently corrupt names.
-func rosterText(file string, text []byte) ([]byte, error) {
-	text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), text)
-	if err != nil {
-		return nil, fmt.Errorf("decode %s: %w", file, err)
-	}
-	if at := inputfile.IndexNonText(text); at >= 0 {
-		line := 1 + bytes.Count(text[:at], []byte("\n"))
-		return nil, &RosterError{file, line, fmt.Sprintf("the byte %#02x is not valid UTF-8", text[at]), `save the file as "CSV UTF-8"`}
-	}
-	return text, nil
 }
 
 // List returns the roster's table.

@@ -10,6 +10,8 @@ import (
 	"sync"
 	"unicode/utf8"
 
+	"golang.org/x/text/encoding/charmap"
+
 	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
@@ -23,10 +25,7 @@ func javaToUTF8(source []byte) []byte {
 	if len(source) > maxJavaSource || utf8.Valid(source) {
 		return source
 	}
-	text := make([]byte, 0, 2*len(source))
-	for _, latin1 := range source {
-		text = utf8.AppendRune(text, rune(latin1))
-	}
+	text, _ := charmap.ISO8859_1.NewDecoder().Bytes(source) // every byte is valid
 	return text
 }
 
