@@ -70,7 +70,7 @@ func (f *filler) partialLine(row table.Row, points string) string {
 			cells = append(cells, "")
 		}
 	}
-	return strings.Join(cells, f.sheet.separator())
+	return strings.Join(cells, f.sheet.list.Separator)
 }
 
 // uploadRisks returns the value of [Filling.Risks].

@@ -7,7 +7,6 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"isrgrade/grader/class/gradesheet"
-	"isrgrade/grader/internal/table"
 	"isrgrade/internal/inputfile"
 )
 
@@ -54,13 +53,4 @@ func (s Sheet) withText(text []byte) (*Sheet, error) {
 	}
 	s.text, s.list = text, list
 	return &s, nil
-}
-
-// separator returns the text between two cells.
-func (s *Sheet) separator() string {
-	header := s.list.Header.Cells
-	if len(header) < 2 {
-		return string(table.Separators(s.text)[:1])
-	}
-	return string(s.text[header[0].End:header[1].Start])
 }

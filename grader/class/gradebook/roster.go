@@ -62,7 +62,7 @@ func (f *filler) keepsZero(r *row) bool {
 }
 
 func (s *Sheet) withNewColumn(title string) (*Sheet, error) {
-	header, separator := s.list.Header, s.separator()
+	header, separator := s.list.Header, s.list.Separator
 	var text bytes.Buffer
 	copied := 0
 	for _, row := range slices.Concat([]table.Row{header}, s.list.Rows) {

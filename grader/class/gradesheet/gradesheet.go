@@ -14,6 +14,7 @@ import (
 
 // List is a table with one row for each student.
 type List struct {
+	Separator string // between the cells of a CSV file
 	Header    table.Row
 	Rows      []table.Row // all rows below the header
 	Students  []Student   // the rows that have an id
@@ -58,31 +59,51 @@ type Problem struct {
 }
 
 // FromCSV reads a list from UTF-8 text. It tries each possible separator, and uses the one that yields the most
-// recognized columns.
+// recognized columns, or else the most cells in the first row.
 func FromCSV(text []byte) (*List, *Problem) {
-	var best []table.Row
-	var firstProblem *table.Problem // the syntax error with the most likely separator
-	bestKnown := -1
-	for i, separator := range table.Separators(text) {
-		rows, problem := table.Rows(text, separator)
-		if i == 0 {
-			firstProblem = problem
-		}
-		_, known := findHeader(rows)
-		if known == 0 && problem == nil {
-			// No title is recognized, but the rows still form a list if they are a Moodle worksheet in an unknown language.
-			if _, listProblem := FromRows(rows); listProblem == nil {
-				known = 1
-			}
-		}
-		if problem == nil && known > bestKnown {
-			best, bestKnown = rows, known
+	best := reading{known: -1}
+	for _, separator := range table.Separators(text) {
+		r := readWith(text, separator)
+		if r.known > best.known || r.known == best.known && r.width > best.width {
+			best = r
 		}
 	}
-	if bestKnown <= 0 && firstProblem != nil {
-		return nil, &Problem{firstProblem.Line, firstProblem.What, "use the file as the platform or a spreadsheet wrote it"}
+	if p := best.problem; p != nil {
+		return nil, &Problem{p.Line, p.What, "use the file as the platform or a spreadsheet wrote it"}
 	}
-	return FromRows(best)
+	list, problem := FromRows(best.rows)
+	if problem == nil {
+		list.Separator = string(best.separator)
+	}
+	return list, problem
+}
+
+// A reading is the outcome of parsing a text with one separator.
+type reading struct {
+	separator byte
+	rows      []table.Row
+	problem   *table.Problem
+	known     int // the number of recognized columns; 0 after a problem
+	width     int // the number of cells in the first row
+}
+
+func readWith(text []byte, separator byte) reading {
+	r := reading{separator: separator}
+	r.rows, r.problem = table.Rows(text, separator)
+	if len(r.rows) > 0 {
+		r.width = len(r.rows[0].Cells)
+	}
+	if r.problem != nil {
+		return r
+	}
+	_, r.known = findHeader(r.rows)
+	if r.known == 0 {
+		// No title is recognized, but the rows still form a list if they are a Moodle worksheet in an unknown language.
+		if _, problem := FromRows(r.rows); problem == nil {
+			r.known = 1
+		}
+	}
+	return r
 }
 
 // FromRows reads a list from rows. Title rows may precede the header.

@@ -74,8 +74,8 @@ func classroom50Users(file string) []string {
 	if err != nil {
 		return nil
 	}
-	rows, _ := table.Rows(text, ',')
-	if len(rows) == 0 || rows[0].Text(0) != "username" {
+	rows, problem := table.Rows(text, ',')
+	if problem != nil || len(rows) == 0 || rows[0].Text(0) != "username" {
 		return nil
 	}
 	users := []string{}

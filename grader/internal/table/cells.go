@@ -5,7 +5,6 @@ package table
 
 import (
 	"bytes"
-	"slices"
 	"strings"
 )
 
@@ -53,7 +52,7 @@ type Problem struct {
 const byteOrderMark = "\xef\xbb\xbf"
 
 // Rows parses CSV text. Lines may end in LF, CRLF or CR, a quote in a cell is doubled, and
-// empty lines are skipped.
+// empty lines are skipped. After a problem, the rows have the cells that precede it.
 func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	at, line := len(text)-len(bytes.TrimPrefix(text, []byte(byteOrderMark))), 1
 	var rows []Row
@@ -62,7 +61,7 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 		for {
 			cell, problem := readCell(text, at, separator)
 			if problem != "" {
-				return nil, &Problem{line, problem}
+				return append(rows, current), &Problem{line, problem}
 			}
 			line += bytes.Count(text[cell.Start:cell.End], []byte("\n"))
 			current.Cells = append(current.Cells, cell)
@@ -129,26 +128,12 @@ func lineEnd(text []byte) string {
 	return ""
 }
 
-// Separators returns the possible cell separators, ordered by how often they occur outside quotes in
-// the first line. If the first line declares the separator, as Excel's "sep=;" does, only that
+// Separators returns the possible cell separators. If the first line declares one, as Excel's "sep=;" does, only that
 // separator is returned.
 func Separators(text []byte) []byte {
 	rest, declared := bytes.CutPrefix(bytes.TrimPrefix(text, []byte(byteOrderMark)), []byte("sep="))
 	if declared && len(rest) > 1 && len(lineEnd(rest[1:])) > 0 && strings.IndexByte(",;\t|", rest[0]) >= 0 {
 		return []byte{rest[0]}
 	}
-	count, quoted := map[byte]int{}, false
-	for _, b := range text {
-		if !quoted && (b == '\n' || b == '\r') {
-			break
-		}
-		if b == '"' {
-			quoted = !quoted
-		} else if !quoted {
-			count[b]++
-		}
-	}
-	all := []byte(",;\t")
-	slices.SortStableFunc(all, func(a, b byte) int { return count[b] - count[a] })
-	return all
+	return []byte(",;	")
 }
