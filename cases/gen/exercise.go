@@ -52,8 +52,6 @@ type SearchModel struct {
 	// this old, so the search treats those times as equal. Deadlines that lie further than this in
 	// the future are treated as never reached.
 	Oldest int64
-	// Quick means that the model is small enough to search during a diagnosis.
-	Quick bool
 }
 
 // ExamModel is a bounded model that is small enough for the exam to visit every state.

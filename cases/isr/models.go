@@ -94,8 +94,7 @@ func newSearchModel(followers int, lagMax int64, minISR int, unit, maxLEO int64)
 	maxAge := lagMax + lagMax/2 + 1 // just above 1.5 * LAG_MAX
 	return gen.SearchModel{
 		Config: isr.Header(isr.Config{LagMax: lagMax, MinISR: minISR, Replicas: replicaIDs(followers)}),
-		Oldest: maxAge,                      // stored times of this age or more are equivalent
-		Quick:  followers <= 1 && unit == 1, // small enough to search during a diagnosis
+		Oldest: maxAge, // stored times of this age or more are equivalent
 		Commands: func(validator reference.Validator, all []reference.Command) []reference.Command {
 			leo := isr.LEOOf(validator)
 			for wait := int64(0); wait <= maxAge; wait++ {
