@@ -5,6 +5,8 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"isrgrade/internal/textfmt"
 )
 
 // readLine reads a line. Blank lines are ignored, and any run of blanks counts as one space.
@@ -122,8 +124,5 @@ func (r *Reader) takeComments() []string {
 // excerpt returns the beginning of a line, for an error to quote. A file that is no trace can have very long lines.
 func excerpt(line []byte) string {
 	const maxQuoted = 120
-	if len(line) <= maxQuoted {
-		return string(line)
-	}
-	return string(line[:maxQuoted]) + "..."
+	return textfmt.Cut(string(line), maxQuoted, "...")
 }

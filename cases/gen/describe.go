@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/internal/textfmt"
 )
 
 // lineWidth is the column at which the comments of a generated trace are wrapped.
@@ -46,21 +47,8 @@ func wrapList(prefix string, items []string) []string {
 	if len(items) == 0 {
 		return nil
 	}
-	return wrap(prefix + strings.Join(items, ", ") + ".")
-}
-
-// wrap breaks the text into comment lines at its spaces.
-func wrap(text string) []string {
-	var lines []string
-	line := ""
-	for word := range strings.FieldsSeq(text) {
-		if line != "" && len(line)+1+len(word) > lineWidth {
-			lines = append(lines, line)
-			line = ""
-		}
-		line += " " + word
-	}
-	return append(lines, line)
+	text := textfmt.WrapTo(lineWidth, " ", " ", prefix+strings.Join(items, ", ")+".")
+	return strings.Split(strings.TrimSuffix(text, "\n"), "\n")
 }
 
 // caseName returns a name for a case that is unique in its suite. If the suite is for one stage,

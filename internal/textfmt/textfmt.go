@@ -15,13 +15,32 @@ func Plural[N int | int64](n N, singular, plural string) string {
 	return fmt.Sprintf("%d %s", n, plural)
 }
 
-// QuoteAll quotes untrusted names, and joins them with commas.
-func QuoteAll(names []string) string {
+// FirstFew joins at most limit items with commas, and counts the others: "a, b and 3 more".
+func FirstFew(items []string, limit int) string {
+	if len(items) <= limit {
+		return strings.Join(items, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(items[:limit], ", "), len(items)-limit)
+}
+
+// QuoteFirstFew is like [FirstFew], but quotes untrusted names.
+func QuoteFirstFew(names []string, limit int) string {
 	var quoted []string
 	for _, name := range names {
 		quoted = append(quoted, strconv.Quote(name))
 	}
-	return strings.Join(quoted, ", ")
+	return FirstFew(quoted, limit)
+}
+
+// QuoteAll quotes untrusted names, and joins them with commas.
+func QuoteAll(names []string) string { return QuoteFirstFew(names, len(names)) }
+
+// Cut returns a text that is longer than maxBytes as its start, followed by mark. The start is valid UTF-8.
+func Cut(text string, maxBytes int, mark string) string {
+	if len(text) <= maxBytes {
+		return text
+	}
+	return strings.ToValidUTF8(text[:maxBytes], "") + mark
 }
 
 // POSIXWord quotes word, if necessary, so that a POSIX shell reads it as one literal argument.

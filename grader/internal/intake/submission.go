@@ -7,10 +7,10 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-	"unicode/utf8"
 
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/internal/textfmt"
 )
 
 // Submission is all that one student or group handed in.
@@ -96,7 +96,7 @@ func newSubmission(folder, id, name string) Submission {
 // first makes the ids valid UTF-8, since reports can hold nothing else.
 func sortWithUniqueIDs(submissions []Submission) []Submission {
 	for i := range submissions {
-		submissions[i].ID = validID(submissions[i].ID)
+		submissions[i].ID = textfmt.VisibleBytes(submissions[i].ID) // distinct ids stay distinct
 	}
 	order := downloadname.IDOrder()
 	slices.SortStableFunc(submissions, func(a, b Submission) int {
@@ -124,22 +124,4 @@ func unusedID(id string, taken map[string]int) string {
 			return candidate
 		}
 	}
-}
-
-// validID escapes invalid UTF-8 bytes as \xff, so that distinct ids stay distinct.
-func validID(id string) string {
-	if utf8.ValidString(id) {
-		return id
-	}
-	var valid strings.Builder
-	for rest := id; rest != ""; {
-		letter, size := utf8.DecodeRuneInString(rest)
-		if letter == utf8.RuneError && size == 1 {
-			fmt.Fprintf(&valid, `\x%02x`, rest[0])
-		} else {
-			valid.WriteString(rest[:size])
-		}
-		rest = rest[size:]
-	}
-	return valid.String()
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
 )
 
@@ -289,12 +290,8 @@ func (f replyFormat) inDialect(value string) string {
 	return shortValue(f.model.Word(value))
 }
 
-// shortValue truncates a long value, so that a sentence that quotes it stays short. It may cut at any byte, because a value
-// that the grammar accepts is ASCII.
+// shortValue truncates a long value, so that a sentence that quotes it stays short.
 func shortValue(value string) string {
 	const maxBytes = 40
-	if len(value) <= maxBytes {
-		return value
-	}
-	return value[:maxBytes] + "…"
+	return textfmt.Cut(value, maxBytes, "…")
 }

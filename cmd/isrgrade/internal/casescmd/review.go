@@ -140,7 +140,7 @@ func (r review) ownCases() {
 		return
 	}
 	r.paragraph("%s the same mistakes as another case: %s.",
-		textfmt.Plural(len(repeats), "of them exposes", "of them expose"), firstOf(repeats, 2))
+		textfmt.Plural(len(repeats), "of them exposes", "of them expose"), textfmt.FirstFew(repeats, 2))
 }
 
 // repeats describes each of the author's cases that exposes the same mistakes as a built-in or an earlier case.
@@ -189,15 +189,7 @@ func firstPairs(pairs []gen.Pair) string {
 	for _, pair := range pairs {
 		texts = append(texts, pair[0].ID+" from "+pair[1].ID)
 	}
-	return firstOf(texts, 1)
+	return textfmt.FirstFew(texts, 1)
 }
 
-func firstFew(items []string) string { return firstOf(items, maxNamed) }
-
-// firstOf lists at most limit items, and counts the others.
-func firstOf(items []string, limit int) string {
-	if len(items) <= limit {
-		return strings.Join(items, ", ")
-	}
-	return fmt.Sprintf("%s and %d more", strings.Join(items[:limit], ", "), len(items)-limit)
-}
+func firstFew(items []string) string { return textfmt.FirstFew(items, maxNamed) }

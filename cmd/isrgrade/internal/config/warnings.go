@@ -13,6 +13,7 @@ import (
 	"isrgrade/cases/limits"
 	"isrgrade/cases/vary"
 	"isrgrade/grader"
+	"isrgrade/internal/textfmt"
 )
 
 // Remarks returns the notes that a command prints about cases that the user has written. They name the backup copies and
@@ -132,10 +133,7 @@ func namesWhere(all []cases.Case, applies func(cases.Case) bool) []string {
 // someNames joins names for a message. It lists at most ten of them, followed by the number of the rest.
 func someNames(names []string) string {
 	const maxNamed = 10
-	if len(names) > maxNamed {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNamed], ", "), len(names)-maxNamed)
-	}
-	return strings.Join(names, ", ")
+	return textfmt.FirstFew(names, maxNamed)
 }
 
 func withoutOutputFile(all []cases.Case) []string {

@@ -9,11 +9,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/xrash/smetrics"
-
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
 	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/reference"
 )
 
 // Source locates the starter (the skeleton program for students) of one language in a track's folder.
@@ -95,19 +94,14 @@ func Nearest(language string) string {
 	if near, known := similarLanguages[language]; known {
 		return near
 	}
-	const (
-		minScore                   = 0.8    // the Jaro-Winkler similarity to exceed; identical words score 1
-		boostThreshold, prefixSize = 0.7, 4 // the standard parameters of Jaro-Winkler
-	)
-	best, bestScore := "python", minScore
+	var names []string
 	for _, source := range Sources() {
-		for _, name := range source.Names {
-			if score := smetrics.JaroWinkler(language, name, boostThreshold, prefixSize); score > bestScore {
-				best, bestScore = source.Names[0], score
-			}
-		}
+		names = append(names, source.Names...)
 	}
-	return best
+	if source, found := Find(reference.Nearest(language, names)); found {
+		return source.Names[0]
+	}
+	return "python"
 }
 
 //go:embed starters

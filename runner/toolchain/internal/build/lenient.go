@@ -9,8 +9,8 @@ import (
 	"regexp"
 	"runtime"
 	"slices"
-	"strings"
 
+	"isrgrade/internal/textfmt"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -161,7 +161,7 @@ func wrapCompiler(
 		return "", err
 	}
 	path := installed.SearchPath(tools)
-	quoted := "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+	quoted := textfmt.POSIXWord(path)
 	for _, name := range compiler.Candidates {
 		script := fmt.Sprintf("#!/bin/sh\nPATH=%s\nexec %s %s \"$@\"\n", quoted, name, flags)
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(script), 0o755); err != nil {

@@ -57,10 +57,7 @@ func Unreadable(subject string, err error) error {
 // QuoteList quotes untrusted names for a message, and shortens a long list.
 func QuoteList(names []string) string {
 	const maxNames = 8
-	if len(names) > maxNames {
-		return fmt.Sprintf("%s, and %d more", textfmt.QuoteAll(names[:maxNames]), len(names)-maxNames)
-	}
-	return textfmt.QuoteAll(names)
+	return textfmt.QuoteFirstFew(names, maxNames)
 }
 
 // OneLine returns the start of a tool's output, on one line.
