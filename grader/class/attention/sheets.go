@@ -2,13 +2,12 @@ package attention
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/uploaded"
+	"isrgrade/internal/textfmt"
 )
 
 // This file computes the entries that come from the grade sheets of a learning platform.
@@ -91,13 +90,7 @@ func (class Index) isSettled(id, key string) bool {
 // countAndName returns the number of students followed by their labels, and shortens a long list.
 func countAndName(labels []string) string {
 	const maxNamed = 20
-	switch {
-	case len(labels) == 1:
-		return "1 student: " + labels[0]
-	case len(labels) > maxNamed:
-		return fmt.Sprintf("%d students: %s, and %d more", len(labels), strings.Join(labels[:maxNamed], ", "), len(labels)-maxNamed)
-	}
-	return fmt.Sprintf("%d students: %s", len(labels), strings.Join(labels, ", "))
+	return textfmt.Plural(len(labels), "student", "students") + ": " + textfmt.FirstFew(labels, maxNamed)
 }
 
 // askEmptyRow asks about a row without a submission. The roster may show an extension that was granted since.

@@ -57,7 +57,7 @@ func TestGradesThatThePlatformLacksAreListed(t *testing.T) {
 		{"Accepting that student ends both entries.", given(filled, withoutRow("ben"), accept("ben")), nil},
 		{"Several students who are in no sheet share one entry.", given(filled, withoutRow("ben", "cy")), want("grades to upload | 2 students: ben, cy; | stays")},
 		{"They share one entry before any sheet is filled in, too.", given(withoutRow("ben", "cy")), want("not in the sheet | 2 students: ben, cy; | stays")},
-		{"The entry names at most 20 students.", given(filled, withoutRow(many...)), want("grades to upload | s20, and 3 more | stays")},
+		{"The entry names at most 20 students.", given(filled, withoutRow(many...)), want("grades to upload | s20 and 3 more | stays")},
 	})
 }
 

@@ -1,8 +1,6 @@
 package gradebook
 
 import (
-	"fmt"
-
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -32,10 +30,7 @@ func (f *filler) assignUnseen(matcher gradesheet.Matcher) {
 		return
 	}
 	const maxNamed = 5
-	list := textfmt.QuoteAll(names[:min(len(names), maxNamed)])
-	if len(names) > maxNamed {
-		list += fmt.Sprintf(", and %d more", len(names)-maxNamed)
-	}
+	list := textfmt.QuoteFirstFew(names, maxNamed)
 	f.filling.Warnings = append(f.filling.Warnings,
 		"the folder of submissions has work that the last batch did not see: "+list+". Run batch to grade it")
 }

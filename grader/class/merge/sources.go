@@ -20,6 +20,7 @@ import (
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
+	"isrgrade/internal/textfmt"
 )
 
 // This file opens the folders that are merged, and checks that they fit together.
@@ -210,13 +211,9 @@ func checkComplete(shards []*Source) error {
 		return nil
 	}
 	const shown = 10
-	more := ""
-	if len(missing) > shown {
-		more = fmt.Sprintf(" and %d more", len(missing)-shown)
-		missing = missing[:shown]
-	}
+	list := textfmt.FirstFew(missing, shown)
 	if len(shards) == 1 {
-		return mergeError("run batch there without --only", "not graded yet in %s: %s%s", shards[0].Path, strings.Join(missing, ", "), more)
+		return mergeError("run batch there without --only", "not graded yet in %s: %s", shards[0].Path, list)
 	}
-	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s%s", strings.Join(missing, ", "), more)
+	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s", list)
 }
