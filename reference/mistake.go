@@ -5,8 +5,7 @@ import "slices"
 // Metadata holds the texts and other metadata of one entry in a track's catalogue of mistakes.
 type Metadata struct {
 	ID string // in kebab-case; an id never changes
-	// Title is a short sentence, which usually begins "the program". Generated traces quote titles and must not change,
-	// so add the old title to cases/gen/titles.txt if you change one.
+	// Title is a short sentence, which usually begins "the program".
 	Title string
 	// CommonName is what people call a classic mistake. It is "" for all others.
 	CommonName string

@@ -8,6 +8,7 @@ import (
 	"isrgrade/grader"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
+	"isrgrade/runner/toolchain"
 )
 
 // confirm checks that the runs were not distorted by a fault of the machine or by reusing an interpreter; see
@@ -72,7 +73,7 @@ func (b *builder) confirmChoice(ctx context.Context, staged intake.Staged, first
 			continue
 		}
 		checked[path.Ext(program.Name)] = true
-		if fault := program.CheckMachine(ctx, b.runners[0], b.Toolchain, b.Options.Limits); fault != nil {
+		if fault := toolchain.CheckMachineFor(ctx, b.runners[0], *program, b.Toolchain, b.Options.Limits); fault != nil {
 			return fault
 		}
 	}

@@ -36,9 +36,9 @@ func (p Prepared) CheckMachine(ctx context.Context, r runner.Runner, options Opt
 	return checkMachine(ctx, r, p.languages, options, limits)
 }
 
-// CheckMachine is like [Prepared.CheckMachine] for a program that has not been built. It infers the language from the
-// program's file name, and returns nil if that name has no known language.
-func (p Program) CheckMachine(ctx context.Context, r runner.Runner, options Options, limits runner.Limits) error {
+// CheckMachineFor is like [Prepared.CheckMachine] for a program that has not been built. It infers the language from
+// the program's file name, and returns nil if that name has no known language.
+func CheckMachineFor(ctx context.Context, r runner.Runner, p Program, options Options, limits runner.Limits) error {
 	l, known := lang.OfFile(p.Name)
 	if strings.HasSuffix(strings.ToLower(p.Name), "makefile") {
 		l.Name = recipe.MakefileName

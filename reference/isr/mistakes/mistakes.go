@@ -21,8 +21,7 @@ import (
 // public API.
 type Mistake struct {
 	ID string // in kebab-case; an id never changes
-	// Title is a short sentence, which usually begins "the program". Generated traces quote titles and must not change,
-	// so add the old title to cases/gen/titles.txt if you change one.
+	// Title is a short sentence, which usually begins "the program".
 	Title string
 	Topic Topic
 	// Stage is the id of the exercise's stage that introduces the rule that this mistake breaks.
