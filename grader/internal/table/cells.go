@@ -52,7 +52,7 @@ type Problem struct {
 const byteOrderMark = "\xef\xbb\xbf"
 
 // Rows parses CSV text. Lines may end in LF, CRLF or CR, a quote in a cell is doubled, and
-// empty lines are skipped. After a problem, the rows have the cells that precede it.
+// empty lines are skipped. After a problem, the rows end with the faulty cell, which has no text.
 func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	at, line := len(text)-len(bytes.TrimPrefix(text, []byte(byteOrderMark))), 1
 	var rows []Row
@@ -60,11 +60,11 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 		current := Row{Line: line}
 		for {
 			cell, problem := readCell(text, at, separator)
+			current.Cells = append(current.Cells, cell)
 			if problem != "" {
 				return append(rows, current), &Problem{line, problem}
 			}
 			line += bytes.Count(text[cell.Start:cell.End], []byte("\n"))
-			current.Cells = append(current.Cells, cell)
 			at = cell.End
 			if at >= len(text) || text[at] != separator {
 				break

@@ -120,7 +120,7 @@ func TestStoredCasesHaveTheLowestEditionThatMatches(t *testing.T) {
 			digests = append(digests, digestOfCases(stored))
 			if got, want := editionOf(&track, stored), 1+slices.Index(digests, digests[n-1]); err != nil ||
 				got != want {
-				t.Errorf("release %d: got edition %d (%v), want %d", track.ID, got, err, want)
+				t.Errorf("%s: got edition %d (%v), want %d", track.ID, got, err, want)
 			}
 		}
 	}
@@ -175,7 +175,7 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 func TestWhichEditionAReleaseUsesWithoutSettings(t *testing.T) {
 	for release, want := range map[Release]int{0: 1, 16: 1, 17: 2, 18: newest} {
 		if got := DefaultsOf(release, "isr").Edition(); got != want {
-			t.Errorf("%s: got edition %d, want %d", release, got, want)
+			t.Errorf("release %d: got edition %d, want %d", release, got, want)
 		}
 	}
 }
