@@ -12,16 +12,14 @@ import (
 	"isrgrade/grader/result"
 )
 
-// fill gives a value to everything that JSON may store in v, so that no key is omitted. It stops at the given depth,
+// fill gives a value to everything in v, so that no key is omitted. It stops at the given depth,
 // because a type may contain itself.
 func fill(v reflect.Value, depth int) {
 	switch {
 	case depth == 0:
 	case v.Kind() == reflect.Struct:
-		for field, value := range v.Fields() {
-			if field.Tag.Get("json") != "-" {
-				fill(value, depth-1)
-			}
+		for _, field := range v.Fields() {
+			fill(field, depth-1)
 		}
 	case !v.CanSet():
 	case v.Kind() == reflect.Pointer:

@@ -90,8 +90,9 @@ func TestIntegrationProgramRunsHoweverItIsPackaged(t *testing.T) {
 			if err != nil || got.Verdict != result.Accepted {
 				t.Fatalf("got %s and the error %v; %+v", got.Verdict, err, got.Build)
 			}
-			if got.Chosen != test.chosen {
-				t.Errorf("chose %q, want %q", got.Chosen, test.chosen)
+			chosen, _, _ := strings.Cut(strings.TrimPrefix(got.Chosen, "graded "), ";")
+			if chosen != test.chosen {
+				t.Errorf("chose %q, want %q", chosen, test.chosen)
 			}
 		})
 	}
