@@ -129,8 +129,6 @@ func (b *batch) manifest() manifest.Run {
 		Rollbacks: b.rollbacks,
 		Newest:    manifest.JoinNewest(s.previous.Newest, b.seen),
 
-		HadOutputPenalty: s.previous.HadOutputPenalty || s.plan.Grading.Suite.OutputPenalty() != nil,
-
 		Key:           s.key,
 		Versions:      b.versions.Or(s.previous.Versions),
 		HiddenCases:   hiddenCases(s.plan.Grading.Suite),

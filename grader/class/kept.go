@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -38,24 +37,6 @@ func (b *batch) outdatedSettings() []string {
 	}
 	slices.Sort(outdated)
 	return slices.DeleteFunc(outdated, func(id string) bool { return id == s.key.SettingsID() })
-}
-
-// mayGain returns the students whose old results may gain from the output penalty if they are graded again. It does so
-// only in the first run that has that setting.
-func (s *session) mayGain() (students []result.Person) {
-	if s.previous.Schema == "" || s.previous.HadOutputPenalty || s.plan.Grading.Suite.OutputPenalty() == nil {
-		return nil
-	}
-	for _, entry := range s.entries {
-		if !s.hasResult(entry.ID) || entry.isAbsent() {
-			continue
-		}
-		// Writing the reports has read each result, and would have reported an error.
-		if r, err := s.measuredResult(entry); err == nil && r.MayGainByRegrading() {
-			students = append(students, result.Person{ID: r.ID, Name: r.Name})
-		}
-	}
-	return students
 }
 
 // OtherStagesError reports that a gradebook would mix results with different stages or points.

@@ -111,8 +111,6 @@ type Report struct {
 	Graded  int                // the number of submissions that this run graded
 	Left    int                // the number of submissions left ungraded because of Plan.Only
 	Kept    Kept               // results of another build of isrgrade, which were not regraded
-	// MayGain names the students whose results of an older release may gain from the output penalty if they are regraded.
-	MayGain []result.Person
 	// OtherCases warns that the gradebook mixes two sets of cases, because results that a different build
 	// of isrgrade produced on different cases were kept. It then lists the ids of the smaller group.
 	// Otherwise it is nil.
@@ -197,7 +195,6 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	done, err := u.write(m)
 	done.Graded = b.graded
 	done.Kept = Kept{b.work.kept}
-	done.MayGain = b.session.mayGain()
 	done.Uncleaned = errors.Join(b.cleanupErrors...)
 	return done, err
 }

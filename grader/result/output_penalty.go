@@ -1,9 +1,6 @@
 package result
 
-import (
-	"fmt"
-	"slices"
-)
+import "fmt"
 
 // This file applies the setting output-penalty, which limits what faults of output, such as a debug print, can cost.
 
@@ -64,21 +61,8 @@ func (r Result) WithOutputPenalty(penalty *Points) Result {
 // PredatesScoreIfFixed reports whether the result is of a release before 1.14.0, and has a failed case whose output
 // that release did not score again.
 func (r Result) PredatesScoreIfFixed() bool {
-	return r.isBefore(14) && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
-}
-
-// MayGainByRegrading reports whether the result is of release 1.14.0 or 1.15.0, and has faults of output that one case
-// in doubt, or one that was not run, kept from being scored again.
-func (r Result) MayGainByRegrading() bool {
-	// Those releases also gave up if runs with the right replies left different texts on standard error.
-	hasRightReplies := func(c CaseResult) bool { return c.Verdict == RunTimeError && c.Line == 0 }
-	hasFault := slices.ContainsFunc(r.AllHints(), Hint.IsAboutOutput) || slices.ContainsFunc(r.Cases, hasRightReplies)
-	return r.isBefore(16) && !r.isBefore(14) && r.ScoreIfFixed == nil && !r.NoGainIfFixed && hasFault
-}
-
-// isBefore reports whether the result is of a release before 1.minor.0.
-func (r Result) isBefore(minor int) bool {
-	var ownMajor, ownMinor int
-	_, err := fmt.Sscanf(r.Grader, "%d.%d", &ownMajor, &ownMinor)
-	return err == nil && ownMajor == 1 && ownMinor < minor
+	var major, minor int
+	_, err := fmt.Sscanf(r.Grader, "%d.%d", &major, &minor)
+	isOld := err == nil && major == 1 && minor < 14
+	return isOld && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
 }

@@ -44,36 +44,3 @@ func TestWhichOldResultsWereNeverScoredAgain(t *testing.T) {
 		})
 	}
 }
-
-func TestWhichOldResultsMayGainByRegrading(t *testing.T) {
-	onlyCase := func(verdict Verdict, wrongLine int) func(*Result) {
-		return func(r *Result) {
-			r.SetHints(nil)
-			r.Cases = []CaseResult{{Verdict: verdict, Line: wrongLine}}
-		}
-	}
-	for _, test := range []struct {
-		situation string
-		change    func(*Result)
-		want      bool
-	}{
-		{"a debug print in 1.15.0", func(*Result) {}, true},
-		{"in 1.14.0", func(r *Result) { r.Grader = "1.14.0" }, true},
-		{"in 1.13.0", func(r *Result) { r.Grader = "1.13.0" }, false},
-		{"in 1.16.0", func(r *Result) { r.Grader = "1.16.0" }, false},
-		{"it was scored again", func(r *Result) { r.ScoreIfFixed = new(point) }, false},
-		{"it is known to gain nothing", func(r *Result) { r.NoGainIfFixed = true }, false},
-		{"right replies, and then a crash", onlyCase(RunTimeError, 0), true},
-		{"a wrong reply, and then a crash", onlyCase(RunTimeError, 2), false},
-		{"only a timeout", onlyCase(TimeLimitExceeded, 0), false},
-	} {
-		t.Run(test.situation, func(t *testing.T) {
-			r := Result{Grader: "1.15.0"}
-			r.SetHints(HintList{{Kind: DebugPrint}})
-			test.change(&r)
-			if got := r.MayGainByRegrading(); got != test.want {
-				t.Errorf("got %t, want %t", got, test.want)
-			}
-		})
-	}
-}

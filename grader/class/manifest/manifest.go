@@ -91,9 +91,6 @@ type Run struct {
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
 	EarlierScores map[string]EarlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
 	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score changed with the settings
-	// HadOutputPenalty is set once a batch of release 1.16.0 or later has applied that setting, and has said whose older
-	// results may gain from being graded again.
-	HadOutputPenalty bool `json:"had_output_penalty,omitempty"`
 	// Ungraded lists the submissions that have no current result because of --only.
 	Ungraded []string `json:"ungraded,omitempty"`
 }

@@ -57,7 +57,6 @@ const topMistakes = 5
 func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	writeChanges(w, r.Changes)
 	writeKept(w, r)
-	writeMayGain(w, r.MayGain)
 	writeMerge(w, r)
 	summary := r.Summary
 	fmt.Fprint(w, textfmt.Plural(summary.Count, "submission", "submissions"))
@@ -139,16 +138,6 @@ func writeMerge(w io.Writer, result class.Report) {
 	}
 	if len(result.KeptByMerge) > 0 {
 		fmt.Fprintln(w, "  if that is wrong, run batch on the merged folder with the newest download")
-	}
-}
-
-func writeMayGain(w io.Writer, students []result.Person) {
-	if len(students) == 0 {
-		return
-	}
-	fmt.Fprintf(w, "%s now holds case by case, so these old results may gain from --regrade:\n", result.OutputPenaltyKey)
-	for _, student := range students {
-		fmt.Fprintf(w, "  %s\n", textfmt.Visible(student.Label()))
 	}
 }
 
