@@ -12,8 +12,6 @@ type Evidence struct {
 	EarlierStderr []string `json:"-"`
 	Diff          []string `json:"diff,omitempty"`     // a diff of the whole output, with " ", "-" and "+" lines
 	Replayed      string   `json:"replayed,omitempty"` // arguments of check that run just this case
-	// Changes holds the positions, from 1, of the commands whose reasoning a report always shows; see [Counterexample].
-	Changes []int `json:"changes,omitempty"`
 	// Notes is the part of Reasoning that leads to the right reply.
 	Notes []Note `json:"-"`
 }
@@ -38,7 +36,6 @@ type Counterexample struct {
 	Difference *Difference `json:"difference,omitempty"`
 	// Changes holds the positions, from 1, of the commands whose reasoning a report always shows. These are the commands that
 	// change the ISR, the leader, the epoch or the high watermark, that leave a request waiting, or that are about one broker.
-	// The field of the same name in [Evidence] omits the last kind.
 	Changes []int `json:"changes,omitempty"`
 	// Notes is the part of Reasoning that leads to the right reply.
 	Notes []Note `json:"-"`

@@ -58,9 +58,6 @@ type Finding struct {
 	// Counterexample is a trace that shows the fault, or nil. The search for the faulty line looks for an edit of the source
 	// that makes the program pass this trace.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
-	// File and Line are set if the analysis itself knows where to look. File is as in [Location].
-	File string `json:"file,omitempty"`
-	Line int    `json:"line,omitempty"`
 }
 
 // A FirstFinding is the first finding of a report, together with the trace that showed it. The next check runs that trace

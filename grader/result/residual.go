@@ -21,8 +21,6 @@ type Residual struct {
 	// After is the kind of command before the first wrong line, if it is the same in every case. It is "nothing"
 	// if that line answers the first command.
 	After string `json:"after,omitempty"`
-	// From is obsolete: it is set only in results of releases up to 1.1.0, and is no longer shown.
-	From string `json:"from,omitempty"`
 	// Example names a case whose first wrong line no named mistake explains, or is "".
 	Example string `json:"example,omitempty"`
 	// Counterexample is the smallest failing trace found that triggers no named mistake. If no mistake

@@ -95,10 +95,6 @@ func withoutHiddenExample(r Result) Result {
 		return r
 	}
 	r.Counterexample = nil
-	if r.Remaining != nil && r.Remaining.Counterexample == nil {
-		r.Remaining = new(*r.Remaining)
-		r.Remaining.From = "" // it was derived from the removed counterexample
-	}
 	return r
 }
 

@@ -7,7 +7,7 @@ import (
 // withFailedHiddenCase returns a result that passes the case "open" and fails the hidden case "secret".
 func withFailedHiddenCase() Result {
 	return Result{
-		HiddenCases: 1, Fingerprint: "f", Counterexample: new(Counterexample), Remaining: &Residual{From: "x"},
+		HiddenCases: 1, Fingerprint: "f", Counterexample: new(Counterexample), Remaining: new(Residual),
 		Cases: []CaseResult{
 			{Name: "open", Stage: "a", Verdict: Accepted},
 			{Name: "secret", Stage: "a", Hidden: true, Verdict: WrongAnswer, Reason: "why"},
@@ -46,25 +46,6 @@ func TestWhenAFailedHiddenCaseConcealsTheExample(t *testing.T) {
 			}
 			if got := Conceal(r, test.show).Counterexample != nil; got != test.want {
 				t.Errorf("shows the example: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
-func TestWhenTheOriginOfTheResidualIsConcealed(t *testing.T) {
-	for _, test := range []struct {
-		name       string
-		ownExample *Counterexample
-		want       bool
-	}{
-		{"the residual relies on the concealed example", nil, false},
-		{"the residual has its own example", &Counterexample{}, true},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			r := withFailedHiddenCase()
-			r.Remaining.Counterexample = test.ownExample
-			if got := Conceal(r, ShowHint).Remaining.From != ""; got != test.want {
-				t.Errorf("shows the origin: got %t, want %t", got, test.want)
 			}
 		})
 	}

@@ -33,7 +33,7 @@ func hiddenResult() Result {
 		Divergence:     &Divergence{Fault: "named-variable"},
 		FailsWhen:      &Condition{ID: "named-condition"},
 		Explained:      &Explained{},
-		Remaining:      &Residual{Field: "named-field", From: "secret-threshold"},
+		Remaining:      &Residual{Field: "named-field"},
 		Hints:          []string{"a hidden case: hinted"},
 		Cases:          []CaseResult{failed("open", false), failed("secret", true)},
 		Counterexample: &Counterexample{Trace: "secret-counterexample", Minimal: OneMinimal},

@@ -42,12 +42,7 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 	if difference := r.Difference(); difference != nil {
 		command = difference.Step - 1
 	}
-	e.Reasoning, e.Changes = reasoningBetween(r.Trace, max(0, command-maxReasoned), command)
-	// A report finds the commands in Changes by counting back from the command with the wrong reply, so keep them only for a
-	// wrong answer.
-	if r.Verdict != result.WrongAnswer {
-		e.Changes = nil
-	}
+	e.Reasoning, _ = reasoningBetween(r.Trace, max(0, command-maxReasoned), command)
 	e.Reasoning = append(e.Reasoning, brokenInvariant(r)...)
 	if r.Long {
 		return e // the trace is too long to read, so the report shows the counterexample instead

@@ -161,12 +161,11 @@ func TestAStageThatAnEditHelpsGetsNoLesson(t *testing.T) {
 	}
 }
 
-func TestAReportedFindingHasItsTextTraceAndLine(t *testing.T) {
+func TestAReportedFindingHasItsTextAndTrace(t *testing.T) {
 	r := withRules()
-	r.Findings = []result.Finding{{ID: "odd", Title: "it is odd", Text: "Make it even.", Counterexample: traceWith("1"), File: "f", Line: 3}}
+	r.Findings = []result.Finding{{ID: "odd", Title: "it is odd", Text: "Make it even.", Counterexample: traceWith("1")}}
 	f := wantHeadings(t, r, false, "It is odd")[0]
-	if !slices.Equal(f.Text, []Paragraph{{HintLabel, "Make it even."}}) || f.Example == nil || len(f.Lines) != 1 ||
-		fmt.Sprint(f.Places) != "[Where to look: f:3]" {
+	if !slices.Equal(f.Text, []Paragraph{{HintLabel, "Make it even."}}) || f.Example == nil {
 		t.Errorf("got %+v", f)
 	}
 }

@@ -144,10 +144,6 @@ func (b builder) analyses() (all []Finding) {
 		f.Text = HintLabel.of(found.Text)
 		f.Does = found.Text
 		f.notes = []string{found.Title}
-		if found.Line > 0 {
-			f.Places = suspectedPlace(found.File, found.Line)
-			f.Lines = []wording.LocationNote{{Text: f.Places[0].String()}}
-		}
 		if found.ID == result.FaultSize {
 			f = b.asSizeFinding(f)
 		}
