@@ -28,7 +28,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 		diagnosed = lists.Filter(runs, trial.IsVisible)
 		r.DiagnosedVisibleOnly = true
 	}
-	r.SetHints(hints.For(diagnosed, program.Folder))
+	r.Hints = hints.For(diagnosed, program.Folder)
 	r.Leniencies = leniencies(diagnosed)
 	r.RunRisks = s.analyzed.RunRisks(diagnosed) // what the online course's own tests may reject
 	r.PrintsCRLF = slices.ContainsFunc(runs, func(run trial.Run) bool { return run.CRLF && !run.Hidden })
@@ -174,7 +174,7 @@ func leniencies(runs []trial.Run) []string {
 func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	first := append(trial.FirstOfEachKind(runs), hiddenFailure(runs))
 	for i := range runs {
-		hasHint := slices.ContainsFunc(r.HintDetails, func(hint result.Hint) bool { return hint.IsAbout(r.Cases[i]) })
+		hasHint := slices.ContainsFunc(r.Hints, func(hint result.Hint) bool { return hint.IsAbout(r.Cases[i]) })
 		if runs[i].Failed() && (all || hasHint || slices.Contains(first, i)) {
 			r.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
 		}

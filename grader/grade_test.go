@@ -24,7 +24,7 @@ func TestARightProgramGetsAHundredPoints(t *testing.T) {
 		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", r.Verdict, r.Score, r.MaxScore)
 	}
 	if len(r.Mistakes)+len(r.Hints)+len(r.Leniencies) > 0 || r.Counterexample != nil {
-		t.Errorf("got mistakes %+v, hints %q, leniencies %q; want none", r.Mistakes, r.Hints, r.Leniencies)
+		t.Errorf("got mistakes %+v, hints %q, leniencies %q; want none", r.Mistakes, r.Hints.Strings(), r.Leniencies)
 	}
 }
 
@@ -101,7 +101,7 @@ func TestOurOwnFaultIsNeverTheStudents(t *testing.T) {
 		t.Errorf("verdict %s, error %q; want judge_error with the cause", r.Verdict, r.Error)
 	}
 	if len(r.Mistakes) > 0 || len(r.Hints) > 0 {
-		t.Errorf("blames the student: %+v %q", r.Mistakes, r.Hints)
+		t.Errorf("blames the student: %+v %q", r.Mistakes, r.Hints.Strings())
 	}
 }
 

@@ -54,8 +54,8 @@ func TestAHangIsFoundFromPrefixes(t *testing.T) {
 			program := &sleeper{Program: gradertest.ProgramOf(isr.CorrectRules()), on: test.on, buffer: test.buffer}
 			r := gradeWith(t, options, program)
 
-			if len(r.Hints) != 1 || !strings.Contains(r.Hints[0], test.want) {
-				t.Errorf("the hints are %q, want only %q", r.Hints, test.want)
+			if len(r.Hints) != 1 || !strings.Contains(r.Hints[0].String(), test.want) {
+				t.Errorf("the hints are %q, want only %q", r.Hints.Strings(), test.want)
 			}
 			first := r.Cases[0]
 			if first.Line != 0 || first.Evidence.Diff != nil {
@@ -74,7 +74,7 @@ func TestAHangIsFoundFromPrefixes(t *testing.T) {
 func TestASlowStartIsNoHang(t *testing.T) {
 	program := &sleeper{Program: gradertest.ProgramOf(isr.CorrectRules()), on: "STATUS", buffer: 8192,
 		start: 2 * time.Second}
-	if r := gradeWith(t, interactiveOptions, program); len(r.Hints) != 1 || !strings.Contains(r.Hints[0], "at command 1") {
-		t.Errorf("the hints are %q", r.Hints)
+	if r := gradeWith(t, interactiveOptions, program); len(r.Hints) != 1 || !strings.Contains(r.Hints[0].String(), "at command 1") {
+		t.Errorf("the hints are %q", r.Hints.Strings())
 	}
 }

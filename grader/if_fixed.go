@@ -30,7 +30,7 @@ func (s *Suite) withScoreIfFixed(r result.Result, runs []trial.Run) result.Resul
 	}
 	markReadings(r.Cases, runs)
 	r.ScoreIfFixed = scoreIfFixed(r.Cases)
-	hasFault := slices.ContainsFunc(r.HintDetails, result.Hint.IsAboutOutput)
+	hasFault := slices.ContainsFunc(r.Hints, result.Hint.IsAboutOutput)
 	isInDoubt := slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return c.Unreadable != "" })
 	r.NoGainIfFixed = hasFault && !isInDoubt && r.NotRun == 0 && r.ScoreIfFixed == nil
 	return r

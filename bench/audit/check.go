@@ -1,8 +1,8 @@
 package main
 
 import (
+	"bytes"
 	"context"
-	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -77,6 +77,6 @@ func check(ctx context.Context, binary string, p program, tempDir string) (repor
 		return r, fmt.Errorf("%s check: %w", binary, err)
 	}
 	r.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	err = json.Unmarshal(out, &r.result)
+	r.result, err = result.ReadJSON(bytes.NewReader(out))
 	return r, err
 }

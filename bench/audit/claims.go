@@ -170,7 +170,7 @@ func (a *claimAudit) build(patches ...*result.Patch) (process, error) {
 	for _, patch := range patches {
 		lines = slices.Replace(lines, patch.Line-1, patch.Line-1+patch.Delete, patch.Insert...)
 	}
-	overlooked := a.result.AllHints().Overlookable()
+	overlooked := a.result.Hints.Overlookable()
 	repairs := where(a.repairs, func(repair change) bool { return overlooked != nil && repair.isOfOutput() })
 	built, err := a.buildRepaired(sources{a.faultyFile: strings.Join(lines, "\n")}, repairs)
 	built.anyStatus = a.repairs != nil &&

@@ -37,7 +37,7 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 	}
 	for _, file := range s.folder.Sources().Read(content).Files {
 		wasThere := slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Text == file.Text })
-		if wasThere || !r.HasOtherProgram(file.Name) {
+		if wasThere || !slices.Contains(r.OtherPrograms, file.Name) {
 			continue
 		}
 		what := "is new"

@@ -21,7 +21,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	crash := result.CaseResult{Verdict: result.RunTimeError}
 	for want, result := range map[string]result.Result{
 		"a.c:3: error: expected ';'":                  {Verdict: result.CompileFailed, Build: &result.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
-		"No module named 'absent'":                    {Verdict: result.RunTimeError, Cases: []result.CaseResult{crash}, QuotedError: &result.QuotedError{Message: "No module named 'absent'"}},
+		"No module named 'absent'":                    {Verdict: result.RunTimeError, Cases: []result.CaseResult{crash}, Hints: result.HintList{{Quote: "No module named 'absent'"}}},
 		`line 2 of first is "ok␛", expected "OK"`:     {Verdict: result.WrongAnswer, Cases: []result.CaseResult{hidden, wrong}},
 		"Ann (7): wrong answer":                       {Verdict: result.WrongAnswer, Cases: []result.CaseResult{hidden}},
 		"time limit exceeded; used more than 1 s CPU": {Verdict: result.TimeLimitExceeded, Cases: []result.CaseResult{{Verdict: result.TimeLimitExceeded, Reason: "used more than 1 s CPU"}}},

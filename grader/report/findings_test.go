@@ -238,7 +238,7 @@ func TestAShownInputIsTheWholeOne(t *testing.T) {
 
 func TestThePageDrawsTheTraceThatItShowsAndNoBackticks(t *testing.T) {
 	r := wrongAnswer()
-	r.Mistakes, r.Hints = nil, []string{"it prints `x`"}
+	r.Mistakes, r.Hints = nil, result.HintList{{Problem: "it prints `x`"}}
 	r.Cases[1].Verdict, r.Cases[1].Evidence.Rest = result.RunTimeError, []string{"t=7777 STATUS"}
 	_, picture, _ := strings.Cut(htmlOf(t, r), "The picture of this trace")
 	picture, rest, _ := strings.Cut(picture, "</section>")

@@ -86,7 +86,7 @@ func stages(scores ...result.Points) []result.StageResult {
 // accepted is the result of a right program.
 func accepted() result.Result {
 	result := result.Result{
-		Schema: result.Schema, Grader: "1.0.0", Track: "isr", ID: "s001", Name: "Ada Lovelace",
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout", ID: "s001", Name: "Ada Lovelace",
 		Program: "leader.py", SHA256: strings.Repeat("a1", 32), Language: "Python",
 		Verdict: result.Accepted, Score: 10000, MaxScore: 10000,
 		Stages: stages(2000, 5000, 3000), Confinement: "restricted",
@@ -132,11 +132,11 @@ func wrongAnswer() result.Result {
 	reached := stages(2000, 1750, 3000)
 	reached[1].Passed = 1
 	return result.Result{
-		Schema: result.Schema, Grader: "1.0.0", Track: "isr", ID: "s002", Name: "Grace Hopper",
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout", ID: "s002", Name: "Grace Hopper",
 		Program: "leader.go", SHA256: strings.Repeat("b2", 32), Language: "Go", Seed: 7,
 		Verdict: result.WrongAnswer, Score: 6750, MaxScore: 10000,
 		Stages: reached, Confinement: "restricted",
-		Command:     "isrgrade check leader.go",
+		Command:     checkOf("leader.go"),
 		Fingerprint: strings.Repeat("c3", 32), HiddenCases: 1,
 		Mistakes: []result.Claim{{
 			ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
@@ -186,7 +186,7 @@ func wrongShrinkCase() result.CaseResult {
 // compileError is the result of a program that does not compile.
 func compileError() result.Result {
 	return result.Result{
-		Schema: result.Schema, Grader: "1.0.0", Track: "isr", ID: "s003", Name: "Linus",
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout", ID: "s003", Name: "Linus",
 		Program: "leader.c", SHA256: strings.Repeat("d4", 32), Language: "C",
 		Verdict: result.CompileFailed, MaxScore: 10000, Stages: stages(), HiddenCases: 1,
 		Build: &result.Build{
@@ -194,4 +194,12 @@ func compileError() result.Result {
 			Output: "leader.c:3:5: error: expected ';' before 'return'\n    3 |     return 0\n      |     ^~~~~~\n",
 		},
 	}
+}
+
+func checkOf(program string) *result.CheckCommand {
+	return &result.CheckCommand{Args: []string{program}}
+}
+
+func hintOf(caseName, problem string) result.HintList {
+	return result.HintList{{Case: caseName, Problem: problem}}
 }

@@ -81,7 +81,7 @@ func TestGradescopeOutputTotalsOnlyVisibleCases(t *testing.T) {
 
 func TestGradescopeShowsTheTraceOfAHiddenCaseInsteadOfACommand(t *testing.T) {
 	r := wrongAnswer()
-	r.Command = ""
+	r.Command = nil
 	r.Cases[3].Evidence = &result.Evidence{Trace: []string{"LAG_MAX 7654"}, Rest: []string{"t=9 STATUS"}, Replayed: "--case hidden/corner"}
 	for _, show := range result.Shows() {
 		text := gradescopeWith(t, r, show, "after_published")
@@ -207,9 +207,9 @@ func TestGradescopeOutputNamesTheNextStage(t *testing.T) {
 // Paths on the grading machine mean nothing to a student.
 func TestGradescopeShowsNoPathOfItsMachine(t *testing.T) {
 	result := compileError()
-	result.Program, result.Command = "/autograder/submission/leader.c", "isrgrade check /autograder/submission/leader.c"
+	result.Program, result.Command = "/autograder/submission/leader.c", checkOf("/autograder/submission/leader.c")
 	result.Build.Output = "/autograder/submission/leader.c:3:5: error"
-	result.Hints = []string{"/autograder/submission/leader.c prints a prompt"}
+	result.Hints = hintOf("", "/autograder/submission/leader.c prints a prompt")
 	failed := wrongShrinkCase()
 	result.Cases = append(result.Cases, failed)
 	if text := gradescopeOf(t, result); strings.Contains(text, "/autograder") || !strings.Contains(text, "isrgrade check --case 3-shrink/exactly-lag-max leader.c") {
@@ -240,8 +240,7 @@ func TestGradescopeSaysTheVerdictOfAHiddenCaseOnce(t *testing.T) {
 func TestGradescopeCountsNoFailedCasesBesideADebugPrint(t *testing.T) {
 	r := wrongAnswer()
 	wantParts(t, gradescopeWith(t, r, result.ShowFull, "visible"), ", explains ")
-	r.Hints = []string{"a debug print"}
-	r.HintDetails = []result.Hint{{Kind: result.DebugPrint, Problem: "a debug print"}}
+	r.Hints = []result.Hint{{Kind: result.DebugPrint, Problem: "a debug print"}}
 	if text := gradescopeWith(t, r, result.ShowFull, "visible"); strings.Contains(text, ", explains ") {
 		t.Errorf("the count leaves out the cases that the debug print fails:\n%s", text)
 	}

@@ -13,7 +13,7 @@ func hostile(text string) result.Result {
 	r.Build = &result.Build{}
 	r.Flaky = &result.Flaky{First: []string{""}, Second: []string{""}}
 	r.Exam = &result.ExamResult{}
-	r.Leniencies, r.Hints = []string{""}, []string{""}
+	r.Leniencies, r.Hints = []string{""}, hintOf("", "")
 	r.Members, r.Keys, r.LeftOut = []string{""}, []string{""}, []string{""}
 	r.Locations, r.Divergence = []result.Location{{Line: 1}, {Line: 2, NotRun: true}}, &result.Divergence{}
 	r.Behavior = []result.Behavior{{Causes: []result.Cause{{}}}}

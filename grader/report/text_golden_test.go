@@ -45,7 +45,7 @@ func likely() result.Result {
 	result := wrongAnswer()
 	result.Counterexample = nil
 	result.Mistakes[0].Certain = false
-	result.Hints = []string{"6-high-watermark/jumps: the program's last words on standard error were: KeyError: 'HW'"}
+	result.Hints = hintOf("", "6-high-watermark/jumps: the program's last words on standard error were: KeyError: 'HW'")
 	return result
 }
 
@@ -121,8 +121,8 @@ func crashed() result.Result {
 	crash.Name, crash.Verdict, crash.Reason = "6-high-watermark/jumps", result.RunTimeError, "ended with exit code 1"
 	crash.Evidence = &result.Evidence{Trace: []string{"t=600 STATUS"}, Stderr: []string{"NameError: name 'hw' is not defined"}}
 	r.Cases, r.NextStage = append(r.Cases, crash), "3-shrink"
-	r.Hints = []string{"6-high-watermark/jumps: the program's last words on standard error were: NameError: name 'hw' is not defined"}
-	r.QuotedError = &result.QuotedError{Message: crash.Evidence.Stderr[0], Hint: r.Hints[0]}
+	r.Hints = hintOf(crash.Name, "the program's last words on standard error were: NameError: name 'hw' is not defined")
+	r.Hints[0].Quote = crash.Evidence.Stderr[0]
 	return r
 }
 
@@ -146,8 +146,7 @@ func TestCrashIsShownFirstWithoutRules(t *testing.T) {
 func TestACrashIsShownBesideANamedMistake(t *testing.T) {
 	result := withResidual()
 	crash := crashed()
-	result.QuotedError = crash.QuotedError
-	result.Cases, result.Hints = append(result.Cases, crash.Cases[len(crash.Cases)-1]), append(crash.Hints, "1-log/empty-log: nothing was printed")
+	result.Cases, result.Hints = append(result.Cases, crash.Cases[len(crash.Cases)-1]), append(crash.Hints, hintOf("1-log/empty-log", "nothing was printed")...)
 	for _, options := range []report.TextOptions{{}, {Verbose: true}} {
 		text := textOf(t, result, options)
 		if !strings.Contains(text, "6-high-watermark/jumps: ") || strings.Count(withoutSummaryError(text),
@@ -193,7 +192,7 @@ func TestTraceAppearsUnderItsMistake(t *testing.T) {
 
 func TestCrashHintAccompaniesStderr(t *testing.T) {
 	result := crashed()
-	result.Hints = append(result.Hints, "1-log/empty-log: the program reads the arguments of its command line")
+	result.Hints = append(result.Hints, hintOf("1-log/empty-log", "the program reads the arguments of its command line")...)
 	text := textOf(t, result, report.TextOptions{})
 	if !strings.Contains(text, "reads the arguments") || strings.Count(withoutSummaryError(text), "NameError") > 1 {
 		t.Errorf("want the hint about arguments, and the error message once:\n%s", text)

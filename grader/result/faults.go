@@ -69,14 +69,7 @@ type FirstFinding struct {
 	Crashed bool   `json:"crashed,omitempty"` // the finding is that the program crashed there, or reached a limit
 }
 
-// IOError is a fault in how a program reads, prints or exits. It must be fixed before any wrong rule.
-type IOError struct {
-	ID    string `json:"id"`
-	Title string `json:"title"` // a few words, such as "a debug print on standard output"
-	Hint  string `json:"hint"`  // the element of [Result.Hints] that describes it
-}
-
-// DebugPrint is the id of the IOError of a program that prints other lines among its replies.
+// DebugPrint is the kind of [Hint] for a program that prints other lines among its replies.
 const DebugPrint = "debug-print"
 
 // RepeatsBroker is the last part of the hint about a reply that lists a broker twice. Earlier releases stored no
@@ -119,8 +112,8 @@ type Risk = portability.Risk
 // RiskCourseTest is the id of the risk that the program fails one of the course's own tests.
 const RiskCourseTest = "course-test"
 
-// IsShown reports whether a trace was found on which the program makes this mistake alone. Results of
-// releases up to 1.2.0 do not say, and count as shown.
+// IsShown reports whether a trace was found on which the program makes this mistake alone. A claim for which
+// no trace was sought counts as shown.
 func (c Claim) IsShown() bool { return c.Shown == nil || *c.Shown }
 
 // IsUnfinished reports whether the program seems to lack a whole stage.

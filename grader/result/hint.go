@@ -116,6 +116,24 @@ func (l HintList) ToFixFirst() (Hint, bool) {
 	return l[at], true
 }
 
+// Quoting returns the last hint that quotes the error with which a visible case ended, if there is one.
+func (l HintList) Quoting() (Hint, bool) {
+	for _, hint := range slices.Backward(l) {
+		if hint.Quote != "" {
+			return hint, true
+		}
+	}
+	return Hint{}, false
+}
+
+// Strings returns each hint with the name of its case.
+func (l HintList) Strings() (texts []string) {
+	for _, hint := range l {
+		texts = append(texts, hint.String())
+	}
+	return texts
+}
+
 // WithCause returns a copy of the list in which the given hint is inserted at an index, as the one to fix first.
 func (l HintList) WithCause(at int, cause Hint) HintList {
 	l = slices.Clone(l)

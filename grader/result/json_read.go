@@ -51,14 +51,14 @@ func ReadClass(r io.Reader) iter.Seq2[Result, error] {
 }
 
 func decodeResult(decoder *json.Decoder) (Result, error) {
-	var r Result
-	if err := decoder.Decode(&r); err != nil {
+	var d document
+	if err := decoder.Decode(&d); err != nil {
 		return Result{}, unexpectedEOF(err)
 	}
-	if r.Schema != Schema {
-		return Result{}, &SchemaError{Found: r.Schema, Want: Schema}
+	if d.Schema != Schema {
+		return Result{}, &SchemaError{Found: d.Schema, Want: Schema}
 	}
-	return r, nil
+	return d.upgrade(), nil
 }
 
 // readClassHead reads the start of a class's JSON document, up to its first result. The schema must come

@@ -44,9 +44,37 @@ func WriteClassJSON(w io.Writer, roster *RosterGaps, results iter.Seq2[Result, e
 	return out.end("\n}\n", "the class")
 }
 
-func forJSON(r Result) Result {
-	r.Dialect = cmp.Or(r.Dialect, "handout") // results of older releases have no dialect
-	return textfmt.MapStrings(r, textfmt.VisibleBytes)
+// A document is the JSON form of a [Result]. Its own fields are sentences that are derived from the result's data.
+type document struct {
+	Result
+	CommandLine string       `json:"command,omitempty"`
+	HintTexts   []string     `json:"hints,omitempty"`
+	IOError     *ioError     `json:"io_error,omitempty"`
+	QuotedError *quotedError `json:"quoted_error,omitempty"`
+}
+
+// ioError repeats the hint that has FixFirst set.
+type ioError struct {
+	ID    string `json:"id"`
+	Title string `json:"title"`
+	Hint  string `json:"hint"`
+}
+
+// quotedError repeats the hint that has a Quote.
+type quotedError struct {
+	Message string `json:"message"`
+	Hint    string `json:"hint"`
+}
+
+func forJSON(r Result) document {
+	d := document{Result: r, CommandLine: r.Command.String(), HintTexts: r.Hints.Strings()}
+	if hint, found := r.Hints.ToFixFirst(); found {
+		d.IOError = &ioError{ID: hint.Kind, Title: hint.Title, Hint: hint.String()}
+	}
+	if hint, found := r.Hints.Quoting(); found {
+		d.QuotedError = &quotedError{Message: hint.Quote, Hint: hint.String()}
+	}
+	return textfmt.MapStrings(d, textfmt.VisibleBytes)
 }
 
 // jsonWriter keeps the first error and skips later writes.

@@ -52,7 +52,7 @@ type Result struct {
 	Late string `json:"late,omitempty"`
 	// Chosen explains which file was graded if there were several candidates. It is also the first hint.
 	Chosen string `json:"chosen,omitempty"`
-	// OtherPrograms names the candidates that were not graded; see [Result.HasOtherProgram].
+	// OtherPrograms names the candidates that were not graded.
 	OtherPrograms []string `json:"other_programs,omitempty"`
 	// GradedFile is the main file or project that was graded, by the student's name for it, as
 	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
@@ -109,8 +109,6 @@ type Result struct {
 	NextStage string `json:"next_stage,omitempty"`
 	// Step is set if the program is unfinished. A report then describes only the stage to write next.
 	Step *Step `json:"next_step,omitempty"`
-	// IOError is the first of the Hints that describes a fault of input or output, if any.
-	IOError *IOError `json:"io_error,omitempty"`
 	// Risks lists reasons for which the online course's own tests may reject the program. It is set only
 	// for a program in a course folder.
 	Risks    []Risk  `json:"risks,omitempty"`
@@ -156,9 +154,8 @@ type Result struct {
 	OnlyCase *Evidence `json:"-"`
 
 	Confinement string `json:"confinement,omitempty"` // the sandbox level that was used
-	Command     string `json:"command,omitempty"`     // the `check` command that grades this program again
-	// CommandDetails has the same command as data. Use [Result.SetCommand] and [Result.CheckCommand].
-	CommandDetails CheckCommand `json:"-"`
+	// Command grades this program again. It is nil if that command is not known.
+	Command *CheckCommand `json:"-"`
 	// Build is set when the program does not compile.
 	Build *Build `json:"build,omitempty"`
 	// Leniencies lists, once each, the deviations from the exact format that were accepted.
@@ -169,11 +166,7 @@ type Result struct {
 	// PrintsCRLF is set when a visible case had \r\n line ends.
 	PrintsCRLF bool `json:"-"`
 	// Hints describes, once each, the common I/O errors that were detected.
-	Hints []string `json:"hints,omitempty"`
-	// HintDetails has the same hints as data. Use [Result.SetHints] and [Result.AllHints].
-	HintDetails HintList `json:"hint_details,omitempty"`
-	// QuotedError is set if one of the hints quotes the error with which a visible case ended.
-	QuotedError *QuotedError `json:"quoted_error,omitempty"`
+	Hints HintList `json:"hint_details,omitempty"`
 	// Counterexample is the smallest trace found on which the program fails. A program that passes every
 	// case has one only if it failed one of the extra traces that are worth no points.
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
@@ -203,13 +196,6 @@ type Result struct {
 	EndedByClock bool `json:"ended_by_clock,omitempty"`
 	// Error describes a failure of the grader itself, usually with the verdict judge_error.
 	Error string `json:"error,omitempty"`
-}
-
-// QuotedError is a program's own error message, and the hint that quotes it. A report that shows
-// the program's standard error leaves that hint out.
-type QuotedError struct {
-	Message string `json:"message"`
-	Hint    string `json:"hint"`
 }
 
 // StageResult is the outcome of one stage.
@@ -306,14 +292,6 @@ func (r *Result) PassedNothing() bool {
 	ran := r.Verdict == WrongAnswer || r.Verdict == RunTimeError
 	return ran && len(r.Mistakes)+len(r.Behavior) == 0 &&
 		!slices.ContainsFunc(r.Cases, func(c CaseResult) bool { return c.Verdict == Accepted })
-}
-
-// LeadWith sets r.IOError to the fault, and puts the fault's hint at the front of r.Hints.
-func (r *Result) LeadWith(fault IOError) {
-	cause := r.parseHint(fault.Hint)
-	cause.Kind = fault.ID
-	cause.Title = fault.Title
-	r.SetHints(r.AllHints().WithCause(0, cause))
 }
 
 // SearchOutOfTime is how Result.SearchNote begins if the search for the faulty line used up its time.

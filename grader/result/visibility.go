@@ -81,7 +81,7 @@ func Conceal(r Result, show Show) Result {
 		shown.Mistakes = []Claim{}
 		concealFaultKeys(&shown)
 		if r.Chosen != "" {
-			shown.SetHints(HintList{{Kind: HintChosen, Problem: r.Chosen}})
+			shown.Hints = HintList{{Kind: HintChosen, Problem: r.Chosen}}
 		}
 	}
 	return shown
@@ -96,6 +96,17 @@ func withoutHiddenExample(r Result) Result {
 	}
 	r.Counterexample = nil
 	return r
+}
+
+// errorWithoutHiddenNames returns r.Error without the name of a hidden case, which a stored result may have in it.
+func (r Result) errorWithoutHiddenNames() string {
+	text := r.Error
+	for _, c := range r.Cases {
+		if c.Hidden {
+			text = strings.ReplaceAll(text, "run case "+c.Name+": ", "run "+HiddenCaseLabel+": ")
+		}
+	}
+	return text
 }
 
 func concealCases(all []CaseResult, show Show) []CaseResult {

@@ -36,7 +36,6 @@ func (r *Result) copySubmission(from Result) {
 	r.Seed = from.Seed
 	r.Confinement = from.Confinement
 	r.Command = from.Command
-	r.CommandDetails = from.CommandDetails
 	r.Build = from.Build
 	r.Prebuilt = from.Prebuilt
 	r.Commit = from.Commit
@@ -104,8 +103,5 @@ func (r *Result) copyDiagnosis(from Result) {
 	r.Remaining = from.Remaining
 	r.Counterexample = from.Counterexample
 	r.Hints = from.Hints
-	r.HintDetails = from.HintDetails
-	r.IOError = from.IOError
-	r.QuotedError = from.QuotedError
 	r.EndedByClock = from.EndedByClock
 }

@@ -60,7 +60,7 @@ func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 	const public = `Schema Grader ID Name Track Edition Dialect DialectFile DialectFlag Compile Run SaveInput Sources
 		Site
 		Program Members Email Keys LeftOut Late Chosen OtherPrograms GradedFile GradedUpload FolderSettings
-		Duplicates SHA256 SourceSHA256 Language Seed Confinement Command CommandDetails Build Prebuilt
+		Duplicates SHA256 SourceSHA256 Language Seed Confinement Command Build Prebuilt
 		Commit Verdict Score MaxScore GradedScore ScoreIfFixed VisibleScoreIfFixed NoGainIfFixed
 		OutputPenalty SoleFault Override PointsSet Reviewed Doubts Stages NextStage Exam HiddenCases Edited
 		NotRun NotRunBecause NotRunNames IsSelection OtherDialect OtherTrack OnlyCase Notes Starter Risks

@@ -34,7 +34,7 @@ func hiddenResult() Result {
 		FailsWhen:      &Condition{ID: "named-condition"},
 		Explained:      &Explained{},
 		Remaining:      &Residual{Field: "named-field"},
-		Hints:          []string{"a hidden case: hinted"},
+		Hints:          HintList{{InHiddenCase: true, Problem: "hinted", Quote: "hinted-error", FixFirst: true}},
 		Cases:          []CaseResult{failed("open", false), failed("secret", true)},
 		Counterexample: &Counterexample{Trace: "secret-counterexample", Minimal: OneMinimal},
 		Flaky:          &Flaky{Case: "secret-name", First: []string{"printed-first"}},
@@ -43,7 +43,7 @@ func hiddenResult() Result {
 
 func textOf(t *testing.T, result Result) string {
 	t.Helper()
-	text, err := json.Marshal(result)
+	text, err := json.Marshal(forJSON(result))
 	if err != nil {
 		t.Fatal(err)
 	}

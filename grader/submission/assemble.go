@@ -35,7 +35,7 @@ func (p *pipeline) assembleRuns(found stepResults) result.Result {
 // here and in the other functions of this file, and not by the steps themselves.
 func (p *pipeline) assemble(found stepResults) result.Result {
 	r := p.assembleRuns(found)
-	r.SetHints(p.hintsOf(r, found.mismatch))
+	r.Hints = p.hintsOf(r, found.mismatch)
 	if p.Local {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
 	}
@@ -58,7 +58,7 @@ func (p *pipeline) hintsOf(r result.Result, found mismatch) result.HintList {
 	if found.onlyHint {
 		return result.HintList{}.WithCause(0, *found.cause)
 	}
-	all := r.AllHints()
+	all := slices.Clone(r.Hints)
 	if cause := found.cause; cause != nil {
 		isReplaced := func(hint result.Hint) bool { return hint.FixFirst && hint.Kind == cause.Kind }
 		all = slices.DeleteFunc(all, isReplaced).WithCause(0, *cause)
@@ -110,7 +110,7 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	r.Sources = []string{path.Clean(choice.Name)}
 	r.OtherPrograms = others[:min(len(others), maxNamed)]
 	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(r.OtherPrograms, ", ")
-	r.SetHints(slices.Insert(r.AllHints(), 0, result.Hint{Kind: result.HintChosen, Problem: r.Chosen}))
+	r.Hints = slices.Concat(result.HintList{{Kind: result.HintChosen, Problem: r.Chosen}}, r.Hints)
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
 		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
 	}

@@ -85,8 +85,8 @@ func buildProblem(err error) string {
 
 // runProblem returns one line on how a program that prints no reply ended, or "" if it ended normally.
 func runProblem(measured result.Result, folder string) string {
-	if measured = withoutFolder(measured, folder); measured.QuotedError != nil {
-		return fmt.Sprintf("it crashes: %.300s", measured.QuotedError.Message)
+	if hint, found := withoutFolder(measured, folder).Hints.Quoting(); found {
+		return fmt.Sprintf("it crashes: %.300s", hint.Quote)
 	}
 	for _, c := range measured.Cases {
 		switch c.Verdict {

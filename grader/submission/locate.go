@@ -162,7 +162,7 @@ func (g Grader) faultExamples(r result.Result, skipOutput bool) (faults []findin
 		if r.Step != nil && (f.IsMinor || f.Stage > r.Step.Stage && f.Key != result.FaultStep) {
 			continue
 		}
-		if skipOutput && f.IsAmong(r.AllHints().Overlookable()) {
+		if skipOutput && f.IsAmong(r.Hints.Overlookable()) {
 			continue
 		}
 		isPublic := e.Case != nil || f.Rules != nil || f.Key == result.FaultStep || f.Kind == findings.Crash

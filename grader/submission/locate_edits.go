@@ -31,7 +31,7 @@ func (g Grader) editLocations(
 	if !ok {
 		return locate.Findings{}
 	}
-	if overlookable := r.AllHints().Overlookable(); overlookable != nil && known.tolerance.IsZero() {
+	if overlookable := r.Hints.Overlookable(); overlookable != nil && known.tolerance.IsZero() {
 		goal.OutputFault = overlookable[0].Kind
 	}
 	if !g.runsAllCases() || r.NotRun > 0 {

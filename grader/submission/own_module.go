@@ -28,10 +28,11 @@ var (
 
 // explainOwnModule returns the cause if the program crashed for lack of a module that it has, and otherwise nil.
 func (g Grader) explainOwnModule(program grader.Program, submitted string, r result.Result) *result.Hint {
-	if r.QuotedError == nil || program.Folder == "" {
+	quoting, found := r.Hints.Quoting()
+	if !found || program.Folder == "" {
 		return nil
 	}
-	message, folder := r.QuotedError.Message, program.Folder
+	message, folder := quoting.Quote, program.Folder
 	if g.Local && osfile.IsFile(submitted) { // the copy has only the files that the program was seen to load
 		folder = filepath.Dir(submitted)
 	}

@@ -140,8 +140,8 @@ func withoutFolder(r result.Result, folder string) result.Result {
 			lines[i] = relative(line)
 		}
 	}
-	if all := r.AllHints(); len(all) > 0 {
-		r.SetHints(textfmt.MapStrings(all, relative))
+	if len(r.Hints) > 0 {
+		r.Hints = textfmt.MapStrings(r.Hints, relative)
 	}
 	for _, c := range r.Cases {
 		if c.Evidence != nil {

@@ -17,7 +17,7 @@ import (
 // explainSilence is for a program that prints nothing. It returns a copy of its first hint that also reports whether
 // the program reads its input, if that can be found out. It returns nil for any other program.
 func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program grader.Program, graded result.Result) *result.Hint {
-	hint, _ := graded.AllHints().ToFixFirst()
+	hint, _ := graded.Hints.ToFixFirst()
 	if hint.Kind != hints.NoOutput {
 		return nil
 	}
@@ -31,7 +31,8 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 }
 
 func hasIOError(r result.Result, id string) bool {
-	return r.IOError != nil && r.IOError.ID == id
+	hint, found := r.Hints.ToFixFirst()
+	return found && hint.Kind == id
 }
 
 // pipeSize is the number of bytes that can be written to a pipe without blocking, on every supported system.

@@ -15,7 +15,7 @@ func soleFaultOf(r result.Result) *result.SoleFault {
 	// A missing rule may only mean that the program is unfinished. An edit that passes everything shows that it is not.
 	all := findings.List(r)
 	isOnlyFault := len(all) == 1 && r.IsExact() && !r.IsUnfinished() && len(r.SimulatedMistakes())+len(r.Behavior) == 1
-	isWholeFix := func(l result.Location) bool { return l.FixesAllAlone() && r.AllHints().OverlookedBy(l) == nil }
+	isWholeFix := func(l result.Location) bool { return l.FixesAllAlone() && r.Hints.OverlookedBy(l) == nil }
 	switch {
 	case isOnlyFault && len(r.Behavior) == 1:
 		return &result.SoleFault{Evidence: result.SoleBehavior}

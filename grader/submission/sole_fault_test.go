@@ -18,7 +18,7 @@ func TestWhenOneFaultExplainsEveryFailedCase(t *testing.T) {
 	unconfirmed := fix
 	unconfirmed.Unconfirmed = true
 	nothing := func(*result.Result) {}
-	debugPrint := func(r *result.Result) { r.SetHints(result.HintList{{Kind: result.DebugPrint}}) }
+	debugPrint := func(r *result.Result) { r.Hints = result.HintList{{Kind: result.DebugPrint}} }
 	for _, test := range []struct {
 		situation string
 		change    func(*result.Result)

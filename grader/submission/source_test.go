@@ -34,9 +34,9 @@ func TestEmptyFileGetsNoOtherHint(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		silence := strings.Contains(strings.Join(result.Hints, "\n"), "prints nothing")
-		if hinted := slices.Equal(result.Hints, []string{"the file is empty but for comments"}); hinted != empty || silence == empty {
-			t.Errorf("%q has the hints %q", text, result.Hints)
+		silence := strings.Contains(strings.Join(result.Hints.Strings(), "\n"), "prints nothing")
+		if hinted := slices.Equal(result.Hints.Strings(), []string{"the file is empty but for comments"}); hinted != empty || silence == empty {
+			t.Errorf("%q has the hints %q", text, result.Hints.Strings())
 		}
 	}
 }

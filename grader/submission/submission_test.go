@@ -222,9 +222,9 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		hinted := len(result.Hints) > 0 && slices.Contains(test.others, result.Hints[0])
-		if asked != test.asked || hinted != (test.want != "") || hinted && result.Hints[0] != test.want {
-			t.Errorf("a program %s: other tracks tried: %v, hints are %q; want %v, and %q first", test.program, asked, result.Hints, test.asked, test.want)
+		hinted := len(result.Hints) > 0 && slices.Contains(test.others, result.Hints[0].String())
+		if asked != test.asked || hinted != (test.want != "") || hinted && result.Hints[0].String() != test.want {
+			t.Errorf("a program %s: other tracks tried: %v, hints are %q; want %v, and %q first", test.program, asked, result.Hints.Strings(), test.asked, test.want)
 		}
 	}
 }
@@ -269,7 +269,7 @@ func TestBuildFolderIsRemovedFromErrorOutput(t *testing.T) {
 		t.Fatal(err)
 	}
 	checkVerdictAndMetadata(t, graded, result.RunTimeError)
-	text := fmt.Sprintf("%q", graded.Hints)
+	text := fmt.Sprintf("%q", graded.Hints.Strings())
 	for _, c := range graded.Cases {
 		if c.Evidence != nil {
 			text += fmt.Sprintf(" %q", c.Evidence.Stderr)

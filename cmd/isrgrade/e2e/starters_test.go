@@ -40,7 +40,7 @@ func TestIntegrationEachStarterPassesStageOneAndNoMore(t *testing.T) {
 				t.Errorf("got mistakes %+v, want none", result.Mistakes)
 			}
 			if len(result.Hints) > 0 {
-				t.Errorf("got hints %q, want none", result.Hints)
+				t.Errorf("got hints %q, want none", result.Hints.Strings())
 			}
 			if !slices.Contains(result.NotBegun, "2-fetch") || slices.Contains(result.NotBegun, "1-log") {
 				t.Errorf("NotBegun = %v, want it to include 2-fetch but not 1-log", result.NotBegun)

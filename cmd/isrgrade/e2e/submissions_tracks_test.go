@@ -75,7 +75,7 @@ func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *
 					t.Errorf("counterexample %+v, want one of shortest length", r.Counterexample)
 				}
 				if track.ID != tracks.Default && len(r.Hints) > 0 {
-					t.Errorf("got hints %q with a certain diagnosis, want none", r.Hints)
+					t.Errorf("got hints %q with a certain diagnosis, want none", r.Hints.Strings())
 				}
 			})
 		}

@@ -281,7 +281,7 @@ func (j *Journal) Read(where Position) (Key, result.Result, error) {
 		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
 	}
 	result, err := result.ReadJSON(bytes.NewReader(stored.Result))
-	return where.Key, withDefaults(stored.Key, result), err
+	return where.Key, result, err
 }
 
 // IsCurrent reports whether a submission has a result with this key that is not a judge error.

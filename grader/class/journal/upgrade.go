@@ -1,19 +1,9 @@
 package journal
 
 import (
-	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
-
-	"isrgrade/grader/result"
-)
-
-// Early releases did not record the track or the dialect in their results, because they had only
-// one. Two releases were called 1.0.0. firstTrack is the only track of the first, and firstDialect is the only dialect of both.
-const (
-	firstTrack   = "isr"
-	firstDialect = "handout"
 )
 
 // isFirstReleaseRecord reports whether a line has the format of the first release, which had no
@@ -33,18 +23,6 @@ func isFirstReleaseRecord(line []byte) bool {
 // IsFromFirstRelease reports whether the key was made by the first release. Such a key has an empty Weights
 // field, because its Suite digest covers the weights.
 func (k Key) IsFromFirstRelease() bool { return k.Grader != "" && k.Weights == "" }
-
-// withDefaults fills in the fields that results of earlier releases lack.
-func withDefaults(key Key, result result.Result) result.Result {
-	if key.IsFromFirstRelease() {
-		result.Track = cmp.Or(result.Track, firstTrack)
-	}
-	// Every release has set key.Grader, so this condition holds for any result that isrgrade itself has stored.
-	if key.Grader != "" {
-		result.Dialect = cmp.Or(result.Dialect, firstDialect)
-	}
-	return result
-}
 
 // Cases identifies a suite both as the first release did, with one digest of its cases and weights, and as a [Key] does.
 type Cases struct{ FirstRelease, Suite, Weights string }

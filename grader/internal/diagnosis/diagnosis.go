@@ -59,7 +59,7 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 	r.TooLarge = d.TooLarge
 	r.LastFindingIsGone = d.LastFindingIsGone
 	r.Crash = d.Crash
-	r.SetHints(d.revise(r.AllHints()))
+	r.Hints = d.revise(r.Hints)
 	if d.Error != "" {
 		r.Error = d.Error
 	}
@@ -81,8 +81,9 @@ func (d Diagnosis) AddTo(r result.Result) result.Result {
 // revise returns the hints of a scored result as they stand after the diagnosis.
 func (d Diagnosis) revise(all result.HintList) result.HintList {
 	if d.hints != nil {
-		all = slices.Clone(*d.hints)
+		all = *d.hints
 	}
+	all = slices.Clone(all)
 	// The size of a case has its own finding, so a hint about a case that is too large would describe only a symptom.
 	all = slices.DeleteFunc(all, func(hint result.Hint) bool { return slices.Contains(d.TooLarge, hint.Case) })
 	if d.absentHeader != nil {

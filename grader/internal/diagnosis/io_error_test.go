@@ -47,9 +47,9 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 		options := grader.Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
 		program := replacing(isr.CorrectRules(), test.pattern, test.with)
 		result, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, grader.Program{}, options, nil)
-		if fault := result.IOError; err != nil || fault == nil || fault.ID != test.id || fault.Title == "" ||
-			!strings.Contains(fault.Hint, test.text) || !slices.Equal(result.Hints, []string{fault.Hint}) {
-			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q", test.with, fault, result.Hints, err, test.id, test.text)
+		if fault, found := result.Hints.ToFixFirst(); err != nil || !found || fault.Kind != test.id || fault.Title == "" ||
+			!strings.Contains(fault.String(), test.text) || !slices.Equal(result.Hints.Strings(), []string{fault.String()}) {
+			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q", test.with, fault, result.Hints.Strings(), err, test.id, test.text)
 		}
 	}
 }
@@ -60,15 +60,16 @@ func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
 		options := grader.Options{Limits: runner.DefaultLimits()}
 		plain := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(rules))
 		noisy, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{replacing(rules, `\A`, "start\n")}, grader.Program{}, options, nil)
-		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || noisy.IOError == nil || noisy.IOError.ID != hints.DebugPrint {
-			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, noisy.IOError, err)
+		fault, _ := noisy.Hints.ToFixFirst()
+		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || fault.Kind != hints.DebugPrint {
+			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, fault, err)
 		}
 		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) ||
 			ids != nil && !reflect.DeepEqual(noisy.Examples(), plain.Examples()) {
 			t.Errorf("%v: the mistakes are %+v, but %+v without the debug print", ids, noisy.Mistakes, plain.Mistakes)
 		}
-		if right := strings.Contains(noisy.IOError.Hint, "other lines are right"); right != (ids == nil) {
-			t.Errorf("%v: the hint is %q", ids, noisy.IOError.Hint)
+		if right := strings.Contains(fault.String(), "other lines are right"); right != (ids == nil) {
+			t.Errorf("%v: the hint is %q", ids, fault.String())
 		}
 	}
 }

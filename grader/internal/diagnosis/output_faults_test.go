@@ -36,8 +36,8 @@ func TestSampledAFaultOfOutputChangesNoName(t *testing.T) {
 			want := namesOf(gradeProgram(t, suite, program))
 			program.Output = all[(first+round)%len(all)]
 			got := gradeProgram(t, suite, program)
-			if !slices.Equal(namesOf(got), want) || got.AllHints().Overlookable() == nil {
-				t.Errorf("with %s: %v and the hints %q; want %v and a hint", program.Output.Name, namesOf(got), got.Hints, want)
+			if !slices.Equal(namesOf(got), want) || got.Hints.Overlookable() == nil {
+				t.Errorf("with %s: %v and the hints %q; want %v and a hint", program.Output.Name, namesOf(got), got.Hints.Strings(), want)
 			}
 		}
 	}
@@ -77,8 +77,8 @@ func TestAReplyAfterEveryCommandIsAFaultOfOutput(t *testing.T) {
 		want := gradeProgram(t, suite, plain)
 		chatty := chattyProgram{plain, []string{"APPEND", "FETCH"}}
 		got := gradeWith(t, suite, chatty, grader.Options{ForInstructor: true})
-		if len(got.Hints) != 1 || got.IOError.ID != result.HintUnaskedReply || got.Step != nil {
-			t.Errorf("%v: the hints are %q, and the step is %v", ids, got.Hints, got.Step)
+		if len(got.Hints) != 1 || !got.Hints[0].FixFirst || got.Hints[0].Kind != result.HintUnaskedReply || got.Step != nil {
+			t.Errorf("%v: the hints are %q, and the step is %v", ids, got.Hints.Strings(), got.Step)
 		}
 		if !slices.Equal(namesOf(got), namesOf(want)) || got.ScoreIfFixed == nil || *got.ScoreIfFixed != want.Score {
 			t.Errorf("%v: named %v, and %v points if fixed; want %s", ids, namesOf(got), got.ScoreIfFixed, want.Score)

@@ -111,7 +111,8 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 		f.hints = new(hints.For(withRun(s.Runs, *f.hung), s.Folder))
 	}
 	if !anyBroken(f.rules) {
-		hasIOError := f.absentHeader != nil || s.Scored.IOError != nil
+		_, hasCause := s.Scored.Hints.ToFixFirst()
+		hasIOError := f.absentHeader != nil || hasCause
 		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, hasIOError, runs); err != nil {
 			return err
 		}

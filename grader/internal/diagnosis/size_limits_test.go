@@ -261,7 +261,7 @@ func TestARoundedNumberHasTheWrongValueAndGetsItsType(t *testing.T) {
 	}
 	got, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, grader.Program{Language: "JavaScript"}, grader.Options{Limits: runner.DefaultLimits()}, nil)
 	if err != nil || !strings.Contains(sizeFinding(got), "more than 53 bits") || !strings.Contains(got.Findings[0].Text, "BigInt") || len(got.Hints) > 0 {
-		t.Fatalf("got %+v, the hints %q and %v", got.Findings, got.Hints, err)
+		t.Fatalf("got %+v, the hints %q and %v", got.Findings, got.Hints.Strings(), err)
 	}
 	for _, c := range got.Cases {
 		if c.Difference != nil && !strings.Contains(c.Difference.Text, "wrong value") {

@@ -210,7 +210,7 @@ func ExampleOfOnlyCase(r result.Result) *Example {
 	e := ExampleOfCase(&c)
 	e.Input = r.OnlyCase.Trace
 	// The comparison may have taken a debug print for a malformed reply.
-	if slices.ContainsFunc(r.AllHints(), addsLines) && c.Difference != nil && e.Kind != result.DifferenceExtra {
+	if slices.ContainsFunc(r.Hints, addsLines) && c.Difference != nil && e.Kind != result.DifferenceExtra {
 		e.Text = "the output first differs in this line, which may be an extra one"
 	}
 	return e

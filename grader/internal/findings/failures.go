@@ -77,7 +77,7 @@ func (b builder) flaky() []Finding {
 func (b builder) hintsAndCrash() []Finding {
 	var all []Finding
 	crash := b.crash()
-	for _, hint := range b.hints {
+	for _, hint := range b.Hints {
 		seenIn := b.failedCase(hint.IsAbout)
 		isOfCrash := crash != nil && (hint.Quote != "" || hint.IsAboutEnding() && seenIn == b.abnormalCase())
 		switch {
@@ -139,7 +139,7 @@ func (b builder) differsBy(hint result.Hint, c result.CaseResult) bool {
 		return hint.IsAboutEnding() || c.Verdict == result.WrongAnswer
 	case addsLines(hint):
 		return c.Difference.Kind == result.DifferenceExtra
-	case slices.ContainsFunc(b.hints, addsLines):
+	case slices.ContainsFunc(b.Hints, addsLines):
 		return false
 	}
 	return hint.Kind == result.HintInexactFormat || hint.Kind == result.HintExtraFirstLine ||

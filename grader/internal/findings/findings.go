@@ -22,7 +22,7 @@ func List(r result.Result) []Finding {
 	case r.Build != nil:
 		return []Finding{buildFailure(*r.Build)}
 	}
-	b := builder{Result: r, hints: r.AllHints()}
+	b := builder{Result: r}
 	all := slices.Concat(b.judgeError(), b.flaky(), b.hintsAndCrash(), b.wrongRules(), b.analyses())
 	all = b.withNextStage(all)
 	all = b.withConditionalFailures(b.withUnexplained(all))
@@ -93,7 +93,6 @@ func MistakesInOrder(r result.Result) (ordered []result.Claim) {
 // builder builds the findings of one result.
 type builder struct {
 	result.Result
-	hints result.HintList
 }
 
 // indexOf returns the position of the first finding that has one of the keys, or -1.

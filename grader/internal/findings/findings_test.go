@@ -203,11 +203,10 @@ func TestAFaultInAStageIsNotDescribedByTheStagesTitle(t *testing.T) {
 }
 
 func TestARepeatedBrokerIsReportedOnce(t *testing.T) {
-	hint := "a case: the field ISR" + result.RepeatsBroker
 	r := withRules("members")
-	r.Hints = []string{hint}
+	r.Hints = result.HintList{{Kind: result.HintRepeatedBroker, Problem: "the field ISR" + result.RepeatsBroker}}
 	wantHeadings(t, r, false, "(members)")
-	r.IOError = &result.IOError{ID: "repeated-broker", Title: "a broker that is listed twice", Hint: hint}
+	r.Hints[0].Title, r.Hints[0].FixFirst = "a broker that is listed twice", true
 	wantHeadings(t, r, false, "(members)")
 	wantHeadings(t, r, true, "listed twice", "(members)")
 }
@@ -263,11 +262,11 @@ func TestAWrongReplyComesBeforeTheStubThatFollowsIt(t *testing.T) {
 
 func TestAllHintsOnOneEndingAreOneFinding(t *testing.T) {
 	r := crashingIn(withRules(), "1-log", "EOFError")
-	r.SetHints(result.HintList{
+	r.Hints = result.HintList{
 		{Kind: result.HintExitCode, Title: "an exit code", Case: "c", Problem: "a", FixFirst: true},
 		{Kind: result.HintReadsPastEnd, Title: "reading past the end", Case: "c", Problem: "b"},
 		{Kind: result.HintCrash, Title: "a crash", Case: "c", Problem: "c", Quote: "EOFError"},
-	})
+	}
 	wantHeadings(t, r, true, "Reading past the end")
 }
 

@@ -37,7 +37,7 @@ func (b builder) withLocations(all []Finding) []Finding {
 		}
 	}
 	at := slices.IndexFunc(all, func(f Finding) bool { return slices.ContainsFunc(f.Locations, result.Location.FixesAll) })
-	if fix := b.completeFix(); at > 0 && len(fix) == 1 && b.hints.OverlookedBy(fix[0]) == nil {
+	if fix := b.completeFix(); at > 0 && len(fix) == 1 && b.Hints.OverlookedBy(fix[0]) == nil {
 		return withFirst(all, at)
 	}
 	return all
@@ -49,7 +49,7 @@ func (b builder) ownerOf(all []Finding, l result.Location) int {
 	if at := indexOf(all, l.Fault); at >= 0 {
 		return at
 	}
-	overlooked := b.hints.OverlookedBy(l)
+	overlooked := b.Hints.OverlookedBy(l)
 	others := lists.Filter(all, func(f Finding) bool { return !f.IsMinor && !f.IsAmong(overlooked) })
 	hasPartner := func(f Finding) bool { return l.Joint && len(f.Locations) > 0 && f.Locations[0].Joint }
 	if at := slices.IndexFunc(all, hasPartner); at >= 0 {

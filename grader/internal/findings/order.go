@@ -51,7 +51,7 @@ func (b builder) withEarliestFirst(all []Finding) []Finding {
 // withBlockingOutputFirst moves a fault of output that fails most cases before a wrong rule. Until it is fixed, the
 // student sees no progress, whichever rule they correct.
 func (b builder) withBlockingOutputFirst(all []Finding) []Finding {
-	at := slices.IndexFunc(all, func(f Finding) bool { return f.failsMost && f.IsAmong(b.hints.Overlookable()) })
+	at := slices.IndexFunc(all, func(f Finding) bool { return f.failsMost && f.IsAmong(b.Hints.Overlookable()) })
 	if at <= 0 || !all[0].Is(Mistake, Behavior, Rule, NextStage, Unexplained, Analysis) {
 		return all
 	}

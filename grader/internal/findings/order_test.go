@@ -85,8 +85,8 @@ func TestAFaultOfOutputThatFailsMostCasesComesBeforeAWrongRule(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			r := result.Result{Verdict: result.WrongAnswer, NextStage: "1-log", Cases: []result.CaseResult{test.first}}
 			r.Mistakes = []result.Claim{{ID: "a", Stage: "7-min-isr", FailsFrom: "1-log"}}
-			r.SetHints(result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch",
-				FailsMost: test.failsMost}})
+			r.Hints = result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch",
+				FailsMost: test.failsMost}}
 			if all := List(r); all[0].Kind != test.want {
 				t.Errorf("got %q", headings(all))
 			}
@@ -110,7 +110,7 @@ func TestACrashThatMayHaveDamagedMemoryComesBeforeStrayOutput(t *testing.T) {
 			r := result.Result{Verdict: result.RunTimeError, NextStage: "2-fetch", Language: test.language}
 			r.Cases = []result.CaseResult{{Stage: "2-fetch", Verdict: result.RunTimeError,
 				Evidence: &result.Evidence{}}}
-			r.SetHints(result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch"}})
+			r.Hints = result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch"}}
 			if test.hasLine {
 				r.Locations = []result.Location{{File: "f", Line: 1, Evidence: result.EvidenceCrash}}
 			}

@@ -89,7 +89,7 @@ func (b builder) markSymptoms(all []Finding) {
 		switch {
 		case slices.ContainsFunc(f.Locations, result.Location.IsEdit):
 			all[i].IsMinor = false
-		case hasOnlySymptoms && !f.Alarm() && !f.IsAmong(b.hints.OverlookedBy(fix[0])):
+		case hasOnlySymptoms && !f.Alarm() && !f.IsAmong(b.Hints.OverlookedBy(fix[0])):
 			all[i].IsMinor = f.IsMinor || f.Kind != Mistake || len(fix) == 1
 		}
 	}

@@ -73,7 +73,7 @@ func (b builder) hasUnexplained(others []Finding) bool {
 	hasExample := func(f Finding) bool { return f.Example != nil }
 	// A hint that the diagnosis could not overlook accounts for the lines that it found wrong.
 	spoilsReplies := func(f Finding) bool {
-		return f.Is(Output, Hint) && f.Key != result.FaultCrash && !f.IsAmong(b.hints.Overlookable())
+		return f.Is(Output, Hint) && f.Key != result.FaultCrash && !f.IsAmong(b.Hints.Overlookable())
 	}
 	switch {
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil:
@@ -130,7 +130,7 @@ func (b builder) unexplainedExample(hasNamed bool) *Example {
 	if !hasNamed && b.Counterexample != nil {
 		return exampleOfTrace(b.Counterexample)
 	}
-	if b.Remaining != nil && b.hints.Overlookable() != nil { // a case's first difference may be the fault of output
+	if b.Remaining != nil && b.Hints.Overlookable() != nil { // a case's first difference may be the fault of output
 		return nil
 	}
 	return ExampleOfCase(b.failedCase(func(c result.CaseResult) bool {

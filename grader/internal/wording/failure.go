@@ -37,8 +37,8 @@ func ReplayCommand(r result.Result, evidence *result.Evidence) string {
 
 // checkCommand returns the command that produced the result, or else one that the student can run.
 func checkCommand(r result.Result) result.CheckCommand {
-	if command, known := r.CheckCommand(); known {
-		return command
+	if r.Command != nil {
+		return *r.Command
 	}
 	return result.CheckCommand{Args: []string{DialectFlag(r) + programWord(studentsPath(r))}}
 }

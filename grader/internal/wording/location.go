@@ -183,7 +183,7 @@ func editText(r result.Result, location result.Location, example string) string 
 
 // withProviso adds to the description of an edit that it was judged without the program's faults of output, if it was.
 func withProviso(r result.Result, location result.Location, change string) string {
-	switch overlooked := r.AllHints().OverlookedBy(location); {
+	switch overlooked := r.Hints.OverlookedBy(location); {
 	case len(overlooked) == 0:
 		return change
 	case len(overlooked) == 1 && overlooked[0].Kind == result.DebugPrint:
@@ -208,7 +208,7 @@ func excerpt(line int, source string) []string {
 // SearchNote returns the note on why the search for the faulty source line was skipped or ended early, or "". A note that the
 // search ran out of time is returned only if verbose is set, because more time would rarely have found a line.
 func SearchNote(r result.Result, verbose bool) string {
-	if !verbose && r.SearchRanOutOfTime() {
+	if !verbose && r.SearchTimedOut {
 		return ""
 	}
 	return r.SearchNote

@@ -83,7 +83,7 @@ func writeReport(c *console.Console, settings checkSettings, r result.Result, te
 
 // completeResult fills in the fields of a result that come from the command line.
 func completeResult(c *console.Console, ctx *cli.Context, settings checkSettings, r *result.Result) {
-	r.SetCommand(replayCommand(c, ctx, settings))
+	r.Command = new(replayCommand(c, ctx, settings))
 	r.Site = settings.site
 	r.Seed, r.DialectFlag = settings.cases.seed, settings.config.Dialect
 	// A report that is written to a file, or to the log of a CI job, is often read on another machine.

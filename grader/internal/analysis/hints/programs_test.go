@@ -8,7 +8,6 @@ import (
 	"isrgrade/grader/internal/analysis/hints"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/result"
 	"isrgrade/reference/isr"
 	"isrgrade/runner"
 )
@@ -125,9 +124,7 @@ func hintsFor(t *testing.T, program runner.Runner) string {
 	for _, c := range builtIn {
 		runs = append(runs, gradertest.Run(t, program, c))
 	}
-	var r result.Result
-	r.SetHints(hints.For(runs, ""))
-	return strings.Join(r.Hints, "\n")
+	return strings.Join(hints.For(runs, "").Strings(), "\n")
 }
 
 func TestDebugPrintGetsNoMissingFieldHint(t *testing.T) {

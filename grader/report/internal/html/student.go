@@ -201,7 +201,7 @@ func facts(result result.Result) []fact {
 	if result.Seed != 0 {
 		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}
-	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command})
+	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command.String()})
 	return slices.DeleteFunc(all, func(f fact) bool { return f.Value == "" })
 }
 
@@ -235,7 +235,7 @@ func newExampleView(r result.Result, e *findings.Example) *exampleView {
 		view.Title = wording.CaseName(*e.Case) + ": " + wording.VerdictText(e.Case.Verdict)
 		// A hidden case can be replayed only with r.Command, the command that graded the program. A plain "isrgrade check" on
 		// the student's machine does not have the hidden cases.
-		if view.Command == "" && e.Case.Evidence.Replayed != "" && (!e.Case.Hidden || r.Command != "") {
+		if view.Command == "" && e.Case.Evidence.Replayed != "" && (!e.Case.Hidden || r.Command != nil) {
 			view.Command = wording.ReplayCommand(r, e.Case.Evidence)
 		}
 		for _, text := range e.Case.Evidence.Diff {

@@ -33,7 +33,7 @@ func diagnoses(r result.Result) (all []diagnosis) {
 			d.rule, d.description = f.ID, f.Does
 			d.summary = fmt.Sprintf("%s: %s (%s)", certaintyOf(f), f.Title, f.ID)
 			// The counts are 0 if they would reveal hidden cases. They omit the cases that fail only by faults of output.
-			if f.Of > 0 && r.AllHints().Overlookable() == nil {
+			if f.Of > 0 && r.Hints.Overlookable() == nil {
 				d.summary += fmt.Sprintf(", explains %d of %s", f.Explains, textfmt.Plural(f.Of, "failed case", "failed cases"))
 			}
 			d.details = joinLines(f.Does, f.Should, f.Advice)
@@ -106,7 +106,7 @@ func failureLines(result result.Result, c result.CaseResult) []string {
 	lines = append(lines, comparisonLines("", difference)...)
 	// Evidence.Replayed holds the flags with which check runs just this case. A hidden case can be replayed only with
 	// result.Command, the command that graded the program, because a plain check does not have the hidden cases.
-	if c.Evidence != nil && c.Evidence.Replayed != "" && (!c.Hidden || result.Command != "") {
+	if c.Evidence != nil && c.Evidence.Replayed != "" && (!c.Hidden || result.Command != nil) {
 		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
 	}
 	return lines

@@ -143,7 +143,7 @@ func (p *printer) howToRun(e *findings.Example) {
 }
 
 func (p *printer) canReplay(e *findings.Example) bool {
-	return e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != "" && len(p.result.Cases) > 1
+	return e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != nil && len(p.result.Cases) > 1
 }
 
 // replay writes the command that checks just the case of an example, if there is one.

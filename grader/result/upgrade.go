@@ -1,0 +1,73 @@
+package result
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// This file brings a result that an earlier release stored into today's form. All releases share one [Schema], so an old
+// form is recognized by a missing key.
+
+// The first releases stored no track and no dialect, because they had only these.
+const (
+	firstTrack   = "isr"
+	firstDialect = "handout"
+)
+
+// upgrade returns the result that a document describes, whichever release wrote it.
+func (d document) upgrade() Result {
+	r := d.Result
+	r.Track = cmp.Or(r.Track, firstTrack)
+	r.Dialect = cmp.Or(r.Dialect, firstDialect)
+	r.Command = parseCheckCommand(d.CommandLine, r.Track)
+	if len(r.Hints) == 0 { // releases up to 1.13.0 stored only the sentences
+		r.Hints = d.parseHints()
+	}
+	if _, others, found := strings.Cut(r.Chosen, AlsoThere); found && r.OtherPrograms == nil { // up to 1.12.0
+		r.OtherPrograms = strings.Split(others, ", ")
+	}
+	if strings.HasPrefix(r.SearchNote, SearchOutOfTime) {
+		r.SearchTimedOut = true
+	}
+	return r
+}
+
+func (d document) parseHints() (hints HintList) {
+	if d.IOError != nil && !slices.Contains(d.HintTexts, d.IOError.Hint) {
+		hints = append(hints, d.parseHint(d.IOError.Hint))
+	}
+	if d.QuotedError != nil && d.HintTexts == nil && hints == nil {
+		hints = append(hints, d.parseHint(d.QuotedError.Hint))
+	}
+	for _, text := range d.HintTexts {
+		hints = append(hints, d.parseHint(text))
+	}
+	return hints
+}
+
+func (d document) parseHint(text string) Hint {
+	hint := Hint{Problem: text}
+	for _, c := range d.Cases {
+		// One name may be the beginning of another, so take the longest.
+		problem, found := strings.CutPrefix(text, c.Name+": ")
+		if found && !c.Hidden && len(c.Name) > len(hint.Case) {
+			hint.Case = c.Name
+			hint.Problem = problem
+		}
+	}
+	if d.IOError != nil && d.IOError.Hint == text {
+		hint.Kind = d.IOError.ID
+		hint.Title = d.IOError.Title
+		hint.FixFirst = true
+	}
+	switch {
+	case d.QuotedError != nil && d.QuotedError.Hint == text:
+		hint.Quote = d.QuotedError.Message
+	case text == d.Chosen:
+		hint.Kind = HintChosen
+	case strings.HasSuffix(text, RepeatsBroker):
+		hint.Kind = HintRepeatedBroker
+	}
+	return hint
+}

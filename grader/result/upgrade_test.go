@@ -1,0 +1,51 @@
+package result
+
+import (
+	"bytes"
+	"encoding/json"
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+)
+
+func TestHintsSurviveWithAndWithoutTheirDetails(t *testing.T) {
+	want := HintList{
+		{Kind: HintChosen, Problem: "graded a.py; also there: b.py"},
+		{Kind: "prompt", Title: "a prompt", Case: "own/week 1: start", Problem: "it prints `name: `", FixFirst: true},
+		{Case: "own/week 1", Problem: "its last words were: Error: x", Quote: "Error: x"},
+		{Kind: HintRepeatedBroker, Case: "own/week 1", Problem: "the field ISR" + RepeatsBroker},
+	}
+	r := Result{Cases: []CaseResult{{Name: "own/week 1"}, {Name: "own/week 1: start"}}}
+	r.Schema, r.Chosen, r.Hints = Schema, want[0].Problem, want
+	written := forJSON(r)
+	if written.IOError.Hint != "own/week 1: start: it prints `name: `" || written.QuotedError.Message != "Error: x" {
+		t.Errorf("the derived fields are %+v and %+v", written.IOError, written.QuotedError)
+	}
+	old := written
+	old.Hints = nil
+	for _, stored := range []document{written, old} {
+		text, err := json.Marshal(stored)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, err := ReadJSON(bytes.NewReader(text)); err != nil || !slices.Equal(got.Hints, want) {
+			t.Errorf("got %#v, %v\nwant %#v", got.Hints, err, want)
+		}
+	}
+}
+
+func TestAnOldResultIsReadInTodaysForm(t *testing.T) {
+	r, err := ReadJSON(strings.NewReader(`{
+		"schema": "isrgrade/1", "chosen": "graded a.py; also there: b.py, c.py",
+		"command": "isrgrade check --track isr a.py", "search_note": "The search for the line ran out of time after 5 s"
+	}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := []any{r.Track, r.Dialect, r.OtherPrograms, r.SearchTimedOut, r.Command}
+	command := &CheckCommand{TrackArgs: []string{"--track", "isr"}, Args: []string{"a.py"}}
+	if want := []any{"isr", "handout", []string{"b.py", "c.py"}, true, command}; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
