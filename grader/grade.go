@@ -102,9 +102,13 @@ func (s *Suite) runsWithVerdict(verdict result.Verdict, fault error) []trial.Run
 
 func (s *Suite) newResult(program Program, runs []trial.Run) result.Result {
 	r := result.Result{
-		Schema: result.Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256, Language: program.Language,
-		Verdict: result.Accepted, Mistakes: []result.Claim{}, Cases: []result.CaseResult{}, Dialect: s.exercise.DialectName(),
-		OutputPenalty: s.outputPenalty,
+		Submission: result.Submission{
+			Schema: result.Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256,
+			Language: program.Language, Dialect: s.exercise.DialectName(),
+		},
+		Grade:     result.Grade{Verdict: result.Accepted, OutputPenalty: s.outputPenalty},
+		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{}},
+		Cases:     []result.CaseResult{},
 	}
 	if s.exercise.Dialect != nil {
 		r.DialectFile = s.exercise.Dialect.File()

@@ -117,7 +117,7 @@ func (u *update) rescoredStudents() ([]result.Person, error) {
 		if err != nil {
 			return nil, err
 		}
-		before, after := u.finalScores(entry, result.Result{Score: earlier.Score}, r)
+		before, after := u.finalScores(entry, result.Result{Grade: result.Grade{Score: earlier.Score}}, r)
 		if r.Score != earlier.Score && before != after {
 			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
 			people = append(people, result.Person{ID: entry.ID, Name: entry.Name, Note: note})

@@ -9,191 +9,21 @@ const Schema = "isrgrade/1"
 
 // Result is the outcome of grading one submission. It holds everything that a report prints; reports only format it. It is
 // deterministic apart from the time and memory that its cases used.
+//
+// A field's group says what a student may see of it. [Conceal] always shows the first three groups, and may withhold
+// the [Diagnosis]. It has a rule for each field outside the groups, and drops one that has none.
 type Result struct {
-	Schema string `json:"schema"`
-	Grader string `json:"grader,omitempty"` // version of isrgrade
-	ID     string `json:"id,omitempty"`     // the submission's id; set only when grading a class
-	Name   string `json:"name,omitempty"`   // the name of the student or of the group's members
-	Track  string `json:"track"`            // id of the exercise
-	// Edition is that of the built-in cases. It is 0 if other cases have replaced them, or if it is not known.
-	Edition int `json:"edition,omitempty"`
-	// Dialect names the format of the traces and replies: "handout", "course", or that of a dialect
-	// file. DialectFile is the text of that file, and DialectFlag is how the user named it.
-	Dialect     string `json:"dialect"`
-	DialectFile string `json:"dialect_file,omitempty"`
-	DialectFlag string `json:"-"`
-	// OtherDialect names another dialect if the program seems to have been written for that one instead.
-	OtherDialect string `json:"other_dialect,omitempty"`
-	// OtherTrack names another track whose commands the program answers too. One of the Notes or Hints says so.
-	OtherTrack string `json:"other_track,omitempty"`
-	// Notes are shown before the rest of the report.
-	Notes []string `json:"notes,omitempty"`
-	// Compile and Run are the commands with which the user runs the program by hand, if known.
-	Compile []string `json:"-"`
-	Run     []string `json:"-"`
-	// SaveInput, if not nil, stores the input of an example. It returns the file's path, or "" if it fails. Outside
-	// Windows, the path may begin with ~/ for the home folder.
-	SaveInput func(input string) (path string) `json:"-"`
-	// Sources lists the source files of a program that is a folder, if known. The paths are relative
-	// to the folder, and the main file is first.
-	Sources []string `json:"-"`
-	// Site is the URL of a web site that can play traces, or "". The caller sets it for reports.
-	Site    string `json:"-"`
-	Program string `json:"program"`
-	// Members are the ids of a group's members. It is empty for a single student.
-	Members []string `json:"members,omitempty"`
-	// Email is the student's address on the learning platform. Keys lists the student's ids, logins and
-	// addresses in the roster. Both are set only when grading a class.
-	Email string   `json:"email,omitempty"`
-	Keys  []string `json:"keys,omitempty"`
-	// LeftOut lists older versions of a file that were not graded. It is set only when grading a class.
-	LeftOut []string `json:"left_out,omitempty"`
-	// Late is the learning platform's note on a late submission. It does not affect the points.
-	Late string `json:"late,omitempty"`
-	// Chosen explains which file was graded if there were several candidates. It is also the first hint.
-	Chosen string `json:"chosen,omitempty"`
-	// OtherPrograms names the candidates that were not graded.
-	OtherPrograms []string `json:"other_programs,omitempty"`
-	// GradedFile is the main file or project that was graded, by the student's name for it, as
-	// in "code.zip/src/leader.c". Results of releases up to 1.1.0 do not have it.
-	GradedFile string `json:"graded_file,omitempty"`
-	// GradedUpload is the number of the student's upload that holds that file, counting from 1.
-	GradedUpload int `json:"graded_upload,omitempty"`
-	// FolderSettings is nil unless an isrgrade.yaml was handed in with the program.
-	FolderSettings *FolderSettings `json:"folder_settings,omitempty"`
-	// Commit is the commit that a cloned repository had checked out. It is set only when grading a class.
-	Commit string `json:"commit,omitempty"`
-	// Prebuilt reports that the graded program was handed in as an executable.
-	Prebuilt bool `json:"prebuilt,omitempty"`
-	// Starter reports that the graded program prints what the starter prints, and so shows no work.
-	Starter bool `json:"starter,omitempty"`
-	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file was used
-	// in place of another that could do the same job. The same sentences appear in Notes.
-	Duplicates []string `json:"-"`
-	// Doubts lists open questions about which file should be graded, for the instructor to decide.
-	Doubts []Doubt `json:"doubts,omitempty"`
-	SHA256 string  `json:"sha256"`
-	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space. It is set only when
-	// grading a class.
-	SourceSHA256 string `json:"source_sha256,omitempty"`
-	Language     string `json:"language,omitempty"`
-	Seed         uint64 `json:"seed"` // the seed of the random cases; 0 if there are none
+	Submission
+	Grade
+	VisibleFindings
+	Diagnosis
 
-	Verdict  Verdict `json:"verdict"` // accepted, or the verdict of the first failed case
-	Score    Points  `json:"score"`
-	MaxScore Points  `json:"max_score"`
-	// GradedScore is the score that the program earned before an instructor's override was applied. It is
-	// nil without an override. Score is always the final score.
-	GradedScore *Points `json:"graded_score,omitempty"`
-	// ScoreIfFixed is the score that the program would get without its faults of output, such as a debug print. It is
-	// a lower bound, because a case whose replies cannot be read still fails. It is nil if no further case would pass.
-	// A report for a student shows it only if the score follows from it.
-	ScoreIfFixed *Points `json:"score_if_fixed,omitempty"`
-	// VisibleScoreIfFixed is the same for the visible cases alone. No hidden case affects it.
-	VisibleScoreIfFixed *Points `json:"-"`
-	// NoGainIfFixed reports that the program has faults of output, and is known to fail the same cases without them.
-	NoGainIfFixed bool `json:"no_gain_if_fixed,omitempty"`
-	// OutputPenalty is the most that faults of output cost, out of 100 points. It is nil if there is no limit.
-	OutputPenalty *Points `json:"output_penalty,omitempty"`
-	// SoleFault is set if one fault in the rules explains every failed visible case. It too is for the instructor.
-	SoleFault *SoleFault `json:"sole_fault,omitempty"`
-	// Override is the instructor's note on the override, or a short description if there is no note.
-	Override string `json:"override,omitempty"`
-	// PointsSet reports that the override sets the score directly, whatever was measured.
-	PointsSet bool `json:"points_set,omitempty"`
-	// Reviewed reports that the instructor has checked this submission and its measured score.
-	Reviewed bool `json:"reviewed,omitempty"`
-
-	Stages []StageResult `json:"stages"`
-	// NextStage is the first stage with a failed case, or "".
-	NextStage string `json:"next_stage,omitempty"`
-	// Step is set if the program is unfinished. A report then describes only the stage to write next.
-	Step *Step `json:"next_step,omitempty"`
-	// Risks lists reasons for which the online course's own tests may reject the program. It is set only
-	// for a program in a course folder.
-	Risks    []Risk  `json:"risks,omitempty"`
-	Mistakes []Claim `json:"mistakes"`
-	// Rules says which rules of the exercise the program keeps and which it breaks. It is set only if the track can check its
-	// rules one by one, and the mistakes that are named with certainty do not explain all of the output.
-	Rules []Rule `json:"rules,omitempty"`
-	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
-	Behavior []Behavior `json:"behavior,omitempty"`
-	// Findings are the faults that no other field describes.
-	Findings []Finding `json:"findings,omitempty"`
-	// TooLarge is set if the program fails once its input exceeds some size (the finding [FaultSize]). It names the failed
-	// visible cases that exceed that size.
-	TooLarge []string `json:"too_large,omitempty"`
-	// LastFindingIsGone reports that the program no longer shows the fault that the previous check reported first, when it is
-	// run on the trace of that [FirstFinding].
-	LastFindingIsGone bool `json:"-"`
-	// Locations are at most three source lines to look at, best first.
-	Locations  []Location  `json:"locations,omitempty"`
-	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
-	// SearchNote explains why the search for the faulty source lines (Locations) was partly skipped or ended early.
-	SearchNote string `json:"search_note,omitempty"`
-	// SearchTimedOut is set if the reason is that its time was used up.
-	SearchTimedOut bool `json:"search_timed_out,omitempty"`
-	// NotBegun lists the stages that appear to be entirely unimplemented.
-	NotBegun []string `json:"not_begun,omitempty"`
-	// PrintsTheSame lists other sets of mistake ids with exactly the same output as the named ones.
-	PrintsTheSame [][]string `json:"prints_the_same,omitempty"`
-	// Likeness lists the ids of the mistakes whose output is closest to the program's without matching it
-	// on every trace. The program may make these mistakes and have another fault as well.
-	Likeness []string `json:"likeness,omitempty"`
-	// Explained is set only if the named mistakes do not reproduce the output of every run.
-	Explained *Explained `json:"explained,omitempty"`
-	// Crash is set if further runs have examined a crash.
-	Crash *Crash `json:"crash,omitempty"`
-	// FailsWhen is a condition that holds for every trace on which the program was seen to fail. Failures
-	// that the named mistakes explain do not count.
-	FailsWhen *Condition `json:"fails_when,omitempty"`
-	// Remaining is the residual: it describes the failures that no named mistake explains.
-	Remaining *Residual    `json:"remaining,omitempty"`
-	Cases     []CaseResult `json:"cases"`
-	// OnlyCase is set if a single visible case was selected. It has its input and standard error, even if it passed.
-	OnlyCase *Evidence `json:"-"`
-
-	Confinement string `json:"confinement,omitempty"` // the sandbox level that was used
-	// Command grades this program again. It is nil if that command is not known.
-	Command *CheckCommand `json:"-"`
-	// Build is set when the program does not compile.
-	Build *Build `json:"build,omitempty"`
-	// Leniencies lists, once each, the deviations from the exact format that were accepted.
-	Leniencies []string `json:"leniencies,omitempty"`
-	// RunRisks lists the reasons, seen in the program's runs, for which the online course's own tests may reject it. Package
-	// submission adds them to Risks if the program is in a course folder.
-	RunRisks []Risk `json:"-"`
-	// PrintsCRLF is set when a visible case had \r\n line ends.
-	PrintsCRLF bool `json:"-"`
-	// Hints describes, once each, the common I/O errors that were detected.
-	Hints HintList `json:"hint_details,omitempty"`
-	// Counterexample is the smallest trace found on which the program fails. A program that passes every
-	// case has one only if it failed one of the extra traces that are worth no points.
-	Counterexample *Counterexample `json:"counterexample,omitempty"`
+	Cases []CaseResult `json:"cases"`
 	// Flaky is set when the program printed different outputs for the same input.
 	Flaky *Flaky `json:"flaky,omitempty"`
-	// Exam is set when the exam was run.
-	Exam *ExamResult `json:"exam,omitempty"`
 	// Fingerprint is the hex SHA-256 of the program's normalized output on all cases, in order. It is
 	// empty if the program printed nothing.
 	Fingerprint string `json:"fingerprint,omitempty"`
-	// HiddenCases counts the cases that are graded but not shown.
-	HiddenCases int `json:"hidden_cases"`
-	// Edited is the outcome of the edited cases, which detect a program that has memorized the answers. It is nil if none were
-	// run. It is for the instructor, and no report for a student shows it.
-	Edited *EditedCases `json:"edited_cases,omitempty"`
-	// DiagnosedVisibleOnly reports that the hints and the diagnosis derive from the visible cases alone.
-	DiagnosedVisibleOnly bool `json:"-"`
-	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.
-	NotRun        int      `json:"not_run,omitempty"`
-	NotRunBecause string   `json:"not_run_because,omitempty"`
-	NotRunNames   []string `json:"-"`
-	// IsSelection is set if the user chose to run only some of the cases. NotRun does not count the cases that were not
-	// chosen.
-	IsSelection bool `json:"-"`
-	// EndedByClock is set if the diagnosis reached its time limit before it had used up its budget of runs.
-	// Grading the program again may then find more.
-	EndedByClock bool `json:"ended_by_clock,omitempty"`
 	// Error describes a failure of the grader itself, usually with the verdict judge_error.
 	Error string `json:"error,omitempty"`
 }

@@ -59,11 +59,8 @@ func Conceal(r Result, show Show) Result {
 	if show == ShowFull || r.HiddenCases == 0 {
 		return r
 	}
-	// Only the fields that are copied here are shown, so a new field is hidden until it is added.
-	var shown Result
-	shown.copySubmission(r)
-	shown.copyGrade(r)
-	shown.copyVisibleFindings(r)
+	// Only what is copied here is shown, so a new field outside the groups is hidden until it gets a rule.
+	shown := Result{Submission: r.Submission, Grade: r.Grade, VisibleFindings: r.VisibleFindings}
 	shown.Cases = concealCases(r.Cases, show)
 	shown.Flaky = concealFlaky(r, show)
 	shown.Error = r.errorWithoutHiddenNames()
@@ -74,9 +71,9 @@ func Conceal(r Result, show Show) Result {
 	mayUseHiddenCase := r.FailedHiddenCase() && !r.DiagnosedVisibleOnly
 	switch {
 	case !mayUseHiddenCase:
-		shown.copyDiagnosis(r)
+		shown.Diagnosis = r.Diagnosis
 	case show != ShowNone:
-		shown.copyDiagnosis(withoutHiddenExample(r))
+		shown.Diagnosis = r.Diagnosis.withoutHiddenExample()
 	default:
 		shown.Mistakes = []Claim{}
 		concealFaultKeys(&shown)
@@ -89,13 +86,13 @@ func Conceal(r Result, show Show) Result {
 
 // withoutHiddenExample removes a counterexample that may derive from a hidden case. The example of a named mistake does
 // not, and neither does one with a suspect step.
-func withoutHiddenExample(r Result) Result {
-	c := r.Counterexample
+func (d Diagnosis) withoutHiddenExample() Diagnosis {
+	c := d.Counterexample
 	if c == nil || c.Minimal == Shortest || c.Mistake != "" || c.Suspect != nil {
-		return r
+		return d
 	}
-	r.Counterexample = nil
-	return r
+	d.Counterexample = nil
+	return d
 }
 
 // errorWithoutHiddenNames returns r.Error without the name of a hidden case, which a stored result may have in it.

@@ -216,7 +216,9 @@ func (f *filler) identify(at int, id string) {
 }
 
 func identity(id string, student gradesheet.Student) result.Result {
-	return result.Result{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys}
+	return result.Result{
+		Submission: result.Submission{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys},
+	}
 }
 
 // preferDecided chooses among the results of a student who has several submissions. If the instructor has set the points of

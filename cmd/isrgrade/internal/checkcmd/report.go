@@ -40,7 +40,11 @@ func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, cha
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// Grading may switch to the other dialect or choose another program of a folder, but the last finding is needed before
 	// grading begins.
-	past := historyOf(settings, result.Result{Track: settings.cases.trackID, Dialect: settings.cases.suite.Model().DialectName()})
+	past := historyOf(settings, result.Result{
+		Submission: result.Submission{
+			Track: settings.cases.trackID, Dialect: settings.cases.suite.Model().DialectName(),
+		},
+	})
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()
 	}
