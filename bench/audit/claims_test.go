@@ -75,7 +75,9 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	if printed := a.String(); !strings.Contains(printed, "false trace: the program fails this trace\n      LAG_MAX 10") || !strings.Contains(printed, "t=3 FETCH 2 offset 1") {
 		t.Errorf("want each false claim with its counterexample:\n%s", printed)
 	}
-	if a.refutePrediction(result.Result{}) == "" || a.refutePrediction(result.Result{Mistakes: []result.Claim{{ID: "hw-decreases"}}}) != "" {
+	if a.refutePrediction(result.Result{}) == "" || a.refutePrediction(result.Result{
+		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "hw-decreases"}}},
+	}) != "" {
 		t.Error("want the output to be predicted with hw-decreases, and only with it")
 	}
 	a.refuted = nil

@@ -48,7 +48,7 @@ type requestForAda struct {
 // advice returns the first words of the advice with which the request is refused, or "".
 func (r requestForAda) advice(t *testing.T) string {
 	t.Helper()
-	s := sessionWith(t, *cmp.Or(r.stored, &result.Result{MaxScore: 100}))
+	s := sessionWith(t, *cmp.Or(r.stored, &result.Result{Grade: result.Grade{MaxScore: 100}}))
 	if r.noScore {
 		s.facts.Shown = nil
 	}
@@ -81,7 +81,10 @@ func (r requestForAda) advice(t *testing.T) string {
 func TestWhichDecisionsAreRefused(t *testing.T) {
 	points := func(p result.Points) *result.Points { return &p }
 	notBuilt := func(language string) *result.Result {
-		return &result.Result{Verdict: result.CompileFailed, Language: language}
+		return &result.Result{
+			Submission: result.Submission{Language: language},
+			Grade:      result.Grade{Verdict: result.CompileFailed},
+		}
 	}
 	herShard, otherShard := manifest.Shard{Index: 1, Count: 2}, manifest.Shard{Index: 2, Count: 2}
 	if !herShard.Has("ada") {

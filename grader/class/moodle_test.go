@@ -26,7 +26,10 @@ type moodleTerm struct {
 func newMoodleTerm(t rapid.TB, scores map[string]result.Points) *moodleTerm {
 	term := &moodleTerm{t: t}
 	for _, id := range slices.Sorted(maps.Keys(scores)) {
-		graded := result.Result{ID: id, Program: "Participant_" + id + "_assignsubmission_file", Verdict: result.WrongAnswer, Score: scores[id], MaxScore: 10000}
+		graded := result.Result{
+			Submission: result.Submission{ID: id, Program: "Participant_" + id + "_assignsubmission_file"},
+			Grade:      result.Grade{Verdict: result.WrongAnswer, Score: scores[id], MaxScore: 10000},
+		}
 		term.book.Results = append(term.book.Results, graded)
 	}
 	return term

@@ -42,7 +42,7 @@ func TestWhichUploadAResultNames(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			entry := Entry{Files: twoUploads(), LeftOut: []string{"a.py"}}
-			r := result.Result{GradedUpload: test.gradedUpload}
+			r := result.Result{Submission: result.Submission{GradedUpload: test.gradedUpload}}
 			entry.recordGradedUpload(&r)
 			if got := r.Program; got != test.want {
 				t.Errorf("program: got %q, want %q", got, test.want)
@@ -65,7 +65,7 @@ func TestWhichUploadADoubtNames(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			entry := Entry{Files: twoUploads(), LeftOut: []string{"a.py"}}
-			r := result.Result{Doubts: []result.Doubt{test.stored}}
+			r := result.Result{Grade: result.Grade{Doubts: []result.Doubt{test.stored}}}
 			entry.addUploadNamesToDoubts(&r)
 			if got := r.Doubts[0].Program; got != test.want {
 				t.Errorf("program: got %q, want %q", got, test.want)
@@ -83,9 +83,12 @@ func TestWhenAReplacedUploadRaisesADoubt(t *testing.T) {
 	}{
 		{"a zero replaced a program", "a.py", result.Result{}, true},
 		{"a zero replaced a report", "a.pdf", result.Result{}, false},
-		{"a working program replaced a program", "a.py", result.Result{Score: 10}, false},
-		{"the starter replaced a program", "a.py", result.Result{Score: 10, Starter: true}, true},
-		{"the grader failed", "a.py", result.Result{Verdict: result.JudgeError}, false},
+		{"a working program replaced a program", "a.py", result.Result{Grade: result.Grade{Score: 10}}, false},
+		{"the starter replaced a program", "a.py", result.Result{
+			Grade:           result.Grade{Score: 10},
+			VisibleFindings: result.VisibleFindings{Starter: true},
+		}, true},
+		{"the grader failed", "a.py", result.Result{Grade: result.Grade{Verdict: result.JudgeError}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			entry := Entry{Files: twoUploads(), LeftOut: []string{test.replaced}}

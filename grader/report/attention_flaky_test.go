@@ -7,7 +7,10 @@ import (
 )
 
 func TestAFlakyProgramNeedsAttention(t *testing.T) {
-	steady := result.Result{Program: "a.c", Verdict: result.RunTimeError, Score: 50, MaxScore: 100}
+	steady := result.Result{
+		Submission: result.Submission{Program: "a.c"},
+		Grade:      result.Grade{Verdict: result.RunTimeError, Score: 50, MaxScore: 100},
+	}
 	flaky := steady
 	flaky.Flaky = &result.Flaky{Case: "1-log/empty-log"}
 	class := Index{Summaries: []Summary{Summarize(steady), Summarize(flaky)}}

@@ -20,11 +20,27 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	hidden := result.CaseResult{Name: "secret", Hidden: true, Verdict: result.WrongAnswer, Line: 1, Expected: "secret", Actual: "secret"}
 	crash := result.CaseResult{Verdict: result.RunTimeError}
 	for want, result := range map[string]result.Result{
-		"a.c:3: error: expected ';'":                  {Verdict: result.CompileFailed, Build: &result.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
-		"No module named 'absent'":                    {Verdict: result.RunTimeError, Cases: []result.CaseResult{crash}, Hints: result.HintList{{Quote: "No module named 'absent'"}}},
-		`line 2 of first is "ok␛", expected "OK"`:     {Verdict: result.WrongAnswer, Cases: []result.CaseResult{hidden, wrong}},
-		"Ann (7): wrong answer":                       {Verdict: result.WrongAnswer, Cases: []result.CaseResult{hidden}},
-		"time limit exceeded; used more than 1 s CPU": {Verdict: result.TimeLimitExceeded, Cases: []result.CaseResult{{Verdict: result.TimeLimitExceeded, Reason: "used more than 1 s CPU"}}},
+		"a.c:3: error: expected ';'": {
+			Submission: result.Submission{Build: &result.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
+			Grade:      result.Grade{Verdict: result.CompileFailed},
+		},
+		"No module named 'absent'": {
+			Grade:     result.Grade{Verdict: result.RunTimeError},
+			Diagnosis: result.Diagnosis{Hints: result.HintList{{Quote: "No module named 'absent'"}}},
+			Cases:     []result.CaseResult{crash},
+		},
+		`line 2 of first is "ok␛", expected "OK"`: {
+			Grade: result.Grade{Verdict: result.WrongAnswer},
+			Cases: []result.CaseResult{hidden, wrong},
+		},
+		"Ann (7): wrong answer": {
+			Grade: result.Grade{Verdict: result.WrongAnswer},
+			Cases: []result.CaseResult{hidden},
+		},
+		"time limit exceeded; used more than 1 s CPU": {
+			Grade: result.Grade{Verdict: result.TimeLimitExceeded},
+			Cases: []result.CaseResult{{Verdict: result.TimeLimitExceeded, Reason: "used more than 1 s CPU"}},
+		},
 	} {
 		result.ID, result.Name = "7", "Ann"
 		got := attentionOf(result)
@@ -35,7 +51,12 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 }
 
 func TestWithResultsAlonePointsSettleAnEntryButADeductionDoesNot(t *testing.T) {
-	result := result.Result{ID: "7", Verdict: result.WrongAnswer, GradedScore: new(result.Points), Doubts: []result.Doubt{{Text: "which?"}}}
+	result := result.Result{
+		Submission: result.Submission{ID: "7"},
+		Grade: result.Grade{
+			Verdict: result.WrongAnswer, GradedScore: new(result.Points), Doubts: []result.Doubt{{Text: "which?"}},
+		},
+	}
 	if got := attentionOf(result); len(got) != 2 {
 		t.Errorf("after a deduction the list is %+v; want the zero and the doubt", got)
 	}
@@ -49,7 +70,10 @@ func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
 	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		id := text.Draw(t, "id")
-		entry := attentionOf(result.Result{ID: id, Score: 1, MaxScore: 1, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}}})[0].Entries[0]
+		entry := attentionOf(result.Result{
+			Submission: result.Submission{ID: id},
+			Grade:      result.Grade{Score: 1, MaxScore: 1, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}}},
+		})[0].Entries[0]
 		var got struct{ Overrides map[string]map[string]string }
 		if err := yaml.Unmarshal([]byte("overrides:\n  "+entry.Override+"\n"), &got); err != nil || got.Overrides[id]["reviewed"] != "true" {
 			t.Fatalf("%q reads as %q (%v)", entry.Override, got.Overrides, err)

@@ -14,14 +14,17 @@ func TestTheDiffIsUnifiedAndKeepsHiddenCasesToItself(t *testing.T) {
 		evidence := &result.Evidence{Diff: strings.Split(diff, "|")}
 		return result.CaseResult{Name: name, Hidden: hidden, Verdict: result.WrongAnswer, Evidence: evidence}
 	}
-	r := result.Result{Verdict: result.WrongAnswer, Score: 150, MaxScore: 10000, Cases: []result.CaseResult{
-		{Name: "right", Verdict: result.Accepted},
-		wrong("two", false, "-a| b| c| d| e| f| g| h| i|+\x1b[2J "),
-		wrong("silent", false, "-a|-b"),
-		{Name: "crash", Verdict: result.RunTimeError, Reason: "ended with exit code 1"},
-		{Name: "error", Verdict: result.RunTimeError, Evidence: &result.Evidence{Stderr: []string{"KeyError: \x1b"}}},
-		wrong("secret", true, "-x"),
-	}}
+	r := result.Result{
+		Grade: result.Grade{Verdict: result.WrongAnswer, Score: 150, MaxScore: 10000},
+		Cases: []result.CaseResult{
+			{Name: "right", Verdict: result.Accepted},
+			wrong("two", false, "-a| b| c| d| e| f| g| h| i|+\x1b[2J "),
+			wrong("silent", false, "-a|-b"),
+			{Name: "crash", Verdict: result.RunTimeError, Reason: "ended with exit code 1"},
+			{Name: "error", Verdict: result.RunTimeError, Evidence: &result.Evidence{Stderr: []string{"KeyError: \x1b"}}},
+			wrong("secret", true, "-x"),
+		},
+	}
 	const want = `--- two expected
 +++ two actual
 @@ -1,4 +1,3 @@
@@ -67,8 +70,10 @@ func TestTheDiffSaysWhatWasGradedIfTheCommandMayNotTell(t *testing.T) {
 			program + ")\nThere are several programs: graded a.py.\n" + points,
 		},
 	} {
-		r := result.Result{Program: "work", Language: "Python", Track: "isr", Dialect: "handout",
-			Verdict: result.Accepted}
+		r := result.Result{
+			Submission: result.Submission{Program: "work", Language: "Python", Track: "isr", Dialect: "handout"},
+			Grade:      result.Grade{Verdict: result.Accepted},
+		}
 		test.change(&r)
 		got := render(t, func(w *strings.Builder) error { return report.WriteDiff(w, r, report.TextOptions{}) })
 		if got != test.want {

@@ -111,7 +111,12 @@ func TestJUnitCallsAFailedBuildAFailure(t *testing.T) {
 }
 
 func TestJUnitDoesNotSayThatAMissingSubmissionFailedToCompile(t *testing.T) {
-	absent := result.Result{ID: "ed", Verdict: result.CompileFailed, PointsSet: true, Build: &result.Build{Reason: "the points are set by the instructor"}}
+	absent := result.Result{
+		Submission: result.Submission{
+			ID: "ed", Build: &result.Build{Reason: "the points are set by the instructor"},
+		},
+		Grade: result.Grade{Verdict: result.CompileFailed, PointsSet: true},
+	}
 	absent.Cases = []result.CaseResult{{Name: "1-log/empty-log", Verdict: result.CompileFailed}}
 	if text := classJUnitOf(t, absent); strings.Contains(text, "compile") || !strings.Contains(text, "no submission") {
 		t.Errorf("got\n%s", text)

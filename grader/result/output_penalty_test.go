@@ -15,7 +15,7 @@ func TestWhichPointsTheOutputPenaltyRestores(t *testing.T) {
 		{"the program has no fault of output", points(10), nil, 0},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			r := Result{MaxScore: 100 * point, OutputPenalty: test.penalty, ScoreIfFixed: test.ifFixed}
+			r := Result{Grade: Grade{MaxScore: 100 * point, OutputPenalty: test.penalty, ScoreIfFixed: test.ifFixed}}
 			r.Stages = []StageResult{{Score: 20 * point}}
 			if got := r.RestoredPoints(); got != test.want*point {
 				t.Errorf("got %s points, want %s", got, test.want*point)
@@ -30,12 +30,30 @@ func TestWhichOldResultsWereNeverScoredAgain(t *testing.T) {
 		r         Result
 		want      bool
 	}{
-		{"a wrong answer of 1.13.0", Result{Grader: "1.13.0", Verdict: WrongAnswer}, true},
-		{"a crash of 1.13.0", Result{Grader: "1.13.0", Verdict: RunTimeError}, true},
-		{"a right program of 1.13.0", Result{Grader: "1.13.0", Verdict: Accepted}, false},
-		{"a wrong answer of 1.14.0", Result{Grader: "1.14.0", Verdict: WrongAnswer}, false},
-		{"a wrong answer of a later major version", Result{Grader: "2.0.0", Verdict: WrongAnswer}, false},
-		{"a version that cannot be read", Result{Grader: "1.x", Verdict: WrongAnswer}, false},
+		{"a wrong answer of 1.13.0", Result{
+			Submission: Submission{Grader: "1.13.0"},
+			Grade:      Grade{Verdict: WrongAnswer},
+		}, true},
+		{"a crash of 1.13.0", Result{
+			Submission: Submission{Grader: "1.13.0"},
+			Grade:      Grade{Verdict: RunTimeError},
+		}, true},
+		{"a right program of 1.13.0", Result{
+			Submission: Submission{Grader: "1.13.0"},
+			Grade:      Grade{Verdict: Accepted},
+		}, false},
+		{"a wrong answer of 1.14.0", Result{
+			Submission: Submission{Grader: "1.14.0"},
+			Grade:      Grade{Verdict: WrongAnswer},
+		}, false},
+		{"a wrong answer of a later major version", Result{
+			Submission: Submission{Grader: "2.0.0"},
+			Grade:      Grade{Verdict: WrongAnswer},
+		}, false},
+		{"a version that cannot be read", Result{
+			Submission: Submission{Grader: "1.x"},
+			Grade:      Grade{Verdict: WrongAnswer},
+		}, false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			if got := test.r.PredatesScoreIfFixed(); got != test.want {

@@ -7,7 +7,9 @@ import (
 // withFailedHiddenCase returns a result that passes the case "open" and fails the hidden case "secret".
 func withFailedHiddenCase() Result {
 	return Result{
-		HiddenCases: 1, Fingerprint: "f", Counterexample: new(Counterexample), Remaining: new(Residual),
+		Grade:       Grade{HiddenCases: 1},
+		Diagnosis:   Diagnosis{Counterexample: new(Counterexample), Remaining: new(Residual)},
+		Fingerprint: "f",
 		Cases: []CaseResult{
 			{Name: "open", Stage: "a", Verdict: Accepted},
 			{Name: "secret", Stage: "a", Hidden: true, Verdict: WrongAnswer, Reason: "why"},

@@ -22,22 +22,21 @@ func hiddenResult() Result {
 		}
 	}
 	return Result{
-		Verdict: WrongAnswer, Score: 50, MaxScore: 300, HiddenCases: 1, Fingerprint: "fingerprint-of-all",
-		Mistakes:       []Claim{{ID: "hw-decreases", Hint: "named"}},
-		NotBegun:       []string{"named-stage"},
-		Likeness:       []string{"named-likeness"},
-		PrintsTheSame:  [][]string{{"named-other"}},
-		Behavior:       []Behavior{{Does: "named-behavior"}},
-		Step:           &Step{Rule: "named-rule"},
-		Locations:      []Location{{Fault: "named-line"}},
-		Divergence:     &Divergence{Fault: "named-variable"},
-		FailsWhen:      &Condition{ID: "named-condition"},
-		Explained:      &Explained{},
-		Remaining:      &Residual{Field: "named-field"},
-		Hints:          HintList{{InHiddenCase: true, Problem: "hinted", Quote: "hinted-error", FixFirst: true}},
-		Cases:          []CaseResult{failed("open", false), failed("secret", true)},
-		Counterexample: &Counterexample{Trace: "secret-counterexample", Minimal: OneMinimal},
-		Flaky:          &Flaky{Case: "secret-name", First: []string{"printed-first"}},
+		Grade: Grade{Verdict: WrongAnswer, Score: 50, MaxScore: 300, HiddenCases: 1},
+		VisibleFindings: VisibleFindings{
+			Locations: []Location{{Fault: "named-line"}}, Divergence: &Divergence{Fault: "named-variable"},
+		},
+		Diagnosis: Diagnosis{
+			Mistakes: []Claim{{ID: "hw-decreases", Hint: "named"}}, NotBegun: []string{"named-stage"},
+			Likeness: []string{"named-likeness"}, PrintsTheSame: [][]string{{"named-other"}},
+			Behavior: []Behavior{{Does: "named-behavior"}}, Step: &Step{Rule: "named-rule"},
+			FailsWhen: &Condition{ID: "named-condition"}, Explained: &Explained{},
+			Remaining:      &Residual{Field: "named-field"},
+			Hints:          HintList{{InHiddenCase: true, Problem: "hinted", Quote: "hinted-error", FixFirst: true}},
+			Counterexample: &Counterexample{Trace: "secret-counterexample", Minimal: OneMinimal},
+		},
+		Fingerprint: "fingerprint-of-all", Cases: []CaseResult{failed("open", false), failed("secret", true)},
+		Flaky: &Flaky{Case: "secret-name", First: []string{"printed-first"}},
 	}
 }
 

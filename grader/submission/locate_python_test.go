@@ -67,7 +67,11 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 		prepared.Spec.Env = append(prepared.Spec.Env, "PYTHONPATH="+writeTempFile(t, "sitecustomize.py", startup))
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
-	result := result.Result{Track: "isr", Verdict: result.WrongAnswer, Cases: []result.CaseResult{{Verdict: result.WrongAnswer}}}
+	result := result.Result{
+		Submission: result.Submission{Track: "isr"},
+		Grade:      result.Grade{Verdict: result.WrongAnswer},
+		Cases:      []result.CaseResult{{Verdict: result.WrongAnswer}},
+	}
 	for _, change := range adjust {
 		change(&g, &result)
 	}

@@ -51,7 +51,10 @@ func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 		{result.CaseResult{Verdict: result.RunTimeError, Evidence: evidence, Hidden: true}, nil},
 		{result.CaseResult{Verdict: result.WrongAnswer, Evidence: evidence}, nil},
 	} {
-		result := result.Result{Verdict: result.WrongAnswer, Cases: []result.CaseResult{{Verdict: result.WrongAnswer}, test.one}}
+		result := result.Result{
+			Grade: result.Grade{Verdict: result.WrongAnswer},
+			Cases: []result.CaseResult{{Verdict: result.WrongAnswer}, test.one},
+		}
 		if err := g.addLocations(t.Context(), runners, prepared, &result); err != nil || !slices.Equal(result.Locations, test.want) {
 			t.Errorf("%+v: got %v, %v; want %v", test.one, result.Locations, err, test.want)
 		}
@@ -64,7 +67,7 @@ func TestResultIsReportedBeforeTheSearchRuns(t *testing.T) {
 	var runsBefore []int
 	g.BeforeLocating = func(result.Result) { runsBefore = append(runsBefore, r.runs) }
 	crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
-	result := result.Result{Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
+	result := result.Result{Grade: result.Grade{Verdict: result.RunTimeError}, Cases: []result.CaseResult{crashed}}
 	err := g.addLocations(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !slices.Equal(runsBefore, []int{0}) || r.runs == 0 {
 		t.Errorf("BeforeLocating was called after %v of %d runs, error %v", runsBefore, r.runs, err)
@@ -86,7 +89,11 @@ func TestTheSearchEndsWhenTheUserHasWaitedAndSaysSo(t *testing.T) {
 	g.LocateWait = time.Millisecond
 	for _, language := range []string{"Python", "Go"} {
 		crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
-		result := result.Result{Track: "isr", Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
+		result := result.Result{
+			Submission: result.Submission{Track: "isr"},
+			Grade:      result.Grade{Verdict: result.RunTimeError},
+			Cases:      []result.CaseResult{crashed},
+		}
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 		err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
 		var text strings.Builder
@@ -114,7 +121,11 @@ func TestANamedFaultLimitsTheCPUTimeOfTheSearchAndNotItsWallTime(t *testing.T) {
 	g, _ := newGrader(t)
 	prepared := toolchain.Prepared{Folder: t.TempDir(), Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}}
 	for _, g.LocateTime = range []time.Duration{0, time.Hour} {
-		result := result.Result{Track: "isr", Cases: []result.CaseResult{{Verdict: result.WrongAnswer}}, Mistakes: []result.Claim{{ID: "never-shrinks"}}}
+		result := result.Result{
+			Submission: result.Submission{Track: "isr"},
+			Diagnosis:  result.Diagnosis{Mistakes: []result.Claim{{ID: "never-shrinks"}}},
+			Cases:      []result.CaseResult{{Verdict: result.WrongAnswer}},
+		}
 		r, began := &deadlineRunner{}, time.Now()
 		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
 		goal, _ := g.editGoal(t.Context(), result, lead{})
@@ -133,7 +144,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 		return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops\n")}, nil
 	}}
 	var log strings.Builder
-	result := result.Result{Track: "isr"}
+	result := result.Result{Submission: result.Submission{Track: "isr"}}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 	g.addEdits(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
@@ -200,7 +211,7 @@ func TestTheSearchForAnEditLeavesOutTheExam(t *testing.T) {
 	if g.Suite, err = grader.NewSuite(&exercise, parts); err != nil {
 		t.Fatal(err)
 	}
-	goal, _ := g.editGoal(t.Context(), result.Result{Track: "isr"}, lead{})
+	goal, _ := g.editGoal(t.Context(), result.Result{Submission: result.Submission{Track: "isr"}}, lead{})
 	count := map[string]int{}
 	for _, c := range goal.Cases {
 		count[c.Stage]++

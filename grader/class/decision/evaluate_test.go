@@ -150,7 +150,9 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 
 func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 	const resubmitted = "the files have changed"
-	earns80, failed := result.Result{Score: 8000}, result.Result{Verdict: result.JudgeError}
+	earns80, failed := result.Result{
+		Grade: result.Grade{Score: 8000},
+	}, result.Result{Grade: result.Grade{Verdict: result.JudgeError}}
 	for _, test := range []struct {
 		name     string
 		override Override

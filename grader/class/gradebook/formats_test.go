@@ -200,7 +200,7 @@ func TestARosterIsFilledAsBatchReadsIt(t *testing.T) {
 	const roster = "Name,Email,NetID,Role\nAnn,a@x.org,aa1,Student\nBo,b@x.org,bb2,Student\nCy,c@x.org,cc3,TA\n"
 	const want = "Name,Email,NetID,Role,score\n" +
 		"Ann,a@x.org,aa1,Student,80\nBo,b@x.org,bb2,Student,0\nCy,c@x.org,cc3,TA,\n"
-	ann := result.Result{ID: "aa1", Score: 8000, MaxScore: 10000}
+	ann := result.Result{Submission: result.Submission{ID: "aa1"}, Grade: result.Grade{Score: 8000, MaxScore: 10000}}
 	if got := fillWith(t, roster, Options{ZeroMissing: true}, ann); string(got.Text) != want {
 		t.Errorf("got %q, want %q", got.Text, want)
 	}

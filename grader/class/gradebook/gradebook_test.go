@@ -32,7 +32,10 @@ const (
 )
 
 func resultOf(id string, score result.Points) result.Result {
-	return result.Result{ID: id, Name: "name of " + id, Verdict: result.WrongAnswer, Score: score, MaxScore: 10000}
+	return result.Result{
+		Submission: result.Submission{ID: id, Name: "name of " + id},
+		Grade:      result.Grade{Verdict: result.WrongAnswer, Score: score, MaxScore: 10000},
+	}
 }
 
 func fill(t *testing.T, text, column string, scale bool, results ...result.Result) Filling {
@@ -71,12 +74,21 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 		{"the platform's id", canvasSheet, resultOf("501", 100), 3},
 		{"another id of the same student", canvasSheet, resultOf("s501", 100), 3},
 		{"the login", canvasSheet, resultOf("ADA", 100), 3},
-		{"an id before a login: the results of a class that GitHub named", canvasSheet, result.Result{ID: "emmy", Keys: []string{"emmy", "501"}, MaxScore: 10000, Score: 1}, 3},
+		{"an id before a login: the results of a class that GitHub named", canvasSheet, result.Result{
+			Submission: result.Submission{ID: "emmy", Keys: []string{"emmy", "501"}},
+			Grade:      result.Grade{MaxScore: 10000, Score: 1},
+		}, 3},
 		{"Moodle's participant", moodleSheet, resultOf("501", 100), 2},
-		{"the address, in any case", moodleSheet, result.Result{ID: "x", Email: "hilda@EXAMPLE.org", MaxScore: 10000, Score: 1}, 3},
-		{"never a name", moodleSheet, result.Result{ID: "x", Name: "Ada Lovelace", MaxScore: 10000}, 0},
+		{"the address, in any case", moodleSheet, result.Result{
+			Submission: result.Submission{ID: "x", Email: "hilda@EXAMPLE.org"},
+			Grade:      result.Grade{MaxScore: 10000, Score: 1},
+		}, 3},
+		{"never a name", moodleSheet, result.Result{
+			Submission: result.Submission{ID: "x", Name: "Ada Lovelace"},
+			Grade:      result.Grade{MaxScore: 10000},
+		}, 0},
 		{"a prefix of an id does not match", canvasSheet, resultOf("50", 100), 0},
-		{"an empty id does not match", canvasSheet, result.Result{MaxScore: 10000}, 0},
+		{"an empty id does not match", canvasSheet, result.Result{Grade: result.Grade{MaxScore: 10000}}, 0},
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
 		switch {
@@ -100,7 +112,10 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 // A judge error must not become a zero, text in a cell must not be overwritten, and Fill must
 // not choose between two submissions.
 func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
-	faulty := result.Result{ID: "501", Verdict: result.JudgeError, MaxScore: 10000}
+	faulty := result.Result{
+		Submission: result.Submission{ID: "501"},
+		Grade:      result.Grade{Verdict: result.JudgeError, MaxScore: 10000},
+	}
 	for _, test := range []struct {
 		why, wantWhy string
 		results      []result.Result

@@ -35,7 +35,10 @@ func TestPointsGoToTheRightRows(t *testing.T) {
 		{"Brightspace", "OrgDefinedId,Last Name,First Name,HW Points Grade <Numeric MaxPoints:100>\n#41,Birch,Bo,\n#77,Ash,Ann,\n", "41", "41-62 - Ann Ash - Mar 1, 2026 930 AM", []int{3}},
 	} {
 		t.Run(test.why, func(t *testing.T) {
-			filling := fill(t, test.sheet, "", false, result.Result{ID: test.id, Program: test.program, Score: 1, MaxScore: 10000})
+			filling := fill(t, test.sheet, "", false, result.Result{
+				Submission: result.Submission{ID: test.id, Program: test.program},
+				Grade:      result.Grade{Score: 1, MaxScore: 10000},
+			})
 			var lines []int
 			for _, one := range filling.Changes {
 				lines = append(lines, one.Line)
@@ -63,7 +66,9 @@ func TestAnUnreadableSheetIsRefusedWithTheCause(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(text))
 		if err == nil {
-			_, err = sheet.Fill([]result.Result{{ID: "5", Program: "Team A_5_assignsubmission_file"}}, "Arvosana", false)
+			_, err = sheet.Fill([]result.Result{{
+				Submission: result.Submission{ID: "5", Program: "Team A_5_assignsubmission_file"},
+			}}, "Arvosana", false)
 		}
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: the error is %v; want one with %q", text, err, want)

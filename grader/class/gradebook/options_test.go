@@ -22,7 +22,10 @@ func fillWith(t *testing.T, text string, options Options, results ...result.Resu
 }
 
 func fromMoodle(name, id string, score result.Points) result.Result {
-	return result.Result{ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file", Score: score, MaxScore: 10000}
+	return result.Result{
+		Submission: result.Submission{ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file"},
+		Grade:      result.Grade{Score: score, MaxScore: 10000},
+	}
 }
 
 // In each sheet, @ marks where the grade belongs.
@@ -69,7 +72,12 @@ func TestAnExactTitleWinsOverOneInAnotherCase(t *testing.T) {
 }
 
 func TestOverriddenPointsAreFilledAfterAJudgeError(t *testing.T) {
-	one := result.Result{ID: "7", Verdict: result.JudgeError, Score: 8500, MaxScore: 10000, GradedScore: new(result.Points), PointsSet: true}
+	one := result.Result{
+		Submission: result.Submission{ID: "7"},
+		Grade: result.Grade{
+			Verdict: result.JudgeError, Score: 8500, MaxScore: 10000, GradedScore: new(result.Points), PointsSet: true,
+		},
+	}
 	if got := string(fillWith(t, "ID,Grade\n7,\n", Options{}, one).Text); got != "ID,Grade\n7,85\n" {
 		t.Errorf("the sheet is %q; want 85", got)
 	}

@@ -106,7 +106,9 @@ func TestEqualPointsKeepTheirFormatting(t *testing.T) {
 // Some exports combine the rows of two sheets, which leaves id cells empty.
 func TestAnEmptyKeyMatchesNoStudent(t *testing.T) {
 	sheet := "ID,Email,Grade\n,ada@example.org,\n,emmy@example.org,\n"
-	filling := fill(t, sheet, "Grade", false, result.Result{Score: 100, MaxScore: 10000}, resultOf("x", 100))
+	filling := fill(t, sheet, "Grade", false, result.Result{
+		Grade: result.Grade{Score: 100, MaxScore: 10000},
+	}, resultOf("x", 100))
 	if len(filling.Changes) > 0 || !slices.Equal(filling.Missing, []string{"ada@example.org", "emmy@example.org"}) {
 		t.Errorf("changed %+v, missing %q; want nothing changed and both missing", filling.Changes, filling.Missing)
 	}

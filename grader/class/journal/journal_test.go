@@ -26,7 +26,12 @@ func openTestJournal(t *testing.T, path string) *Journal {
 }
 
 func testResult(id string, verdict result.Verdict) result.Result {
-	return result.Result{Schema: result.Schema, ID: id, Program: id + ".py", Verdict: verdict, Score: 4250, MaxScore: 10000, Mistakes: []result.Claim{}, Cases: []result.CaseResult{}}
+	return result.Result{
+		Submission: result.Submission{Schema: result.Schema, ID: id, Program: id + ".py"},
+		Grade:      result.Grade{Verdict: verdict, Score: 4250, MaxScore: 10000},
+		Diagnosis:  result.Diagnosis{Mistakes: []result.Claim{}},
+		Cases:      []result.CaseResult{},
+	}
 }
 
 // journalOf writes a journal of two lines and returns its path and text.

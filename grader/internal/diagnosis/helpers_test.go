@@ -88,7 +88,10 @@ func inputOf(t *testing.T, p program, budget int) Input {
 		in.Cases = append(in.Cases, graded)
 	}
 	in.Runs, _ = p.run(t.Context(), in.Cases, Settings{})
-	in.Scored = result.Result{Verdict: result.Accepted, Language: "Java"}
+	in.Scored = result.Result{
+		Submission: result.Submission{Language: "Java"},
+		Grade:      result.Grade{Verdict: result.Accepted},
+	}
 	if at := slices.IndexFunc(in.Runs, trial.IsFailure); at >= 0 {
 		in.Scored.Verdict = in.Runs[at].Verdict
 	}

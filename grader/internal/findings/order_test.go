@@ -26,18 +26,27 @@ func TestTheFirstFindingFailsTheEarliestIncompleteStage(t *testing.T) {
 		id   string
 	}{
 		{"a later rule that breaks earlier stages",
-			result.Result{Cases: []result.CaseResult{early}, Mistakes: []result.Claim{
-				{ID: "small", Stage: "6-high-watermark", FailsFrom: "6-high-watermark"},
-				{ID: "large", Stage: "7-min-isr", FailsFrom: "1-log"},
-			}}, Mistake, "large"},
+			result.Result{
+				Diagnosis: result.Diagnosis{
+					Mistakes: []result.Claim{
+						{ID: "small", Stage: "6-high-watermark", FailsFrom: "6-high-watermark"},
+						{ID: "large", Stage: "7-min-isr", FailsFrom: "1-log"},
+					},
+				},
+				Cases: []result.CaseResult{early},
+			}, Mistake, "large"},
 		{"a mistake before a later crash", result.Result{
+			Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "a", Stage: "2-fetch", FailsFrom: "1-log"}}},
 			Cases: []result.CaseResult{early,
-				late}, Mistakes: []result.Claim{{ID: "a", Stage: "2-fetch", FailsFrom: "1-log"}},
+				late},
 		}, Mistake, "a"},
 		{"an unknown fault before a later crash", result.Result{Cases: []result.CaseResult{early, late}}, Unexplained, ""},
 		{"an unknown fault before a later mistake", result.Result{
-			Cases: []result.CaseResult{early}, Mistakes: []result.Claim{{ID: "a", Stage: "5-rejoin",
-				FailsFrom: "5-rejoin"}},
+			Diagnosis: result.Diagnosis{
+				Mistakes: []result.Claim{{ID: "a", Stage: "5-rejoin",
+					FailsFrom: "5-rejoin"}},
+			},
+			Cases: []result.CaseResult{early},
 		}, Unexplained, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -50,7 +59,10 @@ func TestTheFirstFindingFailsTheEarliestIncompleteStage(t *testing.T) {
 }
 
 func TestUnwrittenStagesShareOneEntry(t *testing.T) {
-	r := result.Result{Verdict: result.WrongAnswer, NextStage: "3-shrink", NotBegun: []string{"5-rejoin", "7-min-isr"}}
+	r := result.Result{
+		Grade:     result.Grade{Verdict: result.WrongAnswer, NextStage: "3-shrink"},
+		Diagnosis: result.Diagnosis{NotBegun: []string{"5-rejoin", "7-min-isr"}},
+	}
 	r.Mistakes = []result.Claim{
 		{ID: "a", Title: "it shrinks", Stage: "3-shrink", Certain: true},
 		{ID: "b", Stage: "5-rejoin", NotBegun: "5-rejoin", Certain: true},
@@ -83,7 +95,10 @@ func TestAFaultOfOutputThatFailsMostCasesComesBeforeAWrongRule(t *testing.T) {
 		{"a debug print, and a crash in the first stage", crashed, result.DebugPrint, true, Crash},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := result.Result{Verdict: result.WrongAnswer, NextStage: "1-log", Cases: []result.CaseResult{test.first}}
+			r := result.Result{
+				Grade: result.Grade{Verdict: result.WrongAnswer, NextStage: "1-log"},
+				Cases: []result.CaseResult{test.first},
+			}
 			r.Mistakes = []result.Claim{{ID: "a", Stage: "7-min-isr", FailsFrom: "1-log"}}
 			r.Hints = result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch",
 				FailsMost: test.failsMost}}
@@ -107,7 +122,10 @@ func TestACrashThatMayHaveDamagedMemoryComesBeforeStrayOutput(t *testing.T) {
 		{"a wrong format", "C", result.HintFormat, true, Output},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := result.Result{Verdict: result.RunTimeError, NextStage: "2-fetch", Language: test.language}
+			r := result.Result{
+				Submission: result.Submission{Language: test.language},
+				Grade:      result.Grade{Verdict: result.RunTimeError, NextStage: "2-fetch"},
+			}
 			r.Cases = []result.CaseResult{{Stage: "2-fetch", Verdict: result.RunTimeError,
 				Evidence: &result.Evidence{}}}
 			r.Hints = result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch"}}
@@ -140,7 +158,7 @@ func TestWhichFindingMovesToTheFront(t *testing.T) {
 		{"the second is of a later stage", later, Finding{Stage: "6-high-watermark"}, "later"},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			b := builder{Result: result.Result{NextStage: "2-fetch"}}
+			b := builder{Result: result.Result{Grade: result.Grade{NextStage: "2-fetch"}}}
 			if got := b.withEarliestFirst([]Finding{test.first, test.second})[0].ID; got != test.want {
 				t.Errorf("got %q first, want %q", got, test.want)
 			}

@@ -15,7 +15,7 @@ func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 		{"kafka", "", "--track kafka --case 1-log/a",
 			"isrgrade check --track kafka --case 1-log/a leader.py"}, // a page of a class
 	} {
-		r := result.Result{Track: row.track, Command: row.command, Program: "leader.py"}
+		r := result.Result{Submission: result.Submission{Track: row.track, Command: row.command, Program: "leader.py"}}
 		if got := ReplayCommand(r, &result.Evidence{Replayed: row.replayed}); got != row.replay {
 			t.Errorf("%s, %q: the replay is %q, want %q", row.track, row.command, got, row.replay)
 		}
@@ -28,7 +28,7 @@ func TestReplayCommandNamesWhatTheStudentHas(t *testing.T) {
 		"code.7z/leader.c": "leader.c", "code.txz/leader.c": "leader.c",
 		"Makefile": ".", "code.zip/hw/Cargo.toml": "hw", "my leader.py": "'my leader.py'",
 	} {
-		r := result.Result{Program: "lovelaceada_12_345_upload", GradedFile: graded}
+		r := result.Result{Submission: result.Submission{Program: "lovelaceada_12_345_upload", GradedFile: graded}}
 		if got := ReplayCommand(r, &result.Evidence{Replayed: "--case a"}); got != "isrgrade check --case a "+want {
 			t.Errorf("%s: got %q, want it to name %s", graded, got, want)
 		}

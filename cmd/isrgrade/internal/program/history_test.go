@@ -32,10 +32,20 @@ func TestChanges(t *testing.T) {
 		{"some lost", map[string]bool{"a": false, "b": true}, ran(passed, failed), "1 more case passes now, and 1 case that passed fails (b)."},
 		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, result.TimeLimitExceeded), "4 cases that passed fail (a, b, …)."},
 		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false},
-			result.Result{Build: &result.Build{}}, "2 cases that passed fail: it no longer builds."},
-		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, "1 case that passed fails (a)."},
-		{"the last check had --all", map[string]bool{"a": false, "b": true}, result.Result{Cases: ran(failed).Cases, NotRunNames: []string{"b", "c"}}, ""},
-		{"it never compiled", map[string]bool{}, result.Result{Build: &result.Build{}}, ""},
+			result.Result{
+				Submission: result.Submission{Build: &result.Build{}},
+			}, "2 cases that passed fail: it no longer builds."},
+		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{
+			Grade: result.Grade{NotRunNames: []string{"b", "c"}},
+			Cases: ran(failed).Cases,
+		}, "1 case that passed fails (a)."},
+		{"the last check had --all", map[string]bool{"a": false, "b": true}, result.Result{
+			Grade: result.Grade{NotRunNames: []string{"b", "c"}},
+			Cases: ran(failed).Cases,
+		}, ""},
+		{"it never compiled", map[string]bool{}, result.Result{
+			Submission: result.Submission{Build: &result.Build{}},
+		}, ""},
 		{"a case that was not run before", map[string]bool{"a": true}, ran(passed, passed), ""},
 		{"the last check stopped early", map[string]bool{"a": false}, ran(passed, passed), "1 case that failed passes now."},
 		{"a case that is not run now", map[string]bool{"a": true, "b": true}, ran(passed), ""},
@@ -91,7 +101,7 @@ func TestALuckyPassThatIsLostIsNoStepBack(t *testing.T) {
 		{"all stages are written", "ABcDEF", "ABcDEf", "", "1 case that passed fails (f)."},
 	} {
 		before := map[string]bool{}
-		now := result.Result{Stages: []result.StageResult{{ID: "1"}, {ID: "2"}, {ID: "3"}}}
+		now := result.Result{Grade: result.Grade{Stages: []result.StageResult{{ID: "1"}, {ID: "2"}, {ID: "3"}}}}
 		now.NotBegun = strings.Fields(test.notBegun)
 		for i, letter := range []byte("abcdef") {
 			c := result.CaseResult{Name: string(letter), Stage: now.Stages[i/2].ID, Verdict: result.Accepted}
