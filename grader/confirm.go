@@ -187,7 +187,7 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 // then rerun even if it was not warm. If its result differs, the diagnosis is discarded, and the program is reported as flaky
 // unless the machine may be to blame.
 func (g *Grading) confirmExamples(ctx context.Context, e *diagnosis.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
-	for _, example := range d.AddTo(result.Result{}).Examples() {
+	for _, example := range d.Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
 		if err != nil {
 			return d, err

@@ -52,8 +52,8 @@ func (c Claim) Exact() bool { return c.Certain || c.Rivalled }
 func (c Claim) IsLikely() bool { return !c.Certain && !c.Proven }
 
 // SimulatedMistakes returns the mistakes that are not [Claim.ByEffect].
-func (r Result) SimulatedMistakes() []Claim {
-	return slices.DeleteFunc(slices.Clone(r.Mistakes), func(c Claim) bool { return c.ByEffect })
+func (d Diagnosis) SimulatedMistakes() []Claim {
+	return slices.DeleteFunc(slices.Clone(d.Mistakes), func(c Claim) bool { return c.ByEffect })
 }
 
 // StandsFor reports whether the claim only means that one of the given stages is not begun. It reports false

@@ -133,49 +133,49 @@ type Example struct {
 
 // Examples returns the example trace of each fault that has one. No fault and no trace occurs twice. If one mistake or
 // behavior breaks several rules, only the first of those rules is included. The order is not that of a report.
-func (r Result) Examples() []Example {
+func (d Diagnosis) Examples() []Example {
 	var all []Example
 	add := func(fault Fault, c *Counterexample) {
 		if c != nil && !slices.ContainsFunc(all, func(e Example) bool { return e.Of == fault || e.Trace == c.Trace }) {
 			all = append(all, Example{fault.Key(), c, fault})
 		}
 	}
-	if r.Step != nil {
-		add(Fault{Name: FaultStep}, r.Step.Counterexample)
+	if d.Step != nil {
+		add(Fault{Name: FaultStep}, d.Step.Counterexample)
 	}
-	for _, finding := range r.Findings {
+	for _, finding := range d.Findings {
 		add(Fault{Name: finding.ID}, finding.Counterexample)
 	}
 	var causes []string
-	for _, rule := range r.BrokenRules() {
+	for _, rule := range d.BrokenRules() {
 		if !slices.ContainsFunc(rule.Faults, func(key string) bool { return slices.Contains(causes, key) }) {
 			add(Fault{Rule: rule.ID}, rule.Counterexample)
 			causes = append(causes, rule.Faults...)
 		}
 	}
-	for _, claim := range r.Mistakes {
+	for _, claim := range d.Mistakes {
 		add(Fault{Name: claim.ID}, claim.Counterexample)
 	}
-	for i, behavior := range r.Behavior {
+	for i, behavior := range d.Behavior {
 		add(Fault{Behavior: i + 1}, behavior.Counterexample)
 	}
-	if r.Remaining != nil {
-		add(Fault{Name: FaultUnexplained}, r.Remaining.Counterexample)
+	if d.Remaining != nil {
+		add(Fault{Name: FaultUnexplained}, d.Remaining.Counterexample)
 	}
-	if r.Counterexample != nil {
-		add(r.counterexampleFault(), r.Counterexample)
+	if d.Counterexample != nil {
+		add(d.counterexampleFault(), d.Counterexample)
 	}
 	return all
 }
 
-// counterexampleFault returns the fault that r.Counterexample shows.
-func (r Result) counterexampleFault() Fault {
-	switch c := r.Counterexample; {
+// counterexampleFault returns the fault that d.Counterexample shows.
+func (d Diagnosis) counterexampleFault() Fault {
+	switch c := d.Counterexample; {
 	case c.Mistake != "":
 		return Fault{Name: c.Mistake}
-	case len(r.Mistakes) > 0 && r.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(r.Mistakes) == 1 && r.Mistakes[0].Exact()):
-		return Fault{Name: r.Mistakes[0].ID} // earlier releases did not always set c.Mistake
-	case len(r.Behavior) == 1:
+	case len(d.Mistakes) > 0 && d.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(d.Mistakes) == 1 && d.Mistakes[0].Exact()):
+		return Fault{Name: d.Mistakes[0].ID} // earlier releases did not always set c.Mistake
+	case len(d.Behavior) == 1:
 		return Fault{Behavior: 1}
 	case c.Verdict == RunTimeError:
 		return Fault{Name: FaultCrash}

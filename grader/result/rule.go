@@ -34,8 +34,8 @@ const (
 func (r Rule) Key() string { return Fault{Rule: r.ID}.Key() }
 
 // BrokenRules returns the broken rules in the order of their stages.
-func (r Result) BrokenRules() []Rule {
-	broken := slices.DeleteFunc(slices.Clone(r.Rules), func(rule Rule) bool { return rule.State != RuleBroken })
+func (d Diagnosis) BrokenRules() []Rule {
+	broken := slices.DeleteFunc(slices.Clone(d.Rules), func(rule Rule) bool { return rule.State != RuleBroken })
 	slices.SortStableFunc(broken, func(a, b Rule) int { return cmp.Compare(a.Stage, b.Stage) })
 	return broken
 }

@@ -71,7 +71,7 @@ func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, programOf(rulesWith("never-shrinks")))
 	e := explanation{coverage: byMistakes, named: hypothesisOf("no-second-branch", "never-shrinks")}
-	e.claims = []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
+	e.Mistakes = []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
 	claims, err := p.claimsWithTraces(t.Context(), e)
 	if err != nil {
 		t.Fatal(err)
@@ -87,7 +87,7 @@ func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, func(trace *cases.Trace) []string { return replaced(programOf(rulesWith())(trace), `ISR=\d+,`, "ISR=") })
 	e := explanation{named: hypothesisOf("leader-removable")}
-	e.claims = []result.Claim{{ID: "leader-removable"}}
+	e.Mistakes = []result.Claim{{ID: "leader-removable"}}
 	claims, err := p.claimsWithTraces(t.Context(), e)
 	if err != nil || claims[0].IsShown() {
 		t.Errorf("shown by %+v, error %v", claims[0].Counterexample, err)
@@ -160,9 +160,9 @@ func TestABrokenRuleIsGoneOnlyIfItsTraceKeepsIt(t *testing.T) {
 func TestADirectTestRefutesAGuessAboutTheSameRule(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, programOf(rulesWith("shrink-at-limit")))
-	e := explanation{named: hypothesisOf("late-by-half-more"), claims: []result.Claim{{ID: "late-by-half-more"}}}
+	e := explanation{named: hypothesisOf("late-by-half-more"), Diagnosis: naming([]result.Claim{{ID: "late-by-half-more"}})}
 	e, err := p.withTestedMistakes(t.Context(), e)
-	if got := ids(e.claims); err != nil || !slices.Equal(got, []string{"shrink-at-limit"}) {
+	if got := ids(e.Mistakes); err != nil || !slices.Equal(got, []string{"shrink-at-limit"}) {
 		t.Errorf("named %v, error %v; want shrink-at-limit alone", got, err)
 	}
 }

@@ -19,7 +19,7 @@ func (s *subject) withCauses(ctx context.Context, rules []result.Rule, e explana
 	rules = slices.Clone(rules)
 	var keys []string
 	var mutations mistakesearch.Hypothesis
-	for _, claim := range lists.Filter(e.claims, result.Claim.IsShown) {
+	for _, claim := range lists.Filter(e.Mistakes, result.Claim.IsShown) {
 		keys, mutations = append(keys, claim.ID), append(mutations, s.mutationOf(claim))
 	}
 	for i, edit := range e.edits {

@@ -16,7 +16,7 @@ import (
 // the named mistake, such failures can occur on any trace that triggers it. They are too rare for a few dozen experiments to
 // find, so the experiments could confirm a false condition.
 func (e explanation) hasLikelyMistake() bool {
-	return slices.ContainsFunc(e.claims, func(claim result.Claim) bool { return claim.IsShown() && !claim.Certain })
+	return slices.ContainsFunc(e.Mistakes, func(claim result.Claim) bool { return claim.IsShown() && !claim.Certain })
 }
 
 // findCondition looks for a [result.Condition] on the input, such as "a broker id is large", that all unexplained

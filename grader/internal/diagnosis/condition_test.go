@@ -67,7 +67,7 @@ func TestNoConditionIsClaimedBesideALikelyMistake(t *testing.T) {
 	p := newSubject(inputOf(t, programOf(wrongWhen(rulesWith("hw-decreases"), largeID)), 100))
 	for certain, want := range map[bool]bool{true: true, false: false} {
 		e := explanation{named: hypothesisOf("hw-decreases")}
-		e.claims = []result.Claim{{ID: "hw-decreases", Shown: new(true), Certain: certain}}
+		e.Mistakes = []result.Claim{{ID: "hw-decreases", Shown: new(true), Certain: certain}}
 		if got, err := p.findCondition(t.Context(), e, p.runs, sizeFault{}); err != nil || (got != nil) != want {
 			t.Errorf("beside a mistake with certain = %t, found %+v, %v", certain, got, err)
 		}

@@ -12,7 +12,7 @@ import (
 // markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage
 // if it is the same trace.
 func (s *subject) markDecidingNotes(f *findings) error {
-	for _, claim := range f.claims {
+	for _, claim := range f.Mistakes {
 		if claim.Counterexample == nil || s.Engine().Find(claim.ID) < 0 {
 			continue
 		}
@@ -23,8 +23,8 @@ func (s *subject) markDecidingNotes(f *findings) error {
 		mutant := s.exercise.NewSimulator(reference.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Variant})
 		step := actingStep(c.Trace, claim.Counterexample, mutant)
 		markNote(claim.Counterexample, step)
-		if f.step != nil && f.step.Counterexample != nil && f.step.Counterexample.Trace == claim.Counterexample.Trace {
-			markNote(f.step.Counterexample, step)
+		if f.Step != nil && f.Step.Counterexample != nil && f.Step.Counterexample.Trace == claim.Counterexample.Trace {
+			markNote(f.Step.Counterexample, step)
 		}
 	}
 	return nil

@@ -7,25 +7,12 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Diagnosis is what further runs revealed about a program. Its exported fields are those of [result.Result].
+// Diagnosis is what further runs revealed about a program: that group of a [result.Result], and the few changes to the
+// rest of it.
 type Diagnosis struct {
-	Mistakes          []result.Claim
-	Rules             []result.Rule
-	Behavior          []result.Behavior
-	Findings          []result.Finding
-	TooLarge          []string
+	result.Diagnosis  // without the Hints, which [Diagnosis.AddTo] revises
 	LastFindingIsGone bool
-	NotBegun          []string
-	PrintsTheSame     [][]string
-	Likeness          []string
-	Explained         *result.Explained
-	FailsWhen         *result.Condition
-	Remaining         *result.Residual
-	Step              *result.Step
-	Counterexample    *result.Counterexample
-	Crash             *result.Crash
 	Flaky             *result.Flaky
-	EndedByClock      bool
 	Error             string // an error that ended the diagnosis; the score is valid all the same
 	// Tolerance has the faults of output that the examples overlook. PassedWithTolerance names the cases that
 	// pass without them. Neither is part of a result.
@@ -42,24 +29,11 @@ type Diagnosis struct {
 
 // AddTo returns a copy of r, a result that is already scored, with the findings of the diagnosis filled in.
 func (d Diagnosis) AddTo(r result.Result) result.Result {
-	r.Mistakes = append([]result.Claim{}, d.Mistakes...)
-	r.Rules = d.Rules
-	r.Behavior = d.Behavior
-	r.NotBegun = d.NotBegun
-	r.PrintsTheSame = d.PrintsTheSame
-	r.Likeness = d.Likeness
-	r.Explained = d.Explained
-	r.FailsWhen = d.FailsWhen
-	r.Remaining = d.Remaining
-	r.Step = d.Step
-	r.Counterexample = d.Counterexample
+	hints := d.revise(r.Hints)
+	r.Diagnosis = d.Diagnosis
+	r.Hints = hints
 	r.Flaky = d.Flaky
-	r.EndedByClock = d.EndedByClock
-	r.Findings = d.Findings
-	r.TooLarge = d.TooLarge
 	r.LastFindingIsGone = d.LastFindingIsGone
-	r.Crash = d.Crash
-	r.Hints = d.revise(r.Hints)
 	if d.Error != "" {
 		r.Error = d.Error
 	}

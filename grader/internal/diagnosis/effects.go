@@ -18,7 +18,7 @@ import (
 // agree.
 func (s *subject) nameEffects(ctx context.Context, f *findings) error {
 	effects := s.openEffects(f.explanation)
-	passesAll := s.passed() && s.coversAllRules() && f.counterexample == nil
+	passesAll := s.passed() && s.coversAllRules() && f.Counterexample == nil
 	if len(effects) == 0 || passesAll || f.absentHeader != nil || !s.begin(ctx, "effects") {
 		return nil
 	}
@@ -44,10 +44,10 @@ func (s *subject) openEffects(e explanation) []gen.Effect {
 	if !s.canTest() || e.coverage.endsSearch() {
 		return nil
 	}
-	isComplete := e.coverage == byMistakes && len(s.shownMistakes(e)) == len(e.claims)
+	isComplete := e.coverage == byMistakes && len(s.shownMistakes(e)) == len(e.Mistakes)
 	return lists.Filter(s.exercise.Judge.Effects, func(effect gen.Effect) bool {
 		if at := e.indexOf(effect.ID); at >= 0 {
-			return !e.claims[at].Certain || !s.hasExampleOf(e.claims[at], effect)
+			return !e.Mistakes[at].Certain || !s.hasExampleOf(e.Mistakes[at], effect)
 		}
 		mistake, found := s.exercise.Named(effect.ID) // a dialect may allow the mistake
 		return found && !isComplete && s.exercise.StageIndex(mistake.Stage) <= s.lastStage()
@@ -120,7 +120,7 @@ func (s *subject) formOf(e explanation, effect gen.Effect, trace *cases.Trace) i
 	for i, edit := range e.edits {
 		alone := mistakesearch.Hypothesis{edit}
 		isNeeded := s.modelShows(e.named, effect, trace) && !s.modelShows(e.named.Except(alone), effect, trace)
-		if e.behaviors[i].Rule == effect.EditedRule && (isNeeded || s.modelShows(alone, effect, trace)) {
+		if e.Behavior[i].Rule == effect.EditedRule && (isNeeded || s.modelShows(alone, effect, trace)) {
 			return i
 		}
 	}
@@ -168,20 +168,20 @@ func (s *subject) addEffect(f *findings, effect gen.Effect, run *trial.Run) {
 		claim := claimOf(mistake, 0)
 		claim.ByEffect = true
 		claim.Fields = example.Field
-		f.claims = append(f.claims, claim)
-		f.likeness = slices.DeleteFunc(f.likeness, func(id string) bool { return id == effect.ID })
+		f.Mistakes = append(f.Mistakes, claim)
+		f.Likeness = slices.DeleteFunc(f.Likeness, func(id string) bool { return id == effect.ID })
 		if at := s.formOf(f.explanation, effect, run.Trace); at >= 0 {
-			f.behaviors[at].Mistake = effect.ID
+			f.Behavior[at].Mistake = effect.ID
 		}
 	}
-	claim := &f.claims[f.indexOf(effect.ID)]
+	claim := &f.Mistakes[f.indexOf(effect.ID)]
 	claim.Proven = true
 	if !s.hasExampleOf(*claim, effect) {
 		setTrace(claim, example)
 	}
-	for i, rule := range f.rules {
+	for i, rule := range f.Rules {
 		if rule.State == result.RuleBroken && rule.Faults == nil && slices.Contains(effect.Rules, rule.ID) {
-			f.rules[i].Faults = []string{effect.ID}
+			f.Rules[i].Faults = []string{effect.ID}
 		}
 	}
 }

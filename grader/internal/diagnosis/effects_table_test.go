@@ -19,6 +19,8 @@ func rejoiningEarly(t *testing.T) (*subject, gen.Effect) {
 }
 
 func TestWhenAProgramIsTestedForEffects(t *testing.T) {
+	var withExample findings
+	withExample.Counterexample = &result.Counterexample{}
 	for _, test := range []struct {
 		situation          string
 		passes, isSelected bool
@@ -27,7 +29,7 @@ func TestWhenAProgramIsTestedForEffects(t *testing.T) {
 	}{
 		{"it fails a case", false, false, findings{}, true},
 		{"it passes every case and every unscored trace", true, false, findings{}, false},
-		{"it fails only an unscored trace", true, false, findings{counterexample: &result.Counterexample{}}, true},
+		{"it fails only an unscored trace", true, false, withExample, true},
 		{"it passes a selection of the cases", true, true, findings{}, true},
 		{"it fails where a header line is absent", false, false, findings{absentHeader: &result.Hint{}}, false},
 	} {
@@ -40,7 +42,7 @@ func TestWhenAProgramIsTestedForEffects(t *testing.T) {
 			if err := s.nameEffects(t.Context(), &test.known); err != nil {
 				t.Fatal(err)
 			}
-			if named := ids(test.known.claims); slices.Contains(named, effect.ID) != test.want {
+			if named := ids(test.known.Mistakes); slices.Contains(named, effect.ID) != test.want {
 				t.Errorf("the mistakes are %v", named)
 			}
 		})
@@ -62,11 +64,11 @@ func TestWhenAnEffectMayAddToANameOrItsExample(t *testing.T) {
 	}{
 		{"nothing is named", explanation{}, 7, true},
 		{"its stage is not graded", explanation{}, 4, false},
-		{"it is certain, with an example of the ISR", explanation{claims: named(true, "ISR")}, 7, false},
-		{"it is certain, with an example of the HW", explanation{claims: named(true, "HW")}, 7, true},
-		{"it is only likely", explanation{claims: named(false, "ISR")}, 7, true},
-		{"another mistake explains all", explanation{coverage: byMistakes, claims: []result.Claim{other}}, 7, false},
-		{"that mistake has no example", explanation{coverage: byMistakes, claims: []result.Claim{notShown}}, 7, true},
+		{"it is certain, with an example of the ISR", explanation{Diagnosis: naming(named(true, "ISR"))}, 7, false},
+		{"it is certain, with an example of the HW", explanation{Diagnosis: naming(named(true, "HW"))}, 7, true},
+		{"it is only likely", explanation{Diagnosis: naming(named(false, "ISR"))}, 7, true},
+		{"another mistake explains all", explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{other})}, 7, false},
+		{"that mistake has no example", explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{notShown})}, 7, true},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)
@@ -147,9 +149,10 @@ func TestWhichRulesAnEffectExplains(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			f := findings{rules: []result.Rule{test.rule}}
+			var f findings
+			f.Rules = []result.Rule{test.rule}
 			s.addEffect(&f, effect, run)
-			if got := f.rules[0].Faults; !slices.Equal(got, test.want) {
+			if got := f.Rules[0].Faults; !slices.Equal(got, test.want) {
 				t.Errorf("got the faults %q, want %q", got, test.want)
 			}
 		})
@@ -173,7 +176,8 @@ func TestWhenAnExactDescriptionIsTheCauseOfAnEffect(t *testing.T) {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)
 			trace := effect.Traces(&s.exercise.Track)[0]
-			e := explanation{coverage: test.coverage, behaviors: []result.Behavior{{Rule: test.rule}}}
+			e := explanation{coverage: test.coverage}
+			e.Behavior = []result.Behavior{{Rule: test.rule}}
 			e.named, e.edits = hypothesisOf(test.named...), hypothesisOf(test.named[0])
 			isForm, isSymptom := s.formOf(e, effect, trace) == 0, s.isSymptom(e, effect, trace)
 			if isForm != test.isForm || isSymptom != test.isSymptom {
@@ -182,3 +186,5 @@ func TestWhenAnExactDescriptionIsTheCauseOfAnEffect(t *testing.T) {
 		})
 	}
 }
+
+func naming(claims []result.Claim) result.Diagnosis { return result.Diagnosis{Mistakes: claims} }

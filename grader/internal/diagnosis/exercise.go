@@ -60,7 +60,7 @@ func (x *Exercise) ClosestMistakes(runs []trial.Run) mistakesearch.ScoredHypothe
 // Exposes reports whether a program with these mistakes, and no other, fails a trace.
 func (x *Exercise) Exposes(trace *cases.Trace, mistakes []result.Claim) bool {
 	var hypothesis mistakesearch.Hypothesis
-	for _, claim := range (result.Result{Diagnosis: result.Diagnosis{Mistakes: mistakes}}).SimulatedMistakes() {
+	for _, claim := range (result.Diagnosis{Mistakes: mistakes}).SimulatedMistakes() {
 		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant})
 	}
 	right := slices.Clone(x.Engine().Lines(nil, trace))

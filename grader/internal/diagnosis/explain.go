@@ -35,7 +35,7 @@ func Explain(ctx context.Context, in Input) (Diagnosis, error) { return newSubje
 func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
 	var f findings
 	err := s.diagnose(ctx, &f)
-	f.claims = list.MistakesInOrder(f.diagnosis().AddTo(s.Scored))
+	f.Mistakes = list.MistakesInOrder(f.diagnosis().AddTo(s.Scored))
 	d := f.diagnosis()
 	// The top-level counterexample is the trace of the first fault, unless it shows a crash that no other trace shows.
 	if d.Counterexample == nil || d.Counterexample.Verdict != result.RunTimeError {

@@ -34,24 +34,19 @@ func (c coverage) endsSearch() bool {
 // An explanation says what explains a program's failures, and lists its named faults. A named fault is a mutation of
 // the reference: a mistake of the catalogue, or an edit of a rule.
 type explanation struct {
+	result.Diagnosis // the faults as a report describes them
+
 	coverage  coverage
 	named     mistakesearch.Hypothesis // all mutations that the search has found
-	edits     mistakesearch.Hypothesis // for each element of behaviors, the edit that it describes
+	edits     mistakesearch.Hypothesis // for each element of Behavior, the edit that it describes
 	wrongRuns []trial.Run              // the runs with a wrong answer, up to the end of the search, that a student may see
-
-	// These describe the faults for the report; see [findings.diagnosis].
-	claims             []result.Claim
-	behaviors          []result.Behavior
-	notBegun, likeness []string
-	printsTheSame      [][]string
-	reproduced         *result.Explained
 }
 
 // shownFaults returns e.named without the mistakes for which no example trace was found. The report omits those
 // mistakes, so later analyses must not treat a failure as explained by them.
 func (s *subject) shownFaults(e explanation) mistakesearch.Hypothesis {
 	named := e.named
-	for _, claim := range e.claims {
+	for _, claim := range e.Mistakes {
 		if !claim.IsShown() {
 			named = named.Except(mistakesearch.Hypothesis{s.mutationOf(claim)})
 		}
@@ -68,7 +63,7 @@ func (s *subject) newExplanation(verdict mistakesearch.Verdict, account *mistake
 		for i, edits := range account.Changes {
 			behavior := s.newBehavior(edits, account.NotBegun)
 			behavior.FailsFrom = s.failsFrom(account.Edits[i])
-			e.behaviors = append(e.behaviors, behavior)
+			e.Behavior = append(e.Behavior, behavior)
 		}
 	} else if verdict.Certain {
 		e.coverage = byMistakes
@@ -86,22 +81,22 @@ func (s *subject) newExplanation(verdict mistakesearch.Verdict, account *mistake
 // withClaims returns e with the mistakes that the verdict names, one [result.Claim] each.
 func (s *subject) withClaims(e explanation, verdict mistakesearch.Verdict, runs []trial.Run) explanation {
 	summary := s.Engine().Summarize(verdict)
-	e.notBegun, e.printsTheSame, e.likeness = summary.NotBegun, summary.Same, summary.Likeness
+	e.NotBegun, e.PrintsTheSame, e.Likeness = summary.NotBegun, summary.Same, summary.Likeness
 	if !verdict.Certain {
-		e.notBegun = slices.DeleteFunc(e.notBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
+		e.NotBegun = slices.DeleteFunc(e.NotBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
 	}
-	if len(e.behaviors) == 1 && e.behaviors[0].NotBegun != "" {
-		e.notBegun = []string{e.behaviors[0].NotBegun}
+	if len(e.Behavior) == 1 && e.Behavior[0].NotBegun != "" {
+		e.NotBegun = []string{e.Behavior[0].NotBegun}
 	}
 	for _, mutation := range summary.Mistakes {
 		claim := s.newClaim(mutation, verdict.Certain, runs)
 		if summary.Rivalled.Has(mutation.Entry) { // other mistakes give the same output
 			claim.Certain, claim.Rivalled = false, true
 		}
-		e.claims = append(e.claims, claim)
+		e.Mistakes = append(e.Mistakes, claim)
 	}
 	if len(verdict.Named) > 0 && !e.coverage.isExact() {
-		e.reproduced = s.explainedBy(verdict.Named, runs)
+		e.Explained = s.explainedBy(verdict.Named, runs)
 	}
 	return e
 }
@@ -144,7 +139,7 @@ func claimOf(mistake reference.Metadata, variant int) result.Claim {
 
 // shownMistakes returns the mutations of the mistakes that have an example.
 func (s *subject) shownMistakes(e explanation) (shown mistakesearch.Hypothesis) {
-	for _, claim := range e.claims {
+	for _, claim := range e.Mistakes {
 		if claim.IsShown() && !claim.ByEffect {
 			shown = shown.With(s.mutationOf(claim))
 		}

@@ -29,11 +29,11 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 			hypothesis = hypothesis.With(mistakesearch.Mutation{Entry: engine.Find(id)})
 		}
 		found := suite.withClaims(explanation{}, mistakesearch.Verdict{Named: hypothesis, Certain: true}, nil)
-		named := ids(found.claims)
+		named := ids(found.Mistakes)
 		slices.Sort(named)
 		slices.Sort(row.named)
-		if !slices.Equal(named, row.named) || !slices.Equal(found.notBegun, row.notBegun) {
-			t.Errorf("%v: named %v, not begun %v; want %v, %v: %s", row.found, named, found.notBegun, row.named, row.notBegun, row.why)
+		if !slices.Equal(named, row.named) || !slices.Equal(found.NotBegun, row.notBegun) {
+			t.Errorf("%v: named %v, not begun %v; want %v, %v: %s", row.found, named, found.NotBegun, row.named, row.notBegun, row.why)
 		}
 	}
 }
@@ -45,8 +45,8 @@ func TestLikenessListsNoMissingStage(t *testing.T) {
 	engine := suite.Engine()
 	like := mistakesearch.Hypothesis{{Entry: engine.Find("2-fetch")}, {Entry: engine.Find("shrink-at-limit")}}
 	found := suite.withClaims(explanation{}, mistakesearch.Verdict{Likeness: like}, nil)
-	if want := []string{"shrink-at-limit"}; !slices.Equal(found.likeness, want) {
-		t.Errorf("Likeness = %v, want %v", found.likeness, want)
+	if want := []string{"shrink-at-limit"}; !slices.Equal(found.Likeness, want) {
+		t.Errorf("Likeness = %v, want %v", found.Likeness, want)
 	}
 }
 
@@ -63,10 +63,10 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 		{hypothesisOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a larger hypothesis is not an alternative"},
 	} {
 		found := suite.withClaims(explanation{}, mistakesearch.Verdict{Named: named, Certain: true, Same: []mistakesearch.Hypothesis{row.same}}, nil)
-		if len(found.claims) != len(named) {
-			t.Fatalf("named %v", ids(found.claims))
+		if len(found.Mistakes) != len(named) {
+			t.Fatalf("named %v", ids(found.Mistakes))
 		}
-		for _, claim := range found.claims {
+		for _, claim := range found.Mistakes {
 			if want := claim.ID == row.ambiguous; claim.Rivalled != want || claim.Certain == want {
 				t.Errorf("%s: certain %v, ambiguous %v; %s", claim.ID, claim.Certain, claim.Rivalled, row.why)
 			}

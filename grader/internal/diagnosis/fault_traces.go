@@ -17,14 +17,14 @@ import (
 // faults, confirms them by running the program, and reduces them. It uses nothing that derives from a hidden case, so
 // students may see its traces. They are also fair: they depend on nothing that the exercise leaves unspecified.
 func (s *subject) withFaultTraces(ctx context.Context, e explanation) (_ explanation, err error) {
-	if len(e.claims)+len(e.edits) == 0 || !s.begin(ctx, "traces of faults") {
+	if len(e.Mistakes)+len(e.edits) == 0 || !s.begin(ctx, "traces of faults") {
 		return e, nil
 	}
 	s.Tell("looking for the smallest trace")
-	if e.claims, err = s.claimsWithTraces(ctx, e); err != nil {
+	if e.Mistakes, err = s.claimsWithTraces(ctx, e); err != nil {
 		return e, err
 	}
-	e.behaviors, err = s.behaviorsWithTraces(ctx, e)
+	e.Behavior, err = s.behaviorsWithTraces(ctx, e)
 	return e, err
 }
 
@@ -43,23 +43,23 @@ func (s *subject) mutationOf(claim result.Claim) mistakesearch.Mutation {
 	return mistakesearch.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Variant}
 }
 
-// claimsWithTraces looks for a trace that shows each of e.claims in the program. It returns the claims, those with a
+// claimsWithTraces looks for a trace that shows each of e.Mistakes in the program. It returns the claims, those with a
 // trace first.
 func (s *subject) claimsWithTraces(ctx context.Context, e explanation) ([]result.Claim, error) {
 	var shown, others []result.Claim
-	for _, claim := range e.claims {
+	for _, claim := range e.Mistakes {
 		example, err := s.Engine().Example(ctx, s.mutationOf(claim))
 		if err != nil {
-			return e.claims, err
+			return e.Mistakes, err
 		}
 		claim.Fields = strings.Join(s.wrongFields(s.mutationOf(claim), example.Trace), ",")
 		trace, err := s.find(ctx, e, s.isolate(e.named, s.mutationOf(claim)), example)
 		if err != nil {
-			return e.claims, err
+			return e.Mistakes, err
 		}
 		if trace != nil && !e.coverage.isExact() {
 			if trace, err = s.confirmCause(ctx, s.mutationOf(claim), trace); err != nil {
-				return e.claims, err
+				return e.Mistakes, err
 			}
 		}
 		setTrace(&claim, trace)
@@ -128,10 +128,10 @@ func setTrace(c *result.Claim, trace *result.Counterexample) {
 	}
 }
 
-// behaviorsWithTraces returns e.behaviors, each with a Counterexample. It prefers a trace that triggers the behavior's
+// behaviorsWithTraces returns e.Behavior, each with a Counterexample. It prefers a trace that triggers the behavior's
 // edit and no other named fault. If it finds none, it takes one on which the edit at least changes the output.
 func (s *subject) behaviorsWithTraces(ctx context.Context, e explanation) ([]result.Behavior, error) {
-	behaviors := slices.Clone(e.behaviors)
+	behaviors := slices.Clone(e.Behavior)
 	for i, edit := range e.edits {
 		trace, err := s.find(ctx, e, s.isolate(e.named, edit), mistakesearch.Example{})
 		if trace == nil && err == nil {

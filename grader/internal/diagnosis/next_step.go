@@ -13,46 +13,46 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// findNextStep returns the stage that an unfinished program needs next, or nil. It also returns e, revised to agree with it.
+// withNextStep returns e with the stage that an unfinished program needs next, and revised to agree with it.
 //
 // Students write a program stage by stage, so a list of all that is missing would not help. The step is the earliest
 // failing stage, with a trace that needs no later rule. An unwritten stage or rule is simulated like a mistake, by a
 // mutation that leaves it out; the field Unwritten of that mutation's entry is the id of the stage.
-func (s *subject) findNextStep(ctx context.Context, e explanation, hasIOError bool, runs []trial.Run) (*result.Step, explanation, error) {
+func (s *subject) withNextStep(ctx context.Context, e explanation, hasIOError bool, runs []trial.Run) (explanation, error) {
 	runs = lists.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
 	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, hasIOError, firstFailed, runs) {
-		return nil, e, nil
+		return e, nil
 	}
-	if len(e.notBegun) == 1 && mostLackTrace(e.claims) {
+	if len(e.NotBegun) == 1 && mostLackTrace(e.Mistakes) {
 		// Most of the named mistakes match the output only by coincidence, so the stage that seems not begun probably does too.
-		e.notBegun = nil
+		e.NotBegun = nil
 	}
 	isEarlier := func(stage string) bool { return s.exercise.StageIndex(stage) < firstFailed }
-	if s.IsSubset && slices.ContainsFunc(e.notBegun, isEarlier) {
+	if s.IsSubset && slices.ContainsFunc(e.NotBegun, isEarlier) {
 		// The stage to write next is not among the chosen cases, and the rule of a later stage would not fix them.
-		return nil, e, nil
+		return e, nil
 	}
 	stage := s.exercise.Stages[firstFailed]
 	trace, run, err := s.stepTrace(ctx, e, stage.ID, runs)
-	step := &result.Step{Stage: stage.ID, Title: stage.Title, Rule: s.translate(stage.Rule), Counterexample: trace}
+	e.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: s.translate(stage.Rule), Counterexample: trace}
 	if run == nil || err != nil {
-		return step, e, err
+		return e, err
 	}
 	// If the trace of the next stage also shows a named fault, use it for that fault too, so that the report does not show two
 	// traces for the same problem.
-	e.claims, e.behaviors = slices.Clone(e.claims), slices.Clone(e.behaviors)
-	for i := range e.claims {
-		if isolation := s.isolate(e.named, s.mutationOf(e.claims[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			setTrace(&e.claims[i], trace)
+	e.Mistakes, e.Behavior = slices.Clone(e.Mistakes), slices.Clone(e.Behavior)
+	for i := range e.Mistakes {
+		if isolation := s.isolate(e.named, s.mutationOf(e.Mistakes[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
+			setTrace(&e.Mistakes[i], trace)
 		}
 	}
 	for i, edit := range e.edits {
 		if isolation := s.isolate(e.named, edit); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			e.behaviors[i].Counterexample = trace
+			e.Behavior[i].Counterexample = trace
 		}
 	}
-	return step, e, nil
+	return e, nil
 }
 
 // A program without a diagnosis counts as unfinished if, from its first failing stage on, it fails more than
@@ -62,18 +62,18 @@ const unfinishedPercent = 90
 // isUnfinished reports whether a program lacks whole stages or is far from right, rather than being complete
 // with a small fault. firstFailed is the index of the earliest stage that fails.
 func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, runs []trial.Run) bool {
-	notBegun := func(stage int) bool { return slices.Contains(e.notBegun, s.exercise.Stages[stage].ID) }
+	notBegun := func(stage int) bool { return slices.Contains(e.NotBegun, s.exercise.Stages[stage].ID) }
 	last := len(s.exercise.Stages) - 1
 	switch {
-	case len(e.notBegun) > 1,
+	case len(e.NotBegun) > 1,
 		firstFailed >= last-1 && notBegun(last), // only the last two stages fail, and the last is missing
 		notBegun(firstFailed) && !s.implementsLaterStage(e.named, firstFailed, runs),
 		notBegun(firstFailed) && !e.describesMissing(s.exercise.Stages[firstFailed].ID),
-		mostLackTrace(e.claims),
+		mostLackTrace(e.Mistakes),
 		firstFailed == 0 && !slices.ContainsFunc(s.runs, printsOrFails) && !s.IsSubset:
 		return true
 	}
-	hasShownMistake := slices.ContainsFunc(e.claims, func(c result.Claim) bool { return c.IsShown() && c.NotBegun == "" })
+	hasShownMistake := slices.ContainsFunc(e.Mistakes, func(c result.Claim) bool { return c.IsShown() && c.NotBegun == "" })
 	hasOtherCause := e.coverage.isExact() || hasShownMistake || hasIOError || slices.ContainsFunc(runs, trial.TimedOut)
 	if hasOtherCause || s.IsSubset || s.FailFast {
 		return false
@@ -84,8 +84,8 @@ func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, 
 
 // describesMissing reports whether a named fault says that a stage is not begun.
 func (e explanation) describesMissing(stage string) bool {
-	return slices.ContainsFunc(e.claims, func(c result.Claim) bool { return c.NotBegun == stage }) ||
-		slices.ContainsFunc(e.behaviors, func(b result.Behavior) bool { return b.NotBegun == stage })
+	return slices.ContainsFunc(e.Mistakes, func(c result.Claim) bool { return c.NotBegun == stage }) ||
+		slices.ContainsFunc(e.Behavior, func(b result.Behavior) bool { return b.NotBegun == stage })
 }
 
 func printsOrFails(r trial.Run) bool {
@@ -121,7 +121,7 @@ func (s *subject) implementsLaterStage(named mistakesearch.Hypothesis, current i
 // stepTrace returns a trace for a stage, or nil, and the program's run on it if the trace is new. It prefers the
 // trace of a mistake in that stage if the diagnosis is exact, and otherwise reduces one of the stage's visible cases.
 func (s *subject) stepTrace(ctx context.Context, e explanation, stage string, runs []trial.Run) (*result.Counterexample, *trial.Run, error) {
-	for _, claim := range e.claims {
+	for _, claim := range e.Mistakes {
 		inStage := claim.NotBegun == stage || s.Engine().Entries[s.mutationOf(claim).Entry].Stage == stage
 		if !e.coverage.isExact() || claim.Counterexample == nil || !inStage {
 			continue

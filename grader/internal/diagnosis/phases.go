@@ -41,20 +41,20 @@ func (s *subject) diagnose(ctx context.Context, f *findings) error {
 }
 
 func (s *subject) tryFurtherTraces(ctx context.Context, f *findings) (err error) {
-	if f.counterexample, f.risks, err = s.tryUnscored(ctx); err != nil || f.counterexample == nil {
+	if f.Counterexample, f.risks, err = s.tryUnscored(ctx); err != nil || f.Counterexample == nil {
 		return err
 	}
 	if f.size, f.coverage, err = s.findSizeFault(ctx); err != nil || f.coverage == bySize {
 		return err
 	}
-	f.condition, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size)
+	f.FailsWhen, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size)
 	return err
 }
 
 // findSoleCause returns the state of the search for mistakes, which nameFaults continues.
 func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistakeSearch, err error) {
 	if s.runs, s.Tolerance, f.coverage = s.overlookOutputFaults(ctx); f.coverage == byOutputFaults {
-		f.counterexample, err = s.reduceSmallest(ctx, s.runs)
+		f.Counterexample, err = s.reduceSmallest(ctx, s.runs)
 		return search, err
 	}
 	s.usableRuns = s.UsableRuns(s.runs)
@@ -87,9 +87,9 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findi
 		return err
 	}
 	f.hints = s.exactHints(ctx, f.coverage)
-	f.general = append(f.general, s.absentHeaderBeside(f.explanation)...)
+	f.Findings = append(f.Findings, s.absentHeaderBeside(f.explanation)...)
 	s.releaseReserved()
-	if f.rules, err = s.judgeProgram(ctx, f.coverage, f.size); err != nil {
+	if f.Rules, err = s.judgeProgram(ctx, f.coverage, f.size); err != nil {
 		return err
 	}
 	if f.explanation, err = s.withFaultTraces(ctx, f.explanation); err != nil {
@@ -98,7 +98,7 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findi
 	if f.explanation, err = s.withTestedMistakes(ctx, f.explanation); err != nil {
 		return err
 	}
-	f.rules, err = s.withCauses(ctx, f.rules, f.explanation)
+	f.Rules, err = s.withCauses(ctx, f.Rules, f.explanation)
 	return err
 }
 
@@ -110,35 +110,35 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 	if f.hung != nil {
 		f.hints = new(hints.For(withRun(s.Runs, *f.hung), s.Folder))
 	}
-	if !anyBroken(f.rules) {
+	if !anyBroken(f.Rules) {
 		_, hasCause := s.Scored.Hints.ToFixFirst()
 		hasIOError := f.absentHeader != nil || hasCause
-		if f.step, f.explanation, err = s.findNextStep(ctx, f.explanation, hasIOError, runs); err != nil {
+		if f.explanation, err = s.withNextStep(ctx, f.explanation, hasIOError, runs); err != nil {
 			return err
 		}
 	}
 	if f.absentHeader == nil {
-		f.residual = s.findResidual(ctx, f.explanation, runs)
+		f.Remaining = s.findResidual(ctx, f.explanation, runs)
 	}
-	if f.firstExample() == nil && f.counterexample == nil {
-		if f.counterexample, err = s.reduceSmallest(ctx, runs); err != nil {
+	if f.firstExample() == nil && f.Counterexample == nil {
+		if f.Counterexample, err = s.reduceSmallest(ctx, runs); err != nil {
 			return err
 		}
 	}
-	if f.step != nil { // the other failures are due to the stages that are not written yet
+	if f.Step != nil { // the other failures are due to the stages that are not written yet
 		return nil
 	}
-	if f.residual, err = s.withResidualTrace(ctx, f.residual, s.shownFaults(f.explanation), f.size, f.counterexample); err != nil {
+	if f.Remaining, err = s.withResidualTrace(ctx, f.Remaining, s.shownFaults(f.explanation), f.size, f.Counterexample); err != nil {
 		return err
 	}
-	f.condition, err = s.findCondition(ctx, f.explanation, s.runs, f.size)
+	f.FailsWhen, err = s.findCondition(ctx, f.explanation, s.runs, f.size)
 	if err != nil {
 		return err
 	}
 	var wrongReply *trial.Run
-	f.crash, wrongReply, err = s.describeCrash(ctx, runs, s.shownFaults(f.explanation), f.counterexample)
-	if wrongReply != nil && f.counterexample != nil && f.counterexample.Verdict == result.RunTimeError {
-		f.counterexample, err = s.reduce(ctx, wrongReply, s.exercise.Open.Fair, nil)
+	f.Crash, wrongReply, err = s.describeCrash(ctx, runs, s.shownFaults(f.explanation), f.Counterexample)
+	if wrongReply != nil && f.Counterexample != nil && f.Counterexample.Verdict == result.RunTimeError {
+		f.Counterexample, err = s.reduce(ctx, wrongReply, s.exercise.Open.Fair, nil)
 	}
 	return err
 }
@@ -152,7 +152,7 @@ func (s *subject) finishExamples(ctx context.Context, f *findings) (err error) {
 			return err
 		}
 	}
-	if f.rules, err = s.withRuleExamples(ctx, f.rules); err != nil {
+	if f.Rules, err = s.withRuleExamples(ctx, f.Rules); err != nil {
 		return err
 	}
 	if example := f.symptomExample(); example != nil {

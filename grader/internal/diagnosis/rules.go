@@ -55,7 +55,7 @@ func (s *subject) judgeProgram(ctx context.Context, explained coverage, size siz
 	if !slices.ContainsFunc(rules, func(rule result.Rule) bool { return rule.State != result.RuleUntested }) {
 		return nil, nil
 	}
-	for n, broken := range (result.Result{Diagnosis: result.Diagnosis{Rules: rules}}).BrokenRules() {
+	for n, broken := range (result.Diagnosis{Rules: rules}).BrokenRules() {
 		at, maxRuns := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.ID == broken.ID }), ruleReductions
 		if n > 0 {
 			maxRuns = 1 // for the later rules, only cut the trace after the wrong reply

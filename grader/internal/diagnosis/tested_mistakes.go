@@ -61,10 +61,10 @@ func (s *subject) openTests(e explanation) []gen.MistakeTest {
 	return lists.Filter(s.exercise.Judge.Mistakes, func(test gen.MistakeTest) bool {
 		at := e.indexOf(test.ID)
 		if e.coverage.isExact() && at >= 0 {
-			return !e.claims[at].IsShown() || e.claims[at].IsLikely()
+			return !e.Mistakes[at].IsShown() || e.Mistakes[at].IsLikely()
 		}
 		// Several small edits can reproduce a mistake together with another fault, and so hide its name.
-		if e.coverage == byMistakes || e.coverage == byEdits && len(e.claims)+len(e.edits) == 1 {
+		if e.coverage == byMistakes || e.coverage == byEdits && len(e.Mistakes)+len(e.edits) == 1 {
 			return false
 		}
 		entry := s.exercise.Find(test.ID) // a dialect may allow the mistake
@@ -77,7 +77,7 @@ func (s *subject) openTests(e explanation) []gen.MistakeTest {
 }
 
 func (e explanation) indexOf(id string) int {
-	return slices.IndexFunc(e.claims, func(claim result.Claim) bool { return claim.ID == id })
+	return slices.IndexFunc(e.Mistakes, func(claim result.Claim) bool { return claim.ID == id })
 }
 
 // runTest returns the trigger of a mistake that the program makes, or nil.
@@ -113,10 +113,10 @@ func (s *subject) withoutLikely(e explanation, matches func(result.Claim) bool) 
 	if e.coverage.isExact() {
 		return e
 	}
-	for _, claim := range lists.Filter(e.claims, matches) {
+	for _, claim := range lists.Filter(e.Mistakes, matches) {
 		e.named = e.named.Except(mistakesearch.Hypothesis{s.mutationOf(claim)})
 	}
-	e.claims = slices.DeleteFunc(slices.Clone(e.claims), matches)
+	e.Mistakes = slices.DeleteFunc(slices.Clone(e.Mistakes), matches)
 	return e
 }
 
@@ -128,8 +128,8 @@ func (s *subject) withMistake(
 	claim := s.newClaim(mutation, false, s.runs)
 	claim.Proven = true
 	if at := e.indexOf(id); at >= 0 {
-		e.claims[at].Proven = true
-		claim = e.claims[at]
+		e.Mistakes[at].Proven = true
+		claim = e.Mistakes[at]
 	}
 	if claim.Counterexample != nil {
 		return e, nil
@@ -143,17 +143,17 @@ func (s *subject) withMistake(
 	if e.coverage == byEdits && e.indexOf(id) < 0 {
 		e.coverage = incomplete
 		e.named = e.named.Except(e.edits)
-		e.edits, e.behaviors = nil, nil
+		e.edits, e.Behavior = nil, nil
 	}
 	if !e.coverage.isExact() && !e.named.Has(mutation.Entry) {
 		// A program cannot have two versions of one rule, so the test refutes what the search has guessed about that rule.
 		fits := func(other mistakesearch.Mutation) bool { return s.Engine().Compatible(other.Entry, mutation.Entry) }
 		e = s.withoutLikely(e, func(other result.Claim) bool { return !fits(s.mutationOf(other)) })
 		e.named = mistakesearch.Hypothesis(lists.Filter(e.named, fits)).With(mutation)
-		e.likeness = lists.Filter(e.likeness, func(other string) bool { return other != id })
-		e.reproduced = s.explainedBy(e.named, s.runs)
+		e.Likeness = lists.Filter(e.Likeness, func(other string) bool { return other != id })
+		e.Explained = s.explainedBy(e.named, s.runs)
 	}
-	others := lists.Filter(e.claims, func(other result.Claim) bool { return other.ID != id })
-	e.claims = slices.Insert(others, len(lists.Filter(others, result.Claim.IsShown)), claim)
+	others := lists.Filter(e.Mistakes, func(other result.Claim) bool { return other.ID != id })
+	e.Mistakes = slices.Insert(others, len(lists.Filter(others, result.Claim.IsShown)), claim)
 	return e, nil
 }
