@@ -50,7 +50,7 @@ func TestThePageOfAProgramThatDoesNotCompileListsNoCases(t *testing.T) {
 // The error message appears only with the case that crashed, and in a page's summary.
 func TestEachReportQuotesACrashOnce(t *testing.T) {
 	result := crashed()
-	result.Hints = append(result.Hints, hintOf("1-log/empty-log", "nothing was printed")...)
+	result.Hints = append(result.Hints, hintOf("", "1-log/empty-log: nothing was printed")...)
 	for format, text := range map[string]string{"HTML": htmlOf(t, result), "Gradescope": gradescopeOf(t, result)} {
 		if strings.Count(withoutSummaryError(text), "NameError") != 1 || !strings.Contains(text, "nothing was printed") {
 			t.Errorf("%s: want the error message once, and the other hint:\n%s", format, text)
