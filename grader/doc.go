@@ -2,7 +2,7 @@
 // that grading returns, and package internal/diagnosis finds out why a program is wrong.
 //
 // The steps are the methods of [Grading]. The commands reach them through package submission, which first chooses and
-// builds the program. [Suite.Grade] takes the same steps for a program that is already built.
+// builds the program.
 //
 // The package makes every decision and prints nothing. Its own failures are returned as errors or as
 // the verdict judge_error, and never count against the student.

@@ -23,7 +23,7 @@ var (
 
 func gradeWith(t *testing.T, options Options, runners ...runner.Runner) result.Result {
 	t.Helper()
-	result, err := builtInSuite(t).Grade(context.Background(), runners, Program{Name: "test"}, options, nil)
+	result, err := grade(context.Background(), builtInSuite(t), runners, options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ var unfinishedGrading = sync.OnceValue(func() (graded stagedGrading) {
 	}
 	options := interactiveOptions
 	options.Tell = func(message string) { graded.messages = append(graded.messages, message) }
-	graded.result, graded.err = suite.Grade(context.Background(), []runner.Runner{unfinishedProgram()}, Program{Name: "test"}, options, nil)
+	graded.result, graded.err = grade(context.Background(), suite, []runner.Runner{unfinishedProgram()}, options)
 	return graded
 })
 

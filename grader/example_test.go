@@ -4,13 +4,16 @@ import (
 	"context"
 	"fmt"
 	"log"
+	"os"
 	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
+	"isrgrade/grader/submission"
 	"isrgrade/reference"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // simulated is a [runner.Runner] that computes a program's replies in this process.
@@ -36,7 +39,7 @@ func (simulated) Close() error                    { return nil }
 
 // Grade a program on the built-in cases. The program here is the reference with one mistake. For a real program, see
 // the example of package submission.
-func ExampleSuite_Grade() {
+func ExampleSuite() {
 	exercise, _ := tracks.Find("isr")
 	builtIn, err := exercise.BuiltIn()
 	if err != nil {
@@ -49,8 +52,9 @@ func ExampleSuite_Grade() {
 
 	mistake := reference.Mutation{Entry: exercise.Find("shrink-at-limit")}
 	mutant := simulated{&exercise.Track, exercise.NewSimulator(mistake)}
-	options := grader.Options{Limits: runner.DefaultLimits()}
-	result, err := suite.Grade(context.Background(), []runner.Runner{mutant}, grader.Program{}, options, nil)
+	g := submission.Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
+	program := toolchain.Submission{Command: os.Args[:1]} // it must exist, but the runner does not start it
+	result, err := g.Grade(context.Background(), []runner.Runner{mutant}, program, "mutant", nil)
 	if err != nil {
 		log.Fatal(err)
 	}

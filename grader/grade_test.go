@@ -110,7 +110,7 @@ func TestFailFastStopsAtTheFirstFailureAndSaysSo(t *testing.T) {
 	rules := isr.CorrectRules()
 	rules.Grow = func(_, n int64) int64 { return n }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
-	r, err := suite.Grade(context.Background(), []runner.Runner{gradertest.ProgramOf(rules)}, Program{}, options, nil)
+	r, err := grade(context.Background(), suite, []runner.Runner{gradertest.ProgramOf(rules)}, options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 	silent := gradertest.ProgramOf(isr.CorrectRules())
 	silent.Edit = func(int, string) runner.Outcome { return gradertest.Printed("") }
 	options := Options{Limits: runner.DefaultLimits(), FailFast: true}
-	result, err := suite.Grade(t.Context(), []runner.Runner{silent}, Program{Name: "test"}, options, nil)
+	result, err := grade(t.Context(), suite, []runner.Runner{silent}, options)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -158,7 +158,7 @@ func TestHiddenCasesCountWhetherTheyWereRunOrNot(t *testing.T) {
 func TestCanceledGradingReturnsTheContextError(t *testing.T) {
 	ctx, cancel := context.WithCancel(context.Background())
 	cancel()
-	_, err := builtInSuite(t).Grade(ctx, []runner.Runner{gradertest.ProgramOf(isr.CorrectRules())}, Program{}, Options{}, nil)
+	_, err := grade(ctx, builtInSuite(t), []runner.Runner{gradertest.ProgramOf(isr.CorrectRules())}, Options{})
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("error is %v, want the context's", err)
 	}

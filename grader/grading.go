@@ -2,7 +2,6 @@ package grader
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 
@@ -13,36 +12,6 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/driver/warm"
 )
-
-// Grade runs a program on all cases of the suite, using the runners concurrently. It returns an error
-// only if ctx ends; the result then holds the cases that were run, without a diagnosis. Failures of
-// the grader itself appear in the result as judge_error.
-func (s *Suite) Grade(ctx context.Context, runners []runner.Runner, program Program, options Options, progress func()) (result.Result, error) {
-	g := s.Begin(ctx, runners, program, options)
-	result, err := g.allSteps(ctx, progress)
-	g.Close()
-	if errors.Is(err, ErrUnconfirmed) {
-		return s.Begin(ctx, runners, program, options.WithoutWarmRuns()).allSteps(ctx, nil)
-	}
-	return result, err
-}
-
-func (g *Grading) allSteps(ctx context.Context, progress func()) (result.Result, error) {
-	runs, err := g.Run(ctx, progress)
-	if err != nil {
-		return g.Score(runs), err
-	}
-	runs, err = g.Confirm(ctx, runs, nil)
-	scored := g.Score(runs)
-	if err != nil {
-		return scored, err
-	}
-	if g.options.Scored != nil && scored.Verdict != result.Accepted && scored.Verdict != result.JudgeError {
-		g.options.Scored(scored)
-	}
-	diagnosis, err := g.Diagnose(ctx, runs, scored)
-	return diagnosis.AddTo(scored), err
-}
 
 // A Grading is one built program that is being graded on one suite. Its methods are the steps, in this order:
 // [Grading.Run], [Grading.Confirm], [Grading.Score] and [Grading.Diagnose].

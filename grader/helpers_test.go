@@ -2,12 +2,14 @@ package grader
 
 import (
 	"context"
+	"os"
 	"sync"
 	"testing"
 
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // makeBuiltIn builds the suite of built-in cases once.
@@ -28,9 +30,18 @@ func builtInSuite(t testing.TB) *Suite {
 	return suite
 }
 
+// Pipeline grades a submission with package submission. That package imports this one, so only the external tests can
+// import it; they set this variable.
+var Pipeline func(context.Context, *Suite, []runner.Runner, toolchain.Submission, Options) (result.Result, error)
+
+// grade grades the program that the runners simulate. The command must exist, but they do not start it.
+func grade(ctx context.Context, suite *Suite, runners []runner.Runner, options Options) (result.Result, error) {
+	return Pipeline(ctx, suite, runners, toolchain.Submission{Command: os.Args[:1]}, options)
+}
+
 func gradeProgram(t testing.TB, suite *Suite, program runner.Runner) result.Result {
 	t.Helper()
-	result, err := suite.Grade(context.Background(), []runner.Runner{program}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
+	result, err := grade(context.Background(), suite, []runner.Runner{program}, Options{Limits: runner.DefaultLimits()})
 	if err != nil {
 		t.Fatal(err)
 	}

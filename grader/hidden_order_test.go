@@ -59,7 +59,7 @@ func TestGradeRunsHiddenCasesAfterAllVisibleOnesAndTellsTheRunner(t *testing.T) 
 	}
 	w := &runLog{}
 	runners := []runner.Runner{loggingRunner{gradertest.ProgramOf(isr.CorrectRules()), w}, loggingRunner{gradertest.ProgramOf(isr.CorrectRules()), w}}
-	r, err := suite.Grade(t.Context(), runners, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
+	r, err := grade(t.Context(), suite, runners, Options{Limits: runner.DefaultLimits()})
 	if err != nil || r.Verdict != result.Accepted || len(r.Cases) != len(found) {
 		t.Fatalf("verdict %v of %d cases (%v)", r.Verdict, len(r.Cases), err)
 	}
@@ -90,7 +90,7 @@ func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 	w := &runLog{}
 	program := gradertest.ProgramOf(isr.CorrectRules())
 	program.Edit = func(_ int, output string) runner.Outcome { return gradertest.Printed(output + "one line too many\n") }
-	_, err = suite.Grade(t.Context(), []runner.Runner{loggingRunner{program, w}}, Program{Name: "test"}, Options{Limits: runner.DefaultLimits()}, nil)
+	_, err = grade(t.Context(), suite, []runner.Runner{loggingRunner{program, w}}, Options{Limits: runner.DefaultLimits()})
 	if err != nil {
 		t.Fatal(err)
 	}

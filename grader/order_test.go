@@ -80,7 +80,7 @@ func drawWays(t *rapid.T, count int) []string {
 func gradeWays(t rapid.TB, suite *Suite, ways []string, options Options) result.Result {
 	options.Limits = runner.DefaultLimits()
 	program := scriptedRunner{gradertest.ProgramOf(isr.CorrectRules()), suite, ways}
-	r, err := suite.Grade(context.Background(), []runner.Runner{program}, Program{Name: "test"}, options, nil)
+	r, err := grade(context.Background(), suite, []runner.Runner{program}, options)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,8 +44,7 @@ type Options struct {
 	Tell func(phase string)
 	// Warn, if not nil, receives a sentence that explains why grading takes long.
 	Warn func(text string)
-	// Scored, if not nil, receives the result as soon as the points are known, before the diagnosis. [Suite.Grade]
-	// calls it only for a failing program.
+	// Scored, if not nil, receives the result as soon as the points are known, before the diagnosis.
 	Scored func(result.Result)
 	// HopelessAfter stops grading if this many cases have run and all reached the limit on time or on output; 0 means never.
 	// If it is set, a program with an endless loop also gets a short time limit in most small cases.

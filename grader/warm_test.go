@@ -3,10 +3,14 @@
 package grader
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -17,6 +21,7 @@ import (
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
 	"isrgrade/runner/driver"
+	"isrgrade/runner/toolchain"
 )
 
 // fakeServer implements the protocol of package warm by delegating to its Runner.
@@ -39,11 +44,41 @@ func (f *fakeServer) Run(ctx context.Context, spec runner.Spec, _ []byte, limits
 	}
 }
 
+// traceRunner simulates the runs on traces, and really starts the others, which check Python and the program's syntax.
+type traceRunner struct {
+	runner.Runner
+	sandbox runner.Runner
+}
+
+func (r traceRunner) Run(ctx context.Context, spec runner.Spec, input []byte, l runner.Limits) (runner.Outcome, error) {
+	if bytes.Contains(input, []byte("REPLICAS")) {
+		return r.Runner.Run(ctx, spec, input, l)
+	}
+	return r.sandbox.Run(ctx, spec, input, l)
+}
+
+// gradePython grades a simulated program as one in Python, so that it gets warm runs.
+func gradePython(t *testing.T, suite *Suite, fresh runner.Runner, options Options) (result.Result, error) {
+	if _, err := exec.LookPath("python3"); err != nil {
+		t.Skip(err)
+	}
+	path := filepath.Join(t.TempDir(), "main.py")
+	if err := os.WriteFile(path, []byte("print(input())\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	sandbox, err := runner.Open(t.Context(), runner.Options{Level: runner.LevelLimits})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer sandbox.Close()
+	runners := []runner.Runner{traceRunner{fresh, sandbox}}
+	return Pipeline(t.Context(), suite, runners, toolchain.Submission{Path: path}, options)
+}
+
 func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 	right, wrong := gradertest.ProgramOf(isr.CorrectRules()), gradertest.ProgramOf(mistakes.Apply(mistakes.All()[0]))
 	silent := gradertest.ProgramOf(isr.CorrectRules())
 	silent.Edit = func(int, string) runner.Outcome { return runner.Outcome{} }
-	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	for _, test := range []struct {
 		name        string
 		warm, fresh *gradertest.Program
@@ -57,7 +92,7 @@ func TestFreshProcessesOverrideWarmRuns(t *testing.T) {
 	} {
 		suite, server, fresh := builtInSuite(t), &fakeServer{Runner: test.warm}, &runLog{}
 		options := Options{Limits: runner.DefaultLimits(), Warm: server}
-		result, err := suite.Grade(t.Context(), []runner.Runner{loggingRunner{test.fresh, fresh}}, program, options, nil)
+		result, err := gradePython(t, suite, loggingRunner{test.fresh, fresh}, options)
 		if err != nil || result.Verdict != test.want {
 			t.Errorf("%s: verdict %v, %v; want %v", test.name, result.Verdict, err, test.want)
 		}
@@ -124,10 +159,9 @@ func TestADiagnosisThatWarmRunsMisledIsRepeatedAndKeepsTheScore(t *testing.T) {
 		}
 		return runner.Outcome{Stdout: []byte(output)}
 	}
-	program := Program{Launch: driver.Launch{Interpreter: "/python", Main: "/main.py", Warm: driver.PythonWarm}, Spec: runner.Spec{Argv: []string{"/python", "/main.py"}, Env: []string{"PYTHONHASHSEED=0"}}}
 	fresh := &runLog{}
 	options := Options{Limits: runner.DefaultLimits(), Warm: &fakeServer{Runner: warm}}
-	r, err := suite.Grade(t.Context(), []runner.Runner{loggingRunner{right, fresh}}, program, options, nil)
+	r, err := gradePython(t, suite, loggingRunner{right, fresh}, options)
 	if err != nil || r.Verdict != result.Accepted || r.Counterexample != nil || runs <= suite.Len() || len(fresh.started) >= suite.Len() {
 		t.Errorf("%s with the trace %v after %d warm and %d fresh runs, %v", r.Verdict, r.Counterexample, runs, len(fresh.started), err)
 	}

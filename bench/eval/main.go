@@ -1,7 +1,7 @@
 //go:build unix
 
 // Eval measures how accurately the diagnosis names mistakes. It simulates programs with random mistakes,
-// grades them with Suite.Grade as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
+// grades them as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
 // status is 1 if a count fails its gate; see package gate.
 //
 //	go run ./bench/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]

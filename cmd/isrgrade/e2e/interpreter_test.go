@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -17,7 +18,9 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
+	"isrgrade/grader/submission"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
 // interpreter runs one Python program repeatedly in a single Python process, for tests
@@ -103,7 +106,9 @@ func gradeInInterpreter(t *testing.T, track, file string, stages ...string) resu
 		path = filepath.Join(root, file)
 	}
 	program := startInterpreter(t, path)
-	result, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: file}, grader.Options{Limits: runner.DefaultLimits()}, nil)
+	g := submission.Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}, Local: true}
+	// The command must exist, but the interpreter does not start it.
+	result, err := g.Grade(t.Context(), []runner.Runner{program}, toolchain.Submission{Command: os.Args[:1]}, file, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ func TestResultReportsDiagnosisDeadline(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			program := gradertest.ProgramOf(mistakes.Apply(mistakes.All()[0]))
 			options := grader.Options{Limits: runner.DefaultLimits(), ExperimentTime: test.budget}
-			result, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: "test"}, options, nil)
+			result, err := suite.grade(t.Context(), program, options)
 			if err != nil {
 				t.Fatal(err)
 			}

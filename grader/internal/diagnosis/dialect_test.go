@@ -73,7 +73,7 @@ func isObservable(suite *testSuite, id string, all []string) bool {
 func gradeInCourse(t *testing.T, suite *testSuite, choice string, mistakes ...string) {
 	t.Helper()
 	program := &courseRunner{faults.Runner{Exercise: suite.exercise}, slices.Concat(mistakes, strings.Fields(choice))}
-	result, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{}, grader.Options{}, nil)
+	result, err := suite.grade(t.Context(), program, grader.Options{})
 	var named []string
 	for _, claim := range result.Mistakes {
 		named = append(named, claim.ID)

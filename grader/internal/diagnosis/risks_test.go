@@ -75,7 +75,7 @@ func TestStrictCheckAndUnspecifiedBehaviorHaveNoRisk(t *testing.T) {
 	for _, choice := range [][]string{nil, {"hw-not-on-append"}, {"hw-not-on-fetch"}, {"hw-only-at-status"}, {"offsets-in-32-bits"}} {
 		program := &reorderingRunner{print: ascending}
 		program.Exercise, program.ids = suite.exercise, choice
-		r, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{}, grader.Options{Strict: true}, nil)
+		r, err := suite.grade(t.Context(), program, grader.Options{Strict: true})
 		if err != nil || r.Verdict != result.Accepted || r.Counterexample != nil || r.RunRisks != nil {
 			t.Errorf("%v: %v, %s, risks %v, counterexample %+v", choice, err, r.Verdict, r.RunRisks, r.Counterexample)
 		}

@@ -259,7 +259,17 @@ func TestARoundedNumberHasTheWrongValueAndGetsItsType(t *testing.T) {
 			return strconv.FormatFloat(rounded, 'f', -1, 64)
 		}))
 	}
-	got, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{program}, grader.Program{Language: "JavaScript"}, grader.Options{Limits: runner.DefaultLimits()}, nil)
+	// The pipeline would take the language from a source file, and need Node.js for it.
+	script, options := grader.Program{Language: "JavaScript"}, grader.Options{Limits: runner.DefaultLimits()}
+	grading := builtInSuite(t).Begin(t.Context(), []runner.Runner{program}, script, options)
+	defer grading.Close()
+	runs, err := grading.Run(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	scored := grading.Score(runs)
+	found, err := grading.Diagnose(t.Context(), runs, scored)
+	got := found.AddTo(scored)
 	if err != nil || !strings.Contains(sizeFinding(got), "more than 53 bits") || !strings.Contains(got.Findings[0].Text, "BigInt") || len(got.Hints) > 0 {
 		t.Fatalf("got %+v, the hints %q and %v", got.Findings, got.Hints.Strings(), err)
 	}

@@ -90,7 +90,7 @@ func TestEveryReductionStepGivesAValidTrace(t *testing.T) {
 
 func TestUnfinishedReductionIsNotCalledMinimal(t *testing.T) {
 	options := grader.Options{Limits: runner.DefaultLimits(), ExperimentRuns: 3}
-	r, err := builtInSuite(t).Grade(t.Context(), []runner.Runner{gradertest.ProgramOf(oneAtATime())}, grader.Program{Name: "test"}, options, nil)
+	r, err := builtInSuite(t).grade(t.Context(), gradertest.ProgramOf(oneAtATime()), options)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -47,7 +47,7 @@ func checkNotBegun(t *testing.T, suite *testSuite, written int) {
 	}
 	program := simulatedProgram(suite, hypothesis.Mutations()...)
 	options := grader.Options{Limits: runner.DefaultLimits()}
-	r, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: "test"}, options, nil)
+	r, err := suite.grade(t.Context(), program, options)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,6 +1,8 @@
 package diagnosis_test
 
 import (
+	"context"
+	"os"
 	"slices"
 	"sync"
 	"testing"
@@ -12,10 +14,12 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
+	"isrgrade/grader/submission"
 	"isrgrade/runner"
+	"isrgrade/runner/toolchain"
 )
 
-// The tests of package explain_test grade simulated programs with package grader, and check the findings in the result.
+// The tests of package diagnosis_test grade simulated programs as "isrgrade check" does, and check the findings in the result.
 
 const totalPoints result.Points = 100_00 // in hundredths
 
@@ -28,6 +32,12 @@ type testSuite struct {
 }
 
 func (s *testSuite) engine() *mistakesearch.Engine { return s.analyzed.Engine() }
+
+// grade grades the program that a runner simulates. The command must exist, but the runner does not start it.
+func (s *testSuite) grade(ctx context.Context, program runner.Runner, options grader.Options) (result.Result, error) {
+	g := submission.Grader{Suite: s.Suite, Options: options, Local: true}
+	return g.Grade(ctx, []runner.Runner{program}, toolchain.Submission{Command: os.Args[:1]}, "test", nil)
+}
 
 func newSuite(exercise *gen.Exercise, parts []grader.Part) (_ *testSuite, err error) {
 	s := &testSuite{exercise: exercise}
@@ -88,7 +98,7 @@ func gradeProgram(t testing.TB, suite *testSuite, program runner.Runner) result.
 
 func gradeWith(t testing.TB, suite *testSuite, program runner.Runner, options grader.Options) result.Result {
 	t.Helper()
-	r, err := suite.Grade(t.Context(), []runner.Runner{program}, grader.Program{Name: "test"}, options, nil)
+	r, err := suite.grade(t.Context(), program, options)
 	if err != nil {
 		t.Fatal(err)
 	}
