@@ -96,8 +96,13 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"one submission", moodle, results{fromMoodle("Ann Ash", "1", 100)}, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"a student who left the course", moodle, results{fromMoodle("Di Elm", "9", 100)}, Options{}, []string{"Ann Ash", "Bo Birch", "Cy Dale"}},
 		{"one student's name and another's id", moodle, results{fromMoodle("Ann Ash", "2", 100)}, Options{}, []string{"Cy Dale"}},
-		{"a file that may belong to any student", moodle, results{{ID: "homework", Program: "homework.c"}}, Options{}, nil},
-		{"a judge error", moodle, results{{ID: "1", Verdict: result.JudgeError}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
+		{"a file that may belong to any student", moodle, results{{
+			Submission: result.Submission{ID: "homework", Program: "homework.c"},
+		}}, Options{}, nil},
+		{"a judge error", moodle, results{{
+			Submission: result.Submission{ID: "1"},
+			Grade:      result.Grade{Verdict: result.JudgeError},
+		}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"typed text", moodle, nil, Options{NoProgram: []result.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
 		{"not graded yet", moodle, nil, Options{Ungraded: results{fromMoodle("Bo Birch", "2", 0)}}, []string{"Ann Ash", "Cy Dale"}},
 		{"submitted after the download", strings.Replace(moodle, "No submission", "Submitted for grading - 1 day late", 1), nil, Options{}, []string{"Bo Birch", "Cy Dale"}},
@@ -105,7 +110,10 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"Canvas's test student", canvas + "\"Student, Test\",3,,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo"}},
 		{"a real student of that name", canvas + "\"Student, Test\",3,S3,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo", "Student, Test"}},
 		{"numbered ids, but no worksheet", "ID,Name,Grade\nstudent1,Ann Ash,\n", nil, Options{}, []string{"Ann Ash"}},
-		{"a Canvas group", canvas, results{{ID: "1", Program: "team_a_1_9_a.c", Score: 100}}, Options{}, nil},
+		{"a Canvas group", canvas, results{{
+			Submission: result.Submission{ID: "1", Program: "team_a_1_9_a.c"},
+			Grade:      result.Grade{Score: 100},
+		}}, Options{}, nil},
 	} {
 		test.options.ZeroMissing = true
 		var zeros []string

@@ -12,9 +12,7 @@ import (
 )
 
 func anyBroken(rules []result.Rule) bool {
-	return len(result.Result{
-		Diagnosis: result.Diagnosis{Rules: rules},
-	}.BrokenRules()) > 0
+	return len(result.Diagnosis{Rules: rules}.BrokenRules()) > 0
 }
 
 func (s *subject) canJudge() bool {

@@ -8,11 +8,15 @@ import (
 
 // The command that a page suggests must select the result's track, exactly once.
 func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
-	for _, row := range []struct{ track, command, replayed, replay string }{
-		{"isr", "isrgrade check leader.py", "--case 1-log/a", "isrgrade check --case 1-log/a leader.py"},
-		{"kafka", "isrgrade check --track kafka --strict leader.py", "--track kafka --case 1-log/a",
-			"isrgrade check --track kafka --case 1-log/a --strict leader.py"},
-		{"kafka", "", "--track kafka --case 1-log/a",
+	for _, row := range []struct {
+		track            string
+		command          *result.CheckCommand
+		replayed, replay string
+	}{
+		{"isr", &result.CheckCommand{Args: []string{"leader.py"}}, "--case 1-log/a", "isrgrade check --case 1-log/a leader.py"},
+		{"kafka", &result.CheckCommand{TrackArgs: []string{"--track", "kafka"}, Args: []string{"--strict", "leader.py"}},
+			"--track kafka --case 1-log/a", "isrgrade check --track kafka --case 1-log/a --strict leader.py"},
+		{"kafka", nil, "--track kafka --case 1-log/a",
 			"isrgrade check --track kafka --case 1-log/a leader.py"}, // a page of a class
 	} {
 		r := result.Result{Submission: result.Submission{Track: row.track, Command: row.command, Program: "leader.py"}}
