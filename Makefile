@@ -2,7 +2,7 @@
 
 BIN := bin/isrgrade
 PREFIX ?= $(HOME)/.local
-PLAYGROUND := cmd/playground/wasm/playground.wasm.gz
+PLAYGROUND := internal/playground/playground.wasm.gz
 VERSION = $(shell sed -n 's/^const Version = "\(.*\)"$$/\1/p' cmd/isrgrade/internal/console/console.go)
 COMMIT = $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null)
 GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.15.1)
@@ -161,9 +161,9 @@ playground: $(PLAYGROUND) # build the site's WebAssembly, which build and dist e
 
 # sources.go has the only list of the playground's sources. Their folders count too, so that a deleted file is a change.
 EMBEDDED := $(wildcard $(shell sed -n 's|^//go:embed ||p' sources.go))
-$(PLAYGROUND): sources.go cmd/playground/wasm/playground.go $(filter-out ./,$(dir $(EMBEDDED))) \
+$(PLAYGROUND): sources.go internal/playground/playground.go $(filter-out ./,$(dir $(EMBEDDED))) \
 	$(shell find $(EMBEDDED) ! -name '*_test.go' ! -path '*/testdata*' ! -path '*[ :]*')
-	CGO_ENABLED=0 GOOS= GOARCH= go run ./cmd/playground/wasm/generate > $@.tmp
+	CGO_ENABLED=0 GOOS= GOARCH= go run ./internal/playground/generate > $@.tmp
 	mv $@.tmp $@
 
 golden: ## rewrite the golden files; read the diff before you commit it

@@ -20,7 +20,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/play"
-	"isrgrade/cmd/playground/wasm"
+	"isrgrade/internal/playground"
 )
 
 //go:embed page
@@ -57,7 +57,7 @@ type File struct {
 // Files needs Go on the PATH to compile cmd/playground, unless that program was embedded when isrgrade
 // was built.
 func Files(tracks []Track, style string) ([]File, error) {
-	program, err := wasm.Program(context.Background())
+	program, err := playground.Program(context.Background())
 	if err != nil {
 		return nil, err
 	}

@@ -15,12 +15,12 @@ import (
 	"isrgrade/cases/play"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/cmd/playground/wasm"
 	"isrgrade/docs"
 	"isrgrade/grader"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/site"
+	"isrgrade/internal/playground"
 	"isrgrade/reference"
 )
 
@@ -59,11 +59,11 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 
 // playgroundProgram returns the WebAssembly that runs traces in the browser.
 func playgroundProgram(ctx context.Context, notes io.Writer) ([]byte, error) {
-	if _, err := exec.LookPath("go"); err == nil && !wasm.Prebuilt {
+	if _, err := exec.LookPath("go"); err == nil && !playground.Prebuilt {
 		fmt.Fprintln(notes, "building the playground with Go; the first time takes about a minute")
 	}
-	program, err := wasm.Program(ctx)
-	if errors.Is(err, wasm.ErrNoGo) {
+	program, err := playground.Program(ctx)
+	if errors.Is(err, playground.ErrNoGo) {
 		return nil, usage.Wrap(err)
 	}
 	return program, err

@@ -1,11 +1,11 @@
-// Package wasm provides cmd/playground, the program behind the web site's playground, as
+// Package playground provides cmd/playground, the program behind the web site's playground, as
 // gzip-compressed WebAssembly.
 //
 // The Makefile compiles the WebAssembly file and embeds it by setting the build tag "playground".
 // Without the tag, as after a plain go install, the playground is compiled on demand from embedded
 // sources. The tag ensures that a stale file from an earlier run of make never gets into a newer
 // binary.
-package wasm
+package playground
 
 import (
 	"bytes"

@@ -1,4 +1,4 @@
-package wasm
+package playground
 
 import (
 	"errors"
@@ -56,11 +56,11 @@ func TestMakeRebuildsThePlaygroundAfterAChangeOfAnySource(t *testing.T) {
 	if _, err := exec.LookPath("make"); err != nil {
 		t.Skip("no make")
 	}
-	database, err := exec.Command("make", "-C", "../../..", "--dry-run", "--print-data-base", "help").Output()
+	database, err := exec.Command("make", "-C", "../..", "--dry-run", "--print-data-base", "help").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, rest, _ := strings.Cut(string(database), "\ncmd/playground/wasm/playground.wasm.gz:")
+	_, rest, _ := strings.Cut(string(database), "\ninternal/playground/playground.wasm.gz:")
 	prerequisites, _, _ := strings.Cut(rest, "\n")
 	err = fs.WalkDir(isrgrade.PlaygroundSources, ".", func(name string, _ fs.DirEntry, err error) error {
 		isSource := strings.HasSuffix(name, ".go") && !strings.HasSuffix(name, "_test.go")

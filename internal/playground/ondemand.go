@@ -1,6 +1,6 @@
 //go:build !playground
 
-package wasm
+package playground
 
 import "context"
 

@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"os"
 
-	"isrgrade/cmd/playground/wasm"
+	"isrgrade/internal/playground"
 )
 
 func main() {
-	program, err := wasm.Build(context.Background())
+	program, err := playground.Build(context.Background())
 	if err == nil {
 		_, err = os.Stdout.Write(program)
 	}
