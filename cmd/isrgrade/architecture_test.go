@@ -31,10 +31,12 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a utility imports no layer", `^internal/`, `^(reference|cases|runner|grader|bench|cmd)`},
-	{"a report runs nothing", `^grader/report`, `^(grader$|grader/(submission|class$|mistakesearch|internal/(diagnosis|analysis))|runner|os/exec$)`},
+	{"a report runs nothing", `^grader/report`,
+		`^(grader$|grader/(submission|class$|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
+			`runner($|/(internal|toolchain|driver)))`},
 	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`, `^grader/report`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
-	{"the diagnosis sees only what a program prints", `^grader/mistakesearch$`, `^(runner|grader/(submission|internal/analysis/locate)|runner/source)`},
+	{"the diagnosis sees only what a program prints", `^grader/mistakesearch$`, `^(runner|grader/(submission|internal/analysis/locate))`},
 	{"grading one program knows nothing of a class",
 		`^grader(/(submission|mistakesearch|internal/(diagnosis|analysis/.*|trial|intake.*)))?$`, `^grader/class`},
 }
@@ -70,9 +72,9 @@ func mayBeIndirect(importer, imported string) bool {
 	if matches(`^grader`, importer) && matches(`^reference/(isr|produce|kafka|failover)$`, imported) {
 		return true // cases/limits has the limits of every handout
 	}
-	// A run is described by runner.Outcome, and result.Risk is the same type as toolchain.Risk.
+	// A run is described by runner.Outcome, and the readers of stack traces know the drivers' own frames.
 	return matches(`^grader/(report|mistakesearch)`, importer) &&
-		matches(`^(runner($|/internal/)|runner/source/(portability|scan)$)`, imported)
+		matches(`^runner($|/(internal|driver|source))`, imported)
 }
 
 func TestImportsKeepTheLayersAndTheRules(t *testing.T) {

@@ -3,8 +3,6 @@ package result
 import (
 	"slices"
 	"strconv"
-
-	"isrgrade/runner/source/portability"
 )
 
 // A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
@@ -107,7 +105,10 @@ type Condition struct {
 }
 
 // Risk is a reason for which the tests of an online course may reject a program, whatever its points here.
-type Risk = portability.Risk
+type Risk struct {
+	ID   string `json:"id"`
+	Text string `json:"text"` // one short sentence
+}
 
 // RiskCourseTest is the id of the risk that the program fails one of the course's own tests.
 const RiskCourseTest = "course-test"

@@ -102,7 +102,10 @@ func (g Grader) courseRisks(r result.Result, prepared toolchain.Prepared) []resu
 	if !prepared.InCourse || !dialect.HasCourse(g.Suite.Track()) {
 		return nil
 	}
-	all := slices.Clone(prepared.Risks)
+	var all []result.Risk
+	for _, risk := range prepared.Risks {
+		all = append(all, result.Risk(risk))
+	}
 	if r.Dialect != dialect.Course {
 		all = append(all, result.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", r.Dialect)})
 	}
