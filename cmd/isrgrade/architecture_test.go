@@ -31,10 +31,12 @@ var importRules = []struct{ rule, from, to string }{
 	{"rules and cases touch no process, clock or network", `^(reference|cases)`, `^(os/exec|time|net|net/http)$`},
 	{"shared code knows no single track", `^(reference$|cases$|cases/(gen|play)$|grader)`, `^(reference|cases)/(isr|produce|kafka|failover|tracks)`},
 	{"a utility imports no layer", `^internal/`, `^(reference|cases|runner|grader|bench|cmd)`},
-	{"a report runs nothing", `^grader/report`,
+	{"a report runs nothing", `^grader/(report|class/(attention|classpage))`,
 		`^(grader$|grader/(submission|class$|mistakesearch|internal/(diagnosis|analysis))|os/exec$|` +
 			`runner($|/(internal|toolchain|driver)))`},
-	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`, `^grader/report`},
+	{"a report knows no class", `^grader/report`, `^grader/class`},
+	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`,
+		`^grader/(report|class/(attention|classpage|pages))`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the diagnosis sees only what a program prints", `^grader/mistakesearch$`, `^(runner|grader/(submission|internal/analysis/locate))`},
 	{"grading one program knows nothing of a class",
@@ -73,7 +75,7 @@ func mayBeIndirect(importer, imported string) bool {
 		return true // cases/limits has the limits of every handout
 	}
 	// A run is described by runner.Outcome, and the readers of stack traces know the drivers' own frames.
-	return matches(`^grader/(report|mistakesearch)`, importer) &&
+	return matches(`^grader/(report|mistakesearch|class/(attention|classpage))`, importer) &&
 		matches(`^runner($|/(internal|driver|source))`, imported)
 }
 
@@ -109,6 +111,7 @@ func TestImportsKeepTheLayersAndTheRules(t *testing.T) {
 func TestForbiddenImportsAreRecognized(t *testing.T) {
 	for importer, imported := range map[string]string{
 		"reference/isr": "cases", "internal/osfile": "runner", "runner/toolchain": "reference", "runner": "runner/toolchain",
+		"grader/report": "grader/class/attention", "grader/class/manifest": "grader/class/attention",
 		"cases/gen": "time", "grader": "reference/isr", "grader/report/internal/html": "grader/submission", "grader/submission": "grader/class",
 		"cmd/isrgrade/internal/batchcmd": "cmd/isrgrade/internal/checkcmd", "cmd/isrgrade": "cmd/isrgrade/internal/gencmd",
 	} {

@@ -13,69 +13,69 @@ import (
 )
 
 // This file handles students without a submission: those who never had one ("absent"), and those whose submission has left the
-// class's folder ("gone"). The instructor can still give them points, with an [Override] in the configuration file or with
+// class's folder ("gone"). The instructor can still give them points, with an [decision.Override] in the configuration file or with
 // "isrgrade decide".
 
-// isAbsent reports whether the entry is a placeholder for a student who has no submission, but gets points
+// isAbsent reports whether the submission is a placeholder for a student who has no submission, but gets points
 // from an override.
-func (e Entry) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
+func (e Submission) isAbsent() bool { return e.Program == "" && len(e.Files) == 0 }
 
 // currentStudents returns the students who belong to the class in this run: one for each submission, and then the students on the
 // roster who have no submission.
 func (p Plan) currentStudents() []students.Student {
-	submissions := slices.DeleteFunc(slices.Clone(p.Entries), Entry.isAbsent)
-	return toStored(append(submissions, p.Students.missingEntries(p.Roster)...))
+	submissions := slices.DeleteFunc(slices.Clone(p.Submissions), Submission.isAbsent)
+	return toStored(append(submissions, p.Students.missingSubmissions(p.Roster)...))
 }
 
-// entriesWithAbsent returns the given entries, and a placeholder entry for each student who has no submission but whose
+// withAbsent returns the given submissions, and a placeholder for each student who has no submission but whose
 // points the instructor has set. The points come from an override, or from one of the given "isrgrade decide" commands.
-func (p Plan) entriesWithAbsent(given []Entry, commands map[string]decision.Command) []Entry {
-	entries := slices.Clip(given)
-	add := func(entry Entry, points *result.Points) {
-		if points != nil && indexOfID(entries, entry.ID) < 0 {
-			entries = append(entries, entry)
+func (p Plan) withAbsent(given []Submission, commands map[string]decision.Command) []Submission {
+	submissions := slices.Clip(given)
+	add := func(submission Submission, points *result.Points) {
+		if points != nil && indexOfID(submissions, submission.ID) < 0 {
+			submissions = append(submissions, submission)
 		}
 	}
-	for _, entry := range p.Students.missingEntries(p.Roster) {
-		add(entry, p.Overrides[entry.ID].Points)
+	for _, submission := range p.Students.missingSubmissions(p.Roster) {
+		add(submission, p.Overrides[submission.ID].Points)
 	}
 	for _, c := range commands {
 		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must have
-		// the same entries.
+		// the same submissions.
 		if p.Shard.Count <= 1 {
-			add(entryOf(c.Student), c.Override.Points)
+			add(submissionOf(c.Student), c.Override.Points)
 		}
 	}
-	if order := downloadname.IDOrder(); len(entries) > len(given) {
-		slices.SortStableFunc(entries, func(a, b Entry) int { return order(a.ID, b.ID) })
+	if order := downloadname.IDOrder(); len(submissions) > len(given) {
+		slices.SortStableFunc(submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
 	}
-	return entries
+	return submissions
 }
 
-// syncAbsentEntries updates the placeholder entries in a session that runs no programs, such as that of
-// [RecordDecision] or [Merge]. A student without a submission has such an entry, and thus a row in the reports, exactly
-// while the instructor has set points for that student. syncAbsentEntries records a result for each new placeholder,
-// and returns m with the updated entries.
-func (s *session) syncAbsentEntries(m manifest.Run) (manifest.Run, error) {
-	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Entry) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
-	s.setClass(s.plan.entriesWithAbsent(kept, s.facts.Commands))
-	for _, entry := range s.entries {
-		if !entry.isAbsent() || s.hasResult(entry.ID) || slices.Contains(m.Ungraded, entry.ID) {
+// syncAbsent updates the placeholders in a session that runs no programs, such as that of
+// [RecordDecision] or [Merge]. A student without a submission has such a placeholder, and thus a row in the reports, exactly
+// while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
+// and returns m with the updated submissions.
+func (s *session) syncAbsent(m manifest.Run) (manifest.Run, error) {
+	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
+	s.setClass(s.plan.withAbsent(kept, s.facts.Commands))
+	for _, submission := range s.submissions {
+		if !submission.isAbsent() || s.hasResult(submission.ID) || slices.Contains(m.Ungraded, submission.ID) {
 			continue
 		}
 		example, err := s.anyResult()
 		if err != nil {
 			return m, err
 		}
-		s.keys[entry.ID] = newJob(s.key, entry).key
-		if s.hasResult(entry.ID) {
+		s.keys[submission.ID] = newJob(s.key, submission).key
+		if s.hasResult(submission.ID) {
 			continue
 		}
-		if err := s.journal.Add(entry.ID, s.keys[entry.ID], entry.withIdentity(absentResult(example))); err != nil {
+		if err := s.journal.Add(submission.ID, s.keys[submission.ID], submission.withIdentity(absentResult(example))); err != nil {
 			return m, err
 		}
 	}
-	m.Entries = toStored(s.class)
+	m.Submissions = toStored(s.class)
 	return m, nil
 }
 

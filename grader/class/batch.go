@@ -41,15 +41,15 @@ func (p Plan) selectedIDs() ([]string, error) {
 	if len(p.Only) == 0 {
 		return nil, nil
 	}
-	facts, _ := folder.Folder(p.Out).Decisions() // if this fails, the run reports the error when it opens the folder
-	run := manifest.Run{Entries: toStored(p.Entries), Roster: p.Roster}
+	state, _ := readState(p.Out) // if this fails, the run reports the error when it opens the folder
+	run := manifest.Run{Submissions: toStored(p.Submissions), Roster: p.Roster}
 	return students.SplitNames(p.Only, func(name string) (string, error) {
-		found, err := findStudents([]string{name}, run, facts, p)
+		found, err := findStudents([]string{name}, run, state.Facts, p)
 		if err != nil {
 			return "", err
 		}
-		if students.Index(run.Entries, found[0].ID) < 0 { // the student is known, but has no submission to grade
-			return "", &UnknownIDError{ID: name, Known: ids(p.Entries)}
+		if students.Index(run.Submissions, found[0].ID) < 0 { // the student is known, but has no submission to grade
+			return "", &students.UnknownIDError{ID: name, Known: ids(p.Submissions)}
 		}
 		return found[0].ID, nil
 	})
@@ -59,8 +59,8 @@ func (p Plan) selectedIDs() ([]string, error) {
 // key (the digests) of this run's settings. It refuses a run with Plan.Only that would drop the results of other submissions.
 func (b *batch) begin(ctx context.Context) error {
 	s := b.session
-	s.setClass(s.plan.entriesWithAbsent(b.withChosenPrograms(), s.facts.Commands))
-	if damaged := doubtedLines(s.journal); len(damaged) > 0 && s.plan.Watch.Doubted != nil {
+	s.setClass(s.plan.withAbsent(b.withChosenPrograms(), s.facts.Commands))
+	if damaged := s.journal.Invalid; len(damaged) > 0 && s.plan.Watch.Doubted != nil {
 		s.plan.Watch.Doubted(damaged)
 	}
 	var err error
@@ -120,14 +120,14 @@ func (b *batch) manifest() manifest.Run {
 		Outdated:      b.outdated,
 		AcceptedTrack: cmp.Or(b.acceptedTrack, s.previous.AcceptedTrack),
 
-		Folder:    s.plan.Folder,
-		Shard:     s.plan.Shard,
-		Entries:   toStored(s.class),
-		Contents:  b.contents,
-		Roster:    s.plan.Roster,
-		Gone:      b.update.gone,
-		Rollbacks: b.rollbacks,
-		Newest:    manifest.JoinNewest(s.previous.Newest, b.seen),
+		Folder:      s.plan.Folder,
+		Shard:       s.plan.Shard,
+		Submissions: toStored(s.class),
+		Contents:    b.contents,
+		Roster:      s.plan.Roster,
+		Gone:        b.update.gone,
+		Rollbacks:   b.rollbacks,
+		Newest:      manifest.JoinNewest(s.previous.Newest, b.seen),
 
 		Key:           s.key,
 		Versions:      b.versions.Or(s.previous.Versions),
@@ -181,7 +181,7 @@ func (b *batch) grade(ctx context.Context) error {
 	toExecute := jobsToExecute(jobs, b.work.tasks)
 	b.announce(toExecute)
 	for i, t := range b.work.tasks {
-		if err := b.copyStoredResult(jobs[i].entries[0], t); err != nil {
+		if err := b.copyStoredResult(jobs[i].submissions[0], t); err != nil {
 			return err
 		}
 	}
@@ -205,11 +205,11 @@ func (b *batch) announce(toExecute []job) {
 	}
 	toGrade := 0
 	for _, j := range toExecute {
-		toGrade += len(j.entries)
+		toGrade += len(j.submissions)
 	}
 	if s.plan.Watch.Begin != nil {
-		skipped := slices.DeleteFunc(ids(s.entries), func(id string) bool { return b.isSelected(id) || s.hasResult(id) })
-		s.plan.Watch.Begin(len(s.entries)-len(skipped), toGrade)
+		skipped := slices.DeleteFunc(ids(s.submissions), func(id string) bool { return b.isSelected(id) || s.hasResult(id) })
+		s.plan.Watch.Begin(len(s.submissions)-len(skipped), toGrade)
 	}
 }
 
@@ -224,23 +224,23 @@ func (b *batch) wrapInterrupt(ctx context.Context, err error) error {
 		return err
 	}
 	done := 0
-	for _, entry := range s.entries {
-		if _, known := s.keys[entry.ID]; known && s.isGraded(entry.ID) {
+	for _, submission := range s.submissions {
+		if _, known := s.keys[submission.ID]; known && s.isGraded(submission.ID) {
 			done++
 		}
 	}
-	return &InterruptedError{done, len(s.entries), ctx.Err()}
+	return &InterruptedError{done, len(s.submissions), ctx.Err()}
 }
 
 // recordJob records a job's result for each of its submissions.
 func (b *batch) recordJob(j job, r result.Result) error {
-	for _, entry := range j.entries {
-		if err := b.update.record(entry, j.key, r); err != nil {
+	for _, submission := range j.submissions {
+		if err := b.update.record(submission, j.key, r); err != nil {
 			return err
 		}
 		b.graded++
 		if b.session.plan.Watch.Graded != nil {
-			b.session.plan.Watch.Graded(entry.withIdentity(r))
+			b.session.plan.Watch.Graded(submission.withIdentity(r))
 		}
 	}
 	return nil
@@ -248,14 +248,14 @@ func (b *batch) recordJob(j job, r result.Result) error {
 
 // copyStoredResult carries out a task that needs no run, but a copy of a stored result. It recomputes the score if the
 // case weights have changed.
-func (b *batch) copyStoredResult(entry Entry, t task) error {
+func (b *batch) copyStoredResult(submission Submission, t task) error {
 	s := b.session
 	var at journal.Position
 	switch t.action {
 	case reuse:
 		at = s.journal.ByRunDigest[t.key.RunDigest()]
 	case reweight:
-		at = s.journal.ByID[entry.ID]
+		at = s.journal.ByID[submission.ID]
 	default:
 		return nil
 	}
@@ -267,21 +267,21 @@ func (b *batch) copyStoredResult(entry Entry, t task) error {
 		return err
 	}
 	t.key.Versions = key.Versions
-	return b.update.record(entry, t.key, stored)
+	return b.update.record(submission, t.key, stored)
 }
 
-// withChosenPrograms returns the submissions, with [Entry.Choice] set for each whose program the instructor has chosen
+// withChosenPrograms returns the submissions, with [Submission.Choice] set for each whose program the instructor has chosen
 // with "isrgrade decide". It ignores the choice of a program that is no longer in the submission, so that the class is
 // still graded.
-func (b *batch) withChosenPrograms() []Entry {
-	entries := slices.Clone(b.session.class)
-	for i, entry := range entries {
-		entries[i] = entry.withChoice(b.session.facts)
+func (b *batch) withChosenPrograms() []Submission {
+	submissions := slices.Clone(b.session.class)
+	for i, submission := range submissions {
+		submissions[i] = submission.withChoice(b.session.facts)
 	}
-	return entries
+	return submissions
 }
 
-func (e Entry) withChoice(facts decision.Store) Entry {
+func (e Submission) withChoice(facts decision.Store) Submission {
 	chosen := e
 	chosen.Choice = facts.Commands[e.ID].Override.Program
 	if chosen.Choice == "" || e.keptContent != "" || chosen.CheckChoice() != nil {
@@ -294,9 +294,9 @@ func (e Entry) withChoice(facts decision.Store) Entry {
 func (b *batch) gradedPrograms() map[string]string {
 	programs := map[string]string{}
 	maps.Copy(programs, b.session.facts.Programs())
-	for _, entry := range b.session.class {
-		if entry.keptContent != "" {
-			programs[entry.ID] = b.session.previous.Programs[entry.ID]
+	for _, submission := range b.session.class {
+		if submission.keptContent != "" {
+			programs[submission.ID] = b.session.previous.Programs[submission.ID]
 		}
 	}
 	return programs

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 )
 
@@ -61,7 +62,7 @@ func BenchmarkDecide(b *testing.B) {
 	}
 	s := newClassroom(b, files)
 	s.run()
-	if err := os.RemoveAll(filepath.Join(s.plan.Out, PageFolder)); err != nil {
+	if err := os.RemoveAll(filepath.Join(s.plan.Out, folder.PageFolder)); err != nil {
 		b.Fatal(err)
 	}
 	started := time.Now()

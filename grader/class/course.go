@@ -9,25 +9,25 @@ import (
 
 // MostlyCourse reports whether more than half of the submissions are course folders, that is, project
 // folders of the course "Build Kafka".
-func MostlyCourse(entries []Entry) bool {
+func MostlyCourse(submissions []Submission) bool {
 	course, others := 0, 0
-	for _, entry := range entries {
-		if entry.isCourseFolder() {
+	for _, submission := range submissions {
+		if submission.isCourseFolder() {
 			course++
 		} else {
 			others++
 		}
 		// The answer is known, so avoid unpacking the remaining submissions.
-		if 2*course > len(entries) || 2*others >= len(entries) {
+		if 2*course > len(submissions) || 2*others >= len(submissions) {
 			break
 		}
 	}
-	return 2*course > len(entries)
+	return 2*course > len(submissions)
 }
 
 // isCourseFolder reports whether the submission contains the manifest file that marks a course folder. It
 // returns false if the submission cannot be unpacked.
-func (e Entry) isCourseFolder() bool {
+func (e Submission) isCourseFolder() bool {
 	var found bool
 	_, _ = e.withUnpackedCopy(func(staged intake.Staged) error {
 		found = slices.ContainsFunc(staged.Parts, func(part intake.Part) bool {

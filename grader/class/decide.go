@@ -8,6 +8,7 @@ import (
 	"reflect"
 	"slices"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
@@ -22,17 +23,17 @@ type Request struct {
 	// Override holds the parts of the decision to set: points or a deduction, a program, a note. A part that it leaves empty
 	// keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if it
 	// would replace points or another deduction.
-	Override  Override
+	Override  decision.Override
 	Undo      bool // remove the students' decisions before setting Override, which may then be empty
 	ClearNote bool // remove the note of each student's decision
 	Bonus     bool // allow points above the maximum
 }
 
 func (r Request) onlyChangesNote() bool {
-	return !r.Undo && r.Override == Override{Note: r.Override.Note} && (r.ClearNote || r.Override.Note != "")
+	return !r.Undo && r.Override == decision.Override{Note: r.Override.Note} && (r.ClearNote || r.Override.Note != "")
 }
 
-func (r Request) onlyUndoes() bool { return r.Undo && r.Override == Override{} }
+func (r Request) onlyUndoes() bool { return r.Undo && r.Override == decision.Override{} }
 
 // Decided describes what a request has done for one student.
 type Decided struct {
@@ -42,8 +43,6 @@ type Decided struct {
 	// Replaced is "points" if the request has replaced earlier points with a deduction, and "deduction" in the opposite
 	// case.
 	Replaced string
-	// Deprecated: MeantPoints is always nil.
-	MeantPoints *result.Points
 	// LostDeduction is set if the request has undone points that had replaced a deduction.
 	LostDeduction *result.Points
 	IsGroup       bool
@@ -53,11 +52,6 @@ type Decided struct {
 	// KeptNote is the note of an earlier decision, which the student still sees. It is set only if the score has changed.
 	KeptNote string
 	Scaled   string // a text that converts After to the grade sheet's maximum; "" if that is the same
-
-	// Deprecated: Only [Decide] sets these, for its last student. Use the [Report] that [RecordDecision] returns.
-	StaleSheets, EditedCSV string
-	// Deprecated: See StaleSheets.
-	ChangedPages int
 }
 
 // RequestError reports why a decision is refused.
@@ -76,7 +70,7 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decide
 	var decided []Decided
 	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		found, err := findStudents(request.IDs, m, s.facts, s.plan)
-		if unknown, ok := errors.AsType[*UnknownIDError](err); ok && unknown.Near == nil && s.plan.Students == nil && s.facts.Rows == nil {
+		if unknown, ok := errors.AsType[*students.UnknownIDError](err); ok && unknown.Near == nil && s.plan.Students == nil && s.facts.Rows == nil {
 			return m, fmt.Errorf("%w; a student without a submission is known after grades fill, or batch with --roster", err)
 		}
 		if err != nil {
@@ -102,7 +96,7 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decide
 // findStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan
 // describe that run, and facts holds its stored decisions.
 func findStudents(names []string, m manifest.Run, facts decision.Store, plan Plan) ([]students.Student, error) {
-	known := m.Known(facts, toStored(plan.Students.missingEntries(m.Roster)))
+	known := m.Known(facts, toStored(plan.Students.missingSubmissions(m.Roster)))
 	var found []students.Student
 	for _, name := range names {
 		student, err := students.Resolve(name, known)
@@ -125,16 +119,16 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	old, hasCommand := s.facts.Commands[student.ID]
 	// A program that is named again only to keep it through --undo may have left the submission since.
 	choosesProgram := wanted.Program != "" && !(request.Undo && wanted.Program == old.Override.Program)
-	isSubmission := students.Index(m.Entries, student.ID) >= 0 && !student.IsAbsent()
+	isSubmission := students.Index(m.Submissions, student.ID) >= 0 && !student.IsAbsent()
 	switch {
-	case request.Undo && !hasCommand && override != Override{}:
-		return requestError("remove it there, and "+m.Config.BatchAdvice(), "%s has only an override in %s", who, m.ConfigName())
+	case request.Undo && !hasCommand && override != decision.Override{}:
+		return requestError("remove it there, and "+attention.BatchAdvice(m.Config), "%s has only an override in %s", who, configName(m))
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.onlyUndoes():
 		return nil
 	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Override.Note == "":
-		return requestError("remove it there, and "+m.Config.BatchAdvice(), "the note of %s is in %s", who, m.ConfigName())
+		return requestError("remove it there, and "+attention.BatchAdvice(m.Config), "the note of %s is in %s", who, configName(m))
 	case request.onlyChangesNote() && !hasCommand:
 		return requestError("add --accept, --points, --deduct or --program", "%s has no decision whose note could change", who)
 	case isSubmission && !m.Shard.Has(student.ID):
@@ -142,11 +136,11 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !isSubmission):
 		return requestError("decide it in the merged folder", "a shard cannot have other programs or rows than the other shards")
 	case wanted.ChangesGrade() && override.ChangesGrade():
-		return requestError("change it there, or first remove it and "+m.Config.BatchAdvice(),
-			"%s already has an override in %s (%s)", who, m.ConfigName(), override.Describe())
+		return requestError("change it there, or first remove it and "+attention.BatchAdvice(m.Config),
+			"%s already has an override in %s (%s)", who, configName(m), override.Describe())
 	case wanted.ChangesGrade() && slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
-	case wanted.Deduct != nil && wanted.Program == "" && (Override{}).Score(s.facts.Shown[student.ID]) == nil:
+	case wanted.Deduct != nil && wanted.Program == "" && (decision.Override{}).Score(s.facts.Shown[student.ID]) == nil:
 		return requestError("give --points instead", "%s has no score to deduct from", who)
 	case choosesProgram && !isSubmission:
 		return requestError("give --points instead", "%s has no submission", who)
@@ -174,13 +168,13 @@ func (s *session) checkMaximum(request Request) error {
 // isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no program.
 func (s *session) isOnlyFileAndNoProgram(student students.Student, name string) bool {
 	isOnlyFile := student.SingleFile != "" && (name == student.SingleFile || name == student.Program)
-	r, err := s.measuredResult(entryOf(student))
+	r, err := s.measuredResult(submissionOf(student))
 	return err == nil && isOnlyFile && r.Verdict == result.CompileFailed && r.Language == ""
 }
 
 // hasResultOf reports whether a student's result comes from the given program.
 func (s *session) hasResultOf(student students.Student, program string) bool {
-	r, err := s.measuredResult(entryOf(student))
+	r, err := s.measuredResult(submissionOf(student))
 	return err == nil && decision.NamesFile(program, r.GradedFile)
 }
 
@@ -197,11 +191,11 @@ func checkProgram(in string, student students.Student, program string) error {
 		defer remove()
 	}
 	defer found.Remove()
-	err := entryOf(student).checkNotReplaced(program)
-	if at := indexOfID(found.Entries, student.ID); at >= 0 {
-		entry := found.Entries[at]
-		entry.Choice = program
-		err = cmp.Or(entry.checkNotReplaced(program), entry.CheckChoice())
+	err := submissionOf(student).checkNotReplaced(program)
+	if at := indexOfID(found.Submissions, student.ID); at >= 0 {
+		submission := found.Submissions[at]
+		submission.Choice = program
+		err = cmp.Or(submission.checkNotReplaced(program), submission.CheckChoice())
 	}
 	if err != nil {
 		return requestError("nothing is decided", "%s: %v", student.Person().Label(), err)
@@ -210,7 +204,7 @@ func checkProgram(in string, student students.Student, program string) error {
 }
 
 // addCommands adds a record of the request to the decision log for each student in found. It returns what changed, and m with
-// a placeholder entry for each student who now has points but no submission. Each record includes the facts (files, score,
+// a placeholder for each student who now has points but no submission. Each record includes the facts (files, score,
 // warnings) that the reports show of the student once the decision applies.
 func (s *session) addCommands(request Request, found []students.Student, m manifest.Run) ([]Decided, manifest.Run, error) {
 	before := s.facts.Clone()
@@ -224,7 +218,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		s.record(request, student, m, facts)
 		shown := before.Shown[student.ID]
 		if slices.Contains(m.Ungraded, student.ID) {
-			shown = report.Facts{}
+			shown = decision.Facts{}
 		}
 		change := describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown)
 		if request.Override.Note != "" {
@@ -240,7 +234,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		}
 		decided = append(decided, change)
 	}
-	m, err = s.syncAbsentEntries(m)
+	m, err = s.syncAbsent(m)
 	return decided, m, err
 }
 
@@ -250,15 +244,15 @@ func (s session) preview(request Request, found []students.Student, m manifest.R
 	for _, student := range found {
 		s.record(request, student, m, s.facts.Commands[student.ID].Facts)
 	}
-	m, err := s.syncAbsentEntries(m)
+	m, err := s.syncAbsent(m)
 	if err != nil {
 		return decision.Store{}, err
 	}
-	return s.factsAfter(m, slices.DeleteFunc(s.entries, func(e Entry) bool { return students.Index(found, e.ID) < 0 }))
+	return s.factsAfter(m, slices.DeleteFunc(s.submissions, func(e Submission) bool { return students.Index(found, e.ID) < 0 }))
 }
 
 // record adds a request to a student's log. An undo with a new decision is stored as if they were two commands.
-func (s *session) record(request Request, student students.Student, m manifest.Run, facts report.Facts) {
+func (s *session) record(request Request, student students.Student, m manifest.Run, facts decision.Facts) {
 	// Changing only the note must not remove anything from the list "Needs your attention", so the new facts are not recorded.
 	if request.onlyChangesNote() {
 		s.facts.Add(s.facts.Commands[student.ID].WithNote(request.Override.Note, s.stamp))
@@ -282,7 +276,7 @@ func (s *session) record(request Request, student students.Student, m manifest.R
 	s.facts.Add(record)
 }
 
-func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown report.Facts) Decided {
+func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown decision.Facts) Decided {
 	override := m.Overrides[student.ID]
 	decided := Decided{
 		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
@@ -302,3 +296,6 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 	}
 	return decided
 }
+
+// configName returns the path of the configuration file for use in a message, or a general phrase if the path is unknown.
+func configName(m manifest.Run) string { return cmp.Or(m.Config.Path, "your configuration file") }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -18,7 +19,7 @@ import (
 // so it is refused, and the instructor gets a command for each meaning.
 
 // wouldReplace reports whether the request's deduction would take the place of points or of another deduction.
-func (r Request) wouldReplace(old Override) bool {
+func (r Request) wouldReplace(old decision.Override) bool {
 	wanted := r.Override
 	switch {
 	case r.Undo || wanted.Deduct == nil:
@@ -76,11 +77,11 @@ func (s *session) checkDeduction(request Request, found []students.Student) erro
 // A meaning is a whole decision that a refused deduction may stand for.
 type meaning struct {
 	effect   string
-	decision Override
+	decision decision.Override
 }
 
 // meanings returns the deduction on top of the old decision, and in its place. Both keep a chosen program and the note.
-func (r Request) meanings(old Override) []meaning {
+func (r Request) meanings(old decision.Override) []meaning {
 	if r.ClearNote {
 		old.Note = ""
 	}
@@ -102,7 +103,7 @@ func (r Request) meanings(old Override) []meaning {
 }
 
 // flagsOf returns the flags of "isrgrade decide" that make a decision with points or a deduction.
-func flagsOf(o Override, maxScore result.Points) []string {
+func flagsOf(o decision.Override, maxScore result.Points) []string {
 	flags := []string{"--deduct", cmp.Or(o.Points, o.Deduct).String()}
 	if o.Points != nil {
 		flags[0] = "--points"

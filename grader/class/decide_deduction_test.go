@@ -4,22 +4,24 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 )
 
-func deducting(points result.Points, note string) Override {
-	return Override{Deduct: new(100 * points), Note: note}
+func deducting(points result.Points, note string) decision.Override {
+	return decision.Override{Deduct: new(100 * points), Note: note}
 }
 
 func TestWhichDeductionWouldReplaceADecision(t *testing.T) {
-	zero := Override{Points: new(result.Points(0))}
+	zero := decision.Override{Points: new(result.Points(0))}
 	for _, test := range []struct {
 		name    string
-		old     Override
+		old     decision.Override
 		request Request
 		want    bool
 	}{
-		{"a first deduction", Override{Reviewed: true}, Request{Override: deducting(10, "")}, false},
+		{"a first deduction", decision.Override{Reviewed: true}, Request{Override: deducting(10, "")}, false},
 		{"after points", zero, Request{Override: deducting(10, "")}, true},
 		{"no deduction after points", zero, Request{Override: deducting(0, "")}, true},
 		{"with an undo", zero, Request{Override: deducting(10, ""), Undo: true}, false},
@@ -43,7 +45,7 @@ func TestWhichDeductionWouldReplaceADecision(t *testing.T) {
 func TestWhatARefusedDeductionMayMean(t *testing.T) {
 	for _, test := range []struct {
 		name           string
-		old            Override
+		old            decision.Override
 		request        Request
 		onTop, instead string
 	}{
@@ -60,12 +62,12 @@ func TestWhatARefusedDeductionMayMean(t *testing.T) {
 			"--deduct 15", "--deduct 5",
 		},
 		{
-			"a zero with a program", Override{Points: new(result.Points(0)), Program: "a.c", Note: "copied"},
+			"a zero with a program", decision.Override{Points: new(result.Points(0)), Program: "a.c", Note: "copied"},
 			Request{Override: deducting(5, "")},
 			"--points 0 --program a.c --note copied", "--deduct 5 --program a.c --note copied",
 		},
 		{
-			"a bonus", Override{Points: new(result.Points(11000))}, Request{Override: deducting(5, "")},
+			"a bonus", decision.Override{Points: new(result.Points(11000))}, Request{Override: deducting(5, "")},
 			"--points 105 --bonus", "--deduct 5",
 		},
 	} {
@@ -85,8 +87,8 @@ func TestAZeroForMissingWorkIsUndoneWithADeduction(t *testing.T) {
 	class := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	class.runWithRoster()
 	class.decide(setPoints("ben", 0))
-	if !strings.Contains(class.file(CSVFile), "1002,Ben Birch,,,no_submission,0,") {
-		t.Errorf("want the verdict no_submission in\n%s", class.file(CSVFile))
+	if !strings.Contains(class.file(folder.CSVFile), "1002,Ben Birch,,,no_submission,0,") {
+		t.Errorf("want the verdict no_submission in\n%s", class.file(folder.CSVFile))
 	}
 	class.write("ben.sh", scriptWith())
 	first := class.runWithRoster().Summary.Attention[0].Choices("out")[1]

@@ -8,12 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 )
 
 func setPoints(id string, points result.Points) Request {
-	return Request{IDs: []string{id}, Override: Override{Points: &points}}
+	return Request{IDs: []string{id}, Override: decision.Override{Points: &points}}
 }
 
 func (s *classroom) decide(request Request) {
@@ -31,7 +32,7 @@ func (s *classroom) runWithRoster() Report {
 	if err := errors.Join(err, findErr); err != nil {
 		s.t.Fatal(err)
 	}
-	s.plan.Entries, s.plan.Folder, s.plan.Students, s.plan.Roster = found.Entries, found.Folder, roster, roster.Join(found.Entries)
+	s.plan.Submissions, s.plan.Folder, s.plan.Students, s.plan.Roster = found.Submissions, found.Folder, roster, roster.Join(found.Submissions)
 	done, err := Run(s.t.Context(), s.plan)
 	if err != nil {
 		s.t.Fatal(err)
@@ -48,7 +49,7 @@ func TestDecideIsRefusedDuringARun(t *testing.T) {
 	class.plan.Watch.Graded = func(result.Result) {
 		_, _, err = RecordDecision(class.plan.Out, setPoints("ada", 0), findTrack)
 	}
-	if class.run(); !errors.As(err, new(*BusyError)) || class.results()["ada"].Score != 10000 {
+	if class.run(); !errors.As(err, new(*folder.BusyError)) || class.results()["ada"].Score != 10000 {
 		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score)
 	}
 }
@@ -62,17 +63,17 @@ func TestAnInterruptedDecisionIsCompleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	class.decide(setPoints("ben", 5000))
-	want := class.file(CSVFile)
+	want := class.file(folder.CSVFile)
 	// This is the folder just after the decision was committed.
 	if err := errors.Join(folder.Folder(old).Change(func(w *folder.Writer) error { return w.Set(folder.Deciding) }), os.Rename(filepath.Join(class.plan.Out, "state/facts.json"), filepath.Join(old, "state/facts.json"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := ReadGradebook(old); err == nil {
+	if _, err := ReadGrades(old); err == nil {
 		t.Error("reports without the decision are read")
 	}
 	class.plan.Out = old
-	if err := Recover(old, findTrack); err != nil || class.file(CSVFile) != want || folder.Folder(old).Has(folder.Deciding) {
-		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(CSVFile), want)
+	if err := Recover(old, findTrack); err != nil || class.file(folder.CSVFile) != want || folder.Folder(old).Has(folder.Deciding) {
+		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(folder.CSVFile), want)
 	}
 }
 
@@ -89,7 +90,7 @@ func TestADecidedRowIsThatOfARunAndFollowsItsStudent(t *testing.T) {
 	class.write("ben.sh", scriptWith())
 	list := class.runWithRoster().Summary.Attention
 	if results := class.results(); len(results) != 2 || results["ben"].Score != 5000 || !isListed(list, "older than the submission", "ben") {
-		t.Errorf("after the student handed in, the list is %v and the gradebook\n%s", list, class.file(CSVFile))
+		t.Errorf("after the student handed in, the list is %v and the gradebook\n%s", list, class.file(folder.CSVFile))
 	}
 }
 
@@ -97,7 +98,7 @@ func TestAnIDIsDecidedAsTheListShowsIt(t *testing.T) {
 	t.Parallel()
 	class := newClassroom(t, map[string]string{"a\u202eb.sh": script(crashDirective), "a b.sh": scriptWith()})
 	entry := class.run().Summary.Attention[0].Entries[0]
-	class.decide(Request{IDs: []string{entry.ID}, Override: Override{Reviewed: true}})
+	class.decide(Request{IDs: []string{entry.ID}, Override: decision.Override{Reviewed: true}})
 	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(entry.Command("out"), "\u202e") {
 		t.Errorf("after %s the list is %v", entry.Command("out"), list)
 	}
@@ -109,7 +110,7 @@ func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
 	class.run()
 	mark := strings.Repeat("x", len(class.file("students/ben.html")))
 	writeFile(t, filepath.Join(class.plan.Out, "students/ben.html"), mark)
-	class.decide(Request{IDs: []string{"ada"}, Override: Override{Deduct: new(result.Points(100)), Note: "a day late"}})
+	class.decide(Request{IDs: []string{"ada"}, Override: decision.Override{Deduct: new(result.Points(100)), Note: "a day late"}})
 	if !strings.Contains(class.file("students/ada.html"), "a day late") || class.file("students/ben.html") != mark {
 		t.Error("want a new page for ada, and none for ben")
 	}
@@ -122,7 +123,7 @@ func TestAReplacedUploadCannotBeChosen(t *testing.T) {
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
 	choose := func(program string) error {
-		request := Request{IDs: []string{"103"}, Override: Override{Program: program}}
+		request := Request{IDs: []string{"103"}, Override: decision.Override{Program: program}}
 		_, _, err := RecordDecision(class.plan.Out, request, findTrack)
 		return err
 	}

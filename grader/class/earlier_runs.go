@@ -4,21 +4,20 @@ import (
 	"fmt"
 	"slices"
 
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
 // warnOfNewPrograms adds a doubt (a warning for the instructor) to r if an earlier run already graded the same program, and
 // the submission has since gained another program that was not chosen. The student may have meant the new program to replace
 // the old one, as when a second download is unpacked over the first.
-func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
+func (s *session) warnOfNewPrograms(submission Submission, r *result.Result) error {
 	if r.Chosen == "" {
 		return nil
 	}
-	content, first := s.journal.ByID[entry.ID].Key.Content, ""
+	content, first := s.journal.ByID[submission.ID].Key.Content, ""
 	// Go back through the student's results while they are for the same program. first ends up as the digest of the earliest
 	// such version of the submission.
-	for _, at := range slices.Backward(s.journal.History(entry.ID)) {
+	for _, at := range slices.Backward(s.journal.History(submission.ID)) {
 		if at.Key.Content == content || at.IsJudgeError {
 			continue
 		}
@@ -36,12 +35,12 @@ func (s *session) warnOfNewPrograms(entry Entry, r *result.Result) error {
 		return nil
 	}
 	for _, file := range s.folder.Sources().Read(content).Files {
-		wasThere := slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Text == file.Text })
+		wasThere := slices.ContainsFunc(before.Files, func(old result.SourceFile) bool { return old.Text == file.Text })
 		if wasThere || !slices.Contains(r.OtherPrograms, file.Name) {
 			continue
 		}
 		what := "is new"
-		if slices.ContainsFunc(before.Files, func(old report.SourceFile) bool { return old.Name == file.Name }) {
+		if slices.ContainsFunc(before.Files, func(old result.SourceFile) bool { return old.Name == file.Name }) {
 			what = "has changed"
 		}
 		text := fmt.Sprintf("%s %s, but %s from an earlier run is still graded", file.Name, what, r.GradedFile)
@@ -57,16 +56,16 @@ func isSameProgram(a, b result.Result) bool {
 
 // warnOfLostProgram adds a doubt (a warning for the instructor) to r if a submission has no program, but earned points in an
 // earlier run. Canvas's download has only the student's last attempt, which may be just a written report.
-func (s *session) warnOfLostProgram(entry Entry, r *result.Result) error {
-	if r.Verdict != result.CompileFailed || r.Language != "" || entry.isAbsent() {
+func (s *session) warnOfLostProgram(submission Submission, r *result.Result) error {
+	if r.Verdict != result.CompileFailed || r.Language != "" || submission.isAbsent() {
 		return nil
 	}
-	for _, at := range slices.Backward(s.journal.History(entry.ID)) {
+	for _, at := range slices.Backward(s.journal.History(submission.ID)) {
 		_, earlier, err := s.journal.Read(at)
 		if err != nil {
 			return err
 		}
-		if earlier.Score > 0 && at.Key.Content != s.journal.ByID[entry.ID].Key.Content {
+		if earlier.Score > 0 && at.Key.Content != s.journal.ByID[submission.ID].Key.Content {
 			problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", earlier.Score)
 			advice := "to count it, decide with --points " + earlier.Score.String()
 			r.Doubts = append(r.Doubts, result.NewDoubt(result.DoubtAttempt, problem, advice))

@@ -18,8 +18,8 @@ func TestFeedbackIsNamedForZippedSections(t *testing.T) {
 	found, remove, err := FindInArchive(file)
 	defer remove()
 	var names []string
-	for _, entry := range found.Entries {
-		names = append(names, pages.FeedbackName(Moodle, entry.ID, entry.Program))
+	for _, submission := range found.Submissions {
+		names = append(names, pages.FeedbackName(pages.Moodle, submission.ID, submission.Program))
 	}
 	// Bo has two pages, and Moodle takes only one.
 	if want := []string{"participant_5_assignsubmission_file_feedback.html", "", ""}; err != nil || !slices.Equal(names, want) {

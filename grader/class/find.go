@@ -18,12 +18,12 @@ const PlainLayout = intake.PlainLayout
 
 // Class describes the submissions that [Find] found in a folder.
 type Class struct {
-	Layout  string   // the platform that exported the folder, or PlainLayout if none was recognized
-	Folder  string   // the folder with the submissions: the given one or its only subfolder
-	Entries []Entry  // sorted by ID
-	Outputs []string // paths of the output folders of earlier runs, which were skipped
-	Typed   []Entry  // students with nothing to grade, such as those who typed text on the platform's page
-	Notes   []string // warnings for the instructor
+	Layout      string       // the platform that exported the folder, or PlainLayout if none was recognized
+	Folder      string       // the folder with the submissions: the given one or its only subfolder
+	Submissions []Submission // sorted by ID
+	Outputs     []string     // paths of the output folders of earlier runs, which were skipped
+	Typed       []Submission // students with nothing to grade, such as those who typed text on the platform's page
+	Notes       []string     // warnings for the instructor
 	// OneFolder reports whether the only submission is an ordinary folder. The user may have meant the
 	// items inside that folder to be the submissions.
 	OneFolder bool
@@ -60,13 +60,13 @@ func Find(dir string, except []string) (Class, error) {
 		return slices.Contains(excluded, osfile.RealParentPath(path))
 	})
 	class := Class{
-		Layout: found.Layout, Folder: found.Folder, Entries: entriesOf(found.Submissions), Typed: entriesOf(found.WithoutProgram),
+		Layout: found.Layout, Folder: found.Folder, Submissions: submissionsOf(found.Submissions), Typed: submissionsOf(found.WithoutProgram),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
 	}
 	// intake.Find also calls the function above for folders inside submissions. Those are still graded, so
 	// do not report them as skipped.
 	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool {
-		return slices.ContainsFunc(class.Entries, func(entry Entry) bool { return osfile.Within(path, entry.Files[0].Path) })
+		return slices.ContainsFunc(class.Submissions, func(submission Submission) bool { return osfile.Within(path, submission.Files[0].Path) })
 	})
 	if len(found.Sections) > 1 {
 		class.Notes = slices.Insert(class.Notes, 0, "these downloads are graded as the sections of one class: "+strings.Join(found.Sections, ", "))
@@ -90,7 +90,7 @@ func FindInArchive(file string) (found Class, remove func(), err error) {
 		found, err = Find(dir, nil)
 	}
 	if err == nil && found.OneFolder { // the archive wraps everything in one folder, so look inside
-		found, err = Find(found.Entries[0].Files[0].Path, nil)
+		found, err = Find(found.Submissions[0].Files[0].Path, nil)
 	}
 	found.Folder, found.Notes = file, append(found.Notes, notes...)
 	return found, func() { found.Remove(); download.Remove() }, err

@@ -23,14 +23,14 @@ func makeFile(t *testing.T, path, text string) {
 	}
 }
 
-func describeEntries(entries []Entry) []string {
+func describeEntries(submissions []Submission) []string {
 	var lines []string
-	for _, entry := range entries {
+	for _, submission := range submissions {
 		var files []string
-		for _, file := range entry.Files {
+		for _, file := range submission.Files {
 			files = append(files, file.As)
 		}
-		lines = append(lines, entry.ID+"|"+entry.Name+"|"+strings.Join(files, ","))
+		lines = append(lines, submission.ID+"|"+submission.Name+"|"+strings.Join(files, ","))
 	}
 	return lines
 }
@@ -43,7 +43,7 @@ func TestIsrgradesOwnFilesAreNotSubmissions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := describeEntries(found.Entries); !slices.Equal(got, []string{"alice||alice.py"}) {
+	if got := describeEntries(found.Submissions); !slices.Equal(got, []string{"alice||alice.py"}) {
 		t.Errorf("found %q; want alice alone", got)
 	}
 }
@@ -53,11 +53,11 @@ func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "submissions.zip")
 	makeFile(t, file, string(zipOf(t, packed{name: "week/ada.py"}, packed{name: "week/alan/leader.c"})))
 	found, remove, err := FindInArchive(file)
-	if got := describeEntries(found.Entries); err != nil || !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
+	if got := describeEntries(found.Submissions); err != nil || !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
 		t.Fatalf("found %q (%v); want ada and alan", got, err)
 	}
 	remove()
-	if _, err := os.Stat(found.Entries[0].Files[0].Path); err == nil {
+	if _, err := os.Stat(found.Submissions[0].Files[0].Path); err == nil {
 		t.Error("the unpacked class is left behind")
 	}
 }

@@ -184,7 +184,7 @@ func (s *classroom) tryRun(ctx context.Context) (Report, error) {
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	s.plan.Entries, s.plan.Folder = found.Entries, found.Folder
+	s.plan.Submissions, s.plan.Folder = found.Submissions, found.Folder
 	return Run(ctx, s.plan)
 }
 

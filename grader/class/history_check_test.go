@@ -10,13 +10,14 @@ import (
 
 	"pgregory.net/rapid"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/result"
 )
 
 // This file compares the output folder with the model of history_model_test.go.
 
-func finalScore(decision Override, measured string) result.Points {
+func finalScore(decision decision.Override, measured string) result.Points {
 	var score result.Points
 	_ = score.UnmarshalJSON([]byte(measured)) // a judge error has 0
 	switch {
@@ -73,7 +74,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		}
 		all[id] = now
 	}
-	if listed := slices.ContainsFunc(list, func(c report.Concern) bool { return strings.Contains(fmt.Sprint(c), "dropped hidden cases") }); listed != m.droppedHidden {
+	if listed := slices.ContainsFunc(list, func(c attention.Concern) bool { return strings.Contains(fmt.Sprint(c), "dropped hidden cases") }); listed != m.droppedHidden {
 		r.Fatalf("the hidden cases were dropped: %t, but the list is %v", m.droppedHidden, list)
 	}
 	m.last, m.lastSuite = all, m.inForce.suite
@@ -81,7 +82,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 }
 
 // effectOn returns the decision that applies to a student's score.
-func (m *historyModel) effectOn(id string) Override {
+func (m *historyModel) effectOn(id string) decision.Override {
 	if command := m.commands[id].Override; changes(command) {
 		return command
 	}
@@ -89,7 +90,7 @@ func (m *historyModel) effectOn(id string) Override {
 }
 
 // checkStudent checks the score and the entries of a student with the given facts.
-func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string, now visibleFacts) {
+func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id string, now visibleFacts) {
 	command, override, newest := m.commands[id], m.overrides[id], m.newest(id)
 	if status, found := m.lastSheet[id]; found { // every list shows what the last sheet said
 		wasSeen := slices.Contains(newest.statuses, status) || newest.statuses == nil && status == now.status
@@ -126,11 +127,12 @@ func (m *historyModel) checkStudent(r *rapid.T, list report.Attention, id string
 }
 
 // checkSheet checks the list of "grades fill".
-func (m *historyModel) checkSheet(r *rapid.T, list report.Attention, statuses map[string]report.Status) {
+func (m *historyModel) checkSheet(r *rapid.T, list attention.Attention, statuses map[string]decision.Status) {
 	for id, status := range statuses {
+		var noStatus decision.Status
 		decision := m.newest(id)
 		wasSeen := slices.Contains(decision.statuses, status) || slices.ContainsFunc(decision.seen, func(seen visibleFacts) bool { return seen.status == status })
-		isNews := decision.order > 0 && !wasSeen || decision.order == 0 && status != report.Status{}
+		isNews := decision.order > 0 && !wasSeen || decision.order == 0 && status != noStatus
 		if isNews && m.last[id].files != "" && !isListed(list, "", id) {
 			r.Fatalf("%s is not listed, though the sheet says %+v and the decision is %+v: %v", id, status, decision, list)
 		}

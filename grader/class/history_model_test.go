@@ -12,12 +12,12 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 
 	"pgregory.net/rapid"
 
 	"isrgrade/grader"
-	"isrgrade/grader/report"
 )
 
 const (
@@ -34,7 +34,7 @@ var (
 	}
 	termFiles    = []string{"leader.sh", "second.sh"}
 	termPrograms = []string{scriptWith(), script(faultDirective), scriptWith("shrink-at-limit"), script(crashDirective), script(spyDirective)}
-	termStatuses = []report.Status{{}, {Late: "2 days late"}, {Draft: true}, {Late: "5 hours late"}}
+	termStatuses = []decision.Status{{}, {Late: "2 days late"}, {Draft: true}, {Late: "5 hours late"}}
 	termSuites   = []func() *grader.Suite{
 		ordinarySuite,
 		heavierSuite,
@@ -46,22 +46,22 @@ var (
 type termConfig struct {
 	suite       int
 	namesHidden bool // whether it names the hidden cases, if it has none
-	overrides   Overrides
+	overrides   decision.Overrides
 }
 
 // visibleFacts are what a person would know of a student after a run.
 type visibleFacts struct {
 	files, score string // "" without a submission
-	status       report.Status
+	status       decision.Status
 }
 
 // termDecision is a command or an override, with what the manual lets it be about.
 type termDecision struct {
-	Override
-	seen     []visibleFacts  // the facts that the instructor saw, and those that the instructor asked for
-	statuses []report.Status // the statuses that a sheet had shown
-	quiet    bool            // no fact has changed since
-	order    int             // decisions are numbered from 1
+	decision.Override
+	seen     []visibleFacts    // the facts that the instructor saw, and those that the instructor asked for
+	statuses []decision.Status // the statuses that a sheet had shown
+	quiet    bool              // no fact has changed since
+	order    int               // decisions are numbered from 1
 }
 
 func (d termDecision) isAbout(now visibleFacts) bool {
@@ -83,15 +83,15 @@ type historyModel struct {
 	rosterHasStatus bool              // otherwise only "grades fill" sees lateness and drafts
 
 	files    map[string][]string // the programs of each student
-	statuses map[string]report.Status
+	statuses map[string]decision.Status
 	file     termConfig
 	inForce  termConfig // as the last run with --config read it
 
 	droppedHidden                   bool
 	lastSuite                       int
-	lastOverrides                   Overrides
-	last                            map[string]visibleFacts  // what the last finished run reported
-	lastSheet                       map[string]report.Status // what "grades fill" has reported since
+	lastOverrides                   decision.Overrides
+	last                            map[string]visibleFacts    // what the last finished run reported
+	lastSheet                       map[string]decision.Status // what "grades fill" has reported since
 	overrides, commands             map[string]termDecision
 	decisions                       int               // how many were made
 	ownScore                        map[string]bool   // who has points or a deduction by a command in this folder
@@ -105,8 +105,8 @@ type historyModel struct {
 
 func newHistoryModel(t *testing.T, fresh map[string]string) *historyModel {
 	m := &historyModel{
-		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]report.Status{}, file: termConfig{overrides: Overrides{}},
-		lastSheet: map[string]report.Status{}, overrides: map[string]termDecision{}, commands: map[string]termDecision{},
+		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]decision.Status{}, file: termConfig{overrides: decision.Overrides{}},
+		lastSheet: map[string]decision.Status{}, overrides: map[string]termDecision{}, commands: map[string]termDecision{},
 		graded: map[string]string{}, inherited: map[string]bool{}, removed: map[string]bool{}, ungraded: map[string]bool{},
 		ownScore: map[string]bool{}, choseProgram: map[string]bool{}, everOverridden: map[string]bool{}, renamed: map[string]bool{}, undone: map[string]bool{},
 	}
@@ -136,9 +136,9 @@ func (m *historyModel) worksheet(r *rapid.T) *Roster {
 	return roster
 }
 
-func (m *historyModel) statusInRun(id string) report.Status {
+func (m *historyModel) statusInRun(id string) decision.Status {
 	if !m.rosterHasStatus || m.files[id] == nil {
-		return report.Status{}
+		return decision.Status{}
 	}
 	return m.statuses[id]
 }
@@ -164,7 +164,7 @@ func (m *historyModel) freshScore(id string) string {
 
 // useConfig puts grading.yaml in force. "A student can have points, a deduction or a program from only one of the two places."
 func (m *historyModel) useConfig(r *rapid.T) {
-	maps.DeleteFunc(m.file.overrides, func(id string, o Override) bool { return o.Program != "" && len(m.files[id]) < 2 })
+	maps.DeleteFunc(m.file.overrides, func(id string, o decision.Override) bool { return o.Program != "" && len(m.files[id]) < 2 })
 	for _, id := range termStudents {
 		if changes(m.file.overrides[id]) && changes(m.commands[id].Override) {
 			if _, err := Run(r.Context(), m.plan(r, m.class.plan.Out, true)); !errors.As(err, new(*ConflictError)) {
@@ -186,22 +186,22 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 		r.Fatal(err)
 	}
 	plan, memory, suite := m.class.plan, Recall(out), m.file.suite
-	plan.Out, plan.Entries, plan.Folder, plan.Students, plan.SettingsKept = out, found.Entries, found.Folder, m.worksheet(r), !config
-	plan.Roster = plan.Students.Join(plan.Entries)
+	plan.Out, plan.Submissions, plan.Folder, plan.Students, plan.SettingsKept = out, found.Submissions, found.Folder, m.worksheet(r), !config
+	plan.Roster = plan.Students.Join(plan.Submissions)
 	if config {
 		var named []NamedOverride
 		for _, id := range decision.IDs(m.file.overrides) {
 			named = append(named, NamedOverride{Override: m.file.overrides[id], Name: m.file.overrides[id].Key})
 		}
-		plan.Overrides, err = memory.ResolveOverrides(named, plan.Entries, plan.Students, plan.Roster)
-	} else if plan.Overrides, err = memory.KeepOverrides(plan.Entries); err == nil {
+		plan.Overrides, err = memory.ResolveOverrides(named, plan.Submissions, plan.Students, plan.Roster)
+	} else if plan.Overrides, err = memory.KeepOverrides(plan.Submissions); err == nil {
 		err = json.Unmarshal(memory.Settings(), &suite)
 	}
 	if err != nil {
 		r.Fatal(err)
 	}
 	plan.Grading.Suite, plan.Settings = termSuites[suite](), fmt.Append(nil, suite)
-	plan.Stated = Stated{Values: map[string]string{"show": "full"}}
+	plan.Stated = manifest.Stated{Values: map[string]string{"show": "full"}}
 	if suite == hiddenIndex {
 		plan.Stated.Values["suites.hidden.seed"] = "7"
 	}
@@ -211,10 +211,10 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	return plan
 }
 
-func changes(o Override) bool { return o.Points != nil || o.Deduct != nil || o.Program != "" }
+func changes(o decision.Override) bool { return o.Points != nil || o.Deduct != nil || o.Program != "" }
 
 // newDecision returns a decision about what "the last batch or grades fill showed".
-func (m *historyModel) newDecision(id string, override Override) termDecision {
+func (m *historyModel) newDecision(id string, override decision.Override) termDecision {
 	m.decisions++
 	decision := termDecision{Override: override, seen: []visibleFacts{m.last[id]}, quiet: true, order: m.decisions}
 	if status, filled := m.lastSheet[id]; filled {
@@ -245,7 +245,7 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 			}
 			// "A deduction or an acceptance of late work carries over" to the score that new settings give.
 			isOwnChange := m.lastSuite != m.inForce.suite && !m.droppedHidden && last.files == now.files
-			isLateInSheet := slices.ContainsFunc(decision.statuses, func(s report.Status) bool { return s.Late != "" })
+			isLateInSheet := slices.ContainsFunc(decision.statuses, isLate)
 			for _, seen := range decision.seen {
 				carries := (seen.status.Late != "" || isLateInSheet) && decision.Points == nil && decision.Program == ""
 				if isOwnChange && carries && seen.files == last.files && seen.score == last.score {
@@ -259,7 +259,7 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 }
 
 // noteEdit follows the section "Overrides" of grading.md.
-func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) {
+func (m *historyModel) noteEdit(id string, override decision.Override, now visibleFacts) {
 	old := m.overrides[id]
 	if old.Override.Equal(override) { // only the key differs
 		old.Override = override
@@ -269,9 +269,9 @@ func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) 
 	measured := m.last[id].score
 	changedScore := measured != "" && measured != string(result.JudgeError) && finalScore(old.Override, measured).String() != measured
 	m.removed[id] = changedScore && !changes(override)
-	m.inherited[id] = m.last == nil && override != Override{} && !override.Reviewed
+	m.inherited[id] = m.last == nil && override != decision.Override{} && !override.Reviewed
 	m.choseProgram[id] = m.choseProgram[id] || override.Program != old.Program
-	if delete(m.overrides, id); override == (Override{}) {
+	if delete(m.overrides, id); override == (decision.Override{}) {
 		return
 	}
 	decision := m.newDecision(id, override)
@@ -280,3 +280,5 @@ func (m *historyModel) noteEdit(id string, override Override, now visibleFacts) 
 	}
 	m.overrides[id], m.everOverridden[id] = decision, true
 }
+
+func isLate(status decision.Status) bool { return status.Late != "" }

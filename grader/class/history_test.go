@@ -17,8 +17,9 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -60,7 +61,7 @@ func (m *historyModel) run(r *rapid.T) {
 			m.checkBatch(r, done)
 			return
 		}
-		if _, readErr := ReadGradebook(plan.Out); !errors.As(err, new(*InterruptedError)) || readErr == nil {
+		if _, readErr := ReadGrades(plan.Out); !errors.As(err, new(*InterruptedError)) || readErr == nil {
 			r.Fatalf("an interrupted run returns %v, and its gradebook %v", err, readErr)
 		}
 		plan = m.plan(r, plan.Out, config && rapid.Bool().Draw(r, "--config again"))
@@ -68,7 +69,7 @@ func (m *historyModel) run(r *rapid.T) {
 	m.finishRun(r, plan)
 }
 
-func (m *historyModel) finishRun(r *rapid.T, plan Plan) report.Attention {
+func (m *historyModel) finishRun(r *rapid.T, plan Plan) attention.Attention {
 	done, err := Run(r.Context(), plan)
 	if err != nil {
 		r.Fatal(err)
@@ -89,7 +90,7 @@ func (m *historyModel) checkBatch(r *rapid.T, done Report) {
 	m.check(r, done)
 }
 
-func (m *historyModel) runWithConfig(r *rapid.T) report.Attention {
+func (m *historyModel) runWithConfig(r *rapid.T) attention.Attention {
 	m.useConfig(r)
 	return m.finishRun(r, m.plan(r, m.class.plan.Out, true))
 }
@@ -131,7 +132,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 	for index := 1; index <= 2; index++ {
 		folders = append(folders, filepath.Join(parent, fmt.Sprint("shard", index)))
 		plan := m.plan(r, folders[index-1], true)
-		plan.Shard = Shard{Index: index, Count: 2}
+		plan.Shard = manifest.Shard{Index: index, Count: 2}
 		if _, err := Run(r.Context(), plan); err != nil {
 			r.Fatal(err)
 		}
@@ -161,11 +162,11 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 // decideInShard sets a student's points in a shard, if the merged folder has set a score or has no decision. It reports
 // whether that of the merged folder must win.
 func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bool {
-	if !m.ownScore[id] && (m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != Override{}) {
+	if !m.ownScore[id] && (m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != decision.Override{}) {
 		return false
 	}
 	shard, request := folders[1], setPoints(id, 7700)
-	if (Shard{Index: 1, Count: 2}).Has(id) {
+	if (manifest.Shard{Index: 1, Count: 2}).Has(id) {
 		shard = folders[0]
 	}
 	if _, _, err := RecordDecision(shard, request, findTrack); err != nil {
@@ -181,12 +182,12 @@ func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bo
 }
 
 // fill does what "grades fill" does with the current worksheet.
-func (m *historyModel) fill(r *rapid.T) report.Attention {
-	book, err := ReadGradebook(m.class.plan.Out)
+func (m *historyModel) fill(r *rapid.T) attention.Attention {
+	book, err := ReadGrades(m.class.plan.Out)
 	if err != nil {
 		r.Fatal(err)
 	}
-	statuses := map[string]report.Status{}
+	statuses := map[string]decision.Status{}
 	for _, result := range book.Results {
 		if result.Program != "" { // a sheet has no status for a student without a submission
 			statuses[result.ID] = m.statuses[result.ID]
@@ -195,7 +196,7 @@ func (m *historyModel) fill(r *rapid.T) report.Attention {
 	if err := book.remember(decision.Sheet{Statuses: statuses, IsPreview: true}, findTrack); err != nil {
 		r.Fatal(err)
 	}
-	list := report.NeedsAttention(book.Index(), report.SheetGaps{})
+	list := attention.NeedsAttention(book.Index())
 	m.checkSheet(r, list, statuses)
 	return list
 }
@@ -210,7 +211,7 @@ func (m *historyModel) paste(r *rapid.T) {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
 			if entry.Command("out") != "" {
-				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Override: Override{Reviewed: true}})
+				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Override: decision.Override{Reviewed: true}})
 			}
 		}
 	}
@@ -232,9 +233,9 @@ func (m *historyModel) paste(r *rapid.T) {
 func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{
-		{Override: Override{Reviewed: true}}, {Override: Override{Points: value}}, {Override: Override{Points: value}, Bonus: true},
-		{Override: Override{Deduct: value, Note: "late"}}, {Override: Override{Program: termFiles[1]}}, {Undo: true},
-		{Override: Override{Deduct: value, Note: "late"}, Undo: true},
+		{Override: decision.Override{Reviewed: true}}, {Override: decision.Override{Points: value}}, {Override: decision.Override{Points: value}, Bonus: true},
+		{Override: decision.Override{Deduct: value, Note: "late"}}, {Override: decision.Override{Program: termFiles[1]}}, {Undo: true},
+		{Override: decision.Override{Deduct: value, Note: "late"}, Undo: true},
 	}).Draw(r, "request")
 	request.IDs = []string{rapid.SampledFrom([]string{id, termAddresses[id]}).Draw(r, "name")}
 	return request
@@ -263,7 +264,7 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		m.undone[id] = true
 		m.ownScore[id] = false
 	}
-	if wanted != (Override{}) { // "A new decision changes only what you name."
+	if wanted != (decision.Override{}) { // "A new decision changes only what you name."
 		parts := m.commands[id].Override
 		if wanted.Points != nil || wanted.Deduct != nil {
 			parts.Points, parts.Deduct, m.ownScore[id] = wanted.Points, wanted.Deduct, true
@@ -271,13 +272,13 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		parts.Program = cmp.Or(wanted.Program, parts.Program)
 		m.commands[id] = m.newDecision(id, parts)
 	}
-	m.removed[id] = m.removed[id] && wanted == Override{}
-	book, err := ReadGradebook(out)
+	m.removed[id] = m.removed[id] && wanted == decision.Override{}
+	book, err := ReadGrades(out)
 	if err != nil {
 		r.Fatal(err)
 	}
 	if !m.ungraded[id] {
-		m.checkStudent(r, report.NeedsAttention(book.Index(), report.SheetGaps{}), id, m.last[id])
+		m.checkStudent(r, attention.NeedsAttention(book.Index()), id, m.last[id])
 	}
 }
 
@@ -300,7 +301,7 @@ func (m *historyModel) withdraw(id string) {
 
 func (m *historyModel) writeOverride(r *rapid.T, id string) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 99999999}).Draw(r, "points")))
-	override := rapid.SampledFrom([]Override{
+	override := rapid.SampledFrom([]decision.Override{
 		{Deduct: value}, {Reviewed: true}, {Points: value}, {Points: value, Reviewed: true}, {Note: "seen"}, {Program: termFiles[1]},
 	}).Draw(r, "override")
 	override.Key = id
@@ -368,8 +369,8 @@ func checkHistory(t *testing.T, terms int) {
 	})
 }
 
-func isListed(list report.Attention, title, id string) bool {
-	return slices.ContainsFunc(list, func(one report.Concern) bool {
+func isListed(list attention.Attention, title, id string) bool {
+	return slices.ContainsFunc(list, func(one attention.Concern) bool {
 		return strings.Contains(one.Title, title) && strings.Contains(fmt.Sprint(one.Entries), "("+id+")")
 	})
 }

@@ -18,19 +18,19 @@ import (
 
 // AssignIDs gives each submission its permanent id, and sorts them by it. [Run] does so too. A caller needs this method
 // only to use the ids earlier, as for resolving overrides.
-func (m *Memory) AssignIDs(entries []Entry) { rename(entries, m.changedIDs(entries)) }
+func (m *Memory) AssignIDs(submissions []Submission) { rename(submissions, m.changedIDs(submissions)) }
 
 // changedIDs returns the permanent id of each submission that has another one now, by the latter.
-func (m *Memory) changedIDs(entries []Entry) map[string]string {
-	known := slices.DeleteFunc(slices.Concat(m.previous.Entries, m.previous.Gone), students.Student.IsAbsent)
+func (m *Memory) changedIDs(submissions []Submission) map[string]string {
+	known := slices.DeleteFunc(slices.Concat(m.previous.Submissions, m.previous.Gone), students.Student.IsAbsent)
 	permanent, isTaken := map[string]string{}, map[string]bool{}
-	assign := func(e Entry, id string) {
+	assign := func(e Submission, id string) {
 		if id != "" && permanent[e.ID] == "" && !isTaken[id] {
 			permanent[e.ID] = id
 			isTaken[id] = true
 		}
 	}
-	for _, e := range entries {
+	for _, e := range submissions {
 		// The output folder cannot store a name that is not UTF-8, but the id has all of its bytes.
 		if e.ID != e.idFromName || len(known) == 0 || !utf8.ValidString(e.Program) {
 			assign(e, e.ID)
@@ -43,14 +43,14 @@ func (m *Memory) changedIDs(entries []Entry) map[string]string {
 		for _, s := range slices.Backward(known) {
 			stored[keyOf(s)] = s.ID
 		}
-		for _, e := range entries {
+		for _, e := range submissions {
 			assign(e, stored[keyOf(students.Student{ID: e.ID, Program: e.Program})])
 		}
 	}
 	for _, s := range known {
 		isTaken[s.ID] = isTaken[s.ID] || s.HasIDFromName()
 	}
-	for _, e := range entries {
+	for _, e := range submissions {
 		if permanent[e.ID] == "" {
 			assign(e, e.newcomerID(known))
 			assign(e, path.Base(e.Program))
@@ -65,40 +65,40 @@ func (m *Memory) changedIDs(entries []Entry) map[string]string {
 
 // newcomerID returns the id that a new submission gets unless it is taken. A clone loses the prefix that earlier ones
 // have lost, and the shortest if there are several, because a longer one includes the start of some user names.
-func (e Entry) newcomerID(known []students.Student) string {
+func (e Submission) newcomerID(known []students.Student) string {
 	longest := ""
 	for _, s := range known {
 		user, found := strings.CutPrefix(path.Base(e.Program), s.Prefix())
-		if found && s.Prefix() != "" && e.version.IsOfClone() && len(user) > len(longest) {
+		if found && s.Prefix() != "" && e.Version.IsOfClone() && len(user) > len(longest) {
 			longest = user
 		}
 	}
 	return cmp.Or(longest, e.ID)
 }
 
-func rename(entries []Entry, changed map[string]string) {
+func rename(submissions []Submission, changed map[string]string) {
 	if len(changed) == 0 {
 		return
 	}
-	for i, e := range entries {
+	for i, e := range submissions {
 		if id, found := changed[e.ID]; found {
-			entries[i].ID = id
-			entries[i].idFromName = id
+			submissions[i].ID = id
+			submissions[i].idFromName = id
 		}
 	}
 	order := downloadname.IDOrder()
-	slices.SortStableFunc(entries, func(a, b Entry) int { return order(a.ID, b.ID) })
+	slices.SortStableFunc(submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
 }
 
 // withPermanentIDs returns the plan with the output folder's ids, wherever it refers to a submission.
 func (p Plan) withPermanentIDs() Plan {
 	memory := Recall(p.Out)
-	changed := memory.changedIDs(p.Entries)
+	changed := memory.changedIDs(p.Submissions)
 	if len(changed) == 0 {
 		return p
 	}
-	p.Entries = slices.Clone(p.Entries)
-	rename(p.Entries, changed)
+	p.Submissions = slices.Clone(p.Submissions)
+	rename(p.Submissions, changed)
 	p.Roster = students.WithChangedIDs(p.Roster, changed)
 	given := p.Overrides
 	p.Overrides = maps.Clone(given)
@@ -107,7 +107,7 @@ func (p Plan) withPermanentIDs() Plan {
 		// An override that is written for a permanent id, or that the last run had, keeps its student.
 		name := cmp.Or(override.Key, id)
 		last, _ := memory.idOfKey(name)
-		if students.Index(memory.previous.Entries, name) >= 0 {
+		if students.Index(memory.previous.Submissions, name) >= 0 {
 			last = name
 		}
 		p.Overrides[cmp.Or(last, changed[id], id)] = override

@@ -7,6 +7,9 @@ import (
 	"os"
 	"testing"
 
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -59,7 +62,7 @@ func checkPermanence(t *testing.T, class *classroom, first map[string]result.Res
 		case !isKnown:
 			got.Score = result.Points(1 + len(first))
 			first[got.Program] = got
-			request := Request{IDs: []string{got.ID}, Override: Override{Points: &got.Score}}
+			request := Request{IDs: []string{got.ID}, Override: decision.Override{Points: &got.Score}}
 			if _, _, err := RecordDecision(class.plan.Out, request, findTrack); err != nil {
 				t.Fatal(err)
 			}
@@ -72,14 +75,14 @@ func TestTheRosterFindsStudentsWhoseIDsAreShorterOrLonger(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries := []Entry{
+	submissions := fromStored([]students.Student{
 		{ID: "li", Program: "hw-jan-li"}, {ID: "hw-li", Program: "hw-li"},
-		{ID: "ada.py", Program: "ada.py", storedFileName: "ada.py"}, {ID: "mary-ada", Program: "mary-ada"},
-	}
-	roster.Join(entries)
+		{ID: "ada.py", Program: "ada.py", SingleFile: "ada.py"}, {ID: "mary-ada", Program: "mary-ada"},
+	})
+	roster.Join(submissions)
 	for i, want := range []string{"Jan", "Li", "Ada", ""} {
-		if entries[i].Name != want {
-			t.Errorf("%s belongs to %q, want %q", entries[i].Program, entries[i].Name, want)
+		if submissions[i].Name != want {
+			t.Errorf("%s belongs to %q, want %q", submissions[i].Program, submissions[i].Name, want)
 		}
 	}
 }
@@ -94,7 +97,7 @@ func TestAMergeRefusesAnIDThatStandsForAnotherSubmission(t *testing.T) {
 	class.plan.Out += "-new"
 	class.addFolder("hw-li", true)
 	class.run()
-	if _, err := Merge([]string{class.plan.Out}, first, "", findTrack); !errors.As(err, new(*MergeError)) {
+	if _, err := Merge([]string{class.plan.Out}, first, "", findTrack); !errors.As(err, new(*merge.MergeError)) {
 		t.Errorf("got %v, but li is another clone in the new folder", err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/folder"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -43,12 +44,12 @@ func reportsOn(s *classroom, done Report, student string) (text string) {
 		if !strings.Contains(result.Program, student) {
 			continue
 		}
-		text += s.file(PageFolder + "/" + id + ".html")
+		text += s.file(folder.PageFolder + "/" + id + ".html")
 		text += fmt.Sprint(result.Score, result.Verdict, result.GradedFile, result.Doubts, result.Hints, result.Notes, result.Build, result.Error)
 		for _, concern := range done.Summary.Attention {
 			for _, entry := range concern.Entries {
 				if entry.ID == id {
-					text += concern.Title + entry.Text + entry.Override
+					text += concern.Title + entry.Text
 				}
 			}
 		}

@@ -15,8 +15,8 @@ import (
 
 // job is one program to grade, with all submissions that are identical to it.
 type job struct {
-	key     journal.Key // digests of everything that the result depends on; Content is the digest of the submitted files
-	entries []Entry
+	key         journal.Key // digests of everything that the result depends on; Content is the digest of the submitted files
+	submissions []Submission
 	// At most one of these errors is set: refused if the submission is unsafe to read, or readErr if
 	// reading it failed.
 	refused *archive.RefusedError
@@ -49,12 +49,12 @@ func (b *batch) plan(ctx context.Context) ([]job, error) {
 // candidateOf looks a submission up in the journal.
 func (b *batch) candidateOf(j job) (candidate, error) {
 	s := b.session
-	entry := j.entries[0]
-	c := candidate{id: entry.ID, content: j.key.Content, isSelected: b.isSelected(entry.ID)}
+	submission := j.submissions[0]
+	c := candidate{id: submission.ID, content: j.key.Content, isSelected: b.isSelected(submission.ID)}
 	if twin, found := s.journal.ByRunDigest[j.key.RunDigest()]; found {
 		c.twin = &twin.Key
 	}
-	at, found := s.journal.ByID[entry.ID]
+	at, found := s.journal.ByID[submission.ID]
 	if !found || at.IsJudgeError {
 		return c, nil
 	}
@@ -62,7 +62,7 @@ func (b *batch) candidateOf(j job) (candidate, error) {
 	if at.Key.Grader == s.key.Grader { // the key alone decides, which saves reading the result
 		return c, nil
 	}
-	last, err := b.update.lastResult(entry, c.content)
+	last, err := b.update.lastResult(submission, c.content)
 	if err != nil {
 		return c, err
 	}
@@ -74,17 +74,17 @@ func (b *batch) candidateOf(j job) (candidate, error) {
 // noteChanges records the key that a submission's result must have, and how that differs from the last run.
 func (b *batch) noteChanges(j job, key journal.Key) error {
 	s := b.session
-	entry := j.entries[0]
-	if err := b.update.updateFilesDigest(entry, j.key.Content, key.Content); err != nil {
+	submission := j.submissions[0]
+	if err := b.update.updateFilesDigest(submission, j.key.Content, key.Content); err != nil {
 		return err
 	}
-	if err := b.update.recordEarlierScore(entry, key); err != nil {
+	if err := b.update.recordEarlierScore(submission, key); err != nil {
 		return err
 	}
-	s.keys[entry.ID] = key
-	b.recordRollback(entry, key.Content)
-	if !s.journal.Had(entry.ID, key.Content) && b.isSelected(entry.ID) && !entry.isAbsent() {
-		s.arrived[entry.ID] = b.downloadTime(entry)
+	s.keys[submission.ID] = key
+	b.recordRollback(submission, key.Content)
+	if !s.journal.Had(submission.ID, key.Content) && b.isSelected(submission.ID) && !submission.isAbsent() {
+		s.arrived[submission.ID] = b.downloadTime(submission)
 	}
 	return nil
 }
@@ -97,7 +97,7 @@ func jobsToExecute(jobs []job, tasks []task) (shared []job) {
 			continue
 		}
 		if at, found := indexByContent[j.key.Content]; found && j.readErr == nil {
-			shared[at].entries = append(shared[at].entries, j.entries...)
+			shared[at].submissions = append(shared[at].submissions, j.submissions...)
 			continue
 		}
 		indexByContent[j.key.Content] = len(shared)
@@ -110,15 +110,15 @@ func jobsToExecute(jobs []job, tasks []task) (shared []job) {
 func (b *batch) hashClass(ctx context.Context) (own []job, err error) {
 	s := b.session
 	b.contents = map[string]string{}
-	for _, entry := range s.class {
+	for _, submission := range s.class {
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
-		j := newJob(s.key, entry)
+		j := newJob(s.key, submission)
 		if !s.plan.Shard.IsWhole() && j.readErr == nil {
-			b.contents[entry.ID] = j.key.Content
+			b.contents[submission.ID] = j.key.Content
 		}
-		if s.plan.Shard.Has(entry.ID) {
+		if s.plan.Shard.Has(submission.ID) {
 			own = append(own, j)
 		}
 	}
@@ -128,13 +128,13 @@ func (b *batch) hashClass(ctx context.Context) (own []job, err error) {
 // downloadTime estimates when a submission was downloaded: it returns the modification time of the submission's newest file,
 // or of the archive that holds the class. [Merge] compares these times to find a student's newest submission. The time of the
 // run would not do, because an old download may be graded after a newer one.
-func (b *batch) downloadTime(entry Entry) time.Time {
+func (b *batch) downloadTime(submission Submission) time.Time {
 	s := b.session
 	if info, err := os.Stat(s.plan.Folder); err == nil && !info.IsDir() { // the class is an archive, and its files were only just unpacked
 		return info.ModTime().UTC()
 	}
 	var newest time.Time
-	for _, file := range entry.Files {
+	for _, file := range submission.Files {
 		// Errors are ignored here, because they are reported when the submission is graded.
 		_ = filepath.WalkDir(file.Path, func(_ string, found fs.DirEntry, err error) error {
 			if err != nil || found.IsDir() {

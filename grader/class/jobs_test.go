@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -23,7 +24,7 @@ func TestWhichStoredResultMayBeKept(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			b := batch{session: sessionWith(t, result.Result{Grade: result.Grade{Verdict: test.verdict}})}
-			got, err := b.candidateOf(job{entries: []Entry{{ID: test.id}}})
+			got, err := b.candidateOf(job{submissions: fromStored([]students.Student{{ID: test.id}})})
 			if err != nil || (got.last != nil) != test.want || !got.isSelected {
 				t.Errorf("got %+v, %v; want it selected, and with a stored result: %t", got, err, test.want)
 			}
@@ -59,11 +60,11 @@ func TestWhenASubmissionWasDownloaded(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	entry := Entry{Files: []File{{Path: dir}, {Path: filepath.Join(dir, "gone")}}}
+	submission := Submission{Files: []File{{Path: dir}, {Path: filepath.Join(dir, "gone")}}}
 	for class, newest := range map[string]string{".": "a", "gone": "a", "b": "b"} {
 		b := batch{session: &session{plan: Plan{Folder: filepath.Join(dir, class)}}}
 		b.session.stamp.Time = now
-		if got := now.Sub(b.downloadTime(entry)); got != ages[newest] {
+		if got := now.Sub(b.downloadTime(submission)); got != ages[newest] {
 			t.Errorf("with the class in %s, it is %s old", class, got)
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -94,7 +95,7 @@ func TestActualShowsTheProgramsOwnOutputAlone(t *testing.T) {
 			}
 		}
 	}
-	if !strings.Contains(s.file(JSONFile), "LEO="+secretNumber) {
+	if !strings.Contains(s.file(folder.JSONFile), "LEO="+secretNumber) {
 		t.Error("what the programs printed is not shown")
 	}
 }
@@ -104,7 +105,7 @@ func TestFullShowsHiddenCasesInEveryFormat(t *testing.T) {
 	s := newClassroom(t, hiddenCaseFailures())
 	s.plan.Grading.Suite, s.plan.Grading.Options.EvidenceForAll = hiddenSuite(), true
 	s.run()
-	for _, name := range []string{JSONFile, JUnitFile, PageFolder + "/hw.html"} {
+	for _, name := range []string{folder.JSONFile, folder.JUnitFile, folder.PageFolder + "/hw.html"} {
 		if !strings.Contains(s.file(name), secretNumber) {
 			t.Errorf("%s does not show the hidden case; the tests of leaks would find nothing", name)
 		}
@@ -117,15 +118,15 @@ func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": script(echoDirective), "alan.sh": script(echoDirective) + "\n"})
 	s.plan.Grading.Suite, s.plan.Show = hiddenSuite(), result.ShowHint
 	s.run()
-	if strings.Contains(s.file(JSONFile), `"fingerprint"`) {
+	if strings.Contains(s.file(folder.JSONFile), `"fingerprint"`) {
 		t.Error("the results still hold the fingerprint")
 	}
-	concealed := s.file(IndexFile)
+	concealed := s.file(folder.IndexFile)
 	s.plan.Show = result.ShowFull
 	s.run()
 	const heading = "The same wrong output"
-	if !strings.Contains(s.file(IndexFile), heading) || !strings.Contains(concealed, heading) {
-		t.Errorf("grouped with full: %v, with hint: %v; want both", strings.Contains(s.file(IndexFile), heading), strings.Contains(concealed, heading))
+	if !strings.Contains(s.file(folder.IndexFile), heading) || !strings.Contains(concealed, heading) {
+		t.Errorf("grouped with full: %v, with hint: %v; want both", strings.Contains(s.file(folder.IndexFile), heading), strings.Contains(concealed, heading))
 	}
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
@@ -143,9 +144,9 @@ func outageOf(kinds []map[string]string, healthy []*outage) *rapid.Generator[*ou
 
 func checkCauseIsShown(t *testing.T, s *classroom, about string, r result.Result, cause string) {
 	t.Helper()
-	_, row, _ := strings.Cut(s.file(CSVFile), "\n"+r.ID+",")
+	_, row, _ := strings.Cut(s.file(folder.CSVFile), "\n"+r.ID+",")
 	row, _, _ = strings.Cut(row, "\n")
-	for where, text := range map[string]string{JSONFile: r.Error, CSVFile: row, IndexFile: s.file(IndexFile)} {
+	for where, text := range map[string]string{folder.JSONFile: r.Error, folder.CSVFile: row, folder.IndexFile: s.file(folder.IndexFile)} {
 		if !strings.Contains(text, cause) {
 			t.Errorf("%s: %s does not say %q; the error is %q", about, where, cause, r.Error)
 		}

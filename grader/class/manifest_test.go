@@ -8,6 +8,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
 )
 
 func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
@@ -18,7 +21,7 @@ func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})
 	second.plan.Out = first.plan.Out
 	_, err := second.tryRun(context.Background())
-	var other *OtherClassError
+	var other *manifest.OtherClassError
 	if !errors.As(err, &other) {
 		t.Fatalf("the second class: got %v; want an OtherClassError", err)
 	}
@@ -82,15 +85,15 @@ func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	folders := gradeInShards(t, s, 2)
-	s.plan.Shard = Shard{}
+	s.plan.Shard = manifest.Shard{}
 	for _, out := range []string{filepath.Join(s.dir, "ada.sh"), filepath.Join(s.dir, "ada.sh", "graded")} {
 		s.plan.Out = out
 		_, err := s.tryRun(t.Context())
-		if wrong := (*OutputError)(nil); !errors.As(err, &wrong) || wrong.Out != out {
+		if wrong := (*folder.OutputError)(nil); !errors.As(err, &wrong) || wrong.Out != out {
 			t.Errorf("Run into %s returned %v; want an OutputError", out, err)
 		}
 		_, err = Merge(folders, out, "", findTrack)
-		if wrong := (*OutputError)(nil); !errors.As(err, &wrong) || wrong.Out != out {
+		if wrong := (*folder.OutputError)(nil); !errors.As(err, &wrong) || wrong.Out != out {
 			t.Errorf("Merge into %s returned %v; want an OutputError", out, err)
 		}
 	}
@@ -100,9 +103,9 @@ func TestAnUncreatableOutputFolderIsAnOutputError(t *testing.T) {
 func TestAShardMayLoseAllItsSubmissions(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
-	s.plan.Shard = Shard{Index: 1, Count: 2}
+	s.plan.Shard = manifest.Shard{Index: 1, Count: 2}
 	if !s.plan.Shard.Has("ada") || s.plan.Shard.Has("alan") {
-		s.plan.Shard = Shard{Index: 2, Count: 2}
+		s.plan.Shard = manifest.Shard{Index: 2, Count: 2}
 	}
 	if !s.plan.Shard.Has("ada") || s.plan.Shard.Has("alan") {
 		t.Fatal("both are in one shard; choose other ids")
@@ -119,7 +122,7 @@ func TestMergeDoesNotReplaceTheGradebookOfAnotherClass(t *testing.T) {
 	first := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	first.run()
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})
-	var other *OtherClassError
+	var other *manifest.OtherClassError
 	if _, err := Merge(gradeInShards(t, second, 2), first.plan.Out, "", findTrack); !errors.As(err, &other) {
 		t.Errorf("Merge returned %v; want an OtherClassError", err)
 	}

@@ -93,7 +93,7 @@ func (m *Memory) Roster(file string) (*Roster, error) {
 func (m *Memory) storedRoster() *Roster {
 	roster, _ := m.Roster("")
 	if roster != nil {
-		roster.list.FindIDColumn(m.previous.Entries)
+		roster.list.FindIDColumn(m.previous.Submissions)
 	}
 	return roster
 }
@@ -102,28 +102,28 @@ func (m *Memory) storedRoster() *Roster {
 // folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
 // copies those names into the given submissions. Like Join, it returns the students and submissions that do
 // not pair up, or nil if the last run had no roster.
-func (m *Memory) RestoreNames(entries []Entry) *result.RosterGaps {
+func (m *Memory) RestoreNames(submissions []Submission) *result.RosterGaps {
 	if m.previous.Roster == nil {
 		return nil
 	}
-	gaps, byID := *m.previous.Roster, map[string]*Entry{}
-	for i := range entries {
-		byID[entries[i].ID] = &entries[i]
+	gaps, byID := *m.previous.Roster, map[string]*Submission{}
+	for i := range submissions {
+		byID[submissions[i].ID] = &submissions[i]
 	}
-	for _, stored := range m.previous.Entries {
-		if entry := byID[stored.ID]; entry != nil {
-			entry.Aliases = append(entry.Aliases, entry.Name)
-			entry.Name, entry.Keys, entry.Members = stored.Name, stored.Keys, stored.Members // Keys are the student's ids in the roster
-			if entry.Program == stored.Program {                                             // the same upload as in the last run
-				entry.Late = cmp.Or(entry.Late, stored.Late)
+	for _, stored := range m.previous.Submissions {
+		if submission := byID[stored.ID]; submission != nil {
+			submission.Aliases = append(submission.Aliases, submission.Name)
+			submission.Name, submission.Keys, submission.Members = stored.Name, stored.Keys, stored.Members // Keys are the student's ids in the roster
+			if submission.Program == stored.Program {                                                       // the same upload as in the last run
+				submission.Late = cmp.Or(submission.Late, stored.Late)
 			}
 		}
 	}
 	// Unknown lists submissions that are not in the roster, and Missing students without a submission.
 	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person result.Person) bool { return byID[person.ID] == nil })
 	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person result.Person) bool {
-		if entry := byID[person.ID]; entry != nil {
-			entry.Name = cmp.Or(entry.Name, person.Name)
+		if submission := byID[person.ID]; submission != nil {
+			submission.Name = cmp.Or(submission.Name, person.Name)
 			return true
 		}
 		return person.Note == TextAlone // drop students who only typed text; TellTyped adds them again
@@ -138,7 +138,7 @@ func (m *Memory) HasRun() bool { return m.previous.Schema != "" }
 func (m *Memory) Settings() []byte { return m.previous.Settings }
 
 // ConfigFile returns the last configuration file that a run was given.
-func (m *Memory) ConfigFile() ConfigFile { return m.previous.Config }
+func (m *Memory) ConfigFile() manifest.ConfigFile { return m.previous.Config }
 
 // Show returns how much the last run's reports revealed of hidden cases, or "".
 func (m *Memory) Show() result.Show { return m.previous.Show }
@@ -148,9 +148,9 @@ func (m *Memory) Site() string { return m.previous.Site }
 
 // Feedback returns the platform for which the last run wrote FeedbackFile. It returns "" if that run wrote none, or if the
 // file cannot be written for the given submissions, because their file names lack that platform's ids.
-func (m *Memory) Feedback(entries []Entry) Platform {
+func (m *Memory) Feedback(submissions []Submission) pages.Platform {
 	platform := pages.RememberedFeedback(m.out, m.previous)
-	if pages.CheckFeedback(platform, toStored(entries), "") != nil {
+	if pages.CheckFeedback(platform, toStored(submissions), "") != nil {
 		return ""
 	}
 	return platform

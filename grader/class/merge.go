@@ -64,7 +64,7 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	u, err := load(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Entries: fromStored(first.Submissions()), Track: track, Tracks: tracks})
+	u, err := load(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Submissions: fromStored(first.Submissions()), Track: track, Tracks: tracks})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -84,7 +84,7 @@ func (s *session) afterMerge(merged *merge.Merger) *session {
 	m := merged.Run
 	plan := s.plan.ofRun(m)
 	plan.Students, plan.SettingsKept = Recall(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
-	plan.Feedback = cmp.Or(Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
+	plan.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
 	next := newSession(plan, s.journal, s.previous, merged.Facts)
 	next.writer, next.stamp, next.inShards, next.arrived = s.writer, s.stamp, merged.InShards, merged.Arrived
 	next.key = m.Key
@@ -105,10 +105,10 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	// Find the settings that changed by accident by comparing with this folder's last run. The shards may have been graded
 	// into new folders, which know nothing of earlier settings.
 	if s.previous.Values != nil {
-		m.Dropped = manifest.DroppedSettings(s.previous, Stated{Values: m.Values, Named: m.Named})
+		m.Dropped = manifest.DroppedSettings(s.previous, manifest.Stated{Values: m.Values, Named: m.Named})
 	}
-	for _, entry := range s.entries {
-		if err := u.takeResult(entry, merged.HolderOf(entry.ID)); err != nil {
+	for _, submission := range s.submissions {
+		if err := u.takeResult(submission, merged.HolderOf(submission.ID)); err != nil {
 			return Report{}, err
 		}
 	}
@@ -119,7 +119,7 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 		}
 	}
 	m.Ungraded = nil // u.conclude recomputes this list
-	if m, err = s.syncAbsentEntries(m); err != nil {
+	if m, err = s.syncAbsent(m); err != nil {
 		return Report{}, err
 	}
 	if err := s.writer.WriteDecisions(s.facts); err != nil {
@@ -130,33 +130,33 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	}
 	done, err = u.write(m)
 	done.KeptByMerge, done.TakenByMerge = merged.Kept, merged.Taken
-	for _, entry := range s.entries {
-		if s.journal.ByID[entry.ID].IsJudgeError {
-			done.FailedIn = lists.AppendNew(done.FailedIn, merged.HolderOf(entry.ID).Path)
+	for _, submission := range s.submissions {
+		if s.journal.ByID[submission.ID].IsJudgeError {
+			done.FailedIn = lists.AppendNew(done.FailedIn, merged.HolderOf(submission.ID).Path)
 		}
 	}
 	return done, err
 }
 
 // takeResult copies the result and the source code of a submission from the folder that holds them.
-func (u *update) takeResult(entry Entry, from *merge.Source) error {
+func (u *update) takeResult(submission Submission, from *merge.Source) error {
 	s := u.session
-	at, found := from.Journal.ByID[entry.ID]
-	if !found || slices.Contains(from.Run.Ungraded, entry.ID) {
+	at, found := from.Journal.ByID[submission.ID]
+	if !found || slices.Contains(from.Run.Ungraded, submission.ID) {
 		return nil
 	}
 	// A result is not current if it was graded with other settings than the merged ones, or if the merged override chooses
 	// another program. It is still copied, but the submission counts as ungraded until a batch grades it again.
-	if at.Key.CountsIn(s.key) && (entry.isAbsent() || s.plan.Overrides[entry.ID].Program == from.Run.Overrides[entry.ID].Program) {
-		s.keys[entry.ID] = at.Key
+	if at.Key.CountsIn(s.key) && (submission.isAbsent() || s.plan.Overrides[submission.ID].Program == from.Run.Overrides[submission.ID].Program) {
+		s.keys[submission.ID] = at.Key
 	}
 	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder may be
 	// new and lack that score, so look in the output folder first, and then in the source folder.
-	if err := errors.Join(u.updateFilesDigest(entry, at.Key.Content, at.Key.Content), u.recordEarlierScore(entry, at.Key)); err != nil || from.Path == s.plan.Out {
+	if err := errors.Join(u.updateFilesDigest(submission, at.Key.Content, at.Key.Content), u.recordEarlierScore(submission, at.Key)); err != nil || from.Path == s.plan.Out {
 		return err
 	}
-	if earlier, found := from.Run.EarlierScores[entry.ID]; found {
-		u.earlierScores[entry.ID] = earlier
+	if earlier, found := from.Run.EarlierScores[submission.ID]; found {
+		u.earlierScores[submission.ID] = earlier
 	}
 	if err := s.folder.Sources().CopyFrom(folder.Folder(from.Path).Sources(), at.Key.Content); err != nil {
 		return err
@@ -165,12 +165,12 @@ func (u *update) takeResult(entry Entry, from *merge.Source) error {
 	if err != nil {
 		return err
 	}
-	if before, found := s.journal.ByID[entry.ID]; found && before.KeyDigest == at.KeyDigest {
+	if before, found := s.journal.ByID[submission.ID]; found && before.KeyDigest == at.KeyDigest {
 		// Equal keys can have different scores after --regrade, for example if a busy node had caused timeouts.
 		_, old, err := s.journal.Read(before)
 		if err != nil || at.IsJudgeError || before.Key == at.Key && old.Score == result.Score && old.Verdict == result.Verdict {
 			return err
 		}
 	}
-	return u.record(entry, key, result)
+	return u.record(submission, key, result)
 }

@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -54,7 +55,7 @@ func TestSampledAMergeKeepsTheNewestSubmissionOfEachStudent(t *testing.T) {
 				for _, other := range others {
 					has[out][id] = max(has[out][id], has[other][id])
 				}
-				page, _ := os.ReadFile(filepath.Join(out, PageFolder, id+".html"))
+				page, _ := os.ReadFile(filepath.Join(out, folder.PageFolder, id+".html"))
 				if want := has[out][id]; (want > 0) != strings.Contains(string(page), fmt.Sprintf("handed in on day %d.", want)) {
 					r.Fatalf("the page of %s is not that of day %d", id, want)
 				}
@@ -88,7 +89,7 @@ func TestAMergeDoesNotMixSettingsOrBringBackWhatWasRemoved(t *testing.T) {
 	done, err := Merge([]string{other}, own, "", findTrack)
 	results, list := class.results(), fmt.Sprint(done.Summary.Attention)
 	if err != nil || len(results) != 1 || results["ada"].Score != want || !strings.Contains(list, "without a current result [{cy") || !strings.Contains(list, "Ben Birch (1002)") {
-		t.Errorf("the error is %v, the list %s, and the results\n%s", err, list, class.file(CSVFile))
+		t.Errorf("the error is %v, the list %s, and the results\n%s", err, list, class.file(folder.CSVFile))
 	}
 }
 
@@ -96,7 +97,7 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 	t.Parallel()
 	class := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	class.run()
-	index := filepath.Join(class.plan.Out, IndexFile)
+	index := filepath.Join(class.plan.Out, folder.IndexFile)
 	if err := errors.Join(os.Remove(index), os.MkdirAll(filepath.Join(index, "in the way"), 0o755)); err != nil {
 		t.Fatal(err)
 	}
@@ -105,7 +106,7 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 		t.Fatalf("the error is %v", err)
 	}
 	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score != result.Points(8500) {
-		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(CSVFile))
+		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(folder.CSVFile))
 	}
 }
 

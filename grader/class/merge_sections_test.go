@@ -8,6 +8,8 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/result"
 )
 
@@ -72,10 +74,10 @@ func TestAnotherClassIsNotMerged(t *testing.T) {
 	ours, theirs := newClassroom(t, map[string]string{"ada.sh": scriptWith()}), newClassroom(t, map[string]string{"ben.sh": scriptWith()})
 	ours.run()
 	theirs.run()
-	if _, err := Merge([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack); !errors.As(err, new(*OtherClassError)) {
+	if _, err := Merge([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack); !errors.As(err, new(*manifest.OtherClassError)) {
 		t.Errorf("into the other's folder: %v", err)
 	}
-	if _, err := Merge([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack); !errors.As(err, new(*MergeError)) {
+	if _, err := Merge([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack); !errors.As(err, new(*merge.MergeError)) {
 		t.Errorf("into a new folder: %v", err)
 	}
 }

@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/merge"
 	"isrgrade/grader/result"
 
 	"isrgrade/internal/testing/tier"
@@ -21,7 +23,7 @@ func gradeInShards(t *testing.T, s *classroom, count int) []string {
 	t.Helper()
 	var folders []string
 	for i := range count {
-		s.plan.Shard = Shard{Index: i + 1, Count: count}
+		s.plan.Shard = manifest.Shard{Index: i + 1, Count: count}
 		s.plan.Out = filepath.Join(t.TempDir(), fmt.Sprintf("shard-%d", i+1))
 		s.run()
 		folders = append(folders, s.plan.Out)
@@ -36,7 +38,7 @@ func TestSampledMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 	single := s.run()
 	want := s.reports()
 	for _, count := range []int{2, 1, 5}[:min(3, tier.Rounds(t, 1, 3))] {
-		s.plan.Shard = Shard{}
+		s.plan.Shard = manifest.Shard{}
 		folders := gradeInShards(t, s, count)
 		slices.Reverse(folders) // their order must not matter
 		s.plan.Out = filepath.Join(t.TempDir(), "merged")
@@ -52,7 +54,7 @@ func TestSampledMergedShardsGiveTheReportsOfOneRun(t *testing.T) {
 			t.Errorf("merging again into the same folder: %v", err)
 		}
 		before := s.runs.Load()
-		s.plan.Shard = Shard{}
+		s.plan.Shard = manifest.Shard{}
 		if s.run(); s.runs.Load() != before {
 			t.Error("a single run in the merged folder graded again")
 		}
@@ -63,7 +65,7 @@ func TestMergeAcceptsAReportInPlaceOfItsFolder(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	folders := gradeInShards(t, s, 2)
-	files := []string{filepath.Join(folders[0], JSONFile), filepath.Join(folders[1], JSONFile)}
+	files := []string{filepath.Join(folders[0], folder.JSONFile), filepath.Join(folders[1], folder.JSONFile)}
 	if _, err := Merge(files, filepath.Join(t.TempDir(), "merged"), "", findTrack); err != nil {
 		t.Error(err)
 	}
@@ -113,7 +115,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 			s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases"), "grace.sh": script(crashDirective), "kurt.sh": scriptWith(), "emmy.sh": scriptWith()})
 			folders := test.corrupt(t, s, gradeInShards(t, s, 3))
 			_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
-			var wrong *MergeError
+			var wrong *merge.MergeError
 			if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.wantErr) {
 				t.Errorf("the error is %v; want one that names %q", err, test.wantErr)
 			}
@@ -128,7 +130,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 	folders := gradeInShards(t, s, 2)
 	s.plan.Grading.Suite = hiddenSuite()
 	for i := range folders {
-		s.plan.Shard, s.plan.Out = Shard{Index: i + 1, Count: 2}, folders[i]
+		s.plan.Shard, s.plan.Out = manifest.Shard{Index: i + 1, Count: 2}, folders[i]
 		ctx, cancel := context.WithCancel(t.Context())
 		s.plan.Watch.Begin = func(int, int) { cancel() }
 		if _, err := s.tryRun(ctx); err == nil {
@@ -138,7 +140,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	var wrong *MergeError
+	var wrong *merge.MergeError
 	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
@@ -151,13 +153,13 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	folders := gradeInShards(t, s, 2)
 	empty := 0
-	if (Shard{Index: 1, Count: 2}).Has("ada") {
+	if (manifest.Shard{Index: 1, Count: 2}).Has("ada") {
 		empty = 1
 	}
-	s.plan.Grading.Suite, s.plan.Shard, s.plan.Out = hiddenSuite(), Shard{Index: empty + 1, Count: 2}, filepath.Join(t.TempDir(), "other")
+	s.plan.Grading.Suite, s.plan.Shard, s.plan.Out = hiddenSuite(), manifest.Shard{Index: empty + 1, Count: 2}, filepath.Join(t.TempDir(), "other")
 	s.run()
 	folders[empty] = s.plan.Out
-	var wrong *MergeError
+	var wrong *merge.MergeError
 	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
@@ -167,10 +169,10 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 func TestShardsCannotShareAnOutputFolder(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
-	s.plan.Shard = Shard{Index: 1, Count: 2}
+	s.plan.Shard = manifest.Shard{Index: 1, Count: 2}
 	s.run()
-	s.plan.Shard = Shard{Index: 2, Count: 2}
-	var wrong *ShardError
+	s.plan.Shard = manifest.Shard{Index: 2, Count: 2}
+	var wrong *manifest.ShardError
 	if _, err := s.tryRun(t.Context()); !errors.As(err, &wrong) {
 		t.Errorf("the second shard: got %v; want a ShardError", err)
 	}
@@ -188,7 +190,7 @@ func TestMergeKeepsTheShowSettingOfTheShards(t *testing.T) {
 	if _, err := Merge(folders, s.plan.Out, result.ShowFull, findTrack); err != nil {
 		t.Fatal(err)
 	}
-	if !strings.Contains(s.file(JSONFile), secretNumber) {
+	if !strings.Contains(s.file(folder.JSONFile), secretNumber) {
 		t.Error("with full, the hidden case is still concealed")
 	}
 }

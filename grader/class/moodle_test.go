@@ -20,7 +20,7 @@ import (
 // A moodleTerm is a class whose results are in no output folder, so that it remembers sheets only in memory.
 type moodleTerm struct {
 	t    rapid.TB
-	book Gradebook
+	book Grades
 }
 
 func newMoodleTerm(t rapid.TB, scores map[string]result.Points) *moodleTerm {
@@ -45,7 +45,7 @@ func (term *moodleTerm) read(text []byte) *gradebook.Sheet {
 
 func (term *moodleTerm) fill(text []byte, options gradebook.Options) gradebook.Filling {
 	options.OnlyChanges, options.WasFilled = true, term.book.HasFilled(text)
-	filling, err := term.read(text).FillWith(term.book.Results, term.book.SheetOptions(options))
+	filling, err := term.read(text).Fill(term.book.Results, term.book.SheetOptions(options))
 	if err := errors.Join(err, term.book.RememberFilled(text, filling, findTrack)); err != nil {
 		term.t.Fatal(err)
 	}
@@ -225,7 +225,7 @@ func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 func TestMoodlesGradebookExportIsToldFromTheWorksheet(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"9": 10000})
 	for _, column := range []string{"", "Assignment: Leader (Real)"} {
-		_, err := term.read(recorded(t, "gradebook-export")).FillWith(term.book.Results, gradebook.Options{Column: column})
+		_, err := term.read(recorded(t, "gradebook-export")).Fill(term.book.Results, gradebook.Options{Column: column})
 		if err == nil || !strings.Contains(err.Error(), "Download grading worksheet") {
 			t.Errorf("column %q: %v", column, err)
 		}

@@ -31,10 +31,10 @@ func (e *OtherSettingsError) Error() string {
 func (b *batch) checkUnselectedResults() error {
 	s := b.session
 	refusal := &OtherSettingsError{Out: s.plan.Out}
-	for _, entry := range s.entries {
-		at, graded := s.journal.ByID[entry.ID] // at has the digests of the stored result, and s.key those of this run
+	for _, submission := range s.submissions {
+		at, graded := s.journal.ByID[submission.ID] // at has the digests of the stored result, and s.key those of this run
 		isKept := at.GraderDigest != s.key.Grader && !slices.Contains(b.outdated, at.Key.SettingsID())
-		if !graded || isKept || at.SettingsDigest == s.key.Digest() || b.isSelected(entry.ID) {
+		if !graded || isKept || at.SettingsDigest == s.key.Digest() || b.isSelected(submission.ID) {
 			continue
 		}
 		if refusal.Count++; refusal.Count > 1 { // the message names the differences of the first result only

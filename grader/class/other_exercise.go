@@ -56,14 +56,14 @@ func (b *batch) checkExercise(before folder.Checkpoint) error {
 func (s *session) mostlyOtherExercise() (*OtherExerciseError, error) {
 	other := &OtherExerciseError{Has: s.plan.Track}
 	counts := map[string]int{}
-	for i, entry := range s.entries {
-		if unread := len(s.entries) - i; 2*(other.Count+unread) <= other.Programs+unread {
+	for i, submission := range s.submissions {
+		if unread := len(s.submissions) - i; 2*(other.Count+unread) <= other.Programs+unread {
 			return nil, nil
 		}
-		if !s.isGraded(entry.ID) {
+		if !s.isGraded(submission.ID) {
 			continue
 		}
-		_, r, err := s.journal.Read(s.journal.ByID[entry.ID])
+		_, r, err := s.journal.Read(s.journal.ByID[submission.ID])
 		if err != nil {
 			return nil, err
 		}
@@ -89,13 +89,13 @@ func (s *session) mostlyOtherExercise() (*OtherExerciseError, error) {
 
 // HandedInSettings returns, for each submission of the plan, what the isrgrade.yaml beside its program says, or nil.
 func HandedInSettings(ctx context.Context, plan Plan) []*result.FolderSettings {
-	all := make([]*result.FolderSettings, len(plan.Entries))
-	for i, entry := range plan.Entries {
+	all := make([]*result.FolderSettings, len(plan.Submissions))
+	for i, submission := range plan.Submissions {
 		if ctx.Err() != nil {
 			break
 		}
 		// A submission that cannot be unpacked is reported when it is graded.
-		_, _ = entry.withUnpackedCopy(func(staged intake.Staged) error {
+		_, _ = submission.withUnpackedCopy(func(staged intake.Staged) error {
 			all[i] = plan.Grading.HandedInSettings(staged)
 			return nil
 		})

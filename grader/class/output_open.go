@@ -12,7 +12,7 @@ func load(w *folder.Writer, plan Plan) (*update, error) {
 		return nil, err
 	}
 	if isUsed := state.Run.Schema != ""; isUsed && state.Run.Shard.String() != plan.Shard.String() {
-		return nil, &ShardError{Out: plan.Out, Has: state.Run.Shard, Wants: plan.Shard}
+		return nil, &manifest.ShardError{Out: plan.Out, Has: state.Run.Shard, Wants: plan.Shard}
 	}
 	if plan, err = plan.withUnselected(state.Run, state.Facts, w.Journal); err != nil {
 		return nil, err
@@ -33,11 +33,11 @@ func (u *update) checkOutput() error {
 		return err
 	}
 	if track != "" && s.plan.Track != "" && track != s.plan.Track {
-		return &OtherTrackError{Out: out, Has: track, Wants: s.plan.Track}
+		return &manifest.OtherTrackError{Out: out, Has: track, Wants: s.plan.Track}
 	}
-	entries := toStored(s.class)
-	gone, err := s.previous.CheckClass(out, s.plan.Folder, s.journal, entries)
-	u.gone = manifest.MergeGone(entries, s.previous.Gone, gone)
+	submissions := toStored(s.class)
+	gone, err := s.previous.CheckClass(out, s.plan.Folder, s.journal, submissions)
+	u.gone = manifest.MergeGone(submissions, s.previous.Gone, gone)
 	var labels []string
 	for _, r := range gone {
 		// A student whose points were set with "isrgrade decide" is not reported here. That student keeps a row in the

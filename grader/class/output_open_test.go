@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/class/manifest"
 )
 
 func TestAnOutputFolderKeepsItsExercise(t *testing.T) {
@@ -16,7 +18,7 @@ func TestAnOutputFolderKeepsItsExercise(t *testing.T) {
 	want, runs := s.reports(), s.runs.Load()
 	s.plan.Track = "another"
 	_, err := s.tryRun(context.Background())
-	var refusal *OtherTrackError
+	var refusal *manifest.OtherTrackError
 	if !errors.As(err, &refusal) || !strings.Contains(err.Error(), "track "+isrExercise().ID) {
 		t.Fatalf("with another track the error is %v; want one that names the folder's", err)
 	}

@@ -27,7 +27,7 @@ func (c Class) CheckPlace(dir, out string) error {
 	if path == osfile.RealPath(dir) || path == osfile.RealPath(c.Folder) {
 		return &PlaceError{out, "is the folder of the submissions"}
 	}
-	for _, subfolder := range []string{PageFolder, folder.StateName} {
+	for _, subfolder := range []string{folder.PageFolder, folder.StateName} {
 		if osfile.Within(osfile.RealPath(dir), filepath.Join(path, subfolder)) {
 			return &PlaceError{out, "would have its own files among the submissions in " + dir}
 		}
@@ -49,8 +49,8 @@ func (c Class) submissionAround(path string) (string, bool) {
 	}
 	top, _, _ := strings.Cut(relative, string(filepath.Separator))
 	top = filepath.Join(c.Folder, top)
-	return top, slices.ContainsFunc(c.Entries, func(entry Entry) bool {
-		return slices.ContainsFunc(entry.Files, func(file File) bool { return osfile.Within(file.Path, top) })
+	return top, slices.ContainsFunc(c.Submissions, func(submission Submission) bool {
+		return slices.ContainsFunc(submission.Files, func(file File) bool { return osfile.Within(file.Path, top) })
 	})
 }
 

@@ -46,7 +46,7 @@ func TestASubmissionThatLooksLikeAnOutputFolderIsASubmission(t *testing.T) {
 			t.Errorf("%s: %v", test.why, err)
 			continue
 		}
-		if got := describeEntries(found.Entries); !slices.Equal(got, test.want) {
+		if got := describeEntries(found.Submissions); !slices.Equal(got, test.want) {
 			t.Errorf("%s: found %q; want %q", test.why, got, test.want)
 		}
 	}
@@ -58,7 +58,7 @@ func TestFindRejectsAnOutputFolderWithSubmissionsInIt(t *testing.T) {
 	makeFiles(t, folder, []string{"ada.py", "results.csv", "results.json", "index.html", "students/ada.html"})
 	makeOutput(t, folder)
 	if found, err := Find(folder, nil); err == nil {
-		t.Errorf("found %q; want an error", describeEntries(found.Entries))
+		t.Errorf("found %q; want an error", describeEntries(found.Submissions))
 	}
 }
 
@@ -77,7 +77,7 @@ func TestFindSkipsOutputFolders(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := describeEntries(found.Entries); !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
+	if got := describeEntries(found.Submissions); !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
 		t.Errorf("found %q; want ada and alan", got)
 	}
 	want := []string{filepath.Join(folder, "graded"), filepath.Join(folder, "killed"), filepath.Join(folder, "results")}
@@ -102,7 +102,7 @@ func TestFindRejectsAnOutputFolder(t *testing.T) {
 	makeFiles(t, folder, []string{"results.csv", "students/ada.html"})
 	makeOutput(t, folder)
 	if found, err := Find(folder, nil); err == nil {
-		t.Errorf("found %q; want an error", describeEntries(found.Entries))
+		t.Errorf("found %q; want an error", describeEntries(found.Submissions))
 	}
 }
 
@@ -156,7 +156,7 @@ func TestAnExcludedPathMayBeGivenThroughALink(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := describeEntries(found.Entries); !slices.Equal(got, []string{"ada||ada.py"}) {
+	if got := describeEntries(found.Submissions); !slices.Equal(got, []string{"ada||ada.py"}) {
 		t.Errorf("found %q; want ada alone", got)
 	}
 }

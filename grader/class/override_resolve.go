@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -14,25 +13,25 @@ import (
 
 // NamedOverride is an override as the instructor wrote it.
 type NamedOverride struct {
-	Override
+	decision.Override
 	Name  string // the submission's id, or a unique student or file name
 	Where string // file and line, for errors
 }
 
 // ResolveOverrides finds the submission that each override (a manual correction of a grade) names.
-// If the override chooses a program, it sets [Entry.Choice] in entries. Errors include the file and line
+// If the override chooses a program, it sets [Submission.Choice] in submissions. Errors include the file and line
 // of the override.
-func ResolveOverrides(named []NamedOverride, entries []Entry) (Overrides, error) {
-	return new(Memory).ResolveOverrides(named, entries, nil, nil)
+func ResolveOverrides(named []NamedOverride, submissions []Submission) (decision.Overrides, error) {
+	return new(Memory).ResolveOverrides(named, submissions, nil, nil)
 }
 
 // ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who has no submission: one
 // on the roster (gaps.Missing), or one whom the output folder remembers from earlier runs. The roster and gaps may be nil.
-func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster *Roster, gaps *result.RosterGaps) (Overrides, error) {
-	facts, _ := folder.Folder(m.out).Decisions() // if this fails, Run reports the error later
-	run := manifest.Run{Entries: toStored(entries), Gone: slices.Concat(m.previous.Entries, m.previous.Gone)}
-	known := run.Known(facts, toStored(roster.missingEntries(students.WithDistinctIDs(gaps, run.Entries))))
-	all, first := Overrides{}, map[string]NamedOverride{}
+func (m *Memory) ResolveOverrides(named []NamedOverride, submissions []Submission, roster *Roster, gaps *result.RosterGaps) (decision.Overrides, error) {
+	state, _ := readState(m.out) // if this fails, Run reports the error later
+	run := manifest.Run{Submissions: toStored(submissions), Gone: slices.Concat(m.previous.Submissions, m.previous.Gone)}
+	known := run.Known(state.Facts, toStored(roster.missingSubmissions(students.WithDistinctIDs(gaps, run.Submissions))))
+	all, first := decision.Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
 		student, err := students.Resolve(override.Name, known)
 		id := student.ID
@@ -47,7 +46,7 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, entries []Entry, roster
 		if other, found := first[id]; found {
 			return nil, fmt.Errorf("%s: overrides: %q is the same submission as %q at %s; join the two entries", override.Where, override.Name, other.Name, other.Where)
 		}
-		if err := m.setChoice(override.Override, id, entries); err != nil {
+		if err := m.setChoice(override.Override, id, submissions); err != nil {
 			return nil, fmt.Errorf("%s: the override of %q: %w", override.Where, override.Name, err)
 		}
 		override.Key = override.Name
@@ -68,23 +67,23 @@ func (m *Memory) idOfKey(key string) (string, bool) {
 }
 
 // KeepOverrides returns the overrides of the last run. If an override chooses the program to grade,
-// KeepOverrides sets [Entry.Choice] of that submission.
-func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
+// KeepOverrides sets [Submission.Choice] of that submission.
+func (m *Memory) KeepOverrides(submissions []Submission) (decision.Overrides, error) {
 	renamed := map[string]string{} // current ids, by the id under which the last run stored the override
-	for _, entry := range entries {
-		renamed[m.previous.OverrideID(students.Student{ID: entry.ID, Keys: entry.Keys})] = entry.ID
+	for _, submission := range submissions {
+		renamed[m.previous.OverrideID(students.Student{ID: submission.ID, Keys: submission.Keys})] = submission.ID
 	}
-	var all Overrides
+	var all decision.Overrides
 	for _, old := range decision.IDs(m.previous.Overrides) {
 		id, found := renamed[old]
 		if !found {
 			id = old
 		}
 		if all == nil {
-			all = Overrides{}
+			all = decision.Overrides{}
 		}
 		all[id] = m.previous.Overrides[old]
-		_ = m.setChoice(all[id], id, entries) // if the chosen program has disappeared, the reports warn of it
+		_ = m.setChoice(all[id], id, submissions) // if the chosen program has disappeared, the reports warn of it
 	}
 	return all, nil
 }
@@ -92,27 +91,27 @@ func (m *Memory) KeepOverrides(entries []Entry) (Overrides, error) {
 // setChoice sets the Choice of the submission with this id, if there is one. It is an error to name a program
 // that the submission lacks, unless the last run had the same choice: a resubmission without that file
 // must not stop the whole class.
-func (m *Memory) setChoice(override Override, id string, entries []Entry) error {
-	at := indexOfID(entries, id)
+func (m *Memory) setChoice(override decision.Override, id string, submissions []Submission) error {
+	at := indexOfID(submissions, id)
 	if at < 0 || override.Program == "" {
 		return nil
 	}
-	entries[at].Choice = override.Program
-	err := entries[at].CheckChoice()
+	submissions[at].Choice = override.Program
+	err := submissions[at].CheckChoice()
 	if err != nil {
-		entries[at].Choice = ""
+		submissions[at].Choice = ""
 	}
-	if m.previous.Overrides[m.previous.OverrideID(students.Student{ID: entries[at].ID, Keys: entries[at].Keys})].Program == override.Program {
+	if m.previous.Overrides[m.previous.OverrideID(students.Student{ID: submissions[at].ID, Keys: submissions[at].Keys})].Program == override.Program {
 		return nil
 	}
-	return cmp.Or(entries[at].checkNotReplaced(override.Program), err)
+	return cmp.Or(submissions[at].checkNotReplaced(override.Program), err)
 }
 
 // NoteChanges adds a note for each override that was added, changed or removed since the last run.
-func (m *Memory) NoteChanges(current Overrides, entries []Entry) {
+func (m *Memory) NoteChanges(current decision.Overrides, submissions []Submission) {
 	names := map[string]string{}
-	for _, entry := range entries {
-		names[entry.ID] = entry.Name
+	for _, submission := range submissions {
+		names[submission.ID] = submission.Name
 	}
 	for _, id := range decision.IDs(m.previous.Overrides, current) {
 		who := result.Person{ID: id, Name: names[id]}.Label()

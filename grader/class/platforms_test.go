@@ -3,6 +3,8 @@ package class
 import (
 	"slices"
 	"testing"
+
+	"isrgrade/grader/class/students"
 )
 
 func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
@@ -11,9 +13,9 @@ func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries := []Entry{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}}
-	gaps := roster.Join(entries)
-	if got := entries[0].memberIDs(); !slices.Equal(got, []string{"5", "6"}) || !slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {
+	submissions := fromStored([]students.Student{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}})
+	gaps := roster.Join(submissions)
+	if got := submissions[0].MemberIDs(); !slices.Equal(got, []string{"5", "6"}) || !slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {
 		t.Errorf("members %q, missing %v; want 5 and 6, and Cy", got, gaps.Missing)
 	}
 }

@@ -7,12 +7,13 @@ import (
 	"slices"
 	"time"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
@@ -48,7 +49,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 		record, err = s.rewriteReports(m, record)
 	}
 	if err != nil && editedCSV != "" {
-		return Report{}, fmt.Errorf("%w; the edited %s is now %s", err, CSVFile, editedCSV)
+		return Report{}, fmt.Errorf("%w; the edited %s is now %s", err, folder.CSVFile, editedCSV)
 	}
 	if err != nil {
 		return Report{}, err
@@ -58,7 +59,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.entries) - record.Summary.Count,
+	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.submissions) - record.Summary.Count,
 		OtherCases: s.idsOnOtherCases(), NoFeedback: noFeedback}
 	done.Feedback, done.EditedCSV = s.plan.Feedback, editedCSV
 	for name, checksum := range pages.FeedbackChecksums(s.plan.Out) {
@@ -76,7 +77,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 // refer to that. The argument last describes the existing reports, so that unchanged pages can be skipped; the result
 // describes the new ones.
 func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Record, err error) {
-	if s.facts, err = s.factsAfter(m, s.entries); err != nil {
+	if s.facts, err = s.factsAfter(m, s.submissions); err != nil {
 		return pages.Record{}, err
 	}
 	// Clear the stored record of the reports first. If the process were killed while writing pages, the old record would no
@@ -99,32 +100,32 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 
 // forReports returns the input for writing the reports: the class's results, with the instructor's decisions applied.
 func (s *session) forReports(m manifest.Run) pages.Class {
-	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: m.Index(s.facts, s.idsOnOtherCases())}
-	decisions, entries := m.Decisions(s.facts), map[string]Entry{}
+	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: attention.IndexOf(m, s.facts, s.idsOnOtherCases())}
+	decisions, submissions := m.Decisions(s.facts), map[string]Submission{}
 	class.Index.Notices.Decisions = decisions
-	for _, entry := range s.entries {
-		entries[entry.ID] = entry
-		if s.hasResult(entry.ID) {
-			class.IDs = append(class.IDs, entry.ID)
+	for _, submission := range s.submissions {
+		submissions[submission.ID] = submission
+		if s.hasResult(submission.ID) {
+			class.IDs = append(class.IDs, submission.ID)
 		}
 	}
 	class.Result = func(id string) (result.Result, error) {
-		result, err := s.measuredResult(entries[id])
+		result, err := s.measuredResult(submissions[id])
 		// A kept result may be too old to have an edition, or have another number for the same cases.
 		if s.keys[id].Suite == m.Key.Suite {
 			result.Edition = cmp.Or(m.Edition, result.Edition)
 		}
 		result = m.WithoutSeed(result).WithSettingsCompared(m.PublicDigests)
-		return s.overrideOf(entries[id]).Decided(result, decisions[id].Outdated()), err
+		return s.overrideOf(submissions[id]).Decided(result, decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
-	class.Source = func(id string) report.Source {
-		return namedSource(s.folder.Sources().Read(s.keys[id].Content), entries[id].singleFileName())
+	class.Source = func(id string) result.Source {
+		return namedSource(s.folder.Sources().Read(s.keys[id].Content), submissions[id].singleFileName())
 	}
 	class.Inputs = func(id string) string {
 		at := s.journal.ByID[id]
 		return digestOf(s.key.Grader, m.PublicDigests, m.HasSeed(), m.Edition, at.KeyDigest, at.Offset,
-			toStored([]Entry{entries[id]}), s.overrideOf(entries[id]), decisions[id].Outdated())
+			toStored([]Submission{submissions[id]}), s.overrideOf(submissions[id]), decisions[id].Outdated())
 	}
 	return class
 }
@@ -135,10 +136,10 @@ func (s *session) reportInputs(m manifest.Run) string {
 	// A change in these fields alone is no reason to rewrite the reports.
 	m.Schema, m.Date, m.Time, m.Settings, m.Named, m.Feedback = "", "", time.Time{}, nil, nil, ""
 	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Statuses, s.facts.SheetEntries, s.facts.Rows}
-	for _, entry := range s.entries {
+	for _, submission := range s.submissions {
 		// A stored result is identified by the digest of its inputs and by its offset in the journal.
-		at := s.journal.ByID[entry.ID]
-		inputs = append(inputs, entry.ID, at.KeyDigest, at.Offset, s.hasResult(entry.ID))
+		at := s.journal.ByID[submission.ID]
+		inputs = append(inputs, submission.ID, at.KeyDigest, at.Offset, s.hasResult(submission.ID))
 	}
 	return digestOf(inputs...)
 }
@@ -151,9 +152,9 @@ func digestOf(values ...any) string {
 // factsAfter returns the decision store as it will be once the reports of the run m are written, that is, with the facts
 // (files, score, warnings) that those reports show of each student. It computes these facts only for the given submissions, so
 // the result is valid only for them.
-func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, error) {
-	shown, err := s.currentFacts(m, entries)
-	formerID := func(id string) string { return s.previous.FormerID(id, m.Entries) }
+func (s *session) factsAfter(m manifest.Run, submissions []Submission) (decision.Store, error) {
+	shown, err := s.currentFacts(m, submissions)
+	formerID := func(id string) string { return s.previous.FormerID(id, m.Submissions) }
 	return s.facts.After(decision.Run{
 		Stamp: s.stamp, Overrides: m.Overrides, File: m.Config.Path, Programs: m.Programs,
 		Facts: shown, Ungraded: m.Ungraded, FormerID: formerID, InShards: s.inShards, Arrived: s.arrived,
@@ -164,33 +165,33 @@ func (s *session) factsAfter(m manifest.Run, entries []Entry) (decision.Store, e
 // currentFacts returns, by student id, what the reports of the run m show of the given submissions, and of the students who
 // have a decision but no submission. For a submission without a current result, only Facts.Entries is set, which identifies
 // the student's entries on the list "Needs your attention".
-func (s *session) currentFacts(m manifest.Run, entries []Entry) (map[string]report.Facts, error) {
-	all := map[string]report.Facts{}
-	index := m.Index(s.facts, s.idsOnOtherCases())
-	for _, entry := range entries {
-		if !s.hasResult(entry.ID) {
+func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[string]decision.Facts, error) {
+	all := map[string]decision.Facts{}
+	index := attention.IndexOf(m, s.facts, s.idsOnOtherCases())
+	for _, submission := range submissions {
+		if !s.hasResult(submission.ID) {
 			continue
 		}
-		measured, err := s.measuredResult(entry)
+		measured, err := s.measuredResult(submission)
 		if err != nil {
 			return nil, err
 		}
-		index.Summaries = append(index.Summaries, report.Summarize(s.overrideOf(entry).Apply(measured)))
-		all[entry.ID] = report.Facts{}
-		if !entry.isAbsent() {
-			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == entry.ID })
-			all[entry.ID] = report.Facts{
-				Files: s.keys[entry.ID].Content, Score: scoreText(measured), Members: memberNames(entry),
-				Status: report.Status{Late: measured.Late, Draft: isDraft},
+		index.Summaries = append(index.Summaries, attention.Summarize(s.overrideOf(submission).Apply(measured)))
+		all[submission.ID] = decision.Facts{}
+		if !submission.isAbsent() {
+			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == submission.ID })
+			all[submission.ID] = decision.Facts{
+				Files: s.keys[submission.ID].Content, Score: scoreText(measured), Members: memberNames(submission),
+				Status: decision.Status{Late: measured.Late, Draft: isDraft},
 			}
 		}
 	}
 	for id := range s.facts.Combined(m.Overrides) {
 		if indexOfID(s.class, id) < 0 {
-			all[id] = report.Facts{}
+			all[id] = decision.Facts{}
 		}
 	}
-	for id, keys := range report.EntryKeys(index) {
+	for id, keys := range attention.EntryKeys(index) {
 		facts := all[id]
 		facts.Entries = keys
 		all[id] = facts
@@ -199,8 +200,8 @@ func (s *session) currentFacts(m manifest.Run, entries []Entry) (map[string]repo
 }
 
 // memberNames returns the names of a group's members, in an order that does not depend on the roster's.
-func memberNames(entry Entry) string {
-	return students.JoinNames(slices.SortedFunc(slices.Values(entry.Members), func(a, b Member) int { return cmp.Compare(a.Name, b.Name) }))
+func memberNames(submission Submission) string {
+	return students.JoinNames(slices.SortedFunc(slices.Values(submission.Members), func(a, b students.Member) int { return cmp.Compare(a.Name, b.Name) }))
 }
 
 // scoreText returns the score of a stored result as text, or "judge_error" if the grader failed and there is no score.

@@ -17,7 +17,7 @@ import (
 
 // ofRun returns the plan with the students and the overrides of a stored run.
 func (p Plan) ofRun(m manifest.Run) Plan {
-	p.Entries, p.Roster, p.Shard, p.Overrides = fromStored(m.Entries), m.Roster, m.Shard, m.Overrides
+	p.Submissions, p.Roster, p.Shard, p.Overrides = fromStored(m.Submissions), m.Roster, m.Shard, m.Overrides
 	return p
 }
 
@@ -26,9 +26,9 @@ func (p Plan) ofRun(m manifest.Run) Plan {
 func storedSession(plan Plan, m manifest.Run, results *journal.Journal, facts decision.Store) *session {
 	s := newSession(plan.ofRun(m), results, m, facts)
 	s.key = m.Key
-	for _, entry := range s.entries {
-		if at, found := results.ByID[entry.ID]; found && !slices.Contains(m.Ungraded, entry.ID) {
-			s.keys[entry.ID] = at.Key
+	for _, submission := range s.submissions {
+		if at, found := results.ByID[submission.ID]; found && !slices.Contains(m.Ungraded, submission.ID) {
+			s.keys[submission.ID] = at.Key
 		}
 	}
 	return s
@@ -46,7 +46,7 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, err
 	plan := Plan{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m), Students: Recall(out).storedRoster()}
 	s := storedSession(plan, m, w.Journal, state.Facts)
 	s.writer = w
-	m, err = s.syncAbsentEntries(m)
+	m, err = s.syncAbsent(m)
 	return s, m, err
 }
 
@@ -61,11 +61,11 @@ func finishedState(w *folder.Writer) (folder.State, error) {
 	if err != nil {
 		return state, err
 	}
-	isLost := func(entry students.Student) bool {
-		_, found := w.Journal.ByID[entry.ID]
-		return !found && state.Run.Shard.Has(entry.ID) && !slices.Contains(state.Run.Ungraded, entry.ID)
+	isLost := func(student students.Student) bool {
+		_, found := w.Journal.ByID[student.ID]
+		return !found && state.Run.Shard.Has(student.ID) && !slices.Contains(state.Run.Ungraded, student.ID)
 	}
-	if len(w.Journal.Invalid) > 0 && slices.ContainsFunc(state.Run.Entries, isLost) {
+	if len(w.Journal.Invalid) > 0 && slices.ContainsFunc(state.Run.Submissions, isLost) {
 		return state, requestError(remedy, "the journal in %s is damaged", w.Folder)
 	}
 	return state, nil

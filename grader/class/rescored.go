@@ -24,9 +24,9 @@ type storedResult struct {
 
 // lastResult returns the latest stored result of a submission, or nil if there is none. The argument content is the digest of
 // the submission's present files.
-func (u *update) lastResult(entry Entry, content string) (*storedResult, error) {
+func (u *update) lastResult(submission Submission, content string) (*storedResult, error) {
 	s := u.session
-	at, found := s.journal.ByID[entry.ID]
+	at, found := s.journal.ByID[submission.ID]
 	if !found {
 		return nil, nil
 	}
@@ -35,18 +35,18 @@ func (u *update) lastResult(entry Entry, content string) (*storedResult, error) 
 		return nil, err
 	}
 	// Another build of isrgrade may have hashed the same files differently.
-	same := key.Content == content || at.GraderDigest != s.key.Grader && entry.matchesOldDigest(key.Content, result)
+	same := key.Content == content || at.GraderDigest != s.key.Grader && submission.matchesOldDigest(key.Content, result)
 	return &storedResult{key, result, same}, nil
 }
 
 // recordEarlierScore is called before a submission gets a result with the given key. If the files are unchanged but the
 // settings differ from those of the stored result, it saves the stored score, so that the reports can warn that the new
 // settings changed it.
-func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
+func (u *update) recordEarlierScore(submission Submission, key journal.Key) error {
 	s := u.session
 	// A choice of program changes the digest of the files too, which then cannot tell whether they are the same.
-	hasOtherChoice := u.hasOtherChoice(entry)
-	earlier, pending := s.previous.EarlierScores[entry.ID]
+	hasOtherChoice := u.hasOtherChoice(submission)
+	earlier, pending := s.previous.EarlierScores[submission.ID]
 	pending = pending && (earlier.Content == key.Content || hasOtherChoice)
 	if hasOtherChoice {
 		earlier.Content, earlier.Changed = key.Content, lists.AppendNew(slices.Clip(earlier.Changed), "program")
@@ -55,14 +55,14 @@ func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 	// change. If the user now gives the settings again for the whole class, that confirms them, and the earlier score is
 	// dropped. Otherwise it is carried over.
 	if pending && (u.lastRunInterrupted || s.plan.SettingsKept || len(s.plan.Only) > 0) {
-		u.earlierScores[entry.ID] = earlier
+		u.earlierScores[submission.ID] = earlier
 	}
 	// There is nothing new to record if the grader had failed, the settings are the same, or an interrupted
 	// run has recorded the score already.
-	if at := s.journal.ByID[entry.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() || pending && u.lastRunInterrupted {
+	if at := s.journal.ByID[submission.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() || pending && u.lastRunInterrupted {
 		return nil
 	}
-	last, err := u.lastResult(entry, key.Content)
+	last, err := u.lastResult(submission, key.Content)
 	if err != nil || last == nil || !last.sameContent && !hasOtherChoice {
 		return err
 	}
@@ -71,7 +71,7 @@ func (u *update) recordEarlierScore(entry Entry, key journal.Key) error {
 		if hasOtherChoice {
 			names = append(names, "program")
 		}
-		u.earlierScores[entry.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score,
+		u.earlierScores[submission.ID] = manifest.EarlierScore{Content: key.Content, Score: last.result.Score,
 			Changed: names}
 	}
 	return nil
@@ -108,29 +108,29 @@ func (u *update) acceptOwnChanges(m manifest.Run) {
 func (u *update) rescoredStudents() ([]result.Person, error) {
 	s := u.session
 	var people []result.Person
-	for _, entry := range s.entries {
-		earlier, found := u.earlierScores[entry.ID]
-		if !found || !s.isGraded(entry.ID) {
+	for _, submission := range s.submissions {
+		earlier, found := u.earlierScores[submission.ID]
+		if !found || !s.isGraded(submission.ID) {
 			continue
 		}
-		_, r, err := s.journal.Read(s.journal.ByID[entry.ID])
+		_, r, err := s.journal.Read(s.journal.ByID[submission.ID])
 		if err != nil {
 			return nil, err
 		}
-		before, after := u.finalScores(entry, result.Result{Grade: result.Grade{Score: earlier.Score}}, r)
+		before, after := u.finalScores(submission, result.Result{Grade: result.Grade{Score: earlier.Score}}, r)
 		if r.Score != earlier.Score && before != after {
 			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
-			people = append(people, result.Person{ID: entry.ID, Name: entry.Name, Note: note})
+			people = append(people, result.Person{ID: submission.ID, Name: submission.Name, Note: note})
 		}
 	}
 	return people, nil
 }
 
 // finalScores applies the student's decision to a result of the last run, and to one of this run.
-func (u *update) finalScores(entry Entry, old, next result.Result) (before, after result.Points) {
+func (u *update) finalScores(submission Submission, old, next result.Result) (before, after result.Points) {
 	s := u.session
-	last := s.facts.Commands[entry.ID].CombinedWith(s.previous.Overrides[entry.ID])
-	return last.Apply(old).Score, s.overrideOf(entry).Apply(next).Score
+	last := s.facts.Commands[submission.ID].CombinedWith(s.previous.Overrides[submission.ID])
+	return last.Apply(old).Score, s.overrideOf(submission).Apply(next).Score
 }
 
 // settingNames names the settings in which this run differs from a stored result.

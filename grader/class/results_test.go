@@ -7,15 +7,15 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 )
 
 func readResults(t testing.TB, out string) iter.Seq2[result.Result, error] {
 	t.Helper()
-	text, err := os.ReadFile(filepath.Join(out, JSONFile))
+	text, err := os.ReadFile(filepath.Join(out, folder.JSONFile))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return report.ReadClass(bytes.NewReader(text))
+	return result.ReadClass(bytes.NewReader(text))
 }

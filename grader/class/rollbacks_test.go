@@ -5,12 +5,13 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/result"
 )
 
 func listsRollback(done Report) bool {
-	return slices.ContainsFunc(done.Summary.Attention, func(c report.Concern) bool {
+	return slices.ContainsFunc(done.Summary.Attention, func(c attention.Concern) bool {
 		return strings.HasPrefix(c.Title, "returns to files that were replaced") && c.Entries[0].ID == "ada"
 	})
 }
@@ -49,7 +50,7 @@ func (s *classroom) mustMerge(other string) Report {
 	return done
 }
 
-var acceptAda = Request{IDs: []string{"ada"}, Override: Override{Reviewed: true}}
+var acceptAda = Request{IDs: []string{"ada"}, Override: decision.Override{Reviewed: true}}
 
 func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T) {
 	t.Parallel()
@@ -96,7 +97,7 @@ func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
 	class := newClassroom(t, map[string]string{"ada/one.sh": scriptWith(), "ada/two.sh": scriptWith("shrink-at-limit"), "ben.sh": scriptWith()})
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
-	class.mustDecide(Request{IDs: []string{"ada"}, Override: Override{Program: "two.sh"}})
+	class.mustDecide(Request{IDs: []string{"ada"}, Override: decision.Override{Program: "two.sh"}})
 	class.checkRollback("the choice", class.run(), false, result.WrongAnswer)
 	class.mustDecide(Request{IDs: []string{"ada"}, Undo: true})
 	if done := class.run(); listsRollback(done) {

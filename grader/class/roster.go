@@ -57,11 +57,11 @@ func (r *Roster) IsWorksheet() bool { return r != nil && r.list.IsWorksheet() }
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
-func (r *Roster) Join(entries []Entry) *result.RosterGaps {
-	joined := toStored(entries)
+func (r *Roster) Join(submissions []Submission) *result.RosterGaps {
+	joined := toStored(submissions)
 	gaps := r.list.Join(joined)
 	for i, student := range joined {
-		e := &entries[i]
+		e := &submissions[i]
 		e.Name, e.Members, e.Aliases, e.Keys, e.Late = student.Name, student.Members, student.Aliases, student.Keys, student.Late
 	}
 	return gaps
@@ -69,16 +69,16 @@ func (r *Roster) Join(entries []Entry) *result.RosterGaps {
 
 // JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
 // returns a *RosterError if the roster has no column of ids.
-func (m *Memory) JoinRoster(r *Roster, entries []Entry) (*result.RosterGaps, error) {
-	gaps := r.Join(entries)
-	note, err := r.list.CheckColumns(len(entries), gaps)
+func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*result.RosterGaps, error) {
+	gaps := r.Join(submissions)
+	note, err := r.list.CheckColumns(len(submissions), gaps)
 	if note != "" {
 		m.note("%s", note)
 	}
 	return gaps, err
 }
 
-// missingEntries returns an entry without files for each student in gaps.Missing. The receiver and gaps may be nil.
-func (r *Roster) missingEntries(gaps *result.RosterGaps) []Entry {
+// missingSubmissions returns a submission without files for each student in gaps.Missing. The receiver and gaps may be nil.
+func (r *Roster) missingSubmissions(gaps *result.RosterGaps) []Submission {
 	return fromStored(r.listed().Missing(gaps))
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -15,12 +16,12 @@ func joinFiles(t *testing.T, text string, files ...string) (*result.RosterGaps, 
 	if err != nil {
 		t.Fatal(err)
 	}
-	var entries []Entry
+	var submissions []Submission
 	for _, file := range files {
-		entries = append(entries, Entry{ID: strings.TrimSuffix(file, ".c"), Program: file})
+		submissions = append(submissions, Submission{Student: students.Student{ID: strings.TrimSuffix(file, ".c"), Program: file}})
 	}
 	memory := new(Memory)
-	gaps, err := memory.JoinRoster(roster, entries)
+	gaps, err := memory.JoinRoster(roster, submissions)
 	if err != nil {
 		return gaps, err.Error()
 	}
@@ -82,10 +83,10 @@ func TestAPlatformsSubmissionMayOnlyBeThatOfANamesake(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join([]Entry{
+	gaps := roster.Join(fromStored([]students.Student{
 		{ID: "501", Name: "Ada Abbot", Program: "Ada Abbot_501_assignsubmission_file"},
 		{ID: "502", Name: "Ada Cole", Program: "Ada Cole_502_assignsubmission_file"},
-	})
+	}))
 	if !strings.Contains(gaps.Unknown[0].Note, "that student has its id, 501") || gaps.Unknown[1].Note != "" {
 		t.Errorf("got %q; want advice for 501 only", labels(gaps.Unknown))
 	}
@@ -107,10 +108,10 @@ func TestBrightspaceMayPutTheStudentsIDBeforeTheName(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	roster.Join(found.Entries)
+	roster.Join(found.Submissions)
 	var got []string
-	for _, entry := range found.Entries {
-		got = append(got, fmt.Sprint(entry.ID, entry.Keys))
+	for _, submission := range found.Submissions {
+		got = append(got, fmt.Sprint(submission.ID, submission.Keys))
 	}
 	if want := "4101[N012 ada] 4102[N034 aash] 4103[N056 ben]"; strings.Join(got, " ") != want {
 		t.Errorf("got %q, want %s", got, want)

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -41,10 +43,10 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			entries := []Entry{{ID: test.id, Email: test.email, Name: "from the platform"}}
-			gaps := roster.Join(entries)
-			if entries[0].Name != test.want {
-				t.Errorf("the name is %q; want %q", entries[0].Name, test.want)
+			submissions := fromStored([]students.Student{{ID: test.id, Email: test.email, Name: "from the platform"}})
+			gaps := roster.Join(submissions)
+			if submissions[0].Name != test.want {
+				t.Errorf("the name is %q; want %q", submissions[0].Name, test.want)
 			}
 			if len(gaps.Unknown)+len(gaps.Missing) > 0 {
 				t.Errorf("unmatched: %v and %v; want none", gaps.Unknown, gaps.Missing)
@@ -86,7 +88,7 @@ func TestUnmatchedStudentsAndSubmissionsAreListed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join([]Entry{{ID: "1"}, {ID: "4"}})
+	gaps := roster.Join(fromStored([]students.Student{{ID: "1"}, {ID: "4"}}))
 	if !slices.Equal(labels(gaps.Unknown), []string{"4"}) {
 		t.Errorf("unknown submissions are %q; want 4", labels(gaps.Unknown))
 	}
@@ -103,18 +105,18 @@ func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 	}
 	for _, test := range []struct {
 		why     string
-		members []Member
+		members []students.Member
 		name    string
 		unknown []string
 	}{
-		{"by their SIDs", []Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}}, "Turing, Alan; Hopper, Grace", nil},
-		{"by their addresses", []Member{{ID: "", Name: "Alan Turing", Email: "Alan@example.org"}, {ID: "", Name: "Grace Hopper", Email: "grace@example.org"}}, "Turing, Alan; Hopper, Grace", nil},
-		{"one is in no roster", []Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}, {ID: "66", Name: "Mal Lory", Email: ""}}, "Turing, Alan; Hopper, Grace; Mal Lory", []string{"Mal Lory (submission_12)"}},
+		{"by their SIDs", []students.Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}}, "Turing, Alan; Hopper, Grace", nil},
+		{"by their addresses", []students.Member{{ID: "", Name: "Alan Turing", Email: "Alan@example.org"}, {ID: "", Name: "Grace Hopper", Email: "grace@example.org"}}, "Turing, Alan; Hopper, Grace", nil},
+		{"one is in no roster", []students.Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}, {ID: "66", Name: "Mal Lory", Email: ""}}, "Turing, Alan; Hopper, Grace; Mal Lory", []string{"Mal Lory (submission_12)"}},
 	} {
-		entries := []Entry{{ID: "submission_12", Name: "from the platform", Members: test.members}}
-		gaps := roster.Join(entries)
-		if entries[0].Name != test.name || !slices.Equal(labels(gaps.Unknown), test.unknown) {
-			t.Errorf("%s: the name is %q, unknown %q; want %q and %q", test.why, entries[0].Name, labels(gaps.Unknown), test.name, test.unknown)
+		submissions := fromStored([]students.Student{{ID: "submission_12", Name: "from the platform", Members: test.members}})
+		gaps := roster.Join(submissions)
+		if submissions[0].Name != test.name || !slices.Equal(labels(gaps.Unknown), test.unknown) {
+			t.Errorf("%s: the name is %q, unknown %q; want %q and %q", test.why, submissions[0].Name, labels(gaps.Unknown), test.name, test.unknown)
 		}
 		if want := []string{"Gödel, Kurt (9)"}; !slices.Equal(labels(gaps.Missing), want) {
 			t.Errorf("%s: missing %q; want %q", test.why, labels(gaps.Missing), want)
@@ -128,10 +130,10 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries := []Entry{{ID: "submission_12", Name: "Alan, Grace", Members: []Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}}
-	gaps := roster.Join(entries)
-	if entries[0].Name != "Alan, Grace" || !slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
-		t.Errorf("the name is %q, unknown %q", entries[0].Name, labels(gaps.Unknown))
+	submissions := fromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace", Members: []students.Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}})
+	gaps := roster.Join(submissions)
+	if submissions[0].Name != "Alan, Grace" || !slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
+		t.Errorf("the name is %q, unknown %q", submissions[0].Name, labels(gaps.Unknown))
 	}
 }
 
@@ -141,7 +143,7 @@ func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join([]Entry{{ID: "7"}, {ID: "submission_12", Members: []Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}})
+	gaps := roster.Join(fromStored([]students.Student{{ID: "7"}, {ID: "submission_12", Members: []students.Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}}))
 	if !hasSeveral(gaps, "Alan (7)", "7", "submission_12") || len(gaps.Missing) > 0 {
 		t.Errorf("Several = %v, Missing = %v; want Alan, and nobody", gaps.Several, gaps.Missing)
 	}
@@ -153,7 +155,7 @@ func TestSeveralSubmissionsOfOneStudentAreReported(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join([]Entry{{ID: "1"}, {ID: "2"}, {ID: "ADA"}})
+	gaps := roster.Join(fromStored([]students.Student{{ID: "1"}, {ID: "2"}, {ID: "ADA"}}))
 	if !hasSeveral(gaps, "Ada (1)", "1", "ADA") {
 		t.Errorf("Several = %v; want only Ada", gaps.Several)
 	}
@@ -173,7 +175,7 @@ func TestAnErrorInARosterNamesItsLine(t *testing.T) {
 		{"the same with a comma", "id;name\n1;Ada\n1,23457E+11;Alan\n", 3},
 	} {
 		_, err := parseRoster("roster.csv", []byte(test.text))
-		var wrong *RosterError
+		var wrong *students.RosterError
 		if !errors.As(err, &wrong) || wrong.Line != test.line {
 			t.Errorf("%s: the error is %v; want one in line %d", test.why, err, test.line)
 		}
@@ -187,7 +189,7 @@ func FuzzARosterNeverPanics(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		roster, err := parseRoster("roster.csv", []byte(text))
 		if err == nil {
-			roster.Join([]Entry{{ID: "1"}})
+			roster.Join(fromStored([]students.Student{{ID: "1"}}))
 		}
 	})
 }
@@ -199,10 +201,10 @@ func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	entries := []Entry{{ID: "ada-l"}, {ID: "alan"}}
-	roster.Join(entries)
-	if entries[0].Name != "Lovelace, Ada" || entries[1].Name != "Alan Turing" {
-		t.Errorf("the names are %q and %q; want the identifier, and the name where there is one", entries[0].Name, entries[1].Name)
+	submissions := fromStored([]students.Student{{ID: "ada-l"}, {ID: "alan"}})
+	roster.Join(submissions)
+	if submissions[0].Name != "Lovelace, Ada" || submissions[1].Name != "Alan Turing" {
+		t.Errorf("the names are %q and %q; want the identifier, and the name where there is one", submissions[0].Name, submissions[1].Name)
 	}
 }
 
@@ -214,14 +216,14 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" || results["1"].Score != results["2"].Score {
 		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points", results["1"].Late, results["1"].Score, results["2"].Late, results["2"].Score)
 	}
-	rows, err := csv.NewReader(strings.NewReader(s.file(CSVFile))).ReadAll()
+	rows, err := csv.NewReader(strings.NewReader(s.file(folder.CSVFile))).ReadAll()
 	if err != nil {
 		t.Fatal(err)
 	}
 	if at := slices.Index(rows[0], "late"); at < 0 || rows[1][at] != PlatformSaysLate || rows[2][at] != "" {
-		t.Errorf("the gradebook does not say who is late:\n%s", s.file(CSVFile))
+		t.Errorf("the gradebook does not say who is late:\n%s", s.file(folder.CSVFile))
 	}
-	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late<`).MatchString(s.file(IndexFile)) {
+	if !regexp.MustCompile(`(?s)Late work[^<]*: 1</h3>.*<td><bdi>late<`).MatchString(s.file(folder.IndexFile)) {
 		t.Error("the page of the class does not say who is late")
 	}
 }
@@ -233,9 +235,9 @@ func TestARosterMayHaveALatenessColumn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		entries := []Entry{{ID: "7"}}
-		if roster.Join(entries); entries[0].Late != want {
-			t.Errorf("cell %q: Late = %q; want %q", cell, entries[0].Late, want)
+		submissions := fromStored([]students.Student{{ID: "7"}})
+		if roster.Join(submissions); submissions[0].Late != want {
+			t.Errorf("cell %q: Late = %q; want %q", cell, submissions[0].Late, want)
 		}
 	}
 }
@@ -247,7 +249,7 @@ func TestOlderVersionsThatWereLeftOutAreNamedInTheGradebook(t *testing.T) {
 	if r := s.results()["1"]; r.Verdict != result.Accepted || !slices.Equal(r.LeftOut, []string{"leader.sh"}) {
 		t.Errorf("ada has %s, left out %q; want the later file graded, and the older named", r.Verdict, r.LeftOut)
 	}
-	if !strings.Contains(s.file(CSVFile), "older versions were left out: leader.sh") {
+	if !strings.Contains(s.file(folder.CSVFile), "older versions were left out: leader.sh") {
 		t.Error("the gradebook does not name the older version")
 	}
 }
@@ -257,14 +259,14 @@ func TestTheClassPageHasTitleDateAndIdenticalSubmissions(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith("hw-decreases") + "exit\n", "alan.sh": scriptWith("hw-decreases") + "\n# my own work\n  exit\n", "emmy.sh": scriptWith() + "exit 0\n"})
 	s.plan.Title, s.plan.Date = "Week 3", "2026-01-31"
 	s.run()
-	page := s.file(IndexFile)
+	page := s.file(folder.IndexFile)
 	for _, want := range []string{"<bdi>Week 3</bdi>", "Graded on 2026-01-31", "<strong>2 submissions</strong> are identical except for comments and whitespace"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the page of the class lacks %q", want)
 		}
 	}
 	s.plan.Date = "2026-02-01"
-	if s.run(); s.file(IndexFile) != page {
+	if s.run(); s.file(folder.IndexFile) != page {
 		t.Error("a change of date alone rewrote the page")
 	}
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf16"
+
+	"isrgrade/grader/class/students"
 )
 
 const umlautRoster = "id\tname\r\n42\tRené Müller 𝔄\r\n"
@@ -32,9 +34,9 @@ func TestARosterIsReadInUTF8AndUTF16(t *testing.T) {
 			t.Errorf("%s: %v", why, err)
 			continue
 		}
-		entries := []Entry{{ID: "42"}}
-		if read.Join(entries); entries[0].Name != "René Müller 𝔄" {
-			t.Errorf("%s: the name is %q", why, entries[0].Name)
+		submissions := fromStored([]students.Student{{ID: "42"}})
+		if read.Join(submissions); submissions[0].Name != "René Müller 𝔄" {
+			t.Errorf("%s: the name is %q", why, submissions[0].Name)
 		}
 	}
 }
@@ -50,7 +52,7 @@ func TestARosterInAnotherEncodingIsOneClearError(t *testing.T) {
 		{"UTF-16 without a mark", utf16Text(binary.LittleEndian, umlautRoster), 1},
 	} {
 		_, err := parseRoster("roster.csv", []byte(test.text))
-		var wrong *RosterError
+		var wrong *students.RosterError
 		if !errors.As(err, &wrong) || wrong.Line != test.line || !strings.Contains(err.Error(), "CSV UTF-8") {
 			t.Errorf("%s: the error is %v; want one in line %d that says how to save the file", test.why, err, test.line)
 		}

@@ -5,7 +5,9 @@ import (
 	"errors"
 	"fmt"
 
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
@@ -17,36 +19,36 @@ import (
 
 // Plan describes what to grade, how, and where the results go.
 type Plan struct {
-	Title   string
-	Site    string             // the web site whose playground the student pages link to; "" for none
-	Date    string             // the date of the run, shown on the index page; "" for none
-	Folder  string             // the folder that holds the submissions
-	Entries []Entry            // all submissions of the class, including those of other shards
-	Roster  *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
-	Grading submission.Grader
-	Track   string        // the id of the exercise
-	Tracks  report.Tracks // for drawing traces on the pages
-	Out     string        // the output folder
+	Title       string
+	Site        string             // the web site whose playground the student pages link to; "" for none
+	Date        string             // the date of the run, shown on the index page; "" for none
+	Folder      string             // the folder that holds the submissions
+	Submissions []Submission       // all submissions of the class, including those of other shards
+	Roster      *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Grading     submission.Grader
+	Track       string        // the id of the exercise
+	Tracks      report.Tracks // for drawing traces on the pages
+	Out         string        // the output folder
 	// Show says how much the reports reveal of hidden cases. If [Plan.Only] is set, it applies only to
 	// the pages of the selected submissions.
 	Show result.Show
 	// LastingShow takes the place of a Show that reveals hidden cases once the run is over. If it is "", Show lasts.
 	LastingShow result.Show
 
-	Shard   Shard    // the part of the class that this machine grades
-	Only    []string // the submissions to grade, by id or unique name; empty means all
-	Regrade bool     // also grade submissions whose stored result is up to date
-	Jobs    int      // the number of submissions to grade concurrently
+	Shard   manifest.Shard // the part of the class that this machine grades
+	Only    []string       // the submissions to grade, by id or unique name; empty means all
+	Regrade bool           // also grade submissions whose stored result is up to date
+	Jobs    int            // the number of submissions to grade concurrently
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
 	// Overrides are the instructor's manual corrections of grades; see [ResolveOverrides].
-	Overrides Overrides
+	Overrides decision.Overrides
 	// Settings holds the options of Plan.Grading in an encoding that the caller chooses. It is stored in the output folder,
 	// and [Memory.Settings] returns it to a later run. SettingsKept is set if this run reuses the stored settings, because
 	// the user gave none.
 	Settings     []byte
 	SettingsKept bool
-	Stated       Stated // the value of each setting, and which ones the user gave explicitly
+	Stated       manifest.Stated // the value of each setting, and which ones the user gave explicitly
 	// ChangesRuns reports whether the cases or the options differ from those that the output folder has stored. It is
 	// called only if another build of isrgrade has stored them. If it is nil, they count as the same.
 	ChangesRuns func() bool
@@ -55,9 +57,9 @@ type Plan struct {
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
 	Warnings []string
 	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
-	Cases []CaseSet
+	Cases []folder.CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
-	Feedback Platform
+	Feedback pages.Platform
 	// ToolsMemory is a file that caches the versions of compilers and interpreters; "" disables
 	// the cache.
 	ToolsMemory string
@@ -74,7 +76,7 @@ type Watch struct {
 	Gone func(labels []string)
 	// Doubted is called with the lines of the journal, the file of stored results, that were edited or
 	// damaged.
-	Doubted func(lines []DoubtedLine)
+	Doubted func(lines []journal.InvalidLine)
 	// ToolChanged is called with the old and the new version of a tool, because of which submissions are graded again.
 	ToolChanged func(change string)
 	// Begin is called once, with the number of submissions that will have a result, and how many need grading.
@@ -105,7 +107,7 @@ func (c Change) Moved() bool { return c.Before != c.After || c.OldVerdict != c.N
 
 // Report is the outcome of a run.
 type Report struct {
-	Summary Summary
+	Summary pages.Summary
 	Roster  *result.RosterGaps // as in the plan
 	Changes []Change           // sorted by id
 	Graded  int                // the number of submissions that this run graded
@@ -116,7 +118,7 @@ type Report struct {
 	// Otherwise it is nil.
 	OtherCases []string
 	// Feedback is the platform for which FeedbackFile was written, or "".
-	Feedback Platform
+	Feedback pages.Platform
 	// ChangedPages counts the pages in FeedbackFile that its last version lacked, or had with other content.
 	ChangedPages int
 	// EditedCSV is the path under which a CSVFile that somebody had edited was kept, or "".
@@ -124,7 +126,7 @@ type Report struct {
 	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
 	NoFeedback []string
 	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".
-	RemovedFeedback Platform
+	RemovedFeedback pages.Platform
 	// Only [Merge] sets these two lists of messages. KeptByMerge describes each result or setting that the output folder kept,
 	// because the merged folders had an older one. TakenByMerge describes each decision that the merge changed.
 	KeptByMerge, TakenByMerge []string
@@ -157,12 +159,12 @@ func (e *InterruptedError) Unwrap() error { return e.Err }
 // *NewerError, *ReportsError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (done Report, err error) {
-	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Entries), plan.Folder); err != nil {
+	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Submissions), plan.Folder); err != nil {
 		return Report{}, err
 	}
 	plan = plan.withPermanentIDs()
-	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Entries))
-	plan.Entries = plan.entriesWithAbsent(plan.Entries, nil) // adds students who have points from an override, but no files
+	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Submissions))
+	plan.Submissions = plan.withAbsent(plan.Submissions, nil) // adds students who have points from an override, but no files
 	if plan.Only, err = plan.selectedIDs(); err != nil {
 		return Report{}, err
 	}

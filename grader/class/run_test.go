@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/reference/isr/mistakes"
 	"isrgrade/runner"
@@ -32,15 +34,15 @@ func sampleClass() map[string]string {
 func (s *classroom) reports() map[string]string {
 	s.t.Helper()
 	found := map[string]string{}
-	for _, name := range []string{JSONFile, CSVFile, JUnitFile, IndexFile} {
+	for _, name := range []string{folder.JSONFile, folder.CSVFile, folder.JUnitFile, folder.IndexFile} {
 		found[name] = s.file(name)
 	}
-	pages, err := os.ReadDir(filepath.Join(s.plan.Out, PageFolder))
+	pages, err := os.ReadDir(filepath.Join(s.plan.Out, folder.PageFolder))
 	if err != nil {
 		s.t.Fatal(err)
 	}
 	for _, page := range pages {
-		found[page.Name()] = s.file(filepath.Join(PageFolder, page.Name()))
+		found[page.Name()] = s.file(filepath.Join(folder.PageFolder, page.Name()))
 	}
 	return found
 }
@@ -155,7 +157,7 @@ func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
 	if single := results["0042"]; len(single.Members) > 0 || len(results) != 2 {
 		t.Errorf("there are %d rows, and the single student has the members %q; want 2 and none", len(results), single.Members)
 	}
-	if gradebook := s.file(CSVFile); !strings.Contains(gradebook, ",members,") || !strings.Contains(gradebook, ",7;8,") {
+	if gradebook := s.file(folder.CSVFile); !strings.Contains(gradebook, ",members,") || !strings.Contains(gradebook, ",7;8,") {
 		t.Errorf("the gradebook lacks the members:\n%s", gradebook)
 	}
 	want := s.reports()
@@ -171,23 +173,23 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 	s.run()
-	if strings.Contains(s.file(JSONFile), `"roster"`) {
+	if strings.Contains(s.file(folder.JSONFile), `"roster"`) {
 		t.Error("without a roster, results.json mentions one")
 	}
 	before := s.runs.Load()
 	s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}, Unknown: []result.Person{{ID: "alan"}}}
 	report := s.run()
 	var written result.Class
-	if err := json.Unmarshal([]byte(s.file(JSONFile)), &written); err != nil {
+	if err := json.Unmarshal([]byte(s.file(folder.JSONFile)), &written); err != nil {
 		t.Fatal(err)
 	}
 	if written.Roster == nil || !slices.Equal(written.Roster.Missing, s.plan.Roster.Missing) || !slices.Equal(written.Roster.Unknown, s.plan.Roster.Unknown) {
 		t.Errorf("results.json has %+v; want %+v", written.Roster, s.plan.Roster)
 	}
-	if !strings.Contains(s.file(IndexFile), "Kurt (9)") || report.Roster != s.plan.Roster {
+	if !strings.Contains(s.file(folder.IndexFile), "Kurt (9)") || report.Roster != s.plan.Roster {
 		t.Error("the class's page or the report lacks Kurt, who handed in nothing")
 	}
-	if strings.Contains(s.file(CSVFile), "Kurt") || s.runs.Load() != before {
+	if strings.Contains(s.file(folder.CSVFile), "Kurt") || s.runs.Load() != before {
 		t.Error("Kurt has a row in the gradebook, or something was graded again")
 	}
 }
@@ -225,7 +227,7 @@ func TestOnlyGradesWhatIsNamedAndKeepsTheOthers(t *testing.T) {
 		t.Errorf("alan must keep his result, and be listed; got %q and %v", results["alan"].Verdict, report.Summary.Attention)
 	}
 	s.plan.Only = []string{"nobody"}
-	var unknown *UnknownIDError
+	var unknown *students.UnknownIDError
 	if _, err := s.tryRun(context.Background()); !errors.As(err, &unknown) {
 		t.Errorf("an unknown id: got %v; want an UnknownIDError", err)
 	}

@@ -31,10 +31,10 @@ type session struct {
 	facts    decision.Store   // the instructor's decisions, and what the last reports showed of each student
 	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
 
-	class   []Entry                // the submissions of all shards; see [session.setClass]
-	entries []Entry                // the submissions of the plan's shard
-	key     journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
-	keys    map[string]journal.Key // the key that each submission's result must have to be current, by id
+	class       []Submission           // the submissions of all shards; see [session.setClass]
+	submissions []Submission           // the submissions of the plan's shard
+	key         journal.Key            // identifies this run's settings; Content, the digest of a submission, is empty
+	keys        map[string]journal.Key // the key that each submission's result must have to be current, by id
 	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this
 	// is a merge.
 	inShards map[string]decision.OverrideWithFacts
@@ -52,15 +52,15 @@ func newSession(plan Plan, results *journal.Journal, previous manifest.Run, fact
 	if current, err := user.Current(); err == nil {
 		s.stamp.User = current.Username
 	}
-	s.setClass(plan.Entries)
+	s.setClass(plan.Submissions)
 	return s
 }
 
 // setClass sets the submissions. They differ from the plan's by the instructor's commands, which can choose a program, or
 // give points to a student without a submission.
-func (s *session) setClass(class []Entry) {
+func (s *session) setClass(class []Submission) {
 	s.class = class
-	s.entries = slices.DeleteFunc(slices.Clone(class), func(e Entry) bool { return !s.plan.Shard.Has(e.ID) })
+	s.submissions = slices.DeleteFunc(slices.Clone(class), func(e Submission) bool { return !s.plan.Shard.Has(e.ID) })
 }
 
 // hasResult reports whether a submission of this run has an up-to-date result in the journal (the file of
@@ -75,20 +75,20 @@ func (s *session) isGraded(id string) bool { return s.journal.IsCurrent(id, s.ke
 
 // measuredResult reads the latest result of a submission from the journal, and adds the student's names and
 // file names.
-func (s *session) measuredResult(entry Entry) (result.Result, error) {
-	_, result, err := s.journal.Read(s.journal.ByID[entry.ID])
-	result = entry.withIdentity(entry.withFileName(result))
-	entry.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
-	entry.warnOfReplacedUploads(&result)
-	return result, errors.Join(err, s.warnOfNewPrograms(entry, &result), s.warnOfLostProgram(entry, &result))
+func (s *session) measuredResult(submission Submission) (result.Result, error) {
+	_, result, err := s.journal.Read(s.journal.ByID[submission.ID])
+	result = submission.withIdentity(submission.withFileName(result))
+	submission.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
+	submission.warnOfReplacedUploads(&result)
+	return result, errors.Join(err, s.warnOfNewPrograms(submission, &result), s.warnOfLostProgram(submission, &result))
 }
 
 // overrideOf returns the combined effect of the instructor's two kinds of decision about a submission: the "isrgrade decide"
 // command and the override in the configuration file. If they choose a program that was not the one graded, the returned
 // Program is "".
-func (s *session) overrideOf(entry Entry) Override {
-	override := s.facts.Commands[entry.ID].CombinedWith(s.plan.Overrides[entry.ID])
-	if entry.Choice != override.Program && !entry.isAbsent() {
+func (s *session) overrideOf(submission Submission) decision.Override {
+	override := s.facts.Commands[submission.ID].CombinedWith(s.plan.Overrides[submission.ID])
+	if submission.Choice != override.Program && !submission.isAbsent() {
 		override.Program = ""
 	}
 	return override
@@ -98,13 +98,13 @@ func (s *session) overrideOf(entry Entry) Override {
 // cases. It returns the ids of one of the two groups.
 func (s *session) idsOnOtherCases() []string {
 	var onThese, kept []string
-	for _, entry := range s.entries {
+	for _, submission := range s.submissions {
 		switch {
-		case !s.isGraded(entry.ID):
-		case s.keys[entry.ID].Suite == s.key.Suite:
-			onThese = append(onThese, entry.ID)
+		case !s.isGraded(submission.ID):
+		case s.keys[submission.ID].Suite == s.key.Suite:
+			onThese = append(onThese, submission.ID)
 		default:
-			kept = append(kept, entry.ID)
+			kept = append(kept, submission.ID)
 		}
 	}
 	return exceptionalGroup(onThese, kept)
@@ -121,9 +121,9 @@ func exceptionalGroup(onThese, kept []string) []string {
 // anyResult returns the first current result of the class. Callers use it for what all results share, such as the maximum
 // score and the list of cases.
 func (s *session) anyResult() (result.Result, error) {
-	for _, entry := range s.entries {
-		if s.hasResult(entry.ID) {
-			return s.measuredResult(entry)
+	for _, submission := range s.submissions {
+		if s.hasResult(submission.ID) {
+			return s.measuredResult(submission)
 		}
 	}
 	return result.Result{}, requestError("run batch first", "%s has no result", s.plan.Out)
@@ -131,15 +131,15 @@ func (s *session) anyResult() (result.Result, error) {
 
 // newJob returns the job for one submission. If the submission cannot be read, the key has a placeholder
 // instead of the digest of its files.
-func newJob(settings journal.Key, entry Entry) job {
-	j := job{key: settings, entries: []Entry{entry}}
-	if entry.keptContent != "" {
-		j.key.Content = entry.keptContent
+func newJob(settings journal.Key, submission Submission) job {
+	j := job{key: settings, submissions: []Submission{submission}}
+	if submission.keptContent != "" {
+		j.key.Content = submission.keptContent
 		return j
 	}
-	content, err := entry.digest()
+	content, err := submission.digest()
 	switch {
-	case entry.isAbsent(): // a student without a submission, whose points the instructor sets
+	case submission.isAbsent(): // a student without a submission, whose points the instructor sets
 		j.key.Content, j.refused = content, nothingHandedIn()
 	case err == nil:
 		j.key.Content = content

@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
+
+	"isrgrade/grader/class/manifest"
 )
 
 func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {
@@ -12,7 +14,7 @@ func TestEverySubmissionIsInExactlyOneShard(t *testing.T) {
 		id, count := rapid.String().Draw(t, "id"), rapid.IntRange(1, 50).Draw(t, "count")
 		having := 0
 		for i := range count {
-			if (Shard{Index: i + 1, Count: count}).Has(id) {
+			if (manifest.Shard{Index: i + 1, Count: count}).Has(id) {
 				having++
 			}
 		}
@@ -27,7 +29,7 @@ func TestShardsAreOfSimilarSize(t *testing.T) {
 	counts := make([]int, 4)
 	for i := range 1000 {
 		for k := range counts {
-			if (Shard{Index: k + 1, Count: 4}).Has(fmt.Sprintf("student-%d", i)) {
+			if (manifest.Shard{Index: k + 1, Count: 4}).Has(fmt.Sprintf("student-%d", i)) {
 				counts[k]++
 			}
 		}
@@ -72,11 +74,11 @@ func TestShardFromEnvironment(t *testing.T) {
 func TestAnInvalidShardIsAnError(t *testing.T) {
 	t.Parallel()
 	for _, text := range []string{"", "1", "0/4", "5/4", "-1/4", "1/0", "a/b", "1/4/2", "1/-4"} {
-		if shard, err := ParseShard(text); err == nil {
+		if shard, err := manifest.ParseShard(text); err == nil {
 			t.Errorf("%q is read as %s", text, shard)
 		}
 	}
-	if shard, err := ParseShard("2/8"); err != nil || shard != (Shard{Index: 2, Count: 8}) {
+	if shard, err := manifest.ParseShard("2/8"); err != nil || shard != (manifest.Shard{Index: 2, Count: 8}) {
 		t.Errorf("2/8 is read as %v, %v", shard, err)
 	}
 }

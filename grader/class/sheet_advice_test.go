@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
 )
 
@@ -34,7 +35,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 		_, isWaiting := m.waiting[d.ID]
 		switch {
 		case d.CanAccept && !isWaiting: // the new download had no new files
-			m.class.decide(Request{IDs: []string{d.ID}, Override: Override{Reviewed: true}})
+			m.class.decide(Request{IDs: []string{d.ID}, Override: decision.Override{Reviewed: true}})
 		case strings.Contains(d.Why, "download the submissions again"), strings.Contains(d.Why, "run batch"):
 			m.batch(r)
 		case strings.Contains(d.Why, "the grader failed"):
@@ -59,7 +60,7 @@ func (m *platformModel) fillAsAdvised(r *rapid.T, section int, id string) {
 	file := m.download(section)
 	book, sheet := m.read(r, file)
 	var options gradebook.Options
-	preview, _ := sheet.FillWith(book.Results, book.SheetOptions(options)) // m.fill reports the error
+	preview, _ := sheet.Fill(book.Results, book.SheetOptions(options)) // m.fill reports the error
 	if strings.Contains(strings.Join(preview.Warnings, "\n"), "--replace "+id) {
 		options.Replace = []string{id}
 	}

@@ -14,12 +14,11 @@ import (
 // This file converts between what an output folder stores about grade sheets and the types of package gradebook. It builds the
 // callbacks of [gradebook.Options], and turns a [gradebook.Filling] into the data to store. It does no I/O.
 
-// absentIDFunc returns the function for [gradebook.Options.AbsentID], given the entries of a run and the students of the
+// absentIDFunc returns the function for [gradebook.Options.AbsentID], given the submissions of a run and the students of the
 // roster who have no submission.
-func absentIDFunc(entries, missing []students.Student) func(result.Result) string {
-	submissions := slices.DeleteFunc(slices.Clone(entries), students.Student.IsAbsent)
-	return func(r result.Result) string {
-		student := students.Student{ID: r.ID, Name: r.Name, Email: r.Email, Keys: r.Keys}
+func absentIDFunc(all, missing []students.Student) func(students.Student) string {
+	submissions := slices.DeleteFunc(slices.Clone(all), students.Student.IsAbsent)
+	return func(student students.Student) string {
 		if students.Index(submissions, student.ID) >= 0 {
 			student.ID = students.OtherID(student.ID)
 		}

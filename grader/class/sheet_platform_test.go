@@ -170,7 +170,7 @@ func (m *platformModel) checkAcceptedBefore(r *rapid.T, differences []gradebook.
 	}
 }
 
-func (m *platformModel) checkTwoDeductions(r *rapid.T, book Gradebook, rows []gradebook.Difference) {
+func (m *platformModel) checkTwoDeductions(r *rapid.T, book Grades, rows []gradebook.Difference) {
 	for _, d := range rows {
 		var want result.Points
 		isSure := true

@@ -12,8 +12,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -36,7 +40,7 @@ func (m *platformModel) plan(r *rapid.T) Plan {
 		r.Fatal(err)
 	}
 	plan := m.class.plan
-	plan.Entries, plan.Folder = found.Entries, found.Folder
+	plan.Submissions, plan.Folder = found.Submissions, found.Folder
 	return plan
 }
 
@@ -53,7 +57,7 @@ func (m *platformModel) batch(r *rapid.T, only ...string) {
 func (m *platformModel) merge(r *rapid.T) {
 	plan, folders := m.plan(r), []string{m.t.TempDir(), m.t.TempDir()}
 	for i, out := range folders {
-		plan.Out, plan.Shard = out, Shard{Index: i + 1, Count: 2}
+		plan.Out, plan.Shard = out, manifest.Shard{Index: i + 1, Count: 2}
 		if _, err := Run(r.Context(), plan); err != nil {
 			r.Fatal(err)
 		}
@@ -67,23 +71,24 @@ func (m *platformModel) merge(r *rapid.T) {
 
 func (m *platformModel) decide(r *rapid.T) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
-	request := rapid.SampledFrom([]Request{{Override: Override{Points: value}}, {Override: Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
+	request := rapid.SampledFrom([]Request{{Override: decision.Override{Points: value}}, {Override: decision.Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
 	_, done, err := RecordDecision(m.class.plan.Out, request, findTrack)
-	if errors.As(err, new(*RequestError)) || errors.As(err, new(*UnknownIDError)) {
+	if errors.As(err, new(*RequestError)) || errors.As(err, new(*students.UnknownIDError)) {
 		return
 	}
 	if err != nil {
 		r.Fatal(err)
 	}
 	list := m.list(r)
-	if m.checkList(r, list); strings.Join(done.Summary.StaleSheets, "\n") != reminderOf(list) {
-		r.Fatalf("decide says %q, and the list is %v", done.Summary.StaleSheets, list)
+	said := strings.Join(done.Summary.StaleSheets, "\n")
+	if m.checkList(r, list); said != reminderOf(list) {
+		r.Fatalf("decide says %q, and the list is %v", said, list)
 	}
 }
 
-func (m *platformModel) read(r *rapid.T, file download) (Gradebook, *gradebook.Sheet) {
-	book, err := ReadGradebook(m.class.plan.Out)
+func (m *platformModel) read(r *rapid.T, file download) (Grades, *gradebook.Sheet) {
+	book, err := ReadGrades(m.class.plan.Out)
 	sheet, sheetErr := gradebook.Read("sheet.csv", file.text)
 	if err := errors.Join(err, sheetErr); err != nil {
 		r.Fatal(err)
@@ -91,17 +96,17 @@ func (m *platformModel) read(r *rapid.T, file download) (Gradebook, *gradebook.S
 	return book, sheet
 }
 
-func (m *platformModel) list(r *rapid.T) report.Attention {
-	book, err := ReadGradebook(m.class.plan.Out)
+func (m *platformModel) list(r *rapid.T) attention.Attention {
+	book, err := ReadGrades(m.class.plan.Out)
 	if err != nil {
 		r.Fatal(err)
 	}
-	return report.NeedsAttention(book.Index(), report.SheetGaps{})
+	return attention.NeedsAttention(book.Index())
 }
 
 // scores returns the final scores, and "?" for a submission that has none.
 func (m *platformModel) scores(r *rapid.T) map[string]string {
-	book, err := ReadGradebook(m.class.plan.Out)
+	book, err := ReadGrades(m.class.plan.Out)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -150,9 +155,9 @@ func (m *platformModel) fillOld(r *rapid.T, file download, options gradebook.Opt
 // fill does what "grades fill --write" does, and returns the file of --write-changes.
 func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
 	book, sheet := m.read(r, file)
-	filling, err := sheet.FillWith(book.Results, book.SheetOptions(options))
+	filling, err := sheet.Fill(book.Results, book.SheetOptions(options))
 	options.OnlyChanges = true
-	changes, changesErr := sheet.FillWith(book.Results, book.SheetOptions(options))
+	changes, changesErr := sheet.Fill(book.Results, book.SheetOptions(options))
 	if filling.Doubts != nil {
 		return m.confirm(r, file, options, filling)
 	}
@@ -201,7 +206,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 	}
 	m.checkAcceptedBefore(r, filling.Differences, cells)
 	maps.Copy(m.remembered, cells)
-	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
+	m.checkList(r, attention.NeedsAttention(book.Index()))
 	file.text = changes.Text
 	m.filled = append(m.filled, file)
 	return file
@@ -267,7 +272,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 	m.checkAcceptedBefore(r, differences, file.cells())
 	m.checkTwoDeductions(r, book, slices.Concat(differences, verified.Accepted))
 	maps.Copy(m.remembered, file.cells())
-	m.checkList(r, report.NeedsAttention(book.Index(), report.SheetGaps{}))
+	m.checkList(r, attention.NeedsAttention(book.Index()))
 	return differences
 }
 
@@ -279,7 +284,7 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 		return
 	}
 	deduct := func(points result.Points) {
-		request := Request{IDs: []string{id}, Override: Override{Deduct: &points}}
+		request := Request{IDs: []string{id}, Override: decision.Override{Deduct: &points}}
 		_, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
 		if err != nil && !errors.As(err, new(*RequestError)) { // the grader may have failed
 			r.Fatal(err)
@@ -294,14 +299,14 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 	m.verify(r, section)
 }
 
-func reminderOf(list report.Attention) string {
+func reminderOf(list attention.Attention) string {
 	if len(list) == 0 || list[0].Title != "grades to upload or verify" {
 		return ""
 	}
 	return list[0].Entries[0].Text
 }
 
-func isHeldBack(list report.Attention, id string) bool {
+func isHeldBack(list attention.Attention, id string) bool {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
 			if entry.ID == id && entry.IsHeld {
@@ -313,11 +318,11 @@ func isHeldBack(list report.Attention, id string) bool {
 }
 
 // checkList checks the list that a step has shown.
-func (m *platformModel) checkList(r *rapid.T, list report.Attention) {
+func (m *platformModel) checkList(r *rapid.T, list attention.Attention) {
 	if stored := m.list(r); fmt.Sprint(stored) != fmt.Sprint(list) {
 		r.Fatalf("the step shows %v, and decide %v", list, stored)
 	}
-	page, scores := m.class.file(IndexFile), m.scores(r)
+	page, scores := m.class.file(folder.IndexFile), m.scores(r)
 	if entries := strings.Count(page[:strings.Index(page, "</section>")], "<h3>"); entries != len(list.ByStudent()) || !strings.Contains(page, reminderOf(list)) {
 		r.Fatalf("the class page has %d titles, and the list is %v", entries, list)
 	}

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/runner/source/scan"
 	"isrgrade/runner/toolchain"
@@ -25,7 +25,7 @@ const (
 
 // readSource adds to source the text of one part of a submission: a file, or the source files in a folder or an
 // unpacked archive. Their names start with part.Label, such as "code.zip". It does not follow links.
-func readSource(source *report.Source, part intake.Part) {
+func readSource(source *result.Source, part intake.Part) {
 	root, left := part.Path, maxSourceBytes
 	for _, file := range source.Files {
 		left -= len(file.Text)
@@ -54,7 +54,7 @@ func readSource(source *report.Source, part intake.Part) {
 		if relative, err := filepath.Rel(root, path); err == nil && path != root {
 			name = filepath.ToSlash(relative)
 		}
-		source.Files = append(source.Files, report.SourceFile{Name: strings.TrimPrefix(part.Label+"/"+name, "/"), Text: string(text)})
+		source.Files = append(source.Files, result.SourceFile{Name: strings.TrimPrefix(part.Label+"/"+name, "/"), Text: string(text)})
 		return nil
 	})
 }

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
 )
@@ -68,7 +69,7 @@ func TestAnUnchangedStarterCountsAsNoWork(t *testing.T) {
 			if got.GradedFile != test.graded || got.Starter != test.starter || doubted != (test.doubt != "") {
 				t.Errorf("graded %q, starter %t, with doubts %+v", got.GradedFile, got.Starter, got.Doubts)
 			}
-			if page := s.file(PageFolder + "/1.html"); !strings.Contains(page, test.notes) || strings.Contains(page, "b.sh has") {
+			if page := s.file(folder.PageFolder + "/1.html"); !strings.Contains(page, test.notes) || strings.Contains(page, "b.sh has") {
 				t.Errorf("the page lacks %q, or has the points of a program that was not graded", test.notes)
 			}
 		})

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -96,16 +97,16 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 	roster, rosterErr := parseRoster("sheet.csv", sheet.sheet)
 	m.must(errors.Join(err, rosterErr))
 	plan := m.class.plan
-	plan.Entries = found.Entries
+	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder
 	plan.Students = roster
-	plan.Roster = roster.Join(found.Entries)
+	plan.Roster = roster.Join(found.Submissions)
 	_, err = Run(m.Context(), plan)
 	m.must(err)
 }
 
 func (m *termModel) open() *moodleTerm {
-	book, err := ReadGradebook(m.class.plan.Out)
+	book, err := ReadGrades(m.class.plan.Out)
 	m.must(err)
 	return &moodleTerm{m, book}
 }
@@ -127,7 +128,7 @@ func (m *termModel) fillAndUpload(d snapshot) {
 	}
 }
 
-func (m *termModel) decide(id string, decision Override) {
+func (m *termModel) decide(id string, decision decision.Override) {
 	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Override: decision}, m.class.plan.Tracks)
 	if errors.As(err, new(*RequestError)) { // there is no score to deduct from
 		return
@@ -202,7 +203,7 @@ func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*t
 }
 
 func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
-	decisions := []Override{{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))}}
+	decisions := []decision.Override{{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))}}
 	platforms := orderlyPlatforms()
 	platforms["branches"] = newGuidePlatform
 	forEachTerm(t, platforms, tier.Rounds(t, 1, 12), func(m *termModel) {
@@ -256,7 +257,7 @@ func TestPointsForNoSubmissionStayInQuestionWhenALaterSubmissionLeavesTheFolder(
 	platforms := termPlatforms{"Canvas": newCanvasPlatform, "clones": newClonesPlatform}
 	forEachTerm(t, platforms, 1, func(m *termModel) {
 		early := m.fresh()
-		m.decide("3", Override{Points: new(result.Points(5000))})
+		m.decide("3", decision.Override{Points: new(result.Points(5000))})
 		m.fillAndUpload(early)
 		m.handIn("3")
 		for _, files := range []snapshot{m.fresh(), early, early, m.fresh(), early} {
@@ -265,7 +266,7 @@ func TestPointsForNoSubmissionStayInQuestionWhenALaterSubmissionLeavesTheFolder(
 				m.Fatalf("verify lists %d students, want the one who has handed in since", open)
 			}
 		}
-		m.decide("3", Override{Reviewed: true})
+		m.decide("3", decision.Override{Reviewed: true})
 		m.batch(m.fresh(), early, false)
 		if open := m.verify(); open != 0 {
 			m.Errorf("verify lists %d students after the points were accepted", open)

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -28,7 +29,7 @@ func (s *classroom) withTools(t *testing.T, gcc, lua string) {
 
 // gradeShard grades one of two shards into a folder in dir. Ada is in the first, and Eve in the second.
 func (s *classroom) gradeShard(dir string, index int) string {
-	s.plan.Shard, s.plan.Out = Shard{Index: index, Count: 2}, filepath.Join(dir, fmt.Sprint("shard-", index))
+	s.plan.Shard, s.plan.Out = manifest.Shard{Index: index, Count: 2}, filepath.Join(dir, fmt.Sprint("shard-", index))
 	s.run()
 	return s.plan.Out
 }

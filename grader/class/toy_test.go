@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
@@ -191,7 +192,7 @@ func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	if c := results["unknown"].Counterexample; c == nil || c.Minimal != result.OneMinimal || c.Commands > 3 {
 		t.Errorf("an unknown mistake is reduced to %+v; want ADD 2, ADD 1, ASK or less", c)
 	}
-	if page := s.file(PageFolder + "/unknown.html"); !strings.Contains(page, "<svg") {
+	if page := s.file(folder.PageFolder + "/unknown.html"); !strings.Contains(page, "<svg") {
 		t.Errorf("the page of unknown has no picture:\n%s", page)
 	}
 }

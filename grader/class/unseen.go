@@ -16,10 +16,10 @@ import (
 // A batch that is refused, or never started, leaves no trace in the output folder. Before a sheet is filled or
 // verified, the folder of submissions is therefore compared with what the last run saw there.
 
-// FindUnseen looks for submissions that have arrived or changed since the last run, for [Gradebook.SheetOptions]. It
+// FindUnseen looks for submissions that have arrived or changed since the last run, for [Grades.SheetOptions]. It
 // skips the paths in except, which are the instructor's own files. It finds nothing if the folder or archive is gone,
 // or is closed to this user.
-func (b *Gradebook) FindUnseen(except []string) error {
+func (b *Grades) FindUnseen(except []string) error {
 	memory := Recall(b.out)
 	except = append(slices.Clip(except), b.out, b.run.Config.Path, memory.RosterFile())
 	found, remove, err := findIn(b.run.Folder, except)
@@ -30,14 +30,14 @@ func (b *Gradebook) FindUnseen(except []string) error {
 	if err != nil {
 		return fmt.Errorf("cannot tell whether %s has work that is not graded: %w", b.run.Folder, err)
 	}
-	memory.AssignIDs(found.Entries)
+	memory.AssignIDs(found.Submissions)
 	roster := memory.storedRoster()
 	if roster != nil {
-		roster.Join(found.Entries)
+		roster.Join(found.Submissions)
 	}
-	for _, entry := range found.Entries {
-		if digest, isUnseen := b.digestIfUnseen(entry); isUnseen {
-			b.unseen = append(b.unseen, gradebook.Unseen{Author: entry.withIdentity(result.Result{}), Digest: digest})
+	for _, submission := range found.Submissions {
+		if digest, isUnseen := b.digestIfUnseen(submission); isUnseen {
+			b.unseen = append(b.unseen, gradebook.Unseen{Author: submission.Student, Digest: digest})
 		}
 	}
 	if gaps := TellTyped(found.Typed, roster, nil); gaps != nil {
@@ -60,22 +60,22 @@ func findIn(path string, except []string) (found Class, remove func(), err error
 }
 
 // digestIfUnseen returns the digest of a submission's files, and reports whether they are new to the output folder.
-func (b *Gradebook) digestIfUnseen(entry Entry) (digest string, isUnseen bool) {
+func (b *Grades) digestIfUnseen(submission Submission) (digest string, isUnseen bool) {
 	var last students.Student
-	if at := students.Index(b.run.Entries, entry.ID); at >= 0 {
-		last = b.run.Entries[at]
+	if at := students.Index(b.run.Submissions, submission.ID); at >= 0 {
+		last = b.run.Submissions[at]
 	}
-	entry.Choice = last.Choice
-	now := newJob(journal.Key{}, entry)
+	submission.Choice = last.Choice
+	now := newJob(journal.Key{}, submission)
 	if last.IsAbsent() {
 		return now.key.Content, true
 	}
-	graded := b.facts.Shown[entry.ID].Files
-	at := slices.IndexFunc(b.Results, func(r result.Result) bool { return r.ID == entry.ID })
+	graded := b.facts.Shown[submission.ID].Files
+	at := slices.IndexFunc(b.Results, func(r result.Result) bool { return r.ID == submission.ID })
 	if at < 0 || graded == "" || now.readErr != nil { // there is nothing to compare
 		return "", false
 	}
 	// The reports already list the files that a run with --only, or a merge, has seen and left ungraded.
-	known := []string{graded, last.SupersededBy, b.run.LostByFileTime[entry.ID]}
-	return now.key.Content, !slices.Contains(known, now.key.Content) && !entry.matchesOldDigest(graded, b.Results[at])
+	known := []string{graded, last.SupersededBy, b.run.LostByFileTime[submission.ID]}
+	return now.key.Content, !slices.Contains(known, now.key.Content) && !submission.matchesOldDigest(graded, b.Results[at])
 }

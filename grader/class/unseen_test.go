@@ -34,9 +34,9 @@ func TestWorkThatNoRunHasSeenGetsNoZeroAndStopsVerify(t *testing.T) {
 				class.write("ada.sh", scriptWith())
 				class.write(test.file, test.text)
 			}
-			book, err := ReadGradebook(class.plan.Out)
+			book, err := ReadGrades(class.plan.Out)
 			findErr := book.FindUnseen([]string{filepath.Join(class.dir, "own.sh")})
-			filled, fillErr := sheet.FillWith(book.Results, book.SheetOptions(gradebook.Options{ZeroMissing: true}))
+			filled, fillErr := sheet.Fill(book.Results, book.SheetOptions(gradebook.Options{ZeroMissing: true}))
 			verified, verifyErr := sheet.Verify(book.Results, book.SheetOptions(gradebook.Options{}))
 			if err := errors.Join(removeErr, err, findErr, fillErr, verifyErr); err != nil {
 				t.Fatal(err)

@@ -12,28 +12,28 @@ import (
 )
 
 // withUnselected returns the plan of a run with Plan.Only, in which every other student keeps the row and the page of
-// the last run. If such a student's files have changed or are gone, the entry of the last run is used instead.
-// A shard cannot do that, because all shards must have the same entries.
+// the last run. If such a student's files have changed or are gone, the submission of the last run is used instead.
+// A shard cannot do that, because all shards must have the same submissions.
 func (p Plan) withUnselected(last manifest.Run, facts decision.Store, results *journal.Journal) (Plan, error) {
-	isKnown := func(e Entry) bool { return students.Index(last.Entries, e.ID) >= 0 }
-	if len(p.Only) == 0 || !p.Shard.IsWhole() || !slices.ContainsFunc(p.Entries, isKnown) {
+	isKnown := func(e Submission) bool { return students.Index(last.Submissions, e.ID) >= 0 }
+	if len(p.Only) == 0 || !p.Shard.IsWhole() || !slices.ContainsFunc(p.Submissions, isKnown) {
 		return p, nil
 	}
-	p.Entries = slices.Clone(p.Entries)
-	for _, student := range last.Entries {
+	p.Submissions = slices.Clone(p.Submissions)
+	for _, student := range last.Submissions {
 		position, hasResult := results.ByID[student.ID]
 		if !hasResult || student.IsAbsent() || slices.Contains(slices.Concat(p.Only, last.Ungraded), student.ID) {
 			continue
 		}
-		kept := entryOf(student)
+		kept := submissionOf(student)
 		kept.keptContent = position.Key.Content
-		at := indexOfID(p.Entries, student.ID)
+		at := indexOfID(p.Submissions, student.ID)
 		if at < 0 {
-			p.Entries = append(p.Entries, kept)
+			p.Submissions = append(p.Submissions, kept)
 			p.Roster = withKept(p.Roster, last.Roster, student)
 			continue
 		}
-		present := p.Entries[at].withChoice(facts)
+		present := p.Submissions[at].withChoice(facts)
 		content := newJob(journal.Key{}, present).key.Content
 		if content == kept.keptContent {
 			continue
@@ -43,13 +43,13 @@ func (p Plan) withUnselected(last manifest.Run, facts decision.Store, results *j
 			return p, err
 		}
 		if !present.matchesOldDigest(kept.keptContent, stored) {
-			kept.supersededBy = content
-			p.Entries[at] = kept
+			kept.SupersededBy = content
+			p.Submissions[at] = kept
 			p.Roster = withKept(p.Roster, last.Roster, student)
 		}
 	}
 	order := downloadname.IDOrder()
-	slices.SortStableFunc(p.Entries, func(a, b Entry) int { return order(a.ID, b.ID) })
+	slices.SortStableFunc(p.Submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
 	return p, nil
 }
 

@@ -8,13 +8,13 @@ import (
 	"reflect"
 	"slices"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake/downloadname"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -40,7 +40,7 @@ type ConflictError struct {
 
 func (e *ConflictError) Error() string {
 	return fmt.Sprintf("the override of %q conflicts with an earlier decision (%s); remove the override, or run: %s",
-		e.Key, textfmt.Visible(e.Decision), report.DecideCommand(e.Out, e.ID, "--undo"))
+		e.Key, textfmt.Visible(e.Decision), attention.DecideCommand(e.Out, "--undo", e.ID))
 }
 
 // observe moves the stored "isrgrade decide" commands and grade sheet rows to the ids that their students have in this
@@ -48,7 +48,7 @@ func (e *ConflictError) Error() string {
 // *ConflictError if a command and an override both change one student's grade.
 func (u *update) observe() error {
 	s := u.session
-	s.facts.Follow(s.previous.Entries, s.plan.currentStudents(), s.stamp)
+	s.facts.Follow(s.previous.Submissions, s.plan.currentStudents(), s.stamp)
 	for _, id := range decision.IDs(s.plan.Overrides) {
 		if override, c := s.plan.Overrides[id], s.facts.Commands[id]; override.ChangesGrade() && c.Override.ChangesGrade() {
 			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}
@@ -64,11 +64,8 @@ func (u *update) observeRoster() error {
 	if !roster.IsWorksheet() {
 		return nil
 	}
-	var submissions []result.Result
-	for _, entry := range s.class {
-		submissions = append(submissions, entry.withIdentity(result.Result{}))
-	}
-	absentID := absentIDFunc(toStored(s.class), toStored(roster.missingEntries(s.plan.Roster)))
+	submissions := toStored(s.class)
+	absentID := absentIDFunc(submissions, toStored(roster.missingSubmissions(s.plan.Roster)))
 	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, submissions,
 		gradebook.Options{Known: s.facts.Rows, AbsentID: absentID})
 	// An older worksheet still names the students, so the run goes on without its dates.
@@ -85,29 +82,29 @@ func (u *update) observeRoster() error {
 }
 
 // record adds a result to the journal. If it replaces an earlier one, record notes the change.
-func (u *update) record(entry Entry, key journal.Key, r result.Result) error {
+func (u *update) record(submission Submission, key journal.Key, r result.Result) error {
 	s := u.session
-	r = entry.withIdentity(r)
-	if before, found := s.journal.ByID[entry.ID]; found {
+	r = submission.withIdentity(r)
+	if before, found := s.journal.ByID[submission.ID]; found {
 		oldKey, old, err := s.journal.Read(before)
 		if err != nil {
 			return err
 		}
 		// If the old or the new result is only the placeholder for a student without a submission, nothing was graded again,
 		// so there is no change to report.
-		if old.Program == "" || entry.isAbsent() {
-			return s.journal.Add(entry.ID, key, r)
+		if old.Program == "" || submission.isAbsent() {
+			return s.journal.Add(submission.ID, key, r)
 		}
 		changed := key.Diff(oldKey)
-		finalBefore, finalAfter := u.finalScores(entry, old, r)
+		finalBefore, finalAfter := u.finalScores(submission, old, r)
 		u.changes = append(u.changes, Change{
-			ID: entry.ID, Name: entry.Name, Before: old.Score, After: r.Score,
+			ID: submission.ID, Name: submission.Name, Before: old.Score, After: r.Score,
 			FinalBefore: finalBefore, FinalAfter: finalAfter,
 			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: reasonsOfChange(changed, old, r),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})
 	}
-	return s.journal.Add(entry.ID, key, r)
+	return s.journal.Add(submission.ID, key, r)
 }
 
 // reasonsOfChange names the parts of a key that have changed. One digest covers the weights and the output penalty, so
@@ -126,44 +123,44 @@ func reasonsOfChange(changed []journal.Part, old, next result.Result) []string {
 // depends on the release and on the instructor's choice of program. It stores the new digest with the student's decisions, so
 // that the submission does not look as if it had been handed in again. content is the digest of the files as this release
 // computes it, and digest is the one in the key of the current result.
-func (u *update) updateFilesDigest(entry Entry, content, digest string) error {
+func (u *update) updateFilesDigest(submission Submission, content, digest string) error {
 	s := u.session
-	old := s.facts.Shown[entry.ID].Files
+	old := s.facts.Shown[submission.ID].Files
 	if old == "" || old == digest {
 		return nil
 	}
-	last, err := u.lastResult(entry, content)
+	last, err := u.lastResult(submission, content)
 	if err != nil {
 		return err
 	}
-	if (last == nil || !last.sameContent || last.key.Content != old) && !u.differsOnlyInChoice(entry, old) {
+	if (last == nil || !last.sameContent || last.key.Content != old) && !u.differsOnlyInChoice(submission, old) {
 		return nil
 	}
-	s.facts.UpdateDigest(entry.ID, digest, s.stamp)
+	s.facts.UpdateDigest(submission.ID, digest, s.stamp)
 	return nil
 }
 
 // hasOtherChoice reports whether the last run had a submission with another choice of program.
-func (u *update) hasOtherChoice(entry Entry) bool {
-	last := u.session.previous.Entries
-	at := students.Index(last, entry.ID)
-	return at >= 0 && last[at].Choice != entry.Choice
+func (u *update) hasOtherChoice(submission Submission) bool {
+	last := u.session.previous.Submissions
+	at := students.Index(last, submission.ID)
+	return at >= 0 && last[at].Choice != submission.Choice
 }
 
 // differsOnlyInChoice reports whether the instructor's choice of program is all that has changed in a submission since the
 // last run, when it had the given digest.
-func (u *update) differsOnlyInChoice(entry Entry, digest string) bool {
+func (u *update) differsOnlyInChoice(submission Submission, digest string) bool {
 	s := u.session
-	if !u.hasOtherChoice(entry) {
+	if !u.hasOtherChoice(submission) {
 		return false
 	}
 	// A merge cannot read the submitted files. The run that graded the other folder has compared them, and if they were
 	// unchanged, it stored their new digest with the student's override.
 	if s.inShards != nil {
-		return s.inShards[entry.ID].Facts.Files == s.keys[entry.ID].Content
+		return s.inShards[submission.ID].Facts.Files == s.keys[submission.ID].Content
 	}
-	entry.Choice = s.previous.Entries[students.Index(s.previous.Entries, entry.ID)].Choice
-	before, err := entry.digest()
+	submission.Choice = s.previous.Submissions[students.Index(s.previous.Submissions, submission.ID)].Choice
+	before, err := submission.digest()
 	return err == nil && before == digest
 }
 
@@ -173,7 +170,7 @@ func (u *update) conclude(m manifest.Run) (_ manifest.Run, err error) {
 	s := u.session
 	u.acceptOwnChanges(m)
 	m.Rescored, err = u.rescoredStudents()
-	m.EarlierScores, m.Ungraded = u.earlierScores, slices.DeleteFunc(ids(s.entries), s.hasResult)
+	m.EarlierScores, m.Ungraded = u.earlierScores, slices.DeleteFunc(ids(s.submissions), s.hasResult)
 	return m, err
 }
 

@@ -29,8 +29,13 @@ func (p Plan) upgrader() folder.Upgrader {
 	return upgrader
 }
 
+// readState loads an output folder for a caller that changes nothing, and needs no results from the journal.
+func readState(out string) (folder.State, error) {
+	return folder.Folder(out).Load(nil, Plan{}.upgrader())
+}
+
 func unreportedIDs(out folder.Folder, run manifest.Run) (ids []string) {
-	book, _ := readReports(filepath.Join(string(out), JSONFile), run) // without the file, nobody is known to be missing
+	book, _ := readReports(filepath.Join(string(out), folder.JSONFile), run) // without the file, nobody is known to be missing
 	for _, ungraded := range book.Ungraded {
 		if run.Shard.Has(ungraded.ID) {
 			ids = append(ids, ungraded.ID)
@@ -41,16 +46,16 @@ func unreportedIDs(out folder.Folder, run manifest.Run) (ids []string) {
 
 func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error) {
 	last := storedSession(Plan{Out: string(out)}, state.Run, state.Journal, decision.Store{}.Clone())
-	return last.factsAfter(state.Run, last.entries)
+	return last.factsAfter(state.Run, last.submissions)
 }
 
 // matchesOldDigest reports whether content is the digest that an earlier release would have
 // computed for the submission's files. If so, the submission has not changed since that release graded it.
-func (e Entry) matchesOldDigest(content string, stored result.Result) bool {
-	if unnamed, err := intake.DigestWithoutFolderNames(e.uploads(), e.choice()); err == nil && unnamed == content {
+func (e Submission) matchesOldDigest(content string, stored result.Result) bool {
+	if unnamed, err := intake.DigestWithoutFolderNames(e.Files, e.choice()); err == nil && unnamed == content {
 		return true
 	}
-	old, err := intake.OldDigest(e.uploads(), stored.LeftOut)
+	old, err := intake.OldDigest(e.Files, stored.LeftOut)
 	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		old, err = intake.RefusalDigest(refused), nil
 	}

@@ -14,13 +14,14 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
+	"isrgrade/grader/result"
 
 	"isrgrade/cases"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
-	"isrgrade/grader/report"
 )
 
 func openTestJournal(t *testing.T, path string) *journal.Journal {
@@ -54,7 +55,7 @@ func TestARefusedSubmissionKeepsItsStoredKeyWhateverTheWording(t *testing.T) {
 	if err := os.Symlink("other.py", link); err != nil {
 		t.Fatal(err)
 	}
-	got := newJob(journal.Key{}, Entry{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
+	got := newJob(journal.Key{}, Submission{Files: []File{{Path: link, As: "ada.py"}}}).key.Content
 	if stored := "program.py: program.py is a link; put the file itself there"; got != journal.HexDigest(stored) {
 		t.Errorf("the content of a link is not the digest of %q", stored)
 	}
@@ -116,15 +117,15 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	t.Parallel()
 	out, want := t.TempDir(), hiddenCase()
 	if err := folder.Folder(out).Change(func(w *folder.Writer) error {
-		return w.WriteCases([]CaseSet{{Origin: "seed 7", Cases: []cases.Case{want}}})
+		return w.WriteCases([]folder.CaseSet{{Origin: "seed 7", Cases: []cases.Case{want}}})
 	}); err != nil {
 		t.Fatal(err)
 	}
 	track, path := &isrExercise().Track, filepath.Join(out, "state/cases", journal.HexDigest("seed 7")+".json")
-	if got, err := StoredCases(out, "seed 7", track); err != nil || len(got) != 1 || got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
+	if got, err := folder.Folder(out).Cases("seed 7", track); err != nil || len(got) != 1 || got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
 		t.Errorf("read back %v, %v", got, err)
 	}
-	if got, err := StoredCases(out, "seed 8", track); got != nil || err != nil {
+	if got, err := folder.Folder(out).Cases("seed 8", track); got != nil || err != nil {
 		t.Errorf("another origin has %v, %v", got, err)
 	}
 	if info, err := os.Stat(path); err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
@@ -132,7 +133,7 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 	}
 	text, _ := os.ReadFile(path)
 	writeFile(t, path, strings.Replace(string(text), "t=", "t=0", 1))
-	if _, err := StoredCases(out, "seed 7", track); !errors.Is(err, journal.ErrChecksum) {
+	if _, err := folder.Folder(out).Cases("seed 7", track); !errors.Is(err, journal.ErrChecksum) {
 		t.Errorf("an edited file: got %v; want ErrChecksum", err)
 	}
 }
@@ -163,7 +164,7 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 	if err := os.Symlink(secret, filepath.Join(folder, "link.py")); err != nil {
 		t.Skipf("needs symbolic links: %v", err)
 	}
-	var got report.Source
+	var got result.Source
 	if readSource(&got, intake.Part{Path: folder}); len(got.Files) != 1 || got.Files[0].Name != "main.py" {
 		t.Errorf("the source is %+v; want main.py alone", got)
 	}
@@ -172,27 +173,27 @@ func TestTheSourceOfAFolderIsItsOwnFiles(t *testing.T) {
 func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
 	t.Parallel()
 	for _, test := range []struct {
-		platform       Platform
+		platform       pages.Platform
 		id, item, want string
 	}{
-		{Moodle, "5", "Ann_Ash_5_assignsubmission_file", "participant_5_assignsubmission_file_feedback.html"},
-		{Moodle, "6", "Ann_5_assignsubmission_file_6_assignsubmission_file_a.c", ""},
-		{Moodle, "ada", "ada.c", ""},
-		{Canvas, "103", "project_group_2_LATE_103_9002_leader.c", "student_103_9002_feedback.html"},
-		{Canvas, "ada", "ada.c", ""},
+		{pages.Moodle, "5", "Ann_Ash_5_assignsubmission_file", "participant_5_assignsubmission_file_feedback.html"},
+		{pages.Moodle, "6", "Ann_5_assignsubmission_file_6_assignsubmission_file_a.c", ""},
+		{pages.Moodle, "ada", "ada.c", ""},
+		{pages.Canvas, "103", "project_group_2_LATE_103_9002_leader.c", "student_103_9002_feedback.html"},
+		{pages.Canvas, "ada", "ada.c", ""},
 	} {
 		if got := pages.FeedbackName(test.platform, test.id, test.item); got != test.want {
 			t.Errorf("%s: %q; want %q", test.item, got, test.want)
 		}
 	}
 	s := newClassroom(t, map[string]string{"ashann_101_9001_leader.sh": scriptWith()})
-	s.plan.Feedback = Moodle
-	if _, err := s.tryRun(context.Background()); !errors.As(err, new(*FeedbackError)) {
+	s.plan.Feedback = pages.Moodle
+	if _, err := s.tryRun(context.Background()); !errors.As(err, new(*pages.FeedbackError)) {
 		t.Errorf("Moodle feedback for a Canvas download: got %v; want a FeedbackError", err)
 	}
-	s.plan.Feedback = Canvas
+	s.plan.Feedback = pages.Canvas
 	s.run()
-	archive, err := zip.OpenReader(filepath.Join(s.plan.Out, FeedbackFile))
+	archive, err := zip.OpenReader(filepath.Join(s.plan.Out, folder.FeedbackFile))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -210,7 +211,7 @@ func TestASlurmTaskByItselfIsNotTheWholeClass(t *testing.T) {
 	if shard, _, err := ShardOfTask(lookUp, s.plan.Out); !strings.Contains(fmt.Sprint(err), "--shard") {
 		t.Errorf("without an output folder: %s, %v; want an error that names --shard", shard, err)
 	}
-	s.plan.Shard = Shard{Index: 3, Count: 4}
+	s.plan.Shard = manifest.Shard{Index: 3, Count: 4}
 	s.run()
 	if shard, _, err := ShardOfTask(lookUp, s.plan.Out); err != nil || shard != s.plan.Shard {
 		t.Errorf("with the folder of shard 3/4: %s, %v", shard, err)

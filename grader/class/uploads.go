@@ -16,54 +16,48 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// This file connects [Entry], which describes one submission, to package intake, which unpacks a submission
+// This file connects [Submission], which describes one submission, to package intake, which unpacks a submission
 // and finds the programs in it. An upload is one file, folder or archive, and an attempt is the set of uploads
 // handed in at one time. An upload has two names: As is the student's, and Item is the one in the download.
 
-func entriesOf(submissions []intake.Submission) []Entry {
-	var entries []Entry
-	for _, submission := range submissions {
-		entry := Entry{ID: submission.ID, Name: submission.Name, Email: submission.Email, Program: submission.DownloadName, LeftOut: submission.Replaced, whyNoProgram: submission.Note, sharedID: submission.SharedID}
-		for _, member := range submission.Members {
-			entry.Members = append(entry.Members, Member(member))
+func submissionsOf(all []intake.Submission) []Submission {
+	var submissions []Submission
+	for _, found := range all {
+		submission := Submission{Files: found.Uploads, whyNoProgram: found.Note}
+		submission.Student = students.Student{
+			ID: found.ID, SharedID: found.SharedID, Name: found.Name, Email: found.Email,
+			Program: found.DownloadName, LeftOut: found.Replaced,
 		}
-		if len(entry.Members) > 0 {
-			entry.Name = students.JoinNames(entry.Members)
+		for _, member := range found.Members {
+			submission.Members = append(submission.Members, students.Member(member))
 		}
-		for _, upload := range submission.Uploads {
-			entry.Files = append(entry.Files, File(upload))
+		if len(submission.Members) > 0 {
+			submission.Name = students.JoinNames(submission.Members)
+		}
+		for _, upload := range found.Uploads {
 			if upload.Late {
-				entry.Late = PlatformSaysLate
+				submission.Late = PlatformSaysLate
 			}
 		}
-		if submission.HasIDFromName && submission.SharedID == "" {
-			entry.idFromName = entry.ID
+		if found.HasIDFromName && found.SharedID == "" {
+			submission.idFromName = submission.ID
 		}
-		entry.readVersion(submission.IsClone)
-		entries = append(entries, entry)
+		submission.readVersion(found.IsClone)
+		submissions = append(submissions, submission)
 	}
-	return entries
-}
-
-// uploads returns e.Files as package intake takes them.
-func (e Entry) uploads() []intake.Upload {
-	var uploads []intake.Upload
-	for _, file := range e.Files {
-		uploads = append(uploads, intake.Upload(file))
-	}
-	return uploads
+	return submissions
 }
 
 // choice returns the program that the instructor chose to grade. It returns "" if e.Choice merely names
 // the only upload, since that does not select among the programs inside the upload.
-func (e Entry) choice() string {
+func (e Submission) choice() string {
 	if len(e.Files) == 1 && slices.Contains([]string{e.Files[0].As, e.Files[0].Item, e.singleFileName()}, e.Choice) {
 		return ""
 	}
 	return e.Choice
 }
 
-func (e Entry) digest() (string, error) { return intake.Digest(e.uploads(), e.choice()) }
+func (e Submission) digest() (string, error) { return intake.Digest(e.Files, e.choice()) }
 
 // errChanged reports that a submission's files changed between being hashed and being graded.
 var errChanged = errors.New("the submission changed while it was graded; run the same command again")
@@ -71,12 +65,12 @@ var errChanged = errors.New("the submission changed while it was graded; run the
 // withUnpackedCopy passes a temporary, unpacked copy of the submission to the function use, and then removes the
 // copy. A failure to remove the copy is returned separately, in the second result, because it affects no
 // grade.
-func (e Entry) withUnpackedCopy(use func(intake.Staged) error) (err, cleanupErr error) {
+func (e Submission) withUnpackedCopy(use func(intake.Staged) error) (err, cleanupErr error) {
 	scratch, err := toolchain.NewTempFolder("", "submission")
 	if err != nil {
 		return fmt.Errorf("make a folder for the submission: %w", err), nil
 	}
-	staged, err := intake.Stage(intake.WithNeutralFileName(e.uploads()), e.choice(), scratch.Path)
+	staged, err := intake.Stage(intake.WithNeutralFileName(e.Files), e.choice(), scratch.Path)
 	if err == nil {
 		err = use(staged)
 	}
@@ -84,7 +78,7 @@ func (e Entry) withUnpackedCopy(use func(intake.Staged) error) (err, cleanupErr 
 }
 
 // CheckChoice returns an error if Choice names no program of the submission.
-func (e Entry) CheckChoice() error {
+func (e Submission) CheckChoice() error {
 	if e.choice() == "" {
 		return nil
 	}
@@ -107,13 +101,13 @@ func (e Entry) CheckChoice() error {
 // leader-1.py, has replaced. The later version is graded under the original name, so the choice would seem to work while
 // another file is graded. Only new choices are checked: a choice made before the later version arrived should apply to that
 // version.
-func (e Entry) checkNotReplaced(choice string) error {
+func (e Submission) checkNotReplaced(choice string) error {
 	name, _, _ := strings.Cut(path.Clean(filepath.ToSlash(choice)), "/")
 	if !slices.Contains(e.LeftOut, name) {
 		return nil
 	}
 	remedy := "to grade it, remove its later versions from the folder of submissions and run batch"
-	if latest := intake.LatestVersion(e.uploads(), name); latest.Item != "" {
+	if latest := intake.LatestVersion(e.Files, name); latest.Item != "" {
 		remedy += fmt.Sprintf("; to choose the latest version, name %q", latest.Item)
 	}
 	return fmt.Errorf("%q is an earlier upload, which is left out; %s", name, remedy)
@@ -123,15 +117,15 @@ func (e Entry) checkNotReplaced(choice string) error {
 // submissions can share a result. The reports restore the student's name for it.
 
 // singleFileName returns the name of a file that was handed in alone and is not an archive, or "".
-func (e Entry) singleFileName() string {
+func (e Submission) singleFileName() string {
 	if e.Files == nil {
-		return e.storedFileName
+		return e.SingleFile
 	}
-	return intake.SingleFileName(e.uploads())
+	return intake.SingleFileName(e.Files)
 }
 
 // recordGradedUpload records in a result which of several uploads was graded.
-func (e Entry) recordGradedUpload(r *result.Result) {
+func (e Submission) recordGradedUpload(r *result.Result) {
 	if len(e.Files) < 2 {
 		return
 	}
@@ -150,7 +144,7 @@ func (e Entry) recordGradedUpload(r *result.Result) {
 // addUploadNamesToDoubts puts the file names of the student's uploads into the doubts (warnings for the
 // instructor) about earlier attempts. A stored result has only the numbers of the uploads, because
 // identical submissions share it.
-func (e Entry) addUploadNamesToDoubts(r *result.Result) {
+func (e Submission) addUploadNamesToDoubts(r *result.Result) {
 	for i, doubt := range r.Doubts {
 		isOwn := func(file File) bool { return file.Item == doubt.Program }
 		switch {
@@ -168,7 +162,7 @@ func (e Entry) addUploadNamesToDoubts(r *result.Result) {
 
 // warnOfReplacedUploads warns the instructor if a submission earns nothing, and its latest upload replaced a
 // file that may be a program.
-func (e Entry) warnOfReplacedUploads(r *result.Result) {
+func (e Submission) warnOfReplacedUploads(r *result.Result) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
 	if len(replaced) > 0 && (r.Score == 0 || r.Starter) && r.Verdict != result.JudgeError {
 		lack := "gets no points"
@@ -183,7 +177,7 @@ func (e Entry) warnOfReplacedUploads(r *result.Result) {
 
 // withFileName replaces the neutral file name in a stored result with the name that the student gave the file. It changes only
 // the result of a file that was handed in alone.
-func (e Entry) withFileName(r result.Result) result.Result {
+func (e Submission) withFileName(r result.Result) result.Result {
 	single := e.singleFileName()
 	switch {
 	case single == "":
@@ -197,9 +191,9 @@ func (e Entry) withFileName(r result.Result) result.Result {
 }
 
 // namedSource returns the stored source of a submission with the name that the student gave the file.
-func namedSource(source report.Source, singleFile string) report.Source {
+func namedSource(source result.Source, singleFile string) result.Source {
 	if len(source.Files) == 1 && singleFile != "" {
-		source.Files = []report.SourceFile{{Name: singleFile, Text: source.Files[0].Text}}
+		source.Files = []result.SourceFile{{Name: singleFile, Text: source.Files[0].Text}}
 	}
 	return source
 }

@@ -3,6 +3,7 @@ package class
 import (
 	"testing"
 
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -22,8 +23,8 @@ func TestWhichChoiceIsPassedToTheGrader(t *testing.T) {
 		{"a program in the only upload", twoUploads()[:1], "a.c", "a.c"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			entry := Entry{Files: test.files, LeftOut: []string{"a.py"}, Choice: test.chosen}
-			if got := entry.choice(); got != test.want {
+			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}, Choice: test.chosen}, Files: test.files}
+			if got := submission.choice(); got != test.want {
 				t.Errorf("choice: got %q, want %q", got, test.want)
 			}
 		})
@@ -41,9 +42,9 @@ func TestWhichUploadAResultNames(t *testing.T) {
 		{"a twin has more uploads", 3, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			entry := Entry{Files: twoUploads(), LeftOut: []string{"a.py"}}
+			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}}, Files: twoUploads()}
 			r := result.Result{Submission: result.Submission{GradedUpload: test.gradedUpload}}
-			entry.recordGradedUpload(&r)
+			submission.recordGradedUpload(&r)
 			if got := r.Program; got != test.want {
 				t.Errorf("program: got %q, want %q", got, test.want)
 			}
@@ -64,9 +65,9 @@ func TestWhichUploadADoubtNames(t *testing.T) {
 		{"a program inside an upload", result.Doubt{Kind: result.DoubtChoice, Program: "a.c"}, "a.c"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			entry := Entry{Files: twoUploads(), LeftOut: []string{"a.py"}}
+			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}}, Files: twoUploads()}
 			r := result.Result{Grade: result.Grade{Doubts: []result.Doubt{test.stored}}}
-			entry.addUploadNamesToDoubts(&r)
+			submission.addUploadNamesToDoubts(&r)
 			if got := r.Doubts[0].Program; got != test.want {
 				t.Errorf("program: got %q, want %q", got, test.want)
 			}
@@ -91,8 +92,8 @@ func TestWhenAReplacedUploadRaisesADoubt(t *testing.T) {
 		{"the grader failed", "a.py", result.Result{Grade: result.Grade{Verdict: result.JudgeError}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			entry := Entry{Files: twoUploads(), LeftOut: []string{test.replaced}}
-			entry.warnOfReplacedUploads(&test.graded)
+			submission := Submission{Student: students.Student{LeftOut: []string{test.replaced}}, Files: twoUploads()}
+			submission.warnOfReplacedUploads(&test.graded)
 			if got := test.graded.Doubts != nil; got != test.want {
 				t.Errorf("has a doubt: got %t, want %t", got, test.want)
 			}

@@ -48,7 +48,7 @@ func (b *batch) runWorkers(ctx context.Context, jobs []job) error {
 	var err error
 	for done := range results {
 		if done.isSlow {
-			b.announceSlow(done.job.entries[0])
+			b.announceSlow(done.job.submissions[0])
 			continue
 		}
 		if err == nil {
@@ -64,9 +64,9 @@ func (b *batch) runWorkers(ctx context.Context, jobs []job) error {
 	return errors.Join(err, ctx.Err())
 }
 
-func (b *batch) announceSlow(entry Entry) {
+func (b *batch) announceSlow(submission Submission) {
 	if tell := b.session.plan.Watch.Slow; tell != nil {
-		tell(result.Person{ID: entry.ID, Name: entry.Name})
+		tell(result.Person{ID: submission.ID, Name: submission.Name})
 	}
 }
 
@@ -126,7 +126,7 @@ func (w *worker) noteCleanup(what string, err error) {
 func (w *worker) grade(ctx context.Context, j *job) result.Result {
 	grading := w.plan.Grading
 	result, err := w.tryToGrade(ctx, j)
-	name := j.entries[0].Program
+	name := j.submissions[0].Program
 	var refused *archive.RefusedError
 	var usage *toolchain.UsageError
 	switch {
@@ -142,7 +142,7 @@ func (w *worker) grade(ctx context.Context, j *job) result.Result {
 }
 
 func (w *worker) tryToGrade(ctx context.Context, j *job) (result.Result, error) {
-	entry := j.entries[0]
+	submission := j.submissions[0]
 	if j.refused != nil {
 		return result.Result{}, j.refused
 	}
@@ -160,7 +160,7 @@ func (w *worker) tryToGrade(ctx context.Context, j *job) (result.Result, error) 
 		return w.runner, err
 	}
 	var r result.Result
-	err, cleanupErr := entry.withUnpackedCopy(func(staged intake.Staged) (err error) {
+	err, cleanupErr := submission.withUnpackedCopy(func(staged intake.Staged) (err error) {
 		r, err = grading.GradeConfirmed(ctx, []runner.Runner{w.runner}, staged, "the submission", nil /* progress */)
 		r.SourceSHA256 = copies.Digest(commentsOf, staged.PathsOf(r.GradedFile)...)
 		if err == nil && r.Verdict != result.JudgeError {
@@ -168,11 +168,11 @@ func (w *worker) tryToGrade(ctx context.Context, j *job) (result.Result, error) 
 		}
 		return err
 	})
-	w.noteCleanup("remove the folder of "+entry.Program, cleanupErr)
+	w.noteCleanup("remove the folder of "+submission.Program, cleanupErr)
 	if err != nil {
 		return result.Result{}, err
 	}
-	if content, err := entry.digest(); err != nil || content != j.key.Content { // j.key.Content is the digest from before grading
+	if content, err := submission.digest(); err != nil || content != j.key.Content { // j.key.Content is the digest from before grading
 		return result.Result{}, errors.Join(errChanged, err)
 	}
 	return r, nil

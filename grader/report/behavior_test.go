@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -37,7 +39,7 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 
 func TestAClassIsGroupedByBehavior(t *testing.T) {
 	var out bytes.Buffer
-	err := report.WriteIndex(&out, report.Index{Summaries: []report.Summary{report.Summarize(withBehavior()), report.Summarize(withBehavior())}})
+	err := classpage.Write(&out, attention.Index{Summaries: []attention.Summary{attention.Summarize(withBehavior()), attention.Summarize(withBehavior())}})
 	if groups := strings.Count(out.String(), "<span>behaves as if it forgot"); err != nil || groups != 1 {
 		t.Errorf("two equal programs are in %d groups (%v)", groups, err)
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -211,7 +211,7 @@ func submissionsCannotInjectScripts(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(300) // enough that the hostile rows are loaded lazily
 	for _, text := range append(hostileTexts(), scripts...) {
 		if len(text) < 1000 {
-			class = append(class, report.Summarize(hostile(text)))
+			class = append(class, attention.Summarize(hostile(text)))
 		}
 	}
 	addresses := []string{indexPage(t, class)}

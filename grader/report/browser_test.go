@@ -7,7 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/result"
 )
 
@@ -32,10 +33,10 @@ func studentPage(t *testing.T, r result.Result) string {
 	return page(t, func(w io.Writer) error { return writeHTML(w, r) })
 }
 
-func indexPage(t *testing.T, class []report.Summary) string {
+func indexPage(t *testing.T, class []attention.Summary) string {
 	return page(t, func(w io.Writer) error {
-		return report.WriteIndex(w, report.Index{Title: "Distributed systems", Summaries: class, Page: studentPath})
+		return classpage.Write(w, attention.Index{Title: "Distributed systems", Summaries: class, Page: studentPath})
 	})
 }
 
-func studentPath(s report.Summary) string { return "students/" + s.ID + ".html" }
+func studentPath(s attention.Summary) string { return "students/" + s.ID + ".html" }

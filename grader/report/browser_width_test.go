@@ -13,6 +13,7 @@ import (
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/cases/tracks"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
@@ -31,7 +32,7 @@ var wideNames = []string{
 
 // wideClass returns a class with wideNames, long ids, hidden cases, late submissions, and one
 // student with twelve mistakes.
-func wideClass() []report.Summary {
+func wideClass() []attention.Summary {
 	class := syntheticClass(60)
 	for i := range class {
 		class[i].Late = "2 h 15 min"
@@ -41,7 +42,7 @@ func wideClass() []report.Summary {
 	}
 	class[0].Faults, class[0].Verdict = nil, result.WrongAnswer
 	for _, mistake := range mistakes.All()[:12] {
-		class[0].Faults = append(class[0].Faults, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+		class[0].Faults = append(class[0].Faults, attention.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
 	class[1].Verdict, class[1].Score, class[1].CPUMS = result.MemoryLimitExceeded, 9999, 1_234_567
 	class[2].Name, class[2].ID = "", strings.Repeat("אב", 40)
@@ -117,12 +118,12 @@ const crowded = `[...document.querySelectorAll("td.mistakes span + span, td[data
 
 // withStagesOf returns a class with the stages of a track, hidden cases, and long but realistic
 // names. One student has every mistake of the track.
-func withStagesOf(track cases.Track) []report.Summary {
+func withStagesOf(track cases.Track) []attention.Summary {
 	class := wideClass()[:20]
 	class[6].Name, class[7].Name = "Venkatanarasimha Subramanian", "Maximiliane Schwarzenberger-Oppenheimer"
 	class[8].Faults = nil
 	for _, mistake := range track.Catalogue {
-		class[8].Faults = append(class[8].Faults, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
+		class[8].Faults = append(class[8].Faults, attention.ClaimedMistake{ID: mistake.ID, Title: mistake.Title})
 	}
 	for i := range class {
 		first := class[i].Stages[0]
@@ -172,9 +173,9 @@ func studentsHaveOneLine(t *testing.T, b browsertest.Tab) {
 	for _, track := range tracks.All() {
 		model := withStagesOf(track)[0]
 		model.Name, model.Verdict, model.Late, model.GradedFile = "Katherine Lindqvist", result.MemoryLimitExceeded, "2 days", "src/leader.py"
-		var class []report.Summary
+		var class []attention.Summary
 		for i, mistake := range track.Catalogue {
-			model.ID, model.Faults = fmt.Sprint(i), []report.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
+			model.ID, model.Faults = fmt.Sprint(i), []attention.ClaimedMistake{{ID: mistake.ID, Title: mistake.Title}}
 			class = append(class, model)
 		}
 		openAtWidth(t, b, indexPage(t, class), 1200)
@@ -192,7 +193,7 @@ func gradesNeedNoScrolling(t *testing.T, b browsertest.Tab) {
 	const bottom = `document.querySelector("#submissions tbody tr").getBoundingClientRect().bottom`
 	cause := strings.Repeat("a long cause ", 8)
 	for _, size := range []int{8, 200} {
-		class := slices.Repeat([]report.Summary{report.Summarize(accepted())}, size)
+		class := slices.Repeat([]attention.Summary{attention.Summarize(accepted())}, size)
 		for i := range class {
 			class[i].ID, class[i].Stages = fmt.Sprint(i), withStagesOf(lesson.Track())[0].Stages
 			s := &class[i]
@@ -257,10 +258,7 @@ func foldedPicture(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	style, err := report.Style()
-	if err != nil {
-		t.Fatal(err)
-	}
+	style := report.Style()
 	return page(t, func(w io.Writer) error {
 		fmt.Fprintf(w, `<!DOCTYPE html><meta charset="utf-8"><style>%s</style><details><summary>The picture</summary>`, style)
 		return report.WritePicture(w, trace, 2, outputOf(t, trace)[1], outputOf(t, trace, "hw-over-all-replicas")[1])

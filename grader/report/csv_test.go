@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -86,7 +87,7 @@ func TestNoteOfAFailedBuildQuotesTheCause(t *testing.T) {
 	} {
 		result := compileError()
 		result.Build.Output = output
-		if got := report.Summarize(result).Note; !strings.Contains(got, "does not compile: "+want) {
+		if got := attention.Summarize(result).Note; !strings.Contains(got, "does not compile: "+want) {
 			t.Errorf("the note is %q, want the line %q", got, want)
 		}
 	}

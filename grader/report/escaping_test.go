@@ -12,10 +12,13 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"unicode"
 
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -29,7 +32,7 @@ var formats = map[string]struct {
 	"text": {writeWholeText, func(*testing.T, string) {}}, // a terminal has no markup other than control characters
 	"json": {report.WriteJSON, checkJSON},
 	"class json": {func(w io.Writer, r result.Result) error {
-		return report.WriteClassJSON(w, hostileRoster(r), sequence(r, r))
+		return result.WriteClassJSON(w, hostileRoster(r), sequence(r, r))
 	}, checkJSON},
 	"gradescope": {func(w io.Writer, r result.Result) error {
 		return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowFull, Hidden: "hidden"})
@@ -122,8 +125,8 @@ func writeHostileCSV(w io.Writer, r result.Result) error {
 }
 
 func writeHostileIndex(w io.Writer, r result.Result) error {
-	summary := report.Summarize(r)
-	return report.WriteIndex(w, report.Index{Title: r.Name, Summaries: []report.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r)})
+	summary := attention.Summarize(r)
+	return classpage.Write(w, attention.Index{Title: r.Name, Summaries: []attention.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r)})
 }
 
 // hostileRoster returns roster gaps with the result's id and name in every field.
@@ -279,3 +282,5 @@ func checkElement(t *testing.T, token html.Token, known, allowed []string) {
 		}
 	}
 }
+
+func isInvisible(r rune) bool { return unicode.In(r, unicode.Cc, unicode.Cf, unicode.Zl, unicode.Zp) }

@@ -14,6 +14,8 @@ import (
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -60,7 +62,7 @@ func exports() map[string]func(io.Writer, result.Result) error {
 		"github-outputs": report.WriteGitHubOutputs, "github-summary": report.WriteGitHubSummary, "html": writeHTML,
 		"text":        func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
 		"github":      func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, token) },
-		"class-json":  func(w io.Writer, r result.Result) error { return report.WriteClassJSON(w, nil, sequence(r)) },
+		"class-json":  func(w io.Writer, r result.Result) error { return result.WriteClassJSON(w, nil, sequence(r)) },
 		"class-junit": func(w io.Writer, r result.Result) error { return report.WriteClassJUnit(w, sequence(r)) },
 		"csv": func(w io.Writer, r result.Result) error {
 			var stages []string
@@ -73,7 +75,7 @@ func exports() map[string]func(io.Writer, result.Result) error {
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowHint, Hidden: "hidden"})
 		},
 		"index": func(w io.Writer, r result.Result) error {
-			return report.WriteIndex(w, report.Index{Title: "class", Summaries: []report.Summary{report.Summarize(r)}})
+			return classpage.Write(w, attention.Index{Title: "class", Summaries: []attention.Summary{attention.Summarize(r)}})
 		},
 	}
 }

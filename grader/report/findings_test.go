@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -64,14 +65,14 @@ func TestAMistakeThatIsNotShownIsOnlyCounted(t *testing.T) {
 	result.Mistakes[1].Shown, result.Mistakes[1].Counterexample = new(false), nil
 	text := textOf(t, result, report.TextOptions{Verbose: true})
 	wantParts(t, text, "1 known mistake that fits")
-	for _, written := range []string{text, htmlOf(t, result), strings.Join(mistakeIDsOf(report.Summarize(result)), " ")} {
+	for _, written := range []string{text, htmlOf(t, result), strings.Join(mistakeIDsOf(attention.Summarize(result)), " ")} {
 		if strings.Contains(written, "hw-decreases") || !strings.Contains(written, "shrink-at-limit") {
 			t.Errorf("want only the mistake that is shown:\n%s", written)
 		}
 	}
 }
 
-func mistakeIDsOf(summary report.Summary) (ids []string) {
+func mistakeIDsOf(summary attention.Summary) (ids []string) {
 	for _, mistake := range summary.Mistakes {
 		ids = append(ids, mistake.ID)
 	}
@@ -255,7 +256,7 @@ func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantParts(t, stored.String(), `"fails_when"`, `"id": "id-above-127"`, `"text": "a broker id is above 127"`)
-	r, err := report.ReadJSON(strings.NewReader(stored.String()))
+	r, err := result.ReadJSON(strings.NewReader(stored.String()))
 	if err != nil {
 		t.Fatal(err)
 	}

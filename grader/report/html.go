@@ -4,40 +4,30 @@ import (
 	"io"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
 )
 
 // Tracks looks up a track by its id.
-type Tracks html.Tracks
-
-// Source is the source code of a submission, for its page.
-type Source = result.Source
-
-// SourceFile is one file of a Source.
-type SourceFile = result.SourceFile
+type Tracks = html.Tracks
 
 // WriteHTML writes a result as a self-contained page without scripts. The page includes a picture of a
 // failing trace. To draw it, WriteHTML looks up the result's track in tracks and replays the trace by
 // that track's rules.
-func WriteHTML(w io.Writer, result result.Result, tracks Tracks) error {
-	return WriteHTMLWithSource(w, result, tracks, Source{})
+func WriteHTML(w io.Writer, r result.Result, tracks Tracks) error {
+	return NewPageWriter(tracks)(w, r, result.Source{})
 }
 
-// WriteHTMLWithSource is like WriteHTML, but also shows the program's source.
-func WriteHTMLWithSource(w io.Writer, result result.Result, tracks Tracks, source Source) error {
-	return NewPageWriter(tracks)(w, result, source)
-}
-
-// A PageWriter writes a page as [WriteHTMLWithSource] does. It is not safe for concurrent use.
-type PageWriter func(w io.Writer, result result.Result, source Source) error
+// A PageWriter writes a page as [WriteHTML] does, and adds the program's source. It is not safe for concurrent use.
+type PageWriter func(w io.Writer, r result.Result, source result.Source) error
 
 // NewPageWriter returns a function that writes the page of a submission. For many pages it is quicker than
-// [WriteHTMLWithSource], because it loads each dialect only once.
+// [WriteHTML], because it loads each dialect only once.
 func NewPageWriter(tracks Tracks) PageWriter {
-	dialects := &html.Dialects{Tracks: html.Tracks(tracks)}
-	return func(w io.Writer, result result.Result, source Source) error {
-		return html.WriteHTMLWithSource(w, result, dialects, html.Source(source))
+	dialects := &html.Dialects{Tracks: tracks}
+	return func(w io.Writer, r result.Result, source result.Source) error {
+		return html.Write(w, r, dialects, source)
 	}
 }
 
@@ -49,4 +39,4 @@ func WritePicture(w io.Writer, trace *cases.Trace, line int, expected, actual st
 }
 
 // Style returns the style sheet of the pages.
-func Style() (string, error) { return html.Style(), nil }
+func Style() string { return webpage.Style() }

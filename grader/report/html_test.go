@@ -7,6 +7,8 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -16,12 +18,12 @@ func htmlOf(t *testing.T, r result.Result) string {
 }
 
 func indexOf(t *testing.T, results ...result.Result) string {
-	var class []report.Summary
+	var class []attention.Summary
 	for _, result := range results {
-		class = append(class, report.Summarize(result))
+		class = append(class, attention.Summarize(result))
 	}
 	return render(t, func(w *strings.Builder) error {
-		return report.WriteIndex(w, report.Index{Title: "A class", Summaries: class, Page: studentPath})
+		return classpage.Write(w, attention.Index{Title: "A class", Summaries: class, Page: studentPath})
 	})
 }
 
@@ -181,7 +183,7 @@ func TestPagesReturnWriteErrors(t *testing.T) {
 func BenchmarkIndexOfTenThousand(b *testing.B) {
 	class := syntheticClass(10_000)
 	for b.Loop() {
-		if err := report.WriteIndex(io.Discard, report.Index{Title: "A class", Summaries: class, Page: studentPath}); err != nil {
+		if err := classpage.Write(io.Discard, attention.Index{Title: "A class", Summaries: class, Page: studentPath}); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -17,7 +17,7 @@ func jsonOf(t *testing.T, r result.Result) string {
 }
 
 func classJSONOf(t *testing.T, results ...result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, nil, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return result.WriteClassJSON(w, nil, sequence(results...)) })
 }
 
 func TestJSONGolden(t *testing.T) {
@@ -26,17 +26,17 @@ func TestJSONGolden(t *testing.T) {
 }
 
 func TestJSONReadsBackAsItWasWritten(t *testing.T) {
-	for _, result := range []result.Result{accepted(), wrongAnswer(), compileError()} {
-		first := jsonOf(t, result)
-		read, err := report.ReadJSON(strings.NewReader(first))
+	for _, r := range []result.Result{accepted(), wrongAnswer(), compileError()} {
+		first := jsonOf(t, r)
+		read, err := result.ReadJSON(strings.NewReader(first))
 		if err != nil {
 			t.Fatal(err)
 		}
 		if again := jsonOf(t, read); again != first {
-			t.Errorf("%s changes when it is read and written again", result.ID)
+			t.Errorf("%s changes when it is read and written again", r.ID)
 		}
-		if read.Score != result.Score || !reflect.DeepEqual(read.Stages, result.Stages) {
-			t.Errorf("%s: read score %v and stages %v", result.ID, read.Score, read.Stages)
+		if read.Score != r.Score || !reflect.DeepEqual(read.Stages, r.Stages) {
+			t.Errorf("%s: read score %v and stages %v", r.ID, read.Score, read.Stages)
 		}
 	}
 }
@@ -49,7 +49,7 @@ func TestClassReadsBackInItsOrder(t *testing.T) {
 			t.Fatalf("no class of schema %s: %v", result.ClassSchema, err)
 		}
 		var ids []string
-		for result, err := range report.ReadClass(strings.NewReader(text)) {
+		for result, err := range result.ReadClass(strings.NewReader(text)) {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -77,7 +77,7 @@ func TestReadJSONRejectsOtherDocuments(t *testing.T) {
 		{"two documents", r + r},
 		{"a third decimal of a point", strings.Replace(r, `"score": 100`, `"score": 99.995`, 1)},
 	} {
-		if _, err := report.ReadJSON(strings.NewReader(row.text)); err == nil {
+		if _, err := result.ReadJSON(strings.NewReader(row.text)); err == nil {
 			t.Errorf("%s is read without an error", row.why)
 		}
 	}
@@ -94,15 +94,15 @@ func TestReadClassRejectsOtherDocuments(t *testing.T) {
 		{"empty", ""},
 		{"two documents", class + class},
 	} {
-		if err := lastError(report.ReadClass(strings.NewReader(row.text))); err == nil {
+		if err := lastError(result.ReadClass(strings.NewReader(row.text))); err == nil {
 			t.Errorf("%s is read without an error", row.why)
 		}
 	}
 }
 
 func TestAnotherSchemaIsNamedInTheError(t *testing.T) {
-	_, err := report.ReadJSON(strings.NewReader(`{"schema": "isrgrade/9"}`))
-	var schema *report.SchemaError
+	_, err := result.ReadJSON(strings.NewReader(`{"schema": "isrgrade/9"}`))
+	var schema *result.SchemaError
 	if !errors.As(err, &schema) || schema.Found != "isrgrade/9" || schema.Want != result.Schema {
 		t.Errorf("the error is %v", err)
 	}
@@ -116,24 +116,24 @@ func lastError(results func(func(result.Result, error) bool)) (last error) {
 }
 
 func TestJSONKeepsEveryCharacterAndHidesNone(t *testing.T) {
-	result := accepted()
-	result.Name = "a\x00\u202eb\U000e0041\u0085é</script>"
-	text := jsonOf(t, result)
+	r := accepted()
+	r.Name = "a\x00\u202eb\U000e0041\u0085é</script>"
+	text := jsonOf(t, r)
 	for _, hidden := range []string{"\x00", "\u202e", "\U000e0041", "\u0085", "<", ">"} {
 		if strings.Contains(text, hidden) {
 			t.Errorf("%q is written as it is", hidden)
 		}
 	}
-	read, err := report.ReadJSON(strings.NewReader(text))
-	if err != nil || read.Name != result.Name {
-		t.Errorf("the name %q comes back as %q (%v)", result.Name, read.Name, err)
+	read, err := result.ReadJSON(strings.NewReader(text))
+	if err != nil || read.Name != r.Name {
+		t.Errorf("the name %q comes back as %q (%v)", r.Name, read.Name, err)
 	}
 }
 
 func TestJSONShowsBytesThatAreNotUTF8(t *testing.T) {
-	result := accepted()
-	result.Name = "caf\xe9"
-	read, err := report.ReadJSON(strings.NewReader(jsonOf(t, result)))
+	r := accepted()
+	r.Name = "caf\xe9"
+	read, err := result.ReadJSON(strings.NewReader(jsonOf(t, r)))
 	if err != nil || read.Name != `caf\xe9` {
 		t.Errorf("the name comes back as %q (%v)", read.Name, err)
 	}

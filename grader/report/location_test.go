@@ -141,25 +141,25 @@ func TestSARIFPointsToLocations(t *testing.T) {
 }
 
 func TestPageHighlightsLocations(t *testing.T) {
-	source := report.Source{Files: []report.SourceFile{{Name: "other.py", Text: "a\nb\n"}, {Name: "leader.py", Text: "one\r\n<two>\r\nthree"}}}
+	source := result.Source{Files: []result.SourceFile{{Name: "other.py", Text: "a\nb\n"}, {Name: "leader.py", Text: "one\r\n<two>\r\nthree"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
 	wantParts(t, render(t, func(w *strings.Builder) error {
-		return report.WriteHTMLWithSource(w, withLocations(), noTracks, source)
+		return report.NewPageWriter(noTracks)(w, withLocations(), source)
 	}),
 		"Where it is wrong: leader.py:2", "Where to look: log.py:44", "<code>a\nb\n</code>", "<details><summary>Source: <code><bdi>leader.py",
 		"one\n<mark class=\"located\">&lt;two&gt;\n</mark>three")
 }
 
 func TestThePageOfAStoredResultQuotesItsLines(t *testing.T) {
-	result := withLocations()
-	result.Locations[1].Line = 1
-	stored, err := report.ReadJSON(strings.NewReader(render(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) })))
+	r := withLocations()
+	r.Locations[1].Line = 1
+	stored, err := result.ReadJSON(strings.NewReader(render(t, func(w *strings.Builder) error { return report.WriteJSON(w, r) })))
 	if err != nil {
 		t.Fatal(err)
 	}
-	source := report.Source{Files: []report.SourceFile{{Name: "leader.py", Text: "one\r\ntwo\r\n"}, {Name: "log.py", Text: "first\n"}}}
+	source := result.Source{Files: []result.SourceFile{{Name: "leader.py", Text: "one\r\ntwo\r\n"}, {Name: "log.py", Text: "first\n"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
-	page := render(t, func(w *strings.Builder) error { return report.WriteHTMLWithSource(w, stored, noTracks, source) })
+	page := render(t, func(w *strings.Builder) error { return report.NewPageWriter(noTracks)(w, stored, source) })
 	wantParts(t, page, "2 | two", "1 | first", "may point to a fault")
 }
 

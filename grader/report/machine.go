@@ -12,21 +12,6 @@ import (
 // WriteJSON writes a result as indented JSON.
 func WriteJSON(w io.Writer, r result.Result) error { return result.WriteJSON(w, r) }
 
-// SchemaError reports a document with an unexpected schema.
-type SchemaError = result.SchemaError
-
-// ReadJSON is [result.ReadJSON].
-func ReadJSON(r io.Reader) (result.Result, error) { return result.ReadJSON(r) }
-
-// ReadClass is [result.ReadClass].
-func ReadClass(r io.Reader) iter.Seq2[result.Result, error] { return result.ReadClass(r) }
-
-// WriteClassJSON streams a result.Class as JSON. The roster may be nil. If the iterator yields an error,
-// WriteClassJSON returns it and leaves the document unfinished.
-func WriteClassJSON(w io.Writer, roster *result.RosterGaps, results iter.Seq2[result.Result, error]) error {
-	return result.WriteClassJSON(w, roster, results)
-}
-
 // WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns
 // an error if a result has a stage that is not in that list.
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
@@ -74,11 +59,11 @@ func WriteGitHubOutputs(w io.Writer, result result.Result) error {
 }
 
 // GradescopeOptions control what students see of hidden cases, and when.
-type GradescopeOptions interchange.GradescopeOptions
+type GradescopeOptions = interchange.GradescopeOptions
 
 // WriteGradescope writes Gradescope's results.json.
 func WriteGradescope(w io.Writer, result result.Result, options GradescopeOptions) error {
-	return interchange.WriteGradescope(w, result, interchange.GradescopeOptions(options))
+	return interchange.WriteGradescope(w, result, options)
 }
 
 // InstructorNotes returns sentences about a result for the autograder's own output, which students do not see.
@@ -91,19 +76,20 @@ func WriteGradescopeFault(w io.Writer, fault string) error {
 }
 
 // Classroom50Submission identifies a submission to Classroom 50.
-type Classroom50Submission interchange.Classroom50Submission
+type Classroom50Submission = interchange.Classroom50Submission
 
 // WriteClassroom50 writes Classroom 50's result.json, with scores in hundredths of a
 // point.
 func WriteClassroom50(w io.Writer, result result.Result, submission Classroom50Submission) error {
-	return interchange.WriteClassroom50(w, result, interchange.Classroom50Submission(submission))
+	return interchange.WriteClassroom50(w, result, submission)
 }
 
 // WriteMatrixCSV writes one row per mistake and one column per case, with 1 where the case
 // exposes the mistake.
 func WriteMatrixCSV(w io.Writer, table gen.Table) error { return interchange.WriteMatrixCSV(w, table) }
 
-// WriteMatrixJSON is like [WriteMatrixText], but writes JSON.
+// WriteMatrixJSON writes the cases that expose each mistake, the mistakes that no case exposes, and the pairs of
+// mistakes that no case tells apart.
 func WriteMatrixJSON(w io.Writer, table gen.Table) error {
 	return interchange.WriteMatrixJSON(w, table)
 }

@@ -6,7 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/result"
 )
 
@@ -20,14 +21,14 @@ func rosterGaps() *result.RosterGaps {
 
 func TestAClassWithARosterReadsBack(t *testing.T) {
 	text := render(t, func(w *strings.Builder) error {
-		return report.WriteClassJSON(w, rosterGaps(), sequence(accepted(), compileError()))
+		return result.WriteClassJSON(w, rosterGaps(), sequence(accepted(), compileError()))
 	})
 	var class result.Class
 	if err := json.Unmarshal([]byte(text), &class); err != nil || !reflect.DeepEqual(class.Roster, rosterGaps()) || len(class.Results) != 2 {
 		t.Errorf("the roster reads back as %+v (%v)", class.Roster, err)
 	}
 	count := 0
-	for _, err := range report.ReadClass(strings.NewReader(text)) {
+	for _, err := range result.ReadClass(strings.NewReader(text)) {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -36,13 +37,13 @@ func TestAClassWithARosterReadsBack(t *testing.T) {
 	if count != 2 {
 		t.Errorf("%d results are read; want 2", count)
 	}
-	if err := lastError(report.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")]))); err == nil {
+	if err := lastError(result.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")]))); err == nil {
 		t.Error("a class that is cut off in the roster is read without an error")
 	}
 }
 
 func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
-	text := render(t, func(w *strings.Builder) error { return report.WriteClassJSON(w, &result.RosterGaps{}, sequence()) })
+	text := render(t, func(w *strings.Builder) error { return result.WriteClassJSON(w, &result.RosterGaps{}, sequence()) })
 	for _, list := range []string{`"unknown": []`, `"missing": []`, `"several": []`} {
 		if !strings.Contains(text, list) {
 			t.Errorf("the class lacks %s:\n%s", list, text)
@@ -51,9 +52,9 @@ func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
 }
 
 func TestIndexListsRosterMismatches(t *testing.T) {
-	index := report.Index{Title: "A class", Summaries: []report.Summary{report.Summarize(accepted())}}
+	index := attention.Index{Title: "A class", Summaries: []attention.Summary{attention.Summarize(accepted())}}
 	page := func() string {
-		return render(t, func(w *strings.Builder) error { return report.WriteIndex(w, index) })
+		return render(t, func(w *strings.Builder) error { return classpage.Write(w, index) })
 	}
 	index.Roster = rosterGaps()
 	for _, words := range []string{

@@ -9,7 +9,7 @@ import (
 
 	"isrgrade/cases"
 	lesson "isrgrade/cases/isr"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 	reference "isrgrade/reference/isr"
 	"isrgrade/reference/isr/mistakes"
@@ -105,20 +105,20 @@ var (
 )
 
 // syntheticClass returns deterministic summaries of n fictional students.
-func syntheticClass(n int) []report.Summary {
+func syntheticClass(n int) []attention.Summary {
 	random := rand.New(rand.NewPCG(7, uint64(n)))
 	catalogue := mistakes.All()
-	class := make([]report.Summary, n)
+	class := make([]attention.Summary, n)
 	for i := range class {
 		class[i] = syntheticStudent(random, catalogue, i)
 	}
 	return class
 }
 
-func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) report.Summary {
+func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) attention.Summary {
 	name := firstNames[random.IntN(len(firstNames))] + " " + lastNames[random.IntN(len(lastNames))]
 	language := languages[random.IntN(len(languages))]
-	submission := report.Summary{
+	submission := attention.Summary{
 		ID: fmt.Sprintf("s%05d", i+1), Name: name, Program: "leader", Language: language, MaxScore: 10000, HiddenCases: 12,
 		Fingerprint: fmt.Sprintf("%064x", i), CPUMS: 300 + random.Int64N(200), PeakRSSKB: 9000 + random.Int64N(2000),
 	}
@@ -136,7 +136,7 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) re
 	case dice < 65:
 		submission.Verdict, reached = result.WrongAnswer, 2+random.IntN(5)
 		mistake := catalogue[int(float64(len(catalogue))*random.Float64()*random.Float64()*random.Float64())]
-		submission.Mistakes = append(submission.Mistakes, report.ClaimedMistake{ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0})
+		submission.Mistakes = append(submission.Mistakes, attention.ClaimedMistake{ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0})
 	default:
 		submission.Verdict = result.Accepted
 	}
@@ -151,7 +151,7 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) re
 		if reached == 0 {
 			score = 0
 		}
-		submission.Stages = append(submission.Stages, report.StageScore{ID: stage.ID, Title: stage.Title, Score: score, MaxScore: maxScore})
+		submission.Stages = append(submission.Stages, attention.StageScore{ID: stage.ID, Title: stage.Title, Score: score, MaxScore: maxScore})
 		submission.Score += score
 	}
 	return submission

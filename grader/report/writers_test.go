@@ -13,7 +13,7 @@ import (
 // classWriters are the class formats that are written as a stream.
 var classWriters = map[string]func(io.Writer, iter.Seq2[result.Result, error]) error{
 	"json": func(w io.Writer, results iter.Seq2[result.Result, error]) error {
-		return report.WriteClassJSON(w, nil, results)
+		return result.WriteClassJSON(w, nil, results)
 	},
 	"junit": report.WriteClassJUnit,
 	"csv": func(w io.Writer, results iter.Seq2[result.Result, error]) error {

@@ -97,7 +97,7 @@ func TestTheSearchEndsWhenTheUserHasWaitedAndSaysSo(t *testing.T) {
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 		err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
 		var text strings.Builder
-		if err := cmp.Or(err, report.WriteLocations(&text, result, report.TextOptions{Verbose: true})); err != nil || !strings.Contains(text.String(), "ran out of time") {
+		if err := cmp.Or(err, report.WriteFindings(&text, result, report.TextOptions{Verbose: true})); err != nil || !strings.Contains(text.String(), "ran out of time") {
 			t.Errorf("%s: the report is %q, %v", language, text.String(), err)
 		}
 	}

@@ -48,7 +48,7 @@ func TestIntegrationWarningsAndOverflowsAreLocated(t *testing.T) {
 				}
 			}
 			var text strings.Builder
-			if err := report.WriteLocations(&text, wrong, report.TextOptions{}); err != nil {
+			if err := report.WriteFindings(&text, wrong, report.TextOptions{}); err != nil {
 				t.Fatal(err)
 			}
 			got := strings.Join(strings.Fields(text.String()), " ")

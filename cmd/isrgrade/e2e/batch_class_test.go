@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
@@ -25,7 +24,7 @@ func classResults(t testing.TB, out string) map[string]result.Result {
 	}
 	defer file.Close()
 	byID := map[string]result.Result{}
-	for result, err := range report.ReadClass(file) {
+	for result, err := range result.ReadClass(file) {
 		if err != nil {
 			t.Fatal(err)
 		}

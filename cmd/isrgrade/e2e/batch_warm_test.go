@@ -19,7 +19,7 @@ import (
 func batchResults(t *testing.T, folder, out string, flags ...string) ([]result.Result, outcome) {
 	t.Helper()
 	done := call(t, slices.Concat([]string{"batch"}, flags, []string{folder, "-o", out})...)
-	book, err := class.ReadGradebook(out)
+	book, err := class.ReadGrades(out)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, done.errOut)
 	}
@@ -150,7 +150,7 @@ func TestIntegrationAProgramThatKeepsItsInputsShowsNoHiddenCase(t *testing.T) {
 	}) {
 		t.Error("the Java program kept no earlier input, so this test shows nothing")
 	}
-	for _, name := range []string{class.JSONFile, class.JUnitFile, class.IndexFile, "students/java.html", "students/python.html"} {
+	for _, name := range []string{"results.json", "results.xml", "index.html", "students/java.html", "students/python.html"} {
 		if text, err := os.ReadFile(filepath.Join(out, name)); err != nil || strings.Contains(string(text), secret) {
 			t.Errorf("%s shows a hidden case (%v)", name, err)
 		}

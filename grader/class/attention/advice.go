@@ -27,11 +27,6 @@ func (c Concern) Lines() []AttentionEntry {
 	return lines
 }
 
-// Groups returns the concern as its only part.
-//
-// Deprecated: All entries of a concern share its [Concern.Choices].
-func (c Concern) Groups() []Concern { return []Concern{c} }
-
 // groupBy groups the entries that have the same key, in the order of their first members. An entry whose key is the
 // zero value stands alone.
 func groupBy[K comparable](entries []AttentionEntry, keyOf func(AttentionEntry) K) [][]AttentionEntry {

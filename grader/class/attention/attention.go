@@ -2,15 +2,15 @@
 // grades. Most entries are about one student, such as a zero or late work. A decision about that student "settles" the
 // entries that were on the list when it was made, which removes them. The package does no I/O.
 //
-// [Records] gathers the facts about each student, and [Conclude] says what follows from them. The terminal, the class page,
-// "grades fill" and "grades verify" present those conclusions.
+// [IndexOf] and [Summarize] take the input from a stored run and its results. [Records] gathers the facts about each
+// student, and [Conclude] says what follows from them. The terminal, the class page, "grades fill" and "grades verify"
+// present those conclusions.
 package attention
 
 import (
 	"slices"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -31,13 +31,8 @@ type AttentionEntry struct {
 	Text string // the whole line, made from Message
 	Kind Kind
 	decision.Message
-	// Override is a line for "overrides:" in grading.yaml that would settle the entry. It is set only if the student has no
-	// decision yet.
-	//
-	// Deprecated: Use [AttentionEntry.Command].
-	Override string
-	Stays    bool // whether the entry stays on the list whatever the instructor decides
-	CanUndo  bool // whether the entry warns about a decision that "decide --undo" can remove
+	Stays   bool // whether the entry stays on the list whatever the instructor decides
+	CanUndo bool // whether the entry warns about a decision that "decide --undo" can remove
 	// HidesWork is set if points for a student without a submission count in place of work that has arrived since.
 	HidesWork bool
 	// IsOverridden is set if an override in the settings file changes the grade, which "decide" then refuses to do.
@@ -56,9 +51,7 @@ type AttentionEntry struct {
 
 // A PointsOffer is the choice to set a student's points. The zero value means that it is not offered.
 type PointsOffer struct {
-	// Deprecated: Points is always empty.
-	Points string
-	Note   string // a suggested note for the student
+	Note string // a suggested note for the student
 	// ReplacesDeduction is set if the student is late or has a deduction, which the points must then include.
 	ReplacesDeduction bool
 }
@@ -80,27 +73,14 @@ func (e AttentionEntry) UndoCommand(out string) string {
 	return DecideCommand(out, "--undo", e.ID)
 }
 
-// SheetGaps holds the problems found while filling in a grade sheet from Canvas or Moodle.
-type SheetGaps struct {
-	// Unfilled lists the cells that were left unchanged, Unknown the submissions that are not in the
-	// sheet, and Missing the students in the sheet who have no submission. Matches lists the pairings of a
-	// submission with a student that the instructor should check.
-	Unfilled, Unknown, Missing, Matches []string
-	Ungraded                            []result.Person // submissions without a current result
-	// Statuses holds what the sheet says about each submission, by id.
-	Statuses map[string]decision.Status
-	// Entries is an alternative to the four lists of strings above. Its elements have a student's id, so a decision can
-	// settle them, which is not possible for a plain string.
-	Entries []decision.Entry
-	Earlier bool // whether Statuses and Entries are already in the class's Notices, and must not be added again
-	// IsFilling is set by "grades fill", which has said what to do about each row, and must not advise running it again.
-	IsFilling bool
-}
+// NeedsAttention returns what the instructor should check in a class.
+func NeedsAttention(class Index) Attention { return needsAttention(class, false /* isFilling */) }
 
-// NeedsAttention returns what the instructor should check in a class. To include a grade sheet that is not yet stored
-// in class.Notices, pass it as sheet; otherwise pass the zero value.
-func NeedsAttention(class Index, sheet SheetGaps) Attention {
-	class = class.withSheet(sheet)
+// AfterFilling is like [NeedsAttention] for "grades fill", which has said what to do about each row, and must not advise
+// running it again.
+func AfterFilling(class Index) Attention { return needsAttention(class, true /* isFilling */) }
+
+func needsAttention(class Index, isFilling bool) Attention {
 	byKind := map[Kind][]AttentionEntry{}
 	var withoutRow []AttentionEntry
 	for _, r := range Records(class) {
@@ -113,8 +93,8 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 		}
 	}
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
-	byKind[toUpload] = class.uploadReminder(sheet.IsFilling)
-	ofClass := classEntries(class, sheet)
+	byKind[toUpload] = class.uploadReminder(isFilling)
+	ofClass := classEntries(class)
 	var list Attention
 	for _, t := range allTopics() {
 		entries := byKind[t.kind]
@@ -129,14 +109,10 @@ func NeedsAttention(class Index, sheet SheetGaps) Attention {
 }
 
 // classEntries returns, by kind, the entries that are not about a single student.
-func classEntries(class Index, sheet SheetGaps) map[Kind][]string {
+func classEntries(class Index) map[Kind][]string {
 	return map[Kind][]string{
-		settings:      slices.Concat(class.Notices.Settings, class.otherTrackWarning(), class.oldResultsWarning()),
-		badCases:      class.Notices.Warnings,
-		unfilled:      sheet.Unfilled,
-		notInSheet:    sheet.Unknown,
-		emptyRow:      sheet.Missing,
-		doubtfulMatch: sheet.Matches,
+		settings: slices.Concat(class.Notices.Settings, class.otherTrackWarning(), class.oldResultsWarning()),
+		badCases: class.Notices.Warnings,
 	}
 }
 
@@ -153,11 +129,6 @@ func (a Attention) WithFreshSheet() Attention {
 	return a
 }
 
-// HasMissing reports whether the list has students of the roster who have no submission.
-func (a Attention) HasMissing() bool {
-	return a.has(func(e AttentionEntry) bool { return e.Kind == missing })
-}
-
 func (a Attention) has(matches func(AttentionEntry) bool) bool {
 	return slices.ContainsFunc(a, func(concern Concern) bool { return slices.ContainsFunc(concern.Entries, matches) })
 }
@@ -165,11 +136,4 @@ func (a Attention) has(matches func(AttentionEntry) bool) bool {
 // NeedsDownload reports whether some graded files have been replaced, so that the submissions should be downloaded again.
 func (a Attention) NeedsDownload() bool {
 	return a.has(func(e AttentionEntry) bool { return e.IsHeld })
-}
-
-// HasOverrides reports whether any entry has a line for grading.yaml.
-//
-// Deprecated: Use [AttentionEntry.Command].
-func (a Attention) HasOverrides() bool {
-	return a.has(func(e AttentionEntry) bool { return e.Override != "" })
 }

@@ -46,7 +46,7 @@ func classWith(changes ...change) Index {
 func check(t *testing.T, rules []rule) {
 	t.Helper()
 	for _, r := range rules {
-		if got := lines(NeedsAttention(classWith(r.given...), SheetGaps{})); !slices.EqualFunc(got, r.want, matches) {
+		if got := lines(NeedsAttention(classWith(r.given...))); !slices.EqualFunc(got, r.want, matches) {
 			t.Errorf("%s\ngot  %q\nwant %q", r.text, got, r.want)
 		}
 	}

@@ -55,7 +55,7 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 		{"wrong despite hidden cases", memorized(9, "a.yaml"), "", "", "hidden"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			text := fmt.Sprint(NeedsAttention(classWith(test.given), SheetGaps{}).ByStudent()[0].Choices("out"))
+			text := fmt.Sprint(NeedsAttention(classWith(test.given)).ByStudent()[0].Choices("out"))
 			before, after, _ := strings.Cut(text, "--accept")
 			hasWanted := strings.Contains(before, test.beforeAccept) && strings.Contains(after, test.after)
 			if !hasWanted || strings.Contains(text, test.never) {

@@ -59,9 +59,7 @@ type Summary struct {
 	GradedScore           *result.Points // the score before the instructor's override; nil without one
 	Override              string         // the instructor's note on the override
 	PointsSet             bool           // whether the override sets the score directly
-	// Reviewed reports whether the instructor has checked the submission. Starter says whether the program prints the same output
-	// as the starter code.
-	Reviewed, Starter bool
+	Starter               bool           // whether the program prints the same output as the starter code
 }
 
 // StageScore is a submission's score in one stage.
@@ -105,7 +103,6 @@ type Notices struct {
 	Warnings        []string        // problems with the cases
 	Rescored        []result.Person // submissions whose score changed because the settings did
 	UnusedOverrides []result.Person // students with an override and no submission to apply it to
-	Reviewed        []string        // ids of the students without a submission whom the instructor has checked
 	Ungraded        []result.Person // submissions without a current result
 
 	Settings          []string                     // warnings about settings that were dropped by accident or not read
@@ -120,9 +117,6 @@ type Notices struct {
 
 	AcceptedTrack string // the instructor knows that most programs are for this other exercise
 
-	// Deprecated: Filled is not used.
-	Filled []decision.FilledSheet
-
 	SupersededBy       map[string]string             // by id; see [students.Student]
 	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]
 }
@@ -135,15 +129,3 @@ func (s Summary) measured() result.Points { return *cmp.Or(s.GradedScore, &s.Sco
 
 // hasScore reports false if the grader has failed, and the instructor has set no points.
 func (s Summary) hasScore() bool { return s.Verdict != result.JudgeError || s.PointsSet }
-
-// FinalScores returns two maps by student id: the final score, and whether the instructor set it. They omit a student
-// on whose submission the grader failed, unless the instructor set points.
-func (class Index) FinalScores() (scores map[string]string, pointsSet map[string]bool) {
-	scores, pointsSet = map[string]string{}, map[string]bool{}
-	for _, s := range class.Summaries {
-		if s.hasScore() {
-			scores[s.ID], pointsSet[s.ID] = s.Score.String(), s.PointsSet
-		}
-	}
-	return scores, pointsSet
-}

@@ -11,8 +11,8 @@ import (
 
 // This file has the questions about clones. Their keys include a commit, so that a further push raises them again.
 
-// CheckOut is the advice for a clone in which the wrong commit may be graded.
-const CheckOut = "check out the commit that counts, and run isrgrade batch"
+// checkOut is the advice for a clone in which the wrong commit may be graded.
+const checkOut = "check out the commit that counts, and run isrgrade batch"
 
 func (r Record) fetched() students.Fetched { return *cmp.Or(r.Version.Fetched, new(students.Fetched)) }
 
@@ -45,17 +45,17 @@ func askUpstream(r Record) []Question {
 		later += fmt.Sprintf(" (%s, %s)", branch.Name, branch.Date)
 	}
 	problem := fmt.Sprintf("the commit %.7s is graded, but %s was fetched", v.Commit, later)
-	return r.adviseIf(v.Upstream != "", "upstream"+decision.KeyDetail+v.Upstream, problem, "pull, or "+CheckOut)
+	return r.adviseIf(v.Upstream != "", "upstream"+decision.KeyDetail+v.Upstream, problem, "pull, or "+checkOut)
 }
 
 func askBranches(r Record) (all []Question) {
 	for _, branch := range r.fetched().Later {
 		problem := fmt.Sprintf("%s has a later change to the program (%.7s, %s)", branch.Name, branch.Commit, branch.Date)
-		all = append(all, r.adviseIf(true, "branch"+decision.KeyDetail+branch.Commit, problem, CheckOut)...)
+		all = append(all, r.adviseIf(true, "branch"+decision.KeyDetail+branch.Commit, problem, checkOut)...)
 	}
 	if gone := r.fetched().Gone; gone != "" && all == nil {
 		problem := "the graded branch follows " + gone + ", which no longer exists"
-		return r.adviseIf(true, "branch"+decision.KeyDetail+gone, problem, CheckOut)
+		return r.adviseIf(true, "branch"+decision.KeyDetail+gone, problem, checkOut)
 	}
 	return all
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -91,9 +90,6 @@ func (r Record) withChoices(q Question) Question {
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&
 		r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
-	if r.Decision == nil && !q.Stays {
-		q.Override = wording.YAMLString(r.ID) + ": {reviewed: true}"
-	}
 	return q
 }
 

@@ -66,25 +66,6 @@ func TestADecisionWithoutEffectCanBeUndone(t *testing.T) {
 	}
 }
 
-func TestWhenAQuestionOffersAnOverride(t *testing.T) {
-	for _, test := range []struct {
-		name string
-		ada  adasRecord
-		want bool
-	}{
-		{"late work", adasRecord{late: true}, true},
-		{"late work with a decision", adasRecord{late: true, seen: withFiles("1"), now: withFiles("2")}, false},
-		{"the grader failed", adasRecord{graderFails: true}, false},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			got := test.ada.hasQuestion(func(q Question) bool { return q.Override != "" })
-			if got != test.want {
-				t.Errorf("offers an override: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
 func TestAQuestionShowsNoScoreIfTheGraderFailed(t *testing.T) {
 	ada := adasRecord{graderFails: true}
 	if ada.hasQuestion(func(q Question) bool { return q.Score != "" }) {

@@ -134,32 +134,6 @@ func TestWhetherAResultOutsideItsFolderHasAProgram(t *testing.T) {
 	}
 }
 
-func TestWhatIsAskedAboutAResultOutsideItsFolder(t *testing.T) {
-	for _, test := range []struct {
-		name     string
-		ada      adasRecord
-		reviewed bool
-		want     int
-	}{
-		{name: "a flaky program", ada: adasRecord{flaky: true}, want: 1},
-		{name: "a flaky program that was reviewed", ada: adasRecord{flaky: true}, reviewed: true, want: 0},
-		{name: "a flaky program with a deduction", ada: adasRecord{flaky: true, deducted: true}, want: 1},
-		{
-			name: "a flaky program with set points",
-			ada:  adasRecord{flaky: true, deducted: true, pointsSet: true},
-			want: 0,
-		},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			r := test.ada.build()
-			r.inferDecision(test.reviewed)
-			if got := len(Conclude(r).Questions); got != test.want {
-				t.Errorf("questions: got %d, want %d", got, test.want)
-			}
-		})
-	}
-}
-
 func TestWhomTheReminderToUploadNames(t *testing.T) {
 	for _, test := range []struct {
 		name                             string

@@ -82,10 +82,6 @@ func TestWhatIsListedAboutADecision(t *testing.T) {
 		{"A chosen program that is not graded yet is listed.", given(notice(decision.KindPendingProgram)), want("the next batch | Ada")},
 		{"A chosen program that does not exist is listed.", given(notice(decision.KindMissingProgram)), want("not in the submission | Ada")},
 		{"A disagreement with a shard is listed.", given(notice(decision.KindConflict)), want("a shard | Ada")},
-		{"Without decisions, a result's warning about its override is listed, and not as a doubt about files.",
-			given(doubt(result.DoubtOverride, "other files", "")), want("they still apply | Ada (ada): other files")},
-		{"Without decisions, a result that is marked as reviewed settles its entries.",
-			given(crashes, late, func(_ *Index, ada *Summary) { ada.Reviewed = true }), nil},
 	})
 }
 
@@ -101,7 +97,7 @@ func TestUndoIsOfferedOnlyForADoubtfulCommand(t *testing.T) {
 		{"An override in the configuration file cannot be undone by a command.", given(accept("ada"), newFiles), false},
 		{"Undoing does not help with an entry about the program.", given(accept("ada"), byCommand, flaky), false},
 	} {
-		list := NeedsAttention(classWith(test.given...), SheetGaps{})
+		list := NeedsAttention(classWith(test.given...))
 		if len(lines(list)) != 1 || list[0].Entries[0].CanUndo != test.want {
 			t.Errorf("%s\ngot %+v; want one entry with CanUndo = %t", test.rule, list, test.want)
 		}

@@ -37,9 +37,6 @@ func setsNoPoints(r Record) bool { return r.Result == nil || !r.Result.PointsSet
 
 // notForOtherFiles reports whether no files have arrived since the instructor set points or chose a program.
 func notForOtherFiles(r Record) bool {
-	if r.outdated != "" { // the result does not say what has changed
-		return setsNoPoints(r)
-	}
 	d := r.Decision
 	hasOtherFiles := d.Now.Files != "" && d.Now.Files != d.Seen.Files
 	return !hasOtherFiles || setsNoPoints(r) && !d.ChoosesProgram

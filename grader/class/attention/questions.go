@@ -159,9 +159,6 @@ func ofDecision(kind decision.EntryKind) func(Record) []Question {
 }
 
 func askOutdated(r Record) []Question {
-	if r.outdated != "" {
-		return []Question{question(string(decision.KindOutdated), r.message(r.outdated, ""))}
-	}
 	all := ofDecision(decision.KindOutdated)(r)
 	// Points were set for the faults of the old program, so the instructor needs those of the new one.
 	if s := r.program(); len(all) > 0 && s.PointsSet && r.Decision.Seen.Files != r.Decision.Now.Files {

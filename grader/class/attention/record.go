@@ -33,9 +33,7 @@ type Record struct {
 	IsOnOtherCases     bool
 	SupersededBy       string // see [students.Student]
 	SecondRepositories []students.Student
-	// outdated is the warning of a result whose override is outdated, if the caller knows nothing else of the decision.
-	outdated   string
-	configFile string // see [Notices]
+	configFile         string // see [Notices]
 }
 
 // hasProgram reports whether the student has handed in something that has a result. A student who has not still has a
@@ -146,11 +144,6 @@ func Records(class Index) []*Record {
 		decided := class.Notices.Decisions[id]
 		set.of(id, decided.Name).Decision = &decided
 	}
-	for _, r := range set.all {
-		if r.Decision == nil {
-			r.inferDecision(slices.Contains(class.Notices.Reviewed, r.ID))
-		}
-	}
 	set.addEntries(sheets.SheetEntries)
 	for _, row := range sheets.Rows {
 		r := set.of(row.ID, "")
@@ -171,22 +164,6 @@ func Records(class Index) []*Record {
 		}
 	}
 	return set.all
-}
-
-// inferDecision serves results that were copied out of their folder. They show that a student has an override, but not
-// which facts it was written for, so it is assumed to be up to date unless the result says otherwise.
-func (r *Record) inferDecision(isReviewed bool) {
-	s := cmp.Or(r.Result, new(Summary))
-	if at := slices.IndexFunc(s.Doubts, isAboutOverride); at >= 0 {
-		r.outdated = s.Doubts[at].Text
-	}
-	facts := decision.Facts{Status: r.Status}
-	if isReviewed || s.PointsSet || s.Reviewed {
-		facts.Entries = r.entryKeys()
-	}
-	if isReviewed || s.Reviewed || s.GradedScore != nil {
-		r.Decision = &decision.Decision{Seen: facts, Now: facts, Does: "it has an override", Confirmed: s.Reviewed}
-	}
 }
 
 // EntryKeys returns, by student id, the keys of the entries that a decision made now would settle. It omits late work

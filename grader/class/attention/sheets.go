@@ -2,7 +2,6 @@ package attention
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 
 	"isrgrade/grader/class/decision"
@@ -154,21 +153,4 @@ func askUndated(r Record) []Question {
 	const problem = "the files or the worksheet may be from an old download"
 	const advice = "accept the score if these files count, and otherwise " + uploaded.DownloadAgain
 	return r.adviseIf(isUndated && !isDecided && !r.isRolledBack(), "undated", problem, advice)
-}
-
-// withSheet returns a copy of the class to which the statuses and entries of the given grade sheet are added. It serves callers
-// that pass a sheet which the output folder has not stored.
-func (class Index) withSheet(sheet SheetGaps) Index {
-	if sheet.Ungraded != nil {
-		class.Notices.Ungraded = sheet.Ungraded
-	}
-	if sheet.Earlier {
-		return class
-	}
-	stored := &class.Notices.Sheets
-	statuses := map[string]decision.Status{}
-	maps.Copy(statuses, stored.Statuses)
-	maps.Copy(statuses, sheet.Statuses)
-	stored.Statuses, stored.SheetEntries = statuses, slices.Concat(stored.SheetEntries, sheet.Entries)
-	return class
 }

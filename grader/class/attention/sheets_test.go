@@ -2,7 +2,6 @@ package attention
 
 import (
 	"fmt"
-	"slices"
 	"testing"
 
 	"isrgrade/grader/class/decision"
@@ -99,22 +98,4 @@ func TestAResubmissionInMoodleIsListed(t *testing.T) {
 		{"Accepting settles the entry.", given(ada, handedIn("2 March"), accept("ada")), nil},
 		{"Another resubmission is listed again.", given(ada, handedIn("2 March"), accept("ada"), handedIn("3 March")), want("newer in Moodle | 3 March")},
 	})
-}
-
-func TestASheetThatIsNotStoredCanBePassedIn(t *testing.T) {
-	entries := []decision.Entry{{Kind: decision.KindMatch, ID: "ada", Text: "Ada"}}
-	for _, test := range []struct {
-		rule  string
-		sheet SheetGaps
-		want  []string
-	}{
-		{"Its entries are listed like stored ones.", SheetGaps{Entries: entries}, want("matches to check | Ada")},
-		{"Its statuses count like stored ones.", SheetGaps{Statuses: map[string]decision.Status{"ada": {Draft: true}}}, want("drafts | Ada")},
-		{"A plain string has no id, so no decision can settle it.", SheetGaps{Matches: []string{"Ada"}}, want("matches to check | Ada | stays")},
-		{"A sheet that is marked as stored is not added.", SheetGaps{Entries: entries, Earlier: true}, nil},
-	} {
-		if got := lines(NeedsAttention(classWith(), test.sheet)); !slices.EqualFunc(got, test.want, matches) {
-			t.Errorf("%s\ngot  %q\nwant %q", test.rule, got, test.want)
-		}
-	}
 }

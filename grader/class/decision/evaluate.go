@@ -31,8 +31,6 @@ type Decision struct {
 	Name      string // the student's name; needed only if there is no result
 	Seen, Now Facts  // the facts that the decision was made for, and the facts of this run
 	Does      string // the decision's effect in words, such as "10 points deducted"
-	// Deprecated: Line is not used.
-	Line string
 	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
 	OneMember string
 

@@ -18,7 +18,7 @@ import (
 type Override struct {
 	Points  *result.Points `json:"points,omitempty"`  // the final score
 	Deduct  *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
-	Program string         `json:"program,omitempty"` // the program to grade; see class.Entry.Choice
+	Program string         `json:"program,omitempty"` // the program to grade; see class.Submission.Choice
 	Note    string         `json:"note,omitempty"`
 	// Reviewed and Revision do not change the grade. An edit of any field, including these two, counts as a new decision that
 	// is based on the facts of the last run. The instructor can thus confirm an override that is listed as outdated.

@@ -44,8 +44,8 @@ func (w *Writer) WriteManifest(m manifest.Run) error {
 	return nil
 }
 
-// Manifest reads the description of the last run. The error is fs.ErrNotExist if there is
-// none.
+// Manifest reads the description of the last run, for a caller that needs only its settings or students; all others
+// use [Folder.Load]. The error is fs.ErrNotExist if there is none.
 func (f Folder) Manifest() (manifest.Run, error) {
 	text, err := ReadRegularFile(f.path(manifestFile))
 	if err != nil {
@@ -65,14 +65,14 @@ func (f Folder) Manifest() (manifest.Run, error) {
 		return manifest.Run{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, currentSchema())
 	}
 	// In releases up to 1.4.0, a student without a submission could have the same id as someone else's submission.
-	m.Roster = students.WithDistinctIDs(m.Roster, m.Entries)
+	m.Roster = students.WithDistinctIDs(m.Roster, m.Submissions)
 	return upgradeSettings(m, text), nil
 }
 
-// Decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A
+// decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A
 // folder from before release 1.4.0 has no such file. The result's Shown is then nil, and only [Folder.Load]
 // completes it.
-func (f Folder) Decisions() (decision.Store, error) {
+func (f Folder) decisions() (decision.Store, error) {
 	var stored storedFacts
 	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return decision.Store{}.Clone(), fmt.Errorf("read %s: %w; restore the file, or remove it and lose every decision that is not an override", f.path(factsFile), err)

@@ -27,7 +27,7 @@ func folderWith(t *testing.T, files map[string]string) Folder {
 
 func decide(id string) func(*Writer) error {
 	return func(w *Writer) error {
-		store, err := w.Decisions()
+		store, err := w.decisions()
 		store.Add(decision.Record{Kind: decision.Commanded, Student: students.Student{ID: id}, Set: decision.Override{Reviewed: true}})
 		return errors.Join(err, w.WriteDecisions(store))
 	}
@@ -64,7 +64,7 @@ func TestShortCommandsWaitForEachOther(t *testing.T) {
 		commands.Go(func() { errs[i] = f.Change(decide(fmt.Sprint(i))) })
 	}
 	commands.Wait()
-	if store, err := f.Decisions(); errors.Join(append(errs, err)...) != nil || len(store.Commands) != len(errs) {
+	if store, err := f.decisions(); errors.Join(append(errs, err)...) != nil || len(store.Commands) != len(errs) {
 		t.Errorf("the errors are %v, and the commands %v", errs, store.Commands)
 	}
 }
@@ -131,7 +131,7 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 	} {
 		f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
 		for _, when := range []string{"as it was", "after it was written again"} {
-			store, err := f.Decisions()
+			store, err := f.decisions()
 			if got := store.Describe("ada", nil, ""); err != nil || got != test.want || len(store.DescribeHistory("ada")) != test.history || (len(store.Conflicts["ada"]) > 0) != test.isListed {
 				t.Errorf("%s, %s: the decision is %q (%v), with %q and %v", test.rule, when, got, err, store.DescribeHistory("ada"), store.Conflicts)
 			}

@@ -28,7 +28,8 @@ type Upgrader struct {
 	Facts func(Folder, State) (decision.Store, error)
 }
 
-// Load reads the folder, whose journal the caller has opened, and converts it to today's form. It writes nothing.
+// Load reads the folder, and converts it to today's form. It writes nothing. The argument results is the open journal.
+// A caller that needs no results, and does not hold the exclusive lock, may pass nil.
 func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error) {
 	run, err := f.Manifest()
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -38,15 +39,36 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	if err == nil && run.Values == nil && !f.Has(Unfinished) {
 		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run)...)
 	}
-	results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
-	results.Recognize(upgrader.Cases)
+	if results != nil {
+		results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
+		results.Recognize(upgrader.Cases)
+	}
 
 	state := State{Run: run, Journal: results}
-	state.Facts, err = f.Decisions()
+	state.Facts, err = f.decisions()
 	if err != nil || state.Facts.Shown != nil {
+		return state, err
+	}
+	if results == nil {
+		state.Facts, err = f.factsFromJournal(state, upgrader)
 		return state, err
 	}
 	shown, err := upgrader.Facts(f, state)
 	state.Facts = upgradeFacts(state.Facts, run, shown)
 	return state, err
+}
+
+// factsFromJournal completes the facts of a folder that has no facts.json. They matter only to its overrides, so without
+// any the journal stays closed.
+func (f Folder) factsFromJournal(state State, upgrader Upgrader) (decision.Store, error) {
+	if len(state.Run.Overrides) == 0 {
+		return state.Facts, nil
+	}
+	results, err := f.ReadJournal()
+	if err != nil {
+		return state.Facts, err
+	}
+	defer results.Close()
+	state, err = f.Load(results, upgrader)
+	return state.Facts, err
 }

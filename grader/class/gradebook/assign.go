@@ -2,41 +2,41 @@ package gradebook
 
 import (
 	"cmp"
-	"iter"
 	"slices"
 
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
 // assign finds the sheet's students to whom each submission belongs: one student, or the members of a group. It also notes
 // which students may have handed in something that has no result, so that they get no zero.
 func (f *filler) assign(results []result.Result) {
-	matcher := f.sheet.list.Matcher(allAuthors(slices.Concat(results, f.Ungraded)))
+	matcher := f.sheet.list.Matcher(allAuthors(results, f.Ungraded))
 	submissions := map[int][]string{} // the ids of each student's submissions, by index in the sheet
-	for _, result := range results {
-		for _, match := range matches(matcher, result) {
+	for _, r := range results {
+		for _, match := range authorsOfResult(r).matches(matcher) {
 			for _, at := range match.Students {
-				submissions[at] = append(submissions[at], result.ID)
+				submissions[at] = append(submissions[at], r.ID)
 			}
 		}
 	}
-	for _, result := range results {
-		for person, match := range matches(matcher, result) {
+	for _, r := range results {
+		for person, match := range authorsOfResult(r).matches(matcher) {
 			whose := ""
 			if len(match.Students) == 0 {
 				whose = matcher.Whose(person, func(at int) []string { return submissions[at] })
 			}
-			f.assignTo(result, person.ID, match, whose)
-			f.exemptFromZero(result, person, match, "the unmatched submission")
+			f.assignTo(r, person.ID, match, whose)
+			f.exemptFromZero(result.Person{ID: r.ID, Name: r.Name}, person, match, "the unmatched submission")
 		}
 	}
-	for _, result := range f.Ungraded { // submissions that have no result yet
-		for person, match := range matches(matcher, result) {
-			f.exemptFromZero(result, person, match, "the ungraded submission")
+	for _, student := range f.Ungraded { // submissions that have no result yet
+		for person, match := range authorsOfStudent(student).matches(matcher) {
+			f.exemptFromZero(student.Person(), person, match, "the ungraded submission")
 			for _, at := range match.Students {
-				f.ungraded[at] = result
+				f.ungraded[at] = student
 			}
 		}
 	}
@@ -54,75 +54,30 @@ func (f *filler) assign(results []result.Result) {
 	}
 }
 
-// matches yields each author of a submission, together with the rows of the sheet that match the
-// author.
-func matches(matcher gradesheet.Matcher, result result.Result) iter.Seq2[gradesheet.Submission, gradesheet.Match] {
-	return func(yield func(gradesheet.Submission, gradesheet.Match) bool) {
-		// Prefer the sheet's Group column to the result's list of members. That list came from the
-		// roster at grading time, so the sheet is more recent.
-		if match := matcher.Match(wholeSubmission(result)); match.ByGroupName {
-			yield(wholeSubmission(result), match)
-			return
-		}
-		for _, person := range authors(result) {
-			if !yield(person, matcher.Match(person)) {
-				return
-			}
-		}
-	}
-}
-
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
-func (f *filler) exemptFromZero(r result.Result, person gradesheet.Submission, match gradesheet.Match, what string) {
+func (f *filler) exemptFromZero(owner result.Person, person gradesheet.Submission, match gradesheet.Match, what string) {
 	if !f.ZeroMissing && !f.verifies && !f.filling.IsPlain {
 		return
 	}
-	label := result.Person{ID: person.ID, Name: r.Name}.Label()
-	person.Name = r.Name
+	label := result.Person{ID: person.ID, Name: owner.Name}.Label()
+	person.Name = owner.Name
 	rows, anybody := f.sheet.list.Claimants(person, match)
 	switch {
 	case match.MayHaveOtherAuthors:
-		f.noZeroForAll = noZero{why: "may be in a group with " + label, submission: r.ID}
+		f.noZeroForAll = noZero{why: "may be in a group with " + label, submission: owner.ID}
 	case anybody:
-		f.noZeroForAll = noZero{why: what + " " + label + " may belong to any student", submission: r.ID}
+		f.noZeroForAll = noZero{why: what + " " + label + " may belong to any student", submission: owner.ID}
 	}
 	for _, at := range rows {
-		f.noZeroReason[at] = noZero{why: what + " " + label + " may be theirs", submission: r.ID}
-	}
-}
-
-// wholeSubmission describes a submission as a unit, without regard to the members of its group.
-func wholeSubmission(result result.Result) gradesheet.Submission {
-	return gradesheet.Submission{
-		ID: result.ID, Name: result.Name, Email: result.Email, RosterKeys: result.Keys, DownloadName: result.Program,
-		IsFile: result.GradedFile == result.Program,
+		f.noZeroReason[at] = noZero{why: what + " " + label + " may be theirs", submission: owner.ID}
 	}
 }
 
 // withIDColumnOf returns the sheet with the column that has the ids of the results, if its heading is unknown.
-func (s Sheet) withIDColumnOf(results []result.Result) *Sheet {
-	s.list = s.list.WithIDColumnOf(allAuthors(results))
+func (s Sheet) withIDColumnOf(results []result.Result, ungraded []students.Student) *Sheet {
+	s.list = s.list.WithIDColumnOf(allAuthors(results, ungraded))
 	return &s
-}
-
-func allAuthors(results []result.Result) (class []gradesheet.Submission) {
-	for _, result := range results {
-		class = append(class, authors(result)...)
-	}
-	return class
-}
-
-// authors returns the author of a submission, or each member of its group.
-func authors(result result.Result) []gradesheet.Submission {
-	if len(result.Members) == 0 {
-		return []gradesheet.Submission{wholeSubmission(result)}
-	}
-	var members []gradesheet.Submission
-	for _, id := range result.Members {
-		members = append(members, gradesheet.Submission{ID: id, DownloadName: result.Program, IsGroupMember: true})
-	}
-	return members
 }
 
 // assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It warns
@@ -134,7 +89,7 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, wh
 	switch {
 	case len(match.Students) == 0:
 		f.filling.Unknown = append(f.filling.Unknown, label)
-		entry := report.Entry{Kind: report.KindNotInSheet, ID: r.ID}
+		entry := decision.Entry{Kind: decision.KindNotInSheet, ID: r.ID}
 		if match.Note != "" {
 			entry.Detail = label
 		}
@@ -147,7 +102,7 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, wh
 		}
 	case match.Note != "":
 		f.filling.Notes = append(f.filling.Notes, label)
-		f.addEntry(report.Entry{Kind: report.KindMatch, ID: r.ID, Detail: label}, person, "")
+		f.addEntry(decision.Entry{Kind: decision.KindMatch, ID: r.ID, Detail: label}, person, "")
 	}
 	for _, at := range match.Students {
 		f.results[at] = append(f.results[at], r)

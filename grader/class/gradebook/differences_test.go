@@ -115,7 +115,7 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 		given situation
 		want  offers
 	}{
-		{"a resubmission", situation{cell: "80", stale: true, resubmissionHook: true}, offers{verify: "decide"}},
+		{"a resubmission", situation{cell: "80", stale: true}, offers{verify: "decide"}},
 		{"a 0 without a submission", situation{absent: true, cell: "0", stale: true}, offers{}},
 		{"a grade without a submission", situation{absent: true, cell: "70"}, offers{fill: "accept", verify: "accept"}},
 		{"a submission was not downloaded", situation{absent: true, handedIn: true}, offers{verify: "batch"}},

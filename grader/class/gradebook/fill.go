@@ -6,14 +6,15 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
-// filler holds the state of one call to Sheet.FillWith. Students are identified by their index in the
+// filler holds the state of one call to Sheet.Fill. Students are identified by their index in the
 // sheet's list of students.
 type filler struct {
 	Options
@@ -21,7 +22,7 @@ type filler struct {
 	sheet              *Sheet
 	people             uploaded.Rows                   // what the sheet says about each student, apart from the grade
 	observed           uploaded.Rows                   // the same, once for each id that a student has
-	conclusions        map[string]report.Conclusion    // by id
+	conclusions        map[string]attention.Conclusion // by id
 	ids                map[int][]string                // the ids that each student has in the results
 	column             int                             // the index of the column to fill
 	columnID           string                          // see idOfColumn
@@ -32,7 +33,7 @@ type filler struct {
 	known              func(uploaded.Row) uploaded.Row // completes a row with what earlier sheets have shown
 	accepted, replaced map[int]bool                    // the students that Options.Accept and Options.Replace name
 	results            map[int][]result.Result         // the submissions of each student
-	ungraded           map[int]result.Result           // the submission of each student who has no current result
+	ungraded           map[int]students.Student        // the submission of each student who has no current result
 	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
 	noZeroReason       map[int]noZero                  // for each student, why a zero for a missing submission might be wrong
 	noZeroForAll       noZero                          // if set, why such a zero might be wrong for every student
@@ -144,7 +145,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	}
 	if f.hasNoFiles(r) && f.isNotDownloaded(at, student) && !r.isAccepted {
 		person.Note = fmt.Sprintf("you set %s points, but the status is %q", results[0].Score, student.Status)
-		entry := report.Entry{Kind: report.KindNoSubmission, ID: results[0].ID, Stays: true}
+		entry := decision.Entry{Kind: decision.KindNoSubmission, ID: results[0].ID, Stays: true}
 		f.addEntry(entry, person, uploaded.DownloadAgain)
 		person.Note = ""
 	}
@@ -171,7 +172,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	// The class's reports already list a failure of the grader, and replaced files.
 	if why != "" && why != heldBack && why != graderFailed && !r.isAccepted {
 		person.Note = why
-		f.addEntry(report.Entry{Kind: report.KindUnfilled, ID: results[0].ID, Detail: person.Label()}, person, "")
+		f.addEntry(decision.Entry{Kind: decision.KindUnfilled, ID: results[0].ID, Detail: person.Label()}, person, "")
 	}
 	return change, why, nil
 }
@@ -205,21 +206,12 @@ func (f *filler) isNotDownloaded(at int, student gradesheet.Student) bool {
 }
 
 // addEntry lists a person, whose note says what the problem is.
-func (f *filler) addEntry(entry report.Entry, person result.Person, advice string) {
+func (f *filler) addEntry(entry decision.Entry, person result.Person, advice string) {
 	f.filling.Entries = append(f.filling.Entries, entry.Saying(decision.About(person, advice)))
 }
 
 // identify records that the sheet's student with the index at has the given id in the results.
-func (f *filler) identify(at int, id string) {
-	f.ids[at] = append(f.ids[at], id)
-	f.filling.Students = append(f.filling.Students, identity(id, f.sheet.list.Students[at]))
-}
-
-func identity(id string, student gradesheet.Student) result.Result {
-	return result.Result{
-		Submission: result.Submission{ID: id, Name: student.Name, Email: student.Email, Keys: student.Keys},
-	}
-}
+func (f *filler) identify(at int, id string) { f.ids[at] = append(f.ids[at], id) }
 
 // preferDecided chooses among the results of a student who has several submissions. If the instructor has set the points of
 // exactly one, it returns only that result. Otherwise it returns them all.
@@ -237,7 +229,7 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
 	f.filling.Notes = append(f.filling.Notes, person.Label())
-	entry := report.Entry{Kind: report.KindMatch, ID: results[at].ID, Detail: person.Note, Displaces: true}
+	entry := decision.Entry{Kind: decision.KindMatch, ID: results[at].ID, Detail: person.Note, Displaces: true}
 	f.addEntry(entry, person, "")
 	return results[at : at+1]
 }
@@ -251,7 +243,7 @@ func (f *filler) listMissing(r *row, person result.Person, reason noZero) {
 	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at].why == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
-	entry := report.Entry{Kind: report.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
+	entry := decision.Entry{Kind: decision.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}
 	entry.DependsOn = reason.submission
 	// An extension only explains why there is no submission yet, so a decision about the latter covers it.
 	if f.grade(r.cell).AgreesWithNoScore() && student.NoSubmission &&

@@ -81,7 +81,7 @@ func TestAnUnknownMaximumIsNeverUsedSilently(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			filling, err := sheet.FillWith([]result.Result{resultOf("ann", 8000)}, Options{Scale: test.scale})
+			filling, err := sheet.Fill([]result.Result{resultOf("ann", 8000)}, Options{Scale: test.scale})
 			said := strings.Join(filling.Warnings, "\n")
 			if err != nil {
 				said = err.Error()
@@ -163,7 +163,7 @@ func TestAWorkbookWithAColumnForPointsIsRefused(t *testing.T) {
 	for _, header := range []string{"id,Lab (1)", "id,score"} {
 		sheet, err := Read("sheet.xlsx", []byte(workbook(t, header, "5,")))
 		if err == nil {
-			_, err = sheet.FillWith(nil, Options{})
+			_, err = sheet.Fill(nil, Options{})
 		}
 		if problem, ok := errors.AsType[*Error](err); !ok || !strings.Contains(problem.Want, "CSV") {
 			t.Errorf("%s: the error is %v; want the advice to use CSV", header, err)

@@ -19,14 +19,15 @@ package gradebook
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"golang.org/x/text/encoding"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
@@ -109,12 +110,9 @@ type Filling struct {
 	Late map[string]string
 	// Entries holds the warnings of Unknown, Missing, Unsure and Notes as entries for the list "Needs your attention". Each
 	// has the id that names its student in "isrgrade decide".
-	Entries []report.Entry
-	// Students lists the sheet's students under the ids that they have in the results, so a member of a group has the group's
-	// id. Only the fields that identify a student are set.
-	Students []result.Result
+	Entries []decision.Entry
 	// Rows lists the same students as Students, each with the grade that the student's cell has in Text.
-	Rows []report.SheetRow
+	Rows []uploaded.Row
 	// Excused lists the students whose cell has EX, Canvas's mark for an excused student. Only [Sheet.Verify] sets it; after
 	// filling, these students are among Differences.
 	Excused []Difference
@@ -161,7 +159,7 @@ type Options struct {
 	OnlyChanges bool
 	// Ungraded lists the submissions that have no result. NoProgram lists the students who handed in
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
-	Ungraded  []result.Result
+	Ungraded  []students.Student
 	NoProgram []result.Person
 	// Unseen lists the work in the class's folder that the last run did not see. Its authors get no zero, and
 	// [Sheet.Verify] names them.
@@ -170,16 +168,11 @@ type Options struct {
 	Gone []result.Person
 	// AbsentID returns the id that the class's reports use for a student of the sheet who has no submission. If it is nil, the
 	// student's first id in the sheet is used.
-	AbsentID func(result.Result) string
-	// Resubmission returns a warning if a row shows that the student's submission has changed on the platform since it was
-	// graded, and otherwise "". It may be nil.
-	//
-	// Deprecated: Use Conclude.
-	Resubmission func(report.SheetRow) string
+	AbsentID func(students.Student) string
 	// Conclude returns what follows for each student, by id, once the given rows of this sheet are known. It may be nil.
-	Conclude func([]report.SheetRow) map[string]report.Conclusion
+	Conclude func([]uploaded.Row) map[string]attention.Conclusion
 	// Known holds the rows remembered from earlier sheets. They show which cells have since been changed on the platform.
-	Known []report.SheetRow
+	Known []uploaded.Row
 	// WasFilled is set if a sheet with exactly this content was filled before, so that it may be an outdated download.
 	WasFilled bool
 	// ReadBefore holds the [Filling.Digest] of the earlier sheets, in the order in which they were first read.
@@ -193,15 +186,8 @@ type Options struct {
 	LateWarnings map[string]result.Points
 }
 
-// Fill calls [Sheet.FillWith] with only the Column and Scale options set.
-//
-// Deprecated: Use FillWith.
-func (s *Sheet) Fill(results []result.Result, column string, scale bool) (Filling, error) {
-	return s.FillWith(results, Options{Column: column, Scale: scale})
-}
-
-// FillWith puts the final scores of results into a column. Errors are *Error.
-func (s *Sheet) FillWith(results []result.Result, options Options) (Filling, error) {
+// Fill puts the final scores of results into a column. Errors are *Error.
+func (s *Sheet) Fill(results []result.Result, options Options) (Filling, error) {
 	return s.process(results, options, false)
 }
 
@@ -221,7 +207,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 	if err != nil {
 		return Filling{}, err
 	}
-	s = s.withIDColumnOf(slices.Concat(results, options.Ungraded))
+	s = s.withIDColumnOf(results, options.Ungraded)
 	at, err := s.findColumn(name)
 	if s.list.IsMoodleGradebook() && (err != nil || options.OnlyChanges) {
 		return Filling{}, s.needWorksheet()
@@ -255,7 +241,8 @@ func (f *filler) prepare(results []result.Result) (err error) {
 	if err := f.checkMaximum(results); err != nil {
 		return err
 	}
-	if err := f.observe(results); err != nil {
+	f.assign(results)
+	if err := f.observe(); err != nil {
 		return err
 	}
 	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
@@ -282,7 +269,7 @@ func (s *Sheet) needWorksheet() error {
 func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
 	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{},
 		noZeroReason: map[int]noZero{},
-		ids:          map[int][]string{}, ungraded: map[int]result.Result{}, withoutProgram: map[int]bool{}}
+		ids:          map[int][]string{}, ungraded: map[int]students.Student{}, withoutProgram: map[int]bool{}}
 	f.unseen = map[int]string{}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{},
 		HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}

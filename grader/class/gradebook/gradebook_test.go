@@ -44,7 +44,7 @@ func fill(t *testing.T, text, column string, scale bool, results ...result.Resul
 	if err != nil {
 		t.Fatal(err)
 	}
-	filling, err := sheet.Fill(results, column, scale)
+	filling, err := sheet.Fill(results, Options{Column: column, Scale: scale})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -145,7 +145,7 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]result.Result{resultOf("501", 8750)}, "", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	if _, err := sheet.Fill([]result.Result{resultOf("501", 8750)}, Options{}); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 	// 87.5 of 100 are 8.75 of 10, written as the sheet writes numbers.
@@ -170,7 +170,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(test.text))
 		if err == nil {
-			_, err = sheet.Fill([]result.Result{resultOf("7", 100), resultOf("501", 100)}, test.column, false)
+			_, err = sheet.Fill([]result.Result{resultOf("7", 100), resultOf("501", 100)}, Options{Column: test.column})
 		}
 		var wrong *Error
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.want) {
@@ -231,7 +231,7 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		filling, err := sheet.FillWith(results, options)
+		filling, err := sheet.Fill(results, options)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -268,7 +268,7 @@ func TestTheSeparatorIsFoundWhateverTheTitlesAre(t *testing.T) {
 			t.Errorf("%q: %v", header, err)
 			continue
 		}
-		if _, err := sheet.Fill(nil, "Grade", false); err != nil {
+		if _, err := sheet.Fill(nil, Options{Column: "Grade"}); err != nil {
 			t.Errorf("%q: %v", header, err)
 		}
 	}
@@ -282,7 +282,7 @@ func FuzzSheet(f *testing.F) {
 		if err != nil {
 			return
 		}
-		filling, err := sheet.Fill(nil, "", false)
+		filling, err := sheet.Fill(nil, Options{})
 		if err == nil && !filling.IsRoster && !bytes.Equal(filling.Text, text) {
 			t.Fatalf("without results the sheet changes to %q", filling.Text)
 		}

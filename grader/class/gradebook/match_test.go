@@ -68,7 +68,7 @@ func TestAnUnreadableSheetIsRefusedWithTheCause(t *testing.T) {
 		if err == nil {
 			_, err = sheet.Fill([]result.Result{{
 				Submission: result.Submission{ID: "5", Program: "Team A_5_assignsubmission_file"},
-			}}, "Arvosana", false)
+			}}, Options{Column: "Arvosana"})
 		}
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: the error is %v; want one with %q", text, err, want)

@@ -7,14 +7,13 @@ import (
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
-// Observe reads a roster that is Moodle's worksheet, and returns what it says about the given submissions, of which only
-// the authors matter. The rows have no grades. If the worksheet is an older one, the error is an *Error.
-func Observe(file string, content []byte, submissions []result.Result, options Options) ([]report.SheetRow, error) {
+// Observe reads a roster that is Moodle's worksheet, and returns what it says about the given submissions.
+// The rows have no grades. If the worksheet is an older one, the error is an *Error.
+func Observe(file string, content []byte, submissions []students.Student, options Options) ([]uploaded.Row, error) {
 	roster, err := students.ParseRoster(file, content)
 	if err != nil {
 		return nil, err
@@ -23,14 +22,21 @@ func Observe(file string, content []byte, submissions []result.Result, options O
 	column := sheet.list.Worksheet.GradeColumn
 	sheetMax, _ := sheet.findMaximum(column) // it only helps to compare cells
 	f := sheet.newFiller(column, sheetMax, options)
-	err = f.observe(submissions)
+	matcher := sheet.list.Matcher(allAuthors(nil, submissions))
+	for _, student := range submissions {
+		for _, match := range authorsOfStudent(student).matches(matcher) {
+			for _, at := range match.Students {
+				f.identify(at, student.ID)
+			}
+		}
+	}
+	err = f.observe()
 	return f.observed, err
 }
 
-// observe is where every sheet enters. It finds the students of each submission, reads their status and dates, and
-// refuses an older worksheet.
-func (f *filler) observe(results []result.Result) error {
-	f.assign(results)
+// observe is where every sheet enters, once the submissions have their rows. It reads the students' status and
+// dates, and refuses an older worksheet.
+func (f *filler) observe() error {
 	f.people = uploaded.Rows(f.Known).MarkRewrittenDates(f.readPeople())
 	f.addSnapshots()
 	for at, person := range f.people {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
@@ -23,7 +23,7 @@ type row struct {
 	cell, written string // the cell's text in the downloaded sheet, and its new text ("" if it is not written)
 	why           string // why the cell cannot take a score, or ""
 	state         state
-	obstacle      report.AttentionEntry // the open question that stops a verification, if any
+	obstacle      attention.AttentionEntry // the open question that stops a verification, if any
 	isAccepted    bool
 	isReplaced    bool // the user asked to write the score, whatever the cell has
 }
@@ -104,9 +104,6 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 			resubmission = concluded.Stale
 			r.obstacle = concluded.Obstacle
 		}
-		if f.Resubmission != nil && resubmission == "" {
-			resubmission = f.Resubmission(person)
-		}
 	}
 	return resubmission
 }
@@ -178,7 +175,7 @@ func (f *filler) absentID(student gradesheet.Student) string {
 	if f.AbsentID == nil {
 		return student.Keys[0]
 	}
-	return f.AbsentID(identity(student.Keys[0], student))
+	return f.AbsentID(students.Student{ID: student.Keys[0], Name: student.Name, Email: student.Email, Keys: student.Keys})
 }
 
 // cellAfterFilling returns the text that was written into the row's cell, or else the text that it had.

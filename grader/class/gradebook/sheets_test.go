@@ -33,7 +33,7 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, "Grade", false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: "Grade"}); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 }
@@ -45,7 +45,7 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 		var wrong *Error
-		if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, column, false); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
+		if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: column}); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
 			t.Errorf("column %q: the error is %v; want one with %q", column, err, want)
 		}
 	}
@@ -126,7 +126,7 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := read.Fill([]result.Result{resultOf("501", 8750)}, "Replication (123)", false); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
+	if _, err := read.Fill([]result.Result{resultOf("501", 8750)}, Options{Column: "Replication (123)"}); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
 		t.Errorf("with a maximum of 20 the error is %v", err)
 	}
 }
@@ -175,7 +175,7 @@ func TestACanvasAssignmentWithoutPointsIsRefused(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, scale := range []bool{false, true} {
-			_, err := sheet.FillWith([]result.Result{resultOf("501", 8750)}, Options{Scale: scale})
+			_, err := sheet.Fill([]result.Result{resultOf("501", 8750)}, Options{Scale: scale})
 			if err == nil || !strings.Contains(err.Error(), want) || !strings.Contains(err.Error(), "points to 100 in Canvas") {
 				t.Errorf("%q, scale %t: got %v, want %s", rows, scale, err, want)
 			}

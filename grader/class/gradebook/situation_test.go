@@ -7,9 +7,10 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradesheet"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
@@ -49,9 +50,6 @@ type situation struct {
 
 	accepted, lastAccepted                       *uploaded.Acceptance
 	wasFilled, wasReopened, repeated, newerFiles bool
-
-	// resubmissionHook sets [Options.Resubmission], as older callers of the library do.
-	resubmissionHook bool
 }
 
 // run fills or verifies a newly read sheet.
@@ -64,9 +62,9 @@ func (s situation) run(t *testing.T) Filling {
 	ann := &sheet.list.Students[0]
 	s.editRow(ann)
 	results, options := s.results(), s.options()
-	options.Known = []report.SheetRow{s.knownRow(ann.Keys)}
+	options.Known = []uploaded.Row{s.knownRow(ann.Keys)}
 	if s.ungraded {
-		options.Ungraded, results = results, nil
+		options.Ungraded, results = studentsOf(results...), nil
 	}
 	filling, err := sheet.process(results, options, s.verify)
 	if err != nil {
@@ -120,14 +118,14 @@ func (s situation) results() []result.Result {
 
 func (s situation) options() Options {
 	o := Options{
-		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled, Ungraded: s.ungradedOthers,
+		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled, Ungraded: studentsOf(s.ungradedOthers...),
 	}
-	conclusion := report.Conclusion{IsHeld: s.held}
+	conclusion := attention.Conclusion{IsHeld: s.held}
 	if s.stale {
 		conclusion.Stale = "handed in again"
 	}
-	o.Conclude = func([]report.SheetRow) map[string]report.Conclusion {
-		return map[string]report.Conclusion{"5": conclusion}
+	o.Conclude = func([]uploaded.Row) map[string]attention.Conclusion {
+		return map[string]attention.Conclusion{"5": conclusion}
 	}
 	if s.accept {
 		o.Accept = []string{"Ann Ash"}
@@ -140,9 +138,6 @@ func (s situation) options() Options {
 	}
 	if s.gone {
 		o.Gone = []result.Person{{ID: "5", Name: "Ann Ash"}}
-	}
-	if s.resubmissionHook {
-		o.Resubmission = func(report.SheetRow) string { return "" }
 	}
 	for _, text := range s.readBefore {
 		o.ReadBefore = append(o.ReadBefore, fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))))
@@ -179,4 +174,12 @@ func acceptance(cell string, scores ...result.Points) *uploaded.Acceptance {
 // byEmail returns a further submission of Ann's, which is filed under her address.
 func byEmail(score result.Points) []result.Result {
 	return []result.Result{resultOf("ann@x.org", score)}
+}
+
+// studentsOf returns the authors of the results.
+func studentsOf(results ...result.Result) (all []students.Student) {
+	for _, r := range results {
+		all = append(all, students.Student{ID: r.ID, Name: r.Name, Email: r.Email, Keys: r.Keys, Program: r.Program})
+	}
+	return all
 }

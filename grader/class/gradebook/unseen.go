@@ -2,14 +2,14 @@ package gradebook
 
 import (
 	"isrgrade/grader/class/gradesheet"
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/students"
 	"isrgrade/internal/textfmt"
 )
 
 // Unseen is a submission that has arrived or changed since the last run.
 type Unseen struct {
-	Author result.Result // only the fields that identify the student are set
-	Digest string        // of the files
+	Author students.Student
+	Digest string // of the files
 }
 
 // assignUnseen finds the students who may be the authors of Options.Unseen, and warns of that work.
@@ -17,8 +17,8 @@ func (f *filler) assignUnseen(matcher gradesheet.Matcher) {
 	var names []string
 	for _, work := range f.Unseen {
 		names = append(names, work.Author.Program)
-		for person, match := range matches(matcher, work.Author) {
-			f.exemptFromZero(work.Author, person, match, "the ungraded submission")
+		for person, match := range authorsOfStudent(work.Author).matches(matcher) {
+			f.exemptFromZero(work.Author.Person(), person, match, "the ungraded submission")
 			person.Name = work.Author.Name
 			rows, _ := f.sheet.list.Claimants(person, match)
 			for _, at := range rows {

@@ -3,7 +3,6 @@ package manifest
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -20,41 +19,41 @@ func TestWhichSettingsWereDropped(t *testing.T) {
 	}{
 		{
 			name: "the same settings",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "2s", hiddenSeed: "1"},
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "2s", HiddenSeed: "1"},
 			want: "",
 		},
 		{
 			name: "a forgotten flag",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "5s", hiddenSeed: "1"},
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "5s", HiddenSeed: "1"},
 			want: "limits.cpu",
 		},
 		{
 			name: "a new limit",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "5s", hiddenSeed: "1"}, named: "limits",
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "5s", HiddenSeed: "1"}, named: "limits",
 			want: "",
 		},
 		{
 			name: "a forgotten flag is given again",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "2s", hiddenSeed: "1"},
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "2s", HiddenSeed: "1"},
 			droppedBefore: values{cpu: "2s"},
 			want:          "",
 		},
-		{name: "a caller of the library states no settings", last: values{cpu: "2s", hiddenSeed: "1"}, want: ""},
+		{name: "a caller of the library states no settings", last: values{cpu: "2s", HiddenSeed: "1"}, want: ""},
 		{
 			name: "a new grading.yaml has another seed",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "2s", hiddenSeed: "2"},
-			want: hiddenSeed,
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "2s", HiddenSeed: "2"},
+			want: HiddenSeed,
 		},
 		{
 			name: "a dropped seed is back",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "2s", hiddenSeed: "2"},
-			droppedBefore: values{hiddenSeed: "2"},
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "2s", HiddenSeed: "2"},
+			droppedBefore: values{HiddenSeed: "2"},
 			want:          "",
 		},
-		{name: "the first seed", last: values{cpu: "2s"}, now: values{cpu: "2s", hiddenSeed: "1"}, want: ""},
+		{name: "the first seed", last: values{cpu: "2s"}, now: values{cpu: "2s", HiddenSeed: "1"}, want: ""},
 		{
 			name: "the seed is removed on purpose",
-			last: values{cpu: "2s", hiddenSeed: "1"}, now: values{cpu: "2s"}, droppedBefore: values{hiddenSeed: "3"},
+			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "2s"}, droppedBefore: values{HiddenSeed: "3"},
 			want: "",
 		},
 	} {
@@ -95,46 +94,6 @@ func TestWhatIsAnEditOfTheWeights(t *testing.T) {
 			now.Named = []string{"weights.1-log", "strict"}
 			if got := now.EditsWeights(last); got != test.want {
 				t.Errorf("edits the weights: got %t, want %t", got, test.want)
-			}
-		})
-	}
-}
-
-func TestAWarningNamesWhatWasDropped(t *testing.T) {
-	type values = map[string]string
-	for _, test := range []struct {
-		name string
-		run  Run
-		want string
-	}{
-		{
-			"a changed hidden seed",
-			Run{Dropped: values{hiddenSeed: "1"}, Values: values{hiddenSeed: "2"}},
-			"^the hidden seed has changed.*SECRET",
-		},
-		{
-			"a dropped hidden seed",
-			Run{Dropped: values{hiddenSeed: "1"}}, "dropped hidden cases .*seed: SECRET.*seed: null",
-		},
-		{
-			"a dropped limit",
-			Run{Dropped: values{"limits.cpu": "2s"}, Values: values{"limits.cpu": "5s"}}, "dropped limits.cpu ",
-		},
-		{
-			"a dropped seed of random cases",
-			Run{Dropped: values{"suites.random.seed": "1"}}, "dropped suites.random.seed ",
-		},
-		{
-			"two dropped settings",
-			Run{Dropped: values{"strict": "true", "suites.random.count": "9"}},
-			"dropped strict .*dropped suites.random.count ",
-		},
-		{"an edited grading.yaml", Run{Config: ConfigFile{Path: "/a/grading.yaml", Changed: true}}, "batch in its folder$"},
-		{"another edited file", Run{Config: ConfigFile{Path: "/a/b.yaml", Changed: true}}, "batch with --config$"},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			if got := strings.Join(test.run.SettingsToCheck(), " "); !regexp.MustCompile(test.want).MatchString(got) {
-				t.Errorf("warnings: got %q, want %q", got, test.want)
 			}
 		})
 	}

@@ -48,17 +48,17 @@ func (e *OtherClassError) Error() string {
 }
 
 // CheckClass prevents the results in the output folder out from being replaced by those of another class. The receiver
-// describes the folder's last run, and entries holds the submissions of the new run, from the folder in. The two count as the
+// describes the folder's last run, and submissions holds those of the new run, from the folder in. The two count as the
 // same class if they share at least one submission id, whatever their paths. CheckClass returns the submissions that were
-// graded earlier and are not in entries, or an *OtherClassError.
-func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []students.Student) (gone []students.Student, err error) {
+// graded earlier and are not in the new run, or an *OtherClassError.
+func (m Run) CheckClass(out, in string, graded *journal.Journal, submissions []students.Student) (gone []students.Student, err error) {
 	inClass := map[string]bool{}
-	for _, entry := range entries {
-		// An entry without files exists only because the instructor set points, so it does not count as a submission.
-		inClass[entry.ID] = inClass[entry.ID] || !entry.IsAbsent()
+	for _, student := range submissions {
+		// A student without files exists only because the instructor set points, and has no submission.
+		inClass[student.ID] = inClass[student.ID] || !student.IsAbsent()
 	}
 	count, anyPresent := 0, false
-	for _, stored := range m.Entries {
+	for _, stored := range m.Submissions {
 		anyPresent = anyPresent || inClass[stored.ID]
 		if _, found := graded.ByID[stored.ID]; !found || stored.IsAbsent() {
 			continue
@@ -74,17 +74,17 @@ func (m Run) CheckClass(out, in string, graded *journal.Journal, entries []stude
 	return gone, nil
 }
 
-// MergeGone combines several values of [Run.Gone] into one list. It omits duplicates, and the students who have a submission in
-// entries again.
-func MergeGone(entries []students.Student, lists ...[]students.Student) []students.Student {
+// MergeGone combines several values of [Run.Gone] into one list. It omits duplicates, and the students who are among the
+// submissions again.
+func MergeGone(submissions []students.Student, lists ...[]students.Student) []students.Student {
 	skip := map[string]bool{}
-	for _, entry := range entries {
-		skip[entry.ID] = !entry.IsAbsent()
+	for _, student := range submissions {
+		skip[student.ID] = !student.IsAbsent()
 	}
 	var gone []students.Student
-	for _, entry := range slices.Concat(lists...) {
-		if !skip[entry.ID] {
-			gone, skip[entry.ID] = append(gone, entry), true
+	for _, student := range slices.Concat(lists...) {
+		if !skip[student.ID] {
+			gone, skip[student.ID] = append(gone, student), true
 		}
 	}
 	return gone

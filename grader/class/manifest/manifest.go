@@ -25,17 +25,17 @@ const (
 // Run describes a run. It has enough information to write the reports from the journal (the file
 // of stored results), and to check that several shards (separately graded parts) make up one class.
 type Run struct {
-	Schema  string             `json:"schema"`
-	Title   string             `json:"title"`
-	Site    string             `json:"site,omitempty"`   // the web site that the pages link to
-	Date    string             `json:"date,omitempty"`   // the date of the run
-	Time    time.Time          `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
-	Folder  string             `json:"folder,omitempty"` // the absolute path of the folder of submissions
-	Shard   Shard              `json:"shard"`
-	Show    result.Show        `json:"show"`             // how much the reports reveal of hidden cases
-	Key     journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
-	Entries []students.Student `json:"entries"`          // all submissions of the class, sorted by id
-	Roster  *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	Schema      string             `json:"schema"`
+	Title       string             `json:"title"`
+	Site        string             `json:"site,omitempty"`   // the web site that the pages link to
+	Date        string             `json:"date,omitempty"`   // the date of the run
+	Time        time.Time          `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
+	Folder      string             `json:"folder,omitempty"` // the absolute path of the folder of submissions
+	Shard       Shard              `json:"shard"`
+	Show        result.Show        `json:"show"`             // how much the reports reveal of hidden cases
+	Key         journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
+	Submissions []students.Student `json:"entries"`          // all submissions of the class, sorted by id
+	Roster      *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
 	// LastingShow takes the place of a Show that holds for only one run; see [Run.Lasting].
 	LastingShow result.Show `json:"-"`
 	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since. They
@@ -132,8 +132,8 @@ type OverrideBasis struct {
 func (m Run) Known(facts decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
 	inSheets := facts.Rows.Students()
-	for _, entry := range m.Entries {
-		known = append(known, entry.WithSheet(inSheets))
+	for _, student := range m.Submissions {
+		known = append(known, student.WithSheet(inSheets))
 	}
 	if missing == nil && m.Roster != nil {
 		for _, person := range m.Roster.Missing {
@@ -155,7 +155,7 @@ func (m Run) Known(facts decision.Store, missing []students.Student) []students.
 // submission.
 func (m Run) Person(id string, facts decision.Store, note string) result.Person {
 	person := result.Person{ID: id, Note: note}
-	known := m.Entries
+	known := m.Submissions
 	if students.Index(known, id) < 0 {
 		known = m.Known(facts, nil)
 	}
@@ -169,33 +169,33 @@ func (m Run) Person(id string, facts decision.Store, note string) result.Person 
 // otherwise. The following two methods find the id that a student had in an earlier run.
 
 // OverrideID returns the id under which the run stored the override of a submission's author. It
-// is one of the roster's ids (entry.Keys) instead of entry.ID if the author had no submission then.
-func (m Run) OverrideID(entry students.Student) string {
-	if _, found := m.Overrides[entry.ID]; found {
-		return entry.ID
+// is one of the roster's ids (student.Keys) instead of student.ID if the author had no submission then.
+func (m Run) OverrideID(student students.Student) string {
+	if _, found := m.Overrides[student.ID]; found {
+		return student.ID
 	}
-	for _, key := range entry.Keys {
+	for _, key := range student.Keys {
 		_, overridden := m.Overrides[key]
-		if at := students.Index(m.Entries, key); overridden && (at < 0 || m.Entries[at].IsAbsent()) {
+		if at := students.Index(m.Submissions, key); overridden && (at < 0 || m.Submissions[at].IsAbsent()) {
 			return key
 		}
 	}
-	return entry.ID
+	return student.ID
 }
 
-// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument entries holds the
-// submissions of the later run. If it finds no other id, FormerID returns id.
-func (m Run) FormerID(id string, entries []students.Student) string {
-	if at := students.Index(entries, id); at >= 0 && !entries[at].IsAbsent() {
-		return m.OverrideID(entries[at])
+// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument submissions holds
+// those of the later run. If it finds no other id, FormerID returns id.
+func (m Run) FormerID(id string, submissions []students.Student) string {
+	if at := students.Index(submissions, id); at >= 0 && !submissions[at].IsAbsent() {
+		return m.OverrideID(submissions[at])
 	}
-	if _, found := m.Overrides[id]; found || students.Index(m.Entries, id) >= 0 {
+	if _, found := m.Overrides[id]; found || students.Index(m.Submissions, id) >= 0 {
 		return id
 	}
-	for _, entry := range slices.Concat(m.Entries, m.Gone) {
-		_, overridden := m.Overrides[entry.ID]
-		if slices.Contains(entry.Keys, id) && students.Index(entries, entry.ID) < 0 && (overridden || students.Index(m.Entries, entry.ID) >= 0) {
-			return entry.ID
+	for _, student := range slices.Concat(m.Submissions, m.Gone) {
+		_, overridden := m.Overrides[student.ID]
+		if slices.Contains(student.Keys, id) && students.Index(submissions, student.ID) < 0 && (overridden || students.Index(m.Submissions, student.ID) >= 0) {
+			return student.ID
 		}
 	}
 	return id

@@ -10,16 +10,16 @@ import (
 
 // WithStudent returns m with one student's data replaced by that of the other run: the submission, the chosen program, and the
 // mismatches with the roster. If the other run has no submission of that student, neither does the result. The caller must sort
-// Entries afterwards.
+// Submissions afterwards.
 func (m Run) WithStudent(id string, other Run) Run {
 	// keys collects the student's ids in the roster. Roster.Missing lists a student who has no submission under one of them.
 	var keys []string
-	for _, entries := range [][]students.Student{m.Entries, other.Entries} {
-		if at := students.Index(entries, id); at >= 0 {
-			keys = slices.Concat(keys, entries[at].Keys)
+	for _, submissions := range [][]students.Student{m.Submissions, other.Submissions} {
+		if at := students.Index(submissions, id); at >= 0 {
+			keys = slices.Concat(keys, submissions[at].Keys)
 		}
 	}
-	m.Entries = replace(m.Entries, other.Entries, func(s students.Student) bool { return s.ID == id })
+	m.Submissions = replace(m.Submissions, other.Submissions, func(s students.Student) bool { return s.ID == id })
 	m.Programs = maps.Clone(m.Programs)
 	if delete(m.Programs, id); other.Programs[id] != "" {
 		m.Programs = with(m.Programs, id, other.Programs[id])

@@ -1,11 +1,9 @@
 package manifest
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
-	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/students"
@@ -27,45 +25,9 @@ type Rollback struct {
 	ByFileTime bool `json:"by_file_time,omitempty"`
 }
 
-func (r Rollback) entry(id string) decision.Entry {
+// Entry returns the rollback's entry in the list "Needs your attention", without its message.
+func (r Rollback) Entry(id string) decision.Entry {
 	return decision.Entry{Kind: decision.KindRollback, ID: id, Detail: r.Time.Format(time.RFC3339Nano), IsReverted: r.Reverted}
-}
-
-func (m Run) rollbackEntries() []decision.Entry {
-	var entries []decision.Entry
-	for _, student := range m.Entries {
-		r, found := m.Rollbacks[student.ID]
-		if !found {
-			continue
-		}
-		message := decision.Message{
-			Student: student.Person().Label(),
-			Problem: "the older files are graded, as in an old download",
-			Advice:  "if that is wrong, run batch on the newest download",
-		}
-		newest := m.Newest[student.ID].Version
-		if order, _ := student.Version.Compare(newest); order < 0 && newest.Commit != "" {
-			message.Problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)", student.Version.Commit, newest.Commit)
-		}
-		if r.ByFileTime {
-			message.Problem = "a merge had taken other files, only because their times are later, and this run has " +
-				"undone that"
-			message.Advice = "accept the score if these files are a resubmission, and otherwise run batch on the " +
-				"newest download"
-		}
-		if student.Version.IsOfClone() {
-			message.Advice = "if that is wrong, " + attention.CheckOut
-		}
-		if student.IsAbsent() {
-			message.Problem = "the points that you set count, and this download lacks a submission that arrived since"
-		}
-		if r.Reverted {
-			message.Problem = "one of the merged folders went back to older files, and the newer ones are graded"
-			message.Advice = ""
-		}
-		entries = append(entries, r.entry(student.ID).Saying(message))
-	}
-	return entries
 }
 
 // HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
@@ -78,7 +40,7 @@ func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
 // isRollbackOpenDespite is like [Run.HasOpenRollback], but is given the student's decision.
 func (m Run) isRollbackOpenDespite(id string, decided decision.Decision) bool {
 	r, found := m.Rollbacks[id]
-	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.entry(id).Key())
+	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.Entry(id).Key())
 }
 
 // A FileChange describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].

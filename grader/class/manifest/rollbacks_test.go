@@ -53,7 +53,7 @@ func TestWhatIsAStepBack(t *testing.T) {
 	seen := func(upload int64, files string) *Seen { return &Seen{students.Version{Upload: upload}, files} }
 	wentBack := &Rollback{Files: "v1", Newer: "v3"}
 	reverted := &Rollback{Files: "v3", Newer: "v3", Reverted: true}
-	listed := decision.Facts{Files: "v3", Entries: []string{Rollback{}.entry("ada").Key()}}
+	listed := decision.Facts{Files: "v3", Entries: []string{Rollback{}.Entry("ada").Key()}}
 	accepted := decidedForAda(decision.Override{Reviewed: true}, listed)
 	for _, test := range []struct {
 		name              string

@@ -17,9 +17,9 @@ func resultWithCases(names string) result.Result {
 
 func TestAnOldResultLosesTheHiddenSeed(t *testing.T) {
 	for seed, run := range map[string]Run{
-		"the same": {Values: map[string]string{hiddenSeed: "77"}},
-		"another":  {Values: map[string]string{hiddenSeed: "78"}},
-		"dropped":  {Dropped: map[string]string{hiddenSeed: "77"}},
+		"the same": {Values: map[string]string{HiddenSeed: "77"}},
+		"another":  {Values: map[string]string{HiddenSeed: "78"}},
+		"dropped":  {Dropped: map[string]string{HiddenSeed: "77"}},
 	} {
 		got := run.WithoutSeed(resultWithCases("hidden/seed-5-01 hidden/seed-77-01 random/seed-7-01"))
 		checkNames(t, got, "hidden/seed-5-01 hidden/generated-01 random/seed-7-01")
@@ -35,7 +35,7 @@ func TestTheInstructorsFilesKeepTheirNames(t *testing.T) {
 		"hidden/seed-77-01 hidden/generated-01": "77",
 		"seed-4-01 hidden/seed-4-01":            "77",
 	} {
-		run := Run{Values: map[string]string{hiddenSeed: seed}}
+		run := Run{Values: map[string]string{HiddenSeed: seed}}
 		checkNames(t, run.WithoutSeed(resultWithCases(names)), names)
 	}
 }

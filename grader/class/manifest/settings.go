@@ -1,15 +1,11 @@
 package manifest
 
 import (
-	"cmp"
-	"fmt"
 	"maps"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/lists"
 )
 
 // Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn of
@@ -28,14 +24,12 @@ type Stated struct {
 	OtherEdition string
 }
 
-const hiddenSeed = "suites.hidden.seed"
-
-// isSecret reports whether the value of a setting must reach no report.
-func isSecret(path string) bool { return path == hiddenSeed }
+// HiddenSeed is the path of the one setting whose value is secret.
+const HiddenSeed = "suites.hidden.seed"
 
 // ChangesSeed reports whether this run and the last one both have a hidden seed, and the two differ.
 func (s Stated) ChangesSeed() bool {
-	before, now := s.LastValues[hiddenSeed], s.Values[hiddenSeed]
+	before, now := s.LastValues[HiddenSeed], s.Values[HiddenSeed]
 	return before != "" && now != "" && before != now
 }
 
@@ -45,14 +39,6 @@ type ConfigFile struct {
 	Digest  string `json:"digest"`            // the digest of the content that was read
 	Changed bool   `json:"changed,omitempty"` // whether the file has been edited since it was last read
 	IsGone  bool   `json:"gone,omitempty"`    // whether it has been deleted since
-}
-
-// BatchAdvice says how to make an edit of the file count.
-func (f ConfigFile) BatchAdvice() string {
-	if filepath.Base(f.Path) == "grading.yaml" {
-		return "run batch in its folder"
-	}
-	return "run batch with --config"
 }
 
 // DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path. A
@@ -80,8 +66,8 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 		return stated.Values == nil || stated.Values[path] == value ||
 			slices.ContainsFunc(stated.Named, func(name string) bool { return strings.HasPrefix(path+".", name+".") })
 	})
-	if stated.ChangesSeed() && stated.Values[hiddenSeed] != last.Dropped[hiddenSeed] { // going back to the old seed needs no warning
-		dropped[hiddenSeed] = stated.LastValues[hiddenSeed]
+	if stated.ChangesSeed() && stated.Values[HiddenSeed] != last.Dropped[HiddenSeed] { // going back to the old seed needs no warning
+		dropped[HiddenSeed] = stated.LastValues[HiddenSeed]
 	}
 	return dropped
 }
@@ -99,84 +85,4 @@ func (m Run) EditsWeights(last Run) bool {
 	return slices.ContainsFunc(m.Named, func(path string) bool {
 		return strings.HasPrefix(path, "weights.") && m.Values[path] != last.Values[path]
 	})
-}
-
-// SettingsToCheck returns one warning for each change that has dropped settings (see [DroppedSettings]), and for a
-// configuration file whose current content the run did not use.
-func (m Run) SettingsToCheck() []string {
-	var texts, names []string
-	file := filepath.Base(cmp.Or(m.Config.Path, "grading.yaml"))
-	groups := map[string][]string{}
-	for _, path := range slices.Sorted(maps.Keys(m.Dropped)) {
-		if path == hiddenSeed && m.Values[path] != "" {
-			texts = append(texts, "the hidden seed has changed; in "+file+", write "+inlineYAML([]string{path}, m.Dropped)+
-				" to undo that, or run batch again with the new seed to confirm it"+whereSecretIs)
-			continue
-		}
-		name := m.nameOfDropped(path)
-		names = lists.AppendNew(names, name)
-		groups[name] = append(groups[name], path)
-	}
-	if m.OtherEdition != "" {
-		texts = append(texts, m.OtherEdition)
-	}
-	for _, name := range names {
-		text := fmt.Sprintf("a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
-			name, file, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
-		if slices.ContainsFunc(groups[name], isSecret) {
-			text += whereSecretIs
-		}
-		texts = append(texts, text)
-	}
-	if m.Config.Changed {
-		const text = "%s has changed since a run last read it; to apply the changes, %s"
-		texts = append(texts, fmt.Sprintf(text, m.Config.Path, m.Config.BatchAdvice()))
-	}
-	return texts
-}
-
-// nameOfDropped returns what a warning calls a dropped setting. Settings with the same name share one warning.
-func (m Run) nameOfDropped(path string) string {
-	isHidden := strings.HasPrefix(path, "suites.hidden.")
-	switch {
-	case isHidden && m.HiddenCases == 0:
-		return "hidden cases"
-	case isHidden:
-		return "a part of suites.hidden"
-	case strings.HasPrefix(path, "suites.random.") && m.Dropped["suites.random.count"] != "":
-		return "suites.random.count"
-	}
-	return path
-}
-
-const whereSecretIs = `; SECRET is under "dropped" in the output folder's state/run.json`
-
-// inlineYAML returns some settings of one table in one line of YAML, such as "limits: {cpu: 2s}".
-func inlineYAML(paths []string, values map[string]string) string {
-	chosen := map[string]string{}
-	for _, path := range paths {
-		chosen[path] = values[path]
-	}
-	return strings.Join(yamlEntries(chosen, ""), ", ")
-}
-
-// yamlEntries returns the entries of the table with the given dotted prefix, each as one line of YAML. It is the only
-// way in which a value reaches a report, and so it hides the secret ones.
-func yamlEntries(values map[string]string, prefix string) (entries []string) {
-	for _, path := range slices.Sorted(maps.Keys(values)) {
-		rest, isInside := strings.CutPrefix(path, prefix)
-		if !isInside {
-			continue
-		}
-		key, _, isTable := strings.Cut(rest, ".")
-		value := cmp.Or(values[path], "null")
-		switch {
-		case isTable:
-			value = "{" + strings.Join(yamlEntries(values, prefix+key+"."), ", ") + "}"
-		case values[path] != "" && isSecret(path):
-			value = "SECRET"
-		}
-		entries = append(entries, key+": "+value)
-	}
-	return slices.Compact(entries)
 }

@@ -58,9 +58,9 @@ func (m *Merger) Add(class Class) error {
 	}
 	m.addResults(class, theirs)
 	order := downloadname.IDOrder()
-	slices.SortStableFunc(m.Run.Entries, func(a, b students.Student) int { return order(a.ID, b.ID) })
+	slices.SortStableFunc(m.Run.Submissions, func(a, b students.Student) int { return order(a.ID, b.ID) })
 	m.Run.Shard, m.Run.Bases, m.Run.Date = manifest.Shard{}, nil, max(ours.Date, theirs.Date)
-	m.Run.Gone = manifest.MergeGone(m.Run.Entries, ours.Gone, theirs.Gone)
+	m.Run.Gone = manifest.MergeGone(m.Run.Submissions, ours.Gone, theirs.Gone)
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
 		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
@@ -81,7 +81,7 @@ func (m *Merger) allStudents() []students.Student {
 		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
 		list, _ = students.ParseRoster(stored.File, stored.Content)
 	}
-	return append(slices.DeleteFunc(slices.Clone(m.Run.Entries), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
+	return append(slices.DeleteFunc(slices.Clone(m.Run.Submissions), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
 }
 
 // addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
@@ -120,8 +120,8 @@ func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides
 
 // checkIDs refuses folders in which an id stands for another submission. New folders do not know the permanent ids.
 func (m *Merger) checkIDs(class Class) error {
-	ours := byID(slices.Concat(m.Run.Gone, m.Run.Entries))
-	for _, theirs := range class[0].Run.Entries {
+	ours := byID(slices.Concat(m.Run.Gone, m.Run.Submissions))
+	for _, theirs := range class[0].Run.Submissions {
 		own := ours[theirs.ID]
 		if own.Stem() != theirs.Stem() && !own.IsAbsent() && own.HasIDFromName() && theirs.HasIDFromName() {
 			return mergeError("run batch with -o "+m.own.Source.Path+" instead", "the id %q stands for %q, but in %s for %q",

@@ -29,14 +29,14 @@ type version struct {
 // notGraded is the placeholder in version.files for a submission that the folder lists but has never graded.
 const notGraded = "?"
 
-func (f *Source) versionOf(id string, entries map[string]students.Student) version {
+func (f *Source) versionOf(id string, submissions map[string]students.Student) version {
 	v := version{since: f.Facts.Arrived[id], program: f.Run.Programs[id]}
-	if entry := entries[id]; !entry.IsAbsent() {
+	if student := submissions[id]; !student.IsAbsent() {
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
 		v.hasOpenRollback = f.Run.HasOpenRollback(id, f.Facts)
 		if _, wentBack := f.Run.Rollbacks[id]; !wentBack || v.hasOpenRollback {
-			v.platform = entry.Version
+			v.platform = student.Version
 		}
 		v.hasScore = isStored && !at.IsJudgeError && !slices.Contains(f.Run.Ungraded, id)
 	}
@@ -68,12 +68,12 @@ func (m *Merger) addResults(class Class, theirs manifest.Run) {
 	} else if !reflect.DeepEqual(ours.Values, theirs.Values) {
 		m.Kept = append(m.Kept, "the settings, which are newer than those of "+name)
 	}
-	ourEntries, theirEntries := byID(ours.Entries), byID(theirs.Entries)
+	ourEntries, theirEntries := byID(ours.Submissions), byID(theirs.Submissions)
 	// If the other folder lists some of our current submissions as gone, it was last run on another section of the course. The
 	// submissions that it has and we lack then belong to that section and were not withdrawn, so they are taken.
 	isOtherSection := slices.ContainsFunc(theirs.Gone, func(s students.Student) bool { return !ourEntries[s.ID].IsAbsent() })
 	seen, rollbacks := map[string]bool{}, map[string]manifest.Rollback{}
-	for _, student := range slices.Concat(ours.Entries, theirs.Entries) {
+	for _, student := range slices.Concat(ours.Submissions, theirs.Submissions) {
 		id := student.ID
 		if seen[id] {
 			continue
@@ -173,10 +173,10 @@ func describeKept(student students.Student, own, other version, name string) str
 	}
 }
 
-func byID(entries []students.Student) map[string]students.Student {
+func byID(submissions []students.Student) map[string]students.Student {
 	all := map[string]students.Student{}
-	for _, entry := range entries {
-		all[entry.ID] = entry
+	for _, student := range submissions {
+		all[student.ID] = student
 	}
 	return all
 }

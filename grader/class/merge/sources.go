@@ -75,7 +75,9 @@ func Open(path, out string, upgrader folder.Upgrader) (*Source, error) {
 
 // Submissions returns the submissions of the folder's last run, and those that earlier runs graded and that are now gone.
 // Including the latter lets a merge recognize the class even if the last run covered only one section of the course.
-func (f *Source) Submissions() []students.Student { return slices.Concat(f.Run.Entries, f.Run.Gone) }
+func (f *Source) Submissions() []students.Student {
+	return slices.Concat(f.Run.Submissions, f.Run.Gone)
+}
 
 func (f *Source) decisions() decision.Source {
 	if f.Run.Shard.IsWhole() {
@@ -130,7 +132,7 @@ func (c Class) holderOf(id string) *Source {
 // they differ only in their date and time, PageShow, Gone, Rollbacks and Newest.
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
-	whole.Entries, whole.PageShow, whole.Gone = slices.Clone(whole.Entries), map[string]result.Show{}, nil
+	whole.Submissions, whole.PageShow, whole.Gone = slices.Clone(whole.Submissions), map[string]result.Show{}, nil
 	whole.Rollbacks, whole.Contents = map[string]manifest.Rollback{}, nil
 	for _, shard := range c {
 		whole.Date = max(whole.Date, shard.Run.Date)
@@ -194,16 +196,16 @@ func checkSameClass(first, shard *Source) error {
 func checkComplete(shards []*Source) error {
 	var missing []string
 	for _, shard := range shards {
-		for _, entry := range shard.Run.Entries {
-			if !shard.Run.Shard.Has(entry.ID) {
+		for _, student := range shard.Run.Submissions {
+			if !shard.Run.Shard.Has(student.ID) {
 				continue
 			}
-			at, found := shard.Journal.ByID[entry.ID]
-			if !found || slices.Contains(shard.Run.Ungraded, entry.ID) {
-				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", entry.ID, shard.Run.Shard), " (shard 1/1)"))
+			at, found := shard.Journal.ByID[student.ID]
+			if !found || slices.Contains(shard.Run.Ungraded, student.ID) {
+				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", student.ID, shard.Run.Shard), " (shard 1/1)"))
 			} else if !at.Key.CountsIn(shard.Run.Key) {
 				changed := journal.PartNames(at.Key.WithoutContent().Diff(shard.Run.Key))
-				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", entry.ID, shard.Path, strings.Join(changed, ", "))
+				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", student.ID, shard.Path, strings.Join(changed, ", "))
 			}
 		}
 	}

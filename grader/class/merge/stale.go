@@ -31,12 +31,12 @@ func checkSameFiles(shards []*Source) error {
 }
 
 func differenceInFiles(a, b manifest.Run) string {
-	if !reflect.DeepEqual(a.Entries, b.Entries) || !reflect.DeepEqual(a.Roster, b.Roster) {
+	if !reflect.DeepEqual(a.Submissions, b.Submissions) || !reflect.DeepEqual(a.Roster, b.Roster) {
 		return "submissions or rosters"
 	}
-	for _, entry := range a.Entries {
-		if x, y := a.Contents[entry.ID], b.Contents[entry.ID]; x != "" && y != "" && x != y {
-			return fmt.Sprintf("contents of the submission %q", entry.ID)
+	for _, student := range a.Submissions {
+		if x, y := a.Contents[student.ID], b.Contents[student.ID]; x != "" && y != "" && x != y {
+			return fmt.Sprintf("contents of the submission %q", student.ID)
 		}
 	}
 	return ""
@@ -48,8 +48,8 @@ func checkSameTools(shards []*Source) error {
 	type use struct{ tools, shard string }
 	first := map[string]use{}
 	for _, shard := range shards {
-		for _, entry := range shard.Run.Entries {
-			at := shard.Journal.ByID[entry.ID]
+		for _, student := range shard.Run.Submissions {
+			at := shard.Journal.ByID[student.ID]
 			if shard.Run.Shard.IsWhole() || at.GraderDigest != shard.Run.Key.Grader {
 				continue
 			}

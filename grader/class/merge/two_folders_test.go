@@ -37,7 +37,7 @@ func (s twoFolders) ourRun() manifest.Run {
 		run.Time = time.Unix(9, 0)
 	}
 	if s.weRemovedAda {
-		run.Entries = []students.Student{{ID: "ben", Program: "ben.c"}}
+		run.Submissions = []students.Student{{ID: "ben", Program: "ben.c"}}
 	}
 	return run
 }
@@ -52,7 +52,7 @@ func (s twoFolders) theirRun() manifest.Run {
 		run.Values = map[string]string{"show": "full"}
 	}
 	if s.otherSection {
-		run.Gone = s.ourRun().Entries
+		run.Gone = s.ourRun().Submissions
 	}
 	if s.choseProgram {
 		run.Programs = map[string]string{"ada": "other.c"}
@@ -70,7 +70,7 @@ func (s twoFolders) theirRun() manifest.Run {
 }
 
 func runWithAda(version students.Version, hasRoster bool) manifest.Run {
-	run := manifest.Run{Entries: []students.Student{{ID: "ada", Program: "ada.c", Version: version}}}
+	run := manifest.Run{Submissions: []students.Student{{ID: "ada", Program: "ada.c", Version: version}}}
 	if hasRoster {
 		run.Roster = new(result.RosterGaps)
 	}

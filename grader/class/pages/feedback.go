@@ -34,14 +34,14 @@ func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " +
 
 // CheckFeedback returns a *FeedbackError if the platform is unknown, or if no submission's name has the ids that the
 // platform needs. The argument in names the folder of submissions for the error message.
-func CheckFeedback(p Platform, entries []students.Student, in string) error {
-	hasFileName := func(entry students.Student) bool { return FeedbackName(p, entry.ID, entry.Program) != "" }
+func CheckFeedback(p Platform, submissions []students.Student, in string) error {
+	hasFileName := func(student students.Student) bool { return FeedbackName(p, student.ID, student.Program) != "" }
 	switch {
 	case p == "":
 		return nil
 	case p != Moodle && p != Canvas:
 		return &FeedbackError{fmt.Sprintf("the platform is %q", p), "give moodle or canvas"}
-	case !slices.ContainsFunc(entries, hasFileName):
+	case !slices.ContainsFunc(submissions, hasFileName):
 		return &FeedbackError{fmt.Sprintf("no name in %s has the ids that the upload to %s needs", in, p), "grade the platform's download with its names unchanged"}
 	}
 	return nil
@@ -89,16 +89,16 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 	if p == "" {
 		return nil, nil
 	}
-	names := pageNames(run.Entries)
+	names := pageNames(run.Submissions)
 	err = replaceFile(out, folder.FeedbackFile, func(w io.Writer) error {
 		zipped := zip.NewWriter(w)
-		for _, entry := range run.Entries {
-			if !run.Shard.Has(entry.ID) {
+		for _, student := range run.Submissions {
+			if !run.Shard.Has(student.ID) {
 				continue
 			}
-			if name := FeedbackName(p, entry.ID, entry.Program); name == "" || !isGraded(entry.ID) {
-				omitted = append(omitted, entry.ID)
-			} else if err := addPage(zipped, name, filepath.Join(out, folder.PageFolder, names[entry.ID])); err != nil {
+			if name := FeedbackName(p, student.ID, student.Program); name == "" || !isGraded(student.ID) {
+				omitted = append(omitted, student.ID)
+			} else if err := addPage(zipped, name, filepath.Join(out, folder.PageFolder, names[student.ID])); err != nil {
 				return err
 			}
 		}

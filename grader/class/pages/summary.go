@@ -5,7 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/result"
 )
 
@@ -23,11 +24,11 @@ type Summary struct {
 	// of the submissions that seem to use a different format.
 	Dialect       string
 	OtherDialect  []string
-	OtherSettings int              // the number of submissions whose isrgrade.yaml differs from the assignment's
-	OtherCases    []string         // the ids of the submissions graded on other cases than the rest of the class
-	Attention     report.Attention // what the instructor should check before releasing grades
-	Remarks       []string         // see [attention.Index.Remarks]
-	StaleSheets   []string         // the line of Attention about grades that still need uploading, if any
+	OtherSettings int                 // the number of submissions whose isrgrade.yaml differs from the assignment's
+	OtherCases    []string            // the ids of the submissions graded on other cases than the rest of the class
+	Attention     attention.Attention // what the instructor should check before releasing grades
+	Remarks       []string            // see [attention.Index.Remarks]
+	StaleSheets   []string            // the line of Attention about grades that still need uploading, if any
 	// Absent is the number of students who have points from the instructor but no submission. Count includes them.
 	Absent     int
 	ConfigFile string // the name of the configuration file that was last used; "" if unknown
@@ -40,11 +41,11 @@ type MistakeCount struct {
 	Certain, Likely int
 }
 
-func summarize(class report.Index) Summary {
+func summarize(class attention.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
 		Count: len(all), Verdicts: map[result.Verdict]int{},
-		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: report.NeedsAttention(class, report.SheetGaps{}),
+		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: attention.NeedsAttention(class),
 	}
 	summary.Remarks = class.Remarks()
 	var scores []result.Points
@@ -79,11 +80,11 @@ func meanAndMedian(scores []result.Points) (mean, median result.Points) {
 		sum += score
 	}
 	count := result.Points(len(scores))
-	return (sum + count/2) / count, report.Median(scores)
+	return (sum + count/2) / count, classpage.Median(scores)
 }
 
 // countMistakes returns the mistakes, the most frequent first.
-func countMistakes(all []report.Summary) []MistakeCount {
+func countMistakes(all []attention.Summary) []MistakeCount {
 	byID := map[string]*MistakeCount{} // by the id of a mistake, or else by the title
 	for _, student := range all {
 		for _, fault := range student.Faults {

@@ -11,6 +11,8 @@ import (
 	"path"
 	"path/filepath"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/class/folder"
 
 	"isrgrade/grader/class/journal"
@@ -25,11 +27,11 @@ type Class struct {
 	Out    string
 	Run    manifest.Run
 	Tracks report.Tracks
-	Index  report.Index // the input for the class page; Write fills in its Summaries
+	Index  attention.Index // the input for the class page; Write fills in its Summaries
 	// IDs lists the submissions that have a current result, in order. The functions below take one of these ids.
 	IDs    []string
 	Result func(id string) (result.Result, error)
-	Source func(id string) report.Source
+	Source func(id string) result.Source
 	// Inputs returns a string that changes whenever the submission's result or source code changes. Write uses it to skip the
 	// pages that are up to date.
 	Inputs func(id string) string
@@ -41,7 +43,7 @@ func Write(class Class, last Record) (Record, error) {
 	if err := folder.Folder(class.Out).MakePageFolder(); err != nil {
 		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
-	w := writer{Class: class, last: last, names: pageNames(class.Run.Entries), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}
+	w := writer{Class: class, last: last, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}
 	// Concealing hidden cases removes a result's fingerprint, a hash of the program's output. The
 	// instructor's index page needs it to point out programs that behave alike.
 	fingerprints := map[string]string{}
@@ -65,7 +67,7 @@ func Write(class Class, last Record) (Record, error) {
 	}
 	index := class.Index
 	err = broadcast(concealed, // passes each result to all of these writers
-		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error { return report.WriteClassJSON(w, class.Run.Roster, results) }),
+		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error { return result.WriteClassJSON(w, class.Run.Roster, results) }),
 		toFile(folder.JUnitFile, report.WriteClassJUnit),
 		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
 		func(results resultSeq) (err error) {
@@ -87,8 +89,8 @@ func Write(class Class, last Record) (Record, error) {
 			index.Topic = track.TopicOf
 		}
 	}
-	index.Page = func(summary report.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
-	writeIndex := func(w io.Writer) error { return report.WriteIndex(w, index) }
+	index.Page = func(summary attention.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
+	writeIndex := func(w io.Writer) error { return classpage.Write(w, index) }
 	if err := replaceFile(class.Out, folder.IndexFile, writeIndex); err != nil {
 		return Record{}, err
 	}
@@ -134,13 +136,13 @@ type writer struct {
 }
 
 // writePages writes the pages whose inputs have changed, and returns the summaries of all results.
-func (w writer) writePages(results resultSeq) ([]report.Summary, error) {
-	var summaries []report.Summary
+func (w writer) writePages(results resultSeq) ([]attention.Summary, error) {
+	var summaries []attention.Summary
 	for r, err := range results {
 		if err != nil {
 			return nil, err
 		}
-		summaries = append(summaries, report.Summarize(r))
+		summaries = append(summaries, attention.Summarize(r))
 		name := filepath.Join(folder.PageFolder, w.names[r.ID])
 		w.digests[r.ID] = journal.HexDigest(fmt.Sprintf("%q", []any{Version, w.Inputs(r.ID), name, w.Run.Site, w.Run.Show, w.Run.PageShow[r.ID]}))
 		if w.digests[r.ID] == w.last.Pages[r.ID] && w.last.hasFile(w.Out, name) {
@@ -184,7 +186,7 @@ func writeIfChanged(out, name string, content []byte) error {
 
 // removeOldPages removes the pages of submissions that have no current result. It tells them from the instructor's own
 // files by the content security policy that all our pages have.
-func removeOldPages(folder string, pages map[string]string, summaries []report.Summary) error {
+func removeOldPages(folder string, pages map[string]string, summaries []attention.Summary) error {
 	keep := map[string]bool{}
 	for _, summary := range summaries {
 		keep[pages[summary.ID]] = true

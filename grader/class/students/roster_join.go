@@ -14,25 +14,25 @@ import (
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
-func (r *Roster) Join(entries []Student) *result.RosterGaps {
-	r.FindIDColumn(entries)
-	class := rosterQueries(entries)
+func (r *Roster) Join(submissions []Student) *result.RosterGaps {
+	r.FindIDColumn(submissions)
+	class := rosterQueries(submissions)
 	matcher := r.list.Matcher(class)
 	var unmatched []gradesheet.Submission // an author of each element of gaps.Unknown
 	gaps := &result.RosterGaps{}
 	submissionIDs := make([][]string, len(r.list.Students)) // the ids of each student's submissions, by index in the roster
-	for i := range entries {
-		known, unknown, why := r.fillNames(matcher, &entries[i])
+	for i := range submissions {
+		known, unknown, why := r.fillNames(matcher, &submissions[i])
 		for _, at := range known {
-			submissionIDs[at] = append(submissionIDs[at], entries[i].ID)
+			submissionIDs[at] = append(submissionIDs[at], submissions[i].ID)
 		}
 		// A draft is work that the student uploaded to Moodle, but never submitted.
 		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {
-			gaps.Drafts = append(gaps.Drafts, entries[i].Person())
+			gaps.Drafts = append(gaps.Drafts, submissions[i].Person())
 		}
 		if len(unknown) > 0 {
-			gaps.Unknown = append(gaps.Unknown, result.Person{ID: entries[i].ID, Name: unknownName(entries[i], unknown), Note: why})
-			unmatched = append(unmatched, rosterQuery(entries[i], unknown[0]))
+			gaps.Unknown = append(gaps.Unknown, result.Person{ID: submissions[i].ID, Name: unknownName(submissions[i], unknown), Note: why})
+			unmatched = append(unmatched, rosterQuery(submissions[i], unknown[0]))
 		}
 	}
 	for i, submission := range unmatched {
@@ -55,15 +55,15 @@ func (r *Roster) Join(entries []Student) *result.RosterGaps {
 }
 
 // FindIDColumn lets the roster also read the column that has the ids of the submissions, if its heading is unknown.
-func (r *Roster) FindIDColumn(entries []Student) {
-	r.list = r.list.WithIDColumnOf(rosterQueries(entries))
+func (r *Roster) FindIDColumn(submissions []Student) {
+	r.list = r.list.WithIDColumnOf(rosterQueries(submissions))
 }
 
 // rosterQueries returns a query for each author of the submissions.
-func rosterQueries(entries []Student) (class []gradesheet.Submission) {
-	for _, entry := range entries {
-		for _, author := range authors(entry) {
-			class = append(class, rosterQuery(entry, author))
+func rosterQueries(submissions []Student) (class []gradesheet.Submission) {
+	for _, student := range submissions {
+		for _, author := range authors(student) {
+			class = append(class, rosterQuery(student, author))
 		}
 	}
 	return class
@@ -152,9 +152,9 @@ func (r *Roster) fillNames(matcher gradesheet.Matcher, entry *Student) (known []
 
 // unknownName returns the platform's name for the student or, for a group, the names of the
 // members who are not in the roster.
-func unknownName(entry Student, unknown []Member) string {
-	if len(entry.Members) == 0 {
-		return entry.Name
+func unknownName(student Student, unknown []Member) string {
+	if len(student.Members) == 0 {
+		return student.Name
 	}
 	return JoinNames(unknown)
 }
@@ -166,7 +166,7 @@ func (r *Roster) person(at int) result.Person {
 	return result.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
 }
 
-// Missing returns an entry without files for each student in gaps.Missing, which lists those on the
+// Missing returns a Student without files for each student in gaps.Missing, which lists those on the
 // roster who handed in nothing. The receiver and gaps may be nil.
 func (r *Roster) Missing(gaps *result.RosterGaps) []Student {
 	if gaps == nil {
@@ -178,29 +178,29 @@ func (r *Roster) Missing(gaps *result.RosterGaps) []Student {
 			rosterIndex[OtherID(r.person(at).ID)], rosterIndex[r.person(at).ID] = at, at
 		}
 	}
-	var entries []Student
+	var submissions []Student
 	for _, person := range gaps.Missing {
-		entry := Student{ID: person.ID, Name: person.Name}
+		student := Student{ID: person.ID, Name: person.Name}
 		if at, found := rosterIndex[person.ID]; found {
-			entry.Email, entry.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
+			student.Email, student.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
 		}
-		entries = append(entries, entry)
+		submissions = append(submissions, student)
 	}
-	return entries
+	return submissions
 }
 
-// AuthorsOf returns the students who handed in an entry, with their ids and names from the roster if it
+// AuthorsOf returns the students who handed in a submission, with their ids and names from the roster if it
 // lists them. The receiver may be nil.
-func (r *Roster) AuthorsOf(entry Student) []result.Person {
+func (r *Roster) AuthorsOf(student Student) []result.Person {
 	var people []result.Person
 	if r != nil {
-		known, _, _ := r.fillNames(r.list.Matcher(nil), &entry) // the indices of the authors in the roster
+		known, _, _ := r.fillNames(r.list.Matcher(nil), &student) // the indices of the authors in the roster
 		for _, at := range known {
 			people = append(people, r.person(at))
 		}
 	}
 	if len(people) == 0 {
-		return []result.Person{entry.Person()}
+		return []result.Person{student.Person()}
 	}
 	return people
 }

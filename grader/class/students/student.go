@@ -16,19 +16,22 @@ import (
 type Member struct{ ID, Name, Email string }
 
 // A Student describes a submission and its author, in the form that an output folder stores. It can also describe a
-// student who has no submission. See class.Entry for the meaning of the fields.
+// student who has no submission.
 type Student struct {
-	ID         string                `json:"id"`
-	SharedID   string                `json:"shared_id,omitempty"`
-	Name       string                `json:"name,omitempty"`
-	Members    []Member              `json:"members,omitempty"`
-	Program    string                `json:"program"`
-	Version    Version               `json:"version,omitzero"`
-	Email      string                `json:"email,omitempty"`
-	Keys       []string              `json:"keys,omitempty"`
-	Aliases    []string              `json:"aliases,omitempty"`
-	Late       string                `json:"late,omitempty"`
-	LeftOut    []string              `json:"left_out,omitempty"`
+	ID string `json:"id"` // unique within the class
+	// SharedID is set if the student has different submissions in several sections of the class. ID then starts with the
+	// section's name, as in "tue/501", and SharedID is the plain id, "501".
+	SharedID string   `json:"shared_id,omitempty"`
+	Name     string   `json:"name,omitempty"`    // of the student or group
+	Members  []Member `json:"members,omitempty"` // of a group, if the platform names them
+	Program  string   `json:"program"`           // the submission's file or folder name in the class's folder
+	Version  Version  `json:"version,omitzero"`
+	Email    string   `json:"email,omitempty"`
+	Keys     []string `json:"keys,omitempty"`     // ids, logins and addresses by which the roster knows the student
+	Aliases  []string `json:"aliases,omitempty"`  // the platform's other names for the student
+	Late     string   `json:"late,omitempty"`     // the platform's note on lateness; "" if on time or unknown
+	LeftOut  []string `json:"left_out,omitempty"` // the uploads that a later upload of the same file has replaced
+	// Choice names the program that the instructor wants graded; "" lets isrgrade choose.
 	Choice     string                `json:"choice,omitempty"`
 	SingleFile string                `json:"file,omitempty"`    // the file's name, if only one was handed in
 	Uploads    []downloadname.Upload `json:"uploads,omitempty"` // set only if there are several uploads
@@ -36,11 +39,29 @@ type Student struct {
 	SupersededBy string `json:"superseded_by,omitempty"`
 }
 
+// MemberIDs returns the id of each member of the group. For a member without an id, it uses the email address or else the
+// name.
+func (s Student) MemberIDs() []string {
+	var ids []string
+	for _, member := range s.Members {
+		ids = append(ids, cmp.Or(member.ID, member.Email, member.Name))
+	}
+	return ids
+}
+
 // IsAbsent reports whether the student has no submission.
 func (s Student) IsAbsent() bool { return s.Program == "" }
 
 // Person returns the student's id and name.
 func (s Student) Person() result.Person { return result.Person{ID: s.ID, Name: s.Name} }
+
+// People returns the id and name of each student.
+func People(all []Student) (people []result.Person) {
+	for _, student := range all {
+		people = append(people, student.Person())
+	}
+	return people
+}
 
 // Identity returns a copy with only the fields that identify the student, and none that describe the submission.
 func (s Student) Identity() Student {

@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"isrgrade/grader"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/internal/gradertest"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/faults"
 	"isrgrade/internal/testing/tier"
@@ -93,7 +93,7 @@ func TestAReplyAfterOneKindOfCommandIsAFaultOfOutput(t *testing.T) {
 			suite := builtInSuite(t)
 			plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewSimulator()}
 			r := gradeWith(t, suite, chattyProgram{plain, []string{command}}, grader.Options{ForInstructor: true})
-			got := report.Summarize(r)
+			got := attention.Summarize(r)
 			if len(got.OutputFaults) != 1 || got.OutputFaults[0].ID != result.HintExtraReply {
 				t.Errorf("the faults are %v, want an extra reply", got.OutputFaults)
 			}

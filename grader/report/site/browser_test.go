@@ -63,11 +63,8 @@ func writeSite(t *testing.T) string {
 		}
 		all[i].Suites = [][]*cases.Trace{traces}
 	}
-	style, err := report.Style()
-	if err != nil {
-		t.Fatal(err)
-	}
-	files, err := site.Files(all, style)
+	style := report.Style()
+	files, err := site.Files(all, style, playground(t))
 	if err != nil {
 		t.Fatal(err)
 	}

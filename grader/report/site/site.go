@@ -9,7 +9,6 @@ package site
 import (
 	"bytes"
 	"cmp"
-	"context"
 	"embed"
 	"encoding/base64"
 	"encoding/json"
@@ -20,7 +19,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/play"
-	"isrgrade/internal/playground"
 )
 
 //go:embed page
@@ -53,20 +51,9 @@ type File struct {
 	Text []byte
 }
 
-// Files generates the site. The argument style is the reports' style sheet, which the site extends.
-// Files needs Go on the PATH to compile cmd/playground, unless that program was embedded when isrgrade
-// was built.
-func Files(tracks []Track, style string) ([]File, error) {
-	program, err := playground.Program(context.Background())
-	if err != nil {
-		return nil, err
-	}
-	return FilesWithProgram(tracks, style, program)
-}
-
-// FilesWithProgram is like Files, but does not compile anything. The argument program must be
+// Files generates the site. The argument style is the reports' style sheet, which the site extends, and program is
 // cmd/playground, compiled to WebAssembly and compressed with gzip.
-func FilesWithProgram(tracks []Track, style string, program []byte) ([]File, error) {
+func Files(tracks []Track, style string, program []byte) ([]File, error) {
 	templates, err := template.ParseFS(pages, "page/*.html")
 	if err != nil {
 		return nil, fmt.Errorf("read the site's templates: %w", err)

@@ -43,7 +43,7 @@ func contents(t *testing.T) []site.Track {
 
 func files(t *testing.T) map[string]string {
 	t.Helper()
-	siteFiles, err := site.FilesWithProgram(contents(t), "body { color: black }", nil)
+	siteFiles, err := site.Files(contents(t), "body { color: black }", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -94,12 +94,21 @@ func TestSiteLoadsNothingExternal(t *testing.T) {
 	}
 }
 
+func playground(t *testing.T) []byte {
+	t.Helper()
+	program, err := playground.Program(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return program
+}
+
 // maxBytes limits the compressed size of the whole site.
 const maxBytes = 3 << 20
 
 func TestIntegrationTheSiteIsSmall(t *testing.T) {
 	tier.Integration(t)
-	siteFiles, err := site.Files(contents(t), "")
+	siteFiles, err := site.Files(contents(t), "", playground(t))
 	if err != nil {
 		t.Fatal(err)
 	}

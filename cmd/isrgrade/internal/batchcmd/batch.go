@@ -23,6 +23,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
@@ -94,7 +95,7 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 	if other, ok := errors.AsType[*class.OtherExerciseError](err); ok {
 		return askWhichExercise(ctx, cfg, other)
 	}
-	if other, ok := errors.AsType[*class.OtherTrackError](err); ok && !ctx.IsSet("track") &&
+	if other, ok := errors.AsType[*manifest.OtherTrackError](err); ok && !ctx.IsSet("track") &&
 		slices.Contains(setup.LastFlags(class.Recall(plan.Out)), "track") {
 		err = fmt.Errorf("%w or, if this is the same assignment, give --track %s as before", err, other.Has)
 	}
@@ -126,7 +127,7 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 func batchPlan(
 	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class,
 ) (class.Plan, error) {
-	memory.AssignIDs(found.Entries) // the overrides may use them
+	memory.AssignIDs(found.Submissions) // the overrides may use them
 	students, err := matchStudents(cfg, memory, found)
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
@@ -137,7 +138,7 @@ func batchPlan(
 	}
 	store := &config.CaseStore{Out: ctx.String("output")}
 	cfg.Suites.Store = store
-	settings, err := setup.ClassSettings(ctx.Context, cfg, found.Entries)
+	settings, err := setup.ClassSettings(ctx.Context, cfg, found.Submissions)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -165,7 +166,7 @@ func batchPlan(
 		cfg.HiddenAdvice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
-		Folder: config.Absolute(found.Folder), Entries: found.Entries,
+		Folder: config.Absolute(found.Folder), Submissions: found.Submissions,
 		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,
@@ -174,7 +175,7 @@ func batchPlan(
 		Out: ctx.String("output"), Show: settings.Show, Feedback: feedbackPlatform(ctx, memory, found),
 		Settings: stored, SettingsKept: saysNothingOnGrades(cfg), Stated: stated, TrackIsChosen: ctx.IsSet("track"),
 		LastingShow: result.Show(strings.ToLower(cfg.Lasting().Show)),
-		ChangesRuns: func() bool { return changesRuns(ctx, cfg, memory, found.Entries, grading) },
+		ChangesRuns: func() bool { return changesRuns(ctx, cfg, memory, found.Submissions, grading) },
 	}, nil
 }
 
@@ -193,7 +194,7 @@ func findSubmissions(ctx *cli.Context, folder string, except []string) (found cl
 
 func checkNotEmpty(folder string, found class.Class) error {
 	switch {
-	case len(found.Entries) > 0:
+	case len(found.Submissions) > 0:
 		return nil
 	case len(found.Typed) > 0: // the students typed text into the platform instead of uploading files
 		// The message gives the first of these students as an example, under the label that the reports would use.
@@ -206,9 +207,9 @@ func checkNotEmpty(folder string, found class.Class) error {
 
 // selectShard returns the part of the class that this process grades. It is selected by --shard or, without
 // that flag, by the environment variables of a job scheduler such as Slurm.
-func selectShard(c *console.Console, ctx *cli.Context) (class.Shard, error) {
+func selectShard(c *console.Console, ctx *cli.Context) (manifest.Shard, error) {
 	if text := ctx.String("shard"); text != "" {
-		shard, err := class.ParseShard(text)
+		shard, err := manifest.ParseShard(text)
 		return shard, usage.Wrap(err)
 	}
 	shard, variable, err := class.ShardOfTask(os.LookupEnv, ctx.String("output"))

@@ -15,6 +15,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/lists"
@@ -26,7 +29,7 @@ import (
 // reads. This file combines them with the command line, so that a later run need not repeat them.
 
 // settingsNotes returns the notes that batch prints about its settings before it grades.
-func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated class.Stated) []string {
+func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated manifest.Stated) []string {
 	var notes []string
 	out := ctx.String("output")
 	if kept := keptSettings(cfg, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
@@ -98,7 +101,7 @@ func lastingFlags(ctx *cli.Context, cfg config.Config, memory *class.Memory) (fl
 }
 
 // endedFlags returns the flags of earlier runs whose values this run replaces with those of a settings file.
-func endedFlags(cfg config.Config, memory *class.Memory, stated class.Stated) (ended []string) {
+func endedFlags(cfg config.Config, memory *class.Memory, stated manifest.Stated) (ended []string) {
 	hasEnded := func(path string) bool {
 		return cfg.Origin(path) != config.FromFlag && stated.Values[path] != stated.LastValues[path]
 	}
@@ -121,14 +124,14 @@ func saysNothingOnGrades(cfg config.Config) bool {
 // changesRuns reports whether programs run with other cases or limits than the output folder has stored. It builds the
 // suite of the last run anew, because the digests that another release has stored cannot be compared with today's.
 func changesRuns(
-	ctx *cli.Context, cfg config.Config, memory *class.Memory, entries []class.Entry, now submission.Grader,
+	ctx *cli.Context, cfg config.Config, memory *class.Memory, submissions []class.Submission, now submission.Grader,
 ) bool {
 	last, err := setup.LastConfig(ctx.String("output"), memory)
 	if err != nil { // The first releases stored no settings.
 		return false
 	}
 	last.Suites.Store = &config.CaseStore{Out: ctx.String("output"), OnlyStored: true}
-	then, err := setup.ClassSettings(ctx.Context, last, entries)
+	then, err := setup.ClassSettings(ctx.Context, last, submissions)
 	if err != nil {
 		return ctx.Context.Err() == nil
 	}
@@ -138,22 +141,22 @@ func changesRuns(
 }
 
 // feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
-func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class) class.Platform {
+func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class) pages.Platform {
 	if ctx.IsSet("feedback") {
-		return class.Platform(strings.ToLower(ctx.String("feedback")))
+		return pages.Platform(strings.ToLower(ctx.String("feedback")))
 	}
-	return memory.Feedback(found.Entries)
+	return memory.Feedback(found.Submissions)
 }
 
 // statedSettings returns the settings of this run and of the last one, and the keys that this run sets explicitly, with a
 // flag or in its settings file. Package class compares them, to warn of settings that this run has dropped by accident.
-func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (class.Stated, error) {
-	stated := class.Stated{Named: cfg.Explicit(), File: config.Recheck(memory.ConfigFile())}
+func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (manifest.Stated, error) {
+	stated := manifest.Stated{Named: cfg.Explicit(), File: config.Recheck(memory.ConfigFile())}
 	stated.KeepsLastRun = cfg.KeepsLastRun()
 	if file := cfg.AsWritten(); file != nil {
 		stated.File = file.File()
 	} else if ctx.IsSet("config") && stated.File.Changed { // The instructor does without the edits on purpose.
-		stated.File = class.ConfigFile{}
+		stated.File = manifest.ConfigFile{}
 	}
 	stated.OtherEdition = otherEdition(cfg, stated.File)
 	// Each of these keys changes the default of another.
@@ -179,7 +182,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 
 // otherEdition returns a warning if the settings file has another edition than the output folder. A run without
 // a file looks at the file that was last given, because the exports were probably made from it.
-func otherEdition(cfg config.Config, last class.ConfigFile) string {
+func otherEdition(cfg config.Config, last manifest.ConfigFile) string {
 	if given := cfg.AsWritten(); given != nil {
 		return cfg.DisagreementWith(given)
 	}
@@ -197,7 +200,7 @@ func otherEdition(cfg config.Config, last class.ConfigFile) string {
 type studentRecords struct {
 	roster    *class.Roster      // nil without a roster
 	unmatched *result.RosterGaps // students without a submission, and submissions without a student
-	overrides class.Overrides    // the instructor's manual changes to grades
+	overrides decision.Overrides // the instructor's manual changes to grades
 }
 
 // matchStudents matches the submissions with the roster and the overrides. It reuses those of the last run, unless a
@@ -215,26 +218,26 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Class) (
 		}
 		if s.roster != nil {
 			// This also gives the submissions their students' names.
-			if s.unmatched, err = memory.JoinRoster(s.roster, found.Entries); err != nil {
+			if s.unmatched, err = memory.JoinRoster(s.roster, found.Submissions); err != nil {
 				return s, err
 			}
 		} else {
 			// There is no roster file. Older releases stored only the names that a roster gave to the submissions, so reuse
 			// those.
-			s.unmatched = memory.RestoreNames(found.Entries)
+			s.unmatched = memory.RestoreNames(found.Submissions)
 		}
 	}
 	// Add the students who typed text into the learning platform instead of uploading files.
 	s.unmatched = class.TellTyped(found.Typed, s.roster, s.unmatched)
 	if cfg.Origin("overrides") == config.FromLastRun {
-		s.overrides, err = memory.KeepOverrides(found.Entries)
+		s.overrides, err = memory.KeepOverrides(found.Submissions)
 		if len(s.overrides) > 0 && cfg.AsWritten() == nil {
 			const text = "keeping the overrides of the last run (%d); give --config to change or remove them"
 			memory.Notes = append(memory.Notes, fmt.Sprintf(text, len(s.overrides)))
 		}
 		return s, err
 	}
-	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Entries, s.roster, s.unmatched)
-	memory.NoteChanges(s.overrides, found.Entries) // adds a note for each override that differs from the last run
+	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Submissions, s.roster, s.unmatched)
+	memory.NoteChanges(s.overrides, found.Submissions) // adds a note for each override that differs from the last run
 	return s, err
 }

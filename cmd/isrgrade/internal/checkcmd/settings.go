@@ -133,15 +133,15 @@ func (s *checkSettings) chooseClassCases(ctx *cli.Context) (settings config.Sett
 	if ctx.Bool("exam") {
 		return settings, usage.Errorf("--exam is not part of a class's score; give either --exam or --config")
 	}
-	var entries []class.Entry
+	var submissions []class.Submission
 	if s.program.Path != "" {
 		if _, err := os.Stat(s.program.Path); err != nil { // a mistyped path is a usage error, not a score of zero
 			return settings, usage.Errorf("read the submission: %w", err)
 		}
 		path := config.Absolute(s.program.Path)
-		entries = []class.Entry{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}}
+		submissions = []class.Submission{{Files: []class.File{{Path: path, As: filepath.Base(path)}}}}
 	}
-	if settings, err = setup.ClassSettings(ctx.Context, s.config, entries); err != nil {
+	if settings, err = setup.ClassSettings(ctx.Context, s.config, submissions); err != nil {
 		return settings, err
 	}
 	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}

@@ -12,16 +12,16 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/cases/vary"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/folder"
 )
 
 // CaseStore lets repeated runs of the batch command grade with the same cases. It reads the cases that
 // an earlier run saved in the output folder, and collects those that this run should save. A nil
 // *CaseStore saves nothing and always loads or generates the cases anew.
 type CaseStore struct {
-	Out   string          // the output folder
-	Sets  []class.CaseSet // the cases that this run should save in the output folder
-	Notes []string        // remarks to show to the user
+	Out   string           // the output folder
+	Sets  []folder.CaseSet // the cases that this run should save in the output folder
+	Notes []string         // remarks to show to the user
 	// OnlyStored is set to get the cases of the last run, even if their folder has changed since. Cases that the output
 	// folder lacks are then an error.
 	OnlyStored bool
@@ -39,7 +39,7 @@ func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func(
 		return create()
 	}
 	origin = storageKey(track, origin)
-	found, err := class.StoredCases(s.Out, origin, track)
+	found, err := folder.Folder(s.Out).Cases(origin, track)
 	if err != nil || found != nil {
 		return found, usage.Wrap(err)
 	}
@@ -47,7 +47,7 @@ func (s *CaseStore) loadOrCreate(track *cases.Track, origin string, create func(
 		return nil, errNotStored
 	}
 	found, err = create()
-	s.Sets = append(s.Sets, class.CaseSet{Origin: origin, Cases: found})
+	s.Sets = append(s.Sets, folder.CaseSet{Origin: origin, Cases: found})
 	return found, err
 }
 
@@ -96,13 +96,13 @@ func (s *CaseStore) load(track *cases.Track, dir string) ([]cases.Case, error) {
 	}
 	origin = storageKey(track, origin)
 	if _, err := os.Stat(dir); errors.Is(err, fs.ErrNotExist) {
-		if found, err := class.StoredCases(s.Out, origin, track); err != nil || found != nil {
+		if found, err := folder.Folder(s.Out).Cases(origin, track); err != nil || found != nil {
 			s.Notes = append(s.Notes, fmt.Sprintf("%s is gone; the copy of its cases in %s is used", dir, s.Out))
 			return found, usage.Wrap(err)
 		}
 	}
 	found, err := LoadCases(track, dir)
-	s.Sets = append(s.Sets, class.CaseSet{Origin: origin, Cases: found})
+	s.Sets = append(s.Sets, folder.CaseSet{Origin: origin, Cases: found})
 	return found, err
 }
 

@@ -7,7 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/folder"
 	"isrgrade/reference"
 )
 
@@ -112,7 +112,7 @@ func StoredEdition(out string, cfg Config) int {
 		if err != nil {
 			continue
 		}
-		if stored, _ := class.StoredCases(out, storageKey(&track, builtInOrigin), &track); stored != nil {
+		if stored, _ := folder.Folder(out).Cases(storageKey(&track, builtInOrigin), &track); stored != nil {
 			return editionOf(&track, stored)
 		}
 	}

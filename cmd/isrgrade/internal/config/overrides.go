@@ -10,6 +10,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
 )
@@ -66,7 +67,7 @@ func (c *Config) readClassKeys() error {
 
 // readOverride reads the override of one student. If it fails, line is the number of the line that is
 // wrong.
-func readOverride(entry yamlfile.Value) (override class.Override, line int, err error) {
+func readOverride(entry yamlfile.Value) (override decision.Override, line int, err error) {
 	for _, field := range entry.Entries() {
 		switch field.Key {
 		case "points":
@@ -95,7 +96,7 @@ func readOverride(entry yamlfile.Value) (override class.Override, line int, err 
 		}
 	}
 	switch {
-	case override == class.Override{}:
+	case override == decision.Override{}:
 		err = fmt.Errorf("has no points, deduct, program, reviewed or note; write it as in %s, or remove the line", overrideExample)
 	case override.Points != nil && override.Deduct != nil:
 		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/internal/yamlfile"
@@ -91,7 +92,7 @@ func TestSampledPrintedOverridesReadBackTheSame(t *testing.T) {
 	}
 	for range tier.Rounds(t, 20, 200) {
 		points := result.Points(random.IntN(20000))
-		want := class.NamedOverride{Name: word(), Override: class.Override{Deduct: &points, Program: word(), Note: word()}}
+		want := class.NamedOverride{Name: word(), Override: decision.Override{Deduct: &points, Program: word(), Note: word()}}
 		cfg := Default(&defaultTrack().Track)
 		cfg.Overrides = Overrides{want}
 		var text bytes.Buffer

@@ -15,7 +15,7 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
 )
@@ -94,13 +94,13 @@ func walk(table yamlfile.Value, prefix string, visit func(path string, value yam
 }
 
 // File identifies the file that the configuration was loaded from.
-func (c Config) File() class.ConfigFile {
-	return class.ConfigFile{Path: Absolute(c.file.Name), Digest: digest(c.file)}
+func (c Config) File() manifest.ConfigFile {
+	return manifest.ConfigFile{Path: Absolute(c.file.Name), Digest: digest(c.file)}
 }
 
 // Recheck reads again the settings file that an earlier run used, and returns last with Changed set if the file's content
 // differs now. A file that no longer exists, or that this member of a team may not read, counts as unchanged.
-func Recheck(last class.ConfigFile) class.ConfigFile {
+func Recheck(last manifest.ConfigFile) manifest.ConfigFile {
 	info, err := os.Stat(last.Path)
 	last.Changed = false
 	last.IsGone = last.Path != "" && err != nil

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/class"
+	"isrgrade/grader/class/manifest"
 )
 
 func TestWhichSettingsDifferFromTheDefaults(t *testing.T) {
@@ -39,7 +39,7 @@ func TestWhenTheLastRunsFileHasChanged(t *testing.T) {
 		}
 	}
 	for name, want := range map[string]bool{"same": false, "edited": true, "damaged": true, "gone": false, ".": false} {
-		last := class.ConfigFile{Path: filepath.Join(dir, name), Digest: digest(parsed(t, "jobs: 1").file)}
+		last := manifest.ConfigFile{Path: filepath.Join(dir, name), Digest: digest(parsed(t, "jobs: 1").file)}
 		if Recheck(last).Changed != want {
 			t.Errorf("%s: want %t", name, want)
 		}

@@ -76,7 +76,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
 func showDecisions(c *console.Console, out string, names []string) error {
-	book, err := setup.ReadGradebook(out)
+	book, err := setup.ReadGrades(out)
 	if errors.As(err, new(*class.ReportsError)) {
 		return err
 	}

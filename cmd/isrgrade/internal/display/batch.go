@@ -10,7 +10,9 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -27,18 +29,18 @@ func Submissions(w io.Writer, folder string, found class.Class) {
 	for _, note := range found.Notes {
 		fmt.Fprintf(w, "note: %s\n", textfmt.Visible(note))
 	}
-	for _, entry := range found.Entries {
-		if len(entry.LeftOut) > 0 {
-			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", textfmt.Visible(entry.ID), textfmt.Visible(strings.Join(entry.LeftOut, ", ")))
+	for _, submission := range found.Submissions {
+		if len(submission.LeftOut) > 0 {
+			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", textfmt.Visible(submission.ID), textfmt.Visible(strings.Join(submission.LeftOut, ", ")))
 		}
 	}
-	fmt.Fprintf(w, "%s in %s (%s)", textfmt.Plural(len(found.Entries), "submission", "submissions"), textfmt.Visible(found.Folder), found.Layout)
+	fmt.Fprintf(w, "%s in %s (%s)", textfmt.Plural(len(found.Submissions), "submission", "submissions"), textfmt.Visible(found.Folder), found.Layout)
 	if found.Layout == class.PlainLayout {
 		fmt.Fprint(w, ": not a platform's download, so each file or folder is one submission")
 	}
 	fmt.Fprintln(w)
 	if found.OneFolder {
-		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n", textfmt.Visible(found.Entries[0].Files[0].Path))
+		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n", textfmt.Visible(found.Submissions[0].Files[0].Path))
 	}
 }
 
@@ -86,13 +88,13 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	}
 	EditedCSV(w, r.EditedCSV)
 	if r.RemovedFeedback != "" {
-		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, class.FeedbackFile), r.RemovedFeedback)
+		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, folder.FeedbackFile), r.RemovedFeedback)
 	}
 	if r.Uncleaned != nil { // errors from cleaning up, which affect no result
 		fmt.Fprintf(w, "not cleaned up: %s\n", textfmt.Visible(r.Uncleaned.Error()))
 	}
-	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, class.IndexFile), filepath.Join(outDir, class.CSVFile),
-		filepath.Join(outDir, class.JSONFile), filepath.Join(outDir, class.JUnitFile))
+	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, folder.IndexFile), filepath.Join(outDir, folder.CSVFile),
+		filepath.Join(outDir, folder.JSONFile), filepath.Join(outDir, folder.JUnitFile))
 	if r.Feedback != "" {
 		writeFeedback(w, outDir, r.Feedback, r.NoFeedback)
 	}
@@ -108,7 +110,7 @@ func EditedCSV(w io.Writer, kept string) {
 	if kept == "" {
 		return
 	}
-	fmt.Fprintf(w, "%s had been edited, and is kept as %s; edits there change no grade\n", class.CSVFile,
+	fmt.Fprintf(w, "%s had been edited, and is kept as %s; edits there change no grade\n", folder.CSVFile,
 		textfmt.Visible(kept))
 	fmt.Fprintf(w, "  to change a grade: %s\n",
 		textfmt.Visible(suggest.Example("decide %s ID --points N", filepath.Dir(kept))))
@@ -117,7 +119,7 @@ func EditedCSV(w io.Writer, kept string) {
 func writeChangedPages(w io.Writer, outDir string, count int) {
 	if count > 0 {
 		fmt.Fprintf(w, "%s changed; if you have uploaded %s, upload it again\n",
-			textfmt.Plural(count, "page has", "pages have"), textfmt.Visible(filepath.Join(outDir, class.FeedbackFile)))
+			textfmt.Plural(count, "page has", "pages have"), textfmt.Visible(filepath.Join(outDir, folder.FeedbackFile)))
 	}
 }
 
@@ -151,8 +153,8 @@ func writeKept(w io.Writer, result class.Report) {
 }
 
 // writeFeedback writes the path of the feedback archive and lists the submissions that were left out of it.
-func writeFeedback(w io.Writer, outDir string, platform class.Platform, omitted []string) {
-	fmt.Fprintf(w, "feedback for %s: %s\n", platform, filepath.Join(outDir, class.FeedbackFile))
+func writeFeedback(w io.Writer, outDir string, platform pages.Platform, omitted []string) {
+	fmt.Fprintf(w, "feedback for %s: %s\n", platform, filepath.Join(outDir, folder.FeedbackFile))
 	if len(omitted) > 0 {
 		fmt.Fprintf(w, "left out, because they have no grade or no platform id: %d\n", len(omitted))
 	}
@@ -168,7 +170,7 @@ const NextDownload = "Next, download the submissions again and run batch, or acc
 // NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
 // only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
 // The argument roster names the worksheet to fill in, or is "" if a new download is needed.
-func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.Attention) {
+func NextStep(w io.Writer, plan class.Plan, layout, roster string, open attention.Attention) {
 	fill := func(sheet string) string {
 		return suggest.Example("grades fill --results %s --sheet %s --write-changes", textfmt.Visible(plan.Out), sheet)
 	}
@@ -190,7 +192,7 @@ func NextStep(w io.Writer, plan class.Plan, layout, roster string, open report.A
 	}
 }
 
-func writeMistakes(w io.Writer, mistakes []class.MistakeCount) {
+func writeMistakes(w io.Writer, mistakes []pages.MistakeCount) {
 	if len(mistakes) == 0 {
 		return
 	}
@@ -255,7 +257,7 @@ func changeNotes(change class.Change) string {
 }
 
 // writeScores writes the mean and the median, and how many hidden cases count. An empty shard has none of these.
-func writeScores(w io.Writer, summary class.Summary) {
+func writeScores(w io.Writer, summary pages.Summary) {
 	if summary.Count == 0 {
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 )
 
@@ -33,7 +34,7 @@ func TestChangedWeightsAreNotReportedAsARegrade(t *testing.T) {
 
 func TestOneHiddenCaseIsSingular(t *testing.T) {
 	var out strings.Builder
-	writeScores(&out, class.Summary{Count: 1, Hidden: 3, UnscoredHidden: 2})
+	writeScores(&out, pages.Summary{Count: 1, Hidden: 3, UnscoredHidden: 2})
 	if !strings.HasSuffix(out.String(), "; 1 hidden case counts\n") {
 		t.Errorf("got %q", out.String())
 	}

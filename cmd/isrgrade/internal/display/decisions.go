@@ -7,13 +7,13 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
 // writeAttention lists what the instructor should look at in the output folder out before releasing grades.
-func writeAttention(w io.Writer, attention report.Attention, out string) {
+func writeAttention(w io.Writer, attention attention.Attention, out string) {
 	if len(attention) == 0 {
 		return
 	}
@@ -31,7 +31,7 @@ func writeRemarks(w io.Writer, remarks []string) {
 }
 
 // writeEntries writes the entries under one heading, and the choices that they share.
-func writeEntries(w io.Writer, concern report.Concern, out string) {
+func writeEntries(w io.Writer, concern attention.Concern, out string) {
 	for _, entry := range concern.Lines() {
 		fmt.Fprintf(w, "  %s\n", entry.Text)
 		for line := range strings.Lines(entry.Also) {
@@ -45,7 +45,7 @@ func writeEntries(w io.Writer, concern report.Concern, out string) {
 
 // Decisions lists the instructor's decisions in an output folder, followed by the entries of the list "Needs your attention"
 // that are still open.
-func Decisions(w io.Writer, book class.Gradebook) {
+func Decisions(w io.Writer, book class.Grades) {
 	decisions := book.Decisions()
 	fmt.Fprintln(w, textfmt.Plural(len(decisions), "decision", "decisions"))
 	for _, person := range decisions {
@@ -53,7 +53,7 @@ func Decisions(w io.Writer, book class.Gradebook) {
 	}
 	index := book.Index()
 	writeRemarks(w, index.Remarks())
-	attention := report.NeedsAttention(index, report.SheetGaps{})
+	attention := attention.NeedsAttention(index)
 	writeAttention(w, attention, book.Folder())
 	if len(attention) == 0 {
 		fmt.Fprintln(w, "No entry is open.")
@@ -61,7 +61,7 @@ func Decisions(w io.Writer, book class.Gradebook) {
 }
 
 // History writes the decisions about one student. The argument lines describes the decisions that were made, the earliest
-// first, and student.Note describes the one that is in effect now, as [class.Gradebook.History] returns them.
+// first, and student.Note describes the one that is in effect now, as [class.Grades.History] returns them.
 func History(w io.Writer, student result.Person, lines []string) {
 	now := cmp.Or(student.Note, "no decision")
 	student.Note = ""

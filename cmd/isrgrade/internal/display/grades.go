@@ -8,8 +8,9 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -20,7 +21,7 @@ type SheetCommand func(name string, flags ...string) string
 
 // GradeChanges lists the cells of a grade sheet that change, and what needs attention. The argument filling describes how
 // the results in book were put into the sheet.
-func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook, command SheetCommand) {
+func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Grades, command SheetCommand) {
 	fmt.Fprintf(out, "column %s: %s, %s already\n", textfmt.Visible(filling.Column),
 		textfmt.Plural(len(filling.Changes), "cell changes", "cells change"), textfmt.Plural(filling.Same, "has its points", "have their points"))
 	var replaced, filled []gradebook.Change
@@ -54,15 +55,14 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Gradebook
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, filling.IsMoodle, command)
 	writeMoodleNotes(out, filling, book)
-	unstored := report.SheetGaps{IsFilling: true}
+	index := book.Index()
 	// Pass on all submissions that have no result. If the output folder is that of a shard, its stored list lacks the
 	// submissions of the other shards.
-	for _, student := range book.Ungraded {
-		unstored.Ungraded = append(unstored.Ungraded, result.Person{ID: student.ID, Name: student.Name})
+	if book.Ungraded != nil {
+		index.Notices.Ungraded = students.People(book.Ungraded)
 	}
-	index := book.Index()
 	writeRemarks(out, index.Remarks())
-	writeAttention(out, report.NeedsAttention(index, unstored), book.Folder())
+	writeAttention(out, attention.AfterFilling(index), book.Folder())
 }
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
@@ -93,7 +93,7 @@ func valuesOf(d gradebook.Difference) string {
 // writeDifferences lists the rows of a grade sheet whose cell is not the final score. Two groups come last, each with the
 // commands that resolve it: the rows in which both the platform's grade and the final score have changed, and the rows whose
 // grade the instructor accepted before the final score changed.
-func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Gradebook, command SheetCommand) {
+func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grades, command SheetCommand) {
 	var conflicts, acceptedBefore []gradebook.Difference
 	for _, d := range all {
 		switch {
@@ -125,7 +125,7 @@ func writeDifferences(out io.Writer, all []gradebook.Difference, book class.Grad
 
 // writeGroup lists a group of rows that differ from the final scores. It returns two comma-separated lists of students' ids,
 // for use with --accept and --replace: those of all the rows, and those of the rows whose cell --replace would overwrite.
-func writeGroup(out io.Writer, group []gradebook.Difference, book class.Gradebook) (all, replaceable string) {
+func writeGroup(out io.Writer, group []gradebook.Difference, book class.Grades) (all, replaceable string) {
 	var ids, toReplace []string
 	for _, d := range group {
 		writeDifference(out, d, book)
@@ -137,18 +137,18 @@ func writeGroup(out io.Writer, group []gradebook.Difference, book class.Gradeboo
 	return strings.Join(ids, ","), strings.Join(toReplace, ",")
 }
 
-func writeDifference(out io.Writer, d gradebook.Difference, book class.Gradebook) {
+func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades) {
 	line := valuesOf(d) + "; " + d.Why
 	if d.Known != "" {
 		line += " from " + d.Known
 	}
 	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
 	if d.CanUndo {
-		undo := report.DecideCommand(book.Folder(), d.ID, "--undo")
+		undo := attention.DecideCommand(book.Folder(), "--undo", d.ID)
 		fmt.Fprintf(out, "    to remove your decision, so that the new files count: %s\n", undo)
 	}
 	if d.CanAccept {
-		accept := report.DecideCommand(book.Folder(), d.ID, "--accept")
+		accept := attention.DecideCommand(book.Folder(), "--accept", d.ID)
 		fmt.Fprintf(out, "    or, to keep the score of %s: %s\n", d.Score, accept)
 	}
 	if d.AgreeingScore != nil {
@@ -166,7 +166,7 @@ func adviseLookingUp(out io.Writer, d gradebook.Difference) {
 	}
 }
 
-func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Gradebook) {
+func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Grades) {
 	if d.LateDeduction <= 0 {
 		return
 	}
@@ -174,14 +174,14 @@ func warnOfTwoDeductions(out io.Writer, d gradebook.Difference, book class.Grade
 	fmt.Fprintf(out, "    to remove your deduction: %s\n", howToRemoveDeduction(book, d.ID))
 }
 
-func howToRemoveDeduction(book class.Gradebook, id string) string {
+func howToRemoveDeduction(book class.Grades, id string) string {
 	if book.HasOverride(id) {
 		return "delete it from the overrides in your settings file, and " + book.BatchAdvice()
 	}
-	return report.DecideCommand(book.Folder(), id, "--deduct 0")
+	return attention.DecideCommand(book.Folder(), "--deduct 0", id)
 }
 
-func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebook) {
+func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Grades) {
 	for _, d := range all {
 		fmt.Fprintf(out, "Accepted: %s.\n", textfmt.Visible(strings.TrimSuffix(valuesOf(d)+"; "+d.Why, "; ")))
 		if d.IsNewlyAccepted {
@@ -194,7 +194,7 @@ func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Gradebo
 	}
 }
 
-func howToSetPoints(book class.Gradebook, id string, points result.Points) string {
+func howToSetPoints(book class.Grades, id string, points result.Points) string {
 	if book.HasOverride(id) {
 		return fmt.Sprintf("make the override in your settings file {points: %s}, and %s", points, book.BatchAdvice())
 	}
@@ -202,7 +202,7 @@ func howToSetPoints(book class.Gradebook, id string, points result.Points) strin
 	if points > book.Results[0].MaxScore {
 		flags += " --bonus"
 	}
-	return report.DecideCommand(book.Folder(), id, flags)
+	return attention.DecideCommand(book.Folder(), flags, id)
 }
 
 // writeChoice handles the rows for which only the instructor can know whether the platform's grade or the final score is
@@ -236,7 +236,7 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, isMoodle boo
 }
 
 // Verification writes how a sheet compares with the results in book, and reports whether every row agrees.
-func Verification(out io.Writer, verified gradebook.Filling, book class.Gradebook, command SheetCommand) (agrees bool) {
+func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, command SheetCommand) (agrees bool) {
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
@@ -276,7 +276,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Gradeboo
 }
 
 // writeMoodleNotes says what Moodle does with an upload, where the worksheet does not show it.
-func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Gradebook) {
+func writeMoodleNotes(out io.Writer, filling gradebook.Filling, book class.Grades) {
 	if len(filling.Reopened) > 0 {
 		fmt.Fprintln(out, "Moodle has reopened these submissions since their scores were written, and shows the grades only in its gradebook; check them there:")
 		for _, d := range filling.Reopened {

@@ -10,6 +10,7 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -48,9 +49,11 @@ func (p *BatchProgress) printRemoved(labels []string) {
 }
 
 // printDamagedLines warns of damaged lines in the file that stores the results of earlier runs.
-func (p *BatchProgress) printDamagedLines(lines []class.DoubtedLine) {
+func (p *BatchProgress) printDamagedLines(lines []journal.InvalidLine) {
 	for _, line := range lines {
-		fmt.Fprintln(p.out, textfmt.Visible(line.String()))
+		const format = "%s:%d: the line is ignored (%v); %s is graded again"
+		text := fmt.Sprintf(format, line.Path, line.Line, line.Err, cmp.Or(line.ID, "its submission"))
+		fmt.Fprintln(p.out, textfmt.Visible(text))
 	}
 }
 

@@ -10,6 +10,11 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 	"isrgrade/reference"
@@ -74,16 +79,16 @@ func isUsage(err error) bool {
 
 // ClassError converts an error from package class to a usage error if the user can correct it.
 func ClassError(err error) error {
-	unknown, isUnknown := errors.AsType[*class.UnknownIDError](err)
+	unknown, isUnknown := errors.AsType[*students.UnknownIDError](err)
 	switch {
 	case is[*class.InterruptedError](err):
 		return fmt.Errorf("%w; nothing is lost; run the same command to continue", err)
 	case isUnknown && len(unknown.Near) == 0: // the error has no suggestion of its own, so add the most similar known id
 		return usage.Errorf("%w%s", err, usage.DidYouMean(textfmt.Visible(reference.Nearest(unknown.ID, unknown.Known))))
-	case isUnknown, is[*class.BusyError](err), is[*class.ShardError](err), is[*class.OtherClassError](err),
-		is[*class.OutputError](err), is[*class.OtherSettingsError](err), is[*class.OtherTrackError](err),
-		is[*class.MergeError](err), is[*class.OtherStagesError](err), is[*class.FeedbackError](err),
-		is[*class.RequestError](err), is[*class.ConflictError](err), is[*class.NewerError](err),
+	case isUnknown, is[*folder.BusyError](err), is[*manifest.ShardError](err), is[*manifest.OtherClassError](err),
+		is[*folder.OutputError](err), is[*class.OtherSettingsError](err), is[*manifest.OtherTrackError](err),
+		is[*merge.MergeError](err), is[*class.OtherStagesError](err), is[*pages.FeedbackError](err),
+		is[*class.RequestError](err), is[*class.ConflictError](err), is[*folder.NewerError](err),
 		is[*class.PlaceError](err), is[*class.OtherExerciseError](err):
 		return usage.Wrap(err)
 	default:

@@ -42,11 +42,8 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 		}
 		all = append(all, track)
 	}
-	style, err := report.Style()
-	if err != nil {
-		return nil, err
-	}
-	pages, err := site.FilesWithProgram(all, style, program)
+	style := report.Style()
+	pages, err := site.Files(all, style, program)
 	if err != nil {
 		return nil, err
 	}

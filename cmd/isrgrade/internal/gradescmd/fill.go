@@ -19,8 +19,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -30,7 +30,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	if ctx.Bool("write") && ctx.Bool("write-changes") {
 		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
 	}
-	book, download, filling, err := processSheet(c, ctx, 1, (*gradebook.Sheet).FillWith)
+	book, download, filling, err := processSheet(c, ctx, 1, (*gradebook.Sheet).Fill)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func fill(c *console.Console, ctx *cli.Context) error {
 	case !writes:
 		fmt.Fprintf(c.Stderr, "Nothing is written yet; %s writes the file to upload.\n", writeFlag(filling))
 	default:
-		adviseUpload(c, ctx, filling, report.NeedsAttention(book.Index(), report.SheetGaps{}))
+		adviseUpload(c, ctx, filling, attention.NeedsAttention(book.Index()))
 	}
 	return nil
 }
@@ -126,7 +126,7 @@ func writeFlag(filling gradebook.Filling) string {
 }
 
 // adviseUpload says what "grades fill" has written, and what to do next.
-func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Filling, open report.Attention) {
+func adviseUpload(c *console.Console, ctx *cli.Context, filling gradebook.Filling, open attention.Attention) {
 	if filling.Risks != nil {
 		remedy := "Fill a fresh download, and upload it at once"
 		if filling.AllowsOnlyChanges {
@@ -168,7 +168,7 @@ func defaultFilledName(ctx *cli.Context) string {
 
 // writeFilled atomically writes the filled sheet or, if there is nothing to write, removes the outdated one. It touches an
 // existing file only if "grades fill" wrote that file from the same output folder, and nobody has edited it since.
-func writeFilled(c *console.Console, ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) error {
+func writeFilled(c *console.Console, ctx *cli.Context, book class.Grades, filling gradebook.Filling) error {
 	name := filling.File
 	inputs := outfile.Inputs{ctx.String("sheet")}
 	if err := inputs.Check(name); err != nil {
@@ -184,7 +184,7 @@ func writeFilled(c *console.Console, ctx *cli.Context, book class.Gradebook, fil
 	return inputs.Replace(name, filling.Text, osfile.PrivateMode(filepath.Dir(name)))
 }
 
-func removeOutdated(c *console.Console, inputs outfile.Inputs, book class.Gradebook, names []string) error {
+func removeOutdated(c *console.Console, inputs outfile.Inputs, book class.Grades, names []string) error {
 	for _, name := range names {
 		if _, err := os.Lstat(name); err != nil {
 			continue

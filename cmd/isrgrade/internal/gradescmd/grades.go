@@ -17,8 +17,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/suggest"
@@ -122,7 +122,7 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	case book.HasWritten(file) && !book.HasFilled(download):
 		fmt.Fprintf(c.Stderr, "note: %s is the same as a file that grades fill wrote; only a fresh download shows what the platform has\n", textfmt.Visible(file))
 	}
-	if agrees && book.Folder() != "" && len(report.NeedsAttention(book.Index(), report.SheetGaps{})) > 0 {
+	if agrees && book.Folder() != "" && len(attention.NeedsAttention(book.Index())) > 0 {
 		fmt.Fprintf(c.Stderr, "note: some entries still need your attention; to list them, run: %s\n",
 			suggest.Command("decide %s", textfmt.Visible(book.Folder())))
 	}
@@ -134,20 +134,20 @@ func verify(c *console.Console, ctx *cli.Context) error {
 
 const maxSheetSize = 64 * inputfile.MiB
 
-// A sheetProcess is the method of [gradebook.Sheet] that a subcommand of "grades" applies to a grade sheet: FillWith or
+// A sheetProcess is the method of [gradebook.Sheet] that a subcommand of "grades" applies to a grade sheet: Fill or
 // Verify.
 type sheetProcess func(*gradebook.Sheet, []result.Result, gradebook.Options) (gradebook.Filling, error)
 
 // processSheet reads the results and the sheet that the flags name, and applies process to them.
 func processSheet(
 	c *console.Console, ctx *cli.Context, maxArgs int, process sheetProcess,
-) (book class.Gradebook, download []byte, filling gradebook.Filling, err error) {
+) (book class.Grades, download []byte, filling gradebook.Filling, err error) {
 	file := ctx.String("sheet")
 	if ctx.String("results") == "" || file == "" || ctx.NArg() > maxArgs {
 		return book, nil, filling, usage.Errorf("give the results and the sheet, as in: %s",
 			suggest.Example("grades %s --results graded --sheet grades.csv", ctx.Command.Name))
 	}
-	if book, err = setup.ReadGradebook(ctx.String("results")); errors.As(err, new(*class.ReportsError)) {
+	if book, err = setup.ReadGrades(ctx.String("results")); errors.As(err, new(*class.ReportsError)) {
 		return book, nil, filling, err
 	} else if err != nil {
 		return book, nil, filling, usage.Errorf("--results: %w", err)
@@ -182,7 +182,7 @@ func processSheet(
 
 // findUnseen looks for work that the last batch did not see. If that fails, it refuses only to give zeros
 // and to verify, because the other scores are those of the results either way.
-func findUnseen(c *console.Console, ctx *cli.Context, book *class.Gradebook) error {
+func findUnseen(c *console.Console, ctx *cli.Context, book *class.Grades) error {
 	defer c.DelayExit()() // an archive is unpacked into a temporary folder
 	own := []string{ctx.String("sheet")}
 	// The folders of old releases have no settings, and neither has a results file that was copied elsewhere.
@@ -206,7 +206,7 @@ func noteIfNotStored(c *console.Console, err error) {
 	}
 }
 
-func sameSheet(ctx *cli.Context, book class.Gradebook, filling gradebook.Filling) display.SheetCommand {
+func sameSheet(ctx *cli.Context, book class.Grades, filling gradebook.Filling) display.SheetCommand {
 	return func(name string, flags ...string) string {
 		lacksZero := slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.LacksZero })
 		if name == "fill" && (lacksZero || ctx.Bool("zero-missing")) {

@@ -101,9 +101,6 @@ func WithFlags(markdown []byte, flags []string) []byte {
 
 // HTML converts the result of [Markdown] to a page that needs no other file.
 func HTML(markdown []byte) ([]byte, error) {
-	style, err := report.Style()
-	if err != nil {
-		return nil, err
-	}
+	style := report.Style()
 	return site.SinglePage(markdown, style)
 }

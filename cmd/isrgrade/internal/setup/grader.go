@@ -18,10 +18,10 @@ import (
 )
 
 // ClassSettings returns the settings and the suite for other people's submissions. The commands "batch", "autograde"
-// and "check --config" all call it, so that they give the same score. The entries only choose the default dialect.
-func ClassSettings(ctx context.Context, cfg config.Config, entries []class.Entry) (config.Settings, error) {
+// and "check --config" all call it, so that they give the same score. The submissions only choose the default dialect.
+func ClassSettings(ctx context.Context, cfg config.Config, submissions []class.Submission) (config.Settings, error) {
 	cfg.DefaultDialect = reference.Handout
-	if cfg.Dialect == "" && class.MostlyCourse(entries) {
+	if cfg.Dialect == "" && class.MostlyCourse(submissions) {
 		cfg.DefaultDialect = dialect.Course
 	}
 	return cfg.Settings(ctx)

@@ -96,18 +96,18 @@ func SettingsToStore(cfg config.Config, flags []string) ([]byte, error) {
 	return json.Marshal(storedSettings{Track: cfg.Track, Config: text, Flags: append([]string{}, flags...)})
 }
 
-// ReadGradebook reads the results from path, which is an output folder or the results.json in it. It first rewrites the
+// ReadGrades reads the results from path, which is an output folder or the results.json in it. It first rewrites the
 // reports if a decide command was interrupted there. It also checks whether the settings file has changed since the last
 // run.
-func ReadGradebook(path string) (class.Gradebook, error) {
+func ReadGrades(path string) (class.Grades, error) {
 	out := path
 	if info, err := os.Stat(path); err == nil && !info.IsDir() {
 		out = filepath.Dir(path)
 	}
 	if err := class.Recover(out, config.FindTrack); err != nil {
-		return class.Gradebook{}, err
+		return class.Grades{}, err
 	}
-	book, err := class.ReadGradebook(path)
+	book, err := class.ReadGrades(path)
 	book.RecheckConfig(config.Recheck)
 	return book, err
 }

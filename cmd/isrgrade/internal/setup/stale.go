@@ -8,6 +8,8 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/internal/textfmt"
 )
 
@@ -29,7 +31,7 @@ func CheckSettingsApplied(out string) error {
 	})
 	if !isOld && (hasDefaults || read.IsGone) && near != "" && !slices.Contains(flags, "config") {
 		last.FollowMove(filepath.Dir(read.Path), filepath.Dir(near))
-		read = config.Recheck(class.ConfigFile{Path: near, Digest: read.Digest})
+		read = config.Recheck(manifest.ConfigFile{Path: near, Digest: read.Digest})
 	}
 	last.Overrides = memory.Overrides()
 	keys, err := editedKeys(read, last, flags)
@@ -38,7 +40,7 @@ func CheckSettingsApplied(out string) error {
 	}
 	if len(keys) > 0 {
 		const text = `%s has settings that the scores in %s do not have yet (%s); %s, or with --config "" to keep the scores`
-		return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), read.BatchAdvice())
+		return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), attention.BatchAdvice(read))
 	}
 	if folder := config.ChangedCases(out, stored, last); folder != "" && !isOld {
 		return usage.Errorf("the cases in %s have changed since %s was graded; run batch again", textfmt.Visible(folder), out)
@@ -48,7 +50,7 @@ func CheckSettingsApplied(out string) error {
 
 // editedKeys returns the keys on which a score depends, and that a file now sets differently from a run with the
 // named flags.
-func editedKeys(read class.ConfigFile, last config.Config, flags []string) ([]config.Key, error) {
+func editedKeys(read manifest.ConfigFile, last config.Config, flags []string) ([]config.Key, error) {
 	if !read.Changed {
 		return nil, nil
 	}

@@ -82,6 +82,3 @@ func WritePicture(w io.Writer, trace *cases.Trace, line int, expected, actual st
 	}
 	return nil
 }
-
-// Style returns the style sheet of the pages.
-func Style() string { return style }

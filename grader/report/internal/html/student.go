@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/cases/play"
 	"isrgrade/grader/internal/findings"
+	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/picture"
 	"isrgrade/grader/result"
@@ -20,7 +21,7 @@ import (
 // studentPage is the data for the template student.html. Control characters in its strings have already
 // been replaced by visible symbols.
 type studentPage struct {
-	Frame
+	webpage.Frame
 	result.Result
 
 	Exercise    string // the track's title; "" for an unknown track
@@ -89,7 +90,7 @@ type caseRow struct {
 	Measurements [3]string
 }
 
-func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPage {
+func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects) studentPage {
 	r := textfmt.MapStrings(raw, textfmt.VisibleLines)
 	page := studentPage{
 		Frame: frame, Result: r,
@@ -121,7 +122,7 @@ func newStudentPage(frame Frame, raw result.Result, tracks *Dialects) studentPag
 		}
 	}
 	for _, stage := range r.Stages {
-		page.StageBars = append(page.StageBars, stageBar{stage, Percent(wording.StageProgress(stage)), passedText(stage)})
+		page.StageBars = append(page.StageBars, stageBar{stage, webpage.Percent(wording.StageProgress(stage)), passedText(stage)})
 	}
 	if track, found := tracks.Tracks(r.Track); found {
 		page.Exercise = result.WithEdition(track.Title, r.Edition)
@@ -169,7 +170,7 @@ func measurements(c result.CaseResult) [3]string {
 	if isWithheld(c) {
 		return [3]string{"–", "–", "–"}
 	}
-	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), Megabytes(c.PeakRSSKB)}
+	return [3]string{strconv.FormatInt(c.WallMS, 10), strconv.FormatInt(c.CPUMS, 10), webpage.Megabytes(c.PeakRSSKB)}
 }
 
 func passedText(stage result.StageResult) string {
@@ -177,21 +178,6 @@ func passedText(stage result.StageResult) string {
 		return "not run"
 	}
 	return wording.WithNotRun(fmt.Sprintf("%d of %d", stage.Passed, stage.Cases), stage)
-}
-
-// Percent returns score as a percentage, rounded down, or 0 if maxScore is 0.
-func Percent(score, maxScore result.Points) int64 {
-	if maxScore == 0 {
-		return 0
-	}
-	return int64(score) * 100 / int64(maxScore)
-}
-
-// Megabytes formats KiB as MiB with one decimal.
-func Megabytes(kib int64) string {
-	const kibPerMiB = 1024
-	tenths := (kib*10 + kibPerMiB/2) / kibPerMiB
-	return strconv.FormatInt(tenths/10, 10) + "." + strconv.FormatInt(tenths%10, 10)
 }
 
 func facts(result result.Result) []fact {
@@ -217,7 +203,7 @@ func usageFacts(all []result.CaseResult) []fact {
 	}
 	return []fact{
 		{"Total CPU time", strconv.FormatInt(used.CPUMS, 10) + " ms" + scope},
-		{"Peak memory", Megabytes(used.PeakRSSKB) + " MiB" + scope},
+		{"Peak memory", webpage.Megabytes(used.PeakRSSKB) + " MiB" + scope},
 	}
 }
 

@@ -115,11 +115,3 @@ func outcomeOf(c result.CaseResult) string {
 func isLongTrace(r result.Result, c result.CaseResult) bool {
 	return r.Counterexample != nil && c.Line > 0 && len(c.Evidence.Trace) == 0
 }
-
-// allLocations writes all suspected source lines, without the findings that they belong to.
-func (p *printer) allLocations() {
-	for _, location := range wording.ShownLocations(p.result) {
-		p.source(wording.LocationNotes(p.result, location, "one mistake"))
-	}
-	p.paragraphs(wording.NonEmpty(wording.SearchNote(p.result, p.options.Verbose)))
-}

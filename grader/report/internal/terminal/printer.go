@@ -41,13 +41,11 @@ type TextOptions struct {
 // Part is one part of a report.
 type Part int
 
-// The parts of a report. A whole report consists of Stages, Findings and Summary, in this order. Lines is not part of it: it
-// lists only the suspected source lines, for a caller that wants nothing else.
+// The parts of a report. A whole report consists of Stages, Findings and Summary, in this order.
 const (
 	Stages Part = iota
 	Findings
 	Summary
-	Lines
 )
 
 // maxRows is the number of rows into which a report should fit, from its first finding to its end. A terminal of 24 rows
@@ -84,7 +82,7 @@ var details = [...]detail{
 // without it.
 func Write(w io.Writer, r result.Result, options TextOptions, parts ...Part) error {
 	p := newPrinter(r, options, maxRows)
-	writers := map[Part]func(){Stages: p.header, Findings: p.body, Summary: p.summary, Lines: p.allLocations}
+	writers := map[Part]func(){Stages: p.header, Findings: p.body, Summary: p.summary}
 	for _, part := range parts {
 		writers[part]()
 	}

@@ -1,12 +1,13 @@
-package report
+package classpage
 
 import (
 	"cmp"
 	"maps"
 	"slices"
 
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/internal/wording"
-	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
 )
 
@@ -35,14 +36,14 @@ func (g groupsByKey) add(key, id, title string, submission int, certain bool) {
 	}
 }
 
-func verdictText(s Summary) string {
+func verdictText(s attention.Summary) string {
 	if s.IsAbsent() {
 		return wording.NoSubmission
 	}
 	return wording.VerdictText(s.Verdict)
 }
 
-func byVerdict(class []Summary) []group {
+func byVerdict(class []attention.Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		groups.add(verdictText(submission), string(submission.Verdict), verdictText(submission), i, true)
@@ -52,7 +53,7 @@ func byVerdict(class []Summary) []group {
 
 // byTopic groups the submissions by the topics of their faults, and for each topic by the faults themselves. A
 // submission can be in several groups, but counts once in each.
-func byTopic(class []Summary, topicOf func(id, stage string) string) (topics []group, faults map[string]groupsByKey) {
+func byTopic(class []attention.Summary, topicOf func(id, stage string) string) (topics []group, faults map[string]groupsByKey) {
 	groups, faults := groupsByKey{}, map[string]groupsByKey{}
 	for i, submission := range class {
 		for _, fault := range faultsOf(submission) {
@@ -74,7 +75,7 @@ func byTopic(class []Summary, topicOf func(id, stage string) string) (topics []g
 
 // unexplainedClusters returns the groups of two or more submissions that print the same wrong output and
 // whose failures the diagnosis could not explain.
-func unexplainedClusters(class []Summary) []group {
+func unexplainedClusters(class []attention.Summary) []group {
 	groups := groupsByKey{}
 	for i, submission := range class {
 		if submission.Verdict != result.Accepted && submission.Fingerprint != "" && !isExplained(submission) {
@@ -126,7 +127,7 @@ func levelOf(score, maxScore result.Points) int {
 }
 
 // stageDistributions returns one stageDistribution per stage, in order of first appearance.
-func stageDistributions(class []Summary) []stageDistribution {
+func stageDistributions(class []attention.Summary) []stageDistribution {
 	var all []stageDistribution
 	indexOf := map[string]int{}
 	for _, submission := range class {
@@ -150,11 +151,11 @@ const (
 )
 
 // scoreBins counts the submissions in each bin of the histogram of total scores.
-func scoreBins(class []Summary) [numBins]int {
+func scoreBins(class []attention.Summary) [numBins]int {
 	var bins [numBins]int
 	for _, submission := range class {
 		// The score is capped, because the instructor may have set one above the maximum.
-		bins[html.Percent(min(submission.Score, submission.MaxScore), submission.MaxScore)/binPercent]++
+		bins[webpage.Percent(min(submission.Score, submission.MaxScore), submission.MaxScore)/binPercent]++
 	}
 	return bins
 }
@@ -162,6 +163,25 @@ func scoreBins(class []Summary) [numBins]int {
 // isExplained reports whether the diagnosis accounts for a submission's failures, either with a behavior (a
 // fault that it can describe but not name) or with a mistake that it calls "certain". A known score without
 // a fault of output counts too.
-func isExplained(s Summary) bool {
-	return len(s.Behavior) > 0 || s.IfFixed != "" || slices.ContainsFunc(s.Mistakes, func(m ClaimedMistake) bool { return m.Certain })
+func isExplained(s attention.Summary) bool {
+	return len(s.Behavior) > 0 || s.IfFixed != "" || slices.ContainsFunc(s.Mistakes, func(m attention.ClaimedMistake) bool { return m.Certain })
+}
+
+// faultsOf also serves a summary that does not come from [attention.Summarize].
+func faultsOf(s attention.Summary) []attention.ClaimedMistake {
+	if s.Faults == nil {
+		return s.Mistakes
+	}
+	return s.Faults
+}
+
+// Median returns the middle value, or the mean of the middle two rounded up, or 0 for no
+// values.
+func Median[T ~int64](values []T) T {
+	if len(values) == 0 {
+		return 0
+	}
+	sorted := slices.Sorted(slices.Values(values))
+	low, high := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
+	return low + (high-low+1)/2
 }

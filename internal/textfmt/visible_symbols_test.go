@@ -1,4 +1,4 @@
-package report_test
+package textfmt_test
 
 import (
 	"strings"
@@ -6,9 +6,9 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"isrgrade/grader/report"
-
 	"pgregory.net/rapid"
+
+	"isrgrade/internal/textfmt"
 )
 
 func TestVisibleReplacesInvisibleCharacters(t *testing.T) {
@@ -30,14 +30,14 @@ func TestVisibleReplacesInvisibleCharacters(t *testing.T) {
 		{"not UTF-8", "caf\xe9", `caf\xe9`},
 		{"a real replacement character is text", "\ufffd", "\ufffd"},
 	} {
-		if got := report.Visible(row.text); got != row.want {
+		if got := textfmt.Visible(row.text); got != row.want {
 			t.Errorf("%s: Visible(%q) = %q, want %q", row.why, row.text, got, row.want)
 		}
 	}
 }
 
 func TestVisibleLinesKeepsLineEndsOnly(t *testing.T) {
-	if got := report.VisibleLines("a\r\n\tb\n"); got != "a␍\n␉b\n" {
+	if got := textfmt.VisibleLines("a\r\n\tb\n"); got != "a␍\n␉b\n" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -53,7 +53,7 @@ func TestVisibleBlanksMarksStraySpaces(t *testing.T) {
 		"":         "",
 		"t=1 \xff": `t=1 \xff`,
 	} {
-		if got := report.VisibleBlanks(text); got != want {
+		if got := textfmt.VisibleBlanks(text); got != want {
 			t.Errorf("VisibleBlanks(%q) = %q, want %q", text, got, want)
 		}
 	}
@@ -72,11 +72,11 @@ func FuzzVisible(f *testing.F) {
 }
 
 func checkVisible(t interface{ Errorf(string, ...any) }, text string) {
-	got := report.Visible(text)
+	got := textfmt.Visible(text)
 	if !utf8.ValidString(got) || strings.IndexFunc(got, isInvisible) >= 0 {
 		t.Errorf("Visible(%q) = %q", text, got)
 	}
-	if again := report.Visible(got); again != got {
+	if again := textfmt.Visible(got); again != got {
 		t.Errorf("Visible(%q) = %q", got, again)
 	}
 }

@@ -1,24 +1,25 @@
-package report
+package classpage
 
 import (
 	"reflect"
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/result"
 )
 
 // wrongSummary returns the summary of a wrong submission with the given fingerprint.
-func wrongSummary(fingerprint string, mistakes ...ClaimedMistake) Summary {
-	return Summary{Verdict: result.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
+func wrongSummary(fingerprint string, mistakes ...attention.ClaimedMistake) attention.Summary {
+	return attention.Summary{Verdict: result.WrongAnswer, Fingerprint: fingerprint, Mistakes: mistakes, MaxScore: 10000}
 }
 
 func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
-	certain, likely := ClaimedMistake{ID: "m", Certain: true}, ClaimedMistake{ID: "m"}
-	accepted := Summary{Verdict: result.Accepted, Fingerprint: "ok"}
-	broken := Summary{Verdict: result.CompileFailed}
-	clusters := unexplainedClusters([]Summary{
+	certain, likely := attention.ClaimedMistake{ID: "m", Certain: true}, attention.ClaimedMistake{ID: "m"}
+	accepted := attention.Summary{Verdict: result.Accepted, Fingerprint: "ok"}
+	broken := attention.Summary{Verdict: result.CompileFailed}
+	clusters := unexplainedClusters([]attention.Summary{
 		wrongSummary("a"), wrongSummary("b"), wrongSummary("a", likely), wrongSummary("c", certain), wrongSummary("c", certain),
 		accepted, accepted, broken, broken, wrongSummary("d"), wrongSummary("d"), wrongSummary("d"),
 	})
@@ -31,9 +32,9 @@ func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
 }
 
 func TestClassSortsMistakesByFrequency(t *testing.T) {
-	rare, common := ClaimedMistake{ID: "rare", Certain: true}, ClaimedMistake{ID: "common", Certain: true}
-	maybe := ClaimedMistake{ID: "common"}
-	class := []Summary{wrongSummary("", rare, common), wrongSummary("", maybe), wrongSummary("")}
+	rare, common := attention.ClaimedMistake{ID: "rare", Certain: true}, attention.ClaimedMistake{ID: "common", Certain: true}
+	maybe := attention.ClaimedMistake{ID: "common"}
+	class := []attention.Summary{wrongSummary("", rare, common), wrongSummary("", maybe), wrongSummary("")}
 	topics, faults := byTopic(class, func(_, _ string) string { return "Join" })
 	if len(topics) != 1 || topics[0].total() != 2 {
 		t.Errorf("two students have a fault of the topic, but got %+v", topics)
@@ -59,32 +60,32 @@ func TestClassLevelsOfPoints(t *testing.T) {
 }
 
 func TestClassBinsCountEveryoneOnce(t *testing.T) {
-	class := []Summary{{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000}, {Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {}}
+	class := []attention.Summary{{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000}, {Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {}}
 	if got := scoreBins(class); got != [11]int{0: 3, 1: 1, 9: 1, 10: 1} {
 		t.Errorf("got %v", got)
 	}
 }
 
 func TestClassOutliersAreJudgedByTheirLanguage(t *testing.T) {
-	var class []Summary
+	var class []attention.Summary
 	for _, ms := range []int64{10, 11, 12, 13, 14, 900} {
-		class = append(class, Summary{Language: "C", CPUMS: ms, PeakRSSKB: 1})
+		class = append(class, attention.Summary{Language: "C", CPUMS: ms, PeakRSSKB: 1})
 	}
 	for _, ms := range []int64{800, 900, 1000, 900, 800} {
-		class = append(class, Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
+		class = append(class, attention.Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
 	}
-	class = append(class, Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1}) // alone: nothing to compare with
-	class = append(class, Summary{Language: "C"})                              // did not run
-	got := outliers(class, func(s Summary) int64 { return s.CPUMS })
+	class = append(class, attention.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1}) // alone: nothing to compare with
+	class = append(class, attention.Summary{Language: "C"})                              // did not run
+	got := outliers(class, func(s attention.Summary) int64 { return s.CPUMS })
 	if len(got) != 1 || got[0].Index != 5 || got[0].Median != 13 {
 		t.Errorf("only the C program of 900 ms is far from the median 12.5, rounded up; got %+v", got)
 	}
 }
 
 func TestUniformClassHasNoOutliers(t *testing.T) {
-	class := slices.Repeat([]Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
-	class = append(class, Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
-	if got := outliers(class, func(s Summary) int64 { return s.CPUMS }); len(got) != 0 {
+	class := slices.Repeat([]attention.Summary{{Language: "C", CPUMS: 10, PeakRSSKB: 1}}, 9)
+	class = append(class, attention.Summary{Language: "C", CPUMS: 20, PeakRSSKB: 1})
+	if got := outliers(class, func(s attention.Summary) int64 { return s.CPUMS }); len(got) != 0 {
 		t.Errorf("twice the median is not far more; got %+v", got)
 	}
 }
@@ -101,7 +102,7 @@ func TestMedianIsTheMiddleOrTheMeanOfTwo(t *testing.T) {
 }
 
 func TestClassFindsDuplicates(t *testing.T) {
-	got := findDuplicates([]Summary{
+	got := findDuplicates([]attention.Summary{
 		{SHA256: "a", SourceSHA256: "s"}, {SHA256: "b", SourceSHA256: "s"}, {SHA256: "c", SourceSHA256: "u"}, {SHA256: "c", SourceSHA256: "u"},
 		{SHA256: "a", SourceSHA256: "s"}, {}, {}, {SHA256: "d", SourceSHA256: "v"}, {SHA256: "e"}, {SHA256: "f"},
 	})

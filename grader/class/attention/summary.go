@@ -1,10 +1,9 @@
-package report
+package attention
 
 import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/class/attention"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -19,12 +18,12 @@ func Summarize(r result.Result) Summary {
 		Verdict: r.Verdict, Score: r.Score, MaxScore: r.MaxScore,
 		Fingerprint: r.Fingerprint, SHA256: r.SHA256, SourceSHA256: r.SourceSHA256,
 		Late: r.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
-		HiddenCases: r.HiddenCases, HiddenGap: attention.HiddenGap(r), EditedCases: wording.EditedCasesText(r),
+		HiddenCases: r.HiddenCases, HiddenGap: HiddenGap(r), EditedCases: wording.EditedCasesText(r),
 		Confinement: r.Confinement, Note: findings.Note(r),
 		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
 		OtherTrack: r.ForOtherTrack(), HasOtherSettings: r.FolderSettings != nil && r.FolderSettings.Differs != nil,
 		Behavior: r.Behavior, Cause: causeOfZero(r, shown), GradedFile: r.GradedFile, Doubts: r.Doubts,
-		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Reviewed: r.Reviewed, Starter: r.Starter,
+		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Starter: r.Starter,
 	}
 	summary.UnscoredHidden = wording.UnscoredHidden(r)
 	summary.Faults = tagsOf(r, shown)
@@ -101,23 +100,4 @@ func tagsOf(r result.Result, shown []findings.Finding) []ClaimedMistake {
 		}
 	}
 	return faults
-}
-
-// faultsOf also serves a summary that does not come from [Summarize].
-func faultsOf(s Summary) []ClaimedMistake {
-	if s.Faults == nil {
-		return s.Mistakes
-	}
-	return s.Faults
-}
-
-// Median returns the middle value, or the mean of the middle two rounded up, or 0 for no
-// values.
-func Median[T ~int64](values []T) T {
-	if len(values) == 0 {
-		return 0
-	}
-	sorted := slices.Sorted(slices.Values(values))
-	low, high := sorted[(len(sorted)-1)/2], sorted[len(sorted)/2]
-	return low + (high-low+1)/2
 }

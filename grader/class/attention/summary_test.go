@@ -1,10 +1,9 @@
-package report
+package attention
 
 import (
 	"strings"
 	"testing"
 
-	"github.com/goccy/go-yaml"
 	"pgregory.net/rapid"
 
 	"isrgrade/grader/result"
@@ -12,7 +11,7 @@ import (
 )
 
 func attentionOf(r result.Result) Attention {
-	return NeedsAttention(Index{Summaries: []Summary{Summarize(r)}}, SheetGaps{})
+	return NeedsAttention(Index{Summaries: []Summary{Summarize(r)}})
 }
 
 func TestEachZeroIsListedWithItsCause(t *testing.T) {
@@ -50,23 +49,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	}
 }
 
-func TestWithResultsAlonePointsSettleAnEntryButADeductionDoesNot(t *testing.T) {
-	result := result.Result{
-		Submission: result.Submission{ID: "7"},
-		Grade: result.Grade{
-			Verdict: result.WrongAnswer, GradedScore: new(result.Points), Doubts: []result.Doubt{{Text: "which?"}},
-		},
-	}
-	if got := attentionOf(result); len(got) != 2 {
-		t.Errorf("after a deduction the list is %+v; want the zero and the doubt", got)
-	}
-	result.PointsSet = true
-	if got := attentionOf(result); len(got) != 0 {
-		t.Errorf("after points the list is %+v; want nothing", got)
-	}
-}
-
-func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
+func TestAnEntryIsSafeToPrint(t *testing.T) {
 	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		id := text.Draw(t, "id")
@@ -74,11 +57,7 @@ func TestAnOverrideLineReadsBackAndIsSafeToPrint(t *testing.T) {
 			Submission: result.Submission{ID: id},
 			Grade:      result.Grade{Score: 1, MaxScore: 1, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}}},
 		})[0].Entries[0]
-		var got struct{ Overrides map[string]map[string]string }
-		if err := yaml.Unmarshal([]byte("overrides:\n  "+entry.Override+"\n"), &got); err != nil || got.Overrides[id]["reviewed"] != "true" {
-			t.Fatalf("%q reads as %q (%v)", entry.Override, got.Overrides, err)
-		}
-		if all := entry.Override + entry.Text + entry.Command(id); all != textfmt.Visible(all) {
+		if all := entry.Text + entry.Command(id); all != textfmt.Visible(all) {
 			t.Fatalf("%q is not safe to print", all)
 		}
 	})

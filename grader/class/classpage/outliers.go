@@ -1,8 +1,10 @@
-package report
+package classpage
 
 import (
 	"cmp"
 	"slices"
+
+	"isrgrade/grader/class/attention"
 )
 
 // outlier is a submission that uses far more time or memory than others in its language.
@@ -21,7 +23,7 @@ const (
 // that one submission used. A submission is compared with the others in its language, and must exceed both
 // Tukey's outer fence (see [outerFence]) and twice the median. The fence alone would flag tiny differences when
 // all submissions use about the same amount.
-func outliers(class []Summary, use func(Summary) int64) []outlier {
+func outliers(class []attention.Summary, use func(attention.Summary) int64) []outlier {
 	var found []outlier
 	for _, members := range byLanguage(class) {
 		if len(members) < minSampleSize {
@@ -45,7 +47,7 @@ func outliers(class []Summary, use func(Summary) int64) []outlier {
 }
 
 // byLanguage returns the indexes of the submissions that were run, grouped by programming language.
-func byLanguage(class []Summary) map[string][]int {
+func byLanguage(class []attention.Summary) map[string][]int {
 	members := map[string][]int{}
 	for i, submission := range class {
 		if submission.PeakRSSKB > 0 { // a submission that never ran has no peak memory

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/class/folder"
 )
 
 func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
@@ -20,8 +22,8 @@ func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
 	if _, err := Run(ctx, plan); !errors.As(err, &interrupted) {
 		t.Fatalf("the error is %v; want an interruption", err)
 	}
-	for _, path := range []string{plan.Out, filepath.Join(plan.Out, JSONFile)} {
-		if _, err := ReadGradebook(path); err == nil || !strings.Contains(err.Error(), "unfinished") {
+	for _, path := range []string{plan.Out, filepath.Join(plan.Out, folder.JSONFile)} {
+		if _, err := ReadGrades(path); err == nil || !strings.Contains(err.Error(), "unfinished") {
 			t.Errorf("%s: the error is %v; want an unfinished run", path, err)
 		}
 	}
@@ -29,7 +31,7 @@ func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
 		t.Errorf("Merge returned %v; want an error about an unfinished run", err)
 	}
 	s.run()
-	if book, err := ReadGradebook(plan.Out); err != nil || len(book.Results) != 2 {
+	if book, err := ReadGrades(plan.Out); err != nil || len(book.Results) != 2 {
 		t.Errorf("after a whole run there are %d results (%v); want 2", len(book.Results), err)
 	}
 }

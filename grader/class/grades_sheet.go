@@ -8,15 +8,16 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/report"
-	"isrgrade/grader/result"
 )
 
 // This file connects the results of a class to the grade sheets of a learning platform.
 
 // SheetOptions completes the options for filling or verifying a grade sheet with what the output folder knows: which students
 // have no result, what earlier sheets have shown, and how to look up a student by name.
-func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
+func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
 	options.Unseen = b.unseen
 	options.NoProgram = slices.Concat(b.typedNow, options.NoProgram)
@@ -31,8 +32,8 @@ func (b Gradebook) SheetOptions(options gradebook.Options) gradebook.Options {
 }
 
 // conclude returns the conclusion about each student, by id, given the rows of a new sheet.
-func (b Gradebook) conclude(sheet []report.SheetRow) map[string]report.Conclusion {
-	index, all := b.Index(), map[string]report.Conclusion{}
+func (b Grades) conclude(sheet []uploaded.Row) map[string]attention.Conclusion {
+	index, all := b.Index(), map[string]attention.Conclusion{}
 	index.Notices.Sheets.Rows = b.facts.Rows.With(sheet)
 	for _, r := range attention.Records(index) {
 		all[r.ID] = attention.Conclude(*r)
@@ -41,22 +42,22 @@ func (b Gradebook) conclude(sheet []report.SheetRow) map[string]report.Conclusio
 }
 
 // RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
-// the students, but not the filled grades, since nobody will upload them. Like [Gradebook.RememberFilled] and
-// [Gradebook.RememberVerified], it also rewrites the reports, and it updates b even if writing to the folder fails.
-func (b *Gradebook) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
+// the students, but not the filled grades, since nobody will upload them. Like [Grades.RememberFilled] and
+// [Grades.RememberVerified], it also rewrites the reports, and it updates b even if writing to the folder fails.
+func (b *Grades) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
 	return b.remember(previewedSheet(filling), tracks)
 }
 
 // RememberFilled stores in the output folder that a grade sheet was filled and written to a file. The argument download is the
 // sheet's content before filling. From then on, the reports list every student whose final score differs from the grade in
 // that file.
-func (b *Gradebook) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
+func (b *Grades) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
 	return b.remember(filledSheet(download, filling), tracks)
 }
 
 // RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
 // and checked with [gradebook.Sheet.Verify].
-func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
+func (b *Grades) RememberVerified(verified gradebook.Filling, tracks report.Tracks) error {
 	// Once the scores are on the platform, the notice that new settings have changed them has served its purpose.
 	if !slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return !d.NoRow }) {
 		b.Notices.Rescored = nil
@@ -64,7 +65,7 @@ func (b *Gradebook) RememberVerified(verified gradebook.Filling, tracks report.T
 	return b.remember(verifiedSheet(verified), tracks)
 }
 
-func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
+func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	scores := b.Index().Scores()
 	b.facts.Observe(sheet, scores)
 	b.Notices.Sheets = b.facts.Sheets
@@ -84,25 +85,25 @@ func (b *Gradebook) remember(sheet decision.Sheet, tracks report.Tracks) error {
 }
 
 // HasFilled reports whether a downloaded grade sheet with exactly this content was filled and written to a file before.
-func (b Gradebook) HasFilled(download []byte) bool {
+func (b Grades) HasFilled(download []byte) bool {
 	return slices.Contains(b.facts.Downloads, sheetDigest(download))
 }
 
 // HasWritten reports whether a file has the same content as a grade sheet that was filled in from this output folder. The
 // folder stores the digests of those sheets.
-func (b Gradebook) HasWritten(file string) bool {
+func (b Grades) HasWritten(file string) bool {
 	text, err := folder.ReadRegularFile(file)
 	return err == nil && slices.Contains(b.facts.Outputs, sheetDigest(text))
 }
 
 // IsFilledFile reports whether the file that was verified is one that "grades fill" wrote from this output folder, rather than
 // a new download from the platform. Such a file does not show which grades the platform has.
-func (b Gradebook) IsFilledFile(file string, verified gradebook.Filling) bool {
+func (b Grades) IsFilledFile(file string, verified gradebook.Filling) bool {
 	return isFilledOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
 }
 
 // AbsentIDs returns a function that looks up a student who is in a grade sheet but has no submission. The function returns
 // the id that the output folder uses for that student.
-func (b Gradebook) AbsentIDs() func(result.Result) string {
-	return absentIDFunc(b.run.Entries, toStored(Recall(b.out).storedRoster().missingEntries(b.run.Roster)))
+func (b Grades) AbsentIDs() func(students.Student) string {
+	return absentIDFunc(b.run.Submissions, toStored(Recall(b.out).storedRoster().missingSubmissions(b.run.Roster)))
 }

@@ -1,4 +1,4 @@
-package report
+package attention
 
 import (
 	"testing"
@@ -15,7 +15,7 @@ func TestAFlakyProgramNeedsAttention(t *testing.T) {
 	flaky.Flaky = &result.Flaky{Case: "1-log/empty-log"}
 	class := Index{Summaries: []Summary{Summarize(steady), Summarize(flaky)}}
 	class.Summaries[0].ID, class.Summaries[1].ID = "steady", "flaky"
-	list := NeedsAttention(class, SheetGaps{})
+	list := NeedsAttention(class)
 	if len(list) != 1 || len(list[0].Entries) != 1 || list[0].Entries[0].ID != "flaky" {
 		t.Errorf("got %+v, want the flaky program alone", list)
 	}

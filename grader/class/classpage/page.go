@@ -1,34 +1,47 @@
-package report
+// Package classpage writes index.html, the self-contained page of a class: what needs attention, statistics, mistakes,
+// and a table of submissions. It reads no clock or file, and escapes all text that comes from a submission.
+package classpage
 
 import (
 	"cmp"
+	"embed"
+	"html/template"
 	"io"
 	"net/url"
 	"slices"
 	"strconv"
 	"strings"
+	"sync"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/internal/copies"
 	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/internal/wording"
-	"isrgrade/grader/report/internal/html"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
-// WriteIndex writes the self-contained page of a class: statistics, mistakes, and a table of
-// submissions. Only sorting and searching need JavaScript.
-func WriteIndex(w io.Writer, index Index) error {
-	return html.WritePage(w, html.IndexPageFile, func(frame html.Frame) any {
-		frame.Title = textfmt.Visible(index.Title)
-		return newIndexView(frame, index)
-	})
+//go:embed page/*.html
+var pageFiles embed.FS
+
+//go:embed page/index.js
+var script string
+
+var templates = sync.OnceValue(func() *template.Template {
+	return template.Must(webpage.Parts().ParseFS(pageFiles, "page/*.html"))
+})
+
+// Write writes the page of a class. Only sorting and searching need JavaScript.
+func Write(w io.Writer, index attention.Index) error {
+	frame := webpage.NewFrame(textfmt.Visible(index.Title), script)
+	return webpage.Write(w, templates(), "index.html", newIndexView(frame, index))
 }
 
 // indexView is the data for the template index.html. Control characters in its strings have already been
-// replaced by [Visible].
+// replaced by [textfmt.Visible].
 type indexView struct {
-	html.Frame
+	webpage.Frame
 	Exercise         string // the track's id; "" for an empty class
 	Edition          int
 	Count            int    // the number of submissions
@@ -84,7 +97,7 @@ type topicView struct {
 	Faults []countView
 }
 
-func topicViews(class []Summary, index Index, people []person) (views []topicView) {
+func topicViews(class []attention.Summary, index attention.Index, people []person) (views []topicView) {
 	topics, faults := byTopic(class, index.Topic)
 	for _, topic := range topics {
 		bars := countViews(byFrequency(faults[topic.Title]), people)
@@ -128,7 +141,7 @@ type stageCell struct {
 // next chunk when the user scrolls.
 const chunkRows = 200
 
-func newIndexView(frame html.Frame, index Index) indexView {
+func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	class := textfmt.MapStrings(index.Summaries, textfmt.Visible)
 	people := peopleOf(class, index)
 	view := indexView{
@@ -138,18 +151,18 @@ func newIndexView(frame html.Frame, index Index) indexView {
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   duplicatesViews(findDuplicates(class), people), Date: textfmt.Visible(index.Date),
 		Bins: binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
-		CPU: outlierViews(class, people, minExtraCPUMS, func(s Summary) int64 { return s.CPUMS },
+		CPU: outlierViews(class, people, minExtraCPUMS, func(s attention.Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
-		Memory: outlierViews(class, people, minExtraKiB, func(s Summary) int64 { return s.PeakRSSKB },
-			func(kib int64) string { return html.Megabytes(kib) + " MiB" }),
+		Memory: outlierViews(class, people, minExtraKiB, func(s attention.Summary) int64 { return s.PeakRSSKB },
+			func(kib int64) string { return webpage.Megabytes(kib) + " MiB" }),
 	}
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise, view.Edition = class[0].Track, index.Edition
 	}
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
-	attention := NeedsAttention(index, SheetGaps{}).ByStudent()
-	view.Attention, view.Overrides = concernViews(attention, people), overrideViews(class, people)
+	list := attention.NeedsAttention(index).ByStudent()
+	view.Attention, view.Overrides = concernViews(list, people), overrideViews(class, people)
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)
@@ -160,7 +173,7 @@ func newIndexView(frame html.Frame, index Index) indexView {
 	return view
 }
 
-func overrideViews(class []Summary, people []person) []overrideView {
+func overrideViews(class []attention.Summary, people []person) []overrideView {
 	var views []overrideView
 	for i, submission := range class {
 		if submission.GradedScore != nil {
@@ -171,8 +184,8 @@ func overrideViews(class []Summary, people []person) []overrideView {
 }
 
 // peopleOf returns the name, id and link of each submission. The argument class is a copy of index.Summaries whose strings
-// have been made safe to print by [Visible]. The links are computed from the unchanged summaries in index.
-func peopleOf(class []Summary, index Index) []person {
+// have been made safe to print by [textfmt.Visible]. The links are computed from the unchanged summaries in index.
+func peopleOf(class []attention.Summary, index attention.Index) []person {
 	people := make([]person, len(class))
 	uses := map[string]int{}
 	for i, submission := range class {
@@ -200,7 +213,7 @@ func href(path string) string {
 	return (&url.URL{Path: path}).String()
 }
 
-func totals(class []Summary) (median, highest result.Points, hiddenText string) {
+func totals(class []attention.Summary) (median, highest result.Points, hiddenText string) {
 	var hidden, unscored int
 	scores := make([]result.Points, len(class))
 	for i, submission := range class {
@@ -212,7 +225,7 @@ func totals(class []Summary) (median, highest result.Points, hiddenText string) 
 	return Median(scores), highest, wording.HiddenCount(hidden, unscored)
 }
 
-func confinements(class []Summary) []string {
+func confinements(class []attention.Summary) []string {
 	var levels []string
 	for _, submission := range class {
 		levels = append(levels, submission.Confinement)
@@ -257,7 +270,7 @@ const minExtraCPUMS = 250
 // minExtraKiB is the counterpart of minExtraCPUMS for peak memory. It is 0, because memory needs no margin for noise.
 const minExtraKiB = 0
 
-func outlierViews(class []Summary, people []person, minExtra int64, use func(Summary) int64, unit func(int64) string) []outlierView {
+func outlierViews(class []attention.Summary, people []person, minExtra int64, use func(attention.Summary) int64, unit func(int64) string) []outlierView {
 	var views []outlierView
 	for _, o := range outliers(class, use) {
 		if o.Used-o.Median < minExtra {
@@ -268,7 +281,7 @@ func outlierViews(class []Summary, people []person, minExtra int64, use func(Sum
 	return views
 }
 
-func rowViews(class []Summary, people []person, stages []distributionView) []rowView {
+func rowViews(class []attention.Summary, people []person, stages []distributionView) []rowView {
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
@@ -282,7 +295,7 @@ func rowViews(class []Summary, people []person, stages []distributionView) []row
 
 // adjustment returns the remark that the table shows below a score that the instructor has changed, such as "measured 80". It
 // returns "" for an unchanged score.
-func adjustment(s Summary) string {
+func adjustment(s attention.Summary) string {
 	switch {
 	case s.PointsSet && (s.IsAbsent() || s.Verdict == result.JudgeError): // there is no measured score to show
 		return "set by hand"
@@ -294,7 +307,7 @@ func adjustment(s Summary) string {
 	return ""
 }
 
-func stageCells(submission Summary, stages []distributionView) []stageCell {
+func stageCells(submission attention.Summary, stages []distributionView) []stageCell {
 	cells := make([]stageCell, len(stages))
 	for i, stage := range stages {
 		cells[i].Stage = stage.ID
@@ -312,7 +325,7 @@ type tag string
 
 func (t tag) IsPhrase() bool { return strings.Contains(string(t), " ") }
 
-func faultIDs(s Summary) []tag {
+func faultIDs(s attention.Summary) []tag {
 	var ids []tag
 	for _, mistake := range faultsOf(s) {
 		ids = append(ids, tag(wording.MistakeID(cmp.Or(mistake.ID, mistake.Title), mistake.Certain)))
@@ -323,6 +336,6 @@ func faultIDs(s Summary) []tag {
 	return ids
 }
 
-func findDuplicates(class []Summary) []copies.Group {
-	return copies.Find(class, func(s Summary) string { return s.SHA256 }, func(s Summary) string { return s.SourceSHA256 })
+func findDuplicates(class []attention.Summary) []copies.Group {
+	return copies.Find(class, func(s attention.Summary) string { return s.SHA256 }, func(s attention.Summary) string { return s.SourceSHA256 })
 }

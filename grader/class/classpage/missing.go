@@ -1,4 +1,4 @@
-package report
+package classpage
 
 import (
 	"slices"
@@ -14,7 +14,7 @@ type missingView struct {
 	Grade *result.Points // in the last sheet that was filled or verified; nil for none
 }
 
-func missingViews(index Index) (views []missingView) {
+func missingViews(index attention.Index) (views []missingView) {
 	for _, r := range attention.Records(index) {
 		isMissing := r.Missing != nil || r.GradeOnPlatform() != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
 		if r.Result == nil && isMissing {

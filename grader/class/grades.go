@@ -12,63 +12,62 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
-// Gradebook holds the results that a finished run wrote to its output folder.
-type Gradebook struct {
+// Grades holds the results that a finished run wrote to its output folder.
+type Grades struct {
 	Results    []result.Result
 	Roster     *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
 	OtherCases []string           // set if the results mix two sets of cases; see [Report.OtherCases]
-	// Ungraded are the submissions that have no result because the run graded only a part of the class. Only
-	// the fields that identify the student are set.
-	Ungraded []result.Result
+	// Ungraded are the submissions that have no result because the run graded only a part of the class.
+	Ungraded []students.Student
 	// EditedCSV is [Report.EditedCSV]. The methods that store something in the output folder set it.
 	EditedCSV string
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone    []result.Person
-	Notices report.Notices
+	Notices attention.Notices
 
 	out   string // the output folder; "" if the results file was copied elsewhere
 	run   manifest.Run
 	facts decision.Store
 
-	// [Gradebook.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
+	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
 	unseen   []gradebook.Unseen
 	typedNow []result.Person
 }
 
-// Index returns the summaries of the results and the notices about the class, in the form that [report.NeedsAttention] takes.
-func (b Gradebook) Index() report.Index {
-	index := report.Index{Roster: cmp.Or(b.run.Index(b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
+// Index returns the summaries of the results and the notices about the class, in the form that [attention.NeedsAttention] takes.
+func (b Grades) Index() attention.Index {
+	index := attention.Index{Roster: cmp.Or(attention.IndexOf(b.run, b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
 	for _, result := range b.Results {
-		index.Summaries = append(index.Summaries, report.Summarize(result))
+		index.Summaries = append(index.Summaries, attention.Summarize(result))
 	}
 	return index
 }
 
 // Folder returns the output folder, or "" if the results file was copied elsewhere.
-func (b Gradebook) Folder() string { return b.out }
+func (b Grades) Folder() string { return b.out }
 
 // RecheckConfig calls recheck to find out whether the configuration file has changed since the last run. If it has, the file
 // is added to the settings that b.Notices asks the instructor to check.
-func (b *Gradebook) RecheckConfig(recheck func(ConfigFile) ConfigFile) {
+func (b *Grades) RecheckConfig(recheck func(manifest.ConfigFile) manifest.ConfigFile) {
 	b.run.Config = recheck(b.run.Config)
-	b.Notices.Settings = b.run.SettingsToCheck()
+	b.Notices.Settings = attention.SettingsToCheck(b.run)
 }
 
 // BatchAdvice says how to make an edit of the configuration file count.
-func (b Gradebook) BatchAdvice() string { return b.run.Config.BatchAdvice() }
+func (b Grades) BatchAdvice() string { return attention.BatchAdvice(b.run.Config) }
 
 // Decisions returns the students who have a decision, each with a note that describes it.
-func (b Gradebook) Decisions() []result.Person {
+func (b Grades) Decisions() []result.Person {
 	var all []result.Person
 	for _, id := range decision.IDs(b.facts.Combined(b.run.Overrides)) {
 		all = append(all, b.run.Person(id, b.facts, b.facts.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
@@ -78,7 +77,7 @@ func (b Gradebook) Decisions() []result.Person {
 
 // History looks up a student by id, name or email address. It returns the student, and a line of text for each decision about
 // that student, the earliest first. Any error is an *UnknownIDError.
-func (b Gradebook) History(name string) (result.Person, []string, error) {
+func (b Grades) History(name string) (result.Person, []string, error) {
 	found, err := b.find(name)
 	if err != nil {
 		return result.Person{}, nil, err
@@ -89,8 +88,8 @@ func (b Gradebook) History(name string) (result.Person, []string, error) {
 }
 
 // find looks up a student by id, name or email address, in the same way as [RecordDecision].
-func (b Gradebook) find(name string) (students.Student, error) {
-	plan := Plan{Entries: fromStored(b.run.Entries), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
+func (b Grades) find(name string) (students.Student, error) {
+	plan := Plan{Submissions: fromStored(b.run.Submissions), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
 	found, err := findStudents([]string{name}, b.run, b.facts, plan)
 	if err != nil {
 		return students.Student{}, err
@@ -100,94 +99,79 @@ func (b Gradebook) find(name string) (students.Student, error) {
 
 // HandedInNoProgram returns the students who handed in something, but no program, such as those who only typed text. They are
 // the students in Roster.Missing who have a note; those without a note handed in nothing at all.
-func (b Gradebook) HandedInNoProgram() []result.Person {
+func (b Grades) HandedInNoProgram() []result.Person {
 	if b.Roster == nil {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(p result.Person) bool { return p.Note == "" })
 }
 
-// ReadGradebook reads an output folder, or the JSONFile in it. It refuses a folder whose last run
+// ReadGrades reads an output folder, or the JSONFile in it. It refuses a folder whose last run
 // is unfinished, since its reports may have outdated scores.
-func ReadGradebook(path string) (Gradebook, error) {
+func ReadGrades(path string) (Grades, error) {
 	if info, err := os.Stat(path); err == nil && info.IsDir() {
-		path = filepath.Join(path, JSONFile)
+		path = filepath.Join(path, folder.JSONFile)
 	}
 	out := folder.Folder(filepath.Dir(path))
 	// Without the lock, another command could change the folder between the files that are read here.
 	if lock, err := out.LockShared(); err == nil {
 		defer lock.Close()
-	} else if errors.As(err, new(*BusyError)) && !out.Has(folder.Unfinished) {
-		return Gradebook{}, err
+	} else if errors.As(err, new(*folder.BusyError)) && !out.Has(folder.Unfinished) {
+		return Grades{}, err
 	}
-	run, manifestErr := out.Manifest() // the manifest is missing if the results file was copied elsewhere
+	state, stateErr := readState(string(out))
+	run := state.Run
+	hasRun := run.Schema != "" // there is none if the results file was copied elsewhere
 	book, err := readReports(path, run)
-	notWrittenYet := manifestErr == nil && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == JSONFile
+	notWrittenYet := hasRun && errors.Is(err, fs.ErrNotExist) && filepath.Base(path) == folder.JSONFile
 	switch {
-	case errors.As(manifestErr, new(*NewerError)):
-		return Gradebook{}, manifestErr
+	case errors.As(stateErr, new(*folder.NewerError)):
+		return Grades{}, stateErr
 	case out.Has(folder.Unfinished) || notWrittenYet:
-		return Gradebook{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
+		return Grades{}, fmt.Errorf("the last run in %s is unfinished; run the same batch or merge command again, and let it finish", out)
 	case out.Has(folder.Deciding):
-		return Gradebook{}, fmt.Errorf("a decision in %s is not in the reports yet; run isrgrade decide with only that folder", out)
-	case err != nil || manifestErr != nil:
+		return Grades{}, fmt.Errorf("a decision in %s is not in the reports yet; run isrgrade decide with only that folder", out)
+	case err != nil || !hasRun:
 		return book, err
 	}
 	book.out, book.run, book.OtherCases = string(out), run, pages.LastRecord(out).Summary.OtherCases
-	book.facts, err = storedFacts(book.out, run)
-	book.Notices = run.Index(book.facts, nil).Notices
+	book.facts = state.Facts
+	book.Notices = attention.IndexOf(run, book.facts, nil).Notices
 	book.Notices.Decisions = run.Decisions(book.facts)
-	return book, err
+	return book, stateErr
 }
 
 // readReports reads the results file (JSONFile) at path. From the description of the run that wrote the file, it adds the
 // submissions that have no result, and those that have left the class's folder.
-func readReports(path string, run manifest.Run) (Gradebook, error) {
+func readReports(path string, run manifest.Run) (Grades, error) {
 	file, err := os.Open(path)
 	if err != nil {
-		return Gradebook{}, err
+		return Grades{}, err
 	}
 	defer file.Close()
 	book, err := readResultsFile(file)
 	if err != nil {
-		return Gradebook{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
+		return Grades{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
 	}
 	graded := map[string]bool{}
 	for _, result := range book.Results {
 		graded[result.ID] = true
 	}
-	for _, entry := range run.Entries {
-		if !graded[entry.ID] {
-			book.Ungraded = append(book.Ungraded, entryOf(entry).withIdentity(result.Result{}))
+	for _, student := range run.Submissions {
+		if !graded[student.ID] {
+			book.Ungraded = append(book.Ungraded, student)
 		}
 	}
-	for _, entry := range run.Gone {
-		book.Gone = append(book.Gone, result.Person{ID: entry.ID, Name: entry.Name, Note: "graded earlier, but no longer in the folder of submissions"})
+	for _, student := range run.Gone {
+		book.Gone = append(book.Gone, result.Person{ID: student.ID, Name: student.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
 	return book, nil
 }
 
-// storedFacts returns the instructor's decisions in the output folder out, and what the reports of its last run showed of each
-// student. m describes that run. storedFacts opens the journal only for a folder that has overrides and was written by an old
-// release; see [folder.Folder.Load].
-func storedFacts(out string, m manifest.Run) (decision.Store, error) {
-	facts, err := folder.Folder(out).Decisions()
-	if err != nil || facts.Shown != nil || len(m.Overrides) == 0 {
-		return facts, err
-	}
-	results, err := folder.Folder(out).ReadJournal()
-	if err != nil {
-		return facts, err
-	}
-	defer results.Close()
-	state, err := folder.Folder(out).Load(results, Plan{}.upgrader())
-	return state.Facts, err
-}
-
-func readResultsFile(file io.Reader) (Gradebook, error) {
-	var book Gradebook
+func readResultsFile(file io.Reader) (Grades, error) {
+	var book Grades
 	var text bytes.Buffer // the file may be a pipe, which can be read only once
-	for result, err := range report.ReadClass(io.TeeReader(file, &text)) {
+	for result, err := range result.ReadClass(io.TeeReader(file, &text)) {
 		if err != nil {
 			return book, err
 		}
@@ -202,4 +186,4 @@ func readResultsFile(file io.Reader) (Gradebook, error) {
 }
 
 // HasOverride reports whether the settings file changes a student's grade, which "isrgrade decide" then refuses to do.
-func (b Gradebook) HasOverride(id string) bool { return b.run.Overrides[id].ChangesGrade() }
+func (b Grades) HasOverride(id string) bool { return b.run.Overrides[id].ChangesGrade() }

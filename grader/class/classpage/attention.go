@@ -1,4 +1,4 @@
-package report
+package classpage
 
 import (
 	"slices"
@@ -32,7 +32,7 @@ type entryView struct {
 	Also                        []string
 }
 
-func concernViews(list Attention, people []person) (views []concernView) {
+func concernViews(list attention.Attention, people []person) (views []concernView) {
 	pages := map[string]string{}
 	for _, p := range people {
 		pages[p.ID] = p.Href
@@ -55,7 +55,7 @@ func concernViews(list Attention, people []person) (views []concernView) {
 	return views
 }
 
-func newEntryView(entry AttentionEntry, href string) entryView {
+func newEntryView(entry attention.AttentionEntry, href string) entryView {
 	view := entryView{Student: entry.Student, Href: href, Score: entry.Score, Cause: entry.Text}
 	if entry.Student != "" {
 		view.Cause = result.WithAdvice(entry.Problem, entry.Advice)

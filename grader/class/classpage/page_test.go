@@ -1,24 +1,25 @@
-package report
+package classpage
 
 import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 )
 
-func indexText(t *testing.T, index Index) string {
+func indexText(t *testing.T, index attention.Index) string {
 	t.Helper()
 	var page strings.Builder
-	if err := WriteIndex(&page, index); err != nil {
+	if err := Write(&page, index); err != nil {
 		t.Fatal(err)
 	}
 	return page.String()
 }
 
 func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
-	page := indexText(t, Index{
-		Summaries: []Summary{
+	page := indexText(t, attention.Index{
+		Summaries: []attention.Summary{
 			{ID: "unbuilt", Verdict: result.CompileFailed}, {ID: "unjudged", Verdict: result.JudgeError},
 			{ID: "lucky", Verdict: result.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: result.WrongAnswer, OtherDialect: "course"},
 			{ID: "ordinary", Verdict: result.WrongAnswer},
@@ -38,19 +39,19 @@ func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
 
 func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
 	for slowest, want := range map[int64]bool{9: false, 900: true} {
-		class := make([]Summary, 8)
+		class := make([]attention.Summary, 8)
 		for i := range class {
-			class[i] = Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
+			class[i] = attention.Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
 		}
 		class[0].CPUMS = slowest
-		if got := strings.Contains(indexText(t, Index{Summaries: class}), "CPU time over all cases"); got != want {
+		if got := strings.Contains(indexText(t, attention.Index{Summaries: class}), "CPU time over all cases"); got != want {
 			t.Errorf("%d ms among programs of 1 ms is an outlier: %t", slowest, got)
 		}
 	}
 }
 
 func TestOnlyStudentsOfTheSameNameShowTheirID(t *testing.T) {
-	page := indexText(t, Index{Summaries: []Summary{
+	page := indexText(t, attention.Index{Summaries: []attention.Summary{
 		{ID: "1", Name: "Li Wei"}, {ID: "2", Name: "li  wei"}, {ID: "3", Name: "Ada"}, {ID: "bo"}, {ID: "5", Name: "bo"},
 	}})
 	for id, want := range map[string]bool{"1": true, "2": true, "3": false, "bo": false, "5": true} {

@@ -1,0 +1,138 @@
+package attention
+
+import (
+	"cmp"
+	"maps"
+	"path/filepath"
+	"slices"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
+)
+
+// IndexOf returns the data from which the list "Needs your attention" is computed for a run. The caller must
+// add the summaries of the results, and the decisions.
+func IndexOf(m manifest.Run, facts decision.Store, otherCases []string) Index {
+	notices := Notices{
+		Warnings: m.Warnings, Rescored: m.Rescored, Settings: SettingsToCheck(m), Entries: append(entriesWithoutEffect(m, facts), rollbackEntries(m)...),
+		Sheets: facts.Sheets, Members: map[string][]students.Member{}, UnusedOverrides: unusedOverrides(m, facts), InSeveralSections: inThisShard(m, inSeveralSections(m)),
+	}
+	switch {
+	case m.Config.Path != "":
+		notices.ConfigFile = filepath.Base(m.Config.Path)
+	case len(m.Overrides) > 0: // earlier releases stored the overrides, but not the name of their file
+		notices.ConfigFile = "your configuration file"
+	}
+	notices.AcceptedTrack = m.AcceptedTrack
+	withoutResult := map[string]bool{}
+	notices.Versions = map[string]students.Version{}
+	notices.SupersededBy = map[string]string{}
+	notices.SecondRepositories = students.SecondRepositories(m.Submissions)
+	for _, student := range m.Submissions {
+		notices.SupersededBy[student.ID] = student.SupersededBy
+		notices.Versions[student.ID] = versionOf(m, student)
+		ungraded := slices.Contains(m.Ungraded, student.ID)
+		if ungraded {
+			notices.Ungraded = append(notices.Ungraded, student.Person())
+		}
+		withoutResult[student.ID] = ungraded || !m.Shard.Has(student.ID)
+		if withoutResult[student.ID] {
+			notices.WithoutResult = append(notices.WithoutResult, student.ID)
+		}
+		if len(student.Members) > 0 {
+			notices.Members[student.ID] = student.Members
+		}
+	}
+	index := Index{Title: m.Title, Date: m.Date, Edition: m.Edition, OtherCases: otherCases, Notices: notices}
+	// Omit the roster's mismatches for the students who have no result in this folder, for example because another shard grades
+	// them. The folder that has the result lists them.
+	if m.Roster != nil {
+		roster, elsewhere := *m.Roster, func(p result.Person) bool { return withoutResult[p.ID] }
+		roster.Unknown = slices.DeleteFunc(slices.Clone(roster.Unknown), elsewhere)
+		roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), elsewhere)
+		roster.Several = inThisShard(m, roster.Several)
+		roster.WithoutZero = slices.Clip(roster.WithoutZero)
+		for _, gone := range m.Gone {
+			roster.WithoutZero = append(roster.WithoutZero, result.Person{ID: cmp.Or(gone.Keys...)})
+		}
+		index.Roster = &roster
+	}
+	return index
+}
+
+// versionOf returns the version of a submission. A clone that can no longer be read keeps the later work that it had.
+func versionOf(m manifest.Run, student students.Student) students.Version {
+	last := m.Newest[student.ID].Version
+	if student.Version.Unreadable == "" || last.Fetched == nil {
+		return student.Version
+	}
+	last.Unreadable = student.Version.Unreadable
+	return last
+}
+
+// inThisShard takes students who have several submissions, and returns those whose first submission belongs to this shard. The
+// warning about such a student is listed under the id of the first submission, so only that shard should show it.
+func inThisShard(m manifest.Run, students []result.PersonSubmissions) []result.PersonSubmissions {
+	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool { return !m.Shard.Has(cmp.Or(s.Submissions...)) })
+}
+
+// entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect: overrides
+// that were removed from the configuration file, decisions that a merge rejected, and commands that choose a program which has
+// not been graded yet or is not in the submission.
+func entriesWithoutEffect(m manifest.Run, facts decision.Store) []decision.Entry {
+	var entries []decision.Entry
+	add := func(entry decision.Entry, note string) {
+		message := decision.About(m.Person(entry.ID, facts, note), "")
+		entries = append(entries, entry.Saying(message))
+	}
+	for _, id := range decision.IDs(facts.Removed) {
+		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+facts.Removed[id].Describe())
+	}
+	for _, id := range slices.Sorted(maps.Keys(facts.Conflicts)) {
+		if conflict := facts.DescribeConflicts(id, m.Overrides[id]); conflict != "" {
+			add(decision.Entry{Kind: decision.KindConflict, ID: id, Detail: conflict}, conflict)
+		}
+	}
+	for _, student := range m.Submissions {
+		switch wanted := facts.Commands[student.ID].Override.Program; {
+		case m.IsPending(student.ID, wanted):
+			add(decision.Entry{Kind: decision.KindPendingProgram, ID: student.ID, Detail: wanted, Stays: true},
+				"run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
+		case wanted != "" && student.Choice == "":
+			add(decision.Entry{Kind: decision.KindMissingProgram, ID: student.ID, Detail: wanted}, wanted)
+		}
+	}
+	return entries
+}
+
+// inSeveralSections returns the students who have handed in different files in several sections of the course, each with the
+// ids of those submissions.
+func inSeveralSections(m manifest.Run) []result.PersonSubmissions {
+	var students []result.PersonSubmissions
+	for _, student := range m.Submissions {
+		if student.SharedID == "" {
+			continue
+		}
+		at := slices.IndexFunc(students, func(s result.PersonSubmissions) bool { return s.ID == student.SharedID })
+		if at < 0 {
+			at = len(students)
+			students = append(students, result.PersonSubmissions{Person: result.Person{ID: student.SharedID, Name: student.Name}})
+		}
+		students[at].Submissions = append(students[at].Submissions, student.ID)
+	}
+	return students
+}
+
+// unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
+func unusedOverrides(m manifest.Run, facts decision.Store) []result.Person {
+	var unused []result.Person
+	joint := facts.Combined(m.Overrides)
+	for _, id := range decision.IDs(joint) {
+		if joint[id].ChangesGrade() && students.Index(m.Submissions, id) < 0 {
+			unused = append(unused, m.Person(id, facts, joint[id].Describe()+", but there is no submission"))
+		}
+	}
+	return unused
+}

@@ -1,0 +1,53 @@
+package manifest
+
+import (
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
+)
+
+// Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
+func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
+	all, inSheets := map[string]decision.Decision{}, facts.Rows.Students()
+	for id, joint := range facts.Combined(m.Overrides) {
+		override, c := m.Overrides[id], facts.Commands[id]
+		inForce := facts.Overrides[id]
+		if c.Accepts(override) {
+			inForce = decision.OverrideWithFacts{Override: c.Override, Facts: c.Facts}
+			// The log does not have this override yet, because an override is recorded only once its student has a result.
+		} else if !inForce.Override.Equal(override) {
+			continue
+		}
+		d := decision.Decision{
+			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
+			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), FromFirstRun: inForce.FromFirstRun,
+			CanUndo: c.Override.ChangesGrade(), ChoosesProgram: joint.Program != "",
+		}
+		if override == (decision.Override{}) && !joint.ChangesGrade() {
+			d.Does = c.Describe()
+		}
+		if at := students.Index(m.Submissions, id); at < 0 {
+			d.Name = m.Person(id, facts, "").Name
+		} else {
+			student := m.Submissions[at].WithSheet(inSheets)
+			d.Pending = m.IsPending(id, c.Override.Program)
+			if joint.Program != "" && student.Choice == "" {
+				d.Does = joint.DescribeWithoutProgram()
+			}
+			if student.IsMemberName(override.Key) && !c.Accepts(override) {
+				d.OneMember = fmt.Sprintf("the override of %q applies to all of %s", override.Key, students.JoinNames(student.Members))
+			}
+		}
+		all[id] = d
+	}
+	return all
+}
+
+// IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so that
+// another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student without a
+// submission.
+func (m Run) IsPending(id, program string) bool {
+	return program != m.Programs[id] && slices.ContainsFunc(m.Submissions, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
+}
