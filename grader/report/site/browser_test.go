@@ -64,7 +64,7 @@ func writeSite(t *testing.T) string {
 		all[i].Suites = [][]*cases.Trace{traces}
 	}
 	style := report.Style()
-	files, err := site.Files(all, style, playground(t))
+	files, err := site.Files(all, style, playgroundProgram(t))
 	if err != nil {
 		t.Fatal(err)
 	}

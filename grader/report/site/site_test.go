@@ -94,7 +94,7 @@ func TestSiteLoadsNothingExternal(t *testing.T) {
 	}
 }
 
-func playground(t *testing.T) []byte {
+func playgroundProgram(t *testing.T) []byte {
 	t.Helper()
 	program, err := playground.Program(t.Context())
 	if err != nil {
@@ -108,7 +108,7 @@ const maxBytes = 3 << 20
 
 func TestIntegrationTheSiteIsSmall(t *testing.T) {
 	tier.Integration(t)
-	siteFiles, err := site.Files(contents(t), "", playground(t))
+	siteFiles, err := site.Files(contents(t), "", playgroundProgram(t))
 	if err != nil {
 		t.Fatal(err)
 	}
