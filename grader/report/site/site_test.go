@@ -11,6 +11,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/docs"
 	"isrgrade/grader/report/site"
+	"isrgrade/internal/playground"
 	"isrgrade/internal/testing/tier"
 )
 
