@@ -26,7 +26,7 @@ type templateData struct {
 type optionalLine struct {
 	Name    string
 	Default int64
-	// If IsOpen is true, a program may assume any value from Least up in place of Default.
+	// If IsOpen is true, a program may assume any value from Min up in place of Default.
 	IsOpen bool
 	Min    int64
 }
