@@ -44,7 +44,7 @@ func markReadings(all []result.CaseResult, runs []trial.Run) {
 	}
 }
 
-// scoreIfFixed returns the value of [result.Result.ScoreIfFixed].
+// scoreIfFixed returns the value of [result.Grade.ScoreIfFixed].
 func scoreIfFixed(all []result.CaseResult) *result.Points {
 	if !slices.ContainsFunc(all, func(c result.CaseResult) bool { return c.PassesIfFixed }) {
 		return nil

@@ -270,7 +270,7 @@ func (b *batch) copyStoredResult(submission Submission, t task) error {
 	return b.update.record(submission, t.key, stored)
 }
 
-// withChosenPrograms returns the submissions, with [Submission.Choice] set for each whose program the instructor has chosen
+// withChosenPrograms returns the submissions, with [students.Student.Choice] set for each whose program the instructor has chosen
 // with "isrgrade decide". It ignores the choice of a program that is no longer in the submission, so that the class is
 // still graded.
 func (b *batch) withChosenPrograms() []Submission {

@@ -39,7 +39,7 @@ func (b *batch) outdatedSettings() []string {
 	return slices.DeleteFunc(outdated, func(id string) bool { return id == s.key.SettingsID() })
 }
 
-// OtherStagesError reports that a gradebook would mix results with different stages or points.
+// OtherStagesError reports that the reports would mix results with different stages or points.
 type OtherStagesError struct {
 	Out string
 	ID  string // the id of a submission whose result was kept

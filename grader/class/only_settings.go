@@ -16,7 +16,7 @@ import (
 type OtherSettingsError struct {
 	Out     string
 	Count   int      // the number of results that would be dropped
-	Changed []string // the settings that differ, named as by [Key.Changed]
+	Changed []string // the settings that differ, named as by [session.settingNames]
 }
 
 func (e *OtherSettingsError) Error() string {
@@ -25,7 +25,7 @@ func (e *OtherSettingsError) Error() string {
 }
 
 // checkUnselectedResults prevents a run that grades only some submissions (Plan.Only) from dropping the rest from the
-// gradebook. The reports omit results that were graded with different settings, and such a run would not
+// reports. Those omit results that were graded with different settings, and such a run would not
 // regrade them. checkUnselectedResults therefore returns an error if an unselected submission has such a result. Results
 // that are kept from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
 func (b *batch) checkUnselectedResults() error {

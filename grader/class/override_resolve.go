@@ -19,7 +19,7 @@ type NamedOverride struct {
 }
 
 // ResolveOverrides finds the submission that each override (a manual correction of a grade) names.
-// If the override chooses a program, it sets [Submission.Choice] in submissions. Errors include the file and line
+// If the override chooses a program, it sets [students.Student.Choice] in submissions. Errors include the file and line
 // of the override.
 func ResolveOverrides(named []NamedOverride, submissions []Submission) (decision.Overrides, error) {
 	return new(Memory).ResolveOverrides(named, submissions, nil, nil)
@@ -67,7 +67,7 @@ func (m *Memory) idOfKey(key string) (string, bool) {
 }
 
 // KeepOverrides returns the overrides of the last run. If an override chooses the program to grade,
-// KeepOverrides sets [Submission.Choice] of that submission.
+// KeepOverrides sets [students.Student.Choice] of that submission.
 func (m *Memory) KeepOverrides(submissions []Submission) (decision.Overrides, error) {
 	renamed := map[string]string{} // current ids, by the id under which the last run stored the override
 	for _, submission := range submissions {

@@ -56,7 +56,7 @@ type Plan struct {
 	TrackIsChosen bool
 	// Warnings are problems with the cases, for the list of things that the instructor should check.
 	Warnings []string
-	// Cases are saved in the output folder, so that later runs can read them with [StoredCases].
+	// Cases are saved in the output folder, so that later runs can read them with [folder.Folder.Cases].
 	Cases []folder.CaseSet
 	// Feedback is the platform for which FeedbackFile is written; "" for none.
 	Feedback pages.Platform
@@ -113,7 +113,7 @@ type Report struct {
 	Graded  int                // the number of submissions that this run graded
 	Left    int                // the number of submissions left ungraded because of Plan.Only
 	Kept    Kept               // results of another build of isrgrade, which were not regraded
-	// OtherCases warns that the gradebook mixes two sets of cases, because results that a different build
+	// OtherCases warns that the reports mix two sets of cases, because results that a different build
 	// of isrgrade produced on different cases were kept. It then lists the ids of the smaller group.
 	// Otherwise it is nil.
 	OtherCases []string

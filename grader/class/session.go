@@ -94,7 +94,7 @@ func (s *session) overrideOf(submission Submission) decision.Override {
 	return override
 }
 
-// idsOnOtherCases detects a gradebook that mixes results on this run's cases with results that were kept from other
+// idsOnOtherCases detects reports that mix results on this run's cases with results that were kept from other
 // cases. It returns the ids of one of the two groups.
 func (s *session) idsOnOtherCases() []string {
 	var onThese, kept []string

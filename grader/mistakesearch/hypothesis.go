@@ -10,8 +10,7 @@ import (
 )
 
 // Entry is one kind of mutation, that is, one way to change the reference's rules. It is a mistake from the
-// catalogue, an unwritten stage (one that is not implemented at all), a decoy or an equivalent rewrite. Several
-// fields keep older names, because they are released.
+// catalogue, an unwritten stage (one that is not implemented at all), a decoy or an equivalent rewrite.
 type Entry struct {
 	ID    string
 	Topic string

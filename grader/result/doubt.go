@@ -30,9 +30,9 @@ const (
 	DoubtReview   = "outdated-review"
 )
 
-// AlsoThere is the text in [Result.Chosen] between the name of the graded program and the comma-separated names of the other
+// AlsoThere is the text in [Submission.Chosen] between the name of the graded program and the comma-separated names of the other
 // programs in the submission.
 const AlsoThere = "; also there: "
 
-// ChosenNote returns [Result.Chosen] as a sentence.
+// ChosenNote returns [Submission.Chosen] as a sentence.
 func (r Result) ChosenNote() string { return "There are several programs: " + r.Chosen + "." }

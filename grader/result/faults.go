@@ -11,7 +11,7 @@ import (
 
 // The keys (see [Fault.Key]) of the faults that are neither a mistake of the catalogue, a broken rule nor a [Behavior].
 const (
-	FaultStep        = "next-step"   // the program is unfinished; [Result.Step] is the stage to write next
+	FaultStep        = "next-step"   // the program is unfinished; [Diagnosis.Step] is the stage to write next
 	FaultUnexplained = "unexplained" // a wrong answer that no named mistake or Behavior explains
 	FaultCrash       = "crash"       // a crash or an endless loop
 	FaultSize        = "size"        // the [Finding] that the program fails beyond some size
@@ -21,7 +21,7 @@ const (
 type Fault struct {
 	Name     string // the id of a named mistake or a [Finding], or one of the constants above
 	Rule     string // the id of a broken rule
-	Behavior int    // the position in [Result.Behavior], counting from 1
+	Behavior int    // the position in [Diagnosis.Behavior], counting from 1
 }
 
 // Key returns the string that identifies the fault in a result's JSON, for example in [Location.Fault].
@@ -35,7 +35,7 @@ func (f Fault) Key() string {
 	return f.Name
 }
 
-// BehaviorKey returns the key of the i'th element of [Result.Behavior].
+// BehaviorKey returns the key of the i'th element of [Diagnosis.Behavior].
 func BehaviorKey(i int) string { return Fault{Behavior: i + 1}.Key() }
 
 // Step is what the author of an unfinished program should write next.
@@ -47,7 +47,7 @@ type Step struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
-// Finding is a fault that one of the analyses in package explain has found, and describes in its own words. Reports print all
+// Finding is a fault that one of the analyses in package diagnosis has found, and describes in its own words. Reports print all
 // findings alike, so a new analysis needs no code in the reports.
 type Finding struct {
 	ID    string `json:"id"`    // the string that identifies the fault; see [Fault.Key]

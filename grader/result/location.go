@@ -16,7 +16,7 @@ type Location struct {
 	// Message is the compiler's warning, the message of a run-time check that fails only in a debug
 	// build, or [StackOverflow].
 	Message string `json:"message,omitempty"`
-	// NotRun reports that the line assigns the variable in [Result.Divergence] but was not executed for the
+	// NotRun reports that the line assigns the variable in [VisibleFindings.Divergence] but was not executed for the
 	// command after which that variable is wrong.
 	NotRun bool `json:"not_run,omitempty"`
 

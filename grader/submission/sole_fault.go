@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// soleFaultOf returns the value of [result.Result.SoleFault] for a diagnosed result.
+// soleFaultOf returns the value of [result.Grade.SoleFault] for a diagnosed result.
 func soleFaultOf(r result.Result) *result.SoleFault {
 	if !failedVisibleCase(r) || r.Starter {
 		return nil

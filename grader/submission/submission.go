@@ -80,7 +80,7 @@ type Grader struct {
 	Toolchain toolchain.Options
 	Seed      uint64 // the seed of the random cases; 0 if there are none
 	Version   string // the version of isrgrade
-	Edition   int    // see [result.Result.Edition]
+	Edition   int    // see [result.Submission.Edition]
 }
 
 // Grade grades one submission under the given name, using the runners concurrently. If the submission has

@@ -95,7 +95,7 @@ func isPythonFolder(base string) bool {
 }
 
 // IsOptionalFolder reports whether a folder with this name usually holds build output or downloaded
-// dependencies. Unlike the folders that [IsGenerated] recognizes, such a folder may be needed by the program.
+// dependencies. Unlike the folders that [Tree.IsGenerated] recognizes, such a folder may be needed by the program.
 func IsOptionalFolder(base string) bool {
 	return slices.Contains([]string{"node_modules", "build", "dist", "out", "obj", "target", "venv", "env"}, base) || strings.HasPrefix(base, "cmake-build-")
 }

@@ -45,7 +45,7 @@ const tightConfig = `limits:
   processes: 32
 `
 
-// The integration tier takes only the lesson's mistakes, since package explain tests the names of all others.
+// The integration tier takes only the lesson's mistakes, since package diagnosis tests the names of all others.
 func TestIntegrationBatchNamesEveryMistakeInAClass(t *testing.T) {
 	tier.IntegrationAndEval(t)
 	t.Parallel()

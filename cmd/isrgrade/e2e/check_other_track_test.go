@@ -24,7 +24,7 @@ func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 }
 
 // A solution to the lesson is diagnosed with the ways in which Kafka differs. There are more of them than
-// a hypothesis can hold (diagnosis.MaxMistakes), so each stage is graded separately.
+// a hypothesis can hold (mistakesearch.MaxMistakes), so each stage is graded separately.
 func TestEvalTheLessonsLeaderIsDiagnosedOnTheKafkaTrack(t *testing.T) {
 	tier.Eval(t)
 	t.Parallel()

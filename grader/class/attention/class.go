@@ -49,7 +49,7 @@ type Summary struct {
 	OutputFaults          []ClaimedMistake // the most important first
 	Restored              result.Points    // what the output penalty adds to the points of the stages
 	IfFixed               string           // see [findings.IfFixedText]
-	ScoreIfFixed          *result.Points   // see [result.Result.ScoreIfFixed]
+	ScoreIfFixed          *result.Points   // see [result.Grade.ScoreIfFixed]
 	UnreadablePoints      result.Points    // see [result.Result.UnreadablePoints]
 	PenaltyShare          result.Points    // see [result.Result.PenaltyShare]
 	HasOutputPenalty      bool             // whether it was scored with that setting
@@ -81,7 +81,7 @@ type ClaimedMistake struct {
 type Index struct {
 	Title     string
 	Date      string    // date of the grading; "" for none
-	Edition   int       // see [result.Result.Edition]
+	Edition   int       // see [result.Submission.Edition]
 	Summaries []Summary // in the order of the table
 	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
 	// has none. If Page is nil, there are no links.

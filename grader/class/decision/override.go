@@ -13,7 +13,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Override is the instructor's manual correction to the grade of one submission. It is applied when the
+// An Override is what a decision sets for one submission, by decide or in grading.yaml. It is applied when the
 // reports are written; the stored result keeps the score that the program earned.
 type Override struct {
 	Points  *result.Points `json:"points,omitempty"`  // the final score

@@ -12,7 +12,7 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// findAbsentHeader returns a fault if the program fails only cases that omit a header line, and passes the first
+// findAbsentHeader returns a hint if the program fails only cases that omit a header line, and passes the first
 // of those cases once the line is added. Otherwise it returns nil.
 func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*result.Hint, error) {
 	failed := lists.Filter(runs, trial.IsFailure)
@@ -50,7 +50,7 @@ func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*resu
 	return fault, nil
 }
 
-// absentHeaderBeside returns a finding if the program has that fault beside the named ones. The search for mistakes
+// absentHeaderBeside returns a finding if the program also fails where a header line is absent. The search for mistakes
 // ignores the cases that omit a header line, so even a diagnosis that reproduces all other runs may not explain those.
 func (s *subject) absentHeaderBeside(e explanation) []result.Finding {
 	run := shortestRun(s.runs, func(r trial.Run) bool {

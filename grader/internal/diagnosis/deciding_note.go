@@ -11,7 +11,7 @@ import (
 
 // markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage
 // if it is the same trace.
-func (s *subject) markDecidingNotes(f *findings) error {
+func (s *subject) markDecidingNotes(f *progress) error {
 	for _, claim := range f.Mistakes {
 		if claim.Counterexample == nil || s.Engine().Find(claim.ID) < 0 {
 			continue

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	list "isrgrade/grader/internal/findings"
+	"isrgrade/grader/internal/findings"
 )
 
 func TestTheShortestReportKeepsTheNoteOnTheCommandWhereAMistakeActs(t *testing.T) {
@@ -21,15 +21,15 @@ func TestTheShortestReportKeepsTheNoteOnTheCommandWhereAMistakeActs(t *testing.T
 		t.Run(strings.Join(test.mistakes, ","), func(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(rulesWith(test.mistakes...)), 0)
-			d, err := Explain(t.Context(), in)
+			d, err := Diagnose(t.Context(), in)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, f := range list.List(d.AddTo(in.Scored)) {
+			for _, f := range findings.List(d.AddTo(in.Scored)) {
 				if f.Name != test.mistakes[0] {
 					continue
 				}
-				isWanted := func(note list.InputNote) bool {
+				isWanted := func(note findings.InputNote) bool {
 					command := f.Example.Input[note.Index]
 					return strings.Contains(command, test.command) && strings.Contains(note.Text, test.note)
 				}

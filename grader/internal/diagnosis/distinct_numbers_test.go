@@ -54,7 +54,7 @@ func TestTheExampleOfEachMistakeHasDistinctNumbers(t *testing.T) {
 }
 
 func shownExamples(t *testing.T, p program) []result.Example {
-	found, err := Explain(t.Context(), inputOf(t, p, 400))
+	found, err := Diagnose(t.Context(), inputOf(t, p, 400))
 	examples := found.AddTo(result.Result{}).Examples()
 	if err != nil || len(examples) == 0 {
 		t.Fatalf("no example: %v", err)

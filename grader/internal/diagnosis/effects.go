@@ -16,7 +16,7 @@ import (
 
 // nameEffects adds the mistakes that a [gen.Effect] recognizes. It runs outside the budget, so that check and batch
 // agree.
-func (s *subject) nameEffects(ctx context.Context, f *findings) error {
+func (s *subject) nameEffects(ctx context.Context, f *progress) error {
 	effects := s.openEffects(f.explanation)
 	passesAll := s.passed() && s.coversAllRules() && f.Counterexample == nil
 	if len(effects) == 0 || passesAll || f.absentHeader != nil || !s.begin(ctx, "effects") {
@@ -161,7 +161,7 @@ func wrongValues(run trial.Run) (count int) {
 }
 
 // addEffect records a mistake that a run shows, and links the behavior and the broken rules that describe it too.
-func (s *subject) addEffect(f *findings, effect gen.Effect, run *trial.Run) {
+func (s *subject) addEffect(f *progress, effect gen.Effect, run *trial.Run) {
 	example := exampleAt(new(run.AsRead()), effect.Reply(run.Trace, run.Lines), s.exercise.Word(effect.Field))
 	if f.indexOf(effect.ID) < 0 {
 		mistake, _ := s.exercise.Named(effect.ID)

@@ -19,19 +19,19 @@ func rejoiningEarly(t *testing.T) (*subject, gen.Effect) {
 }
 
 func TestWhenAProgramIsTestedForEffects(t *testing.T) {
-	var withExample findings
+	var withExample progress
 	withExample.Counterexample = &result.Counterexample{}
 	for _, test := range []struct {
 		situation          string
 		passes, isSelected bool
-		known              findings
+		known              progress
 		want               bool
 	}{
-		{"it fails a case", false, false, findings{}, true},
-		{"it passes every case and every unscored trace", true, false, findings{}, false},
+		{"it fails a case", false, false, progress{}, true},
+		{"it passes every case and every unscored trace", true, false, progress{}, false},
 		{"it fails only an unscored trace", true, false, withExample, true},
-		{"it passes a selection of the cases", true, true, findings{}, true},
-		{"it fails where a header line is absent", false, false, findings{absentHeader: &result.Hint{}}, false},
+		{"it passes a selection of the cases", true, true, progress{}, true},
+		{"it fails where a header line is absent", false, false, progress{absentHeader: &result.Hint{}}, false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)
@@ -149,7 +149,7 @@ func TestWhichRulesAnEffectExplains(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			var f findings
+			var f progress
 			f.Rules = []result.Rule{test.rule}
 			s.addEffect(&f, effect, run)
 			if got := f.Rules[0].Faults; !slices.Equal(got, test.want) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	list "isrgrade/grader/internal/findings"
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/internal/testing/faults"
 	"isrgrade/reference/isr"
@@ -48,12 +48,12 @@ func TestTheEffectDecidesTheName(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(test.rules), 0)
 			in.Scored.NextStage = trial.FirstFailedStage(in.Runs)
-			d, err := Explain(t.Context(), in)
+			d, err := Diagnose(t.Context(), in)
 			if err != nil {
 				t.Fatal(err)
 			}
-			all := list.List(d.AddTo(in.Scored))
-			if all[0].Kind != list.Mistake || all[0].Name != test.first || all[0].Likely || test.alone && len(all) > 1 {
+			all := findings.List(d.AddTo(in.Scored))
+			if all[0].Kind != findings.Mistake || all[0].Name != test.first || all[0].Likely || test.alone && len(all) > 1 {
 				t.Fatalf("the first of %d findings is %q", len(all), all[0].Heading())
 			}
 			c, err := in.CounterexampleCase(all[0].Example.Trace)
@@ -76,7 +76,7 @@ func TestAShrinkThatIsExplainedOrMissingIsNotCalledLenient(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			withOtherFault := joinsIf(func(leo int64, s *isr.State) bool { return leo == s.HW }, id)
-			d, err := Explain(t.Context(), inputOf(t, programOf(withOtherFault), 0))
+			d, err := Diagnose(t.Context(), inputOf(t, programOf(withOtherFault), 0))
 			if named := ids(d.Mistakes); err != nil || !slices.Contains(named, id) ||
 				slices.Contains(named, "lenient-shrink") {
 				t.Errorf("got %v and %v", named, err)
@@ -110,11 +110,11 @@ func TestAnEffectIsNotNamedIfItsCauseLiesInAnotherRule(t *testing.T) {
 		t.Run(cause, func(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(rules), 0)
-			d, err := Explain(t.Context(), in)
+			d, err := Diagnose(t.Context(), in)
 			if err != nil {
 				t.Fatal(err)
 			}
-			all := list.List(d.AddTo(in.Scored))
+			all := findings.List(d.AddTo(in.Scored))
 			if len(d.Mistakes) > 0 || len(all) != 1 || !strings.Contains(all[0].Heading(), cause) {
 				t.Errorf("the mistakes are %v, and the first of %d findings is %q", ids(d.Mistakes), len(all),
 					all[0].Heading())

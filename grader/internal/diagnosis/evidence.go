@@ -63,7 +63,7 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 	return e
 }
 
-// InputAndStderr returns the value of [result.Result.OnlyCase].
+// InputAndStderr returns the value of [result.VisibleFindings.OnlyCase].
 func InputAndStderr(r *trial.Run) *result.Evidence {
 	e := &result.Evidence{Trace: inputUpTo(r.Trace, len(r.Trace.Steps)-1)}
 	e.EarlierStderr, e.Stderr = splitStderr(r)

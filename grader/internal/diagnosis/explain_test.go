@@ -76,7 +76,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 		if name == "unknown" {
 			in.LastFinding.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 		}
-		if _, err := Explain(debuglog.NewContext(t.Context(), &log), in); err != nil {
+		if _, err := Diagnose(debuglog.NewContext(t.Context(), &log), in); err != nil {
 			t.Fatal(err)
 		}
 		ran := submatches(`msg=analysis name="?([a-z ]+)`, log.String())

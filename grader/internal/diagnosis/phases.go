@@ -9,7 +9,7 @@ import (
 )
 
 // diagnose takes the phases of the diagnosis in order, and records their results in f.
-func (s *subject) diagnose(ctx context.Context, f *findings) error {
+func (s *subject) diagnose(ctx context.Context, f *progress) error {
 	// A program that passes every case may still fail a longer trace.
 	if s.passed() {
 		if err := s.tryFurtherTraces(ctx, f); err != nil {
@@ -18,7 +18,7 @@ func (s *subject) diagnose(ctx context.Context, f *findings) error {
 		return s.finishExamples(ctx, f)
 	}
 	// 1. Look for one cause of all failures: faults of output, an absent header line, known mistakes that reproduce
-	// every run, output that varies, or the size of the input.
+	// every run, output that varies, or the size of the input. An absent header line does not end the search.
 	search, err := s.findSoleCause(ctx, f)
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func (s *subject) diagnose(ctx context.Context, f *findings) error {
 	return s.finishExamples(ctx, f)
 }
 
-func (s *subject) tryFurtherTraces(ctx context.Context, f *findings) (err error) {
+func (s *subject) tryFurtherTraces(ctx context.Context, f *progress) (err error) {
 	if f.Counterexample, f.risks, err = s.tryUnscored(ctx); err != nil || f.Counterexample == nil {
 		return err
 	}
@@ -52,7 +52,7 @@ func (s *subject) tryFurtherTraces(ctx context.Context, f *findings) (err error)
 }
 
 // findSoleCause returns the state of the search for mistakes, which nameFaults continues.
-func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistakeSearch, err error) {
+func (s *subject) findSoleCause(ctx context.Context, f *progress) (search mistakeSearch, err error) {
 	if s.runs, s.Tolerance, f.coverage = s.overlookOutputFaults(ctx); f.coverage == byOutputFaults {
 		f.Counterexample, err = s.reduceSmallest(ctx, s.runs)
 		return search, err
@@ -78,7 +78,7 @@ func (s *subject) findSoleCause(ctx context.Context, f *findings) (search mistak
 	return search, err
 }
 
-func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findings) (err error) {
+func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *progress) (err error) {
 	if f.absentHeader != nil { // most runs then say nothing about the rules
 		f.explanation, err = s.withTestedMistakes(ctx, f.explanation)
 		return err
@@ -102,7 +102,7 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, f *findi
 	return err
 }
 
-func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err error) {
+func (s *subject) describeUnexplained(ctx context.Context, f *progress) (err error) {
 	runs := f.size.within(s.runs)
 	if f.hung, err = s.findHang(ctx, runs); err != nil {
 		return err
@@ -143,7 +143,7 @@ func (s *subject) describeUnexplained(ctx context.Context, f *findings) (err err
 	return err
 }
 
-func (s *subject) finishExamples(ctx context.Context, f *findings) (err error) {
+func (s *subject) finishExamples(ctx context.Context, f *progress) (err error) {
 	if f.coverage == byVaryingOutput { // another run would prove nothing
 		return nil
 	}

@@ -1,7 +1,7 @@
 // Package findings turns a result into the list of its faults, in the order in which the student should fix them. A
-// result, which is a released format, describes faults in many fields, and may describe one fault in several. The
-// search for source lines and every report take [List] instead, so they agree on each fault's name, example and
-// position.
+// result, which is a stored format, describes faults in many fields, and may describe one fault in several. The
+// search for source lines and every report take [List] or [Of] instead, so they agree on each fault's name,
+// example and position.
 package findings
 
 import (

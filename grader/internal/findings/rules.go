@@ -136,7 +136,7 @@ func (b builder) behavior(key string, behavior result.Behavior) Finding {
 	return f
 }
 
-// analyses converts the elements of Result.Findings, which the analyses of package explain have worded themselves.
+// analyses converts the elements of Result.Findings, which the analyses of package diagnosis have worded themselves.
 func (b builder) analyses() (all []Finding) {
 	for _, found := range b.Findings {
 		f := Finding{Kind: Analysis, ID: found.ID, Key: found.ID, Title: found.Title, rank: unexplained}

@@ -193,7 +193,7 @@ func withProviso(r result.Result, location result.Location, change string) strin
 }
 
 // excerpt formats source text for quoting, with the line number before its first line. It expands tabs
-// to spaces, including the tabs that [Visible] has already turned into the symbol ␉.
+// to spaces, including the tabs that [textfmt.Visible] has already turned into the symbol ␉.
 func excerpt(line int, source string) []string {
 	var lines []string
 	number := strconv.Itoa(line)

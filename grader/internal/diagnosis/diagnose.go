@@ -10,7 +10,7 @@ import (
 	"cmp"
 	"context"
 
-	list "isrgrade/grader/internal/findings"
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -29,13 +29,13 @@ type Input struct {
 	Tell func(phase string) // reports progress
 }
 
-// Explain diagnoses a program. After an error it returns what has been found so far.
-func Explain(ctx context.Context, in Input) (Diagnosis, error) { return newSubject(in).explain(ctx) }
+// Diagnose diagnoses a program. After an error it returns what has been found so far.
+func Diagnose(ctx context.Context, in Input) (Diagnosis, error) { return newSubject(in).explain(ctx) }
 
 func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
-	var f findings
+	var f progress
 	err := s.diagnose(ctx, &f)
-	f.Mistakes = list.MistakesInOrder(f.diagnosis().AddTo(s.Scored))
+	f.Mistakes = findings.MistakesInOrder(f.diagnosis().AddTo(s.Scored))
 	d := f.diagnosis()
 	// The top-level counterexample is the trace of the first fault, unless it shows a crash that no other trace shows.
 	if d.Counterexample == nil || d.Counterexample.Verdict != result.RunTimeError {

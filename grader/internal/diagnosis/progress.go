@@ -8,9 +8,9 @@ import (
 	"isrgrade/grader/result"
 )
 
-// findings holds what the analyses have returned so far. Only the phases have access to it. Until [Explain]
+// progress holds what the analyses have returned so far. Only the phases have access to it. Until [Diagnose]
 // returns, its Counterexample is a failing trace that belongs to no named fault.
-type findings struct {
+type progress struct {
 	explanation
 	risks             []result.Risk
 	absentHeader      *result.Hint
@@ -22,7 +22,7 @@ type findings struct {
 }
 
 // diagnosis returns what has been found so far, with the fault of size among the other findings.
-func (f *findings) diagnosis() Diagnosis {
+func (f *progress) diagnosis() Diagnosis {
 	d := Diagnosis{
 		Diagnosis: f.Diagnosis, Flaky: f.flaky, LastFindingIsGone: f.lastFindingIsGone,
 		hints: f.hints, absentHeader: f.absentHeader, runRisks: f.risks,
@@ -36,7 +36,7 @@ func (f *findings) diagnosis() Diagnosis {
 
 // firstExample returns the trace of the next stage, or else that of the first named fault, or else that of the residual.
 // It returns nil if none of them has one.
-func (f *findings) firstExample() (example *result.Counterexample) {
+func (f *progress) firstExample() (example *result.Counterexample) {
 	if f.Step != nil {
 		example = f.Step.Counterexample
 	}
@@ -53,7 +53,7 @@ func (f *findings) firstExample() (example *result.Counterexample) {
 }
 
 // symptomExample returns the example of the failures that have no name, description or broken rule, or nil.
-func (f *findings) symptomExample() *result.Counterexample {
+func (f *progress) symptomExample() *result.Counterexample {
 	switch {
 	case f.Step != nil || f.FailsWhen != nil || f.absentHeader != nil || f.coverage.endsSearch() || anyBroken(f.Rules):
 		return nil
