@@ -109,6 +109,10 @@ func (g Grader) courseRisks(r result.Result, prepared toolchain.Prepared) []resu
 	if r.Dialect != dialect.Course {
 		all = append(all, result.Risk{ID: "dialect", Text: fmt.Sprintf("It was checked in the dialect %s, not in the course's.", r.Dialect)})
 	}
+	if r.RestoredPoints() > 0 { // The score is high although the cases fail, so it no longer warns by itself.
+		const text = "The course will reject the program until its faults of output are fixed."
+		all = append(all, result.Risk{ID: "output-fault", Text: text})
+	}
 	return append(all, r.RunRisks...) // RunRisks are the risks that were seen in the program's runs
 }
 

@@ -13,7 +13,8 @@ import (
 // same team. A team's folder has the setgid bit, and only its group can write to it.
 func IsForeign(path string) bool {
 	const writableByAll = 0o002
-	if dir, err := os.Stat(filepath.Dir(path)); err == nil && dir.Mode()&(fs.ModeSetgid|writableByAll) == fs.ModeSetgid {
+	dir, err := os.Stat(filepath.Dir(path))
+	if err == nil && dir.Mode()&(fs.ModeSetgid|writableByAll) == fs.ModeSetgid {
 		return false
 	}
 	return hasOtherOwner(os.Lstat(path)) || hasOtherOwner(os.Stat(path))

@@ -28,7 +28,8 @@ type OtherTrackError struct {
 }
 
 func (e *OtherTrackError) Error() string {
-	const text = "%s holds results of the track %s, and this run is of %s; give each assignment an output folder of its own"
+	const text = "%s holds results of the track %s, and this run is of %s; " +
+		"give each assignment an output folder of its own"
 	return fmt.Sprintf(text, e.Out, e.Has, e.Wants)
 }
 

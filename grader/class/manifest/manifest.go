@@ -38,8 +38,8 @@ type Run struct {
 	Roster      *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
 	// LastingShow takes the place of a Show that holds for only one run; see [Run.Lasting].
 	LastingShow result.Show `json:"-"`
-	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since. They
-	// are graded again even if another build of isrgrade has stored them.
+	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since.
+	// They are graded again even if another build of isrgrade has stored them.
 	Outdated []string `json:"outdated,omitempty"`
 	// AcceptedTrack is the other exercise that most programs were for when the instructor insisted on the track.
 	AcceptedTrack string `json:"accepted_track,omitempty"`

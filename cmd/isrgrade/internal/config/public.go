@@ -236,7 +236,8 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 		c.Suites.Random = Random{}
 	}
 	suites := publicSuites{c.Suites.Edition, c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
-	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.WithOutputPenalty().OutputPenalty}
+	c = c.WithOutputPenalty()
+	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
 	text, err := yamlfile.Marshal(public)
 	// An older release refuses the key, and a student who then deleted it would silently get other cases.
 	line := fmt.Appendf(nil, "\n  edition: %d", c.Edition())

@@ -25,8 +25,8 @@ const (
 // Inputs holds everything that decides the settings of a command.
 type Inputs struct {
 	Defaults Config
-	// File is that of --config, or else a student's isrgrade.yaml, or else the grading.yaml of the current folder. It is
-	// nil if there is none.
+	// File is that of --config, or else a student's isrgrade.yaml, or else the grading.yaml of the current folder.
+	// It is nil if there is none.
 	File     *Config
 	Last     LastRun        // only batch has one
 	Exported *Config        // the settings of the export that is updated, whose edition is kept; nil if there is none

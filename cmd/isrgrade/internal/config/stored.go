@@ -157,7 +157,8 @@ func (c *Config) FollowMove(from, to string) {
 	}
 	for _, path := range paths {
 		inside, err := filepath.Rel(from, *path)
-		if err == nil && filepath.IsAbs(*path) && filepath.IsLocal(inside) && !exists(*path) && exists(filepath.Join(to, inside)) {
+		wasInside := err == nil && filepath.IsAbs(*path) && filepath.IsLocal(inside)
+		if wasInside && !exists(*path) && exists(filepath.Join(to, inside)) {
 			*path = filepath.Join(Absolute(to), inside)
 		}
 	}

@@ -75,7 +75,8 @@ func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.Las
 	}
 	in.Last = last
 	_, statErr := os.Stat(settings.DialectFile())
-	if settings.DialectFile() != "" && errors.Is(statErr, fs.ErrNotExist) && in.KeepsLastRun() && in.Flags["dialect"] == nil {
+	isGone := settings.DialectFile() != "" && errors.Is(statErr, fs.ErrNotExist)
+	if isGone && in.KeepsLastRun() && in.Flags["dialect"] == nil {
 		const text = "%s was graded in the dialect %s, which is gone; restore that file, or give --dialect"
 		return last, usage.Errorf(text, out, settings.DialectFile())
 	}

@@ -39,11 +39,13 @@ func CheckSettingsApplied(out string) error {
 		return err
 	}
 	if len(keys) > 0 {
-		const text = `%s has settings that the scores in %s do not have yet (%s); %s, or with --config "" to keep the scores`
+		const text = `%s has settings that the scores in %s do not have yet (%s); ` +
+			`%s, or with --config "" to keep the scores`
 		return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), attention.BatchAdvice(read))
 	}
 	if folder := config.ChangedCases(out, stored, last); folder != "" && !isOld {
-		return usage.Errorf("the cases in %s have changed since %s was graded; run batch again", textfmt.Visible(folder), out)
+		const text = "the cases in %s have changed since %s was graded; run batch again"
+		return usage.Errorf(text, textfmt.Visible(folder), out)
 	}
 	return nil
 }
