@@ -58,13 +58,22 @@ func revealedCases(parts []grader.Part) []string {
 	for _, c := range visible {
 		inputs[c.Name] = string(c.Trace.Input())
 	}
-	isSecret := map[string]bool{}
+	isOwn, isVaried := map[string]bool{}, map[string]bool{}
 	for _, c := range hidden {
-		if input := string(c.Trace.Input()); input != inputs[c.VariationOf] {
-			isSecret[input] = true
+		switch input := string(c.Trace.Input()); {
+		case !isVariation(c):
+			isOwn[input] = true
+		case input != inputs[c.VariationOf]:
+			isVaried[input] = true
 		}
 	}
-	return namesWhere(visible, func(c cases.Case) bool { return isSecret[inputs[c.Name]] })
+	// A short case has few variations, so another seed can give the same one. The hidden seed gives all of them.
+	const maxByChance = 7
+	same := len(namesWhere(visible, func(c cases.Case) bool { return isVaried[inputs[c.Name]] }))
+	isChance := same <= maxByChance && 4*same < len(visible)
+	return namesWhere(visible, func(c cases.Case) bool {
+		return isOwn[inputs[c.Name]] || isVaried[inputs[c.Name]] && !isChance
+	})
 }
 
 // CheckGenerated returns an error if cases with the hidden seed are about to be written among the visible ones.
