@@ -113,8 +113,10 @@ func (m *Memory) RestoreNames(submissions []Submission) *result.RosterGaps {
 	for _, stored := range m.previous.Submissions {
 		if submission := byID[stored.ID]; submission != nil {
 			submission.Aliases = append(submission.Aliases, submission.Name)
-			submission.Name, submission.Keys, submission.Members = stored.Name, stored.Keys, stored.Members // Keys are the student's ids in the roster
-			if submission.Program == stored.Program {                                                       // the same upload as in the last run
+			submission.Name = stored.Name
+			submission.Keys = stored.Keys // Keys are the student's ids in the roster
+			submission.Members = stored.Members
+			if submission.Program == stored.Program { // the same upload as in the last run
 				submission.Late = cmp.Or(submission.Late, stored.Late)
 			}
 		}

@@ -17,7 +17,10 @@ import (
 
 // ofRun returns the plan with the students and the overrides of a stored run.
 func (p Plan) ofRun(m manifest.Run) Plan {
-	p.Submissions, p.Roster, p.Shard, p.Overrides = fromStored(m.Submissions), m.Roster, m.Shard, m.Overrides
+	p.Submissions = fromStored(m.Submissions)
+	p.Roster = m.Roster
+	p.Shard = m.Shard
+	p.Overrides = m.Overrides
 	return p
 }
 

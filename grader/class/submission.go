@@ -27,7 +27,10 @@ const PlatformSaysLate = "late"
 // withIdentity returns r with the fields that describe the submission rather than its grade, such as the student's id and
 // name, the lateness, and which upload was graded.
 func (e Submission) withIdentity(r result.Result) result.Result {
-	r.ID, r.Name, r.Members, r.Program = e.ID, e.Name, e.MemberIDs(), e.Program
+	r.ID = e.ID
+	r.Name = e.Name
+	r.Members = e.MemberIDs()
+	r.Program = e.Program
 	r.Email, r.Keys = e.Email, e.Keys
 	r.Late, r.LeftOut = e.Late, e.LeftOut
 	r.Commit = e.Version.Commit

@@ -103,7 +103,7 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // CommandFacts returns the facts to store with a new "decide" command. Facts are a snapshot of a student's situation, which
 // includes the student's entries under "Needs your attention". The command settles the entries in its snapshot, which removes
 // them from that list. The snapshot combines the parameter shown, the facts in the current reports, with what the grade sheets
-// have said. The parameter set is what the command sets, and undoes says whether it first removes the old command.
+// have said. The parameter set is what the command sets, and undoes is set if it first removes the old one.
 //
 // Two entries warn that the platform may get a wrong grade or none, so only a command with --accept settles them: that the
 // student has handed in again, and that the student is not in the last grade sheet. If several submissions are not in the sheet,

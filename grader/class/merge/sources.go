@@ -132,7 +132,9 @@ func (c Class) holderOf(id string) *Source {
 // they differ only in their date and time, PageShow, Gone, Rollbacks and Newest.
 func (c Class) run() manifest.Run {
 	whole := c[0].Run
-	whole.Submissions, whole.PageShow, whole.Gone = slices.Clone(whole.Submissions), map[string]result.Show{}, nil
+	whole.Submissions = slices.Clone(whole.Submissions)
+	whole.PageShow = map[string]result.Show{}
+	whole.Gone = nil
 	whole.Rollbacks, whole.Contents = map[string]manifest.Rollback{}, nil
 	for _, shard := range c {
 		whole.Date = max(whole.Date, shard.Run.Date)

@@ -81,7 +81,9 @@ func (s *subject) newExplanation(verdict mistakesearch.Verdict, account *mistake
 // withClaims returns e with the mistakes that the verdict names, one [result.Claim] each.
 func (s *subject) withClaims(e explanation, verdict mistakesearch.Verdict, runs []trial.Run) explanation {
 	summary := s.Engine().Summarize(verdict)
-	e.NotBegun, e.PrintsTheSame, e.Likeness = summary.NotBegun, summary.Same, summary.Likeness
+	e.NotBegun = summary.NotBegun
+	e.PrintsTheSame = summary.Same
+	e.Likeness = summary.Likeness
 	if !verdict.Certain {
 		e.NotBegun = slices.DeleteFunc(e.NotBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
 	}

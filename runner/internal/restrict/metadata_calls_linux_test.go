@@ -13,7 +13,7 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// The arguments are those of the manual pages. This process stands in for the caller.
+// The arguments are those of the manual pages. This process acts as the caller.
 func TestEachCallThatChangesAModeOrATimeIsPerformed(t *testing.T) {
 	dir := osfile.RealPath(t.TempDir())
 	path := filepath.Join(dir, "file")
