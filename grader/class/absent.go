@@ -13,7 +13,7 @@ import (
 )
 
 // This file handles students without a submission: those who never had one ("absent"), and those whose submission has left the
-// class's folder ("gone"). The instructor can still give them points, with an [decision.Override] in the configuration file or with
+// class's folder ("gone"). The instructor can still give them points, with an override in the configuration file or with
 // "isrgrade decide".
 
 // isAbsent reports whether the submission is a placeholder for a student who has no submission, but gets points
@@ -43,7 +43,7 @@ func (p Plan) withAbsent(given []Submission, commands map[string]decision.Comman
 		// A shard ignores the commands here, because the other shards may not have them, and all shards of a class must have
 		// the same submissions.
 		if p.Shard.Count <= 1 {
-			add(submissionOf(c.Student), c.Override.Points)
+			add(submissionOf(c.Student), c.Adjustment.Points)
 		}
 	}
 	if order := downloadname.IDOrder(); len(submissions) > len(given) {
@@ -58,7 +58,7 @@ func (p Plan) withAbsent(given []Submission, commands map[string]decision.Comman
 // and returns m with the updated submissions.
 func (s *session) syncAbsent(m manifest.Run) (manifest.Run, error) {
 	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
-	s.setClass(s.plan.withAbsent(kept, s.facts.Commands))
+	s.setClass(s.plan.withAbsent(kept, s.store.Commands))
 	for _, submission := range s.submissions {
 		if !submission.isAbsent() || s.hasResult(submission.ID) || slices.Contains(m.Ungraded, submission.ID) {
 			continue

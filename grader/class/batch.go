@@ -44,7 +44,7 @@ func (p Plan) selectedIDs() ([]string, error) {
 	state, _ := readState(p.Out) // if this fails, the run reports the error when it opens the folder
 	run := manifest.Run{Submissions: toStored(p.Submissions), Roster: p.Roster}
 	return students.SplitNames(p.Only, func(name string) (string, error) {
-		found, err := findStudents([]string{name}, run, state.Facts, p)
+		found, err := findStudents([]string{name}, run, state.Store, p)
 		if err != nil {
 			return "", err
 		}
@@ -59,7 +59,7 @@ func (p Plan) selectedIDs() ([]string, error) {
 // key (the digests) of this run's settings. It refuses a run with Plan.Only that would drop the results of other submissions.
 func (b *batch) begin(ctx context.Context) error {
 	s := b.session
-	s.setClass(s.plan.withAbsent(b.withChosenPrograms(), s.facts.Commands))
+	s.setClass(s.plan.withAbsent(b.withChosenPrograms(), s.store.Commands))
 	if damaged := s.journal.Invalid; len(damaged) > 0 && s.plan.Watch.Doubted != nil {
 		s.plan.Watch.Doubted(damaged)
 	}
@@ -91,7 +91,7 @@ func (b *batch) store() error {
 		return err
 	}
 	// The facts refer to the last run, so store them before its manifest is replaced.
-	if err := s.writer.WriteDecisions(s.facts); err != nil {
+	if err := s.writer.WriteDecisions(s.store); err != nil {
 		return err
 	}
 	return s.writer.WriteManifest(b.manifest())
@@ -191,7 +191,7 @@ func (b *batch) grade(ctx context.Context) error {
 	if err := b.checkExercise(before); err != nil {
 		return err
 	}
-	b.session.facts.ObserveDownload()
+	b.session.store.ObserveDownload()
 	return b.wrapInterrupt(ctx, b.storeSources(ctx))
 }
 
@@ -276,14 +276,14 @@ func (b *batch) copyStoredResult(submission Submission, t task) error {
 func (b *batch) withChosenPrograms() []Submission {
 	submissions := slices.Clone(b.session.class)
 	for i, submission := range submissions {
-		submissions[i] = submission.withChoice(b.session.facts)
+		submissions[i] = submission.withChoice(b.session.store)
 	}
 	return submissions
 }
 
-func (e Submission) withChoice(facts decision.Store) Submission {
+func (e Submission) withChoice(store decision.Store) Submission {
 	chosen := e
-	chosen.Choice = facts.Commands[e.ID].Override.Program
+	chosen.Choice = store.Commands[e.ID].Adjustment.Program
 	if chosen.Choice == "" || e.keptContent != "" || chosen.CheckChoice() != nil {
 		return e
 	}
@@ -293,7 +293,7 @@ func (e Submission) withChoice(facts decision.Store) Submission {
 // gradedPrograms returns the value of [manifest.Run.Programs].
 func (b *batch) gradedPrograms() map[string]string {
 	programs := map[string]string{}
-	maps.Copy(programs, b.session.facts.Programs())
+	maps.Copy(programs, b.session.store.Programs())
 	for _, submission := range b.session.class {
 		if submission.keptContent != "" {
 			programs[submission.ID] = b.session.previous.Programs[submission.ID]

@@ -23,17 +23,17 @@ type Request struct {
 	// Override holds the parts of the decision to set: points or a deduction, a program, a note. A part that it leaves empty
 	// keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if it
 	// would replace points or another deduction.
-	Override  decision.Override
-	Undo      bool // remove the students' decisions before setting Override, which may then be empty
-	ClearNote bool // remove the note of each student's decision
-	Bonus     bool // allow points above the maximum
+	Adjustment decision.Adjustment
+	Undo       bool // remove the students' decisions before setting Override, which may then be empty
+	ClearNote  bool // remove the note of each student's decision
+	Bonus      bool // allow points above the maximum
 }
 
 func (r Request) onlyChangesNote() bool {
-	return !r.Undo && r.Override == decision.Override{Note: r.Override.Note} && (r.ClearNote || r.Override.Note != "")
+	return !r.Undo && r.Adjustment == decision.Adjustment{Note: r.Adjustment.Note} && (r.ClearNote || r.Adjustment.Note != "")
 }
 
-func (r Request) onlyUndoes() bool { return r.Undo && r.Override == decision.Override{} }
+func (r Request) onlyUndoes() bool { return r.Undo && r.Adjustment == decision.Adjustment{} }
 
 // Decided describes what a request has done for one student.
 type Decided struct {
@@ -69,8 +69,8 @@ func requestError(remedy, format string, args ...any) error {
 func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decided, Report, error) {
 	var decided []Decided
 	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
-		found, err := findStudents(request.IDs, m, s.facts, s.plan)
-		if unknown, ok := errors.AsType[*students.UnknownIDError](err); ok && unknown.Near == nil && s.plan.Students == nil && s.facts.Rows == nil {
+		found, err := findStudents(request.IDs, m, s.store, s.plan)
+		if unknown, ok := errors.AsType[*students.UnknownIDError](err); ok && unknown.Near == nil && s.plan.Students == nil && s.store.Rows == nil {
 			return m, fmt.Errorf("%w; a student without a submission is known after grades fill, or batch with --roster", err)
 		}
 		if err != nil {
@@ -95,16 +95,16 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decide
 
 // findStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan
 // describe that run, and facts holds its stored decisions.
-func findStudents(names []string, m manifest.Run, facts decision.Store, plan Plan) ([]students.Student, error) {
-	known := m.Known(facts, toStored(plan.Students.missingSubmissions(m.Roster)))
+func findStudents(names []string, m manifest.Run, store decision.Store, plan Plan) ([]students.Student, error) {
+	known := m.Known(store, toStored(plan.Students.missingSubmissions(m.Roster)))
 	var found []students.Student
 	for _, name := range names {
 		student, err := students.Resolve(name, known)
 		if err != nil {
 			return nil, err
 		}
-		if !facts.Has(student.ID) {
-			present := facts.Rows.WithKeys(plan.currentStudents())
+		if !store.Has(student.ID) {
+			present := store.Rows.WithKeys(plan.currentStudents())
 			student = known[students.Index(known, students.CurrentID(student, present))]
 		}
 		if students.Index(found, student.ID) < 0 {
@@ -115,19 +115,19 @@ func findStudents(names []string, m manifest.Run, facts decision.Store, plan Pla
 }
 
 func (s *session) checkRequest(request Request, student students.Student, m manifest.Run) error {
-	who, wanted, override := student.Person().Label(), request.Override, m.Overrides[student.ID]
-	old, hasCommand := s.facts.Commands[student.ID]
+	who, wanted, override := student.Person().Label(), request.Adjustment, m.Overrides[student.ID]
+	old, hasCommand := s.store.Commands[student.ID]
 	// A program that is named again only to keep it through --undo may have left the submission since.
-	choosesProgram := wanted.Program != "" && !(request.Undo && wanted.Program == old.Override.Program)
+	choosesProgram := wanted.Program != "" && !(request.Undo && wanted.Program == old.Adjustment.Program)
 	isSubmission := students.Index(m.Submissions, student.ID) >= 0 && !student.IsAbsent()
 	switch {
-	case request.Undo && !hasCommand && override != decision.Override{}:
+	case request.Undo && !hasCommand && override != decision.Adjustment{}:
 		return requestError("remove it there, and "+attention.BatchAdvice(m.Config), "%s has only an override in %s", who, configName(m))
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.onlyUndoes():
 		return nil
-	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Override.Note == "":
+	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Adjustment.Note == "":
 		return requestError("remove it there, and "+attention.BatchAdvice(m.Config), "the note of %s is in %s", who, configName(m))
 	case request.onlyChangesNote() && !hasCommand:
 		return requestError("add --accept, --points, --deduct or --program", "%s has no decision whose note could change", who)
@@ -140,7 +140,7 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 			"%s already has an override in %s (%s)", who, configName(m), override.Describe())
 	case wanted.ChangesGrade() && slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
-	case wanted.Deduct != nil && wanted.Program == "" && (decision.Override{}).Score(s.facts.Shown[student.ID]) == nil:
+	case wanted.Deduct != nil && wanted.Program == "" && (decision.Adjustment{}).Score(s.store.Shown[student.ID]) == nil:
 		return requestError("give --points instead", "%s has no score to deduct from", who)
 	case choosesProgram && !isSubmission:
 		return requestError("give --points instead", "%s has no submission", who)
@@ -154,7 +154,7 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 }
 
 func (s *session) checkMaximum(request Request) error {
-	wanted := request.Override
+	wanted := request.Adjustment
 	if wanted.Points == nil || request.Bonus {
 		return nil
 	}
@@ -207,29 +207,29 @@ func checkProgram(in string, student students.Student, program string) error {
 // a placeholder for each student who now has points but no submission. Each record includes the facts (files, score,
 // warnings) that the reports show of the student once the decision applies.
 func (s *session) addCommands(request Request, found []students.Student, m manifest.Run) ([]Decided, manifest.Run, error) {
-	before := s.facts.Clone()
+	before := s.store.Clone()
 	preview, err := s.preview(request, found, m)
 	if err != nil {
 		return nil, m, err
 	}
 	var decided []Decided
 	for _, student := range found {
-		facts := before.CommandFacts(student.ID, preview.Shown[student.ID], request.Override, request.Undo)
+		facts := before.CommandFacts(student.ID, preview.Shown[student.ID], request.Adjustment, request.Undo)
 		s.record(request, student, m, facts)
 		shown := before.Shown[student.ID]
 		if slices.Contains(m.Ungraded, student.ID) {
 			shown = decision.Facts{}
 		}
-		change := describeChange(student, before.Commands[student.ID], s.facts.Commands[student.ID], m, shown)
-		if request.Override.Note != "" {
+		change := describeChange(student, before.Commands[student.ID], s.store.Commands[student.ID], m, shown)
+		if request.Adjustment.Note != "" {
 			change.KeptNote = ""
 		}
 		change.Pending = change.Pending && !s.hasResultOf(student, change.Program)
-		change.KeepsOldFiles = request.Override.Reviewed && s.facts.Rows.HasNewer(student.ID)
-		if example, err := s.anyResult(); err == nil && change.After != nil && request.Override.ChangesGrade() {
-			change.Scaled = s.facts.Rows.DescribeScaled(*change.After, example.MaxScore)
+		change.KeepsOldFiles = request.Adjustment.Reviewed && s.store.Rows.HasNewer(student.ID)
+		if example, err := s.anyResult(); err == nil && change.After != nil && request.Adjustment.ChangesGrade() {
+			change.Scaled = s.store.Rows.DescribeScaled(*change.After, example.MaxScore)
 		}
-		if request.Undo && !request.Override.SetsScore() {
+		if request.Undo && !request.Adjustment.SetsScore() {
 			change.LostDeduction = before.LostDeduction(student.ID)
 		}
 		decided = append(decided, change)
@@ -240,9 +240,9 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 
 // preview returns the facts that the reports would show of some students after a request. It works on a copy of the session.
 func (s session) preview(request Request, found []students.Student, m manifest.Run) (decision.Store, error) {
-	s.facts = s.facts.Clone()
+	s.store = s.store.Clone()
 	for _, student := range found {
-		s.record(request, student, m, s.facts.Commands[student.ID].Facts)
+		s.record(request, student, m, s.store.Commands[student.ID].Facts)
 	}
 	m, err := s.syncAbsent(m)
 	if err != nil {
@@ -255,7 +255,7 @@ func (s session) preview(request Request, found []students.Student, m manifest.R
 func (s *session) record(request Request, student students.Student, m manifest.Run, facts decision.Facts) {
 	// Changing only the note must not remove anything from the list "Needs your attention", so the new facts are not recorded.
 	if request.onlyChangesNote() {
-		s.facts.Add(s.facts.Commands[student.ID].WithNote(request.Override.Note, s.stamp))
+		s.store.Add(s.store.Commands[student.ID].WithNote(request.Adjustment.Note, s.stamp))
 		return
 	}
 	record := decision.Record{
@@ -263,35 +263,35 @@ func (s *session) record(request Request, student students.Student, m manifest.R
 		AcceptedOverride: m.Overrides[student.ID],
 	}
 	if request.Undo {
-		s.facts.Add(record)
+		s.store.Add(record)
 	}
 	if request.onlyUndoes() {
 		return
 	}
-	program := cmp.Or(request.Override.Program, s.facts.Commands[student.ID].Override.Program)
+	program := cmp.Or(request.Adjustment.Program, s.store.Commands[student.ID].Adjustment.Program)
 	record.Kind = decision.Commanded
-	record.Set = request.Override
+	record.Set = request.Adjustment
 	record.ClearsNote = request.ClearNote
 	record.Pending = m.IsPending(student.ID, program)
-	s.facts.Add(record)
+	s.store.Add(record)
 }
 
 func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown decision.Facts) Decided {
 	override := m.Overrides[student.ID]
 	decided := Decided{
 		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
-		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Override.Program),
+		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Adjustment.Program),
 	}
-	decided.Program = next.Override.Program
+	decided.Program = next.Adjustment.Program
 	was, now := old.CombinedWith(override), next.CombinedWith(override)
 	hasOtherEffect := !reflect.DeepEqual(decided.Before, decided.After) || !reflect.DeepEqual(was.Deduct, now.Deduct)
 	if now.Note == was.Note && hasOtherEffect {
 		decided.KeptNote = now.Note
 	}
 	switch {
-	case old.Override.Points != nil && next.Override.Deduct != nil:
+	case old.Adjustment.Points != nil && next.Adjustment.Deduct != nil:
 		decided.Replaced = "points"
-	case old.Override.Deduct != nil && next.Override.Points != nil:
+	case old.Adjustment.Deduct != nil && next.Adjustment.Points != nil:
 		decided.Replaced = "deduction"
 	}
 	return decided

@@ -19,8 +19,8 @@ import (
 // so it is refused, and the instructor gets a command for each meaning.
 
 // wouldReplace reports whether the request's deduction would take the place of points or of another deduction.
-func (r Request) wouldReplace(old decision.Override) bool {
-	wanted := r.Override
+func (r Request) wouldReplace(old decision.Adjustment) bool {
+	wanted := r.Adjustment
 	switch {
 	case r.Undo || wanted.Deduct == nil:
 		return false
@@ -39,20 +39,20 @@ func (s *session) checkDeduction(request Request, found []students.Student) erro
 	var refused, others, lines []string
 	example, err := s.anyResult()
 	for _, student := range found {
-		old := s.facts.Commands[student.ID]
-		if !request.wouldReplace(old.Override) {
+		old := s.store.Commands[student.ID]
+		if !request.wouldReplace(old.Adjustment) {
 			others = append(others, student.ID)
 			continue
 		}
 		refused = append(refused, student.Person().Label()+": "+old.Describe())
-		meanings := request.meanings(old.Override)
+		meanings := request.meanings(old.Adjustment)
 		// Points for other files, such as a zero for missing work, are rarely the score to deduct from.
-		if old.Override.Points != nil && old.Facts.Files != s.facts.Shown[student.ID].Files {
+		if old.Adjustment.Points != nil && old.Facts.Files != s.store.Shown[student.ID].Files {
 			slices.Reverse(meanings)
 		}
 		for _, meant := range meanings {
 			effect := meant.effect
-			if score := meant.decision.Score(s.facts.Shown[student.ID]); score != nil {
+			if score := meant.decision.Score(s.store.Shown[student.ID]); score != nil {
 				effect += ", which gives " + score.String()
 			}
 			flags := append([]string{"--undo"}, flagsOf(meant.decision, example.MaxScore)...)
@@ -66,7 +66,7 @@ func (s *session) checkDeduction(request Request, found []students.Student) erro
 		return err
 	}
 	if others != nil {
-		flags := flagsOf(request.Override, example.MaxScore)
+		flags := flagsOf(request.Adjustment, example.MaxScore)
 		lines = append(lines, "for the others: "+s.command(flags, others...))
 	}
 	lines = textfmt.MapStrings(slices.Insert(lines, 0, "nothing is decided; say what you mean:"), textfmt.Visible)
@@ -77,24 +77,24 @@ func (s *session) checkDeduction(request Request, found []students.Student) erro
 // A meaning is a whole decision that a refused deduction may stand for.
 type meaning struct {
 	effect   string
-	decision decision.Override
+	decision decision.Adjustment
 }
 
 // meanings returns the deduction on top of the old decision, and in its place. Both keep a chosen program and the note.
-func (r Request) meanings(old decision.Override) []meaning {
+func (r Request) meanings(old decision.Adjustment) []meaning {
 	if r.ClearNote {
 		old.Note = ""
 	}
-	instead := old.With(r.Override)
+	instead := old.With(r.Adjustment)
 	onTop := instead
-	if old.Note != r.Override.Note {
-		onTop.Note = wording.JoinWith("; ", old.Note, r.Override.Note)
+	if old.Note != r.Adjustment.Note {
+		onTop.Note = wording.JoinWith("; ", old.Note, r.Adjustment.Note)
 	}
 	if old.Points == nil {
-		onTop.Deduct = new(*old.Deduct + *r.Override.Deduct)
+		onTop.Deduct = new(*old.Deduct + *r.Adjustment.Deduct)
 		return []meaning{{"to deduct both", onTop}, {"to replace the earlier deduction", instead}}
 	}
-	onTop.Points = new(max(0, *old.Points-*r.Override.Deduct))
+	onTop.Points = new(max(0, *old.Points-*r.Adjustment.Deduct))
 	onTop.Deduct = nil
 	return []meaning{
 		{"to deduct from the points that you set", onTop},
@@ -103,7 +103,7 @@ func (r Request) meanings(old decision.Override) []meaning {
 }
 
 // flagsOf returns the flags of "isrgrade decide" that make a decision with points or a deduction.
-func flagsOf(o decision.Override, maxScore result.Points) []string {
+func flagsOf(o decision.Adjustment, maxScore result.Points) []string {
 	flags := []string{"--deduct", cmp.Or(o.Points, o.Deduct).String()}
 	if o.Points != nil {
 		flags[0] = "--points"

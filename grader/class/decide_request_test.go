@@ -26,7 +26,7 @@ func sessionWith(t *testing.T, r result.Result) *session {
 		t.Fatal(err)
 	}
 	s := &session{journal: results, submissions: fromStored([]students.Student{{ID: "ada"}}), keys: map[string]journal.Key{"ada": {}}}
-	s.facts.Shown = map[string]decision.Facts{"ada": {Score: "80"}}
+	s.store.Shown = map[string]decision.Facts{"ada": {Score: "80"}}
 	return s
 }
 
@@ -39,8 +39,8 @@ type requestForAda struct {
 
 	// These fields describe the output folder.
 	absent, noScore, ungraded bool
-	overridden                bool               // An override in grading.yaml has points and a note.
-	decided                   *decision.Override // An earlier command has set this.
+	overridden                bool                 // An override in grading.yaml has points and a note.
+	decided                   *decision.Adjustment // An earlier command has set this.
 	shard                     manifest.Shard
 	stored                    *result.Result
 }
@@ -50,10 +50,10 @@ func (r requestForAda) advice(t *testing.T) string {
 	t.Helper()
 	s := sessionWith(t, *cmp.Or(r.stored, &result.Result{Grade: result.Grade{MaxScore: 100}}))
 	if r.noScore {
-		s.facts.Shown = nil
+		s.store.Shown = nil
 	}
 	if r.decided != nil {
-		s.facts.Commands = map[string]decision.Command{"ada": {Override: *r.decided}}
+		s.store.Commands = map[string]decision.Command{"ada": {Adjustment: *r.decided}}
 	}
 	ada := students.Student{ID: "ada", Program: "ada_a.c", SingleFile: "a.c"}
 	if r.absent {
@@ -64,10 +64,10 @@ func (r requestForAda) advice(t *testing.T) string {
 		run.Ungraded = []string{"ada"}
 	}
 	if r.overridden {
-		run.Overrides = map[string]decision.Override{"ada": {Points: new(result.Points(1)), Note: "oral"}}
+		run.Overrides = map[string]decision.Adjustment{"ada": {Points: new(result.Points(1)), Note: "oral"}}
 	}
-	set := decision.Override{Points: r.points, Deduct: r.deduct, Program: r.program, Note: r.note, Reviewed: r.accept}
-	err := s.checkRequest(Request{Override: set, Undo: r.undo, Bonus: r.bonus, ClearNote: r.clearNote}, ada, run)
+	set := decision.Adjustment{Points: r.points, Deduct: r.deduct, Program: r.program, Note: r.note, Reviewed: r.accept}
+	err := s.checkRequest(Request{Adjustment: set, Undo: r.undo, Bonus: r.bonus, ClearNote: r.clearNote}, ada, run)
 	if err == nil {
 		return ""
 	}
@@ -101,30 +101,30 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 		{"points above the maximum with a program", requestForAda{points: points(105), program: "a.c"}, "add --bonus"},
 		{
 			"a new decision against an override, with an undo",
-			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &decision.Override{}}, "change it",
+			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &decision.Adjustment{}}, "change it",
 		},
 		{
 			"keeping a program through an undo, after the submission has left",
-			requestForAda{undo: true, program: "a.c", absent: true, decided: &decision.Override{Program: "a.c"}}, "",
+			requestForAda{undo: true, program: "a.c", absent: true, decided: &decision.Adjustment{Program: "a.c"}}, "",
 		},
 		{
 			"another program with an undo",
-			requestForAda{undo: true, program: "b.c", absent: true, decided: &decision.Override{Program: "a.c"}}, "give --points",
+			requestForAda{undo: true, program: "b.c", absent: true, decided: &decision.Adjustment{Program: "a.c"}}, "give --points",
 		},
 		{"nothing to undo", requestForAda{undo: true}, "without an"},
 		{"undoing an override", requestForAda{undo: true, overridden: true}, "remove it"},
 		{
 			"undoing a decision beside an override",
-			requestForAda{undo: true, overridden: true, decided: &decision.Override{}}, "",
+			requestForAda{undo: true, overridden: true, decided: &decision.Adjustment{}}, "",
 		},
 		{"a note without a decision", requestForAda{note: "late"}, "add --accept,"},
 		{"no note to remove", requestForAda{clearNote: true}, "add --accept,"},
 		{"removing an override's note", requestForAda{clearNote: true, overridden: true}, "remove it"},
 		{
 			"removing a decision's note",
-			requestForAda{clearNote: true, overridden: true, decided: &decision.Override{Note: "late"}}, "",
+			requestForAda{clearNote: true, overridden: true, decided: &decision.Adjustment{Note: "late"}}, "",
 		},
-		{"a new note for a decision", requestForAda{note: "late", overridden: true, decided: &decision.Override{}}, ""},
+		{"a new note for a decision", requestForAda{note: "late", overridden: true, decided: &decision.Adjustment{}}, ""},
 		{"accepting an override", requestForAda{accept: true, clearNote: true, overridden: true}, ""},
 		{"contradicting an override", requestForAda{points: points(85), overridden: true}, "change it"},
 		{"accepting in another shard", requestForAda{accept: true, shard: otherShard}, "decide there,"},
@@ -158,21 +158,21 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 }
 
 func TestWhatADecisionSaysOfTheLastOne(t *testing.T) {
-	points := decision.Override{Points: new(result.Points(9000)), Note: "oral"}
-	deduction := decision.Override{Deduct: new(result.Points(1000)), Note: "oral"}
+	points := decision.Adjustment{Points: new(result.Points(9000)), Note: "oral"}
+	deduction := decision.Adjustment{Deduct: new(result.Points(1000)), Note: "oral"}
 	for _, test := range []struct {
 		name           string
-		old, next      decision.Override
+		old, next      decision.Adjustment
 		replaced, note string
 	}{
 		{"a deduction replaces points with the same score", points, deduction, "points", "oral"},
 		{"points replace a deduction with the same score", deduction, points, "deduction", "oral"},
-		{"other points", points, decision.Override{Points: deduction.Deduct, Note: "oral"}, "", "oral"},
+		{"other points", points, decision.Adjustment{Points: deduction.Deduct, Note: "oral"}, "", "oral"},
 		{"the same deduction is repeated", deduction, deduction, "", ""},
-		{"a first decision", decision.Override{}, points, "", ""},
+		{"a first decision", decision.Adjustment{}, points, "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			old, next := decision.Command{Override: test.old}, decision.Command{Override: test.next}
+			old, next := decision.Command{Adjustment: test.old}, decision.Command{Adjustment: test.next}
 			got := describeChange(students.Student{}, old, next, manifest.Run{}, decision.Facts{Score: "100"})
 			if got.Replaced != test.replaced || got.KeptNote != test.note {
 				t.Errorf("got %+v, want Replaced %q and KeptNote %q", got, test.replaced, test.note)

@@ -14,7 +14,7 @@ import (
 )
 
 func setPoints(id string, points result.Points) Request {
-	return Request{IDs: []string{id}, Override: decision.Override{Points: &points}}
+	return Request{IDs: []string{id}, Adjustment: decision.Adjustment{Points: &points}}
 }
 
 func (s *classroom) decide(request Request) {
@@ -98,7 +98,7 @@ func TestAnIDIsDecidedAsTheListShowsIt(t *testing.T) {
 	t.Parallel()
 	class := newClassroom(t, map[string]string{"a\u202eb.sh": script(crashDirective), "a b.sh": scriptWith()})
 	entry := class.run().Summary.Attention[0].Entries[0]
-	class.decide(Request{IDs: []string{entry.ID}, Override: decision.Override{Reviewed: true}})
+	class.decide(Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(entry.Command("out"), "\u202e") {
 		t.Errorf("after %s the list is %v", entry.Command("out"), list)
 	}
@@ -110,7 +110,7 @@ func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
 	class.run()
 	mark := strings.Repeat("x", len(class.file("students/ben.html")))
 	writeFile(t, filepath.Join(class.plan.Out, "students/ben.html"), mark)
-	class.decide(Request{IDs: []string{"ada"}, Override: decision.Override{Deduct: new(result.Points(100)), Note: "a day late"}})
+	class.decide(Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Deduct: new(result.Points(100)), Note: "a day late"}})
 	if !strings.Contains(class.file("students/ada.html"), "a day late") || class.file("students/ben.html") != mark {
 		t.Error("want a new page for ada, and none for ben")
 	}
@@ -123,7 +123,7 @@ func TestAReplacedUploadCannotBeChosen(t *testing.T) {
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
 	choose := func(program string) error {
-		request := Request{IDs: []string{"103"}, Override: decision.Override{Program: program}}
+		request := Request{IDs: []string{"103"}, Adjustment: decision.Adjustment{Program: program}}
 		_, _, err := RecordDecision(class.plan.Out, request, findTrack)
 		return err
 	}

@@ -37,7 +37,7 @@ type Grades struct {
 
 	out   string // the output folder; "" if the results file was copied elsewhere
 	run   manifest.Run
-	facts decision.Store
+	store decision.Store
 
 	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
 	unseen   []gradebook.Unseen
@@ -46,7 +46,7 @@ type Grades struct {
 
 // Index returns the summaries of the results and the notices about the class, in the form that [attention.NeedsAttention] takes.
 func (b Grades) Index() attention.Index {
-	index := attention.Index{Roster: cmp.Or(attention.IndexOf(b.run, b.facts, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
+	index := attention.Index{Roster: cmp.Or(attention.IndexOf(b.run, b.store, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
 	for _, result := range b.Results {
 		index.Summaries = append(index.Summaries, attention.Summarize(result))
 	}
@@ -69,8 +69,8 @@ func (b Grades) BatchAdvice() string { return attention.BatchAdvice(b.run.Config
 // Decisions returns the students who have a decision, each with a note that describes it.
 func (b Grades) Decisions() []result.Person {
 	var all []result.Person
-	for _, id := range decision.IDs(b.facts.Combined(b.run.Overrides)) {
-		all = append(all, b.run.Person(id, b.facts, b.facts.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
+	for _, id := range decision.IDs(b.store.Combined(b.run.Overrides)) {
+		all = append(all, b.run.Person(id, b.store, b.store.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
 	}
 	return all
 }
@@ -83,14 +83,14 @@ func (b Grades) History(name string) (result.Person, []string, error) {
 		return result.Person{}, nil, err
 	}
 	student := found.Person()
-	student.Note = b.facts.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
-	return student, b.facts.DescribeHistory(student.ID), nil
+	student.Note = b.store.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
+	return student, b.store.DescribeHistory(student.ID), nil
 }
 
 // find looks up a student by id, name or email address, in the same way as [RecordDecision].
 func (b Grades) find(name string) (students.Student, error) {
 	plan := Plan{Submissions: fromStored(b.run.Submissions), Roster: b.run.Roster, Students: Recall(b.out).storedRoster()}
-	found, err := findStudents([]string{name}, b.run, b.facts, plan)
+	found, err := findStudents([]string{name}, b.run, b.store, plan)
 	if err != nil {
 		return students.Student{}, err
 	}
@@ -135,9 +135,9 @@ func ReadGrades(path string) (Grades, error) {
 		return book, err
 	}
 	book.out, book.run, book.OtherCases = string(out), run, pages.LastRecord(out).Summary.OtherCases
-	book.facts = state.Facts
-	book.Notices = attention.IndexOf(run, book.facts, nil).Notices
-	book.Notices.Decisions = run.Decisions(book.facts)
+	book.store = state.Store
+	book.Notices = attention.IndexOf(run, book.store, nil).Notices
+	book.Notices.Decisions = run.Decisions(book.store)
 	return book, stateErr
 }
 

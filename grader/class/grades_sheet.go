@@ -22,8 +22,8 @@ func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Unseen = b.unseen
 	options.NoProgram = slices.Concat(b.typedNow, options.NoProgram)
 	options.Conclude = b.conclude
-	options.ReadBefore = b.facts.Read
-	options.Known, options.LateWarnings = b.facts.Rows, b.facts.LateWarnings
+	options.ReadBefore = b.store.Read
+	options.Known, options.LateWarnings = b.store.Rows, b.store.LateWarnings
 	options.FindID = func(name string) (string, error) {
 		student, err := b.find(name)
 		return student.ID, err
@@ -34,7 +34,7 @@ func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 // conclude returns the conclusion about each student, by id, given the rows of a new sheet.
 func (b Grades) conclude(sheet []uploaded.Row) map[string]attention.Conclusion {
 	index, all := b.Index(), map[string]attention.Conclusion{}
-	index.Notices.Sheets.Rows = b.facts.Rows.With(sheet)
+	index.Notices.Sheets.Rows = b.store.Rows.With(sheet)
 	for _, r := range attention.Records(index) {
 		all[r.ID] = attention.Conclude(*r)
 	}
@@ -67,14 +67,14 @@ func (b *Grades) RememberVerified(verified gradebook.Filling, tracks report.Trac
 
 func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	scores := b.Index().Scores()
-	b.facts.Observe(sheet, scores)
-	b.Notices.Sheets = b.facts.Sheets
+	b.store.Observe(sheet, scores)
+	b.Notices.Sheets = b.store.Sheets
 	if b.out == "" {
 		return nil
 	}
 	done, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.
-		s.facts.Observe(sheet, scores)
+		s.store.Observe(sheet, scores)
 		if b.Notices.Rescored == nil && m.Time.Equal(b.run.Time) {
 			m.Rescored, m.EarlierScores = nil, nil
 		}
@@ -86,20 +86,20 @@ func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 
 // HasFilled reports whether a downloaded grade sheet with exactly this content was filled and written to a file before.
 func (b Grades) HasFilled(download []byte) bool {
-	return slices.Contains(b.facts.Downloads, sheetDigest(download))
+	return slices.Contains(b.store.Downloads, sheetDigest(download))
 }
 
 // HasWritten reports whether a file has the same content as a grade sheet that was filled in from this output folder. The
 // folder stores the digests of those sheets.
 func (b Grades) HasWritten(file string) bool {
 	text, err := folder.ReadRegularFile(file)
-	return err == nil && slices.Contains(b.facts.Outputs, sheetDigest(text))
+	return err == nil && slices.Contains(b.store.Outputs, sheetDigest(text))
 }
 
 // IsFilledFile reports whether the file that was verified is one that "grades fill" wrote from this output folder, rather than
 // a new download from the platform. Such a file does not show which grades the platform has.
 func (b Grades) IsFilledFile(file string, verified gradebook.Filling) bool {
-	return isFilledOutput(b.facts.Sheets, file, verified.Text, verified.HasExportedNumbers)
+	return isFilledOutput(b.store.Sheets, file, verified.Text, verified.HasExportedNumbers)
 }
 
 // AbsentIDs returns a function that looks up a student who is in a grade sheet but has no submission. The function returns

@@ -17,7 +17,7 @@ import (
 
 // This file compares the output folder with the model of history_model_test.go.
 
-func finalScore(decision decision.Override, measured string) result.Points {
+func finalScore(decision decision.Adjustment, measured string) result.Points {
 	var score result.Points
 	_ = score.UnmarshalJSON([]byte(measured)) // a judge error has 0
 	switch {
@@ -63,7 +63,7 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		m.checkStudent(r, list, id, now)
 		// Points that the instructor has set stay the same under any settings, so there is no change to report.
 		moved := finalScore(m.effectOn(id), last.score) != finalScore(m.effectOn(id), now.score)
-		if !changes(m.commands[id].Override) { // an edit of the override may make up for the new settings
+		if !changes(m.commands[id].Adjustment) { // an edit of the override may make up for the new settings
 			moved = moved && finalScore(m.lastOverrides[id], last.score) != finalScore(m.effectOn(id), now.score)
 		}
 		hasSameFiles := now.files != "" && last.files == now.files && len(m.files[id]) == 1
@@ -82,11 +82,11 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 }
 
 // effectOn returns the decision that applies to a student's score.
-func (m *historyModel) effectOn(id string) decision.Override {
-	if command := m.commands[id].Override; changes(command) {
+func (m *historyModel) effectOn(id string) decision.Adjustment {
+	if command := m.commands[id].Adjustment; changes(command) {
 		return command
 	}
-	return m.overrides[id].Override
+	return m.overrides[id].Adjustment
 }
 
 // checkStudent checks the score and the entries of a student with the given facts.

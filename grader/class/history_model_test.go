@@ -57,7 +57,7 @@ type visibleFacts struct {
 
 // termDecision is a command or an override, with what the manual lets it be about.
 type termDecision struct {
-	decision.Override
+	decision.Adjustment
 	seen     []visibleFacts    // the facts that the instructor saw, and those that the instructor asked for
 	statuses []decision.Status // the statuses that a sheet had shown
 	quiet    bool              // no fact has changed since
@@ -164,9 +164,9 @@ func (m *historyModel) freshScore(id string) string {
 
 // useConfig puts grading.yaml in force. "A student can have points, a deduction or a program from only one of the two places."
 func (m *historyModel) useConfig(r *rapid.T) {
-	maps.DeleteFunc(m.file.overrides, func(id string, o decision.Override) bool { return o.Program != "" && len(m.files[id]) < 2 })
+	maps.DeleteFunc(m.file.overrides, func(id string, o decision.Adjustment) bool { return o.Program != "" && len(m.files[id]) < 2 })
 	for _, id := range termStudents {
-		if changes(m.file.overrides[id]) && changes(m.commands[id].Override) {
+		if changes(m.file.overrides[id]) && changes(m.commands[id].Adjustment) {
 			if _, err := Run(r.Context(), m.plan(r, m.class.plan.Out, true)); !errors.As(err, new(*ConflictError)) {
 				r.Fatalf("a run with points from both places returns %v", err)
 			}
@@ -191,7 +191,7 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	if config {
 		var named []NamedOverride
 		for _, id := range decision.IDs(m.file.overrides) {
-			named = append(named, NamedOverride{Override: m.file.overrides[id], Name: m.file.overrides[id].Key})
+			named = append(named, NamedOverride{Adjustment: m.file.overrides[id], Name: m.file.overrides[id].Key})
 		}
 		plan.Overrides, err = memory.ResolveOverrides(named, plan.Submissions, plan.Students, plan.Roster)
 	} else if plan.Overrides, err = memory.KeepOverrides(plan.Submissions); err == nil {
@@ -211,12 +211,14 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 	return plan
 }
 
-func changes(o decision.Override) bool { return o.Points != nil || o.Deduct != nil || o.Program != "" }
+func changes(o decision.Adjustment) bool {
+	return o.Points != nil || o.Deduct != nil || o.Program != ""
+}
 
 // newDecision returns a decision about what "the last batch or grades fill showed".
-func (m *historyModel) newDecision(id string, override decision.Override) termDecision {
+func (m *historyModel) newDecision(id string, override decision.Adjustment) termDecision {
 	m.decisions++
-	decision := termDecision{Override: override, seen: []visibleFacts{m.last[id]}, quiet: true, order: m.decisions}
+	decision := termDecision{Adjustment: override, seen: []visibleFacts{m.last[id]}, quiet: true, order: m.decisions}
 	if status, filled := m.lastSheet[id]; filled {
 		decision.statuses = append(decision.statuses, status)
 	}
@@ -234,7 +236,7 @@ func (m *historyModel) newest(id string) termDecision {
 // noteRun records what a run that finds the given facts means for a student's decisions.
 func (m *historyModel) noteRun(id string, now visibleFacts) {
 	override, old, last := m.inForce.overrides[id], m.overrides[id], m.last[id]
-	if !reflect.DeepEqual(override, old.Override) {
+	if !reflect.DeepEqual(override, old.Adjustment) {
 		m.noteEdit(id, override, now)
 	}
 	for _, all := range []map[string]termDecision{m.overrides, m.commands} {
@@ -259,19 +261,19 @@ func (m *historyModel) noteRun(id string, now visibleFacts) {
 }
 
 // noteEdit follows the section "Overrides" of grading.md.
-func (m *historyModel) noteEdit(id string, override decision.Override, now visibleFacts) {
+func (m *historyModel) noteEdit(id string, override decision.Adjustment, now visibleFacts) {
 	old := m.overrides[id]
-	if old.Override.Equal(override) { // only the key differs
-		old.Override = override
+	if old.Adjustment.Equal(override) { // only the key differs
+		old.Adjustment = override
 		m.overrides[id], m.renamed[id] = old, true
 		return
 	}
 	measured := m.last[id].score
-	changedScore := measured != "" && measured != string(result.JudgeError) && finalScore(old.Override, measured).String() != measured
+	changedScore := measured != "" && measured != string(result.JudgeError) && finalScore(old.Adjustment, measured).String() != measured
 	m.removed[id] = changedScore && !changes(override)
-	m.inherited[id] = m.last == nil && override != decision.Override{} && !override.Reviewed
+	m.inherited[id] = m.last == nil && override != decision.Adjustment{} && !override.Reviewed
 	m.choseProgram[id] = m.choseProgram[id] || override.Program != old.Program
-	if delete(m.overrides, id); override == (decision.Override{}) {
+	if delete(m.overrides, id); override == (decision.Adjustment{}) {
 		return
 	}
 	decision := m.newDecision(id, override)

@@ -162,7 +162,7 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 // decideInShard sets a student's points in a shard, if the merged folder has set a score or has no decision. It reports
 // whether that of the merged folder must win.
 func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bool {
-	if !m.ownScore[id] && (m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != decision.Override{}) {
+	if !m.ownScore[id] && (m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != decision.Adjustment{}) {
 		return false
 	}
 	shard, request := folders[1], setPoints(id, 7700)
@@ -176,7 +176,7 @@ func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bo
 	if !isOverruled {
 		m.decisions++
 		seen := visibleFacts{fmt.Sprint(m.files[id]), m.freshScore(id), m.statusInRun(id)}
-		m.commands[id] = termDecision{Override: request.Override, seen: []visibleFacts{seen}, order: m.decisions}
+		m.commands[id] = termDecision{Adjustment: request.Adjustment, seen: []visibleFacts{seen}, order: m.decisions}
 	}
 	return isOverruled
 }
@@ -211,7 +211,7 @@ func (m *historyModel) paste(r *rapid.T) {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
 			if entry.Command("out") != "" {
-				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Override: decision.Override{Reviewed: true}})
+				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 			}
 		}
 	}
@@ -233,9 +233,9 @@ func (m *historyModel) paste(r *rapid.T) {
 func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{
-		{Override: decision.Override{Reviewed: true}}, {Override: decision.Override{Points: value}}, {Override: decision.Override{Points: value}, Bonus: true},
-		{Override: decision.Override{Deduct: value, Note: "late"}}, {Override: decision.Override{Program: termFiles[1]}}, {Undo: true},
-		{Override: decision.Override{Deduct: value, Note: "late"}, Undo: true},
+		{Adjustment: decision.Adjustment{Reviewed: true}}, {Adjustment: decision.Adjustment{Points: value}}, {Adjustment: decision.Adjustment{Points: value}, Bonus: true},
+		{Adjustment: decision.Adjustment{Deduct: value, Note: "late"}}, {Adjustment: decision.Adjustment{Program: termFiles[1]}}, {Undo: true},
+		{Adjustment: decision.Adjustment{Deduct: value, Note: "late"}, Undo: true},
 	}).Draw(r, "request")
 	request.IDs = []string{rapid.SampledFrom([]string{id, termAddresses[id]}).Draw(r, "name")}
 	return request
@@ -243,7 +243,7 @@ func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 
 // decide gives a command, which must take effect at once, or be refused without a trace.
 func (m *historyModel) decide(r *rapid.T, id string, request Request) {
-	out, wanted, old := m.class.plan.Out, request.Override, m.commands[id]
+	out, wanted, old := m.class.plan.Out, request.Adjustment, m.commands[id]
 	before, _ := os.ReadFile(filepath.Join(out, "state/facts.json")) // a difference would show an error
 	_, _, err := RecordDecision(out, request, findTrack)
 	// "A deduction is refused if it would replace points or another deduction."
@@ -264,15 +264,15 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		m.undone[id] = true
 		m.ownScore[id] = false
 	}
-	if wanted != (decision.Override{}) { // "A new decision changes only what you name."
-		parts := m.commands[id].Override
+	if wanted != (decision.Adjustment{}) { // "A new decision changes only what you name."
+		parts := m.commands[id].Adjustment
 		if wanted.Points != nil || wanted.Deduct != nil {
 			parts.Points, parts.Deduct, m.ownScore[id] = wanted.Points, wanted.Deduct, true
 		}
 		parts.Program = cmp.Or(wanted.Program, parts.Program)
 		m.commands[id] = m.newDecision(id, parts)
 	}
-	m.removed[id] = m.removed[id] && wanted == decision.Override{}
+	m.removed[id] = m.removed[id] && wanted == decision.Adjustment{}
 	book, err := ReadGrades(out)
 	if err != nil {
 		r.Fatal(err)
@@ -301,7 +301,7 @@ func (m *historyModel) withdraw(id string) {
 
 func (m *historyModel) writeOverride(r *rapid.T, id string) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 99999999}).Draw(r, "points")))
-	override := rapid.SampledFrom([]decision.Override{
+	override := rapid.SampledFrom([]decision.Adjustment{
 		{Deduct: value}, {Reviewed: true}, {Points: value}, {Points: value, Reviewed: true}, {Note: "seen"}, {Program: termFiles[1]},
 	}).Draw(r, "override")
 	override.Key = id

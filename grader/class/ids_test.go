@@ -62,7 +62,7 @@ func checkPermanence(t *testing.T, class *classroom, first map[string]result.Res
 		case !isKnown:
 			got.Score = result.Points(1 + len(first))
 			first[got.Program] = got
-			request := Request{IDs: []string{got.ID}, Override: decision.Override{Points: &got.Score}}
+			request := Request{IDs: []string{got.ID}, Adjustment: decision.Adjustment{Points: &got.Score}}
 			if _, _, err := RecordDecision(class.plan.Out, request, findTrack); err != nil {
 				t.Fatal(err)
 			}

@@ -69,7 +69,7 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	own := &merge.Source{Path: string(w.Folder), Run: u.session.previous, Journal: w.Journal, Facts: u.session.facts}
+	own := &merge.Source{Path: string(w.Folder), Run: u.session.previous, Journal: w.Journal, Store: u.session.store}
 	merged := merge.Into(merge.Target{Source: own, Interrupted: u.lastRunInterrupted, Stamp: u.session.stamp})
 	for _, class := range classes {
 		if err := merged.Add(class); err != nil {
@@ -86,7 +86,7 @@ func (s *session) afterMerge(merged *merge.Merger) *session {
 	plan := s.plan.ofRun(m)
 	plan.Students, plan.SettingsKept = Recall(merged.Settings.Path).storedRoster(), merged.Settings.Path == plan.Out
 	plan.Feedback = cmp.Or(pages.Platform(m.Feedback), pages.RememberedFeedback(plan.Out, s.previous))
-	next := newSession(plan, s.journal, s.previous, merged.Facts)
+	next := newSession(plan, s.journal, s.previous, merged.Store)
 	next.writer, next.stamp, next.inShards, next.arrived = s.writer, s.stamp, merged.InShards, merged.Arrived
 	next.key = m.Key
 	return next
@@ -114,7 +114,7 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 		}
 	}
 	if !s.plan.SettingsKept { // the other folders were graded last
-		s.facts.Rows = s.facts.Rows.Confirmed()
+		s.store.Rows = s.store.Rows.Confirmed()
 		if err := s.writer.CopyInputs(folder.Folder(merged.Settings.Path)); err != nil {
 			return Report{}, err
 		}
@@ -123,10 +123,10 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	if m, err = s.syncAbsent(m); err != nil {
 		return Report{}, err
 	}
-	if err := s.writer.WriteDecisions(s.facts); err != nil {
+	if err := s.writer.WriteDecisions(s.store); err != nil {
 		return Report{}, err
 	}
-	if m, err = u.conclude(m); err != nil {
+	if m, err = u.complete(m); err != nil {
 		return Report{}, err
 	}
 	done, err = u.write(m)

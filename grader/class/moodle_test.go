@@ -61,7 +61,7 @@ func (term *moodleTerm) verify(text []byte) gradebook.Filling {
 }
 
 func (term *moodleTerm) resubmitted() (ids []string) {
-	for _, row := range term.book.facts.Rows {
+	for _, row := range term.book.store.Rows {
 		if row.Submission.IsNewer {
 			ids = append(ids, row.ID)
 		}
@@ -146,7 +146,7 @@ func TestOnlyARealResubmissionShowsInRecordedWorksheets(t *testing.T) {
 		if got := strings.Join(term.resubmitted(), " "); got != test.want {
 			t.Errorf("%s: handed in again: %q, want %q", test.sheets, got, test.want)
 		}
-		for _, row := range term.book.facts.Rows {
+		for _, row := range term.book.store.Rows {
 			if row.Submission.Changes > 1 {
 				t.Errorf("%s: %s has handed in %d times", test.sheets, row.ID, row.Submission.Changes)
 			}
@@ -177,8 +177,8 @@ func TestAnOldWorksheetDoesNotCostAnAttempt(t *testing.T) {
 	term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909})
 	term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
 	for _, name := range []string{"2-uploaded", "1-empty"} {
-		for i := range term.book.facts.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
-			term.book.facts.Rows[i].Snapshot = uploaded.Snapshot{}
+		for i := range term.book.store.Rows { // as in a folder of 1.11.0, which cannot tell that a worksheet is old
+			term.book.store.Rows[i].Snapshot = uploaded.Snapshot{}
 		}
 		if filling := term.fill(recorded(t, "attempts/"+name), gradebook.Options{}); filling.Text != nil || len(filling.Reopened) != 3 {
 			t.Errorf("%s: changes %v, reopened %v", name, filling.Changes, filling.Reopened)

@@ -14,10 +14,10 @@ func load(w *folder.Writer, plan Plan) (*update, error) {
 	if isUsed := state.Run.Schema != ""; isUsed && state.Run.Shard.String() != plan.Shard.String() {
 		return nil, &manifest.ShardError{Out: plan.Out, Has: state.Run.Shard, Wants: plan.Shard}
 	}
-	if plan, err = plan.withUnselected(state.Run, state.Facts, w.Journal); err != nil {
+	if plan, err = plan.withUnselected(state.Run, state.Store, w.Journal); err != nil {
 		return nil, err
 	}
-	s := newSession(plan, w.Journal, state.Run, state.Facts)
+	s := newSession(plan, w.Journal, state.Run, state.Store)
 	s.writer = w
 	u := &update{session: s, earlierScores: map[string]manifest.EarlierScore{}, lastRunInterrupted: w.Has(folder.Unfinished)}
 	return u, u.checkOutput()
@@ -42,7 +42,7 @@ func (u *update) checkOutput() error {
 	for _, r := range gone {
 		// A student whose points were set with "isrgrade decide" is not reported here. That student keeps a row in the
 		// reports, and appears on the list "Needs your attention".
-		if s.facts.Commands[r.ID].Override.Points == nil {
+		if s.store.Commands[r.ID].Adjustment.Points == nil {
 			labels = append(labels, r.Person().Label())
 		}
 	}

@@ -13,7 +13,7 @@ import (
 
 // NamedOverride is an override as the instructor wrote it.
 type NamedOverride struct {
-	decision.Override
+	decision.Adjustment
 	Name  string // the submission's id, or a unique student or file name
 	Where string // file and line, for errors
 }
@@ -30,7 +30,7 @@ func ResolveOverrides(named []NamedOverride, submissions []Submission) (decision
 func (m *Memory) ResolveOverrides(named []NamedOverride, submissions []Submission, roster *Roster, gaps *result.RosterGaps) (decision.Overrides, error) {
 	state, _ := readState(m.out) // if this fails, Run reports the error later
 	run := manifest.Run{Submissions: toStored(submissions), Gone: slices.Concat(m.previous.Submissions, m.previous.Gone)}
-	known := run.Known(state.Facts, toStored(roster.missingSubmissions(students.WithDistinctIDs(gaps, run.Submissions))))
+	known := run.Known(state.Store, toStored(roster.missingSubmissions(students.WithDistinctIDs(gaps, run.Submissions))))
 	all, first := decision.Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
 		student, err := students.Resolve(override.Name, known)
@@ -46,11 +46,11 @@ func (m *Memory) ResolveOverrides(named []NamedOverride, submissions []Submissio
 		if other, found := first[id]; found {
 			return nil, fmt.Errorf("%s: overrides: %q is the same submission as %q at %s; join the two entries", override.Where, override.Name, other.Name, other.Where)
 		}
-		if err := m.setChoice(override.Override, id, submissions); err != nil {
+		if err := m.setChoice(override.Adjustment, id, submissions); err != nil {
 			return nil, fmt.Errorf("%s: the override of %q: %w", override.Where, override.Name, err)
 		}
 		override.Key = override.Name
-		all[id], first[id] = override.Override, override
+		all[id], first[id] = override.Adjustment, override
 	}
 	return all, nil
 }
@@ -91,7 +91,7 @@ func (m *Memory) KeepOverrides(submissions []Submission) (decision.Overrides, er
 // setChoice sets the Choice of the submission with this id, if there is one. It is an error to name a program
 // that the submission lacks, unless the last run had the same choice: a resubmission without that file
 // must not stop the whole class.
-func (m *Memory) setChoice(override decision.Override, id string, submissions []Submission) error {
+func (m *Memory) setChoice(override decision.Adjustment, id string, submissions []Submission) error {
 	at := indexOfID(submissions, id)
 	if at < 0 || override.Program == "" {
 		return nil
@@ -129,7 +129,7 @@ func (m *Memory) Overrides() []NamedOverride {
 	var named []NamedOverride
 	for _, id := range decision.IDs(m.previous.Overrides) {
 		override := m.previous.Overrides[id]
-		named = append(named, NamedOverride{Override: override, Name: cmp.Or(override.Key, id)})
+		named = append(named, NamedOverride{Adjustment: override, Name: cmp.Or(override.Key, id)})
 	}
 	return named
 }

@@ -77,7 +77,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 // refer to that. The argument last describes the existing reports, so that unchanged pages can be skipped; the result
 // describes the new ones.
 func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Record, err error) {
-	if s.facts, err = s.factsAfter(m, s.submissions); err != nil {
+	if s.store, err = s.factsAfter(m, s.submissions); err != nil {
 		return pages.Record{}, err
 	}
 	// Clear the stored record of the reports first. If the process were killed while writing pages, the old record would no
@@ -91,7 +91,7 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 		_ = s.writer.WriteReports(pages.Record{CSV: pages.CSVDigest(s.plan.Out)}) // The first error says more.
 		return pages.Record{}, err
 	}
-	if err := s.writer.WriteDecisions(s.facts); err != nil {
+	if err := s.writer.WriteDecisions(s.store); err != nil {
 		return pages.Record{}, err
 	}
 	record.Inputs = s.reportInputs(m)
@@ -100,8 +100,8 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 
 // forReports returns the input for writing the reports: the class's results, with the instructor's decisions applied.
 func (s *session) forReports(m manifest.Run) pages.Class {
-	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: attention.IndexOf(m, s.facts, s.idsOnOtherCases())}
-	decisions, submissions := m.Decisions(s.facts), map[string]Submission{}
+	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: attention.IndexOf(m, s.store, s.idsOnOtherCases())}
+	decisions, submissions := m.Decisions(s.store), map[string]Submission{}
 	class.Index.Notices.Decisions = decisions
 	for _, submission := range s.submissions {
 		submissions[submission.ID] = submission
@@ -116,7 +116,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 			result.Edition = cmp.Or(m.Edition, result.Edition)
 		}
 		result = m.WithoutSeed(result).WithSettingsCompared(m.PublicDigests)
-		return s.overrideOf(submissions[id]).Decided(result, decisions[id].Outdated()), err
+		return s.adjustmentOf(submissions[id]).Decided(result, decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
 	class.Source = func(id string) result.Source {
@@ -125,7 +125,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 	class.Inputs = func(id string) string {
 		at := s.journal.ByID[id]
 		return digestOf(s.key.Grader, m.PublicDigests, m.HasSeed(), m.Edition, at.KeyDigest, at.Offset,
-			toStored([]Submission{submissions[id]}), s.overrideOf(submissions[id]), decisions[id].Outdated())
+			toStored([]Submission{submissions[id]}), s.adjustmentOf(submissions[id]), decisions[id].Outdated())
 	}
 	return class
 }
@@ -135,7 +135,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 func (s *session) reportInputs(m manifest.Run) string {
 	// A change in these fields alone is no reason to rewrite the reports.
 	m.Schema, m.Date, m.Time, m.Settings, m.Named, m.Feedback = "", "", time.Time{}, nil, nil, ""
-	inputs := []any{pages.Version, m, s.facts.Log, s.facts.Statuses, s.facts.SheetEntries, s.facts.Rows}
+	inputs := []any{pages.Version, m, s.store.Log, s.store.Statuses, s.store.SheetEntries, s.store.Rows}
 	for _, submission := range s.submissions {
 		// A stored result is identified by the digest of its inputs and by its offset in the journal.
 		at := s.journal.ByID[submission.ID]
@@ -155,7 +155,7 @@ func digestOf(values ...any) string {
 func (s *session) factsAfter(m manifest.Run, submissions []Submission) (decision.Store, error) {
 	shown, err := s.currentFacts(m, submissions)
 	formerID := func(id string) string { return s.previous.FormerID(id, m.Submissions) }
-	return s.facts.After(decision.Run{
+	return s.store.After(decision.Run{
 		Stamp: s.stamp, Overrides: m.Overrides, File: m.Config.Path, Programs: m.Programs,
 		Facts: shown, Ungraded: m.Ungraded, FormerID: formerID, InShards: s.inShards, Arrived: s.arrived,
 		Rescored: s.rescored,
@@ -167,7 +167,7 @@ func (s *session) factsAfter(m manifest.Run, submissions []Submission) (decision
 // the student's entries on the list "Needs your attention".
 func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[string]decision.Facts, error) {
 	all := map[string]decision.Facts{}
-	index := attention.IndexOf(m, s.facts, s.idsOnOtherCases())
+	index := attention.IndexOf(m, s.store, s.idsOnOtherCases())
 	for _, submission := range submissions {
 		if !s.hasResult(submission.ID) {
 			continue
@@ -176,7 +176,7 @@ func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[st
 		if err != nil {
 			return nil, err
 		}
-		index.Summaries = append(index.Summaries, attention.Summarize(s.overrideOf(submission).Apply(measured)))
+		index.Summaries = append(index.Summaries, attention.Summarize(s.adjustmentOf(submission).Apply(measured)))
 		all[submission.ID] = decision.Facts{}
 		if !submission.isAbsent() {
 			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == submission.ID })
@@ -186,7 +186,7 @@ func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[st
 			}
 		}
 	}
-	for id := range s.facts.Combined(m.Overrides) {
+	for id := range s.store.Combined(m.Overrides) {
 		if indexOfID(s.class, id) < 0 {
 			all[id] = decision.Facts{}
 		}

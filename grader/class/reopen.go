@@ -26,8 +26,8 @@ func (p Plan) ofRun(m manifest.Run) Plan {
 
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
 // The plan needs only what m does not say.
-func storedSession(plan Plan, m manifest.Run, results *journal.Journal, facts decision.Store) *session {
-	s := newSession(plan.ofRun(m), results, m, facts)
+func storedSession(plan Plan, m manifest.Run, results *journal.Journal, store decision.Store) *session {
+	s := newSession(plan.ofRun(m), results, m, store)
 	s.key = m.Key
 	for _, submission := range s.submissions {
 		if at, found := results.ByID[submission.ID]; found && !slices.Contains(m.Ungraded, submission.ID) {
@@ -47,7 +47,7 @@ func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, err
 		return nil, m, err
 	}
 	plan := Plan{Out: out, Tracks: tracks, Feedback: pages.RememberedFeedback(out, m), Students: Recall(out).storedRoster()}
-	s := storedSession(plan, m, w.Journal, state.Facts)
+	s := storedSession(plan, m, w.Journal, state.Store)
 	s.writer = w
 	m, err = s.syncAbsent(m)
 	return s, m, err
@@ -99,14 +99,14 @@ func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) 
 			return err
 		}
 		if tracks == nil {
-			return w.WriteDecisions(s.facts)
+			return w.WriteDecisions(s.store)
 		}
 		// The change takes effect when WriteDecisions stores it. Set the Deciding mark first, so that [Recover] knows to
 		// rewrite the reports if the process is interrupted before they are written.
 		if err := w.Set(folder.Deciding); err != nil {
 			return err
 		}
-		if err := w.WriteDecisions(s.facts); err != nil {
+		if err := w.WriteDecisions(s.store); err != nil {
 			return err
 		}
 		if done, err = s.publish(m); err != nil {

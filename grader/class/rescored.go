@@ -129,8 +129,8 @@ func (u *update) rescoredStudents() ([]result.Person, error) {
 // finalScores applies the student's decision to a result of the last run, and to one of this run.
 func (u *update) finalScores(submission Submission, old, next result.Result) (before, after result.Points) {
 	s := u.session
-	last := s.facts.Commands[submission.ID].CombinedWith(s.previous.Overrides[submission.ID])
-	return last.Apply(old).Score, s.overrideOf(submission).Apply(next).Score
+	last := s.store.Commands[submission.ID].CombinedWith(s.previous.Overrides[submission.ID])
+	return last.Apply(old).Score, s.adjustmentOf(submission).Apply(next).Score
 }
 
 // settingNames names the settings in which this run differs from a stored result.

@@ -8,10 +8,10 @@ import (
 // means that an old download is being graded. The argument content is the digest of the submission's present files.
 func (b *batch) recordRollback(submission Submission, content string) {
 	s := b.session
-	change := manifest.FileChange{ID: submission.ID, To: content, SameFiles: s.facts.Shown[submission.ID].Files == content, Time: s.stamp.Time}
+	change := manifest.FileChange{ID: submission.ID, To: content, SameFiles: s.store.Shown[submission.ID].Files == content, Time: s.stamp.Time}
 	if submission.isAbsent() {
 		lastID := s.previous.FormerID(submission.ID, toStored(s.class))
-		if r, found := s.previous.RollbackToNothing(change, lastID, s.facts); found {
+		if r, found := s.previous.RollbackToNothing(change, lastID, s.store); found {
 			b.rollbacks[submission.ID] = r
 		}
 		return
@@ -27,7 +27,7 @@ func (b *batch) recordRollback(submission Submission, content string) {
 			change.From = at.Key.Content
 		}
 	}
-	if r, found := s.previous.RollbackAfter(change, s.facts, s.journal); found {
+	if r, found := s.previous.RollbackAfter(change, s.store, s.journal); found {
 		b.rollbacks[submission.ID] = r
 	}
 }

@@ -50,7 +50,7 @@ func (s *classroom) mustMerge(other string) Report {
 	return done
 }
 
-var acceptAda = Request{IDs: []string{"ada"}, Override: decision.Override{Reviewed: true}}
+var acceptAda = Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Reviewed: true}}
 
 func TestAReturnToReplacedFilesIsListedUntilItIsCorrectedOrAccepted(t *testing.T) {
 	t.Parallel()
@@ -97,7 +97,7 @@ func TestUndoingTheChoiceOfAProgramIsNoReturn(t *testing.T) {
 	class := newClassroom(t, map[string]string{"ada/one.sh": scriptWith(), "ada/two.sh": scriptWith("shrink-at-limit"), "ben.sh": scriptWith()})
 	class.plan.Grading.Options.ScoreOnly = true
 	class.run()
-	class.mustDecide(Request{IDs: []string{"ada"}, Override: decision.Override{Program: "two.sh"}})
+	class.mustDecide(Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Program: "two.sh"}})
 	class.checkRollback("the choice", class.run(), false, result.WrongAnswer)
 	class.mustDecide(Request{IDs: []string{"ada"}, Undo: true})
 	if done := class.run(); listsRollback(done) {

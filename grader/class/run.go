@@ -190,7 +190,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	if err := b.grade(ctx); err != nil {
 		return Report{}, err
 	}
-	m, err := u.conclude(b.manifest())
+	m, err := u.complete(b.manifest())
 	if err != nil {
 		return Report{}, err
 	}

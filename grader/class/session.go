@@ -28,7 +28,7 @@ type session struct {
 	writer   *folder.Writer   // nil if the session only reads
 	journal  *journal.Journal // the stored results
 	previous manifest.Run     // describes the last run in the output folder
-	facts    decision.Store   // the instructor's decisions, and what the last reports showed of each student
+	store    decision.Store   // the instructor's decisions, and what the last reports showed of each student
 	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
 
 	class       []Submission           // the submissions of all shards; see [session.setClass]
@@ -43,9 +43,9 @@ type session struct {
 	rescored map[string]string // see [decision.Run.Rescored]
 }
 
-func newSession(plan Plan, results *journal.Journal, previous manifest.Run, facts decision.Store) *session {
+func newSession(plan Plan, results *journal.Journal, previous manifest.Run, store decision.Store) *session {
 	s := &session{
-		plan: plan, folder: folder.Folder(plan.Out), journal: results, previous: previous, facts: facts,
+		plan: plan, folder: folder.Folder(plan.Out), journal: results, previous: previous, store: store,
 		keys: map[string]journal.Key{}, arrived: decision.Arrivals{},
 	}
 	s.stamp = decision.Stamp{Time: time.Now().UTC(), User: cmp.Or(os.Getenv("USER"), os.Getenv("USERNAME"))}
@@ -83,11 +83,11 @@ func (s *session) measuredResult(submission Submission) (result.Result, error) {
 	return result, errors.Join(err, s.warnOfNewPrograms(submission, &result), s.warnOfLostProgram(submission, &result))
 }
 
-// overrideOf returns the combined effect of the instructor's two kinds of decision about a submission: the "isrgrade decide"
+// adjustmentOf returns the combined effect of the instructor's two kinds of decision about a submission: the "isrgrade decide"
 // command and the override in the configuration file. If they choose a program that was not the one graded, the returned
 // Program is "".
-func (s *session) overrideOf(submission Submission) decision.Override {
-	override := s.facts.Commands[submission.ID].CombinedWith(s.plan.Overrides[submission.ID])
+func (s *session) adjustmentOf(submission Submission) decision.Adjustment {
+	override := s.store.Commands[submission.ID].CombinedWith(s.plan.Overrides[submission.ID])
 	if submission.Choice != override.Program && !submission.isAbsent() {
 		override.Program = ""
 	}

@@ -35,7 +35,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 		_, isWaiting := m.waiting[d.ID]
 		switch {
 		case d.CanAccept && !isWaiting: // the new download had no new files
-			m.class.decide(Request{IDs: []string{d.ID}, Override: decision.Override{Reviewed: true}})
+			m.class.decide(Request{IDs: []string{d.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 		case strings.Contains(d.Why, "download the submissions again"), strings.Contains(d.Why, "run batch"):
 			m.batch(r)
 		case strings.Contains(d.Why, "the grader failed"):

@@ -175,7 +175,7 @@ func (m *platformModel) checkTwoDeductions(r *rapid.T, book Grades, rows []grade
 		var want result.Points
 		isSure := true
 		at := slices.IndexFunc(book.Results, func(graded result.Result) bool { return graded.ID == d.ID })
-		if deduct := book.facts.Commands[d.ID].Override.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
+		if deduct := book.store.Commands[d.ID].Adjustment.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
 			want = *deduct
 			isSure = d.IsChanged && d.Cell == (book.Results[at].Score-1000).String()
 		}

@@ -71,7 +71,7 @@ func (m *platformModel) merge(r *rapid.T) {
 
 func (m *platformModel) decide(r *rapid.T) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
-	request := rapid.SampledFrom([]Request{{Override: decision.Override{Points: value}}, {Override: decision.Override{Deduct: value}}, {Undo: true}}).Draw(r, "request")
+	request := rapid.SampledFrom([]Request{{Adjustment: decision.Adjustment{Points: value}}, {Adjustment: decision.Adjustment{Deduct: value}}, {Undo: true}}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
 	_, done, err := RecordDecision(m.class.plan.Out, request, findTrack)
 	if errors.As(err, new(*RequestError)) || errors.As(err, new(*students.UnknownIDError)) {
@@ -284,7 +284,7 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 		return
 	}
 	deduct := func(points result.Points) {
-		request := Request{IDs: []string{id}, Override: decision.Override{Deduct: &points}}
+		request := Request{IDs: []string{id}, Adjustment: decision.Adjustment{Deduct: &points}}
 		_, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
 		if err != nil && !errors.As(err, new(*RequestError)) { // the grader may have failed
 			r.Fatal(err)

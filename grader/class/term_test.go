@@ -128,8 +128,8 @@ func (m *termModel) fillAndUpload(d snapshot) {
 	}
 }
 
-func (m *termModel) decide(id string, decision decision.Override) {
-	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Override: decision}, m.class.plan.Tracks)
+func (m *termModel) decide(id string, decision decision.Adjustment) {
+	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Adjustment: decision}, m.class.plan.Tracks)
 	if errors.As(err, new(*RequestError)) { // there is no score to deduct from
 		return
 	}
@@ -203,7 +203,7 @@ func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*t
 }
 
 func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
-	decisions := []decision.Override{{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))}}
+	decisions := []decision.Adjustment{{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))}}
 	platforms := orderlyPlatforms()
 	platforms["branches"] = newGuidePlatform
 	forEachTerm(t, platforms, tier.Rounds(t, 1, 12), func(m *termModel) {
@@ -257,7 +257,7 @@ func TestPointsForNoSubmissionStayInQuestionWhenALaterSubmissionLeavesTheFolder(
 	platforms := termPlatforms{"Canvas": newCanvasPlatform, "clones": newClonesPlatform}
 	forEachTerm(t, platforms, 1, func(m *termModel) {
 		early := m.fresh()
-		m.decide("3", decision.Override{Points: new(result.Points(5000))})
+		m.decide("3", decision.Adjustment{Points: new(result.Points(5000))})
 		m.fillAndUpload(early)
 		m.handIn("3")
 		for _, files := range []snapshot{m.fresh(), early, early, m.fresh(), early} {
@@ -266,7 +266,7 @@ func TestPointsForNoSubmissionStayInQuestionWhenALaterSubmissionLeavesTheFolder(
 				m.Fatalf("verify lists %d students, want the one who has handed in since", open)
 			}
 		}
-		m.decide("3", decision.Override{Reviewed: true})
+		m.decide("3", decision.Adjustment{Reviewed: true})
 		m.batch(m.fresh(), early, false)
 		if open := m.verify(); open != 0 {
 			m.Errorf("verify lists %d students after the points were accepted", open)

@@ -70,7 +70,7 @@ func (b *Grades) digestIfUnseen(submission Submission) (digest string, isUnseen 
 	if last.IsAbsent() {
 		return now.key.Content, true
 	}
-	graded := b.facts.Shown[submission.ID].Files
+	graded := b.store.Shown[submission.ID].Files
 	at := slices.IndexFunc(b.Results, func(r result.Result) bool { return r.ID == submission.ID })
 	if at < 0 || graded == "" || now.readErr != nil { // there is nothing to compare
 		return "", false

@@ -48,9 +48,9 @@ func (e *ConflictError) Error() string {
 // *ConflictError if a command and an override both change one student's grade.
 func (u *update) observe() error {
 	s := u.session
-	s.facts.Follow(s.previous.Submissions, s.plan.currentStudents(), s.stamp)
+	s.store.Follow(s.previous.Submissions, s.plan.currentStudents(), s.stamp)
 	for _, id := range decision.IDs(s.plan.Overrides) {
-		if override, c := s.plan.Overrides[id], s.facts.Commands[id]; override.ChangesGrade() && c.Override.ChangesGrade() {
+		if override, c := s.plan.Overrides[id], s.store.Commands[id]; override.ChangesGrade() && c.Adjustment.ChangesGrade() {
 			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}
 		}
 	}
@@ -67,17 +67,17 @@ func (u *update) observeRoster() error {
 	submissions := toStored(s.class)
 	absentID := absentIDFunc(submissions, toStored(roster.missingSubmissions(s.plan.Roster)))
 	seen, err := gradebook.Observe(roster.source.File, roster.source.Content, submissions,
-		gradebook.Options{Known: s.facts.Rows, AbsentID: absentID})
+		gradebook.Options{Known: s.store.Rows, AbsentID: absentID})
 	// An older worksheet still names the students, so the run goes on without its dates.
 	if older, ok := errors.AsType[*gradebook.Error](err); ok {
 		u.olderRoster = older.Error()
 		return nil
 	}
 	last := Recall(s.plan.Out).storedRoster().stored()
-	if err != nil || last != nil && bytes.Equal(last.Content, roster.source.Content) && s.facts.Rows != nil {
+	if err != nil || last != nil && bytes.Equal(last.Content, roster.source.Content) && s.store.Rows != nil {
 		return err
 	}
-	s.facts.Observe(decision.Sheet{Rows: seen, IsRoster: true}, nil)
+	s.store.Observe(decision.Sheet{Rows: seen, IsRoster: true}, nil)
 	return nil
 }
 
@@ -125,7 +125,7 @@ func reasonsOfChange(changed []journal.Part, old, next result.Result) []string {
 // computes it, and digest is the one in the key of the current result.
 func (u *update) updateFilesDigest(submission Submission, content, digest string) error {
 	s := u.session
-	old := s.facts.Shown[submission.ID].Files
+	old := s.store.Shown[submission.ID].Files
 	if old == "" || old == digest {
 		return nil
 	}
@@ -136,7 +136,7 @@ func (u *update) updateFilesDigest(submission Submission, content, digest string
 	if (last == nil || !last.sameContent || last.key.Content != old) && !u.differsOnlyInChoice(submission, old) {
 		return nil
 	}
-	s.facts.UpdateDigest(submission.ID, digest, s.stamp)
+	s.store.UpdateDigest(submission.ID, digest, s.stamp)
 	return nil
 }
 
@@ -164,9 +164,9 @@ func (u *update) differsOnlyInChoice(submission Submission, digest string) bool 
 	return err == nil && before == digest
 }
 
-// conclude completes m, the description of the run, with what is known only after grading: which scores changed
+// complete fills in m, the description of the run, with what is known only after grading: which scores changed
 // with the settings, and which submissions have no result.
-func (u *update) conclude(m manifest.Run) (_ manifest.Run, err error) {
+func (u *update) complete(m manifest.Run) (_ manifest.Run, err error) {
 	s := u.session
 	u.acceptOwnChanges(m)
 	m.Rescored, err = u.rescoredStudents()
@@ -183,7 +183,7 @@ func (u *update) write(m manifest.Run) (Report, error) {
 	}
 	done.OlderRoster = u.olderRoster
 	if roster := s.plan.Students; roster.IsWorksheet() && u.olderRoster == "" {
-		done.CanFillRoster = !slices.Contains(s.facts.Downloads, sheetDigest(roster.source.Content))
+		done.CanFillRoster = !slices.Contains(s.store.Downloads, sheetDigest(roster.source.Content))
 	}
 	order := downloadname.IDOrder()
 	done.Changes = slices.SortedFunc(slices.Values(u.changes), func(a, b Change) int { return order(a.ID, b.ID) })

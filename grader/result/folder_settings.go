@@ -36,9 +36,6 @@ func (r Result) IntendedTrack() string {
 	return r.Track
 }
 
-// absentDigest is what releases up to 1.18.0 stored for an isrgrade.yaml without the key output-penalty.
-const absentDigest = "a9dc16a7"
-
 // WithSettingsCompared returns r with a note if its FolderSettings differ from those of the assignment, whose digests are given.
 func (r Result) WithSettingsCompared(assignment map[string]string) Result {
 	if r.FolderSettings == nil || r.ForOtherTrack() != "" {
@@ -46,7 +43,7 @@ func (r Result) WithSettingsCompared(assignment map[string]string) Result {
 	}
 	f := *r.FolderSettings
 	for _, key := range slices.Sorted(maps.Keys(f.Digests)) {
-		if want, isKnown := assignment[key]; isKnown && want != f.Digests[key] && f.Digests[key] != absentDigest {
+		if want, isKnown := assignment[key]; isKnown && want != f.Digests[key] {
 			f.Differs = append(f.Differs, key)
 		}
 	}

@@ -11,7 +11,8 @@ func TestAFolderWithoutAnOutputPenaltyDoesNotDiffer(t *testing.T) {
 		return map[string]string{OutputPenaltyKey: fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, value)))}
 	}
 	for handedIn, want := range map[any]bool{nil: false, 10: false, 5: true} {
-		r := Result{Submission: Submission{FolderSettings: &FolderSettings{Digests: digest(handedIn)}}}
+		r := Result{Submission: Submission{FolderSettings: &FolderSettings{Track: "isr", Digests: digest(handedIn)}}}
+		r = document{Result: r}.upgrade()
 		if differs := r.WithSettingsCompared(digest(10)).FolderSettings.Differs != nil; differs != want {
 			t.Errorf("the penalty %v differs from 10: %t", handedIn, differs)
 		}

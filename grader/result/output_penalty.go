@@ -1,7 +1,5 @@
 package result
 
-import "fmt"
-
 // This file applies the setting output-penalty, which limits what faults of output, such as a debug print, can cost.
 
 // OutputPenaltyKey is the name of that setting in grading.yaml.
@@ -56,13 +54,4 @@ func (r Result) WithOutputPenalty(penalty *Points) Result {
 	r.OutputPenalty = penalty
 	r.Score = r.ScoreOfCases() + r.RestoredPoints()
 	return r
-}
-
-// PredatesScoreIfFixed reports whether the result is of a release before 1.14.0, and has a failed case whose output
-// that release did not score again.
-func (r Result) PredatesScoreIfFixed() bool {
-	var major, minor int
-	_, err := fmt.Sscanf(r.Grader, "%d.%d", &major, &minor)
-	isOld := err == nil && major == 1 && minor < 14
-	return isOld && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
 }

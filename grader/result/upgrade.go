@@ -2,6 +2,7 @@ package result
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -14,6 +15,9 @@ const (
 	firstTrack   = "isr"
 	firstDialect = "handout"
 )
+
+// absentDigest is what releases up to 1.18.0 stored for an isrgrade.yaml without the key output-penalty.
+const absentDigest = "a9dc16a7"
 
 // upgrade returns the result that a document describes, whichever release wrote it.
 func (d document) upgrade() Result {
@@ -30,7 +34,19 @@ func (d document) upgrade() Result {
 	if strings.HasPrefix(r.SearchNote, SearchOutOfTime) {
 		r.SearchTimedOut = true
 	}
+	if r.FolderSettings != nil && r.FolderSettings.Digests[OutputPenaltyKey] == absentDigest {
+		delete(r.FolderSettings.Digests, OutputPenaltyKey)
+	}
 	return r
+}
+
+// PredatesScoreIfFixed reports whether the result is of a release before 1.14.0, and has a failed case whose output
+// that release did not score again. No conversion can supply that score, because it takes the program.
+func (r Result) PredatesScoreIfFixed() bool {
+	var major, minor int
+	_, err := fmt.Sscanf(r.Grader, "%d.%d", &major, &minor)
+	isOld := err == nil && major == 1 && minor < 14
+	return isOld && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
 }
 
 func (d document) parseHints() (hints HintList) {

@@ -46,12 +46,12 @@ func quote(arg any) string {
 	}
 }
 
-// logVariable names an environment variable with a file to which each suggestion is appended as a [Record]. Only the
+// logVariable names an environment variable with a file to which each suggestion is appended as a [Suggestion]. Only the
 // tests set it, with the linker's flag -X.
 var logVariable string
 
-// A Record is a suggestion, with the place in the source that made it.
-type Record struct {
+// A Suggestion is a suggested command, with the place in the source that made it.
+type Suggestion struct {
 	Text, Place string
 	IsComplete  bool
 }
@@ -66,5 +66,5 @@ func log(text string, isComplete bool) {
 	}
 	defer file.Close()
 	_, source, line, _ := runtime.Caller(3) // the caller of Command or Example
-	_ = json.NewEncoder(file).Encode(Record{text, fmt.Sprint(source, ":", line), isComplete})
+	_ = json.NewEncoder(file).Encode(Suggestion{text, fmt.Sprint(source, ":", line), isComplete})
 }

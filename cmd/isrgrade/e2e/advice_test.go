@@ -63,10 +63,10 @@ func (f *follower) around(command scriptCommand) scriptCommand {
 }
 
 // printedSuggestions empties the log, and returns those of its suggestions that are in the output, which may wrap them.
-func printedSuggestions(ts *testscript.TestScript, log, output string) (printed []suggest.Record) {
+func printedSuggestions(ts *testscript.TestScript, log, output string) (printed []suggest.Suggestion) {
 	output = strings.Join(strings.Fields(output), " ")
 	for line := range strings.Lines(ts.ReadFile(log)) {
-		var s suggest.Record
+		var s suggest.Suggestion
 		ts.Check(json.Unmarshal([]byte(line), &s))
 		if strings.Contains(output, s.Text) {
 			printed = append(printed, s)
@@ -77,7 +77,7 @@ func printedSuggestions(ts *testscript.TestScript, log, output string) (printed 
 }
 
 // follow runs a complete command in a copy of the script's folder. Of an example, it checks the command and the flags.
-func (f *follower) follow(ts *testscript.TestScript, s suggest.Record, log, copied string) {
+func (f *follower) follow(ts *testscript.TestScript, s suggest.Suggestion, log, copied string) {
 	work, line := ts.Getenv("WORK"), s.Text
 	defer os.RemoveAll(copied)
 	dir := strings.Replace(ts.MkAbs("."), work, copied, 1)

@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An adasRecord describes a [Record]. The zero value is a student with 80 points about whom there is no question.
+// An adasRecord describes a [StudentRecord]. The zero value is a student with 80 points about whom there is no question.
 type adasRecord struct {
 	// These fields describe the result.
 	noResult, noPath, zeroScore, graderFails bool
@@ -30,7 +30,7 @@ type adasRecord struct {
 	missing, ungraded, unusedOverride *result.Person
 }
 
-func (a adasRecord) build() Record {
+func (a adasRecord) build() StudentRecord {
 	row := uploaded.Row{
 		Grade:      a.grade,
 		Submission: uploaded.Submission{IsNewer: a.newer, IsUndated: a.undated},
@@ -39,7 +39,7 @@ func (a adasRecord) build() Record {
 	if a.rowAccepted {
 		row.Accepted = new(uploaded.Acceptance)
 	}
-	r := Record{
+	r := StudentRecord{
 		ID: "ada", Result: a.summary(), Rows: uploaded.Rows{row}, Entries: a.entries,
 		Missing: a.missing, Ungraded: a.ungraded, UnusedOverride: a.unusedOverride,
 	}

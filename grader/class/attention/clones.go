@@ -14,10 +14,12 @@ import (
 // checkOut is the advice for a clone in which the wrong commit may be graded.
 const checkOut = "check out the commit that counts, and run isrgrade batch"
 
-func (r Record) fetched() students.Fetched { return *cmp.Or(r.Version.Fetched, new(students.Fetched)) }
+func (r StudentRecord) fetched() students.Fetched {
+	return *cmp.Or(r.Version.Fetched, new(students.Fetched))
+}
 
 // ungradedCommits identifies the later work that a student's clones have, or returns "" if there is none.
-func (r Record) ungradedCommits() string {
+func (r StudentRecord) ungradedCommits() string {
 	commits := r.Version.Upstream
 	for _, branch := range r.fetched().Later {
 		commits += branch.Commit
@@ -30,7 +32,7 @@ func (r Record) ungradedCommits() string {
 
 // withLateWork adds to the question about a poor result that the student has pushed another program since the commit
 // that the instructor has checked out. Such a student is late, and not idle.
-func (r Record) withLateWork(asked []Question) []Question {
+func (r StudentRecord) withLateWork(asked []Question) []Question {
 	if branch := r.Version.PastPin; branch != nil && len(asked) > 0 {
 		late := fmt.Sprintf("%s has later commits with another program (%.7s, %s)", branch.Name, branch.Commit, branch.Date)
 		asked[0].Problem = wording.JoinWith("; ", late, asked[0].Problem)
@@ -38,7 +40,7 @@ func (r Record) withLateWork(asked []Question) []Question {
 	return asked
 }
 
-func askUpstream(r Record) []Question {
+func askUpstream(r StudentRecord) []Question {
 	v := r.Version
 	later := fmt.Sprintf("%.7s", v.Upstream)
 	if branch := r.fetched().Upstream; branch != nil { // release 1.14.0 stored only the commit
@@ -48,7 +50,7 @@ func askUpstream(r Record) []Question {
 	return r.adviseIf(v.Upstream != "", "upstream"+decision.KeyDetail+v.Upstream, problem, "pull, or "+checkOut)
 }
 
-func askBranches(r Record) (all []Question) {
+func askBranches(r StudentRecord) (all []Question) {
 	for _, branch := range r.fetched().Later {
 		problem := fmt.Sprintf("%s has a later change to the program (%.7s, %s)", branch.Name, branch.Commit, branch.Date)
 		all = append(all, r.adviseIf(true, "branch"+decision.KeyDetail+branch.Commit, problem, checkOut)...)
@@ -60,7 +62,7 @@ func askBranches(r Record) (all []Question) {
 	return all
 }
 
-func askSecondRepository(r Record) (all []Question) {
+func askSecondRepository(r StudentRecord) (all []Question) {
 	const advice = "if that one counts, clone it in place of the graded one, under the same name, and run isrgrade batch"
 	for _, second := range r.SecondRepositories {
 		key := "repository" + decision.KeyDetail + second.ID + " " + second.Version.Commit
@@ -71,6 +73,6 @@ func askSecondRepository(r Record) (all []Question) {
 	return all
 }
 
-func askUnreadable(r Record) []Question {
+func askUnreadable(r StudentRecord) []Question {
 	return r.warn("clone"+decision.KeyDetail+"unreadable", r.Version.Unreadable)
 }

@@ -8,7 +8,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// A Conclusion is what follows from a [Record].
+// A Conclusion is what follows from a [StudentRecord].
 type Conclusion struct {
 	Score *result.Points // the final score; nil if there is none
 	// Stale says why the score may not be that of the student's newest submission, or is "". It stops "grades verify".
@@ -33,7 +33,7 @@ type Question struct {
 }
 
 // Conclude returns a student's final score, whether it may be uploaded, and the open questions.
-func Conclude(r Record) Conclusion {
+func Conclude(r StudentRecord) Conclusion {
 	c := Conclusion{Ungraded: r.ungradedCommits() + r.SupersededBy}
 	if r.Result != nil && r.Result.hasScore() {
 		c.Score = new(r.Result.Score)
@@ -57,25 +57,25 @@ func Conclude(r Record) Conclusion {
 	return c
 }
 
-func (r Record) outcome() decision.Outcome {
+func (r StudentRecord) outcome() decision.Outcome {
 	if r.Decision == nil {
 		return decision.Outcome{}
 	}
 	return r.Decision.Evaluate()
 }
 
-func (r Record) isRolledBack() bool {
+func (r StudentRecord) isRolledBack() bool {
 	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool { return e.Kind == decision.KindRollback && !e.IsReverted })
 }
 
 // isOverridden reports whether the settings file, and not a command, changes the student's grade.
-func (r Record) isOverridden() bool {
+func (r StudentRecord) isOverridden() bool {
 	d := r.Decision
 	return d != nil && !d.CanUndo && (d.Points != nil || d.Deduct != nil || d.ChoosesProgram)
 }
 
 // withChoices adds to a question what the instructor can do about it.
-func (r Record) withChoices(q Question) Question {
+func (r StudentRecord) withChoices(q Question) Question {
 	isAboutDecision := q.Kind == outdated || q.Kind == missingProgram || q.Kind == unusedOverride
 	q.ID = r.ID
 	q.Stays = q.key == ""
@@ -94,7 +94,7 @@ func (r Record) withChoices(q Question) Question {
 }
 
 // GradeOnPlatform returns the points that were last written or seen in the cell of a single student, or nil.
-func (r Record) GradeOnPlatform() *result.Points {
+func (r StudentRecord) GradeOnPlatform() *result.Points {
 	if len(r.Rows) != 1 || r.Rows[0].Grade == nil {
 		return nil
 	}

@@ -27,7 +27,7 @@ func accept(id string) change {
 				facts.SheetEntries = append(facts.SheetEntries, decision.ResubmissionKey(row))
 			}
 		}
-		class.Notices.Decisions[id] = decision.Decision{Seen: facts, Now: facts, Does: "accepted", Confirmed: true}
+		class.Notices.Decisions[id] = decision.Decision{Seen: facts, Now: facts, Does: "accepted", Reviewed: true}
 	}
 }
 
@@ -42,7 +42,7 @@ func amend(edit func(*decision.Decision)) change {
 
 func notice(kind decision.EntryKind) change {
 	return func(class *Index, _ *Summary) {
-		class.Notices.Entries = append(class.Notices.Entries, decision.Entry{Kind: kind, ID: "ada", Text: "Ada"})
+		class.Notices.Entries = append(class.Notices.Entries, decision.Entry{Kind: kind, ID: "ada", Message: decision.Message{Student: "Ada"}})
 	}
 }
 

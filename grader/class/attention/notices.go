@@ -14,10 +14,10 @@ import (
 
 // IndexOf returns the data from which the list "Needs your attention" is computed for a run. The caller must
 // add the summaries of the results, and the decisions.
-func IndexOf(m manifest.Run, facts decision.Store, otherCases []string) Index {
+func IndexOf(m manifest.Run, store decision.Store, otherCases []string) Index {
 	notices := Notices{
-		Warnings: m.Warnings, Rescored: m.Rescored, Settings: SettingsToCheck(m), Entries: append(entriesWithoutEffect(m, facts), rollbackEntries(m)...),
-		Sheets: facts.Sheets, Members: map[string][]students.Member{}, UnusedOverrides: unusedOverrides(m, facts), InSeveralSections: inThisShard(m, inSeveralSections(m)),
+		Warnings: m.Warnings, Rescored: m.Rescored, Settings: SettingsToCheck(m), Entries: append(entriesWithoutEffect(m, store), rollbackEntries(m)...),
+		Sheets: store.Sheets, Members: map[string][]students.Member{}, UnusedOverrides: unusedOverrides(m, store), InSeveralSections: inThisShard(m, inSeveralSections(m)),
 	}
 	switch {
 	case m.Config.Path != "":
@@ -81,22 +81,22 @@ func inThisShard(m manifest.Run, students []result.PersonSubmissions) []result.P
 // entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect: overrides
 // that were removed from the configuration file, decisions that a merge rejected, and commands that choose a program which has
 // not been graded yet or is not in the submission.
-func entriesWithoutEffect(m manifest.Run, facts decision.Store) []decision.Entry {
+func entriesWithoutEffect(m manifest.Run, store decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	add := func(entry decision.Entry, note string) {
-		message := decision.About(m.Person(entry.ID, facts, note), "")
+		message := decision.About(m.Person(entry.ID, store, note), "")
 		entries = append(entries, entry.Saying(message))
 	}
-	for _, id := range decision.IDs(facts.Removed) {
-		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+facts.Removed[id].Describe())
+	for _, id := range decision.IDs(store.Removed) {
+		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+store.Removed[id].Describe())
 	}
-	for _, id := range slices.Sorted(maps.Keys(facts.Conflicts)) {
-		if conflict := facts.DescribeConflicts(id, m.Overrides[id]); conflict != "" {
+	for _, id := range slices.Sorted(maps.Keys(store.Conflicts)) {
+		if conflict := store.DescribeConflicts(id, m.Overrides[id]); conflict != "" {
 			add(decision.Entry{Kind: decision.KindConflict, ID: id, Detail: conflict}, conflict)
 		}
 	}
 	for _, student := range m.Submissions {
-		switch wanted := facts.Commands[student.ID].Override.Program; {
+		switch wanted := store.Commands[student.ID].Adjustment.Program; {
 		case m.IsPending(student.ID, wanted):
 			add(decision.Entry{Kind: decision.KindPendingProgram, ID: student.ID, Detail: wanted, Stays: true},
 				"run batch to grade "+cmp.Or(wanted, "the program that isrgrade chooses"))
@@ -126,12 +126,12 @@ func inSeveralSections(m manifest.Run) []result.PersonSubmissions {
 }
 
 // unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
-func unusedOverrides(m manifest.Run, facts decision.Store) []result.Person {
+func unusedOverrides(m manifest.Run, store decision.Store) []result.Person {
 	var unused []result.Person
-	joint := facts.Combined(m.Overrides)
+	joint := store.Combined(m.Overrides)
 	for _, id := range decision.IDs(joint) {
 		if joint[id].ChangesGrade() && students.Index(m.Submissions, id) < 0 {
-			unused = append(unused, m.Person(id, facts, joint[id].Describe()+", but there is no submission"))
+			unused = append(unused, m.Person(id, store, joint[id].Describe()+", but there is no submission"))
 		}
 	}
 	return unused

@@ -26,7 +26,7 @@ func (s Summary) lowScoreKey() string {
 
 // askUnreadableReplies lists a program whose faults of output may cost more than the output penalty, which does not
 // cover replies that cannot be read. It leaves out a low score, which has its own entry, and points that are set.
-func askUnreadableReplies(r Record) []Question {
+func askUnreadableReplies(r StudentRecord) []Question {
 	s := r.program()
 	if !s.HasOutputPenalty || s.isLow() || s.PointsSet {
 		return nil

@@ -18,7 +18,7 @@ import (
 
 // This file has the functions that find the questions of each topic.
 
-func ask(r Record, topics []topic) (all []Question) {
+func ask(r StudentRecord, topics []topic) (all []Question) {
 	for _, t := range topics {
 		if t.ask == nil {
 			continue
@@ -37,12 +37,12 @@ func question(key string, m decision.Message) Question {
 }
 
 // askIf returns one question if it applies, and the student has a program.
-func (r Record) askIf(applies bool, key, problem string) []Question {
+func (r StudentRecord) askIf(applies bool, key, problem string) []Question {
 	return r.adviseIf(applies, key, problem, "")
 }
 
 // adviseIf is like askIf, for a question with advice.
-func (r Record) adviseIf(applies bool, key, problem, advice string) []Question {
+func (r StudentRecord) adviseIf(applies bool, key, problem, advice string) []Question {
 	if !applies || !r.hasProgram() {
 		return nil
 	}
@@ -57,62 +57,72 @@ func askAbout(person *result.Person, key string) []Question {
 }
 
 // warn returns one question if there is a warning about the student's program.
-func (r Record) warn(key, warning string) []Question { return r.askIf(warning != "", key, warning) }
+func (r StudentRecord) warn(key, warning string) []Question {
+	return r.askIf(warning != "", key, warning)
+}
 
-func askOtherTrack(r Record) []Question   { return r.warn("another exercise", r.program().OtherTrack) }
-func askEditedCases(r Record) []Question  { return r.warn("edited cases", r.program().EditedCases) }
-func askOtherDialect(r Record) []Question { return r.warn("another dialect", r.program().OtherDialect) }
-func askLate(r Record) []Question         { return r.warn(decision.KeyLate, r.Status.Late) }
-func askJudgeError(r Record) []Question {
+func askOtherTrack(r StudentRecord) []Question {
+	return r.warn("another exercise", r.program().OtherTrack)
+}
+func askEditedCases(r StudentRecord) []Question {
+	return r.warn("edited cases", r.program().EditedCases)
+}
+func askOtherDialect(r StudentRecord) []Question {
+	return r.warn("another dialect", r.program().OtherDialect)
+}
+func askLate(r StudentRecord) []Question { return r.warn(decision.KeyLate, r.Status.Late) }
+func askJudgeError(r StudentRecord) []Question {
 	return r.askIf(!r.program().hasScore(), "", r.program().Cause)
 }
-func askDraft(r Record) []Question       { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
-func askOtherCases(r Record) []Question  { return r.askIf(r.IsOnOtherCases, "other cases", "") }
-func askFlaky(r Record) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
-func askNotInRoster(r Record) []Question { return askAbout(r.NotInRoster, "not in the roster") }
-func askUngraded(r Record) []Question    { return askAbout(r.Ungraded, "") }
+func askDraft(r StudentRecord) []Question       { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
+func askOtherCases(r StudentRecord) []Question  { return r.askIf(r.IsOnOtherCases, "other cases", "") }
+func askFlaky(r StudentRecord) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
+func askNotInRoster(r StudentRecord) []Question { return askAbout(r.NotInRoster, "not in the roster") }
+func askUngraded(r StudentRecord) []Question    { return askAbout(r.Ungraded, "") }
 
 // askWhose takes the place of askNotInRoster, whose key it shares, if something hints at a student.
-func askWhose(r Record) []Question {
+func askWhose(r StudentRecord) []Question {
 	if r.NotInRoster == nil || r.NotInRoster.Note == "" {
 		return nil
 	}
 	return askNotInRoster(r)
 }
 
-func askCrashes(r Record) []Question {
+func askCrashes(r StudentRecord) []Question {
 	return r.warnUnlessLow(decision.KeyCrashes, r.program().Crashes)
 }
-func askHangs(r Record) []Question { return r.warnUnlessLow(decision.KeyHangs, r.program().Hangs) }
+func askHangs(r StudentRecord) []Question {
+	return r.warnUnlessLow(decision.KeyHangs, r.program().Hangs)
+}
 
 // warnUnlessLow is like warn, but leaves out a low score, which has its own entry.
-func (r Record) warnUnlessLow(key, warning string) []Question {
+func (r StudentRecord) warnUnlessLow(key, warning string) []Question {
 	return r.askIf(warning != "" && !r.program().isLow(), key, warning)
 }
 
 // askHiddenGap leaves out a program whose cases fail by faults of output, if the output penalty covers those.
-func askHiddenGap(r Record) []Question {
+func askHiddenGap(r StudentRecord) []Question {
 	s := r.program()
 	return r.askIf(s.HiddenGap != "" && !s.isCoveredByPenalty(), "hidden cases", s.HiddenGap)
 }
 
-func askSuperseded(r Record) []Question {
+func askSuperseded(r StudentRecord) []Question {
 	const problem = "the download has other files than the graded ones"
 	key := "superseded" + decision.KeyDetail + r.SupersededBy
 	return r.adviseIf(r.SupersededBy != "", key, problem, "run batch without --only"+acceptKeeps)
 }
 
-func askNoWork(r Record) []Question {
+func askNoWork(r StudentRecord) []Question {
 	problem := "it prints what the starter prints, and has " + r.program().Score.String() + " points"
 	return r.withLateWork(r.askIf(r.program().Starter, "no work", problem))
 }
 
-func askDefaultGroup(r Record) []Question {
+func askDefaultGroup(r StudentRecord) []Question {
 	const problem = "every student without a group gets these points, even one who took no part"
 	return r.askIf(downloadname.IsDefaultGroup(path.Base(r.program().Program)), "default group", problem)
 }
 
-func askUnscoredTrace(r Record) []Question {
+func askUnscoredTrace(r StudentRecord) []Question {
 	// The question about edited cases is more specific.
 	s := r.program()
 	all := r.askIf(s.FailsUnscored && s.EditedCases == "", "fails a further trace", s.FirstFinding)
@@ -122,15 +132,15 @@ func askUnscoredTrace(r Record) []Question {
 	return all
 }
 
-func askUnusedOverride(r Record) []Question {
+func askUnusedOverride(r StudentRecord) []Question {
 	return askAbout(r.UnusedOverride, "no effect"+decision.KeyDetail+"no submission")
 }
 
-func ofKind(kind decision.EntryKind) func(Record) []Question {
-	return func(r Record) (all []Question) {
+func ofKind(kind decision.EntryKind) func(StudentRecord) []Question {
+	return func(r StudentRecord) (all []Question) {
 		for _, e := range r.Entries {
 			if e.Kind == kind {
-				q := question(e.Key(), e.Parts())
+				q := question(e.Key(), e.Message)
 				q.CanZero = e.CanZero
 				q.HidesWork = e.Displaces
 				all = append(all, q)
@@ -141,15 +151,15 @@ func ofKind(kind decision.EntryKind) func(Record) []Question {
 }
 
 // askPendingProgram asks for a run that grades the chosen program, unless isrgrade has graded that one anyway.
-func askPendingProgram(r Record) []Question {
+func askPendingProgram(r StudentRecord) []Question {
 	r.Entries = slices.DeleteFunc(slices.Clone(r.Entries), func(e decision.Entry) bool {
 		return decision.NamesFile(e.Detail, r.program().GradedFile)
 	})
 	return ofKind(decision.KindPendingProgram)(r)
 }
 
-func ofDecision(kind decision.EntryKind) func(Record) []Question {
-	return func(r Record) []Question {
+func ofDecision(kind decision.EntryKind) func(StudentRecord) []Question {
+	return func(r StudentRecord) []Question {
 		r.Entries = r.outcome().Listed
 		for i, e := range r.Entries {
 			r.Entries[i] = e.Saying(r.message(e.Problem, e.Advice))
@@ -158,7 +168,7 @@ func ofDecision(kind decision.EntryKind) func(Record) []Question {
 	}
 }
 
-func askOutdated(r Record) []Question {
+func askOutdated(r StudentRecord) []Question {
 	all := ofDecision(decision.KindOutdated)(r)
 	// Points were set for the faults of the old program, so the instructor needs those of the new one.
 	if s := r.program(); len(all) > 0 && s.PointsSet && r.Decision.Seen.Files != r.Decision.Now.Files {
@@ -182,7 +192,7 @@ func (s Summary) newFaults() string {
 	return ""
 }
 
-func askMissing(r Record) []Question {
+func askMissing(r StudentRecord) []Question {
 	if r.Missing == nil {
 		return nil
 	}
@@ -216,7 +226,7 @@ const lowPercent = 30
 func (s Summary) isLow() bool { return 100*s.measured() < lowPercent*s.MaxScore }
 
 // askLowScore leaves out the starter, which has its own entry, and points that replace a low score other than a zero.
-func askLowScore(r Record) []Question {
+func askLowScore(r StudentRecord) []Question {
 	s := r.program()
 	switch {
 	case !r.hasProgram() || s.Verdict == result.JudgeError || s.Starter:
@@ -231,7 +241,7 @@ func askLowScore(r Record) []Question {
 }
 
 // askCostlyFault leaves out a low score, which has its own entry, and points that the instructor has already set.
-func askCostlyFault(r Record) []Question {
+func askCostlyFault(r StudentRecord) []Question {
 	s := r.program()
 	if s.CostlyFault.Cause == "" || s.isLow() || s.PointsSet {
 		return nil
@@ -240,7 +250,7 @@ func askCostlyFault(r Record) []Question {
 }
 
 // askForPoints returns a question that the instructor can also answer by setting the points.
-func (r Record) askForPoints(key, problem string) []Question {
+func (r StudentRecord) askForPoints(key, problem string) []Question {
 	fault := r.program().CostlyFault
 	q := question(key, r.message(problem, ""))
 	q.Offer.Note = byHandNote
@@ -255,7 +265,7 @@ func isAboutOverride(doubt result.Doubt) bool {
 	return doubt.Kind == result.DoubtOverride || doubt.Kind == result.DoubtReview
 }
 
-func askDoubts(r Record) (all []Question) {
+func askDoubts(r StudentRecord) (all []Question) {
 	for _, doubt := range r.program().Doubts {
 		advice := doubt.Advice
 		// Suggest the other program that the doubt names, unless it is an unused one, which would get no points.
@@ -271,7 +281,7 @@ func askDoubts(r Record) (all []Question) {
 	return all
 }
 
-func askAboveMaximum(r Record) []Question {
+func askAboveMaximum(r StudentRecord) []Question {
 	s := r.Result
 	if s == nil || s.Score <= s.MaxScore {
 		return nil
@@ -280,7 +290,7 @@ func askAboveMaximum(r Record) []Question {
 	return []Question{question(decision.KeyAboveMaximum, r.message(problem, ""))}
 }
 
-func askSeveral(r Record) (all []Question) {
+func askSeveral(r StudentRecord) (all []Question) {
 	for _, student := range r.Several {
 		ids := strings.Join(student.Submissions, ", ")
 		message := decision.Message{Student: student.Label(), Problem: ids}

@@ -14,8 +14,8 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// A Record holds all that is known about one student or group. Only [Conclude] draws conclusions from it.
-type Record struct {
+// A StudentRecord holds all that is known about one student or group. Only [Conclude] draws conclusions from it.
+type StudentRecord struct {
 	ID, Name string
 	Result   *Summary           // of the present files, with the decision applied; nil if there is none
 	Decision *decision.Decision // nil if there is none
@@ -38,12 +38,12 @@ type Record struct {
 
 // hasProgram reports whether the student has handed in something that has a result. A student who has not still has a
 // Result if the instructor has set points.
-func (r Record) hasProgram() bool {
+func (r StudentRecord) hasProgram() bool {
 	return r.Result != nil && (r.Result.Program != "" || !r.Result.PointsSet && r.Missing == nil)
 }
 
 // program returns the result of the student's program, or the zero value.
-func (r Record) program() Summary {
+func (r StudentRecord) program() Summary {
 	if !r.hasProgram() {
 		return Summary{}
 	}
@@ -51,24 +51,24 @@ func (r Record) program() Summary {
 }
 
 // isHandedIn reports whether the last worksheet shows a submission in the student's present attempt.
-func (r Record) isHandedIn() bool {
+func (r StudentRecord) isHandedIn() bool {
 	return len(r.Rows) == 1 && r.Rows[0].Snapshot.IsHandedIn && !r.Rows[0].Snapshot.IsReopened
 }
 
 // message returns a message about the student.
-func (r Record) message(problem, advice string) decision.Message {
+func (r StudentRecord) message(problem, advice string) decision.Message {
 	return decision.About(result.Person{ID: r.ID, Name: r.Name, Note: problem}, advice)
 }
 
 // A recordSet keeps records in the order in which they are first asked for.
 type recordSet struct {
-	all  []*Record
-	byID map[string]*Record
+	all  []*StudentRecord
+	byID map[string]*StudentRecord
 }
 
-func (s *recordSet) of(id, name string) *Record {
+func (s *recordSet) of(id, name string) *StudentRecord {
 	if s.byID[id] == nil {
-		s.byID[id] = &Record{ID: id}
+		s.byID[id] = &StudentRecord{ID: id}
 		s.all = append(s.all, s.byID[id])
 	}
 	s.byID[id].Name = cmp.Or(s.byID[id].Name, name)
@@ -77,9 +77,9 @@ func (s *recordSet) of(id, name string) *Record {
 
 // recordsOfRun returns the records without decisions and sheets.
 func recordsOfRun(class Index) *recordSet {
-	set := &recordSet{byID: map[string]*Record{}}
+	set := &recordSet{byID: map[string]*StudentRecord{}}
 	for _, s := range class.Summaries {
-		r := &Record{ID: s.ID, Name: s.Name, Result: &s, Status: decision.Status{Late: s.Late}}
+		r := &StudentRecord{ID: s.ID, Name: s.Name, Result: &s, Status: decision.Status{Late: s.Late}}
 		r.Version = class.Notices.Versions[s.ID]
 		r.SupersededBy = class.Notices.SupersededBy[s.ID]
 		r.SecondRepositories = class.Notices.SecondRepositories[s.ID]
@@ -138,7 +138,7 @@ func (s *recordSet) addEntries(entries []decision.Entry) {
 }
 
 // Records returns a record for everyone whom a result, the roster, a sheet or a decision names.
-func Records(class Index) []*Record {
+func Records(class Index) []*StudentRecord {
 	set, sheets := recordsOfRun(class), class.Notices.Sheets
 	for _, id := range slices.Sorted(maps.Keys(class.Notices.Decisions)) {
 		decided := class.Notices.Decisions[id]
@@ -178,7 +178,7 @@ func EntryKeys(class Index) map[string][]string {
 	return all
 }
 
-func (r Record) entryKeys() (keys []string) {
+func (r StudentRecord) entryKeys() (keys []string) {
 	for _, q := range ask(r, runTopics()) {
 		if q.key != "" && q.key != decision.KeyLate && q.key != decision.KeyAboveMaximum {
 			keys = lists.AppendNew(keys, q.key)

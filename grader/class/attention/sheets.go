@@ -93,7 +93,7 @@ func countAndName(labels []string) string {
 }
 
 // askEmptyRow asks about a row without a submission. The roster may show an extension that was granted since.
-func askEmptyRow(r Record) []Question {
+func askEmptyRow(r StudentRecord) []Question {
 	all := ofKind(decision.KindNoSubmission)(r)
 	for i := range all {
 		if r.WithoutZero != nil && r.WithoutZero.Note != "" {
@@ -106,7 +106,7 @@ func askEmptyRow(r Record) []Question {
 
 // askNotInSheet asks about a submission that has no row in the last sheet, unless it has a grade from an earlier one and
 // the sheet gives no reason.
-func askNotInSheet(r Record) []Question {
+func askNotInSheet(r StudentRecord) []Question {
 	hasGrade := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Grade != nil })
 	return slices.DeleteFunc(ofKind(decision.KindNotInSheet)(r), func(q Question) bool {
 		return hasGrade && q.key == decision.KeyNotInSheet
@@ -131,7 +131,7 @@ func (class Index) joinNotInSheet(entries []AttentionEntry) []AttentionEntry {
 }
 
 // askNewer asks about a submission that is newer in Moodle than the files that were graded.
-func askNewer(r Record) []Question {
+func askNewer(r StudentRecord) []Question {
 	for _, row := range r.Rows {
 		key := decision.ResubmissionKey(row)
 		if !row.Submission.IsNewer || row.Accepted != nil || slices.Contains(r.outcome().Settled, key) {
@@ -147,7 +147,7 @@ func askNewer(r Record) []Question {
 }
 
 // askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.
-func askUndated(r Record) []Question {
+func askUndated(r StudentRecord) []Question {
 	isUndated := slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool { return row.Submission.IsUndated && row.Accepted == nil })
 	isDecided := r.Decision != nil && r.Decision.Seen.Files == r.Decision.Now.Files
 	const problem = "the files or the worksheet may be from an old download"

@@ -22,7 +22,7 @@ func cell(points result.Points) *uploaded.Grade { return &uploaded.Grade{Points:
 
 func sheetEntry(kind decision.EntryKind, id string) change {
 	return func(class *Index, _ *Summary) {
-		class.Notices.Sheets.SheetEntries = append(class.Notices.Sheets.SheetEntries, decision.Entry{Kind: kind, ID: id, Text: id})
+		class.Notices.Sheets.SheetEntries = append(class.Notices.Sheets.SheetEntries, decision.Entry{Kind: kind, ID: id, Message: decision.Message{Student: id}})
 	}
 }
 

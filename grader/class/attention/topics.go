@@ -30,11 +30,11 @@ const (
 // the topic concerns the whole class; see [classEntries].
 type topic struct {
 	kind  Kind
-	ask   func(Record) []Question
+	ask   func(StudentRecord) []Question
 	title string
 	lead  string // what must precede an entry's reason where the title is not shown
 	// An open question stops "grades verify", unless passes gives a reason why it need not; see passes.go.
-	passes func(Record) bool
+	passes func(StudentRecord) bool
 	// holds is set if the graded files are known not to be the newest, so that their score must not be uploaded.
 	holds bool
 }

@@ -107,7 +107,7 @@ func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
 		{"so is an entry that has ended", Decision{Now: with(func(f *Facts) { f.Entries = nil })}, "80", "flaky late", `the entry "flaky" no longer applies`},
 		{"the choice of a program expects a change", Decision{Pending: true, Now: resubmitted}, "100", "flaky late", ""},
 		{"an override of the first run is listed", Decision{FromFirstRun: true, Does: "a note", Now: seen}, "80", "flaky late", "a note"},
-		{"until it is confirmed", Decision{FromFirstRun: true, Confirmed: true, Now: seen}, "80", "flaky late " + KeyAboveMaximum, ""},
+		{"until it is confirmed", Decision{FromFirstRun: true, Reviewed: true, Now: seen}, "80", "flaky late " + KeyAboveMaximum, ""},
 	} {
 		test.decision.Seen = seen
 		outcome, score, listed := test.decision.Evaluate(), "", ""
@@ -139,7 +139,7 @@ func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
 		{"a student without files loses nothing", 2, Facts{Entries: []string{"no submission"}}, true, true},
 	} {
 		store := Store{Sheets: Sheets{SheetEntries: lacking[:test.withoutRow]}}.Clone()
-		facts := store.CommandFacts("ada", test.shown, Override{Reviewed: test.accepts}, false /* undoes */)
+		facts := store.CommandFacts("ada", test.shown, Adjustment{Reviewed: test.accepts}, false /* undoes */)
 		if got := slices.Contains(facts.SheetEntries, KeyNotInSheet); got != test.want {
 			t.Errorf("%s: that the student is not in the sheet is settled: %t", test.rule, got)
 		}

@@ -35,7 +35,7 @@ type Decision struct {
 	OneMember string
 
 	Points, Deduct *result.Points // the final score, or the points to subtract from the measured score
-	Confirmed      bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
+	Reviewed       bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
 	FromFirstRun   bool           // whether it is an override that the output folder's first run already had
 	CanUndo        bool           // whether a command changes the grade, so that "decide --undo" would revert that
 	ChoosesProgram bool           // whether it says which of the student's files is graded
@@ -53,7 +53,8 @@ type Outcome struct {
 // "Needs your attention") the entries that the student had when it was made, and no others. If the student's facts have changed
 // since then, the decision itself is put on the list as outdated.
 func (d Decision) Evaluate() Outcome {
-	outcome := Outcome{Score: d.score(), Settled: d.settled()}
+	score := Adjustment{Points: d.Points, Deduct: d.Deduct}.Score(d.Now)
+	outcome := Outcome{Score: score, Settled: d.settled()}
 	list := func(kind EntryKind, m Message) {
 		if m != (Message{}) {
 			outcome.Listed = append(outcome.Listed, Entry{Kind: kind}.Saying(m))
@@ -61,25 +62,10 @@ func (d Decision) Evaluate() Outcome {
 	}
 	list(KindOutdated, d.outdated())
 	list(KindOneMember, Message{Problem: d.OneMember})
-	if d.FromFirstRun && !d.Confirmed {
+	if d.FromFirstRun && !d.Reviewed {
 		list(KindFromFirstRun, Message{Problem: d.Does})
 	}
 	return outcome
-}
-
-func (d Decision) score() *result.Points {
-	var measured result.Points
-	switch {
-	case d.Points != nil:
-		return d.Points
-	case d.Now.Score == "": // there is no submission
-		return nil
-	case measured.UnmarshalJSON([]byte(d.Now.Score)) != nil: // the grader failed
-		return nil
-	case d.Deduct != nil:
-		return new(max(0, measured-*d.Deduct))
-	}
-	return &measured
 }
 
 func (d Decision) settled() []string {
@@ -91,7 +77,7 @@ func (d Decision) settled() []string {
 		}
 	}
 	// A score above the maximum may be a typing error, so its entry is settled only if the instructor has confirmed it.
-	if d.Confirmed {
+	if d.Reviewed {
 		keys = append(keys, KeyAboveMaximum)
 	}
 	return keys
@@ -205,7 +191,7 @@ func (f Facts) WithProgram(now Facts) Facts {
 // withNewSettings updates the facts of a decision about late work, after new settings have moved the score from earlier
 // to that in now. A deduction or an acceptance suits any score, unlike fixed points or a choice of program. Only the
 // lateness stays settled, because the student's other entries may matter more with the new score.
-func (f Facts) withNewSettings(decided Override, earlier string, now Facts) Facts {
+func (f Facts) withNewSettings(decided Adjustment, earlier string, now Facts) Facts {
 	isLate := f.Late != "" || f.InSheet != nil && f.InSheet.Late != ""
 	// Accepting a zero says nothing about lateness, since there was nothing to deduct from.
 	isLate = isLate && (earlier != "0" || decided.Deduct != nil)

@@ -80,7 +80,7 @@ func TestAnInheritedOverrideIsListedUntilItIsAccepted(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			d := unchangedDecision()
-			d.FromFirstRun, d.Confirmed = test.inherited, test.confirmed
+			d.FromFirstRun, d.Reviewed = test.inherited, test.confirmed
 			if got := len(d.Evaluate().Listed); got != test.want {
 				t.Errorf("listed entries: got %d, want %d", got, test.want)
 			}
@@ -115,7 +115,7 @@ func TestAStatusThatTheInstructorSawInASheetIsNoNews(t *testing.T) {
 func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 	for _, test := range []struct {
 		name    string
-		decided Override
+		decided Adjustment
 		change  func(seen, now *Facts)
 		want    bool
 	}{
@@ -134,7 +134,7 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 		{"the score is unchanged", deduct10, func(seen, now *Facts) { now.Score = "80" }, false},
 		{"the grader fails", deduct10, func(seen, now *Facts) { now.Score = "judge_error" }, false},
 		{"fixed points", give85, func(seen, now *Facts) {}, false},
-		{"a chosen program", Override{Deduct: points("10"), Program: "b.c"}, func(seen, now *Facts) {}, false},
+		{"a chosen program", Adjustment{Deduct: points("10"), Program: "b.c"}, func(seen, now *Facts) {}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			seen := Facts{Files: "1", Score: "80", Status: Status{Late: "late"}, Entries: []string{"flaky"}}
@@ -155,13 +155,13 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 	}, result.Result{Grade: result.Grade{Verdict: result.JudgeError}}
 	for _, test := range []struct {
 		name     string
-		override Override
+		override Adjustment
 		graded   result.Result
 		outdated string
 		want     string
 	}{
-		{"no override", Override{}, earns80, "", "80"},
-		{"a note", Override{Note: "well done"}, earns80, "", "80, well done"},
+		{"no override", Adjustment{}, earns80, "", "80"},
+		{"a note", Adjustment{Note: "well done"}, earns80, "", "80, well done"},
 		{"a deduction", deduct10, earns80, "", "70, 10 deducted"},
 		{"a deduction after a judge error", deduct10, failed, "", "0"},
 		{"points after a judge error", give85, failed, "", "85, score set to 85"},
@@ -169,7 +169,7 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 		{"a score was accepted for other files", accept, earns80, resubmitted, "80, " + result.DoubtReview},
 		{
 			"a deduction was accepted for other files",
-			Override{Deduct: points("10"), Reviewed: true}, earns80, resubmitted,
+			Adjustment{Deduct: points("10"), Reviewed: true}, earns80, resubmitted,
 			"70, 10 deducted, " + result.DoubtOverride,
 		},
 		{
@@ -195,22 +195,22 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 
 func TestACommandConfirmsOnlyTheOverrideThatItSaw(t *testing.T) {
 	ada := students.Student{ID: "ada"}
-	accepted85 := Command{Student: ada, Override: accept, AcceptedOverride: give85}
+	accepted85 := Command{Student: ada, Adjustment: accept, AcceptedOverride: give85}
 	for _, test := range []struct {
 		name     string
 		command  Command
-		override Override
+		override Adjustment
 		want     bool
 	}{
 		{"decide --accept", accepted85, give85, true},
-		{"decide --note", Command{Student: ada, Override: note, AcceptedOverride: give85}, give85, false},
-		{"the override is removed", accepted85, Override{}, true},
-		{"the override is edited", accepted85, Override{Points: points("90")}, false},
+		{"decide --note", Command{Student: ada, Adjustment: note, AcceptedOverride: give85}, give85, false},
+		{"the override is removed", accepted85, Adjustment{}, true},
+		{"the override is edited", accepted85, Adjustment{Points: points("90")}, false},
 		{
 			"the override was edited and changed back",
-			Command{Student: ada, Override: accept, AcceptedOverride: give85, OverrideChanged: true}, give85, false,
+			Command{Student: ada, Adjustment: accept, AcceptedOverride: give85, OverrideChanged: true}, give85, false,
 		},
-		{"the override itself says reviewed", Command{}, Override{Points: points("85"), Reviewed: true}, true},
+		{"the override itself says reviewed", Command{}, Adjustment{Points: points("85"), Reviewed: true}, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := test.command.CombinedWith(test.override).Reviewed; got != test.want {
@@ -221,7 +221,7 @@ func TestACommandConfirmsOnlyTheOverrideThatItSaw(t *testing.T) {
 }
 
 func TestACommandThatWasNeverGivenAcceptsNothing(t *testing.T) {
-	if (Command{}).Accepts(Override{}) {
+	if (Command{}).Accepts(Adjustment{}) {
 		t.Error("a command that was never given accepts")
 	}
 }

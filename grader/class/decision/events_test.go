@@ -5,11 +5,11 @@ import (
 )
 
 var (
-	accept   = Override{Reviewed: true}
-	deduct10 = Override{Deduct: points("10")}
-	give85   = Override{Points: points("85")}
-	choose   = Override{Program: "b.c"}
-	note     = Override{Note: "a"}
+	accept   = Adjustment{Reviewed: true}
+	deduct10 = Adjustment{Deduct: points("10")}
+	give85   = Adjustment{Points: points("85")}
+	choose   = Adjustment{Program: "b.c"}
+	note     = Adjustment{Note: "a"}
 )
 
 // An adasFolder holds the decisions about one student, and the inputs of the next run.
@@ -46,7 +46,7 @@ func batch(f *adasFolder) {
 }
 
 // batchWith puts an override into grading.yaml, and runs batch.
-func batchWith(o Override) event {
+func batchWith(o Adjustment) event {
 	return func(f *adasFolder) {
 		f.run.Overrides["ada"] = o
 		batch(f)
@@ -65,7 +65,7 @@ func record(r Record) event {
 	return func(f *adasFolder) { f.Add(r) }
 }
 
-func decide(o Override) event {
+func decide(o Adjustment) event {
 	return func(f *adasFolder) {
 		facts := f.CommandFacts("ada", f.now, o, false /* undoes */)
 		record(Record{Kind: Commanded, Set: o, Facts: facts, Pending: o.Program != ""})(f)

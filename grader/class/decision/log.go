@@ -16,7 +16,7 @@ type Record struct {
 	Kind    Kind             `json:"kind"`
 	Student students.Student `json:"student"` // only the fields that identify the student are set
 	// Set holds the values that the command or override sets, such as points or a note.
-	Set Override `json:"set,omitzero"`
+	Set Adjustment `json:"set,omitzero"`
 	// Facts is what the reports showed of the student when the instructor made the decision.
 	Facts Facts `json:"facts,omitzero"`
 	// ClearsNote is set if the command removes the student's note. Set cannot express that, because an empty note there means
@@ -30,10 +30,10 @@ type Record struct {
 	FormerID string `json:"former_id,omitempty"`
 
 	// The following fields store the fields of the same names in [Command] and [OverrideWithFacts], which explain them.
-	AcceptedOverride Override `json:"covers,omitzero"`
-	OverrideChanged  bool     `json:"superseded,omitempty"`
-	Pending          bool     `json:"pending,omitempty"`
-	FromFirstRun     bool     `json:"inherited,omitempty"`
+	AcceptedOverride Adjustment `json:"covers,omitzero"`
+	OverrideChanged  bool       `json:"superseded,omitempty"`
+	Pending          bool       `json:"pending,omitempty"`
+	FromFirstRun     bool       `json:"inherited,omitempty"`
 
 	// The following fields are set only in a record of the kind Merged.
 
@@ -91,8 +91,8 @@ type State struct {
 // OverrideWithFacts is an override from the configuration file, together with the facts that the instructor saw when writing it.
 // Comparing them with the current facts shows whether the override is outdated.
 type OverrideWithFacts struct {
-	Override Override `json:"override"`
-	Facts    Facts    `json:"facts"`
+	Override Adjustment `json:"override"`
+	Facts    Facts      `json:"facts"`
 	// FromFirstRun is set if the configuration file already had the override when the output folder was first graded. Such an
 	// override may be left over from another assignment.
 	FromFirstRun bool `json:"inherited,omitempty"`
@@ -118,7 +118,7 @@ func (s State) apply(r Record) {
 		s.merge(r)
 	case Overridden, OverrideFacts:
 		delete(s.Overrides, cmp.Or(r.FormerID, id))
-		if r.Set != (Override{}) {
+		if r.Set != (Adjustment{}) {
 			s.Overrides[id] = OverrideWithFacts{r.Set, r.Facts, r.FromFirstRun}
 		}
 	case Moved:
@@ -134,7 +134,7 @@ func (s State) apply(r Record) {
 		}
 	case ScoreRestored:
 		delete(s.Removed, id)
-		if r.Set != (Override{}) {
+		if r.Set != (Adjustment{}) {
 			s.Removed[id] = r.Set
 		}
 	}
@@ -177,7 +177,7 @@ func (s State) merge(r Record) {
 	if r.Replaces {
 		s.undo(r)
 	}
-	if r.Replaces && r.Set != (Override{}) {
+	if r.Replaces && r.Set != (Adjustment{}) {
 		s.command(r)
 	}
 }
@@ -203,8 +203,8 @@ func (s State) Has(id string) bool {
 func (s State) Programs() map[string]string {
 	all := map[string]string{}
 	for id, c := range s.Commands {
-		if c.Override.Program != "" {
-			all[id] = c.Override.Program
+		if c.Adjustment.Program != "" {
+			all[id] = c.Adjustment.Program
 		}
 	}
 	return all
@@ -230,17 +230,17 @@ func (r Record) String() string {
 	if !r.Time.IsZero() {
 		when = r.Time.UTC().Format(time.DateTime) + " UTC"
 	}
-	origin, does := "command", Command{Student: r.Student, Override: r.Set}.Describe()
+	origin, does := "command", Command{Student: r.Student, Adjustment: r.Set}.Describe()
 	switch {
 	case r.Kind == Undone:
 		does = "undone"
-	case r.ClearsNote && r.Set == Override{}:
+	case r.ClearsNote && r.Set == Adjustment{}:
 		does = "note removed"
-	case r.Kind == Commanded && r.Set == Override{Note: r.Set.Note}:
+	case r.Kind == Commanded && r.Set == Adjustment{Note: r.Set.Note}:
 		does = "note changed"
 	case r.ClearsNote:
 		does += ", note removed"
-	case r.Set == Override{}:
+	case r.Set == Adjustment{}:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), "removed"
 	case r.Kind == Overridden:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), r.Set.Describe()

@@ -82,7 +82,7 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		own = other
 		r = own.Record(Merged, Stamp{})
 		r.Replaces = true
-	case !own.Override.hasSameParts(other.Override):
+	case !own.Adjustment.hasSameParts(other.Adjustment):
 		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords()})
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
 		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
@@ -102,9 +102,9 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 //
 // The logs may have no record in common, because a newly graded folder reads its overrides from the configuration file and
 // starts its own log. The base for such a source is lastMerged, the override that the source of the previous merge had.
-func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, source Source, stamp Stamp) Override {
+func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, source Source, stamp Stamp) Adjustment {
 	history := recordsOf(source.Store.History[id], Overridden)
-	var base Override
+	var base Adjustment
 	if source.IsShard || len(history) > 0 && history[0].FromFirstRun {
 		base = lastMerged
 	}
@@ -130,9 +130,9 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Override, sour
 // happen if one folder used a command and the other an override. It is called after both are merged, and returns the override
 // to use. If both change the grade, it restores ownCommand and returns ownOverride, which this folder had before the merge, and
 // records a conflict. Otherwise it returns merged.
-func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged Override, source Source, stamp Stamp) Override {
+func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged Adjustment, source Source, stamp Stamp) Adjustment {
 	command := s.Commands[id]
-	if !merged.ChangesGrade() || !command.Override.ChangesGrade() {
+	if !merged.ChangesGrade() || !command.Adjustment.ChangesGrade() {
 		return merged
 	}
 	conflict := Conflict{From: source.Name, Does: merged.asOverride()}
@@ -179,30 +179,30 @@ func hasIdentity(records []Record, identity string) bool {
 func (r Record) Identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Set}) }
 
 // hasSameParts reports whether two commands have the same effect on the grade, and the same note.
-func (o Override) hasSameParts(other Override) bool {
-	o.Reviewed = other.Reviewed
-	return o.Equal(other)
+func (a Adjustment) hasSameParts(other Adjustment) bool {
+	a.Reviewed = other.Reviewed
+	return a.Equal(other)
 }
 
 func (c Command) inWords() string {
-	return cmp.Or(c.Describe(), "no decision") + c.Override.quotedNote()
+	return cmp.Or(c.Describe(), "no decision") + c.Adjustment.quotedNote()
 }
 
-func (o Override) asOverride() string {
-	if o == (Override{}) {
+func (a Adjustment) asOverride() string {
+	if a == (Adjustment{}) {
 		return "no override"
 	}
-	return "the override " + o.Describe() + o.quotedNote()
+	return "the override " + a.Describe() + a.quotedNote()
 }
 
 // DescribeConflicts describes a student's decision in this folder, followed by the other folders' decisions that merges have
 // rejected, as in "10 points deducted here, but accepted in shard 1/2". It returns "" if the student has no conflicts.
-func (s State) DescribeConflicts(id string, override Override) string {
+func (s State) DescribeConflicts(id string, override Adjustment) string {
 	if len(s.Conflicts[id]) == 0 {
 		return ""
 	}
 	text := s.Commands[id].inWords()
-	if override != (Override{}) && !s.Commands[id].Override.ChangesGrade() {
+	if override != (Adjustment{}) && !s.Commands[id].Adjustment.ChangesGrade() {
 		text = override.asOverride()
 	}
 	text += " here"

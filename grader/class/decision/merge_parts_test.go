@@ -32,13 +32,13 @@ func TestTheSameDecisionInTwoFoldersSettlesTheEntriesOfBoth(t *testing.T) {
 }
 
 func TestAnOverrideFromAFolderWithItsOwnLog(t *testing.T) {
-	named := func(o Override) Override {
+	named := func(o Adjustment) Adjustment {
 		o.Key = " for Ada"
 		return o
 	}
 	for _, test := range []struct {
 		name   string
-		ours   Override
+		ours   Adjustment
 		inCopy []event
 		want   string
 	}{
@@ -84,7 +84,7 @@ func TestAnOverrideFromAFolderWithItsOwnLog(t *testing.T) {
 func TestAMergeLeavesOnlyOneDecisionOnTheGrade(t *testing.T) {
 	for _, test := range []struct {
 		name            string
-		command, merged Override
+		command, merged Adjustment
 		want            string
 	}{
 		{

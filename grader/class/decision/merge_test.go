@@ -13,7 +13,7 @@ import (
 // state returns ada's decision and, if she is listed, the text of that entry.
 func (t *team) state(name string) (decision, listed string) {
 	present := Fold(t.folder(name).Log)
-	return present.Commands["ada"].inWords(), present.DescribeConflicts("ada", Override{})
+	return present.Commands["ada"].inWords(), present.DescribeConflicts("ada", Adjustment{})
 }
 
 func TestTheRuleForMergingCommands(t *testing.T) {
@@ -152,14 +152,14 @@ func TestTheRuleForMergingOverrides(t *testing.T) {
 	}
 }
 
-func overrideOf(text string) Override {
+func overrideOf(text string) Adjustment {
 	if text == "0" {
-		return Override{}
+		return Adjustment{}
 	}
-	return Override{Points: points(text)}
+	return Adjustment{Points: points(text)}
 }
 
-func logOfOverrides(text string) (store Store, last Override) {
+func logOfOverrides(text string) (store Store, last Adjustment) {
 	store = store.Clone()
 	for word := range strings.FieldsSeq(text) {
 		value, at, _ := strings.Cut(word, "@")

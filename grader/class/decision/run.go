@@ -78,7 +78,7 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 			continue
 		}
 		c.OverrideChanged = c.OverrideChanged || !reflect.DeepEqual(c.AcceptedOverride, run.Overrides[id])
-		if c.Pending && c.Override.Program == run.Programs[id] {
+		if c.Pending && c.Adjustment.Program == run.Programs[id] {
 			c.Facts, c.Pending = c.Facts.WithProgram(now), false
 		}
 		c.Facts = c.Facts.WithKnownStatus(now.Status)
@@ -201,7 +201,7 @@ func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
 	}
 	for id, old := range s.Overrides {
 		last := s.Shown[id]
-		changedScore := !equalPoints(old.Override.Score(last), Override{}.Score(last)) || old.Override.Program != "" && current[id].Score != last.Score
+		changedScore := !equalPoints(old.Override.Score(last), Adjustment{}.Score(last)) || old.Override.Program != "" && current[id].Score != last.Score
 		if changedScore && !successors[id].ChangesGrade() {
 			removed[id] = old.Override
 		}

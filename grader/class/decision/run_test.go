@@ -60,7 +60,7 @@ func TestWhetherAnEditedOverrideIsFromTheFirstRun(t *testing.T) {
 		{"old points get a note", []event{batchWith(give85), batchWith(give85.With(note))}, true},
 		{"new points get a note", []event{batch, batchWith(give85), batchWith(give85.With(note))}, false},
 		{"old points are changed", []event{batchWith(give85), batchWith(deduct10)}, false},
-		{"an old note is changed", []event{batchWith(note), batchWith(Override{Note: "b"})}, false},
+		{"an old note is changed", []event{batchWith(note), batchWith(Adjustment{Note: "b"})}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := folderAfter(test.history...).Overrides["ada"].FromFirstRun; got != test.want {

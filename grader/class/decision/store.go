@@ -68,7 +68,7 @@ func (s *Store) Follow(last, present []students.Student, stamp Stamp) {
 // LostDeduction returns the deduction that a student's present points have replaced, or nil.
 func (s Store) LostDeduction(id string) *result.Points {
 	for _, r := range slices.Backward(recordsOf(s.History[id], Commanded, Undone)) {
-		if r.Kind == Undone || s.Commands[id].Override.Points == nil {
+		if r.Kind == Undone || s.Commands[id].Adjustment.Points == nil {
 			break
 		}
 		if r.Set.Deduct != nil {
@@ -92,7 +92,7 @@ func (s Store) Students() []students.Student {
 func (s Store) Describe(id string, overrides Overrides, file string) string {
 	var parts []string
 	if c, found := s.Commands[id]; found {
-		parts = append(parts, c.Describe()+c.Override.quotedNote())
+		parts = append(parts, c.Describe()+c.Adjustment.quotedNote())
 	}
 	if override, found := overrides[id]; found {
 		parts = append(parts, override.Describe()+override.quotedNote()+", in "+file)
@@ -110,7 +110,7 @@ func (s Store) Describe(id string, overrides Overrides, file string) string {
 // that is settled only if it is the student's only open entry.
 // Otherwise, accepting the late work of a student from another course section would also end the
 // reminder to upload that student's grade.
-func (s Store) CommandFacts(id string, shown Facts, set Override, undoes bool) Facts {
+func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool) Facts {
 	old, facts, accepts := s.Commands[id].Facts, s.WithSheet(id, shown), set.Reviewed
 	// A deduction or a choice of program does not answer the question whether a low score is fair.
 	for _, key := range []string{KeyZero, KeyCostlyFault} {
@@ -120,7 +120,7 @@ func (s Store) CommandFacts(id string, shown Facts, set Override, undoes bool) F
 		}
 	}
 	// Points have answered that question, so it is open again if they are undone.
-	if !accepts && undoes && set.Points == nil && s.Commands[id].Override.Points != nil {
+	if !accepts && undoes && set.Points == nil && s.Commands[id].Adjustment.Points != nil {
 		for _, key := range []string{KeyZero, KeyZeroByDeduction, KeyCostlyFault, KeyCrashes, KeyHangs} {
 			facts.Entries = withoutKey(facts.Entries, key)
 		}

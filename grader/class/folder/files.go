@@ -13,7 +13,6 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -28,11 +27,13 @@ const (
 func currentSchema() string { return manifest.SchemaPrefix + strconv.Itoa(manifest.SchemaNumber) }
 
 // WriteManifest stores the description of a run, with the schema of this release.
-func (w *Writer) WriteManifest(m manifest.Run) error {
+func (w *Writer) WriteManifest(m manifest.Run) error { return w.writeRun(storedRun{Run: m}) }
+
+func (w *Writer) writeRun(m storedRun) error {
 	if err := w.Journal.Upgrade(); err != nil { // the schema stands for the journal too
 		return err
 	}
-	m = m.Lasting()
+	m.Run = m.Lasting()
 	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
@@ -44,29 +45,33 @@ func (w *Writer) WriteManifest(m manifest.Run) error {
 	return nil
 }
 
-// Manifest reads the description of the last run, for a caller that needs only its settings or students; all others
-// use [Folder.Load]. The error is fs.ErrNotExist if there is none.
+// Manifest reads the description of the last run in today's form, for a caller that needs only its settings or
+// students; all others use [Folder.Load]. The error is fs.ErrNotExist if there is none.
 func (f Folder) Manifest() (manifest.Run, error) {
+	m, err := f.readRun()
+	return m.Run, err
+}
+
+func (f Folder) readRun() (storedRun, error) {
 	text, err := ReadRegularFile(f.path(manifestFile))
 	if err != nil {
-		return manifest.Run{}, fmt.Errorf("read the run's manifest: %w", err)
+		return storedRun{}, fmt.Errorf("read the run's manifest: %w", err)
 	}
-	var m manifest.Run
+	var m storedRun
 	// Check the schema before err. If a newer release has changed the type of some field, Unmarshal fails but still sets
 	// m.Schema, and the user should be told that the folder is newer.
 	err = json.Unmarshal(text, &m)
 	digits, hasPrefix := strings.CutPrefix(m.Schema, manifest.SchemaPrefix)
-	switch number, _ := strconv.Atoi(digits); {
+	number, _ := strconv.Atoi(digits)
+	switch {
 	case hasPrefix && number > manifest.SchemaNumber:
-		return manifest.Run{}, &NewerError{string(f), m.Schema}
+		return storedRun{}, &NewerError{string(f), m.Schema}
 	case err != nil:
-		return manifest.Run{}, fmt.Errorf("read %s: %w", f.path(manifestFile), err)
+		return storedRun{}, fmt.Errorf("read %s: %w", f.path(manifestFile), err)
 	case !hasPrefix || number < 1:
-		return manifest.Run{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, currentSchema())
+		return storedRun{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, currentSchema())
 	}
-	// In releases up to 1.4.0, a student without a submission could have the same id as someone else's submission.
-	m.Roster = students.WithDistinctIDs(m.Roster, m.Submissions)
-	return upgradeSettings(m, text), nil
+	return upgradeRun(m, number), nil
 }
 
 // decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A
@@ -85,8 +90,8 @@ func (f Folder) decisions() (decision.Store, error) {
 func (w *Writer) WriteDecisions(store decision.Store) error {
 	// If the folder has an older schema, raise it first. Otherwise an older release could still open the folder, and would
 	// erase the parts of the decisions that it does not know.
-	if m, err := w.Manifest(); err == nil && m.Schema != currentSchema() {
-		if err := errors.Join(w.WriteManifest(m), osfile.SyncFolder(w.path())); err != nil {
+	if m, err := w.readRun(); err == nil && m.Schema != currentSchema() {
+		if err := errors.Join(w.writeRun(m), osfile.SyncFolder(w.path())); err != nil {
 			return err
 		}
 	}

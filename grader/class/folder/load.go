@@ -13,7 +13,7 @@ import (
 // State is what an output folder stores, in today's form, whichever release wrote it.
 type State struct {
 	Run     manifest.Run // the zero value if no run has used the folder
-	Facts   decision.Store
+	Store   decision.Store
 	Journal *journal.Journal
 }
 
@@ -31,30 +31,30 @@ type Upgrader struct {
 // Load reads the folder, and converts it to today's form. It writes nothing. The argument results is the open journal.
 // A caller that needs no results, and does not hold the exclusive lock, may pass nil.
 func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error) {
-	run, err := f.Manifest()
+	run, err := f.readRun()
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return State{}, err
 	}
 	// A manifest without Values may not say which submissions --only left ungraded.
 	if err == nil && run.Values == nil && !f.Has(Unfinished) {
-		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run)...)
+		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run.Run)...)
 	}
 	if results != nil {
 		results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
 		results.Recognize(upgrader.Cases)
 	}
 
-	state := State{Run: run, Journal: results}
-	state.Facts, err = f.decisions()
-	if err != nil || state.Facts.Shown != nil {
+	state := State{Run: run.Run, Journal: results}
+	state.Store, err = f.decisions()
+	if err != nil || state.Store.Shown != nil {
 		return state, err
 	}
 	if results == nil {
-		state.Facts, err = f.factsFromJournal(state, upgrader)
+		state.Store, err = f.factsFromJournal(state, upgrader)
 		return state, err
 	}
 	shown, err := upgrader.Facts(f, state)
-	state.Facts = upgradeFacts(state.Facts, run, shown)
+	state.Store = run.upgradeFacts(state.Store, shown)
 	return state, err
 }
 
@@ -62,13 +62,13 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 // any the journal stays closed.
 func (f Folder) factsFromJournal(state State, upgrader Upgrader) (decision.Store, error) {
 	if len(state.Run.Overrides) == 0 {
-		return state.Facts, nil
+		return state.Store, nil
 	}
 	results, err := f.ReadJournal()
 	if err != nil {
-		return state.Facts, err
+		return state.Store, err
 	}
 	defer results.Close()
 	state, err = f.Load(results, upgrader)
-	return state.Facts, err
+	return state.Store, err
 }

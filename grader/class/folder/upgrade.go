@@ -1,15 +1,11 @@
 package folder
 
 import (
-	"cmp"
-	"encoding/json"
 	"maps"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
@@ -29,11 +25,11 @@ type storedFacts struct {
 
 type storedCommand struct {
 	decision.OverrideWithFacts
-	Student          students.Student   `json:"student"`
-	AcceptedOverride decision.Override  `json:"covers"`
-	Removed          *decision.Override `json:"removed"` // a removed override whose warning the command has ended
-	OverrideChanged  bool               `json:"superseded"`
-	Pending          bool               `json:"pending"`
+	Student          students.Student     `json:"student"`
+	AcceptedOverride decision.Adjustment  `json:"covers"`
+	Removed          *decision.Adjustment `json:"removed"` // a removed override whose warning the command has ended
+	OverrideChanged  bool                 `json:"superseded"`
+	Pending          bool                 `json:"pending"`
 }
 
 // unknownShard is the placeholder for the name of the shard that a command came from. Release 1.5.0 did not store that name.
@@ -43,11 +39,11 @@ const unknownShard = "?"
 // decisions when they are replayed.
 func (f storedFacts) upgraded() decision.Store {
 	store := f.Store.Clone()
-	log := logUpgrade{&store, map[string]decision.Override{}}
+	log := logUpgrade{&store, map[string]decision.Adjustment{}}
 	for _, r := range f.Records {
 		log.add(r)
 	}
-	addRemoved := func(id string, removed decision.Override) {
+	addRemoved := func(id string, removed decision.Adjustment) {
 		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Set: removed})
 	}
 	addOverrides(&store, f.Written)
@@ -76,6 +72,12 @@ func (f storedFacts) upgraded() decision.Store {
 	}
 	for _, file := range f.Filled {
 		store.Sheets = withFilledFile(store.Sheets, file)
+	}
+	store.SheetEntries = slices.Clone(store.SheetEntries)
+	for i, entry := range store.SheetEntries {
+		if entry.Message == (decision.Message{}) { // releases up to 1.13.0 stored only the whole line
+			store.SheetEntries[i].Student, store.SheetEntries[i].Problem, _ = strings.Cut(entry.Text, ": ")
+		}
 	}
 	return store
 }
@@ -119,46 +121,4 @@ func addOverrides(store *decision.Store, all map[string]decision.OverrideWithFac
 		w := all[id]
 		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun})
 	}
-}
-
-// upgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier, which had
-// no facts.json. The argument m describes the folder's last run, and last holds the facts that the caller has computed from
-// that run's results.
-func upgradeFacts(store decision.Store, m manifest.Run, last decision.Store) decision.Store {
-	all := maps.Clone(last.Overrides)
-	for id, w := range all {
-		switch basis := m.Bases[id]; {
-		case basis.Absent:
-			w.Facts.Files, w.Facts.Score = "", ""
-		case basis.Changed || w.Facts.Files == "":
-			w.Facts.Files, w.Facts.Score = basis.Content, cmp.Or(basis.Score, w.Facts.Score)
-		default:
-			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
-		}
-		w.FromFirstRun = false // these releases did not record which overrides the folder's first run had
-		all[id] = w
-	}
-	store.Shown = last.Shown
-	addOverrides(&store, all)
-	return store
-}
-
-// upgradeSettings converts what releases up to 1.18.0 stored about the settings of a run, given the manifest's text.
-func upgradeSettings(m manifest.Run, text []byte) manifest.Run {
-	const lastOldSchema = 13
-	if number, _ := strconv.Atoi(strings.TrimPrefix(m.Schema, manifest.SchemaPrefix)); number > lastOldSchema {
-		return m
-	}
-	// Those releases stored the flag --show like the key. Without a settings file, it can only have been the flag.
-	if m.Config.Path == "" {
-		m.LastingShow = result.ShowHint
-	}
-	m = m.Lasting()
-	var old struct {
-		UnreadConfig string `json:"unread_config"` // a warning that the run did without the settings file
-	}
-	if json.Unmarshal(text, &old) == nil && old.UnreadConfig != "" {
-		m.Config = manifest.ConfigFile{}
-	}
-	return m
 }

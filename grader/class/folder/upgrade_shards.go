@@ -21,7 +21,7 @@ type storedRecord struct {
 // could not change these values.
 type logUpgrade struct {
 	store *decision.Store
-	local map[string]decision.Override
+	local map[string]decision.Adjustment
 }
 
 func (u logUpgrade) add(stored storedRecord) {
@@ -54,21 +54,21 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 	local, isLocal := u.local[id]
 	switch {
 	case r.Kind == decision.Undone && isLocal:
-		local.Reviewed = c.Override.Reviewed
-		c.Override, conflicts = local, nil
+		local.Reviewed = c.Adjustment.Reviewed
+		c.Adjustment, conflicts = local, nil
 	case r.Kind == decision.Undone:
 		c, conflicts = decision.Command{Student: r.Student, AcceptedOverride: r.AcceptedOverride}, nil
 	default:
 		set, overruled := splitParts(r.Set, local)
 		if overruled.ChangesGrade() {
-			does := decision.Command{Student: r.Student, Override: overruled}.Describe()
+			does := decision.Command{Student: r.Student, Adjustment: overruled}.Describe()
 			conflicts = []decision.Conflict{{Record: r.Identity(), From: r.From, Does: does}}
 		} else if r.Set.SetsScore() && local.SetsScore() || r.Set.Program != "" && local.Program != "" {
 			// The shard now sets the same value as this folder, which resolves any earlier conflict.
 			conflicts = nil
 		}
 		c = withShardFacts(c, r, set, local, isLocal)
-		c.Override = c.Override.With(set)
+		c.Adjustment = c.Adjustment.With(set)
 	}
 	merged := c.Record(decision.Merged, r.Stamp)
 	merged.Replaces, merged.Copied, merged.Conflicts = true, []decision.Record{r}, conflicts
@@ -78,11 +78,11 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 // splitParts divides set, the values of a shard's command, in the way of release 1.6.0. The result applied has the values that
 // took effect. The result overruled has those that did not, because local, the merged folder's own command, had set different
 // ones.
-func splitParts(set, local decision.Override) (applied, overruled decision.Override) {
+func splitParts(set, local decision.Adjustment) (applied, overruled decision.Adjustment) {
 	applied = set
 	if local.SetsScore() && set.SetsScore() {
 		applied.Points, applied.Deduct = nil, nil
-		if score := (decision.Override{Points: set.Points, Deduct: set.Deduct}); !local.With(score).Equal(local) {
+		if score := (decision.Adjustment{Points: set.Points, Deduct: set.Deduct}); !local.With(score).Equal(local) {
 			overruled = score
 		}
 	}
@@ -103,14 +103,14 @@ func splitParts(set, local decision.Override) (applied, overruled decision.Overr
 // withShardFacts returns the command c with the facts that release 1.6.0 gave it after the shard's record r. If the merged
 // folder had its own command (isLocal) about the same files and score, the settled entries of both are combined. Otherwise the
 // shard's facts replace those of c, unless the folder's own command changes the grade.
-func withShardFacts(c decision.Command, r decision.Record, applied, local decision.Override, isLocal bool) decision.Command {
+func withShardFacts(c decision.Command, r decision.Record, applied, local decision.Adjustment, isLocal bool) decision.Command {
 	switch {
 	case isLocal && c.Facts.Files == r.Facts.Files && c.Facts.Score == r.Facts.Score:
 		c.Facts.Entries = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Facts.Entries, r.Facts.Entries))))
-		c.Override.Reviewed = c.Override.Reviewed && !applied.ChangesGrade()
+		c.Adjustment.Reviewed = c.Adjustment.Reviewed && !applied.ChangesGrade()
 	case !local.ChangesGrade():
 		c.Student, c.Facts, c.AcceptedOverride, c.OverrideChanged, c.Pending = r.Student, r.Facts, r.AcceptedOverride, r.OverrideChanged, r.Pending
-		c.Override.Reviewed = r.Set.Reviewed
+		c.Adjustment.Reviewed = r.Set.Reviewed
 	}
 	return c
 }

@@ -9,30 +9,30 @@ import (
 )
 
 // Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
-func (m Run) Decisions(facts decision.Store) map[string]decision.Decision {
-	all, inSheets := map[string]decision.Decision{}, facts.Rows.Students()
-	for id, joint := range facts.Combined(m.Overrides) {
-		override, c := m.Overrides[id], facts.Commands[id]
-		inForce := facts.Overrides[id]
+func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
+	all, inSheets := map[string]decision.Decision{}, store.Rows.Students()
+	for id, joint := range store.Combined(m.Overrides) {
+		override, c := m.Overrides[id], store.Commands[id]
+		inForce := store.Overrides[id]
 		if c.Accepts(override) {
-			inForce = decision.OverrideWithFacts{Override: c.Override, Facts: c.Facts}
+			inForce = decision.OverrideWithFacts{Override: c.Adjustment, Facts: c.Facts}
 			// The log does not have this override yet, because an override is recorded only once its student has a result.
 		} else if !inForce.Override.Equal(override) {
 			continue
 		}
 		d := decision.Decision{
-			Seen: inForce.Facts, Now: facts.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
-			Confirmed: override.Reviewed || c.Accepts(override) || c.Override.ChangesGrade(), FromFirstRun: inForce.FromFirstRun,
-			CanUndo: c.Override.ChangesGrade(), ChoosesProgram: joint.Program != "",
+			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
+			Reviewed: override.Reviewed || c.Accepts(override) || c.Adjustment.ChangesGrade(), FromFirstRun: inForce.FromFirstRun,
+			CanUndo: c.Adjustment.ChangesGrade(), ChoosesProgram: joint.Program != "",
 		}
-		if override == (decision.Override{}) && !joint.ChangesGrade() {
+		if override == (decision.Adjustment{}) && !joint.ChangesGrade() {
 			d.Does = c.Describe()
 		}
 		if at := students.Index(m.Submissions, id); at < 0 {
-			d.Name = m.Person(id, facts, "").Name
+			d.Name = m.Person(id, store, "").Name
 		} else {
 			student := m.Submissions[at].WithSheet(inSheets)
-			d.Pending = m.IsPending(id, c.Override.Program)
+			d.Pending = m.IsPending(id, c.Adjustment.Program)
 			if joint.Program != "" && student.Choice == "" {
 				d.Does = joint.DescribeWithoutProgram()
 			}

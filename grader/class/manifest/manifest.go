@@ -50,10 +50,6 @@ type Run struct {
 	Contents map[string]string `json:"contents,omitempty"`
 	// Feedback is the learning platform for which the students' pages are also packed into feedback.zip, or "" for none.
 	Feedback string `json:"feedback,omitempty"`
-	// FirstSuite is the digest of this run's cases (Key.Suite), computed in the way of the first of the two releases called
-	// 1.0.0. It can be compared with the keys of the results that that release stored. Releases up to 1.13.0
-	// wrote it; later ones convert those keys instead.
-	FirstSuite string `json:"first_suite,omitempty"`
 	// PageShow holds, by submission id, the exceptions to Show for single students' pages. They come from running batch with
 	// both --only and --show.
 	PageShow  map[string]result.Show `json:"page_show,omitempty"`
@@ -64,9 +60,6 @@ type Run struct {
 	// Programs holds, by student id, the programs that the instructor had chosen with "decide --program" when the run began. A
 	// choice that differs from this one has not been graded yet.
 	Programs map[string]string `json:"programs,omitempty"`
-	// Bases holds, by student id, the facts that each override was written for, as releases 1.2.0 and 1.3.0 stored them. It is
-	// no longer written, and is read only to upgrade a folder of those releases.
-	Bases map[string]OverrideBasis `json:"override_bases,omitempty"`
 	// Gone lists the submissions that an earlier run graded and that are no longer in the class's folder.
 	Gone []students.Student `json:"gone,omitempty"`
 	// Rollbacks holds, by id, the submissions that have gone back to older files.
@@ -114,24 +107,15 @@ type EarlierScore struct {
 	Changed []string      `json:"changed"` // the settings that changed, under the names that messages use
 }
 
-// An OverrideBasis describes a submission at the time when its override was written. Releases 1.2.0 and 1.3.0 stored it, and
-// later ones store [decision.Facts] instead.
-type OverrideBasis struct {
-	Content string `json:"content"`            // the digest of the submission at that time
-	Changed bool   `json:"changed,omitempty"`  // whether the submission has changed since then
-	Score   string `json:"measured,omitempty"` // the measured score at that time; "" if unknown
-	Absent  bool   `json:"absent,omitempty"`   // whether the student had no submission then
-}
-
 // Known returns all students whom the output folder knows, in the order in which they are searched for a name: students with a
 // submission, students of the roster without one, students whose submission is gone, and students who occur only in a decision
 // or a grade sheet. A student may occur more than once.
 //
 // The run stores only the id and name of a student without a submission. A caller that has the roster can pass these students
 // as missing, with their logins and email addresses. Otherwise missing is nil.
-func (m Run) Known(facts decision.Store, missing []students.Student) []students.Student {
+func (m Run) Known(store decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
-	inSheets := facts.Rows.Students()
+	inSheets := store.Rows.Students()
 	for _, student := range m.Submissions {
 		known = append(known, student.WithSheet(inSheets))
 	}
@@ -144,8 +128,8 @@ func (m Run) Known(facts decision.Store, missing []students.Student) []students.
 	for _, gone := range m.Gone {
 		known = append(known, gone.Identity())
 	}
-	known = append(known, facts.Students()...)
-	for _, id := range decision.IDs(m.Overrides, facts.Removed) {
+	known = append(known, store.Students()...)
+	for _, id := range decision.IDs(m.Overrides, store.Removed) {
 		known = append(known, students.Student{ID: id})
 	}
 	return known
@@ -153,11 +137,11 @@ func (m Run) Known(facts decision.Store, missing []students.Student) []students.
 
 // Person returns the id and name of a student together with the given note, for use in a message. The student need not have a
 // submission.
-func (m Run) Person(id string, facts decision.Store, note string) result.Person {
+func (m Run) Person(id string, store decision.Store, note string) result.Person {
 	person := result.Person{ID: id, Note: note}
 	known := m.Submissions
 	if students.Index(known, id) < 0 {
-		known = m.Known(facts, nil)
+		known = m.Known(store, nil)
 	}
 	if at := students.Index(known, id); at >= 0 {
 		person.Name = known[at].Name

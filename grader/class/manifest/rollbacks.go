@@ -32,9 +32,9 @@ func (r Rollback) Entry(id string) decision.Entry {
 
 // HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
 // reverted by a merge nor accepted by a decision.
-func (m Run) HasOpenRollback(id string, facts decision.Store) bool {
+func (m Run) HasOpenRollback(id string, store decision.Store) bool {
 	_, found := m.Rollbacks[id]
-	return found && m.isRollbackOpenDespite(id, m.Decisions(facts)[id])
+	return found && m.isRollbackOpenDespite(id, m.Decisions(store)[id])
 }
 
 // isRollbackOpenDespite is like [Run.HasOpenRollback], but is given the student's decision.
@@ -57,7 +57,7 @@ type FileChange struct {
 // RollbackAfter returns the rollback to record for a submission in the run that follows m, and whether there is one. A rollback
 // from m is carried over as long as the files stay the same. Otherwise there is a rollback if the version or the journal shows
 // that the current files are older than those that they replace.
-func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *journal.Journal) (Rollback, bool) {
+func (m Run) RollbackAfter(change FileChange, store decision.Store, results *journal.Journal) (Rollback, bool) {
 	last, found := m.Rollbacks[change.ID]
 	newest := m.Newest[change.ID]
 	order, isOrdered := change.Version.Compare(newest.Version)
@@ -77,7 +77,7 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 		return next, true
 		// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
 	// those again ends the rollback.
-	case m.HasOpenRollback(change.ID, facts):
+	case m.HasOpenRollback(change.ID, store):
 		next.Newer = last.Newer
 	case change.SameFiles:
 		return Rollback{}, false
@@ -92,17 +92,17 @@ func (m Run) RollbackAfter(change FileChange, facts decision.Store, results *jou
 // RollbackToNothing is like [Run.RollbackAfter] for a student who now has points, but no submission. There is a
 // rollback if the student has lost files that were newer than those points. The student had the id lastID in
 // the run m; see [Run.FormerID].
-func (m Run) RollbackToNothing(change FileChange, lastID string, facts decision.Store) (Rollback, bool) {
+func (m Run) RollbackToNothing(change FileChange, lastID string, store decision.Store) (Rollback, bool) {
 	if last := m.Rollbacks[change.ID]; last.Files == change.To {
 		return last, true
 	}
-	lost := facts.Shown[lastID].Files
+	lost := store.Shown[lastID].Files
 	if lost == "" {
 		return Rollback{}, false
 	}
 	// A decision made with "isrgrade decide" is already stored under the student's new id. One from the overrides of
 	// the last run is still under the old id.
-	decisions := m.Decisions(facts)
+	decisions := m.Decisions(store)
 	decided, found := decisions[change.ID]
 	if !found {
 		decided = decisions[lastID]

@@ -20,14 +20,14 @@ func adasFolder(rollback *Rollback, newest *Seen, decided *decision.Record) (Run
 	if newest != nil {
 		last.Newest["ada"] = *newest
 	}
-	facts := decision.Store{Shown: map[string]decision.Facts{"ada": {Files: "v3"}}}.Clone()
+	store := decision.Store{Shown: map[string]decision.Facts{"ada": {Files: "v3"}}}.Clone()
 	if decided != nil {
-		facts.Add(*decided)
+		store.Add(*decided)
 	}
-	return last, facts
+	return last, store
 }
 
-func decidedForAda(set decision.Override, seen decision.Facts) *decision.Record {
+func decidedForAda(set decision.Adjustment, seen decision.Facts) *decision.Record {
 	return &decision.Record{Kind: decision.Commanded, Student: students.Student{ID: "ada"}, Set: set, Facts: seen}
 }
 
@@ -54,7 +54,7 @@ func TestWhatIsAStepBack(t *testing.T) {
 	wentBack := &Rollback{Files: "v1", Newer: "v3"}
 	reverted := &Rollback{Files: "v3", Newer: "v3", Reverted: true}
 	listed := decision.Facts{Files: "v3", Entries: []string{Rollback{}.Entry("ada").Key()}}
-	accepted := decidedForAda(decision.Override{Reviewed: true}, listed)
+	accepted := decidedForAda(decision.Adjustment{Reviewed: true}, listed)
 	for _, test := range []struct {
 		name              string
 		from, to          string
@@ -117,10 +117,10 @@ func TestWhatIsAStepBack(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			last, facts := adasFolder(test.rollback, test.newest, test.decided)
+			last, store := adasFolder(test.rollback, test.newest, test.decided)
 			change := FileChange{ID: "ada", From: test.from, To: test.to, SameFiles: test.sameFiles}
 			change.Version = students.Version{Upload: test.upload, IsPinned: test.pinned}
-			_, got := last.RollbackAfter(change, facts, results)
+			_, got := last.RollbackAfter(change, store, results)
 			if got != test.want {
 				t.Errorf("is a step back: got %t, want %t", got, test.want)
 			}
@@ -130,7 +130,7 @@ func TestWhatIsAStepBack(t *testing.T) {
 
 func TestPointsWithoutASubmissionMayBeAStepBack(t *testing.T) {
 	pointsFor := func(files string) *decision.Record {
-		return decidedForAda(decision.Override{Points: new(result.Points(8500))}, decision.Facts{Files: files})
+		return decidedForAda(decision.Adjustment{Points: new(result.Points(8500))}, decision.Facts{Files: files})
 	}
 	for _, test := range []struct {
 		name     string
@@ -149,8 +149,8 @@ func TestPointsWithoutASubmissionMayBeAStepBack(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			last, facts := adasFolder(test.rollback, nil, test.decided)
-			_, got := last.RollbackToNothing(FileChange{ID: "ada", From: test.from, To: "v4"}, "ada", facts)
+			last, store := adasFolder(test.rollback, nil, test.decided)
+			_, got := last.RollbackToNothing(FileChange{ID: "ada", From: test.from, To: "v4"}, "ada", store)
 			if got != test.want {
 				t.Errorf("is a step back: got %t, want %t", got, test.want)
 			}
@@ -168,7 +168,7 @@ func TestTheNewestVersionIsNotForgotten(t *testing.T) {
 }
 
 func TestAStepBackToNothingIsFoundUnderTheLastID(t *testing.T) {
-	points := decision.Override{Points: new(result.Points(8500))}
+	points := decision.Adjustment{Points: new(result.Points(8500))}
 	change := FileChange{ID: "1815", To: "v4"}
 	for _, test := range []struct {
 		name, decidedFor string
@@ -180,13 +180,13 @@ func TestAStepBackToNothingIsFoundUnderTheLastID(t *testing.T) {
 		{name: "the last files were a step back", decidedFor: "v3", rollback: &Rollback{Files: "v3"}, want: true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			last, facts := adasFolder(test.rollback, nil, nil)
+			last, store := adasFolder(test.rollback, nil, nil)
 			last.Overrides = decision.Overrides{"ada": points}
-			facts.Add(decision.Record{
+			store.Add(decision.Record{
 				Kind: decision.Overridden, Student: students.Student{ID: "ada"}, Set: points,
 				Facts: decision.Facts{Files: test.decidedFor},
 			})
-			if _, got := last.RollbackToNothing(change, "ada", facts); got != test.want {
+			if _, got := last.RollbackToNothing(change, "ada", store); got != test.want {
 				t.Errorf("is a step back: got %t, want %t", got, test.want)
 			}
 		})

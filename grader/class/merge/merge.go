@@ -26,7 +26,7 @@ type Target struct {
 // folders into that state. Its maps are indexed by student id.
 type Merger struct {
 	Run      manifest.Run
-	Facts    decision.Store
+	Store    decision.Store
 	Settings *Source                               // the folder from which Run takes its settings, cases and roster
 	InShards map[string]decision.OverrideWithFacts // the other folders' overrides, with the facts that they were written for
 	Arrived  decision.Arrivals                     // when the files that count were downloaded
@@ -44,7 +44,7 @@ type Merger struct {
 // Into returns a Merger that starts with the state of the target folder.
 func Into(own Target) *Merger {
 	return &Merger{
-		Run: own.Source.Run, Facts: own.Source.Facts, Settings: own.Source, own: own,
+		Run: own.Source.Run, Store: own.Source.Store, Settings: own.Source, own: own,
 		InShards: map[string]decision.OverrideWithFacts{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
 		lostByFileTime: map[string]string{},
 	}
@@ -59,7 +59,8 @@ func (m *Merger) Add(class Class) error {
 	m.addResults(class, theirs)
 	order := downloadname.IDOrder()
 	slices.SortStableFunc(m.Run.Submissions, func(a, b students.Student) int { return order(a.ID, b.ID) })
-	m.Run.Shard, m.Run.Bases, m.Run.Date = manifest.Shard{}, nil, max(ours.Date, theirs.Date)
+	m.Run.Shard = manifest.Shard{}
+	m.Run.Date = max(ours.Date, theirs.Date)
 	m.Run.Gone = manifest.MergeGone(m.Run.Submissions, ours.Gone, theirs.Gone)
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
@@ -68,7 +69,7 @@ func (m *Merger) Add(class Class) error {
 		}
 	}
 	for _, source := range class {
-		m.Facts.Sheets = m.Facts.Joined(source.Facts.Sheets)
+		m.Store.Sheets = m.Store.Joined(source.Store.Sheets)
 	}
 	m.added = append(m.added, class...)
 	return nil
@@ -87,29 +88,29 @@ func (m *Merger) allStudents() []students.Student {
 // addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
 // ours is m.Run as it was before class was added.
 func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides {
-	present, isNew := m.Facts.Rows.WithKeys(m.allStudents()), len(m.Facts.Shown) == 0
-	m.Facts.UpdateIDs(present, m.own.Stamp)
-	before := m.Facts.Clone()
+	present, isNew := m.Store.Rows.WithKeys(m.allStudents()), len(m.Store.Shown) == 0
+	m.Store.UpdateIDs(present, m.own.Stamp)
+	before := m.Store.Clone()
 	for _, source := range class {
-		m.Facts.MergeCommands(source.decisions(), present, m.own.Stamp)
+		m.Store.MergeCommands(source.decisions(), present, m.own.Stamp)
 		if isNew {
-			m.Facts.MergeRemovals(source.decisions(), m.own.Stamp)
+			m.Store.MergeRemovals(source.decisions(), m.own.Stamp)
 		}
 	}
 	overrides := decision.Overrides{}
 	for _, id := range decision.IDs(ours.Overrides, class[0].Run.Overrides) {
 		source := class.holderOf(id)
-		if written, found := source.Facts.Overrides[id]; found {
+		if written, found := source.Store.Overrides[id]; found {
 			m.InShards[id] = written
 		}
-		merged := m.Facts.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id], source.decisions(), m.own.Stamp)
-		overrides[id] = m.Facts.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), m.own.Stamp)
+		merged := m.Store.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id], source.decisions(), m.own.Stamp)
+		overrides[id] = m.Store.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), m.own.Stamp)
 	}
-	maps.DeleteFunc(overrides, func(_ string, o decision.Override) bool { return o == decision.Override{} })
-	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Facts.Combined(overrides)) {
-		was, now := before.Describe(id, ours.Overrides, "an override"), m.Facts.Describe(id, overrides, "an override")
+	maps.DeleteFunc(overrides, func(_ string, o decision.Adjustment) bool { return o == decision.Adjustment{} })
+	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Store.Combined(overrides)) {
+		was, now := before.Describe(id, ours.Overrides, "an override"), m.Store.Describe(id, overrides, "an override")
 		if was != now && !isNew {
-			m.Taken = append(m.Taken, m.Run.Person(id, m.Facts, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())
+			m.Taken = append(m.Taken, m.Run.Person(id, m.Store, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())
 		}
 	}
 	if len(overrides) == 0 {

@@ -30,11 +30,11 @@ type version struct {
 const notGraded = "?"
 
 func (f *Source) versionOf(id string, submissions map[string]students.Student) version {
-	v := version{since: f.Facts.Arrived[id], program: f.Run.Programs[id]}
+	v := version{since: f.Store.Arrived[id], program: f.Run.Programs[id]}
 	if student := submissions[id]; !student.IsAbsent() {
 		at, isStored := f.Journal.ByID[id]
 		v.files, v.key = cmp.Or(at.Key.Content, notGraded), at.Key
-		v.hasOpenRollback = f.Run.HasOpenRollback(id, f.Facts)
+		v.hasOpenRollback = f.Run.HasOpenRollback(id, f.Store)
 		if _, wentBack := f.Run.Rollbacks[id]; !wentBack || v.hasOpenRollback {
 			v.platform = student.Version
 		}

@@ -39,7 +39,7 @@ type Source struct {
 	Path    string
 	Run     manifest.Run     // the manifest of the folder's last run
 	Journal *journal.Journal // the folder's stored results
-	Facts   decision.Store
+	Store   decision.Store
 }
 
 // Open opens an output folder that is to be merged into out. The path may also name a report file in that folder.
@@ -69,7 +69,7 @@ func Open(path, out string, upgrader folder.Upgrader) (*Source, error) {
 		return nil, errors.Join(err, s.Journal.Close())
 	}
 	s.Run = state.Run
-	s.Facts = state.Facts
+	s.Store = state.Store
 	return s, nil
 }
 
@@ -81,9 +81,9 @@ func (f *Source) Submissions() []students.Student {
 
 func (f *Source) decisions() decision.Source {
 	if f.Run.Shard.IsWhole() {
-		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Facts}
+		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Store}
 	}
-	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Facts}
+	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Store}
 }
 
 // A Class is a set of output folders that together hold one whole class: either all of its shards, or a single folder.

@@ -60,14 +60,14 @@ func (c *Config) readClassKeys() error {
 		if err != nil {
 			return usage.Errorf("%s:%d: the override of %q %w", c.file.Name, line, entry.Key, err)
 		}
-		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: fmt.Sprintf("%s:%d", c.file.Name, entry.Line), Override: override})
+		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: fmt.Sprintf("%s:%d", c.file.Name, entry.Line), Adjustment: override})
 	}
 	return nil
 }
 
 // readOverride reads the override of one student. If it fails, line is the number of the line that is
 // wrong.
-func readOverride(entry yamlfile.Value) (override decision.Override, line int, err error) {
+func readOverride(entry yamlfile.Value) (override decision.Adjustment, line int, err error) {
 	for _, field := range entry.Entries() {
 		switch field.Key {
 		case "points":
@@ -96,7 +96,7 @@ func readOverride(entry yamlfile.Value) (override decision.Override, line int, e
 		}
 	}
 	switch {
-	case override == decision.Override{}:
+	case override == decision.Adjustment{}:
 		err = fmt.Errorf("has no points, deduct, program, reviewed or note; write it as in %s, or remove the line", overrideExample)
 	case override.Points != nil && override.Deduct != nil:
 		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")

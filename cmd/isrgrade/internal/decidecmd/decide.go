@@ -71,7 +71,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return exit.ClassError(err)
 	}
-	return c.Print(func(w io.Writer) { display.Decided(w, out, request.Override.Note, decided, done) })
+	return c.Print(func(w io.Writer) { display.Decided(w, out, request.Adjustment.Note, decided, done) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
@@ -103,7 +103,7 @@ func showDecisions(c *console.Console, out string, names []string) error {
 // decideRequest returns the decision that the flags describe.
 func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err error) {
 	request = class.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
-	override := &request.Override
+	override := &request.Adjustment
 	override.Reviewed, override.Program, override.Note = ctx.Bool("accept"), ctx.String("program"), strings.Join(strings.Fields(ctx.String("note")), " ")
 	request.ClearNote = ctx.IsSet("note") && override.Note == ""
 	if override.Points, err = pointsFlag(ctx, "points"); err != nil {

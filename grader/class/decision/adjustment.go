@@ -1,0 +1,189 @@
+package decision
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"isrgrade/grader/internal/intake/downloadname"
+	"isrgrade/grader/internal/wording"
+	"isrgrade/grader/result"
+)
+
+// An Adjustment is what a decision sets for one submission, by decide or by an override in grading.yaml. It is applied
+// when the reports are written; the stored result keeps the score that the program earned.
+type Adjustment struct {
+	Points  *result.Points `json:"points,omitempty"`  // the final score
+	Deduct  *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
+	Program string         `json:"program,omitempty"` // the program to grade; see class.Submission.Choice
+	Note    string         `json:"note,omitempty"`
+	// Reviewed and Revision do not change the grade. An edit of any field, including these two, counts as a new decision that
+	// is based on the facts of the last run. The instructor can thus confirm an override that is listed as outdated.
+	Reviewed bool `json:"reviewed,omitempty"`
+	Revision int  `json:"revision,omitempty"`
+	// Key is the name of the student as the instructor wrote it in the configuration file, or "" if that is unknown.
+	// class.ResolveOverrides sets it.
+	Key string `json:"key,omitempty"`
+}
+
+// Overrides holds the overrides of grading.yaml by the id of their submission.
+type Overrides map[string]Adjustment
+
+// String describes what the adjustment does.
+func (a Adjustment) String() string { return a.effects("graded ", " deducted") }
+
+// Describe is like String, but gives a deduction with its unit, as in "10 points deducted". It is used in messages to the
+// instructor.
+func (a Adjustment) Describe() string { return a.effects("graded ", a.unit()+" deducted") }
+
+// DescribeWithoutProgram is like Describe, for a submission that lacks the chosen program.
+func (a Adjustment) DescribeWithoutProgram() string {
+	return a.effects("the submission no longer has ", a.unit()+" deducted")
+}
+
+func (a Adjustment) unit() string {
+	if a.Deduct != nil && a.Deduct.String() == "1" {
+		return " point"
+	}
+	return " points"
+}
+
+func (a Adjustment) effects(graded, deducted string) string {
+	var parts []string
+	if a.Points != nil {
+		parts = append(parts, "score set to "+a.Points.String())
+	}
+	if a.Deduct != nil {
+		parts = append(parts, a.Deduct.String()+deducted)
+	}
+	if a.Program != "" {
+		parts = slices.Insert(parts, 0, graded+a.Program)
+	}
+	if a.Reviewed && len(parts) == 0 {
+		return "reviewed"
+	}
+	return cmp.Or(strings.Join(parts, ", "), "a note")
+}
+
+func (a Adjustment) quotedNote() string {
+	if a.Note == "" {
+		return ""
+	}
+	return ` ("` + a.Note + `")`
+}
+
+// ChangesGrade reports whether the adjustment sets points, a deduction or a program.
+func (a Adjustment) ChangesGrade() bool { return a.Points != nil || a.Deduct != nil || a.Program != "" }
+
+// Score returns the final score of a student with the given facts, or nil if there is none.
+func (a Adjustment) Score(facts Facts) *result.Points {
+	var earned result.Points
+	// Without a submission, or after a judge error, the facts have no number.
+	if a.Points == nil && (facts.Score == "" || earned.UnmarshalJSON([]byte(facts.Score)) != nil) {
+		return nil
+	}
+	return new(a.finalScore(earned))
+}
+
+// Line returns the adjustment as an override in grading.yaml, under the given key.
+func (a Adjustment) Line(key string) string {
+	var fields []string
+	if a.Points != nil {
+		fields = append(fields, "points: "+a.Points.String())
+	}
+	if a.Deduct != nil {
+		fields = append(fields, "deduct: "+a.Deduct.String())
+	}
+	if a.Program != "" {
+		fields = append(fields, "program: "+wording.YAMLString(a.Program))
+	}
+	if a.Note != "" {
+		fields = append(fields, "note: "+wording.YAMLString(a.Note))
+	}
+	if a.Reviewed {
+		fields = append(fields, "reviewed: true")
+	}
+	if a.Revision != 0 {
+		fields = append(fields, "revision: "+strconv.Itoa(a.Revision))
+	}
+	return wording.YAMLString(key) + ": {" + strings.Join(fields, ", ") + "}"
+}
+
+// Equal reports whether two adjustments are the same, apart from Key. Unlike ==, it compares the values of Points and Deduct
+// instead of the pointers.
+func (a Adjustment) Equal(other Adjustment) bool {
+	a.Key = other.Key
+	return reflect.DeepEqual(a, other)
+}
+
+func equalPoints(a, b *result.Points) bool { return reflect.DeepEqual(a, b) }
+
+// Apply returns the result with the adjustment's points and note. If the grader itself failed (a judge
+// error), there is no score to deduct from, so only an adjustment that sets Points has an effect.
+func (a Adjustment) Apply(r result.Result) result.Result {
+	a.Reviewed, a.Revision, a.Key = false, 0, "" // these fields are for the instructor, and must not affect the result
+	if a == (Adjustment{}) || r.Verdict == result.JudgeError && a.Points == nil {
+		return r
+	}
+	earned := r.Score
+	// GradedScore keeps what the program earned, and Score becomes the final score.
+	r.GradedScore = &earned
+	r.Override = cmp.Or(a.Note, a.String())
+	if a.Program != "" {
+		r.Doubts = nil // these warnings concern the choice of program, which the instructor has settled
+	}
+	r.Score = a.finalScore(earned)
+	r.PointsSet = a.Points != nil
+	return r
+}
+
+func (a Adjustment) finalScore(earned result.Points) result.Points {
+	switch {
+	case a.Points != nil:
+		return *a.Points
+	case a.Deduct != nil:
+		return max(0, earned-*a.Deduct)
+	}
+	return earned
+}
+
+// Decided is like [Adjustment.Apply], but also records in the result whether the decision is up to date. The argument
+// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the result's Doubts, and does not mark the
+// result as reviewed.
+func (a Adjustment) Decided(r result.Result, outdated string) result.Result {
+	r = a.Apply(r)
+	if wording.IsAbsent(r) {
+		r = withoutSubmission(r)
+	}
+	r.Reviewed = a.Reviewed && outdated == ""
+	switch {
+	case outdated == "":
+	case a.Reviewed && r.GradedScore == nil:
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtReview, Text: outdated})
+	default:
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtOverride, Text: outdated})
+	}
+	return r
+}
+
+// withoutSubmission corrects the verdicts of a student who handed in nothing, whose result is stored as a failed build.
+func withoutSubmission(r result.Result) result.Result {
+	r.Verdict = result.NoSubmission
+	r.Cases = slices.Clone(r.Cases)
+	for i := range r.Cases {
+		r.Cases[i].Verdict = result.NoSubmission
+	}
+	return r
+}
+
+// IDs returns the student ids that occur in any of the given maps, sorted and without duplicates.
+func IDs(sets ...Overrides) []string {
+	all := Overrides{}
+	for _, set := range sets {
+		maps.Copy(all, set)
+	}
+	return slices.SortedFunc(maps.Keys(all), downloadname.IDOrder())
+}
