@@ -15,51 +15,48 @@ func (c count) percent() string {
 	return strings.Replace(fmt.Sprintf("%.1f%%", 100*float64(c.good)/float64(c.all)), "100.0", "100", 1)
 }
 
-// pageHas returns a function that requires a page to have a table's row with the given cells, one after another.
-func pageHas(t *testing.T, path string) func(cells ...any) {
+// pageSays returns a function that requires a page to have a formatted text. It ignores the page's line breaks,
+// backquotes and thousands separators.
+func pageSays(t *testing.T, path string) func(format string, args ...any) {
 	text := regexp.MustCompile("`|(\\d),(\\d)").ReplaceAllString(readFile(t, path), "$1$2")
-	return func(cells ...any) {
+	text = strings.ReplaceAll(text, "\n", " ")
+	return func(format string, args ...any) {
 		t.Helper()
-		if row := fmt.Sprintf("|"+strings.Repeat(" %v |", len(cells)), cells...); !strings.Contains(text, row) {
-			t.Errorf("%s does not have the counts of counts.txt: %s", path, row)
+		if want := fmt.Sprintf(format, args...); !strings.Contains(text, want) {
+			t.Errorf("%s does not have the counts of counts.txt: %s", path, want)
 		}
 	}
 }
 
 func TestTheTablesHaveTheRecordedCounts(t *testing.T) {
-	c, has := recorded(t), pageHas(t, "docs/development/performance.md")
-	accuracy := func(track, set string, runs int, options string) {
-		of := func(name string) count { return c[track+"/"+strings.ReplaceAll(set, "-", "")+"/"+name+options] }
-		has(track, set, runs, of("sound").all, of("precision").percent(), of("recall").percent(), of("sound").bad())
-	}
-	mutants := func(row string) {
-		of := func(name string) count { return c["mutants/"+row+"/"+name] }
-		has(row, of("killed").all, of("killed").bad(), of("killed-varied").bad(), of("within-1-point"), of("unlisted").bad())
-	}
-	locations := func(set, columns string) {
-		var cells []any
-		for column := range strings.FieldsSeq(columns) {
-			cells = append(cells, c["locations/"+set+"/"+column])
-		}
-		has(cells...)
-	}
+	c, says := recorded(t), pageSays(t, "docs/development/performance.md")
+	has := func(cells ...any) { says("|"+strings.Repeat(" %v |", len(cells)), cells...) }
 	for _, track := range []string{"isr", "produce", "kafka", "failover"} {
-		accuracy(track, "held-out", 150, "")
-		mutants(track)
+		of := func(name string) count { return c[track+"/heldout/"+name] }
+		has(track, "held-out", of("sound").all, of("precision").percent(), of("recall").percent(), of("sound").bad())
+		of = func(name string) count { return c["mutants/"+track+"/"+name] }
+		killed := of("killed")
+		has(track, killed.all, killed.bad(), of("killed-varied").bad(), of("within-1-point"), of("unlisted").bad())
 	}
 	exact := c["isr/mistakes/exact"]
-	has("isr", "catalogue", 150, exact.all, fmt.Sprint(exact.good, " exact |"), c["isr/mistakes/sound"].bad())
+	has("isr", "catalogue", exact.all, fmt.Sprint(exact.good, " exact |"), c["isr/mistakes/sound"].bad())
 	has(c["isr/lesson/precision"], c["isr/lesson/recall"])
 	has(c["isr/lesson-output/precision"], c["isr/lesson-output/recall"])
-	has(c["isr/forms/flagged"])
-	mutants("all")
+	says(" %v other forms", c["isr/forms/flagged"])
+	says("true for %v:", c["claims/midwork/first"])
 	for track, options := range map[string]string{"isr": ",scale=10", "failover": ",scale=2", "kafka": ",scale=10"} {
 		exam := c["exam/"+track+options]
 		has(track, exam.all, exam.good)
 	}
-	locations("languages", "C C++ Go Java JavaScript Python Rust found")
-	locations("tracks", "produce kafka failover")
-	has(c["claims/midwork/first"])
+	var languages []any
+	for column := range strings.FieldsSeq("C C++ Go Java JavaScript Python Rust found") {
+		languages = append(languages, c["locations/languages/"+column])
+	}
+	has(languages...)
+	says(" %v are faulty", c["locations/languages/faulty"])
+	for _, track := range []string{"produce", "kafka", "failover"} {
+		says(" %v in %s", c["locations/tracks/"+track], track)
+	}
 }
 
 // The README repeats a few figures of counts.txt and performance.md. Its section must have these numbers and no others.
