@@ -82,7 +82,7 @@ func TestIntegrationTheDebuggingExampleFindsTheVariable(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	needTools(t, "leader.py")
-	dir, section := t.TempDir(), sectionOf(t, "docs/students/student.md", "Find the first wrong variable")
+	dir, section := t.TempDir(), sectionOf(t, "docs/students/student.md", "Compare your variables")
 	quoted := func(pattern string) string { return regexp.MustCompile(pattern).FindStringSubmatch(section)[1] }
 	editedLeader(t, dir, "last_fetch_time = now", "last_fetch_tme = now\n        "+quoted("```python\n(.*)"))
 
