@@ -29,7 +29,7 @@ import (
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
 // and with hidden variations were made, penalty.txtar those with faults of output, and exports.txtar,
-// edition.txtar, edition2.txtar and tracks.txtar the exports.
+// edition.txtar, edition2.txtar, edition3.txtar and tracks.txtar the exports.
 // Remove /tmp/course after writing an archive, because the folders remember that path and would read its files.
 func TestIntegrationFoldersOfEarlierReleasesKeepTheirScores(t *testing.T) {
 	tier.Integration(t)

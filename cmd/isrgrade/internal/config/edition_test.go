@@ -173,9 +173,9 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 }
 
 func TestWhichEditionAReleaseUsesWithoutSettings(t *testing.T) {
-	for release, want := range map[Release]int{0: 1, 16: 1, 17: 2, 18: newest} {
+	for release, want := range map[Release]int{{}: 1, {1, 16}: 1, {1, 17}: 2, {1, 18}: newest, {2, 0}: newest} {
 		if got := DefaultsOf(release, "isr").Edition(); got != want {
-			t.Errorf("release %d: got edition %d, want %d", release, got, want)
+			t.Errorf("release %v: got edition %d, want %d", release, got, want)
 		}
 	}
 }

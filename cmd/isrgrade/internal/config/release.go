@@ -1,21 +1,26 @@
 package config
 
 import (
+	"cmp"
+
 	"isrgrade/cases"
 )
 
-// A Release is a release of isrgrade, identified by the second number of its version.
-type Release int
+// A Release is a release of isrgrade, identified by the first two numbers of its version.
+type Release struct{ Major, Minor int }
 
-// firstWithEditions is the release that introduced editions. Its newest was edition 2.
-const firstWithEditions Release = 17
+// Compare returns -1, 0 or 1 if r is older than other, the same, or newer.
+func (r Release) Compare(other Release) int {
+	return cmp.Or(cmp.Compare(r.Major, other.Major), cmp.Compare(r.Minor, other.Minor))
+}
 
 // DefaultsOf returns the settings with which a release checks a program of a track if it finds no settings file.
 func DefaultsOf(release Release, track string) *Config {
-	switch {
-	case release < firstWithEditions:
+	firstWithEditions := Release{1, 17} // its newest was edition 2
+	switch release.Compare(firstWithEditions) {
+	case -1:
 		return OfEdition(track, 1)
-	case release == firstWithEditions:
+	case 0:
 		return OfEdition(track, 2)
 	}
 	return OfEdition(track, cases.NewestEdition)

@@ -69,14 +69,17 @@ func ReadBinary(name string) (Binary, error) {
 }
 
 // versionText matches the line that "isrgrade version" prints, which the compiler stores as one constant.
-var versionText = regexp.MustCompile(`isrgrade 1\.(\d{1,3})\.\d`)
+var versionText = regexp.MustCompile(`isrgrade (\d{1,3})\.(\d{1,3})\.\d`)
 
-// releaseOf returns the release of an executable, or 0 if it does not tell. The executable is not run, because it may
-// be for another system, or come from a student's repository.
+// releaseOf returns the release of an executable, or the zero value if it does not tell. The executable is not run,
+// because it may be for another system, or come from a student's repository.
 func releaseOf(executable []byte) (release config.Release) {
 	for _, match := range versionText.FindAllSubmatch(executable, -1) {
-		number, _ := strconv.Atoi(string(match[1])) // it has at most three digits
-		release = max(release, config.Release(number))
+		major, _ := strconv.Atoi(string(match[1])) // each number has at most three digits
+		minor, _ := strconv.Atoi(string(match[2]))
+		if found := (config.Release{Major: major, Minor: minor}); found.Compare(release) > 0 {
+			release = found
+		}
 	}
 	return release
 }

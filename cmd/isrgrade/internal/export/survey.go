@@ -109,7 +109,7 @@ func (d Destination) Settings() *config.Config {
 // workflowRelease returns the release of the executable that a workflow in the destination runs, if there is one.
 func (d Destination) workflowRelease() (release config.Release, found bool) {
 	if _, exists := d.read(Kind("github").signature()); !exists || !d.Kind.sharesFolder() {
-		return 0, false
+		return config.Release{}, false
 	}
 	executable, _ := d.read(BinaryName)
 	return releaseOf(executable), executable != nil
