@@ -99,15 +99,16 @@ func TestIntegrationDocumentsShowATermWithAFolder(t *testing.T) {
 		"graded/students/cy.html":  "two days late",
 		"graded/students/ben.html": "agreed in office hours",
 		"graded/results.xml":       "<testsuites",
+		"class-filled.csv":         "dee,Dee Example,90",
 	})
 
 	// The commands of the reference continue in the same folder. One program is enough for them.
-	runCommand(t, dir, "rm submissions/{ben,cy,dee}.c && cp submissions/ada.c leader.c")
+	runCommand(t, dir, "rm submissions/{ben,cy,dee}.c")
 	runCommand(t, dir, "isrgrade batch submissions -o graded") // as the guide says after its change of a weight
-	for _, page := range []string{"decisions.md", "output-folder.md", "submissions.md", "grading.md", "platforms.md"} {
+	for _, page := range []string{"decisions.md", "output-folder.md", "submissions.md", "grading.md"} {
 		followGuide(t, dir, page)
 	}
-	wantFileTexts(t, dir, map[string]string{"graded-merged/results.csv": "ada", "isrgrade.sarif": "2.1.0"})
+	wantFileTexts(t, dir, map[string]string{"graded-merged/results.csv": "ada"})
 }
 
 // wantFileTexts checks that each named file in dir contains its text.

@@ -125,6 +125,7 @@ func TestIntegrationDocumentsShowATermOnGitHub(t *testing.T) {
 	right, wrongRule, _ := examplePrograms(t)
 	writeFile(t, dir, "right.c", right)
 	writeFile(t, dir, "wrong.c", wrongRule)
+	writeFile(t, dir, "leader.c", right) // for code scanning
 	writeFile(t, dir, "roster.csv",
 		"github_username,id,name\nada-example,ada,Ada Example\nben-example,ben,Ben Example\n")
 	runCommand(t, dir, makeRepositories)
@@ -138,5 +139,6 @@ func TestIntegrationDocumentsShowATermOnGitHub(t *testing.T) {
 	wantFileTexts(t, dir, map[string]string{
 		"graded/students/ada-example.html":        runCommand(t, dir, "git -C leader-ada-example rev-parse HEAD~")[:7],
 		"template/.github/workflows/isrgrade.yml": "--format github",
+		"isrgrade.sarif":                          "2.1.0",
 	})
 }

@@ -47,8 +47,12 @@ func TestIntegrationTheRecipeForCasesWorksInEveryExercise(t *testing.T) {
 	for flag, exercise := range exercises {
 		dir := t.TempDir()
 		runCommand(t, dir, "isrgrade init "+flag+" && "+enableExtra)
-		section := strings.Replace(sectionOf(t, "README.md", "Write cases"), "5-rejoin", stageOf(flag), 1)
-		output := followSection(t, dir, section)
+		recipe := sectionOf(t, "README.md", "Write cases")
+		for _, heading := range []string{"Cases for one topic", "Long random cases", "Are the cases good?"} {
+			recipe += sectionOf(t, "docs/instructors/cases.md", heading)
+		}
+		output := followSection(t, dir, strings.Replace(recipe, "5-rejoin", stageOf(flag), 1))
+		output += runCommand(t, dir, "isrgrade export tests pairs")
 		wantTexts(t, output, "in extra/random, for "+exercise, "tests of "+exercise)
 		wantTexts(t, textOf(t, dir, "pairs/index.md"), "| my |", "| random/")
 		wantTexts(t, runCommand(t, dir, "isrgrade explain --config grading.yaml --state my"), "state of 6: LEO=")

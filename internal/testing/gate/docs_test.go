@@ -69,11 +69,10 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 		}
 		return found[0][1]
 	}
-	all, tuned := c["mutants/all/killed"], c["mutants/isr/killed"]
 	want := []string{
-		c["isr/lesson/recall"].String(),
+		c["isr/heldout/recall"].percent(),
+		c["isr/heldout/precision"].percent(),
 		c["locations/languages/found"].String(),
-		count{good: all.good - tuned.good, all: all.all - tuned.all}.String(),
 		"a class of " + measured(`grades (\d+) submissions`),
 		measured(`Python \| (\S+ minutes) `),
 	}
