@@ -143,6 +143,7 @@ func adviceFor(arg *reference.Arg, example string) string {
 	case reference.Brokers:
 		return "list ids of brokers, each once" + asInExample
 	default:
-		return "give a number " + strings.Replace(numberForm, "from 0", "from "+strconv.FormatInt(arg.Min, 10), 1) + asInExample
+		form := strings.Replace(numberForm, "from 0", "from "+strconv.FormatInt(arg.Min, 10), 1)
+		return "give a number " + form + asInExample
 	}
 }

@@ -83,7 +83,8 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 	isEvidence := func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }
 	known := g.suite.analyzed.ClosestMistakes(lists.Filter(g.suite.analyzed.UsableRuns(runs), isEvidence))
 	return slices.DeleteFunc(failures, func(i int) bool {
-		return i != sample && mayBeMistake(runs[i]) && slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Hypothesis, runs[i].Trace))
+		return i != sample && mayBeMistake(runs[i]) &&
+			slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Hypothesis, runs[i].Trace))
 	})
 }
 
@@ -186,7 +187,9 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 // The argument passed says that the program passed every case, so that an example is the only sign of a fault. The example is
 // then rerun even if it was not warm. If its result differs, the diagnosis is discarded, and the program is reported as flaky
 // unless the machine may be to blame.
-func (g *Grading) confirmExamples(ctx context.Context, e *diagnosis.Experimenter, d Diagnosis, passed bool) (Diagnosis, error) {
+func (g *Grading) confirmExamples(
+	ctx context.Context, e *diagnosis.Experimenter, d Diagnosis, passed bool,
+) (Diagnosis, error) {
 	for _, example := range d.Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
 		if err != nil {

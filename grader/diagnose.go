@@ -47,7 +47,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 		return Diagnosis{}, nil
 	}
 	defer debuglog.Phase(ctx, "diagnose")()
-	e := diagnosis.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits, g.options.ExperimentRuns, g.options.ExperimentTime)
+	e := diagnosis.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits,
+		g.options.ExperimentRuns, g.options.ExperimentTime)
 	d, err := diagnosis.Diagnose(ctx, diagnosis.Input{
 		Exercise: g.suite.analyzed, Cases: suite.cases, IsSubset: g.suite.isSubset,
 		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
@@ -60,8 +61,8 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	return g.confirmExamples(ctx, e, d, scored.Verdict == result.Accepted)
 }
 
-// experimentsOn returns the function that the analyses of package diagnosis call to run the program on further traces. That
-// function uses the given runners.
+// experimentsOn returns the function that the analyses of package diagnosis call to run the program on further traces.
+// That function uses the given runners.
 func (g *Grading) experimentsOn(runners []runner.Runner) diagnosis.RunFunc {
 	return func(ctx context.Context, all []trial.Case, settings diagnosis.Settings) ([]trial.Run, error) {
 		options := g.options.withoutEarlyStop()

@@ -17,8 +17,8 @@ import (
 // cases. They give no points, and only the instructor learns the outcome.
 
 // WithEditedCases returns a suite that also detects programs that have memorized the answers. It runs each program on edited
-// copies of the visible cases that the program passes, and records the outcome in [result.Grade.Edited]. The seed chooses the
-// edits, and must be kept from students.
+// copies of the visible cases that the program passes, and records the outcome in [result.Grade.Edited]. The seed
+// chooses the edits, and must be kept from students.
 func (s *Suite) WithEditedCases(seed uint64) *Suite {
 	var originals []cases.Case
 	for _, c := range s.Visible().cases {

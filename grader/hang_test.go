@@ -74,7 +74,8 @@ func TestAHangIsFoundFromPrefixes(t *testing.T) {
 func TestASlowStartIsNoHang(t *testing.T) {
 	program := &sleeper{Program: gradertest.ProgramOf(isr.CorrectRules()), on: "STATUS", buffer: 8192,
 		start: 2 * time.Second}
-	if r := gradeWith(t, interactiveOptions, program); len(r.Hints) != 1 || !strings.Contains(r.Hints[0].String(), "at command 1") {
+	if r := gradeWith(t, interactiveOptions, program); len(r.Hints) != 1 ||
+		!strings.Contains(r.Hints[0].String(), "at command 1") {
 		t.Errorf("the hints are %q", r.Hints.Strings())
 	}
 }

@@ -90,7 +90,8 @@ func TestExperimentsOnHiddenCasesAreSecret(t *testing.T) {
 	w := &runLog{}
 	program := gradertest.ProgramOf(isr.CorrectRules())
 	program.Edit = func(_ int, output string) runner.Outcome { return gradertest.Printed(output + "one line too many\n") }
-	_, err = grade(t.Context(), suite, []runner.Runner{loggingRunner{program, w}}, Options{Limits: runner.DefaultLimits()})
+	runners := []runner.Runner{loggingRunner{program, w}}
+	_, err = grade(t.Context(), suite, runners, Options{Limits: runner.DefaultLimits()})
 	if err != nil {
 		t.Fatal(err)
 	}

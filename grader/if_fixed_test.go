@@ -110,7 +110,9 @@ func measureWith(t *testing.T, suite *Suite, fault outputFault, mistakes ...refe
 
 func measureWithMishap(t *testing.T, suite *Suite, fault outputFault, m mishap,
 	mistakes ...reference.Mutation) result.Result {
-	program := faultyProgram{nil, suite, suite.exercise.NewSimulator(mistakes...), regexp.MustCompile(fault.pattern), fault, m}
+	program := faultyProgram{
+		nil, suite, suite.exercise.NewSimulator(mistakes...), regexp.MustCompile(fault.pattern), fault, m,
+	}
 	r, err := suite.Measure(t.Context(), []runner.Runner{program}, Program{}, Options{ForInstructor: true})
 	if err != nil {
 		t.Fatal(err)

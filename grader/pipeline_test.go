@@ -13,7 +13,8 @@ import (
 func init() { grader.Pipeline = gradeLocally }
 
 func gradeLocally(
-	ctx context.Context, suite *grader.Suite, runners []runner.Runner, program toolchain.Submission, options grader.Options,
+	ctx context.Context, suite *grader.Suite, runners []runner.Runner, program toolchain.Submission,
+	options grader.Options,
 ) (result.Result, error) {
 	return submission.Grader{Suite: suite, Options: options, Local: true}.Grade(ctx, runners, program, "test", nil)
 }

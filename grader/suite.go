@@ -26,8 +26,8 @@ type Suite struct {
 	// edited returns the cases of [Suite.WithEditedCases]. It is nil for other suites, and for a subset.
 	edited func() []cases.Case
 
-	// analyzed is the exercise together with the engine and caches that package diagnosis needs to diagnose its programs. It is
-	// shared with the suites that [Suite.Only] returns.
+	// analyzed is the exercise together with the engine and caches that package diagnosis needs to diagnose its
+	// programs. It is shared with the suites that [Suite.Only] returns.
 	analyzed *diagnosis.Exercise
 }
 

@@ -87,7 +87,8 @@ func (t *tally) optionsFor(c trial.Case) (options Options, isShort bool) {
 func (t *tally) shouldStop() bool {
 	first := cmp.Or(t.options.HopelessAfter, t.options.MaxTimeouts)
 	allEndless := first > 0 && t.endless >= first && t.endless == t.finished
-	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 || t.options.MaxTimeouts > 0 && t.timeouts >= t.options.MaxTimeouts
+	enoughTimeouts := t.options.UntilTimeout && t.timeouts > 0 ||
+		t.options.MaxTimeouts > 0 && t.timeouts >= t.options.MaxTimeouts
 	return allEndless || enoughTimeouts || t.options.FailFast && t.failed > 0
 }
 

@@ -6,7 +6,10 @@ import (
 )
 
 func twoEntryModel() *Model {
-	return &Model{Catalogue: []Metadata{{ID: "one-way", Replaces: "A"}, {ID: "three-ways", Replaces: "B"}}, Variants: []int{1, 3}}
+	return &Model{
+		Catalogue: []Metadata{{ID: "one-way", Replaces: "A"}, {ID: "three-ways", Replaces: "B"}},
+		Variants:  []int{1, 3},
+	}
 }
 
 func TestParseMutationsReadsTheVariantAfterASlash(t *testing.T) {

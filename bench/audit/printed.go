@@ -148,7 +148,8 @@ func (a *claimAudit) checkFirst(f printedFinding, trace *cases.Trace) error {
 		named := where(a.result.SimulatedMistakes(), func(claim result.Claim) bool { return claim.ID == f.name })
 		if len(named) > 0 {
 			words, _ := alone.output(trace)
-			isTrue = isTrue && slices.Equal(words, wordsOf(trace.RepliesOf(a.exercise.NewSimulator(a.mutations(named...)...))))
+			isTrue = isTrue &&
+				slices.Equal(words, wordsOf(trace.RepliesOf(a.exercise.NewSimulator(a.mutations(named...)...))))
 		}
 	}
 	a.record(claimFirst, f.heading, unless(isTrue, f.input))

@@ -95,7 +95,8 @@ func (d *Dialect) apply(track cases.Track, open *cases.OpenPoints, allowed []str
 // translateMetadata translates the texts of a mistake in place.
 func (d *Dialect) translateMetadata(m *reference.Metadata) {
 	texts := []*string{&m.Title, &m.Does, &m.Tempting, &m.LessonSays, &m.Shows, &m.Hint}
-	// VariantDoes describes the variants of the mistake. Copy it first, because the untranslated model shares the slice.
+	// VariantDoes describes the variants of the mistake. Copy it first, because the untranslated model
+	// shares the slice.
 	m.VariantDoes = slices.Clone(m.VariantDoes)
 	for i := range m.VariantDoes {
 		texts = append(texts, &m.VariantDoes[i])

@@ -62,7 +62,8 @@ const noParent = -1
 func newSearch(track *reference.Model, model *SearchModel, a, b []reference.Mutation, limits stageLimits) *search {
 	s := &search{
 		model: model, maxAge: model.Oldest, verbs: track.Grammar.Verbs, laterVerbs: limits.laterVerbs, seen: map[string]struct{}{},
-		validator: track.NewValidator(), programs: []reference.Simulator{track.NewSimulator(a...), track.NewSimulator(b...)},
+		validator: track.NewValidator(),
+		programs:  []reference.Simulator{track.NewSimulator(a...), track.NewSimulator(b...)},
 	}
 	if s.validator.Begin(&model.Config) != nil {
 		return s // an invalid model has no states

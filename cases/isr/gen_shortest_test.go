@@ -130,7 +130,10 @@ func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	tier.Eval(t)
 	bounds := defaultBounds()
 	for _, name := range tier.EveryNth(6, slices.Sorted(maps.Keys(equivalentRewrites))) {
-		exercise := exerciseWith(bounds, reference.Mistake[isr.Rules]{Metadata: reference.Metadata{ID: name}, Apply: equivalentRewrites[name]})
+		rewrite := reference.Mistake[isr.Rules]{
+			Metadata: reference.Metadata{ID: name}, Apply: equivalentRewrites[name],
+		}
+		exercise := exerciseWith(bounds, rewrite)
 		found, err := gen.Shortest(t.Context(), exercise, reference.Mutation{})
 		if err != nil {
 			t.Fatal(err)

@@ -35,7 +35,10 @@ type script struct {
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	all := allScenes()
 	firstScene := all[index%len(all)]
-	s := &script{Draft: draft, random: draft.Rand, rules: produce.CorrectRules(), timeoutsAllowed: stageHasTimeouts(options.Stage)}
+	s := &script{
+		Draft: draft, random: draft.Rand, rules: produce.CorrectRules(),
+		timeoutsAllowed: stageHasTimeouts(options.Stage),
+	}
 	s.config = s.newConfig(options.Followers)
 	s.shortDelay = max(1, s.config.LagMax/10)
 	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})

@@ -38,7 +38,8 @@ var importRules = []struct{ rule, from, to string }{
 	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`,
 		`^grader/(report|class/(attention|classpage|pages))`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
-	{"the search for mistakes sees only what a program prints", `^grader/mistakesearch$`, `^(runner|grader/(submission|internal/analysis/locate))`},
+	{"the search for mistakes sees only what a program prints", `^grader/mistakesearch$`,
+		`^(runner|grader/(submission|internal/analysis/locate))`},
 	{"grading one program knows nothing of a class",
 		`^grader(/(submission|mistakesearch|internal/(diagnosis|analysis/.*|trial|intake.*)))?$`, `^grader/class`},
 }

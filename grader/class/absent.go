@@ -13,8 +13,8 @@ import (
 )
 
 // This file handles students without a submission: those who never had one ("absent"), and those whose submission has left the
-// class's folder ("gone"). The instructor can still give them points, with an override in the configuration file or with
-// "isrgrade decide".
+// class's folder ("gone"). The instructor can still give them points, with an override in the configuration file or
+// with "isrgrade decide".
 
 // isAbsent reports whether the submission is a placeholder for a student who has no submission, but gets points
 // from an override.
@@ -53,11 +53,13 @@ func (p Plan) withAbsent(given []Submission, commands map[string]decision.Comman
 }
 
 // syncAbsent updates the placeholders in a session that runs no programs, such as that of
-// [RecordDecision] or [Merge]. A student without a submission has such a placeholder, and thus a row in the reports, exactly
-// while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
+// [RecordDecision] or [Merge]. A student without a submission has such a placeholder, and thus a row in the reports,
+// exactly while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
 // and returns m with the updated submissions.
 func (s *session) syncAbsent(m manifest.Run) (manifest.Run, error) {
-	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool { return e.isAbsent() && m.Overrides[e.ID].Points == nil })
+	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool {
+		return e.isAbsent() && m.Overrides[e.ID].Points == nil
+	})
 	s.setClass(s.plan.withAbsent(kept, s.store.Commands))
 	for _, submission := range s.submissions {
 		if !submission.isAbsent() || s.hasResult(submission.ID) || slices.Contains(m.Ungraded, submission.ID) {
@@ -71,7 +73,8 @@ func (s *session) syncAbsent(m manifest.Run) (manifest.Run, error) {
 		if s.hasResult(submission.ID) {
 			continue
 		}
-		if err := s.journal.Add(submission.ID, s.keys[submission.ID], submission.withIdentity(absentResult(example))); err != nil {
+		absent := submission.withIdentity(absentResult(example))
+		if err := s.journal.Add(submission.ID, s.keys[submission.ID], absent); err != nil {
 			return m, err
 		}
 	}

@@ -208,7 +208,9 @@ func (b *batch) announce(toExecute []job) {
 		toGrade += len(j.submissions)
 	}
 	if s.plan.Watch.Begin != nil {
-		skipped := slices.DeleteFunc(ids(s.submissions), func(id string) bool { return b.isSelected(id) || s.hasResult(id) })
+		skipped := slices.DeleteFunc(ids(s.submissions), func(id string) bool {
+			return b.isSelected(id) || s.hasResult(id)
+		})
 		s.plan.Watch.Begin(len(s.submissions)-len(skipped), toGrade)
 	}
 }
@@ -270,9 +272,9 @@ func (b *batch) copyStoredResult(submission Submission, t task) error {
 	return b.update.record(submission, t.key, stored)
 }
 
-// withChosenPrograms returns the submissions, with [students.Student.Choice] set for each whose program the instructor has chosen
-// with "isrgrade decide". It ignores the choice of a program that is no longer in the submission, so that the class is
-// still graded.
+// withChosenPrograms returns the submissions, with [students.Student.Choice] set for each whose program the instructor
+// has chosen with "isrgrade decide". It ignores the choice of a program that is no longer in the submission, so that
+// the class is still graded.
 func (b *batch) withChosenPrograms() []Submission {
 	submissions := slices.Clone(b.session.class)
 	for i, submission := range submissions {

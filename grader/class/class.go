@@ -5,7 +5,8 @@
 //   - [Find], which lists the submissions in a folder or a learning platform's download;
 //   - [RecordDecision], which records an instructor's decision;
 //   - [ReadGrades], which returns the final scores, and what the folder knows of the platform's grade sheets;
-//   - [Merge], which joins copies of an output folder, or the parts of a class that several machines graded (see [manifest.Shard]).
+//   - [Merge], which joins copies of an output folder, or the parts of a class that several machines graded
+//     (see [manifest.Shard]).
 //
 // Invariants:
 //   - Every submission gets a verdict. A problem with one, such as an unsafe archive, never

@@ -30,7 +30,8 @@ type Request struct {
 }
 
 func (r Request) onlyChangesNote() bool {
-	return !r.Undo && r.Adjustment == decision.Adjustment{Note: r.Adjustment.Note} && (r.ClearNote || r.Adjustment.Note != "")
+	return !r.Undo && r.Adjustment == decision.Adjustment{Note: r.Adjustment.Note} &&
+		(r.ClearNote || r.Adjustment.Note != "")
 }
 
 func (r Request) onlyUndoes() bool { return r.Undo && r.Adjustment == decision.Adjustment{} }
@@ -70,7 +71,8 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decide
 	var decided []Decided
 	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
 		found, err := findStudents(request.IDs, m, s.store, s.plan)
-		if unknown, ok := errors.AsType[*students.UnknownIDError](err); ok && unknown.Near == nil && s.plan.Students == nil && s.store.Rows == nil {
+		unknown, ok := errors.AsType[*students.UnknownIDError](err)
+		if ok && unknown.Near == nil && s.plan.Students == nil && s.store.Rows == nil {
 			return m, fmt.Errorf("%w; a student without a submission is known after grades fill, or batch with --roster", err)
 		}
 		if err != nil {
@@ -122,13 +124,15 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	isSubmission := students.Index(m.Submissions, student.ID) >= 0 && !student.IsAbsent()
 	switch {
 	case request.Undo && !hasCommand && override != decision.Adjustment{}:
-		return requestError("remove it there, and "+attention.BatchAdvice(m.Config), "%s has only an override in %s", who, configName(m))
+		return requestError("remove it there, and "+attention.BatchAdvice(m.Config),
+			"%s has only an override in %s", who, configName(m))
 	case request.Undo && !hasCommand:
 		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
 	case request.onlyUndoes():
 		return nil
 	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Adjustment.Note == "":
-		return requestError("remove it there, and "+attention.BatchAdvice(m.Config), "the note of %s is in %s", who, configName(m))
+		return requestError("remove it there, and "+attention.BatchAdvice(m.Config),
+			"the note of %s is in %s", who, configName(m))
 	case request.onlyChangesNote() && !hasCommand:
 		return requestError("add --accept, --points, --deduct or --program", "%s has no decision whose note could change", who)
 	case isSubmission && !m.Shard.Has(student.ID):
@@ -140,7 +144,8 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 			"%s already has an override in %s (%s)", who, configName(m), override.Describe())
 	case wanted.ChangesGrade() && slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
-	case wanted.Deduct != nil && wanted.Program == "" && (decision.Adjustment{}).Score(s.store.Shown[student.ID]) == nil:
+	case wanted.Deduct != nil && wanted.Program == "" &&
+		(decision.Adjustment{}).Score(s.store.Shown[student.ID]) == nil:
 		return requestError("give --points instead", "%s has no score to deduct from", who)
 	case choosesProgram && !isSubmission:
 		return requestError("give --points instead", "%s has no submission", who)
@@ -248,7 +253,8 @@ func (s session) preview(request Request, found []students.Student, m manifest.R
 	if err != nil {
 		return decision.Store{}, err
 	}
-	return s.factsAfter(m, slices.DeleteFunc(s.submissions, func(e Submission) bool { return students.Index(found, e.ID) < 0 }))
+	named := slices.DeleteFunc(s.submissions, func(e Submission) bool { return students.Index(found, e.ID) < 0 })
+	return s.factsAfter(m, named)
 }
 
 // record adds a request to a student's log. An undo with a new decision is stored as if they were two commands.
@@ -276,11 +282,14 @@ func (s *session) record(request Request, student students.Student, m manifest.R
 	s.store.Add(record)
 }
 
-func describeChange(student students.Student, old, next decision.Command, m manifest.Run, shown decision.Facts) Decided {
+func describeChange(
+	student students.Student, old, next decision.Command, m manifest.Run, shown decision.Facts,
+) Decided {
 	override := m.Overrides[student.ID]
 	decided := Decided{
 		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
-		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(), Pending: m.IsPending(student.ID, next.Adjustment.Program),
+		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(),
+		Pending: m.IsPending(student.ID, next.Adjustment.Program),
 	}
 	decided.Program = next.Adjustment.Program
 	was, now := old.CombinedWith(override), next.CombinedWith(override)
@@ -297,5 +306,6 @@ func describeChange(student students.Student, old, next decision.Command, m mani
 	return decided
 }
 
-// configName returns the path of the configuration file for use in a message, or a general phrase if the path is unknown.
+// configName returns the path of the configuration file for use in a message, or a general phrase if the path is
+// unknown.
 func configName(m manifest.Run) string { return cmp.Or(m.Config.Path, "your configuration file") }

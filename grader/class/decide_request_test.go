@@ -25,7 +25,11 @@ func sessionWith(t *testing.T, r result.Result) *session {
 	if err := results.Add("ada", journal.Key{}, r); err != nil {
 		t.Fatal(err)
 	}
-	s := &session{journal: results, submissions: fromStored([]students.Student{{ID: "ada"}}), keys: map[string]journal.Key{"ada": {}}}
+	s := &session{
+		journal:     results,
+		submissions: fromStored([]students.Student{{ID: "ada"}}),
+		keys:        map[string]journal.Key{"ada": {}},
+	}
 	s.store.Shown = map[string]decision.Facts{"ada": {Score: "80"}}
 	return s
 }
@@ -101,7 +105,8 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 		{"points above the maximum with a program", requestForAda{points: points(105), program: "a.c"}, "add --bonus"},
 		{
 			"a new decision against an override, with an undo",
-			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &decision.Adjustment{}}, "change it",
+			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &decision.Adjustment{}},
+			"change it",
 		},
 		{
 			"keeping a program through an undo, after the submission has left",
@@ -109,7 +114,8 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 		},
 		{
 			"another program with an undo",
-			requestForAda{undo: true, program: "b.c", absent: true, decided: &decision.Adjustment{Program: "a.c"}}, "give --points",
+			requestForAda{undo: true, program: "b.c", absent: true, decided: &decision.Adjustment{Program: "a.c"}},
+			"give --points",
 		},
 		{"nothing to undo", requestForAda{undo: true}, "without an"},
 		{"undoing an override", requestForAda{undo: true, overridden: true}, "remove it"},
@@ -124,7 +130,10 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 			"removing a decision's note",
 			requestForAda{clearNote: true, overridden: true, decided: &decision.Adjustment{Note: "late"}}, "",
 		},
-		{"a new note for a decision", requestForAda{note: "late", overridden: true, decided: &decision.Adjustment{}}, ""},
+		{
+			"a new note for a decision", requestForAda{note: "late", overridden: true, decided: &decision.Adjustment{}},
+			"",
+		},
 		{"accepting an override", requestForAda{accept: true, clearNote: true, overridden: true}, ""},
 		{"contradicting an override", requestForAda{points: points(85), overridden: true}, "change it"},
 		{"accepting in another shard", requestForAda{accept: true, shard: otherShard}, "decide there,"},

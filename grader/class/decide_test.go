@@ -32,7 +32,10 @@ func (s *classroom) runWithRoster() Report {
 	if err := errors.Join(err, findErr); err != nil {
 		s.t.Fatal(err)
 	}
-	s.plan.Submissions, s.plan.Folder, s.plan.Students, s.plan.Roster = found.Submissions, found.Folder, roster, roster.Join(found.Submissions)
+	s.plan.Submissions = found.Submissions
+	s.plan.Folder = found.Folder
+	s.plan.Students = roster
+	s.plan.Roster = roster.Join(found.Submissions)
 	done, err := Run(s.t.Context(), s.plan)
 	if err != nil {
 		s.t.Fatal(err)
@@ -72,7 +75,8 @@ func TestAnInterruptedDecisionIsCompleted(t *testing.T) {
 		t.Error("reports without the decision are read")
 	}
 	class.plan.Out = old
-	if err := Recover(old, findTrack); err != nil || class.file(folder.CSVFile) != want || folder.Folder(old).Has(folder.Deciding) {
+	if err := Recover(old, findTrack); err != nil || class.file(folder.CSVFile) != want ||
+		folder.Folder(old).Has(folder.Deciding) {
 		t.Errorf("after Recover (%v) the gradebook is\n%s\nwant\n%s", err, class.file(folder.CSVFile), want)
 	}
 }
@@ -110,7 +114,8 @@ func TestADecisionRendersOnlyItsOwnPage(t *testing.T) {
 	class.run()
 	mark := strings.Repeat("x", len(class.file("students/ben.html")))
 	writeFile(t, filepath.Join(class.plan.Out, "students/ben.html"), mark)
-	class.decide(Request{IDs: []string{"ada"}, Adjustment: decision.Adjustment{Deduct: new(result.Points(100)), Note: "a day late"}})
+	deduction := decision.Adjustment{Deduct: new(result.Points(100)), Note: "a day late"}
+	class.decide(Request{IDs: []string{"ada"}, Adjustment: deduction})
 	if !strings.Contains(class.file("students/ada.html"), "a day late") || class.file("students/ben.html") != mark {
 		t.Error("want a new page for ada, and none for ben")
 	}

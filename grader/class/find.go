@@ -60,13 +60,16 @@ func Find(dir string, except []string) (Class, error) {
 		return slices.Contains(excluded, osfile.RealParentPath(path))
 	})
 	class := Class{
-		Layout: found.Layout, Folder: found.Folder, Submissions: submissionsOf(found.Submissions), Typed: submissionsOf(found.WithoutProgram),
+		Layout: found.Layout, Folder: found.Folder,
+		Submissions: submissionsOf(found.Submissions), Typed: submissionsOf(found.WithoutProgram),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
 	}
 	// intake.Find also calls the function above for folders inside submissions. Those are still graded, so
 	// do not report them as skipped.
 	class.Outputs = slices.DeleteFunc(outputs, func(path string) bool {
-		return slices.ContainsFunc(class.Submissions, func(submission Submission) bool { return osfile.Within(path, submission.Files[0].Path) })
+		return slices.ContainsFunc(class.Submissions, func(submission Submission) bool {
+			return osfile.Within(path, submission.Files[0].Path)
+		})
 	})
 	if len(found.Sections) > 1 {
 		class.Notes = slices.Insert(class.Notes, 0, "these downloads are graded as the sections of one class: "+strings.Join(found.Sections, ", "))

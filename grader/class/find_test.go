@@ -53,7 +53,8 @@ func TestAPackedDownloadIsReadAndRemoved(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "submissions.zip")
 	makeFile(t, file, string(zipOf(t, packed{name: "week/ada.py"}, packed{name: "week/alan/leader.c"})))
 	found, remove, err := FindInArchive(file)
-	if got := describeEntries(found.Submissions); err != nil || !slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
+	if got := describeEntries(found.Submissions); err != nil ||
+		!slices.Equal(got, []string{"ada||ada.py", "alan||alan"}) {
 		t.Fatalf("found %q (%v); want ada and alan", got, err)
 	}
 	remove()

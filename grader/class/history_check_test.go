@@ -74,7 +74,10 @@ func (m *historyModel) check(r *rapid.T, done Report) {
 		}
 		all[id] = now
 	}
-	if listed := slices.ContainsFunc(list, func(c attention.Concern) bool { return strings.Contains(fmt.Sprint(c), "dropped hidden cases") }); listed != m.droppedHidden {
+	listed := slices.ContainsFunc(list, func(c attention.Concern) bool {
+		return strings.Contains(fmt.Sprint(c), "dropped hidden cases")
+	})
+	if listed != m.droppedHidden {
 		r.Fatalf("the hidden cases were dropped: %t, but the list is %v", m.droppedHidden, list)
 	}
 	m.last, m.lastSuite = all, m.inForce.suite

@@ -105,8 +105,10 @@ type historyModel struct {
 
 func newHistoryModel(t *testing.T, fresh map[string]string) *historyModel {
 	m := &historyModel{
-		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]decision.Status{}, file: termConfig{overrides: decision.Overrides{}},
-		lastSheet: map[string]decision.Status{}, overrides: map[string]termDecision{}, commands: map[string]termDecision{},
+		t: t, fresh: fresh, files: map[string][]string{}, statuses: map[string]decision.Status{},
+		file:      termConfig{overrides: decision.Overrides{}},
+		lastSheet: map[string]decision.Status{},
+		overrides: map[string]termDecision{}, commands: map[string]termDecision{},
 		graded: map[string]string{}, inherited: map[string]bool{}, removed: map[string]bool{}, ungraded: map[string]bool{},
 		ownScore: map[string]bool{}, choseProgram: map[string]bool{}, everOverridden: map[string]bool{}, renamed: map[string]bool{}, undone: map[string]bool{},
 	}
@@ -164,7 +166,9 @@ func (m *historyModel) freshScore(id string) string {
 
 // useConfig puts grading.yaml in force. "A student can have points, a deduction or a program from only one of the two places."
 func (m *historyModel) useConfig(r *rapid.T) {
-	maps.DeleteFunc(m.file.overrides, func(id string, o decision.Adjustment) bool { return o.Program != "" && len(m.files[id]) < 2 })
+	maps.DeleteFunc(m.file.overrides, func(id string, o decision.Adjustment) bool {
+		return o.Program != "" && len(m.files[id]) < 2
+	})
 	for _, id := range termStudents {
 		if changes(m.file.overrides[id]) && changes(m.commands[id].Adjustment) {
 			if _, err := Run(r.Context(), m.plan(r, m.class.plan.Out, true)); !errors.As(err, new(*ConflictError)) {
@@ -186,7 +190,11 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 		r.Fatal(err)
 	}
 	plan, memory, suite := m.class.plan, Recall(out), m.file.suite
-	plan.Out, plan.Submissions, plan.Folder, plan.Students, plan.SettingsKept = out, found.Submissions, found.Folder, m.worksheet(r), !config
+	plan.Out = out
+	plan.Submissions = found.Submissions
+	plan.Folder = found.Folder
+	plan.Students = m.worksheet(r)
+	plan.SettingsKept = !config
 	plan.Roster = plan.Students.Join(plan.Submissions)
 	if config {
 		var named []NamedOverride
@@ -269,7 +277,8 @@ func (m *historyModel) noteEdit(id string, override decision.Adjustment, now vis
 		return
 	}
 	measured := m.last[id].score
-	changedScore := measured != "" && measured != string(result.JudgeError) && finalScore(old.Adjustment, measured).String() != measured
+	changedScore := measured != "" && measured != string(result.JudgeError) &&
+		finalScore(old.Adjustment, measured).String() != measured
 	m.removed[id] = changedScore && !changes(override)
 	m.inherited[id] = m.last == nil && override != decision.Adjustment{} && !override.Reviewed
 	m.choseProgram[id] = m.choseProgram[id] || override.Program != old.Program

@@ -162,7 +162,8 @@ func (m *historyModel) shardAndMerge(r *rapid.T) {
 // decideInShard sets a student's points in a shard, if the merged folder has set a score or has no decision. It reports
 // whether that of the merged folder must win.
 func (m *historyModel) decideInShard(r *rapid.T, id string, folders []string) bool {
-	if !m.ownScore[id] && (m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != decision.Adjustment{}) {
+	if !m.ownScore[id] &&
+		(m.commands[id].order > 0 || m.everOverridden[id] || m.file.overrides[id] != decision.Adjustment{}) {
 		return false
 	}
 	shard, request := folders[1], setPoints(id, 7700)
@@ -233,8 +234,12 @@ func (m *historyModel) paste(r *rapid.T) {
 func (m *historyModel) drawRequest(r *rapid.T, id string) Request {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 4025, 10000, 10001}).Draw(r, "points")))
 	request := rapid.SampledFrom([]Request{
-		{Adjustment: decision.Adjustment{Reviewed: true}}, {Adjustment: decision.Adjustment{Points: value}}, {Adjustment: decision.Adjustment{Points: value}, Bonus: true},
-		{Adjustment: decision.Adjustment{Deduct: value, Note: "late"}}, {Adjustment: decision.Adjustment{Program: termFiles[1]}}, {Undo: true},
+		{Adjustment: decision.Adjustment{Reviewed: true}},
+		{Adjustment: decision.Adjustment{Points: value}},
+		{Adjustment: decision.Adjustment{Points: value}, Bonus: true},
+		{Adjustment: decision.Adjustment{Deduct: value, Note: "late"}},
+		{Adjustment: decision.Adjustment{Program: termFiles[1]}},
+		{Undo: true},
 		{Adjustment: decision.Adjustment{Deduct: value, Note: "late"}, Undo: true},
 	}).Draw(r, "request")
 	request.IDs = []string{rapid.SampledFrom([]string{id, termAddresses[id]}).Draw(r, "name")}
@@ -248,7 +253,8 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 	_, _, err := RecordDecision(out, request, findTrack)
 	// "A deduction is refused if it would replace points or another deduction."
 	replaces := wanted.Deduct != nil && !request.Undo &&
-		(old.Points != nil || old.Deduct != nil && min(*old.Deduct, *wanted.Deduct) > 0 && *old.Deduct != *wanted.Deduct)
+		(old.Points != nil ||
+			old.Deduct != nil && min(*old.Deduct, *wanted.Deduct) > 0 && *old.Deduct != *wanted.Deduct)
 	mustRefuse := replaces || request.Undo && old.order == 0 || changes(wanted) && changes(m.inForce.overrides[id]) ||
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))

@@ -15,7 +15,8 @@ import (
 
 // job is one program to grade, with all submissions that are identical to it.
 type job struct {
-	key         journal.Key // digests of everything that the result depends on; Content is the digest of the submitted files
+	// key has the digests of everything that the result depends on. Its Content is the digest of the submitted files.
+	key         journal.Key
 	submissions []Submission
 	// At most one of these errors is set: refused if the submission is unsafe to read, or readErr if
 	// reading it failed.

@@ -191,8 +191,14 @@ func TestSplittingFilesDifferentlyChangesTheDigest(t *testing.T) {
 	writeFile(t, filepath.Join(folder, "2"), "c")
 	writeFile(t, filepath.Join(folder, "3"), "a")
 	writeFile(t, filepath.Join(folder, "4"), "bc")
-	one, err1 := Submission{Files: []File{{Path: filepath.Join(folder, "1"), As: "x"}, {Path: filepath.Join(folder, "2"), As: "y"}}}.digest()
-	other, err2 := Submission{Files: []File{{Path: filepath.Join(folder, "3"), As: "x"}, {Path: filepath.Join(folder, "4"), As: "y"}}}.digest()
+	one, err1 := Submission{Files: []File{
+		{Path: filepath.Join(folder, "1"), As: "x"},
+		{Path: filepath.Join(folder, "2"), As: "y"},
+	}}.digest()
+	other, err2 := Submission{Files: []File{
+		{Path: filepath.Join(folder, "3"), As: "x"},
+		{Path: filepath.Join(folder, "4"), As: "y"},
+	}}.digest()
 	if err1 != nil || err2 != nil || one == other {
 		t.Errorf("ab+c and a+bc have the digests %s and %s (%v, %v)", one, other, err1, err2)
 	}

@@ -126,7 +126,8 @@ func TestTheClassPageGroupsEqualOutputEvenWithConcealedCases(t *testing.T) {
 	s.run()
 	const heading = "The same wrong output"
 	if !strings.Contains(s.file(folder.IndexFile), heading) || !strings.Contains(concealed, heading) {
-		t.Errorf("grouped with full: %v, with hint: %v; want both", strings.Contains(s.file(folder.IndexFile), heading), strings.Contains(concealed, heading))
+		t.Errorf("grouped with full: %v, with hint: %v; want both",
+			strings.Contains(s.file(folder.IndexFile), heading), strings.Contains(concealed, heading))
 	}
 }
 

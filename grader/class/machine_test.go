@@ -146,7 +146,10 @@ func checkCauseIsShown(t *testing.T, s *classroom, about string, r result.Result
 	t.Helper()
 	_, row, _ := strings.Cut(s.file(folder.CSVFile), "\n"+r.ID+",")
 	row, _, _ = strings.Cut(row, "\n")
-	for where, text := range map[string]string{folder.JSONFile: r.Error, folder.CSVFile: row, folder.IndexFile: s.file(folder.IndexFile)} {
+	texts := map[string]string{
+		folder.JSONFile: r.Error, folder.CSVFile: row, folder.IndexFile: s.file(folder.IndexFile),
+	}
+	for where, text := range texts {
 		if !strings.Contains(text, cause) {
 			t.Errorf("%s: %s does not say %q; the error is %q", about, where, cause, r.Error)
 		}

@@ -65,7 +65,10 @@ func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*
 	if err != nil {
 		return nil, nil, err
 	}
-	u, err := load(w, Plan{Out: string(w.Folder), Folder: first.Run.Folder, Submissions: fromStored(first.Submissions()), Track: track, Tracks: tracks})
+	u, err := load(w, Plan{
+		Out: string(w.Folder), Folder: first.Run.Folder, Submissions: fromStored(first.Submissions()), Track: track,
+		Tracks: tracks,
+	})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -148,12 +151,16 @@ func (u *update) takeResult(submission Submission, from *merge.Source) error {
 	}
 	// A result is not current if it was graded with other settings than the merged ones, or if the merged override chooses
 	// another program. It is still copied, but the submission counts as ungraded until a batch grades it again.
-	if at.Key.CountsIn(s.key) && (submission.isAbsent() || s.plan.Overrides[submission.ID].Program == from.Run.Overrides[submission.ID].Program) {
+	sameProgram := s.plan.Overrides[submission.ID].Program == from.Run.Overrides[submission.ID].Program
+	if at.Key.CountsIn(s.key) && (submission.isAbsent() || sameProgram) {
 		s.keys[submission.ID] = at.Key
 	}
 	// The reports warn when a score has changed with the settings, and need the earlier score for that. Either folder may be
 	// new and lack that score, so look in the output folder first, and then in the source folder.
-	if err := errors.Join(u.updateFilesDigest(submission, at.Key.Content, at.Key.Content), u.recordEarlierScore(submission, at.Key)); err != nil || from.Path == s.plan.Out {
+	if err := errors.Join(
+		u.updateFilesDigest(submission, at.Key.Content, at.Key.Content),
+		u.recordEarlierScore(submission, at.Key),
+	); err != nil || from.Path == s.plan.Out {
 		return err
 	}
 	if earlier, found := from.Run.EarlierScores[submission.ID]; found {

@@ -74,10 +74,12 @@ func TestAnotherClassIsNotMerged(t *testing.T) {
 	ours, theirs := newClassroom(t, map[string]string{"ada.sh": scriptWith()}), newClassroom(t, map[string]string{"ben.sh": scriptWith()})
 	ours.run()
 	theirs.run()
-	if _, err := Merge([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack); !errors.As(err, new(*manifest.OtherClassError)) {
+	_, err := Merge([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack)
+	if !errors.As(err, new(*manifest.OtherClassError)) {
 		t.Errorf("into the other's folder: %v", err)
 	}
-	if _, err := Merge([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack); !errors.As(err, new(*merge.MergeError)) {
+	_, err = Merge([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack)
+	if !errors.As(err, new(*merge.MergeError)) {
 		t.Errorf("into a new folder: %v", err)
 	}
 }

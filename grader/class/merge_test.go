@@ -156,7 +156,9 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 	if (manifest.Shard{Index: 1, Count: 2}).Has("ada") {
 		empty = 1
 	}
-	s.plan.Grading.Suite, s.plan.Shard, s.plan.Out = hiddenSuite(), manifest.Shard{Index: empty + 1, Count: 2}, filepath.Join(t.TempDir(), "other")
+	s.plan.Grading.Suite = hiddenSuite()
+	s.plan.Shard = manifest.Shard{Index: empty + 1, Count: 2}
+	s.plan.Out = filepath.Join(t.TempDir(), "other")
 	s.run()
 	folders[empty] = s.plan.Out
 	var wrong *merge.MergeError

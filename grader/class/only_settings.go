@@ -32,7 +32,8 @@ func (b *batch) checkUnselectedResults() error {
 	s := b.session
 	refusal := &OtherSettingsError{Out: s.plan.Out}
 	for _, submission := range s.submissions {
-		at, graded := s.journal.ByID[submission.ID] // at has the digests of the stored result, and s.key those of this run
+		// at has the digests of the stored result, and s.key those of this run.
+		at, graded := s.journal.ByID[submission.ID]
 		isKept := at.GraderDigest != s.key.Grader && !slices.Contains(b.outdated, at.Key.SettingsID())
 		if !graded || isKept || at.SettingsDigest == s.key.Digest() || b.isSelected(submission.ID) {
 			continue

@@ -17,11 +17,14 @@ func TestOnlyAcceptsTheNamesFromEverySource(t *testing.T) {
 	}
 	submissions := fromStored([]students.Student{
 		{ID: "123", Name: "lovelaceada", Program: "lovelaceada_LATE_123_4567_leader.py"},
-		{ID: "submission_12", Program: "submission_12", Members: []students.Member{{ID: "70", Name: "Alan Turing"}, {ID: "80", Name: "Grace Hopper"}}},
+		{ID: "submission_12", Program: "submission_12", Members: []students.Member{
+			{ID: "70", Name: "Alan Turing"}, {ID: "80", Name: "Grace Hopper"},
+		}},
 	})
 	roster.Join(submissions)
 	for name, want := range map[string]string{"lovelaceada": "123", "Lovelace, Ada": "123", "al17": "123", "Grace Hopper": "submission_12"} {
-		if got, err := (Plan{Only: []string{name}, Submissions: submissions}).selectedIDs(); err != nil || !slices.Equal(got, []string{want}) {
+		got, err := Plan{Only: []string{name}, Submissions: submissions}.selectedIDs()
+		if err != nil || !slices.Equal(got, []string{want}) {
 			t.Errorf("%q selects %q (%v); want %s", name, got, err, want)
 		}
 	}

@@ -27,10 +27,16 @@ func ResolveOverrides(named []NamedOverride, submissions []Submission) (decision
 
 // ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who has no submission: one
 // on the roster (gaps.Missing), or one whom the output folder remembers from earlier runs. The roster and gaps may be nil.
-func (m *Memory) ResolveOverrides(named []NamedOverride, submissions []Submission, roster *Roster, gaps *result.RosterGaps) (decision.Overrides, error) {
+func (m *Memory) ResolveOverrides(
+	named []NamedOverride, submissions []Submission, roster *Roster, gaps *result.RosterGaps,
+) (decision.Overrides, error) {
 	state, _ := readState(m.out) // if this fails, Run reports the error later
-	run := manifest.Run{Submissions: toStored(submissions), Gone: slices.Concat(m.previous.Submissions, m.previous.Gone)}
-	known := run.Known(state.Store, toStored(roster.missingSubmissions(students.WithDistinctIDs(gaps, run.Submissions))))
+	run := manifest.Run{
+		Submissions: toStored(submissions),
+		Gone:        slices.Concat(m.previous.Submissions, m.previous.Gone),
+	}
+	missing := roster.missingSubmissions(students.WithDistinctIDs(gaps, run.Submissions))
+	known := run.Known(state.Store, toStored(missing))
 	all, first := decision.Overrides{}, map[string]NamedOverride{}
 	for _, override := range named {
 		student, err := students.Resolve(override.Name, known)
@@ -101,7 +107,8 @@ func (m *Memory) setChoice(override decision.Adjustment, id string, submissions 
 	if err != nil {
 		submissions[at].Choice = ""
 	}
-	if m.previous.Overrides[m.previous.OverrideID(students.Student{ID: submissions[at].ID, Keys: submissions[at].Keys})].Program == override.Program {
+	student := students.Student{ID: submissions[at].ID, Keys: submissions[at].Keys}
+	if m.previous.Overrides[m.previous.OverrideID(student)].Program == override.Program {
 		return nil
 	}
 	return cmp.Or(submissions[at].checkNotReplaced(override.Program), err)

@@ -15,7 +15,8 @@ func TestARosterGivesAMoodleGroupItsMembers(t *testing.T) {
 	}
 	submissions := fromStored([]students.Student{{ID: "7", Name: "Team A", Program: "Team A_7_assignsubmission_file"}})
 	gaps := roster.Join(submissions)
-	if got := submissions[0].MemberIDs(); !slices.Equal(got, []string{"5", "6"}) || !slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {
+	if got := submissions[0].MemberIDs(); !slices.Equal(got, []string{"5", "6"}) ||
+		!slices.Equal(labels(gaps.Missing), []string{"Cy Dale (7)"}) {
 		t.Errorf("members %q, missing %v; want 5 and 6, and Cy", got, gaps.Missing)
 	}
 }

@@ -100,7 +100,9 @@ func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Rec
 
 // forReports returns the input for writing the reports: the class's results, with the instructor's decisions applied.
 func (s *session) forReports(m manifest.Run) pages.Class {
-	class := pages.Class{Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: attention.IndexOf(m, s.store, s.idsOnOtherCases())}
+	class := pages.Class{
+		Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: attention.IndexOf(m, s.store, s.idsOnOtherCases()),
+	}
 	decisions, submissions := m.Decisions(s.store), map[string]Submission{}
 	class.Index.Notices.Decisions = decisions
 	for _, submission := range s.submissions {
@@ -179,7 +181,8 @@ func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[st
 		index.Summaries = append(index.Summaries, attention.Summarize(s.adjustmentOf(submission).Apply(measured)))
 		all[submission.ID] = decision.Facts{}
 		if !submission.isAbsent() {
-			isDraft := m.Roster != nil && slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == submission.ID })
+			isDraft := m.Roster != nil &&
+				slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == submission.ID })
 			all[submission.ID] = decision.Facts{
 				Files: s.keys[submission.ID].Content, Score: scoreText(measured), Members: memberNames(submission),
 				Status: decision.Status{Late: measured.Late, Draft: isDraft},
@@ -201,7 +204,8 @@ func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[st
 
 // memberNames returns the names of a group's members, in an order that does not depend on the roster's.
 func memberNames(submission Submission) string {
-	return students.JoinNames(slices.SortedFunc(slices.Values(submission.Members), func(a, b students.Member) int { return cmp.Compare(a.Name, b.Name) }))
+	byName := func(a, b students.Member) int { return cmp.Compare(a.Name, b.Name) }
+	return students.JoinNames(slices.SortedFunc(slices.Values(submission.Members), byName))
 }
 
 // scoreText returns the score of a stored result as text, or "judge_error" if the grader failed and there is no score.

@@ -20,7 +20,8 @@ func TestOnlyOutdatedReportsAreRewritten(t *testing.T) {
 	first := s.run()
 	want, written := s.reports(), s.stat(folder.CSVFile)
 	again := s.run()
-	if !os.SameFile(s.stat(folder.CSVFile), written) || again.Summary.Mean != first.Summary.Mean || again.Summary.Verdicts[result.Accepted] != 1 {
+	if !os.SameFile(s.stat(folder.CSVFile), written) || again.Summary.Mean != first.Summary.Mean ||
+		again.Summary.Verdicts[result.Accepted] != 1 {
 		t.Errorf("the reports of an unchanged class were rewritten, or the summary is wrong: %+v", again.Summary)
 	}
 	for _, name := range []string{folder.CSVFile, folder.IndexFile, filepath.Join(folder.PageFolder, "ada.html")} {
@@ -63,7 +64,10 @@ func TestAnOutputFolderAndItsStateArePrivate(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.run()
-	for name, want := range map[string]os.FileMode{".": 0, folder.CSVFile: 0o004, folder.PageFolder: 0o005, "state": 0, "state/journal.jsonl": 0, "state/run.json": 0, "state/reports.json": 0} {
+	for name, want := range map[string]os.FileMode{
+		".": 0, folder.CSVFile: 0o004, folder.PageFolder: 0o005, "state": 0, "state/journal.jsonl": 0,
+		"state/run.json": 0, "state/reports.json": 0,
+	} {
 		if got := s.stat(name).Mode().Perm() & 0o007; got != want {
 			t.Errorf("%s: permissions for others are %o; want %o", name, got, want)
 		}
@@ -74,7 +78,9 @@ func TestAnOutputFolderAndItsStateArePrivate(t *testing.T) {
 // were edited.
 func TestIntegrationAReportThatWasTamperedWithIsWrittenAgain(t *testing.T) {
 	tier.Integration(t)
-	for _, name := range []string{folder.CSVFile, folder.JSONFile, folder.JUnitFile, folder.IndexFile, folder.PageFolder + "/ada.html"} {
+	for _, name := range []string{
+		folder.CSVFile, folder.JSONFile, folder.JUnitFile, folder.IndexFile, folder.PageFolder + "/ada.html",
+	} {
 		s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases")})
 		s.run()
 		want := s.reports()

@@ -35,7 +35,8 @@ func (u *update) lastResult(submission Submission, content string) (*storedResul
 		return nil, err
 	}
 	// Another build of isrgrade may have hashed the same files differently.
-	same := key.Content == content || at.GraderDigest != s.key.Grader && submission.matchesOldDigest(key.Content, result)
+	same := key.Content == content ||
+		at.GraderDigest != s.key.Grader && submission.matchesOldDigest(key.Content, result)
 	return &storedResult{key, result, same}, nil
 }
 
@@ -59,7 +60,8 @@ func (u *update) recordEarlierScore(submission Submission, key journal.Key) erro
 	}
 	// There is nothing new to record if the grader had failed, the settings are the same, or an interrupted
 	// run has recorded the score already.
-	if at := s.journal.ByID[submission.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() || pending && u.lastRunInterrupted {
+	if at := s.journal.ByID[submission.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() ||
+		pending && u.lastRunInterrupted {
 		return nil
 	}
 	last, err := u.lastResult(submission, key.Content)

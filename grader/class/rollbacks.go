@@ -8,7 +8,9 @@ import (
 // means that an old download is being graded. The argument content is the digest of the submission's present files.
 func (b *batch) recordRollback(submission Submission, content string) {
 	s := b.session
-	change := manifest.FileChange{ID: submission.ID, To: content, SameFiles: s.store.Shown[submission.ID].Files == content, Time: s.stamp.Time}
+	change := manifest.FileChange{
+		ID: submission.ID, To: content, SameFiles: s.store.Shown[submission.ID].Files == content, Time: s.stamp.Time,
+	}
 	if submission.isAbsent() {
 		lastID := s.previous.FormerID(submission.ID, toStored(s.class))
 		if r, found := s.previous.RollbackToNothing(change, lastID, s.store); found {

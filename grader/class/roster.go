@@ -78,7 +78,8 @@ func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*result.Roster
 	return gaps, err
 }
 
-// missingSubmissions returns a submission without files for each student in gaps.Missing. The receiver and gaps may be nil.
+// missingSubmissions returns a submission without files for each student in gaps.Missing. The receiver and gaps may be
+// nil.
 func (r *Roster) missingSubmissions(gaps *result.RosterGaps) []Submission {
 	return fromStored(r.listed().Missing(gaps))
 }

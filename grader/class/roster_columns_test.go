@@ -18,7 +18,8 @@ func joinFiles(t *testing.T, text string, files ...string) (*result.RosterGaps, 
 	}
 	var submissions []Submission
 	for _, file := range files {
-		submissions = append(submissions, Submission{Student: students.Student{ID: strings.TrimSuffix(file, ".c"), Program: file}})
+		student := students.Student{ID: strings.TrimSuffix(file, ".c"), Program: file}
+		submissions = append(submissions, Submission{Student: student})
 	}
 	memory := new(Memory)
 	gaps, err := memory.JoinRoster(roster, submissions)
@@ -37,7 +38,10 @@ func TestTheColumnsOfARosterAreFoundAndNamed(t *testing.T) {
 		{"a row without an address", "NetID,Email\nae12,\nbs34,b@x.edu\n", "ae12.c", "[] [b@x.edu]", `"NetID"`},
 		{"after row numbers", "No;NetID;Name\n1;ae12;Ada\n2;bs34;Ben\n", "ae12.c", "[] [Ben (bs34)]", `column "NetID"`},
 		{"below a title", "Week 3\nUni,Name\nae12,Ada\n", "ae12.c", "[] []", `column "Uni"`},
-		{"above a footer", "Uni,Name\nae12,\nb1,\nc2,\n3 students\n", "ae12.c", "[] [b1 c2 3 students]", `column "Uni"`},
+		{
+			"above a footer", "Uni,Name\nae12,\nb1,\nc2,\n3 students\n", "ae12.c", "[] [b1 c2 3 students]",
+			`column "Uni"`,
+		},
 		{"after another code", "Room,Uni,Name\nb101,ae12,Ada\n", "ae12.c", "[] []", `"Uni"`},
 		{"names under an unknown heading", "id,Nimi\nae12,Ada\n", "ae12.c", "[] []", "names from no column"},
 		{"a student without an id", "id,name\nae12,Ada\n,Ben\n", "ae12.c", "[] []", "skipped, in line 3"},

@@ -109,14 +109,39 @@ func TestEveryMemberOfAGroupCountsAsHavingSubmitted(t *testing.T) {
 		name    string
 		unknown []string
 	}{
-		{"by their SIDs", []students.Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}}, "Turing, Alan; Hopper, Grace", nil},
-		{"by their addresses", []students.Member{{ID: "", Name: "Alan Turing", Email: "Alan@example.org"}, {ID: "", Name: "Grace Hopper", Email: "grace@example.org"}}, "Turing, Alan; Hopper, Grace", nil},
-		{"one is in no roster", []students.Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}, {ID: "66", Name: "Mal Lory", Email: ""}}, "Turing, Alan; Hopper, Grace; Mal Lory", []string{"Mal Lory (submission_12)"}},
+		{
+			"by their SIDs",
+			[]students.Member{{ID: "7", Name: "Alan Turing", Email: ""}, {ID: "8", Name: "Grace Hopper", Email: ""}},
+			"Turing, Alan; Hopper, Grace",
+			nil,
+		},
+		{
+			"by their addresses",
+			[]students.Member{
+				{ID: "", Name: "Alan Turing", Email: "Alan@example.org"},
+				{ID: "", Name: "Grace Hopper", Email: "grace@example.org"},
+			},
+			"Turing, Alan; Hopper, Grace",
+			nil,
+		},
+		{
+			"one is in no roster",
+			[]students.Member{
+				{ID: "7", Name: "Alan Turing", Email: ""},
+				{ID: "8", Name: "Grace Hopper", Email: ""},
+				{ID: "66", Name: "Mal Lory", Email: ""},
+			},
+			"Turing, Alan; Hopper, Grace; Mal Lory",
+			[]string{"Mal Lory (submission_12)"},
+		},
 	} {
-		submissions := fromStored([]students.Student{{ID: "submission_12", Name: "from the platform", Members: test.members}})
+		submissions := fromStored([]students.Student{
+			{ID: "submission_12", Name: "from the platform", Members: test.members},
+		})
 		gaps := roster.Join(submissions)
 		if submissions[0].Name != test.name || !slices.Equal(labels(gaps.Unknown), test.unknown) {
-			t.Errorf("%s: the name is %q, unknown %q; want %q and %q", test.why, submissions[0].Name, labels(gaps.Unknown), test.name, test.unknown)
+			t.Errorf("%s: the name is %q, unknown %q; want %q and %q",
+				test.why, submissions[0].Name, labels(gaps.Unknown), test.name, test.unknown)
 		}
 		if want := []string{"Gödel, Kurt (9)"}; !slices.Equal(labels(gaps.Missing), want) {
 			t.Errorf("%s: missing %q; want %q", test.why, labels(gaps.Missing), want)
@@ -130,9 +155,13 @@ func TestAGroupThatTheRosterDoesNotKnowKeepsItsNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	submissions := fromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace", Members: []students.Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}})
+	submissions := fromStored([]students.Student{{ID: "submission_12", Name: "Alan, Grace", Members: []students.Member{
+		{ID: "7", Name: "Alan", Email: ""},
+		{ID: "8", Name: "Grace", Email: ""},
+	}}})
 	gaps := roster.Join(submissions)
-	if submissions[0].Name != "Alan, Grace" || !slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
+	if submissions[0].Name != "Alan, Grace" ||
+		!slices.Equal(labels(gaps.Unknown), []string{"Alan, Grace (submission_12)"}) {
 		t.Errorf("the name is %q, unknown %q", submissions[0].Name, labels(gaps.Unknown))
 	}
 }
@@ -143,7 +172,13 @@ func TestAnIndividualAndAGroupSubmissionAreReportedAsSeveral(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	gaps := roster.Join(fromStored([]students.Student{{ID: "7"}, {ID: "submission_12", Members: []students.Member{{ID: "7", Name: "Alan", Email: ""}, {ID: "8", Name: "Grace", Email: ""}}}}))
+	gaps := roster.Join(fromStored([]students.Student{
+		{ID: "7"},
+		{ID: "submission_12", Members: []students.Member{
+			{ID: "7", Name: "Alan", Email: ""},
+			{ID: "8", Name: "Grace", Email: ""},
+		}},
+	}))
 	if !hasSeveral(gaps, "Alan (7)", "7", "submission_12") || len(gaps.Missing) > 0 {
 		t.Errorf("Several = %v, Missing = %v; want Alan, and nobody", gaps.Several, gaps.Missing)
 	}
@@ -204,7 +239,8 @@ func TestAStudentWithoutANameIsCalledByTheIdentifier(t *testing.T) {
 	submissions := fromStored([]students.Student{{ID: "ada-l"}, {ID: "alan"}})
 	roster.Join(submissions)
 	if submissions[0].Name != "Lovelace, Ada" || submissions[1].Name != "Alan Turing" {
-		t.Errorf("the names are %q and %q; want the identifier, and the name where there is one", submissions[0].Name, submissions[1].Name)
+		t.Errorf("the names are %q and %q; want the identifier, and the name where there is one",
+			submissions[0].Name, submissions[1].Name)
 	}
 }
 

@@ -164,7 +164,8 @@ func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	}
 	plan = plan.withPermanentIDs()
 	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Submissions))
-	plan.Submissions = plan.withAbsent(plan.Submissions, nil) // adds students who have points from an override, but no files
+	// Add the students who have points from an override, but no files.
+	plan.Submissions = plan.withAbsent(plan.Submissions, nil)
 	if plan.Only, err = plan.selectedIDs(); err != nil {
 		return Report{}, err
 	}

@@ -157,7 +157,8 @@ func TestAGroupHasOneRowThatNamesItsMembers(t *testing.T) {
 	if single := results["0042"]; len(single.Members) > 0 || len(results) != 2 {
 		t.Errorf("there are %d rows, and the single student has the members %q; want 2 and none", len(results), single.Members)
 	}
-	if gradebook := s.file(folder.CSVFile); !strings.Contains(gradebook, ",members,") || !strings.Contains(gradebook, ",7;8,") {
+	if gradebook := s.file(folder.CSVFile); !strings.Contains(gradebook, ",members,") ||
+		!strings.Contains(gradebook, ",7;8,") {
 		t.Errorf("the gradebook lacks the members:\n%s", gradebook)
 	}
 	want := s.reports()

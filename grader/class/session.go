@@ -83,9 +83,9 @@ func (s *session) measuredResult(submission Submission) (result.Result, error) {
 	return result, errors.Join(err, s.warnOfNewPrograms(submission, &result), s.warnOfLostProgram(submission, &result))
 }
 
-// adjustmentOf returns the combined effect of the instructor's two kinds of decision about a submission: the "isrgrade decide"
-// command and the override in the configuration file. If they choose a program that was not the one graded, the returned
-// Program is "".
+// adjustmentOf returns the combined effect of the instructor's two kinds of decision about a submission: the
+// "isrgrade decide" command and the override in the configuration file. If they choose a program that was not the one
+// graded, the returned Program is "".
 func (s *session) adjustmentOf(submission Submission) decision.Adjustment {
 	override := s.store.Commands[submission.ID].CombinedWith(s.plan.Overrides[submission.ID])
 	if submission.Choice != override.Program && !submission.isAbsent() {

@@ -51,7 +51,8 @@ func ShardOfTask(lookUp func(string) (string, bool), out string) (manifest.Shard
 	// The indices of a complete job array begin at 0 or 1. A single task with a higher index is therefore meant to repeat
 	// one shard, and must not grade the whole class.
 	if index, _ := strconv.Atoi(text); index > 1 {
-		return manifest.Shard{}, variable, fmt.Errorf("%s=%d is the only task of its array, and %s holds no shard to continue; "+
+		return manifest.Shard{}, variable, fmt.Errorf("%s=%d is the only task of its array, "+
+			"and %s holds no shard to continue; "+
 			"give --shard I/N as in the first submission of the array, or --shard 1/1 for the whole class", variable, index, out)
 	}
 	return shard, variable, nil
@@ -67,7 +68,8 @@ func (v arrayVariables) shard(lookUp environment) (manifest.Shard, error) {
 	}
 	offset := index - first
 	if count < 1 || step < 1 || offset < 0 || offset%step != 0 || offset/step >= count {
-		return manifest.Shard{}, fmt.Errorf("%s=%d is not among %s=%d consecutive indices; number the tasks from 0 without gaps, or give --shard I/N", v.index, index, v.count, count)
+		return manifest.Shard{}, fmt.Errorf("%s=%d is not among %s=%d consecutive indices; "+
+			"number the tasks from 0 without gaps, or give --shard I/N", v.index, index, v.count, count)
 	}
 	return manifest.Shard{Index: offset/step + 1, Count: count}, nil
 }

@@ -14,8 +14,8 @@ import (
 // This file converts between what an output folder stores about grade sheets and the types of package gradebook. It builds the
 // callbacks of [gradebook.Options], and turns a [gradebook.Filling] into the data to store. It does no I/O.
 
-// absentIDFunc returns the function for [gradebook.Options.AbsentID], given the submissions of a run and the students of the
-// roster who have no submission.
+// absentIDFunc returns the function for [gradebook.Options.AbsentID], given the submissions of a run and the students
+// of the roster who have no submission.
 func absentIDFunc(all, missing []students.Student) func(students.Student) string {
 	submissions := slices.DeleteFunc(slices.Clone(all), students.Student.IsAbsent)
 	return func(student students.Student) string {

@@ -71,7 +71,11 @@ func (m *platformModel) merge(r *rapid.T) {
 
 func (m *platformModel) decide(r *rapid.T) {
 	value := new(result.Points(rapid.SampledFrom([]int64{0, 1000, 8000}).Draw(r, "points")))
-	request := rapid.SampledFrom([]Request{{Adjustment: decision.Adjustment{Points: value}}, {Adjustment: decision.Adjustment{Deduct: value}}, {Undo: true}}).Draw(r, "request")
+	request := rapid.SampledFrom([]Request{
+		{Adjustment: decision.Adjustment{Points: value}},
+		{Adjustment: decision.Adjustment{Deduct: value}},
+		{Undo: true},
+	}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
 	_, done, err := RecordDecision(m.class.plan.Out, request, findTrack)
 	if errors.As(err, new(*RequestError)) || errors.As(err, new(*students.UnknownIDError)) {

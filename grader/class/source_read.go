@@ -54,7 +54,9 @@ func readSource(source *result.Source, part intake.Part) {
 		if relative, err := filepath.Rel(root, path); err == nil && path != root {
 			name = filepath.ToSlash(relative)
 		}
-		source.Files = append(source.Files, result.SourceFile{Name: strings.TrimPrefix(part.Label+"/"+name, "/"), Text: string(text)})
+		source.Files = append(source.Files, result.SourceFile{
+			Name: strings.TrimPrefix(part.Label+"/"+name, "/"), Text: string(text),
+		})
 		return nil
 	})
 }

@@ -69,7 +69,8 @@ func TestAnUnchangedStarterCountsAsNoWork(t *testing.T) {
 			if got.GradedFile != test.graded || got.Starter != test.starter || doubted != (test.doubt != "") {
 				t.Errorf("graded %q, starter %t, with doubts %+v", got.GradedFile, got.Starter, got.Doubts)
 			}
-			if page := s.file(folder.PageFolder + "/1.html"); !strings.Contains(page, test.notes) || strings.Contains(page, "b.sh has") {
+			if page := s.file(folder.PageFolder + "/1.html"); !strings.Contains(page, test.notes) ||
+				strings.Contains(page, "b.sh has") {
 				t.Errorf("the page lacks %q, or has the points of a program that was not graded", test.notes)
 			}
 		})

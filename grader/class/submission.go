@@ -16,16 +16,17 @@ type Submission struct {
 
 	// idFromName equals ID if that was derived from Program, and the caller has not replaced it; see ids.go.
 	idFromName string
-	// keptContent is the digest of the files that the last run graded, if the submission stands for those; see unselected.go.
+	// keptContent is the digest of the files that the last run graded, if the submission stands for those; see
+	// unselected.go.
 	keptContent  string
-	whyNoProgram string // for a submission in Class.Typed, why there is nothing to grade; "" if the student only typed text
+	whyNoProgram string // in Class.Typed, why there is nothing to grade; "" if the student only typed text
 }
 
 // PlatformSaysLate is the value of Submission.Late for a submission that the platform marks as late.
 const PlatformSaysLate = "late"
 
-// withIdentity returns r with the fields that describe the submission rather than its grade, such as the student's id and
-// name, the lateness, and which upload was graded.
+// withIdentity returns r with the fields that describe the submission rather than its grade, such as the student's id
+// and name, the lateness, and which upload was graded.
 func (e Submission) withIdentity(r result.Result) result.Result {
 	r.ID = e.ID
 	r.Name = e.Name
@@ -55,8 +56,8 @@ func ids(submissions []Submission) []string {
 	return ids
 }
 
-// submissionOf returns the submission of a student from an output folder. It has Files only if there were several uploads,
-// and they lack their paths.
+// submissionOf returns the submission of a student from an output folder. It has Files only if there were several
+// uploads, and they lack their paths.
 func submissionOf(s students.Student) Submission {
 	return Submission{Student: s, Files: slices.Clone(s.Uploads)}
 }

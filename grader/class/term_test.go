@@ -203,7 +203,9 @@ func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*t
 }
 
 func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
-	decisions := []decision.Adjustment{{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))}}
+	decisions := []decision.Adjustment{
+		{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))},
+	}
 	platforms := orderlyPlatforms()
 	platforms["branches"] = newGuidePlatform
 	forEachTerm(t, platforms, tier.Rounds(t, 1, 12), func(m *termModel) {

@@ -30,10 +30,15 @@ const toyAdd, toyWait, toyAsk = 0, 1, 2
 
 func toyGrammar() reference.Grammar {
 	return reference.Grammar{
-		Header: []reference.HeaderLine{{Name: "TOP", Args: []reference.Arg{{Kind: reference.Count, Min: 1}}, Example: "TOP 3"}},
+		Header: []reference.HeaderLine{
+			{Name: "TOP", Args: []reference.Arg{{Kind: reference.Count, Min: 1}}, Example: "TOP 3"},
+		},
 		Verbs: []reference.Verb{
 			{Name: "ADD", Args: []reference.Arg{{Kind: reference.Count, Min: 1}}, Speaks: true, Example: "t=0 ADD 2"},
-			{Name: "WAIT", Args: []reference.Arg{{Kind: reference.Millis, Min: 1}}, Speaks: true, Example: "t=1 WAIT 5"},
+			{
+				Name: "WAIT", Args: []reference.Arg{{Kind: reference.Millis, Min: 1}}, Speaks: true,
+				Example: "t=1 WAIT 5",
+			},
 			{Name: "ASK", Speaks: true, Example: "t=9 ASK"},
 		},
 		Replies: []reference.Shape{
@@ -110,10 +115,18 @@ func toyMistakes() []reference.Mistake[toyRules] {
 		return reference.Metadata{ID: id, Stage: stage, Replaces: rule}
 	}
 	return []reference.Mistake[toyRules]{
-		{Metadata: words("no-top", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(_ *toyConfig, total, n int64) int64 { return total + n } }},
-		{Metadata: words("adds-one", "1-count", "Add"), Apply: func(r *toyRules) { r.Add = func(c *toyConfig, total, _ int64) int64 { return min(c.top, total+1) } }},
-		{Metadata: words("late-alarm", "2-wait", "Due"), Apply: func(r *toyRules) { r.Due = func(alarm, t int64) bool { return alarm < t } }},
-		{Metadata: words("full-early", "1-count", "Full"), Apply: func(r *toyRules) { r.Full = func(c *toyConfig, total int64) bool { return total >= c.top-1 } }},
+		{Metadata: words("no-top", "1-count", "Add"), Apply: func(r *toyRules) {
+			r.Add = func(_ *toyConfig, total, n int64) int64 { return total + n }
+		}},
+		{Metadata: words("adds-one", "1-count", "Add"), Apply: func(r *toyRules) {
+			r.Add = func(c *toyConfig, total, _ int64) int64 { return min(c.top, total+1) }
+		}},
+		{Metadata: words("late-alarm", "2-wait", "Due"), Apply: func(r *toyRules) {
+			r.Due = func(alarm, t int64) bool { return alarm < t }
+		}},
+		{Metadata: words("full-early", "1-count", "Full"), Apply: func(r *toyRules) {
+			r.Full = func(c *toyConfig, total int64) bool { return total >= c.top-1 }
+		}},
 	}
 }
 
@@ -181,7 +194,8 @@ func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	t.Parallel()
 	s := newClassroomOf(t, toy(), completeSuite(t, toy()), nil, map[string]string{
 		"right.sh": scriptWith(), "two.sh": scriptWith("adds-one", "late-alarm"), "unknown.sh": scriptWith("starts-over")})
-	s.track = &toy(reference.Mistake[toyRules]{Metadata: reference.Metadata{ID: "starts-over", Replaces: "Add"}, Apply: func(r *toyRules) {
+	startsOver := reference.Metadata{ID: "starts-over", Replaces: "Add"}
+	s.track = &toy(reference.Mistake[toyRules]{Metadata: startsOver, Apply: func(r *toyRules) {
 		r.Add = func(_ *toyConfig, total, n int64) int64 { return (total + n) % 3 }
 	}}).Track // which the catalogue of the suite lacks
 	s.run()

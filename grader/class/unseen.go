@@ -77,5 +77,6 @@ func (b *Grades) digestIfUnseen(submission Submission) (digest string, isUnseen 
 	}
 	// The reports already list the files that a run with --only, or a merge, has seen and left ungraded.
 	known := []string{graded, last.SupersededBy, b.run.LostByFileTime[submission.ID]}
-	return now.key.Content, !slices.Contains(known, now.key.Content) && !submission.matchesOldDigest(graded, b.Results[at])
+	return now.key.Content,
+		!slices.Contains(known, now.key.Content) && !submission.matchesOldDigest(graded, b.Results[at])
 }

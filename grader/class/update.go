@@ -50,7 +50,8 @@ func (u *update) observe() error {
 	s := u.session
 	s.store.Follow(s.previous.Submissions, s.plan.currentStudents(), s.stamp)
 	for _, id := range decision.IDs(s.plan.Overrides) {
-		if override, c := s.plan.Overrides[id], s.store.Commands[id]; override.ChangesGrade() && c.Adjustment.ChangesGrade() {
+		override, c := s.plan.Overrides[id], s.store.Commands[id]
+		if override.ChangesGrade() && c.Adjustment.ChangesGrade() {
 			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}
 		}
 	}

@@ -35,7 +35,8 @@ func readState(out string) (folder.State, error) {
 }
 
 func unreportedIDs(out folder.Folder, run manifest.Run) (ids []string) {
-	book, _ := readReports(filepath.Join(string(out), folder.JSONFile), run) // without the file, nobody is known to be missing
+	// Without the file, nobody is known to be missing.
+	book, _ := readReports(filepath.Join(string(out), folder.JSONFile), run)
 	for _, ungraded := range book.Ungraded {
 		if run.Shard.Has(ungraded.ID) {
 			ids = append(ids, ungraded.ID)

@@ -122,7 +122,8 @@ func TestStoredCasesArePrivateAndEditsAreRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	track, path := &isrExercise().Track, filepath.Join(out, "state/cases", journal.HexDigest("seed 7")+".json")
-	if got, err := folder.Folder(out).Cases("seed 7", track); err != nil || len(got) != 1 || got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
+	if got, err := folder.Folder(out).Cases("seed 7", track); err != nil || len(got) != 1 ||
+		got[0].Name != want.Name || string(got[0].Trace.Input()) != string(want.Trace.Input()) {
 		t.Errorf("read back %v, %v", got, err)
 	}
 	if got, err := folder.Folder(out).Cases("seed 8", track); got != nil || err != nil {

@@ -23,7 +23,9 @@ func TestWhichChoiceIsPassedToTheGrader(t *testing.T) {
 		{"a program in the only upload", twoUploads()[:1], "a.c", "a.c"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}, Choice: test.chosen}, Files: test.files}
+			submission := Submission{
+				Student: students.Student{LeftOut: []string{"a.py"}, Choice: test.chosen}, Files: test.files,
+			}
 			if got := submission.choice(); got != test.want {
 				t.Errorf("choice: got %q, want %q", got, test.want)
 			}

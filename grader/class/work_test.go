@@ -89,7 +89,10 @@ func TestWhichResultsOfAnotherBuildAreOutdated(t *testing.T) {
 		{"an upgrade and a change", manifest.Run{Key: old}, now, true, true},
 		{"a second run after the upgrade", manifest.Run{Key: now}, now, true, false},
 		{"a change after the upgrade", manifest.Run{Key: now}, changed, false, true},
-		{"that run was interrupted", manifest.Run{Key: changed, Outdated: []string{old.SettingsID()}}, changed, false, true},
+		{
+			"that run was interrupted", manifest.Run{Key: changed, Outdated: []string{old.SettingsID()}}, changed,
+			false, true,
+		},
 		{"the old release was interrupted after a change", manifest.Run{Key: older}, now, false, true},
 	} {
 		t.Run(test.situation, func(t *testing.T) {

@@ -172,7 +172,8 @@ func (w *worker) tryToGrade(ctx context.Context, j *job) (result.Result, error) 
 	if err != nil {
 		return result.Result{}, err
 	}
-	if content, err := submission.digest(); err != nil || content != j.key.Content { // j.key.Content is the digest from before grading
+	// j.key.Content is the digest from before grading.
+	if content, err := submission.digest(); err != nil || content != j.key.Content {
 		return result.Result{}, errors.Join(errChanged, err)
 	}
 	return r, nil

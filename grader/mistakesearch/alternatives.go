@@ -63,7 +63,8 @@ func (s *Search) withRewrite(h Hypothesis) []ScoredHypothesis {
 // current first one and needs just one more equivalent rewrite.
 func (t *Track) commonFirst(all []ScoredHypothesis) []ScoredHypothesis {
 	unseenMistakes := func(scored ScoredHypothesis) int {
-		return len(slices.DeleteFunc(t.Named(scored.Hypothesis), func(m Mutation) bool { return t.Entries[m.Entry].Prior > 0 }))
+		hasPrior := func(m Mutation) bool { return t.Entries[m.Entry].Prior > 0 }
+		return len(slices.DeleteFunc(t.Named(scored.Hypothesis), hasPrior))
 	}
 	first := all[0]
 	at := slices.IndexFunc(all, func(scored ScoredHypothesis) bool {

@@ -71,7 +71,9 @@ func (s *Search) climb(current ScoredHypothesis) ScoredHypothesis {
 // bestFrom climbs from the most promising hypotheses in starts, and returns the first result that is an
 // improvement on best. If there is none, it returns best unchanged.
 func (s *Search) bestFrom(best ScoredHypothesis, starts []ScoredHypothesis) ScoredHypothesis {
-	starts = slices.DeleteFunc(slices.Clone(starts), func(start ScoredHypothesis) bool { return start.isSubsetOf(best.Hypothesis) })
+	starts = slices.DeleteFunc(slices.Clone(starts), func(start ScoredHypothesis) bool {
+		return start.isSubsetOf(best.Hypothesis)
+	})
 	slices.SortStableFunc(starts, s.compareLikelihood)
 	for _, start := range starts[:min(len(starts), tuning.maxStarts)] {
 		if result := s.climb(start); compareLoss(&result, &best) < 0 {

@@ -34,7 +34,10 @@ func (p *candidateProgram) Next() *reference.Line {
 
 func candidateTrack() *Track {
 	return &Track{
-		Entries:    []Entry{{ID: "candidate", Topic: "same", Variants: 1}, {ID: "alternative", Topic: "same", Variants: 1}},
+		Entries: []Entry{
+			{ID: "candidate", Topic: "same", Variants: 1},
+			{ID: "alternative", Topic: "same", Variants: 1},
+		},
 		Compatible: func(a, b int) bool { return false },
 		Program: func(h Hypothesis) Program {
 			p := &candidateProgram{}

@@ -25,7 +25,8 @@ func TestEvalNearlyAllDecoysChangeTheOutput(t *testing.T) {
 			}
 			same := 0
 			for variant := range variants {
-				if !faults.Differ(engine.exercise.NewSimulator(Hypothesis{{entry, variant}}.Mutations()...), engine.exercise.NewSimulator(), traces) {
+				mutated := engine.exercise.NewSimulator(Hypothesis{{entry, variant}}.Mutations()...)
+				if !faults.Differ(mutated, engine.exercise.NewSimulator(), traces) {
 					same++
 				}
 			}
@@ -63,7 +64,8 @@ func TestEvalNoDecoyEqualsOneOrTwoMistakes(t *testing.T) {
 			for _, decoy := range decoysFound[outputDigest(track, h, builtIn(engine))] {
 				if outputDigest(track, decoy, further) == outputDigest(track, h, further) {
 					metadata := engine.exercise.Metadata(decoy[0].Entry)
-					t.Errorf("variant %d of what replaces %s, wrapping it: %v, prints what %v prints", decoy[0].Variant, metadata.Replaces, metadata.Wraps, track.IDs(h))
+					t.Errorf("variant %d of what replaces %s, wrapping it: %v, prints what %v prints",
+						decoy[0].Variant, metadata.Replaces, metadata.Wraps, track.IDs(h))
 				}
 			}
 		}
@@ -90,7 +92,8 @@ func hypothesesUpToTwo(track *Track) []Hypothesis {
 	for size := range 2 {
 		for _, h := range hypotheses {
 			for entry := range track.Entries {
-				if len(h) != size || size > 0 && entry < h[0].Entry || track.Entries[entry].IsDecoy || !track.Allows(h, entry) {
+				if len(h) != size || size > 0 && entry < h[0].Entry ||
+					track.Entries[entry].IsDecoy || !track.Allows(h, entry) {
 					continue
 				}
 				for variant := range track.Entries[entry].Variants {

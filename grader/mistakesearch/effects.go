@@ -44,7 +44,8 @@ func (s *Search) effectsOn(base *ScoredHypothesis, runs []int) []*effects {
 // estimate returns the estimated loss of h, which adds mutations to base. The loss is summed over the runs
 // whose cached effects are given. It also reports whether h fits any of those runs better than base does.
 func (s *Search) estimate(base *ScoredHypothesis, h Hypothesis, cached []*effects) (loss int32, helps bool) {
-	added, addsOneMutation := s.mutationIndex(h.FirstNotIn(base.Hypothesis)), len(h) == len(base.Hypothesis)+1 && base.isSubsetOf(h)
+	added := s.mutationIndex(h.FirstNotIn(base.Hypothesis))
+	addsOneMutation := len(h) == len(base.Hypothesis)+1 && base.isSubsetOf(h)
 	for _, onRun := range cached {
 		result := &fit{divergence: notScored}
 		if addsOneMutation {

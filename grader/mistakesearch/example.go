@@ -71,7 +71,8 @@ func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error
 // storedExample is like Example, but returns nil instead of searching for a shortest trace.
 func (e *Engine) storedExample(ctx context.Context, mutation Mutation) (*cases.Trace, error) {
 	if _, cached := e.examples.Load(mutation); !cached {
-		trace, err := stored.Shortest(&e.exercise.Track, reference.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
+		wanted := reference.Mutation{Entry: mutation.Entry, Variant: mutation.Variant}
+		trace, err := stored.Shortest(&e.exercise.Track, wanted)
 		if trace == nil {
 			return nil, err
 		}

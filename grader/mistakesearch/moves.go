@@ -40,7 +40,8 @@ func (s *Search) exchangeMove(dropped int, from pool) move {
 func (s *Search) wideMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 	short, _ := s.runsByLength()
 	runs := s.sampleRuns(slices.DeleteFunc(short, stuck.Explains), tuning.wideRuns)
-	return s.withinMargin(stuck, s.successiveHalving(stuck, s.firstRound(stuck, s.extensionsFrom(stuck.Hypothesis, nonDecoys), runs)))
+	candidates := s.firstRound(stuck, s.extensionsFrom(stuck.Hypothesis, nonDecoys), runs)
+	return s.withinMargin(stuck, s.successiveHalving(stuck, candidates))
 }
 
 // replaceDecoyMove tries another decoy. The new decoy replaces either the whole hypothesis, or the current decoy
@@ -126,7 +127,8 @@ func (s *Search) tabuMove(stuck *ScoredHypothesis) []ScoredHypothesis {
 		banned := Hypothesis{mutation}
 		found := s.searchWithout(stuck.Without(i), banned)
 		// Other mutations with the same loss only imitate the banned one, so they are banned too.
-		for len(banned) < MaxMistakes && found.loss == stuck.loss && len(found.Hypothesis.Except(stuck.Hypothesis)) > 0 {
+		for len(banned) < MaxMistakes && found.loss == stuck.loss &&
+			len(found.Hypothesis.Except(stuck.Hypothesis)) > 0 {
 			banned = slices.Concat(banned, found.Hypothesis.Except(stuck.Hypothesis))
 			found = s.searchWithout(stuck.Without(i), banned)
 		}

@@ -54,8 +54,14 @@ func compareLoss(a, b *ScoredHypothesis) int {
 // compareLikelihood compares two hypotheses as [compareLoss] does, and breaks ties in favor of the more
 // plausible one.
 func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
-	return cmp.Or(compareLoss(&a, &b), t.CountWrittenFaults(a.Hypothesis)-t.CountWrittenFaults(b.Hypothesis), t.unwrittenStageRank(a.Hypothesis)-t.unwrittenStageRank(b.Hypothesis),
-		t.Prior(b.Hypothesis)-t.Prior(a.Hypothesis), t.countLaterVariants(a.Hypothesis)-t.countLaterVariants(b.Hypothesis), slices.CompareFunc(a.Hypothesis, b.Hypothesis, Mutation.compare))
+	return cmp.Or(
+		compareLoss(&a, &b),
+		t.CountWrittenFaults(a.Hypothesis)-t.CountWrittenFaults(b.Hypothesis),
+		t.unwrittenStageRank(a.Hypothesis)-t.unwrittenStageRank(b.Hypothesis),
+		t.Prior(b.Hypothesis)-t.Prior(a.Hypothesis),
+		t.countLaterVariants(a.Hypothesis)-t.countLaterVariants(b.Hypothesis),
+		slices.CompareFunc(a.Hypothesis, b.Hypothesis, Mutation.compare),
+	)
 }
 
 // complexity counts two units for a mistake, one for an equivalent rewrite and five for a decoy. A decoy
@@ -107,7 +113,9 @@ type Search struct {
 // Score scores a hypothesis on all runs.
 func (s *Search) Score(h Hypothesis) ScoredHypothesis {
 	cache := s.fitCacheOf(h)
-	scored := ScoredHypothesis{Hypothesis: cache.hypothesis, hasDecoy: s.HasDecoy(h), rewrites: len(h) - len(s.Faults(h)), fits: cache.fits}
+	scored := ScoredHypothesis{
+		Hypothesis: cache.hypothesis, hasDecoy: s.HasDecoy(h), rewrites: len(h) - len(s.Faults(h)), fits: cache.fits,
+	}
 	for i := range s.Runs {
 		scored.loss += int(s.fitOf(cache, i).loss)
 		if scored.Explains(i) {

@@ -42,7 +42,8 @@ func TestSearchFindsUpToEightMistakes(t *testing.T) {
 
 func TestPriorOrdersMistakesWithTheSameOutput(t *testing.T) {
 	same := []turn{{at: 1, by: 1}}
-	track := dialTrack([]Entry{{ID: "seldom", Prior: 2}, {ID: "often", Prior: 5}, {ID: "never", Prior: 0}}, [][]turn{same, same, same})
+	entries := []Entry{{ID: "seldom", Prior: 2}, {ID: "often", Prior: 5}, {ID: "never", Prior: 0}}
+	track := dialTrack(entries, [][]turn{same, same, same})
 	search := Search{Track: track, Runs: runsOf(track, single(0), dialTrace(1))}
 	var order []string
 	for _, e := range search.Best() {
@@ -120,7 +121,8 @@ func TestSearchFindsAMistakeAfterManyUnexplainedRuns(t *testing.T) {
 	}
 	search := Search{Track: track, Runs: append(runs, runsOf(track, single(0), tracePerNumber(0, 0)...)...)}
 	if best := search.Best()[0]; best.Key() != single(0).Key() || best.Explained != 2 {
-		t.Errorf("best is %v, which explains %d runs; want the mistake, which explains two", best.Hypothesis, best.Explained)
+		t.Errorf("best is %v, which explains %d runs; want the mistake, which explains two",
+			best.Hypothesis, best.Explained)
 	}
 }
 

@@ -25,7 +25,8 @@ func TestBestFindsThePlantedMistakes(t *testing.T) {
 	} {
 		search := Search{Track: track, Runs: runsOf(track, row.planted, distinguishingTraces()...)}
 		if best := search.Best()[0]; best.Key() != row.planted.Key() || !best.Exact() {
-			t.Errorf("%s: best is %v, exact %v; want %v", row.why, track.IDs(best.Hypothesis), best.Exact(), track.IDs(row.planted))
+			t.Errorf("%s: best is %v, exact %v; want %v",
+				row.why, track.IDs(best.Hypothesis), best.Exact(), track.IDs(row.planted))
 		}
 	}
 }
@@ -45,7 +46,8 @@ func TestMinimizeDropsNeedlessMutationsAndDuplicates(t *testing.T) {
 	search := Search{Track: track, Runs: runsOf(track, single(addsOne), toyTrace(3), toyTrace(2, 5))} // no sum reaches ten
 	found := []ScoredHypothesis{search.Score(Hypothesis{{Entry: addsOne}, {Entry: neverLevel}}), search.Score(single(addsOne))}
 	if kept := search.minimize(found); len(kept) != 1 || kept[0].Key() != single(addsOne).Key() {
-		t.Errorf("kept %d hypotheses, the first %v; want adds-one alone, once", len(kept), track.IDs(kept[0].Hypothesis))
+		t.Errorf("kept %d hypotheses, the first %v; want adds-one alone, once",
+			len(kept), track.IDs(kept[0].Hypothesis))
 	}
 }
 
@@ -80,11 +82,26 @@ func TestCompareLossPenalizesComplexity(t *testing.T) {
 		good, bad ScoredHypothesis
 		why       string
 	}{
-		{ScoredHypothesis{Hypothesis: firstEntries(8)}, ScoredHypothesis{Hypothesis: one, loss: tuning.runLoss}, "an exact hypothesis wins regardless of its size"},
-		{ScoredHypothesis{Hypothesis: two, loss: 100}, ScoredHypothesis{Hypothesis: one, loss: 100 + tuning.runLoss}, "a run is worth a mistake"},
-		{ScoredHypothesis{Hypothesis: one, loss: 101}, ScoredHypothesis{Hypothesis: two, loss: 100}, "a line of a long run is not"},
-		{ScoredHypothesis{Hypothesis: two}, ScoredHypothesis{Hypothesis: one, hasDecoy: true}, "two known mistakes beat a decoy"},
-		{ScoredHypothesis{Hypothesis: one, hasDecoy: true}, ScoredHypothesis{Hypothesis: firstEntries(3)}, "but not three"},
+		{
+			ScoredHypothesis{Hypothesis: firstEntries(8)}, ScoredHypothesis{Hypothesis: one, loss: tuning.runLoss},
+			"an exact hypothesis wins regardless of its size",
+		},
+		{
+			ScoredHypothesis{Hypothesis: two, loss: 100}, ScoredHypothesis{Hypothesis: one, loss: 100 + tuning.runLoss},
+			"a run is worth a mistake",
+		},
+		{
+			ScoredHypothesis{Hypothesis: one, loss: 101}, ScoredHypothesis{Hypothesis: two, loss: 100},
+			"a line of a long run is not",
+		},
+		{
+			ScoredHypothesis{Hypothesis: two}, ScoredHypothesis{Hypothesis: one, hasDecoy: true},
+			"two known mistakes beat a decoy",
+		},
+		{
+			ScoredHypothesis{Hypothesis: one, hasDecoy: true}, ScoredHypothesis{Hypothesis: firstEntries(3)},
+			"but not three",
+		},
 	} {
 		if compareLoss(&row.good, &row.bad) >= 0 || compareLoss(&row.bad, &row.good) <= 0 {
 			t.Errorf("%s: %+v is not better than %+v", row.why, row.good, row.bad)
@@ -253,7 +270,8 @@ func TestHypothesisOperations(t *testing.T) {
 	if track.Allows(h, keepsLast) || track.Allows(h, addsOne) || !track.Allows(single(addsOne), neverLevel) {
 		t.Error("Allows must accept exactly the entries that replace another rule")
 	}
-	if !h.SameEntries(Hypothesis{{Entry: addsOne, Variant: 1}, {Entry: aboveTen, Variant: 1}}) || h.SameEntries(single(addsOne)) {
+	if !h.SameEntries(Hypothesis{{Entry: addsOne, Variant: 1}, {Entry: aboveTen, Variant: 1}}) ||
+		h.SameEntries(single(addsOne)) {
 		t.Error("SameEntries must compare entries and ignore variants")
 	}
 	if (Hypothesis{{Entry: 1, Variant: 11}}).Key() == (Hypothesis{{Entry: 11, Variant: 1}}).Key() {

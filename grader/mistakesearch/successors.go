@@ -29,7 +29,8 @@ func (s *Search) successors(base *ScoredHypothesis, from pool) []Hypothesis {
 	if cached, found := s.successorCache[key]; found {
 		return cached
 	}
-	s.successorCache[key] = s.successiveHalving(base, s.firstRound(base, s.extensionsFrom(base.Hypothesis, from), s.firstRoundRuns(base)))
+	candidates := s.firstRound(base, s.extensionsFrom(base.Hypothesis, from), s.firstRoundRuns(base))
+	s.successorCache[key] = s.successiveHalving(base, candidates)
 	return s.successorCache[key]
 }
 

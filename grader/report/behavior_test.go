@@ -39,7 +39,8 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 
 func TestAClassIsGroupedByBehavior(t *testing.T) {
 	var out bytes.Buffer
-	err := classpage.Write(&out, attention.Index{Summaries: []attention.Summary{attention.Summarize(withBehavior()), attention.Summarize(withBehavior())}})
+	summaries := []attention.Summary{attention.Summarize(withBehavior()), attention.Summarize(withBehavior())}
+	err := classpage.Write(&out, attention.Index{Summaries: summaries})
 	if groups := strings.Count(out.String(), "<span>behaves as if it forgot"); err != nil || groups != 1 {
 		t.Errorf("two equal programs are in %d groups (%v)", groups, err)
 	}

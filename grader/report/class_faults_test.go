@@ -12,7 +12,9 @@ func TestOneFaultIsOneTag(t *testing.T) {
 		Submission: result.Submission{ID: "ada"},
 		Grade:      result.Grade{Verdict: result.WrongAnswer, MaxScore: 100},
 		Diagnosis: result.Diagnosis{
-			Behavior: []result.Behavior{{Rule: "shrink", Does: "it skipped the next follower, as when a list is changed"}},
+			Behavior: []result.Behavior{
+				{Rule: "shrink", Does: "it skipped the next follower, as when a list is changed"},
+			},
 			Rules: []result.Rule{
 				{ID: "leaves-silent", State: result.RuleBroken, Faults: []string{result.BehaviorKey(0)}},
 				{ID: "leaves-behind", State: result.RuleBroken, Faults: []string{result.BehaviorKey(0)}},

@@ -21,7 +21,10 @@ func TestTheDiffIsUnifiedAndKeepsHiddenCasesToItself(t *testing.T) {
 			wrong("two", false, "-a| b| c| d| e| f| g| h| i|+\x1b[2J "),
 			wrong("silent", false, "-a|-b"),
 			{Name: "crash", Verdict: result.RunTimeError, Reason: "ended with exit code 1"},
-			{Name: "error", Verdict: result.RunTimeError, Evidence: &result.Evidence{Stderr: []string{"KeyError: \x1b"}}},
+			{
+				Name: "error", Verdict: result.RunTimeError,
+				Evidence: &result.Evidence{Stderr: []string{"KeyError: \x1b"}},
+			},
 			wrong("secret", true, "-x"),
 		},
 	}

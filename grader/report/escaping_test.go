@@ -126,7 +126,9 @@ func writeHostileCSV(w io.Writer, r result.Result) error {
 
 func writeHostileIndex(w io.Writer, r result.Result) error {
 	summary := attention.Summarize(r)
-	return classpage.Write(w, attention.Index{Title: r.Name, Summaries: []attention.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r)})
+	return classpage.Write(w, attention.Index{
+		Title: r.Name, Summaries: []attention.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r),
+	})
 }
 
 // hostileRoster returns roster gaps with the result's id and name in every field.

@@ -75,7 +75,8 @@ func exports() map[string]func(io.Writer, result.Result) error {
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowHint, Hidden: "hidden"})
 		},
 		"index": func(w io.Writer, r result.Result) error {
-			return classpage.Write(w, attention.Index{Title: "class", Summaries: []attention.Summary{attention.Summarize(r)}})
+			summaries := []attention.Summary{attention.Summarize(r)}
+			return classpage.Write(w, attention.Index{Title: "class", Summaries: summaries})
 		},
 	}
 }

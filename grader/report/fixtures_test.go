@@ -157,8 +157,10 @@ func wrongAnswer() result.Result {
 				Reasoning: []string{
 					"t=0 APPEND 4", "  leader LEO = 4",
 					"t=100 FETCH 6 offset 4", "  4 >= 4: caught up, lastCaughtUp(6)=100.  LEO(6)=4",
-					"t=100 FETCH 7 offset 4", "  4 >= 4: caught up, lastCaughtUp(7)=100.  LEO(7)=4", "  HW = min(4,4,4) = 4      (it was 0)",
-					"t=600 STATUS", "  broker 6: 600 - 100 = 500 <= 500, it stays", "  broker 7: 600 - 100 = 500 <= 500, it stays",
+					"t=100 FETCH 7 offset 4", "  4 >= 4: caught up, lastCaughtUp(7)=100.  LEO(7)=4",
+					"  HW = min(4,4,4) = 4      (it was 0)",
+					"t=600 STATUS", "  broker 6: 600 - 100 = 500 <= 500, it stays",
+					"  broker 7: 600 - 100 = 500 <= 500, it stays",
 				},
 			},
 		},

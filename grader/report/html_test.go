@@ -183,7 +183,8 @@ func TestPagesReturnWriteErrors(t *testing.T) {
 func BenchmarkIndexOfTenThousand(b *testing.B) {
 	class := syntheticClass(10_000)
 	for b.Loop() {
-		if err := classpage.Write(io.Discard, attention.Index{Title: "A class", Summaries: class, Page: studentPath}); err != nil {
+		index := attention.Index{Title: "A class", Summaries: class, Page: studentPath}
+		if err := classpage.Write(io.Discard, index); err != nil {
 			b.Fatal(err)
 		}
 	}

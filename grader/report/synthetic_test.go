@@ -136,7 +136,9 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) at
 	case dice < 65:
 		submission.Verdict, reached = result.WrongAnswer, 2+random.IntN(5)
 		mistake := catalogue[int(float64(len(catalogue))*random.Float64()*random.Float64()*random.Float64())]
-		submission.Mistakes = append(submission.Mistakes, attention.ClaimedMistake{ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0})
+		submission.Mistakes = append(submission.Mistakes, attention.ClaimedMistake{
+			ID: mistake.ID, Title: mistake.Title, Certain: random.IntN(5) > 0,
+		})
 	default:
 		submission.Verdict = result.Accepted
 	}
@@ -151,7 +153,9 @@ func syntheticStudent(random *rand.Rand, catalogue []mistakes.Mistake, i int) at
 		if reached == 0 {
 			score = 0
 		}
-		submission.Stages = append(submission.Stages, attention.StageScore{ID: stage.ID, Title: stage.Title, Score: score, MaxScore: maxScore})
+		submission.Stages = append(submission.Stages, attention.StageScore{
+			ID: stage.ID, Title: stage.Title, Score: score, MaxScore: maxScore,
+		})
 		submission.Score += score
 	}
 	return submission

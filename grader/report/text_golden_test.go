@@ -146,7 +146,8 @@ func TestCrashIsShownFirstWithoutRules(t *testing.T) {
 func TestACrashIsShownBesideANamedMistake(t *testing.T) {
 	result := withResidual()
 	crash := crashed()
-	result.Cases, result.Hints = append(result.Cases, crash.Cases[len(crash.Cases)-1]), append(crash.Hints, hintOf("", "1-log/empty-log: nothing was printed")...)
+	result.Cases = append(result.Cases, crash.Cases[len(crash.Cases)-1])
+	result.Hints = append(crash.Hints, hintOf("", "1-log/empty-log: nothing was printed")...)
 	for _, options := range []report.TextOptions{{}, {Verbose: true}} {
 		text := textOf(t, result, options)
 		if !strings.Contains(text, "6-high-watermark/jumps: ") || strings.Count(withoutSummaryError(text),
@@ -192,7 +193,8 @@ func TestTraceAppearsUnderItsMistake(t *testing.T) {
 
 func TestCrashHintAccompaniesStderr(t *testing.T) {
 	result := crashed()
-	result.Hints = append(result.Hints, hintOf("", "1-log/empty-log: the program reads the arguments of its command line")...)
+	result.Hints = append(result.Hints,
+		hintOf("", "1-log/empty-log: the program reads the arguments of its command line")...)
 	text := textOf(t, result, report.TextOptions{})
 	if !strings.Contains(text, "reads the arguments") || strings.Count(withoutSummaryError(text), "NameError") > 1 {
 		t.Errorf("want the hint about arguments, and the error message once:\n%s", text)

@@ -30,8 +30,8 @@ const (
 	DoubtReview   = "outdated-review"
 )
 
-// AlsoThere is the text in [Submission.Chosen] between the name of the graded program and the comma-separated names of the other
-// programs in the submission.
+// AlsoThere is the text in [Submission.Chosen] between the name of the graded program and the comma-separated names of
+// the other programs in the submission.
 const AlsoThere = "; also there: "
 
 // ChosenNote returns [Submission.Chosen] as a sentence.

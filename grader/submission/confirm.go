@@ -73,7 +73,8 @@ func (b *builder) confirmChoice(ctx context.Context, staged intake.Staged, first
 			continue
 		}
 		checked[path.Ext(program.Name)] = true
-		if fault := toolchain.CheckMachineFor(ctx, b.runners[0], *program, b.Toolchain, b.Options.Limits); fault != nil {
+		fault := toolchain.CheckMachineFor(ctx, b.runners[0], *program, b.Toolchain, b.Options.Limits)
+		if fault != nil {
 			return fault
 		}
 	}

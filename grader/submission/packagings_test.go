@@ -40,29 +40,78 @@ var packagings = []struct {
 	files                    files
 }{
 	{"C beside hello world", "gcc", ".", "isr.c", files{"main.c": cHello, "isr.c": cWhole}},
-	{"Python beside hello world", "python3", ".", "isr.py", files{"main.py": "print('hello')\n", "isr.py": pyTwice + pyUse}},
+	{"Python beside hello world", "python3", ".", "isr.py", files{
+		"main.py": "print('hello')\n", "isr.py": pyTwice + pyUse,
+	}},
 	{"another language beside hello world", "gcc", ".", "isr.c", files{"main.py": "print('hello')\n", "isr.c": cWhole}},
 	{"two executables of a Makefile", "make", ".", "b", files{"Makefile": "all: a b\n", "a.c": cHello, "b.c": cWhole}},
-	{"Java beside hello world and a test, misnamed", "javac", ".", "leader.java", files{"Main.java": javaHello, "leader.java": javaUse, "twice.java": javaTwice, "Check.java": "import org.junit.Test;\nclass Check { }\n"}},
-	{"a package beside its tests", "python3", ".", "isr/__main__.py", files{"setup.py": "pass\n", "tests/test_a.py": "pass\n", "isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
-	{"a package in a folder", "python3", ".", "", files{"isr/__init__.py": "", "isr/__main__.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice}},
-	{"a package itself", "python3", "isr", "", files{"isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice}},
-	{"a file of a package", "python3", "isr/cli.py", "", files{"isr/__init__.py": "", "isr/cli.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice}},
-	{"a module with a name that is not ASCII", "python3", "leader.py", "", files{"leader.py": "from zähler import twice\n" + pyUse, "zähler.py": pyTwice}},
-	{"an import of an import", "python3", "leader.py", "", files{"leader.py": "from a import twice\n" + pyUse, "a.py": "from m.b import (\n twice)\n", "m/b.py": pyTwice}},
-	{"a header with its source", "gcc", "src/leader.c", "", files{"src/leader.c": "#include \"t.h\"\n" + cUse, "include/t.h": "int twice(int);\n", "src/t.c": "int\ntwice(int n)\n{ return 2 * n; }\n", "src/old.c": cWhole}},
-	{"a class in another package", "javac", "a/Leader.java", "", files{"a/Leader.java": "package a;\nimport b.*;\n" + javaUse, "b/Twice.java": "package b;\n" + javaTwice, "a/Broken.java": "class {"}},
-	{"a package of a Go module", "go", "cmd/x/main.go", "", files{"go.mod": "module m\n", "t/t.go": "package t\nfunc Of(n int) int { return 2 * n }\n", "cmd/x/main.go": "package main\nimport (\"fmt\"; \"m/t\")\n" + goUse}},
-	{"a Rust module", "rustc", "main.rs", "", files{"main.rs": "mod t;\n" + rustUse, "t/mod.rs": "pub const X: i32 = 20;\n"}},
-	{"node_modules above", "node", "src/a.js", "", files{"src/a.js": "const {twice} = require('../b')\n" + jsUse, "b.js": "module.exports = require('t')\n", "node_modules/t/index.js": jsTwice}},
-	{"TypeScript that is newer than its build", "tsx", ".", "", files{"package.json": `{"main": "dist/isr.js"}`, "tsconfig.json": "{}", "dist/isr.js": "", "src/isr.ts": "const twice = (n: number) => 2 * n\n" + jsUse}},
-	{"require_relative", "ruby", "a.rb", "", files{"a.rb": "require_relative 'lib/t'\n" + rubyUse, "lib/t.rb": "def twice(n) 2 * n end\n"}},
-	{"require from the working directory", "ruby", "a.rb", "", files{"a.rb": "require './t'\n" + rubyUse, "t.rb": "def twice(n) 2 * n end\n"}},
-	{"a wrapper", "python3", "run.sh", "", files{"run.sh": "#!/bin/sh\nexec python3 a.py\n", "a.py": "from b import twice\n" + pyUse, "b.py": pyTwice}},
-	{"a wrapper that knows its folder", "python3", "run", "", files{"run": "#!/bin/sh\nexec python3 \"$(dirname \"$0\")/a.py\"\n", "a.py": pyTwice + pyUse}},
-	{"a wrapper as a command", "python3", "-- ./run.sh", "", files{"run.sh": "#!/bin/sh\nexec python3 a.py\n", "a.py": pyTwice + pyUse}},
-	{"a module as a command", "python3", "-- python3 -m a", "", files{"a.py": "from b import twice\n" + pyUse, "b.py": pyTwice}},
-	{"an argument that names a file", "python3", "-- python3 a.py n", "", files{"a.py": "import sys\n" + pythonMain("int(open('n').read()) if sys.argv[1] == 'n' else 0"), "n": rightLEO}},
+	{"Java beside hello world and a test, misnamed", "javac", ".", "leader.java", files{
+		"Main.java": javaHello, "leader.java": javaUse, "twice.java": javaTwice,
+		"Check.java": "import org.junit.Test;\nclass Check { }\n",
+	}},
+	{"a package beside its tests", "python3", ".", "isr/__main__.py", files{
+		"setup.py": "pass\n", "tests/test_a.py": "pass\n", "isr/__main__.py": "from isr.core import twice\n" + pyUse,
+		"isr/core.py": pyTwice,
+	}},
+	{"a package in a folder", "python3", ".", "", files{
+		"isr/__init__.py": "", "isr/__main__.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice,
+	}},
+	{"a package itself", "python3", "isr", "", files{
+		"isr/__main__.py": "from isr.core import twice\n" + pyUse, "isr/core.py": pyTwice,
+	}},
+	{"a file of a package", "python3", "isr/cli.py", "", files{
+		"isr/__init__.py": "", "isr/cli.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice,
+	}},
+	{"a module with a name that is not ASCII", "python3", "leader.py", "", files{
+		"leader.py": "from zähler import twice\n" + pyUse, "zähler.py": pyTwice,
+	}},
+	{"an import of an import", "python3", "leader.py", "", files{
+		"leader.py": "from a import twice\n" + pyUse, "a.py": "from m.b import (\n twice)\n", "m/b.py": pyTwice,
+	}},
+	{"a header with its source", "gcc", "src/leader.c", "", files{
+		"src/leader.c": "#include \"t.h\"\n" + cUse, "include/t.h": "int twice(int);\n",
+		"src/t.c": "int\ntwice(int n)\n{ return 2 * n; }\n", "src/old.c": cWhole,
+	}},
+	{"a class in another package", "javac", "a/Leader.java", "", files{
+		"a/Leader.java": "package a;\nimport b.*;\n" + javaUse, "b/Twice.java": "package b;\n" + javaTwice,
+		"a/Broken.java": "class {",
+	}},
+	{"a package of a Go module", "go", "cmd/x/main.go", "", files{
+		"go.mod": "module m\n", "t/t.go": "package t\nfunc Of(n int) int { return 2 * n }\n",
+		"cmd/x/main.go": "package main\nimport (\"fmt\"; \"m/t\")\n" + goUse,
+	}},
+	{"a Rust module", "rustc", "main.rs", "", files{
+		"main.rs": "mod t;\n" + rustUse, "t/mod.rs": "pub const X: i32 = 20;\n",
+	}},
+	{"node_modules above", "node", "src/a.js", "", files{
+		"src/a.js": "const {twice} = require('../b')\n" + jsUse, "b.js": "module.exports = require('t')\n",
+		"node_modules/t/index.js": jsTwice,
+	}},
+	{"TypeScript that is newer than its build", "tsx", ".", "", files{
+		"package.json": `{"main": "dist/isr.js"}`, "tsconfig.json": "{}", "dist/isr.js": "",
+		"src/isr.ts": "const twice = (n: number) => 2 * n\n" + jsUse,
+	}},
+	{"require_relative", "ruby", "a.rb", "", files{
+		"a.rb": "require_relative 'lib/t'\n" + rubyUse, "lib/t.rb": "def twice(n) 2 * n end\n",
+	}},
+	{"require from the working directory", "ruby", "a.rb", "", files{
+		"a.rb": "require './t'\n" + rubyUse, "t.rb": "def twice(n) 2 * n end\n",
+	}},
+	{"a wrapper", "python3", "run.sh", "", files{
+		"run.sh": "#!/bin/sh\nexec python3 a.py\n", "a.py": "from b import twice\n" + pyUse, "b.py": pyTwice,
+	}},
+	{"a wrapper that knows its folder", "python3", "run", "", files{
+		"run": "#!/bin/sh\nexec python3 \"$(dirname \"$0\")/a.py\"\n", "a.py": pyTwice + pyUse,
+	}},
+	{"a wrapper as a command", "python3", "-- ./run.sh", "", files{
+		"run.sh": "#!/bin/sh\nexec python3 a.py\n", "a.py": pyTwice + pyUse,
+	}},
+	{"a module as a command", "python3", "-- python3 -m a", "", files{
+		"a.py": "from b import twice\n" + pyUse, "b.py": pyTwice,
+	}},
+	{"an argument that names a file", "python3", "-- python3 a.py n", "", files{
+		"a.py": "import sys\n" + pythonMain("int(open('n').read()) if sys.argv[1] == 'n' else 0"), "n": rightLEO,
+	}},
 	{"AddressSanitizer", "make", ".", "", files{"Makefile": "CFLAGS = -fsanitize=address\na: a.c\n", "a.c": cWhole}},
 }
 

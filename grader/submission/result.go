@@ -163,8 +163,8 @@ func withoutFolder(r result.Result, folder string) result.Result {
 	return r
 }
 
-// counterexamples returns every counterexample in a result. In contrast, [result.Diagnosis.Examples] returns only one for each
-// fault.
+// counterexamples returns every counterexample in a result. In contrast, [result.Diagnosis.Examples] returns only one
+// for each fault.
 func counterexamples(r result.Result) []*result.Counterexample {
 	all := []*result.Counterexample{r.Counterexample}
 	if r.Step != nil {

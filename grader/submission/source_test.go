@@ -35,7 +35,8 @@ func TestEmptyFileGetsNoOtherHint(t *testing.T) {
 			t.Fatal(err)
 		}
 		silence := strings.Contains(strings.Join(result.Hints.Strings(), "\n"), "prints nothing")
-		if hinted := slices.Equal(result.Hints.Strings(), []string{"the file is empty but for comments"}); hinted != empty || silence == empty {
+		hinted := slices.Equal(result.Hints.Strings(), []string{"the file is empty but for comments"})
+		if hinted != empty || silence == empty {
 			t.Errorf("%q has the hints %q", text, result.Hints.Strings())
 		}
 	}

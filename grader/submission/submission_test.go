@@ -224,7 +224,8 @@ func TestAProgramThatPassesNothingIsTriedOnOtherTracks(t *testing.T) {
 		}
 		hinted := len(result.Hints) > 0 && slices.Contains(test.others, result.Hints[0].String())
 		if asked != test.asked || hinted != (test.want != "") || hinted && result.Hints[0].String() != test.want {
-			t.Errorf("a program %s: other tracks tried: %v, hints are %q; want %v, and %q first", test.program, asked, result.Hints.Strings(), test.asked, test.want)
+			t.Errorf("a program %s: other tracks tried: %v, hints are %q; want %v, and %q first",
+				test.program, asked, result.Hints.Strings(), test.asked, test.want)
 		}
 	}
 }

@@ -10,7 +10,8 @@ import (
 	"testing"
 )
 
-// foreignFile makes a file of another user in dir. Only root can give a file away, so other users link to one of root's.
+// foreignFile makes a file of another user in dir. Only root can give a file away, so other users link to one of
+// root's.
 func foreignFile(dir string) (string, error) {
 	path := filepath.Join(dir, "foreign")
 	if os.Geteuid() != 0 {

@@ -46,8 +46,8 @@ func quote(arg any) string {
 	}
 }
 
-// logVariable names an environment variable with a file to which each suggestion is appended as a [Suggestion]. Only the
-// tests set it, with the linker's flag -X.
+// logVariable names an environment variable with a file to which each suggestion is appended as a [Suggestion]. Only
+// the tests set it, with the linker's flag -X.
 var logVariable string
 
 // A Suggestion is a suggested command, with the place in the source that made it.

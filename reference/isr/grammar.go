@@ -25,9 +25,9 @@ const (
 // numberForm describes a valid number in error messages.
 const numberForm = "from 0 to 2^63-1, digits alone, no leading zero"
 
-// Grammar returns the syntax of traces and replies, as docs/exercises/isr.md specifies it. In an Arg, Min is the minimum value,
-// Want describes a valid value in error messages, and Placeholder is the value's name in dialect files, which define
-// other text formats.
+// Grammar returns the syntax of traces and replies, as docs/exercises/isr.md specifies it. In an Arg, Min is the
+// minimum value, Want describes a valid value in error messages, and Placeholder is the value's name in dialect files,
+// which define other text formats.
 func Grammar() reference.Grammar {
 	return reference.Grammar{
 		Header: []reference.HeaderLine{
@@ -35,7 +35,10 @@ func Grammar() reference.Grammar {
 				{Placeholder: "lag_max", Kind: reference.Millis, Want: "give milliseconds " + numberForm + ", as in LAG_MAX 500"},
 			}},
 			{Name: "MIN_ISR", Example: "MIN_ISR 2", Args: []reference.Arg{
-				{Placeholder: "min_isr", Kind: reference.Count, Min: 1, Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2"},
+				{
+					Placeholder: "min_isr", Kind: reference.Count, Min: 1,
+					Want: "give a number from 1 to the number of replicas, as in MIN_ISR 2",
+				},
 			}},
 			{Name: "REPLICAS", Example: "REPLICAS 5 6 7", Args: []reference.Arg{
 				{Placeholder: "replicas", Kind: reference.Brokers, Want: "list distinct broker ids, the leader first, as in REPLICAS 5 6 7"},
@@ -43,7 +46,10 @@ func Grammar() reference.Grammar {
 		},
 		Verbs: []reference.Verb{
 			{Name: "APPEND", Example: "t=0 APPEND 4", Args: []reference.Arg{
-				{Placeholder: "records", Kind: reference.Count, Min: 1, Want: "append 1 to 2^63-1 records, as in APPEND 4"},
+				{
+					Placeholder: "records", Kind: reference.Count, Min: 1,
+					Want: "append 1 to 2^63-1 records, as in APPEND 4",
+				},
 			}},
 			{Name: "FETCH", Example: "t=100 FETCH 6 offset 4", Args: []reference.Arg{
 				{Placeholder: "follower", Kind: reference.Broker, Want: wantFollower},

@@ -95,7 +95,10 @@ func verbs() []reference.Verb {
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
 		{Name: "LEADER", Speaks: true, Example: "LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6", Args: []reference.Arg{
-			{Label: "epoch", Kind: reference.Epoch, Min: 1, Want: "leader epochs begin at 1: epoch 0 is reserved for the initial log"},
+			{
+				Label: "epoch", Kind: reference.Epoch, Min: 1,
+				Want: "leader epochs begin at 1: epoch 0 is reserved for the initial log",
+			},
 			{Label: "version", Kind: reference.Epoch},
 			{Label: "replicas", Kind: reference.Brokers, Want: wantLeader},
 			{Label: "isr", Kind: reference.Brokers, Want: wantLeader},

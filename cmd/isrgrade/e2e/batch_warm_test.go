@@ -150,7 +150,8 @@ func TestIntegrationAProgramThatKeepsItsInputsShowsNoHiddenCase(t *testing.T) {
 	}) {
 		t.Error("the Java program kept no earlier input, so this test shows nothing")
 	}
-	for _, name := range []string{"results.json", "results.xml", "index.html", "students/java.html", "students/python.html"} {
+	reports := []string{"results.json", "results.xml", "index.html", "students/java.html", "students/python.html"}
+	for _, name := range reports {
 		if text, err := os.ReadFile(filepath.Join(out, name)); err != nil || strings.Contains(string(text), secret) {
 			t.Errorf("%s shows a hidden case (%v)", name, err)
 		}

@@ -19,7 +19,8 @@ func TestIntegrationAGoProgramOfAnotherTrackGetsAHint(t *testing.T) {
 	needTools(t, file)
 	r, _ := checkJSON(t, "--track", "isr", file)
 	if r.Verdict == result.Accepted || len(r.Hints) == 0 || !strings.Contains(r.Hints[0].String(), "--track failover") {
-		t.Errorf("verdict %s, hints %q; want a failure, and --track failover in the first hint", r.Verdict, r.Hints.Strings())
+		t.Errorf("verdict %s, hints %q; want a failure, and --track failover in the first hint",
+			r.Verdict, r.Hints.Strings())
 	}
 }
 

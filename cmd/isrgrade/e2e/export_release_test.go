@@ -34,7 +34,8 @@ func oldWorkflow(t *testing.T, old, workflow string) {
 
 func TestAnUpdatedWorkflowKeepsTheEditionOfItsOldExecutable(t *testing.T) {
 	needAutograder(t)
-	for version, edition := range map[string]string{"1.16.0": "edition 1", "1.17.0": "edition 2", "2.0.0": "edition 3"} {
+	editions := map[string]string{"1.16.0": "edition 1", "1.17.0": "edition 2", "2.0.0": "edition 3"}
+	for version, edition := range editions {
 		t.Run(version, func(t *testing.T) {
 			t.Parallel()
 			workflow := filepath.Join(t.TempDir(), "workflow")

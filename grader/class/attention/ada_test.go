@@ -8,7 +8,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// An adasRecord describes a [StudentRecord]. The zero value is a student with 80 points about whom there is no question.
+// An adasRecord describes a [StudentRecord]. The zero value is a student with 80 points about whom there is no
+// question.
 type adasRecord struct {
 	// These fields describe the result.
 	noResult, noPath, zeroScore, graderFails bool

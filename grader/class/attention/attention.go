@@ -76,8 +76,8 @@ func (e AttentionEntry) UndoCommand(out string) string {
 // NeedsAttention returns what the instructor should check in a class.
 func NeedsAttention(class Index) Attention { return needsAttention(class, false /* isFilling */) }
 
-// AfterFilling is like [NeedsAttention] for "grades fill", which has said what to do about each row, and must not advise
-// running it again.
+// AfterFilling is like [NeedsAttention] for "grades fill", which has said what to do about each row, and must not
+// advise running it again.
 func AfterFilling(class Index) Attention { return needsAttention(class, true /* isFilling */) }
 
 func needsAttention(class Index, isFilling bool) Attention {

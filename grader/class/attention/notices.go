@@ -16,8 +16,12 @@ import (
 // add the summaries of the results, and the decisions.
 func IndexOf(m manifest.Run, store decision.Store, otherCases []string) Index {
 	notices := Notices{
-		Warnings: m.Warnings, Rescored: m.Rescored, Settings: SettingsToCheck(m), Entries: append(entriesWithoutEffect(m, store), rollbackEntries(m)...),
-		Sheets: store.Sheets, Members: map[string][]students.Member{}, UnusedOverrides: unusedOverrides(m, store), InSeveralSections: inThisShard(m, inSeveralSections(m)),
+		Warnings: m.Warnings, Rescored: m.Rescored, Settings: SettingsToCheck(m),
+		Entries:           append(entriesWithoutEffect(m, store), rollbackEntries(m)...),
+		Sheets:            store.Sheets,
+		Members:           map[string][]students.Member{},
+		UnusedOverrides:   unusedOverrides(m, store),
+		InSeveralSections: inThisShard(m, inSeveralSections(m)),
 	}
 	switch {
 	case m.Config.Path != "":
@@ -46,8 +50,8 @@ func IndexOf(m manifest.Run, store decision.Store, otherCases []string) Index {
 		}
 	}
 	index := Index{Title: m.Title, Date: m.Date, Edition: m.Edition, OtherCases: otherCases, Notices: notices}
-	// Omit the roster's mismatches for the students who have no result in this folder, for example because another shard grades
-	// them. The folder that has the result lists them.
+	// Omit the roster's mismatches for the students who have no result in this folder, for example because another
+	// shard grades them. The folder that has the result lists them.
 	if m.Roster != nil {
 		roster, elsewhere := *m.Roster, func(p result.Person) bool { return withoutResult[p.ID] }
 		roster.Unknown = slices.DeleteFunc(slices.Clone(roster.Unknown), elsewhere)
@@ -72,15 +76,18 @@ func versionOf(m manifest.Run, student students.Student) students.Version {
 	return last
 }
 
-// inThisShard takes students who have several submissions, and returns those whose first submission belongs to this shard. The
-// warning about such a student is listed under the id of the first submission, so only that shard should show it.
+// inThisShard takes students who have several submissions, and returns those whose first submission belongs to this
+// shard. The warning about such a student is listed under the id of the first submission, so only that shard should
+// show it.
 func inThisShard(m manifest.Run, students []result.PersonSubmissions) []result.PersonSubmissions {
-	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool { return !m.Shard.Has(cmp.Or(s.Submissions...)) })
+	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool {
+		return !m.Shard.Has(cmp.Or(s.Submissions...))
+	})
 }
 
-// entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect: overrides
-// that were removed from the configuration file, decisions that a merge rejected, and commands that choose a program which has
-// not been graded yet or is not in the submission.
+// entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect:
+// overrides that were removed from the configuration file, decisions that a merge rejected, and commands that choose a
+// program which has not been graded yet or is not in the submission.
 func entriesWithoutEffect(m manifest.Run, store decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	add := func(entry decision.Entry, note string) {
@@ -107,8 +114,8 @@ func entriesWithoutEffect(m manifest.Run, store decision.Store) []decision.Entry
 	return entries
 }
 
-// inSeveralSections returns the students who have handed in different files in several sections of the course, each with the
-// ids of those submissions.
+// inSeveralSections returns the students who have handed in different files in several sections of the course, each
+// with the ids of those submissions.
 func inSeveralSections(m manifest.Run) []result.PersonSubmissions {
 	var students []result.PersonSubmissions
 	for _, student := range m.Submissions {
@@ -118,7 +125,8 @@ func inSeveralSections(m manifest.Run) []result.PersonSubmissions {
 		at := slices.IndexFunc(students, func(s result.PersonSubmissions) bool { return s.ID == student.SharedID })
 		if at < 0 {
 			at = len(students)
-			students = append(students, result.PersonSubmissions{Person: result.Person{ID: student.SharedID, Name: student.Name}})
+			person := result.Person{ID: student.SharedID, Name: student.Name}
+			students = append(students, result.PersonSubmissions{Person: person})
 		}
 		students[at].Submissions = append(students[at].Submissions, student.ID)
 	}

@@ -21,7 +21,8 @@ func rollbackEntries(m manifest.Run) []decision.Entry {
 		}
 		newest := m.Newest[student.ID].Version
 		if order, _ := student.Version.Compare(newest); order < 0 && newest.Commit != "" {
-			message.Problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)", student.Version.Commit, newest.Commit)
+			message.Problem += fmt.Sprintf(" (the commit %.7s, after %.7s had been)",
+				student.Version.Commit, newest.Commit)
 		}
 		if r.ByFileTime {
 			message.Problem = "a merge had taken other files, only because their times are later, and this run has " +

@@ -12,15 +12,16 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// SettingsToCheck returns one warning for each change that has dropped settings (see [manifest.DroppedSettings]), and for a
-// configuration file whose current content the run did not use.
+// SettingsToCheck returns one warning for each change that has dropped settings (see [manifest.DroppedSettings]), and
+// for a configuration file whose current content the run did not use.
 func SettingsToCheck(m manifest.Run) []string {
 	var texts, names []string
 	file := filepath.Base(cmp.Or(m.Config.Path, "grading.yaml"))
 	groups := map[string][]string{}
 	for _, path := range slices.Sorted(maps.Keys(m.Dropped)) {
 		if path == manifest.HiddenSeed && m.Values[path] != "" {
-			texts = append(texts, "the hidden seed has changed; in "+file+", write "+inlineYAML([]string{path}, m.Dropped)+
+			texts = append(texts, "the hidden seed has changed; in "+file+", write "+
+				inlineYAML([]string{path}, m.Dropped)+
 				" to undo that, or run batch again with the new seed to confirm it"+whereSecretIs)
 			continue
 		}
@@ -32,7 +33,8 @@ func SettingsToCheck(m manifest.Run) []string {
 		texts = append(texts, m.OtherEdition)
 	}
 	for _, name := range names {
-		text := fmt.Sprintf("a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
+		text := fmt.Sprintf(
+			"a run dropped %s without naming the setting; in %s, write %s to undo that, or %s to confirm it",
 			name, file, inlineYAML(groups[name], m.Dropped), inlineYAML(groups[name], m.Values))
 		if slices.ContainsFunc(groups[name], isSecret) {
 			text += whereSecretIs

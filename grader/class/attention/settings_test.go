@@ -11,8 +11,12 @@ import (
 func TestOneChangeOfTheSettingsGivesOneWarning(t *testing.T) {
 	for want, run := range map[string]manifest.Run{
 		"dropped a part of suites.hidden": {HiddenCases: 4, Dropped: map[string]string{"suites.hidden.vary": "true"}},
-		"{random: {count: 2, seed: 5}}":   {Dropped: map[string]string{"suites.random.count": "2", "suites.random.seed": "5"}},
-		"in hw1.yaml, write strict: true": {Config: manifest.ConfigFile{Path: "/hw1.yaml"}, Dropped: map[string]string{"strict": "true"}},
+		"{random: {count: 2, seed: 5}}": {
+			Dropped: map[string]string{"suites.random.count": "2", "suites.random.seed": "5"},
+		},
+		"in hw1.yaml, write strict: true": {
+			Config: manifest.ConfigFile{Path: "/hw1.yaml"}, Dropped: map[string]string{"strict": "true"},
+		},
 	} {
 		if got := SettingsToCheck(run); len(got) != 1 || !strings.Contains(got[0], want) {
 			t.Errorf("got %q, want one warning with %q", got, want)
@@ -38,7 +42,8 @@ func TestAWarningNamesWhatWasDropped(t *testing.T) {
 		},
 		{
 			"a dropped limit",
-			manifest.Run{Dropped: values{"limits.cpu": "2s"}, Values: values{"limits.cpu": "5s"}}, "dropped limits.cpu ",
+			manifest.Run{Dropped: values{"limits.cpu": "2s"}, Values: values{"limits.cpu": "5s"}},
+			"dropped limits.cpu ",
 		},
 		{
 			"a dropped seed of random cases",
@@ -49,8 +54,16 @@ func TestAWarningNamesWhatWasDropped(t *testing.T) {
 			manifest.Run{Dropped: values{"strict": "true", "suites.random.count": "9"}},
 			"dropped strict .*dropped suites.random.count ",
 		},
-		{"an edited grading.yaml", manifest.Run{Config: manifest.ConfigFile{Path: "/a/grading.yaml", Changed: true}}, "batch in its folder$"},
-		{"another edited file", manifest.Run{Config: manifest.ConfigFile{Path: "/a/b.yaml", Changed: true}}, "batch with --config$"},
+		{
+			"an edited grading.yaml",
+			manifest.Run{Config: manifest.ConfigFile{Path: "/a/grading.yaml", Changed: true}},
+			"batch in its folder$",
+		},
+		{
+			"another edited file",
+			manifest.Run{Config: manifest.ConfigFile{Path: "/a/b.yaml", Changed: true}},
+			"batch with --config$",
+		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := strings.Join(SettingsToCheck(test.run), " "); !regexp.MustCompile(test.want).MatchString(got) {

@@ -22,7 +22,8 @@ func cell(points result.Points) *uploaded.Grade { return &uploaded.Grade{Points:
 
 func sheetEntry(kind decision.EntryKind, id string) change {
 	return func(class *Index, _ *Summary) {
-		class.Notices.Sheets.SheetEntries = append(class.Notices.Sheets.SheetEntries, decision.Entry{Kind: kind, ID: id, Message: decision.Message{Student: id}})
+		entry := decision.Entry{Kind: kind, ID: id, Message: decision.Message{Student: id}}
+		class.Notices.Sheets.SheetEntries = append(class.Notices.Sheets.SheetEntries, entry)
 	}
 }
 
@@ -56,7 +57,10 @@ func TestGradesThatThePlatformLacksAreListed(t *testing.T) {
 		{"Accepting that student ends both entries.", given(filled, withoutRow("ben"), accept("ben")), nil},
 		{"Several students who are in no sheet share one entry.", given(filled, withoutRow("ben", "cy")), want("grades to upload | 2 students: ben, cy; | stays")},
 		{"They share one entry before any sheet is filled in, too.", given(withoutRow("ben", "cy")), want("not in the sheet | 2 students: ben, cy; | stays")},
-		{"The entry names at most 20 students.", given(filled, withoutRow(many...)), want("grades to upload | s20 and 3 more | stays")},
+		{
+			"The entry names at most 20 students.", given(filled, withoutRow(many...)),
+			want("grades to upload | s20 and 3 more | stays"),
+		},
 	})
 }
 

@@ -16,7 +16,9 @@ func attentionOf(r result.Result) Attention {
 
 func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	wrong := result.CaseResult{Name: "first", Verdict: result.WrongAnswer, Line: 2, Expected: "OK", Actual: "ok\x1b"}
-	hidden := result.CaseResult{Name: "secret", Hidden: true, Verdict: result.WrongAnswer, Line: 1, Expected: "secret", Actual: "secret"}
+	hidden := result.CaseResult{
+		Name: "secret", Hidden: true, Verdict: result.WrongAnswer, Line: 1, Expected: "secret", Actual: "secret",
+	}
 	crash := result.CaseResult{Verdict: result.RunTimeError}
 	for want, result := range map[string]result.Result{
 		"a.c:3: error: expected ';'": {
@@ -43,14 +45,16 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 	} {
 		result.ID, result.Name = "7", "Ann"
 		got := attentionOf(result)
-		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) || got[0].Entries[0].Command("out") != "isrgrade decide out 7 --accept" {
+		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) ||
+			got[0].Entries[0].Command("out") != "isrgrade decide out 7 --accept" {
 			t.Errorf("the list is %+v; want one entry that ends with %q", got, want)
 		}
 	}
 }
 
 func TestAnEntryIsSafeToPrint(t *testing.T) {
-	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))), 1, 12, -1)
+	special := rapid.RuneFrom([]rune("\"'\\\n\x1b\u202e\u2028\u0085 #:{}[],&*!<u0"))
+	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), special), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		id := text.Draw(t, "id")
 		entry := attentionOf(result.Result{

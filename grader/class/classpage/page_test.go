@@ -44,7 +44,8 @@ func TestAFewMillisecondsMakeNoOutlier(t *testing.T) {
 			class[i] = attention.Summary{Language: "C", CPUMS: 1, PeakRSSKB: 1000}
 		}
 		class[0].CPUMS = slowest
-		if got := strings.Contains(indexText(t, attention.Index{Summaries: class}), "CPU time over all cases"); got != want {
+		page := indexText(t, attention.Index{Summaries: class})
+		if got := strings.Contains(page, "CPU time over all cases"); got != want {
 			t.Errorf("%d ms among programs of 1 ms is an outlier: %t", slowest, got)
 		}
 	}

@@ -32,7 +32,8 @@ func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
 }
 
 func TestClassSortsMistakesByFrequency(t *testing.T) {
-	rare, common := attention.ClaimedMistake{ID: "rare", Certain: true}, attention.ClaimedMistake{ID: "common", Certain: true}
+	rare := attention.ClaimedMistake{ID: "rare", Certain: true}
+	common := attention.ClaimedMistake{ID: "common", Certain: true}
 	maybe := attention.ClaimedMistake{ID: "common"}
 	class := []attention.Summary{wrongSummary("", rare, common), wrongSummary("", maybe), wrongSummary("")}
 	topics, faults := byTopic(class, func(_, _ string) string { return "Join" })
@@ -60,7 +61,10 @@ func TestClassLevelsOfPoints(t *testing.T) {
 }
 
 func TestClassBinsCountEveryoneOnce(t *testing.T) {
-	class := []attention.Summary{{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000}, {Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {}}
+	class := []attention.Summary{
+		{Score: 0, MaxScore: 10000}, {Score: 999, MaxScore: 10000}, {Score: 1000, MaxScore: 10000},
+		{Score: 9999, MaxScore: 10000}, {Score: 10000, MaxScore: 10000}, {},
+	}
 	if got := scoreBins(class); got != [11]int{0: 3, 1: 1, 9: 1, 10: 1} {
 		t.Errorf("got %v", got)
 	}
@@ -74,8 +78,9 @@ func TestClassOutliersAreJudgedByTheirLanguage(t *testing.T) {
 	for _, ms := range []int64{800, 900, 1000, 900, 800} {
 		class = append(class, attention.Summary{Language: "Java", CPUMS: ms, PeakRSSKB: 1})
 	}
-	class = append(class, attention.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1}) // alone: nothing to compare with
-	class = append(class, attention.Summary{Language: "C"})                              // did not run
+	// Alone in its language, this one has nothing to compare with.
+	class = append(class, attention.Summary{Language: "Rust", CPUMS: 1e6, PeakRSSKB: 1})
+	class = append(class, attention.Summary{Language: "C"}) // did not run
 	got := outliers(class, func(s attention.Summary) int64 { return s.CPUMS })
 	if len(got) != 1 || got[0].Index != 5 || got[0].Median != 13 {
 		t.Errorf("only the C program of 900 ms is far from the median 12.5, rounded up; got %+v", got)

@@ -20,8 +20,9 @@ type Adjustment struct {
 	Deduct  *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
 	Program string         `json:"program,omitempty"` // the program to grade; see class.Submission.Choice
 	Note    string         `json:"note,omitempty"`
-	// Reviewed and Revision do not change the grade. An edit of any field, including these two, counts as a new decision that
-	// is based on the facts of the last run. The instructor can thus confirm an override that is listed as outdated.
+	// Reviewed and Revision do not change the grade. An edit of any field, including these two, counts as a new
+	// decision that is based on the facts of the last run. The instructor can thus confirm an override that is listed
+	// as outdated.
 	Reviewed bool `json:"reviewed,omitempty"`
 	Revision int  `json:"revision,omitempty"`
 	// Key is the name of the student as the instructor wrote it in the configuration file, or "" if that is unknown.
@@ -35,8 +36,8 @@ type Overrides map[string]Adjustment
 // String describes what the adjustment does.
 func (a Adjustment) String() string { return a.effects("graded ", " deducted") }
 
-// Describe is like String, but gives a deduction with its unit, as in "10 points deducted". It is used in messages to the
-// instructor.
+// Describe is like String, but gives a deduction with its unit, as in "10 points deducted". It is used in messages to
+// the instructor.
 func (a Adjustment) Describe() string { return a.effects("graded ", a.unit()+" deducted") }
 
 // DescribeWithoutProgram is like Describe, for a submission that lacks the chosen program.
@@ -112,8 +113,8 @@ func (a Adjustment) Line(key string) string {
 	return wording.YAMLString(key) + ": {" + strings.Join(fields, ", ") + "}"
 }
 
-// Equal reports whether two adjustments are the same, apart from Key. Unlike ==, it compares the values of Points and Deduct
-// instead of the pointers.
+// Equal reports whether two adjustments are the same, apart from Key. Unlike ==, it compares the values of Points and
+// Deduct instead of the pointers.
 func (a Adjustment) Equal(other Adjustment) bool {
 	a.Key = other.Key
 	return reflect.DeepEqual(a, other)
@@ -151,8 +152,8 @@ func (a Adjustment) finalScore(earned result.Points) result.Points {
 }
 
 // Decided is like [Adjustment.Apply], but also records in the result whether the decision is up to date. The argument
-// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the result's Doubts, and does not mark the
-// result as reviewed.
+// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the result's Doubts, and does not
+// mark the result as reviewed.
 func (a Adjustment) Decided(r result.Result, outdated string) result.Result {
 	r = a.Apply(r)
 	if wording.IsAbsent(r) {

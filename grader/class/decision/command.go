@@ -30,8 +30,8 @@ type Command struct {
 // Exists reports whether c is not the zero value.
 func (c Command) Exists() bool { return c.Student.ID != "" }
 
-// With returns a updated with the values that next sets: the points or deduction, the program, and the note. A value that next
-// leaves empty is kept from a.
+// With returns a updated with the values that next sets: the points or deduction, the program, and the note. A value
+// that next leaves empty is kept from a.
 func (a Adjustment) With(next Adjustment) Adjustment {
 	if next.SetsScore() {
 		a.Points, a.Deduct = next.Points, next.Deduct
@@ -72,7 +72,8 @@ func (c Command) WithNote(note string, stamp Stamp) Record {
 // Accepts reports whether the command exists and confirms the given override from the configuration file. That is the case if
 // the override is empty, or if it has not changed since the command was given.
 func (c Command) Accepts(override Adjustment) bool {
-	return c.Exists() && (override == Adjustment{} || !c.OverrideChanged && reflect.DeepEqual(c.AcceptedOverride, override))
+	return c.Exists() &&
+		(override == Adjustment{} || !c.OverrideChanged && reflect.DeepEqual(c.AcceptedOverride, override))
 }
 
 // CombinedWith combines the command, which may be the zero value, with the student's override from the configuration file, and returns

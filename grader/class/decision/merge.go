@@ -130,7 +130,9 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, so
 // happen if one folder used a command and the other an override. It is called after both are merged, and returns the override
 // to use. If both change the grade, it restores ownCommand and returns ownOverride, which this folder had before the merge, and
 // records a conflict. Otherwise it returns merged.
-func (s *Store) KeepOneGrade(id string, ownCommand Command, ownOverride, merged Adjustment, source Source, stamp Stamp) Adjustment {
+func (s *Store) KeepOneGrade(
+	id string, ownCommand Command, ownOverride, merged Adjustment, source Source, stamp Stamp,
+) Adjustment {
 	command := s.Commands[id]
 	if !merged.ChangesGrade() || !command.Adjustment.ChangesGrade() {
 		return merged

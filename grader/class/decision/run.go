@@ -201,7 +201,8 @@ func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
 	}
 	for id, old := range s.Overrides {
 		last := s.Shown[id]
-		changedScore := !equalPoints(old.Override.Score(last), Adjustment{}.Score(last)) || old.Override.Program != "" && current[id].Score != last.Score
+		changedScore := !equalPoints(old.Override.Score(last), Adjustment{}.Score(last)) ||
+			old.Override.Program != "" && current[id].Score != last.Score
 		if changedScore && !successors[id].ChangesGrade() {
 			removed[id] = old.Override
 		}

@@ -178,7 +178,8 @@ func (s Sheets) afterRun(last, now map[string]Facts) Sheets {
 	for i, entry := range s.SheetEntries {
 		// The student still has no submission, but the reason against a zero may be gone.
 		if now[entry.DependsOn].Files != last[entry.DependsOn].Files {
-			s.SheetEntries[i] = Entry{Kind: entry.Kind, ID: entry.ID, Stays: entry.Stays}.Saying(Message{Student: entry.Student})
+			kept := Entry{Kind: entry.Kind, ID: entry.ID, Stays: entry.Stays}
+			s.SheetEntries[i] = kept.Saying(Message{Student: entry.Student})
 		}
 	}
 	s.Rows = s.Rows.WithNewFiles(func(id string) (string, string) { return last[id].Files, now[id].Files })

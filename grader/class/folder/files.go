@@ -69,14 +69,15 @@ func (f Folder) readRun() (storedRun, error) {
 	case err != nil:
 		return storedRun{}, fmt.Errorf("read %s: %w", f.path(manifestFile), err)
 	case !hasPrefix || number < 1:
-		return storedRun{}, fmt.Errorf("read %s: the schema is %q; want %q", f.path(manifestFile), m.Schema, currentSchema())
+		return storedRun{}, fmt.Errorf("read %s: the schema is %q; want %q",
+			f.path(manifestFile), m.Schema, currentSchema())
 	}
 	return upgradeRun(m, number), nil
 }
 
-// decisions reads the decision log and the facts that the last reports showed, and converts them to the current format. A
-// folder from before release 1.4.0 has no such file. The result's Shown is then nil, and only [Folder.Load]
-// completes it.
+// decisions reads the decision log and the facts that the last reports showed, and converts them to the current format.
+// A folder from before release 1.4.0 has no such file. The result's Shown is then nil, and only [Folder.Load] completes
+// it.
 func (f Folder) decisions() (decision.Store, error) {
 	var stored storedFacts
 	if err := readJSON(f.path(factsFile), &stored); err != nil && !errors.Is(err, fs.ErrNotExist) {

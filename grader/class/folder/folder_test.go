@@ -28,7 +28,9 @@ func folderWith(t *testing.T, files map[string]string) Folder {
 func decide(id string) func(*Writer) error {
 	return func(w *Writer) error {
 		store, err := w.decisions()
-		store.Add(decision.Record{Kind: decision.Commanded, Student: students.Student{ID: id}, Set: decision.Adjustment{Reviewed: true}})
+		store.Add(decision.Record{
+			Kind: decision.Commanded, Student: students.Student{ID: id}, Set: decision.Adjustment{Reviewed: true},
+		})
 		return errors.Join(err, w.WriteDecisions(store))
 	}
 }

@@ -58,8 +58,8 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	return state, err
 }
 
-// factsFromJournal completes the facts of a folder that has no facts.json. They matter only to its overrides, so without
-// any the journal stays closed.
+// factsFromJournal completes the facts of a folder that has no facts.json. They matter only to its overrides, so
+// without any the journal stays closed.
 func (f Folder) factsFromJournal(state State, upgrader Upgrader) (decision.Store, error) {
 	if len(state.Run.Overrides) == 0 {
 		return state.Store, nil

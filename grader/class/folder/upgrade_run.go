@@ -13,8 +13,8 @@ import (
 // storedRun is the content of run.json, with the fields that only earlier releases wrote.
 type storedRun struct {
 	manifest.Run
-	// FirstSuite is the digest of the run's cases, computed as the first release did. Releases up to 1.13.0 stored it, to
-	// recognize that release's results.
+	// FirstSuite is the digest of the run's cases, computed as the first release did. Releases up to 1.13.0 stored it,
+	// to recognize that release's results.
 	FirstSuite string `json:"first_suite,omitempty"`
 	// Bases holds, by student id, what each override was written for. Releases 1.2.0 and 1.3.0 stored it.
 	Bases map[string]overrideBasis `json:"override_bases,omitempty"`

@@ -103,7 +103,9 @@ func splitParts(set, local decision.Adjustment) (applied, overruled decision.Adj
 // withShardFacts returns the command c with the facts that release 1.6.0 gave it after the shard's record r. If the merged
 // folder had its own command (isLocal) about the same files and score, the settled entries of both are combined. Otherwise the
 // shard's facts replace those of c, unless the folder's own command changes the grade.
-func withShardFacts(c decision.Command, r decision.Record, applied, local decision.Adjustment, isLocal bool) decision.Command {
+func withShardFacts(
+	c decision.Command, r decision.Record, applied, local decision.Adjustment, isLocal bool,
+) decision.Command {
 	switch {
 	case isLocal && c.Facts.Files == r.Facts.Files && c.Facts.Score == r.Facts.Score:
 		c.Facts.Entries = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Facts.Entries, r.Facts.Entries))))

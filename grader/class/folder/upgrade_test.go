@@ -8,7 +8,8 @@ import (
 )
 
 func TestAnEntryThatWasStoredAsOneLineGetsItsParts(t *testing.T) {
-	const facts = `{"shown": {}, "sheet_entries": [{"kind": "match", "id": "ada", "text": "Ada (ada): matched: by name"}]}`
+	const facts = `{"shown": {}, "sheet_entries": [{"kind": "match", "id": "ada", ` +
+		`"text": "Ada (ada): matched: by name"}]}`
 	f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(facts)))})
 	store, err := f.decisions()
 	want := decision.Message{Student: "Ada (ada)", Problem: "matched: by name"}

@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// assign finds the sheet's students to whom each submission belongs: one student, or the members of a group. It also notes
-// which students may have handed in something that has no result, so that they get no zero.
+// assign finds the sheet's students to whom each submission belongs: one student, or the members of a group. It also
+// notes which students may have handed in something that has no result, so that they get no zero.
 func (f *filler) assign(results []result.Result) {
 	matcher := f.sheet.list.Matcher(allAuthors(results, f.Ungraded))
 	submissions := map[int][]string{} // the ids of each student's submissions, by index in the sheet
@@ -46,7 +46,8 @@ func (f *filler) assign(results []result.Result) {
 		rows, isExact := f.sheet.list.RowsOfPerson(person)
 		for _, at := range rows {
 			f.withoutProgram[at] = f.withoutProgram[at] || i < len(f.NoProgram)
-			f.noZeroReason[at] = cmp.Or(f.noZeroReason[at], noZero{why: "may be " + person.Label(), submission: person.ID})
+			reason := noZero{why: "may be " + person.Label(), submission: person.ID}
+			f.noZeroReason[at] = cmp.Or(f.noZeroReason[at], reason)
 			if isExact && person.Note != "" {
 				f.noZeroReason[at] = noZero{why: person.Note, submission: person.ID}
 			}
@@ -56,7 +57,9 @@ func (f *filler) assign(results []result.Result) {
 
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
-func (f *filler) exemptFromZero(owner result.Person, person gradesheet.Submission, match gradesheet.Match, what string) {
+func (f *filler) exemptFromZero(
+	owner result.Person, person gradesheet.Submission, match gradesheet.Match, what string,
+) {
 	if !f.ZeroMissing && !f.verifies && !f.filling.IsPlain {
 		return
 	}
@@ -80,9 +83,9 @@ func (s Sheet) withIDColumnOf(results []result.Result, ungraded []students.Stude
 	return &s
 }
 
-// assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It warns
-// the instructor if no student matched, or if the match is doubtful.
-// The argument whose is from [gradesheet.Matcher.Whose].
+// assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It
+// warns the instructor if no student matched, or if the match is doubtful. The argument whose is from
+// [gradesheet.Matcher.Whose].
 func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, whose string) {
 	person := result.Person{ID: id, Name: r.Name, Note: match.Note}
 	label := person.Label()

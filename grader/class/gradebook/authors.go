@@ -33,7 +33,9 @@ func (a authors) people() []gradesheet.Submission {
 	}
 	var members []gradesheet.Submission
 	for _, id := range a.members {
-		members = append(members, gradesheet.Submission{ID: id, DownloadName: a.whole.DownloadName, IsGroupMember: true})
+		members = append(members, gradesheet.Submission{
+			ID: id, DownloadName: a.whole.DownloadName, IsGroupMember: true,
+		})
 	}
 	return members
 }

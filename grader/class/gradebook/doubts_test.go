@@ -57,7 +57,8 @@ func TestResultsGoIntoASecondColumnOnlyIfConfirmed(t *testing.T) {
 				t.Errorf("wrote %q, and asks to confirm %q; want %t and %q",
 					got.Text, got.ToConfirm, test.isWritten, test.toConfirm)
 			}
-			if !test.isWritten && slices.ContainsFunc(got.Differences, func(d Difference) bool { return d.CanReplace }) {
+			canReplace := func(d Difference) bool { return d.CanReplace }
+			if !test.isWritten && slices.ContainsFunc(got.Differences, canReplace) {
 				t.Errorf("offers to replace a grade of another assignment: %+v", got.Differences)
 			}
 		})

@@ -35,7 +35,7 @@ type filler struct {
 	results            map[int][]result.Result         // the submissions of each student
 	ungraded           map[int]students.Student        // the submission of each student who has no current result
 	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
-	noZeroReason       map[int]noZero                  // for each student, why a zero for a missing submission might be wrong
+	noZeroReason       map[int]noZero                  // why each student's zero for no submission might be wrong
 	noZeroForAll       noZero                          // if set, why such a zero might be wrong for every student
 	filling            Filling                         // the result of the call so far
 }
@@ -240,7 +240,8 @@ func (f *filler) listMissing(r *row, person result.Person, reason noZero) {
 	advice := reason.advice
 	f.identify(at, id)
 	f.filling.Missing = append(f.filling.Missing, result.WithAdvice(person.Label(), advice))
-	if r.isAccepted || r.hasScoreInEarlierAttempt() || f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at].why == "" {
+	if r.isAccepted || r.hasScoreInEarlierAttempt() ||
+		f.hasPoints(student.Row, "0") && !student.HandedIn && student.Extension == "" && f.noZeroReason[at].why == "" {
 		return // no warning is needed: the instructor has accepted the row, or has already given a zero
 	}
 	entry := decision.Entry{Kind: decision.KindNoSubmission, ID: id, Detail: result.WithAdvice(person.Note, advice)}

@@ -24,14 +24,15 @@ func TestTheFileToUploadHasOnlyIDsAndOneAssignment(t *testing.T) {
 		},
 		{
 			"Brightspace",
-			"OrgDefinedId,Username,Last Name,Email,Lab Points Grade <Numeric MaxPoints:20 Weight:5>,Quiz Points Grade," +
-				"End-of-Line Indicator\r\n#1,#ann,Ash,a@x.org,,4,#\r\n#2,#bo,Birch,b@x.org,,3,#\r\n",
+			"OrgDefinedId,Username,Last Name,Email,Lab Points Grade <Numeric MaxPoints:20 Weight:5>," +
+				"Quiz Points Grade,End-of-Line Indicator\r\n#1,#ann,Ash,a@x.org,,4,#\r\n#2,#bo,Birch,b@x.org,,3,#\r\n",
 			"OrgDefinedId,Username,Lab Points Grade <Numeric MaxPoints:20 Weight:5>,End-of-Line Indicator\r\n" +
 				"#1,#ann,16,#\r\n",
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			got := fillWith(t, test.sheet, Options{Column: "Lab", Scale: true, OnlyChanges: true}, resultOf("ann", 8000))
+			options := Options{Column: "Lab", Scale: true, OnlyChanges: true}
+			got := fillWith(t, test.sheet, options, resultOf("ann", 8000))
 			if string(got.Text) != test.want {
 				t.Errorf("got %q, want %q", got.Text, test.want)
 			}

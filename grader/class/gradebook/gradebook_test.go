@@ -145,7 +145,8 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]result.Result{resultOf("501", 8750)}, Options{}); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	_, err = sheet.Fill([]result.Result{resultOf("501", 8750)}, Options{})
+	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 	// 87.5 of 100 are 8.75 of 10, written as the sheet writes numbers.

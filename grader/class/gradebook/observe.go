@@ -87,7 +87,8 @@ func (f *filler) warnOfNewAttempts(rows []*row) {
 	for _, r := range rows {
 		if f.verifies && !r.isAccepted && len(r.results) > 0 && f.hasGrade(r.Row) && needsGrading.MatchString(r.cell) {
 			const text = "the cell of %s says %q. If that attempt is not in your download, %s"
-			f.filling.Warnings = append(f.filling.Warnings, fmt.Sprintf(text, r.label(), r.cell, uploaded.DownloadAgain))
+			warning := fmt.Sprintf(text, r.label(), r.cell, uploaded.DownloadAgain)
+			f.filling.Warnings = append(f.filling.Warnings, warning)
 		}
 	}
 }

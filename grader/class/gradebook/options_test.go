@@ -104,7 +104,10 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 			Grade:      result.Grade{Verdict: result.JudgeError},
 		}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"typed text", moodle, nil, Options{NoProgram: []result.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
-		{"not graded yet", moodle, nil, Options{Ungraded: studentsOf(fromMoodle("Bo Birch", "2", 0))}, []string{"Ann Ash", "Cy Dale"}},
+		{
+			"not graded yet", moodle, nil, Options{Ungraded: studentsOf(fromMoodle("Bo Birch", "2", 0))},
+			[]string{"Ann Ash", "Cy Dale"},
+		},
 		{"submitted after the download", strings.Replace(moodle, "No submission", "Submitted for grading - 1 day late", 1), nil, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"graded by hand, or excused", strings.Replace(strings.Replace(moodle, ",,", ",80,", 1), ",,", ",EX,", 1), nil, Options{}, []string{"Cy Dale"}},
 		{"Canvas's test student", canvas + "\"Student, Test\",3,,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo"}},

@@ -74,7 +74,8 @@ func (f *filler) checkMaximum(results []result.Result) error {
 			"set its primary display to Score in Blackboard, and download the sheet again")
 	case f.sheetMax.points > 0:
 	case statesMaximum && f.sheetMax.text != "":
-		return refuse("gives at most 0 points", fmt.Sprintf("set its points to %s, and download the sheet again", outOf))
+		return refuse("gives at most 0 points",
+			fmt.Sprintf("set its points to %s, and download the sheet again", outOf))
 	case f.Scale && f.sheet.list.Worksheet.ScaleColumn < 0: // whySkipped explains Moodle's scales
 		return refuse("states no maximum, so --scale cannot convert the points",
 			fmt.Sprintf("give a download that has the maximum, or omit --scale if it is %s", outOf))

@@ -175,7 +175,9 @@ func (f *filler) absentID(student gradesheet.Student) string {
 	if f.AbsentID == nil {
 		return student.Keys[0]
 	}
-	return f.AbsentID(students.Student{ID: student.Keys[0], Name: student.Name, Email: student.Email, Keys: student.Keys})
+	return f.AbsentID(students.Student{
+		ID: student.Keys[0], Name: student.Name, Email: student.Email, Keys: student.Keys,
+	})
 }
 
 // cellAfterFilling returns the text that was written into the row's cell, or else the text that it had.

@@ -33,7 +33,8 @@ func TestASheetWithALargerMaximumIsRefused(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: "Grade"}); !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
+	_, err = sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: "Grade"})
+	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
 }
@@ -45,7 +46,8 @@ func TestADuplicateColumnIsAnError(t *testing.T) {
 			t.Fatal(err)
 		}
 		var wrong *Error
-		if _, err := sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: column}); !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
+		_, err = sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: column})
+		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), want) {
 			t.Errorf("column %q: the error is %v; want one with %q", column, err, want)
 		}
 	}
@@ -126,7 +128,8 @@ func TestTheMaximumIsFoundBelowManualPosting(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := read.Fill([]result.Result{resultOf("501", 8750)}, Options{Column: "Replication (123)"}); err == nil || !strings.Contains(err.Error(), "at most 20 points") {
+	_, err = read.Fill([]result.Result{resultOf("501", 8750)}, Options{Column: "Replication (123)"})
+	if err == nil || !strings.Contains(err.Error(), "at most 20 points") {
 		t.Errorf("with a maximum of 20 the error is %v", err)
 	}
 }

@@ -118,7 +118,8 @@ func (s situation) results() []result.Result {
 
 func (s situation) options() Options {
 	o := Options{
-		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled, Ungraded: studentsOf(s.ungradedOthers...),
+		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled,
+		Ungraded: studentsOf(s.ungradedOthers...),
 	}
 	conclusion := attention.Conclusion{IsHeld: s.held}
 	if s.stale {

@@ -16,14 +16,18 @@ func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
 		inForce := store.Overrides[id]
 		if c.Accepts(override) {
 			inForce = decision.OverrideWithFacts{Override: c.Adjustment, Facts: c.Facts}
-			// The log does not have this override yet, because an override is recorded only once its student has a result.
+			// The log does not have this override yet, because an override is recorded only once its student has a
+			// result.
 		} else if !inForce.Override.Equal(override) {
 			continue
 		}
 		d := decision.Decision{
-			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(), Points: joint.Points, Deduct: joint.Deduct,
-			Reviewed: override.Reviewed || c.Accepts(override) || c.Adjustment.ChangesGrade(), FromFirstRun: inForce.FromFirstRun,
-			CanUndo: c.Adjustment.ChangesGrade(), ChoosesProgram: joint.Program != "",
+			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(),
+			Points: joint.Points, Deduct: joint.Deduct,
+			Reviewed:       override.Reviewed || c.Accepts(override) || c.Adjustment.ChangesGrade(),
+			FromFirstRun:   inForce.FromFirstRun,
+			CanUndo:        c.Adjustment.ChangesGrade(),
+			ChoosesProgram: joint.Program != "",
 		}
 		if override == (decision.Adjustment{}) && !joint.ChangesGrade() {
 			d.Does = c.Describe()
@@ -37,7 +41,8 @@ func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
 				d.Does = joint.DescribeWithoutProgram()
 			}
 			if student.IsMemberName(override.Key) && !c.Accepts(override) {
-				d.OneMember = fmt.Sprintf("the override of %q applies to all of %s", override.Key, students.JoinNames(student.Members))
+				d.OneMember = fmt.Sprintf("the override of %q applies to all of %s",
+					override.Key, students.JoinNames(student.Members))
 			}
 		}
 		all[id] = d
@@ -45,9 +50,10 @@ func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
 	return all
 }
 
-// IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so that
-// another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student without a
-// submission.
+// IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so
+// that another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student
+// without a submission.
 func (m Run) IsPending(id, program string) bool {
-	return program != m.Programs[id] && slices.ContainsFunc(m.Submissions, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
+	return program != m.Programs[id] &&
+		slices.ContainsFunc(m.Submissions, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
 }

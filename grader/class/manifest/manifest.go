@@ -167,8 +167,8 @@ func (m Run) OverrideID(student students.Student) string {
 	return student.ID
 }
 
-// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument submissions holds
-// those of the later run. If it finds no other id, FormerID returns id.
+// FormerID translates a student's id in a later run to the id that the student had in the run m. The argument
+// submissions holds those of the later run. If it finds no other id, FormerID returns id.
 func (m Run) FormerID(id string, submissions []students.Student) string {
 	if at := students.Index(submissions, id); at >= 0 && !submissions[at].IsAbsent() {
 		return m.OverrideID(submissions[at])
@@ -178,7 +178,8 @@ func (m Run) FormerID(id string, submissions []students.Student) string {
 	}
 	for _, student := range slices.Concat(m.Submissions, m.Gone) {
 		_, overridden := m.Overrides[student.ID]
-		if slices.Contains(student.Keys, id) && students.Index(submissions, student.ID) < 0 && (overridden || students.Index(m.Submissions, student.ID) >= 0) {
+		if slices.Contains(student.Keys, id) && students.Index(submissions, student.ID) < 0 &&
+			(overridden || students.Index(m.Submissions, student.ID) >= 0) {
 			return student.ID
 		}
 	}

@@ -8,13 +8,13 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn of
-// settings that have changed by accident since the last run (see [DroppedSettings]). A setting is identified by its path in
-// grading.yaml, such as "suites.hidden.seed".
+// Stated describes the settings of a run, and which of them the instructor gave explicitly. The reports use it to warn
+// of settings that have changed by accident since the last run (see [DroppedSettings]). A setting is identified by its
+// path in grading.yaml, such as "suites.hidden.seed".
 type Stated struct {
 	Values map[string]string // the settings of this run, as YAML; a setting without a value is absent
-	// LastValues holds the settings of the last run, decoded from Run.Settings. [DroppedSettings] needs them for a folder of
-	// release 1.3.0, which has no Run.Values.
+	// LastValues holds the settings of the last run, decoded from Run.Settings. [DroppedSettings] needs them for a
+	// folder of release 1.3.0, which has no Run.Values.
 	LastValues map[string]string
 	Named      []string   // the settings, or groups of settings, that a flag or the configuration file sets explicitly
 	File       ConfigFile // the last configuration file that was given
@@ -41,9 +41,9 @@ type ConfigFile struct {
 	IsGone  bool   `json:"gone,omitempty"`    // whether it has been deleted since
 }
 
-// DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path. A
-// setting counts as dropped if this run or an earlier one changed its value without setting it explicitly, for example because
-// a key was deleted. It stays in the result until a run restores its value or sets it explicitly.
+// DroppedSettings finds the settings that were probably changed by accident, and returns their earlier values by path.
+// A setting counts as dropped if this run or an earlier one changed its value without setting it explicitly, for
+// example because a key was deleted. It stays in the result until a run restores its value or sets it explicitly.
 //
 // A changed hidden seed is included even if the new seed is explicit. The usual cause is that grading.yaml was lost and
 // "isrgrade init" wrote a new one, and the old seed is then stored nowhere else.
@@ -66,7 +66,8 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 		return stated.Values == nil || stated.Values[path] == value ||
 			slices.ContainsFunc(stated.Named, func(name string) bool { return strings.HasPrefix(path+".", name+".") })
 	})
-	if stated.ChangesSeed() && stated.Values[HiddenSeed] != last.Dropped[HiddenSeed] { // going back to the old seed needs no warning
+	// Going back to the old seed needs no warning.
+	if stated.ChangesSeed() && stated.Values[HiddenSeed] != last.Dropped[HiddenSeed] {
 		dropped[HiddenSeed] = stated.LastValues[HiddenSeed]
 	}
 	return dropped

@@ -65,7 +65,8 @@ func (m *Merger) Add(class Class) error {
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
 		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
-			return mergeError("run batch there again with the same settings", "%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
+			return mergeError("run batch there again with the same settings",
+				"%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
 		}
 	}
 	for _, source := range class {
@@ -82,7 +83,8 @@ func (m *Merger) allStudents() []students.Student {
 		// Ignore a parse error. Without the roster, the missing students only lack their logins and email addresses.
 		list, _ = students.ParseRoster(stored.File, stored.Content)
 	}
-	return append(slices.DeleteFunc(slices.Clone(m.Run.Submissions), students.Student.IsAbsent), list.Missing(m.Run.Roster)...)
+	handedIn := slices.DeleteFunc(slices.Clone(m.Run.Submissions), students.Student.IsAbsent)
+	return append(handedIn, list.Missing(m.Run.Roster)...)
 }
 
 // addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
@@ -103,14 +105,17 @@ func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides
 		if written, found := source.Store.Overrides[id]; found {
 			m.InShards[id] = written
 		}
-		merged := m.Store.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id], source.decisions(), m.own.Stamp)
-		overrides[id] = m.Store.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged, source.decisions(), m.own.Stamp)
+		merged := m.Store.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id],
+			source.decisions(), m.own.Stamp)
+		overrides[id] = m.Store.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged,
+			source.decisions(), m.own.Stamp)
 	}
 	maps.DeleteFunc(overrides, func(_ string, o decision.Adjustment) bool { return o == decision.Adjustment{} })
 	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Store.Combined(overrides)) {
 		was, now := before.Describe(id, ours.Overrides, "an override"), m.Store.Describe(id, overrides, "an override")
 		if was != now && !isNew {
-			m.Taken = append(m.Taken, m.Run.Person(id, m.Store, cmp.Or(was, "no decision")+" -> "+cmp.Or(now, "no decision")).Label())
+			change := cmp.Or(was, "no decision") + " -> " + cmp.Or(now, "no decision")
+			m.Taken = append(m.Taken, m.Run.Person(id, m.Store, change).Label())
 		}
 	}
 	if len(overrides) == 0 {

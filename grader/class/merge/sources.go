@@ -189,7 +189,8 @@ func checkSameClass(first, shard *Source) error {
 		return mergeError("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
 	}
 	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
-		return mergeError("run every shard again with the same settings; changed points grade nothing again", "%s and %s have different overrides", first.Path, shard.Path)
+		return mergeError("run every shard again with the same settings; changed points grade nothing again",
+			"%s and %s have different overrides", first.Path, shard.Path)
 	}
 	return nil
 }
@@ -204,10 +205,12 @@ func checkComplete(shards []*Source) error {
 			}
 			at, found := shard.Journal.ByID[student.ID]
 			if !found || slices.Contains(shard.Run.Ungraded, student.ID) {
-				missing = append(missing, strings.TrimSuffix(fmt.Sprintf("%s (shard %s)", student.ID, shard.Run.Shard), " (shard 1/1)"))
+				label := fmt.Sprintf("%s (shard %s)", student.ID, shard.Run.Shard)
+				missing = append(missing, strings.TrimSuffix(label, " (shard 1/1)"))
 			} else if !at.Key.CountsIn(shard.Run.Key) {
 				changed := journal.PartNames(at.Key.WithoutContent().Diff(shard.Run.Key))
-				return mergeError("run the shard again: it continues where it stopped", "%s in %s was graded with another %s", student.ID, shard.Path, strings.Join(changed, ", "))
+				return mergeError("run the shard again: it continues where it stopped",
+					"%s in %s was graded with another %s", student.ID, shard.Path, strings.Join(changed, ", "))
 			}
 		}
 	}

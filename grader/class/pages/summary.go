@@ -45,7 +45,8 @@ func summarize(class attention.Index) Summary {
 	all := class.Summaries
 	summary := Summary{
 		Count: len(all), Verdicts: map[result.Verdict]int{},
-		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile, Attention: attention.NeedsAttention(class),
+		StaleSheets: class.StaleSheets(), OtherCases: class.OtherCases, ConfigFile: class.Notices.ConfigFile,
+		Attention: attention.NeedsAttention(class),
 	}
 	summary.Remarks = class.Remarks()
 	var scores []result.Points

@@ -43,7 +43,10 @@ func Write(class Class, last Record) (Record, error) {
 	if err := folder.Folder(class.Out).MakePageFolder(); err != nil {
 		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
-	w := writer{Class: class, last: last, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks), digests: map[string]string{}}
+	w := writer{
+		Class: class, last: last, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks),
+		digests: map[string]string{},
+	}
 	// Concealing hidden cases removes a result's fingerprint, a hash of the program's output. The
 	// instructor's index page needs it to point out programs that behave alike.
 	fingerprints := map[string]string{}
@@ -67,7 +70,9 @@ func Write(class Class, last Record) (Record, error) {
 	}
 	index := class.Index
 	err = broadcast(concealed, // passes each result to all of these writers
-		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error { return result.WriteClassJSON(w, class.Run.Roster, results) }),
+		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error {
+			return result.WriteClassJSON(w, class.Run.Roster, results)
+		}),
 		toFile(folder.JUnitFile, report.WriteClassJUnit),
 		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
 		func(results resultSeq) (err error) {

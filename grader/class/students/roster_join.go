@@ -31,7 +31,9 @@ func (r *Roster) Join(submissions []Student) *result.RosterGaps {
 			gaps.Drafts = append(gaps.Drafts, submissions[i].Person())
 		}
 		if len(unknown) > 0 {
-			gaps.Unknown = append(gaps.Unknown, result.Person{ID: submissions[i].ID, Name: unknownName(submissions[i], unknown), Note: why})
+			gaps.Unknown = append(gaps.Unknown, result.Person{
+				ID: submissions[i].ID, Name: unknownName(submissions[i], unknown), Note: why,
+			})
 			unmatched = append(unmatched, rosterQuery(submissions[i], unknown[0]))
 		}
 	}
@@ -182,7 +184,8 @@ func (r *Roster) Missing(gaps *result.RosterGaps) []Student {
 	for _, person := range gaps.Missing {
 		student := Student{ID: person.ID, Name: person.Name}
 		if at, found := rosterIndex[person.ID]; found {
-			student.Email, student.Keys = r.list.Students[at].Email, r.list.Students[at].Keys // Keys are the student's other ids
+			// Keys are the student's other ids.
+			student.Email, student.Keys = r.list.Students[at].Email, r.list.Students[at].Keys
 		}
 		submissions = append(submissions, student)
 	}

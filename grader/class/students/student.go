@@ -19,8 +19,8 @@ type Member struct{ ID, Name, Email string }
 // student who has no submission.
 type Student struct {
 	ID string `json:"id"` // unique within the class
-	// SharedID is set if the student has different submissions in several sections of the class. ID then starts with the
-	// section's name, as in "tue/501", and SharedID is the plain id, "501".
+	// SharedID is set if the student has different submissions in several sections of the class. ID then starts with
+	// the section's name, as in "tue/501", and SharedID is the plain id, "501".
 	SharedID string   `json:"shared_id,omitempty"`
 	Name     string   `json:"name,omitempty"`    // of the student or group
 	Members  []Member `json:"members,omitempty"` // of a group, if the platform names them
@@ -39,8 +39,8 @@ type Student struct {
 	SupersededBy string `json:"superseded_by,omitempty"`
 }
 
-// MemberIDs returns the id of each member of the group. For a member without an id, it uses the email address or else the
-// name.
+// MemberIDs returns the id of each member of the group. For a member without an id, it uses the email address or else
+// the name.
 func (s Student) MemberIDs() []string {
 	var ids []string
 	for _, member := range s.Members {

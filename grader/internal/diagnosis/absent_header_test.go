@@ -63,7 +63,8 @@ func TestTheValueForAnAbsentHeaderLineIsNamedOnlyIfConfirmed(t *testing.T) {
 	} {
 		program := &defaultingRunner{lagMax: test.lagMax, minISR: test.minISR}
 		program.Exercise = suite.exercise
-		if fault, found := gradeProgram(t, suite, program).Hints.ToFixFirst(); !found || !strings.Contains(fault.String(), test.want) {
+		fault, found := gradeProgram(t, suite, program).Hints.ToFixFirst()
+		if !found || !strings.Contains(fault.String(), test.want) {
 			t.Errorf("LAG_MAX %d, MIN_ISR %d: got %+v, want %q", test.lagMax, test.minISR, fault, test.want)
 		}
 	}

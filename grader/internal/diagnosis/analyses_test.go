@@ -160,7 +160,9 @@ func TestABrokenRuleIsGoneOnlyIfItsTraceKeepsIt(t *testing.T) {
 func TestADirectTestRefutesAGuessAboutTheSameRule(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, programOf(rulesWith("shrink-at-limit")))
-	e := explanation{named: hypothesisOf("late-by-half-more"), Diagnosis: naming([]result.Claim{{ID: "late-by-half-more"}})}
+	e := explanation{
+		named: hypothesisOf("late-by-half-more"), Diagnosis: naming([]result.Claim{{ID: "late-by-half-more"}}),
+	}
 	e, err := p.withTestedMistakes(t.Context(), e)
 	if got := ids(e.Mistakes); err != nil || !slices.Equal(got, []string{"shrink-at-limit"}) {
 		t.Errorf("named %v, error %v; want shrink-at-limit alone", got, err)

@@ -94,7 +94,8 @@ func checkMinimal(t *testing.T, suite *testSuite, mutations []reference.Mutation
 		t.Fatal(err)
 	}
 	fails := func(trace *cases.Trace) bool {
-		return trace != nil && faults.Differ(suite.exercise.NewSimulator(mutations...), suite.exercise.NewSimulator(), []*cases.Trace{trace})
+		return trace != nil && faults.Differ(suite.exercise.NewSimulator(mutations...),
+			suite.exercise.NewSimulator(), []*cases.Trace{trace})
 	}
 	if !fails(trace) {
 		t.Errorf("%v passes\n%s", mutations, example.Trace)

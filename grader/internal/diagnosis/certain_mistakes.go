@@ -62,7 +62,9 @@ func (s sessionSubject) evidence(runs []trial.Run) []mistakesearch.Run {
 	evidence := make([]mistakesearch.Run, len(runs))
 	for i := range runs {
 		r := &runs[i]
-		evidence[i] = mistakesearch.Run{Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: s.roundsNumbers || r.HasNonRuleFault()}
+		evidence[i] = mistakesearch.Run{
+			Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: s.roundsNumbers || r.HasNonRuleFault(),
+		}
 	}
 	return evidence
 }

@@ -64,7 +64,8 @@ func isObservable(suite *testSuite, id string, all []string) bool {
 	with, _ := handout.ParseMutations(all...)
 	without, _ := handout.ParseMutations(slices.DeleteFunc(slices.Clone(all), func(other string) bool { return other == id })...)
 	return slices.ContainsFunc(suite.cases, func(c trial.Case) bool {
-		return !slices.EqualFunc(c.Trace.RepliesOf(handout.NewSimulator(with...)), c.Trace.RepliesOf(handout.NewSimulator(without...)), slices.Equal)
+		return !slices.EqualFunc(c.Trace.RepliesOf(handout.NewSimulator(with...)),
+			c.Trace.RepliesOf(handout.NewSimulator(without...)), slices.Equal)
 	})
 }
 

@@ -44,7 +44,8 @@ func TestTheExampleOfEachMistakeHasDistinctNumbers(t *testing.T) {
 		if example.String() != stored {
 			t.Errorf("%s: the stored trace was changed", entry.ID)
 		}
-		if _, err := exercise.Parse(entry.ID, shown.Input()); err != nil || len(shown.Steps) != len(example.Steps) || !engine.Shows(mistakesearch.Hypothesis{{Entry: i}}, shown) {
+		if _, err := exercise.Parse(entry.ID, shown.Input()); err != nil || len(shown.Steps) != len(example.Steps) ||
+			!engine.Shows(mistakesearch.Hypothesis{{Entry: i}}, shown) {
 			t.Errorf("%s is not shown by (%v)\n%s", entry.ID, err, shown)
 		}
 		if why := confusion(shown); why != "" {

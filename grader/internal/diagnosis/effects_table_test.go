@@ -67,8 +67,14 @@ func TestWhenAnEffectMayAddToANameOrItsExample(t *testing.T) {
 		{"it is certain, with an example of the ISR", explanation{Diagnosis: naming(named(true, "ISR"))}, 7, false},
 		{"it is certain, with an example of the HW", explanation{Diagnosis: naming(named(true, "HW"))}, 7, true},
 		{"it is only likely", explanation{Diagnosis: naming(named(false, "ISR"))}, 7, true},
-		{"another mistake explains all", explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{other})}, 7, false},
-		{"that mistake has no example", explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{notShown})}, 7, true},
+		{
+			"another mistake explains all", explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{other})},
+			7, false,
+		},
+		{
+			"that mistake has no example",
+			explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{notShown})}, 7, true,
+		},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)

@@ -53,7 +53,8 @@ func TestTheEffectDecidesTheName(t *testing.T) {
 				t.Fatal(err)
 			}
 			all := findings.List(d.AddTo(in.Scored))
-			if all[0].Kind != findings.Mistake || all[0].Name != test.first || all[0].Likely || test.alone && len(all) > 1 {
+			if all[0].Kind != findings.Mistake || all[0].Name != test.first || all[0].Likely ||
+				test.alone && len(all) > 1 {
 				t.Fatalf("the first of %d findings is %q", len(all), all[0].Heading())
 			}
 			c, err := in.CounterexampleCase(all[0].Example.Trace)

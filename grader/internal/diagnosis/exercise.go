@@ -61,7 +61,8 @@ func (x *Exercise) ClosestMistakes(runs []trial.Run) mistakesearch.ScoredHypothe
 func (x *Exercise) Exposes(trace *cases.Trace, mistakes []result.Claim) bool {
 	var hypothesis mistakesearch.Hypothesis
 	for _, claim := range (result.Diagnosis{Mistakes: mistakes}).SimulatedMistakes() {
-		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant})
+		mutation := mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant}
+		hypothesis = append(hypothesis, mutation)
 	}
 	right := slices.Clone(x.Engine().Lines(nil, trace))
 	return !slices.Equal(right, x.Engine().Lines(hypothesis, trace))

@@ -39,7 +39,7 @@ type explanation struct {
 	coverage  coverage
 	named     mistakesearch.Hypothesis // all mutations that the search has found
 	edits     mistakesearch.Hypothesis // for each element of Behavior, the edit that it describes
-	wrongRuns []trial.Run              // the runs with a wrong answer, up to the end of the search, that a student may see
+	wrongRuns []trial.Run              // the wrong answers, up to the end of the search, that a student may see
 }
 
 // shownFaults returns e.named without the mistakes for which no example trace was found. The report omits those
@@ -85,7 +85,9 @@ func (s *subject) withClaims(e explanation, verdict mistakesearch.Verdict, runs 
 	e.PrintsTheSame = summary.Same
 	e.Likeness = summary.Likeness
 	if !verdict.Certain {
-		e.NotBegun = slices.DeleteFunc(e.NotBegun, func(stage string) bool { return s.seemsImplemented(stage, verdict.Named, runs) })
+		e.NotBegun = slices.DeleteFunc(e.NotBegun, func(stage string) bool {
+			return s.seemsImplemented(stage, verdict.Named, runs)
+		})
 	}
 	if len(e.Behavior) == 1 && e.Behavior[0].NotBegun != "" {
 		e.NotBegun = []string{e.Behavior[0].NotBegun}

@@ -33,7 +33,8 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 		slices.Sort(named)
 		slices.Sort(row.named)
 		if !slices.Equal(named, row.named) || !slices.Equal(found.NotBegun, row.notBegun) {
-			t.Errorf("%v: named %v, not begun %v; want %v, %v: %s", row.found, named, found.NotBegun, row.named, row.notBegun, row.why)
+			t.Errorf("%v: named %v, not begun %v; want %v, %v: %s",
+				row.found, named, found.NotBegun, row.named, row.notBegun, row.why)
 		}
 	}
 }
@@ -62,7 +63,8 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 		{hypothesisOf("caught-up-at-hw", "follower-leo-never-back"), "any-fetch-counts", "a mistake common to both hypotheses stays certain"},
 		{hypothesisOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a larger hypothesis is not an alternative"},
 	} {
-		found := suite.withClaims(explanation{}, mistakesearch.Verdict{Named: named, Certain: true, Same: []mistakesearch.Hypothesis{row.same}}, nil)
+		verdict := mistakesearch.Verdict{Named: named, Certain: true, Same: []mistakesearch.Hypothesis{row.same}}
+		found := suite.withClaims(explanation{}, verdict, nil)
 		if len(found.Mistakes) != len(named) {
 			t.Fatalf("named %v", ids(found.Mistakes))
 		}

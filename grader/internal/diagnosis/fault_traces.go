@@ -35,7 +35,8 @@ const maxCandidateTraces = 3
 // the other diagnosed ones. Without this condition, two mistakes that cancel each other could be taken for a mistake that the
 // program does not make.
 func (s *subject) isolate(named mistakesearch.Hypothesis, mutation mistakesearch.Mutation) mistakesearch.Isolation {
-	others := slices.DeleteFunc(s.Engine().SplitCompounds(s.Engine().Faults(named)), func(m mistakesearch.Mutation) bool { return m == mutation })
+	all := s.Engine().SplitCompounds(s.Engine().Faults(named))
+	others := slices.DeleteFunc(all, func(m mistakesearch.Mutation) bool { return m == mutation })
 	return s.Engine().Isolate(mistakesearch.Hypothesis{mutation}, named, others)
 }
 
@@ -89,7 +90,9 @@ func (s *subject) wrongFields(mutation mistakesearch.Mutation, trace *cases.Trac
 // confirmCause returns the example of a mistake, or nil if an unknown fault only happens to print the same
 // there. As a control, it runs the program on similar traces that have the same right replies and do not
 // trigger the mistake. If the program gives the same wrong replies on all of them, the mistake is not the cause.
-func (s *subject) confirmCause(ctx context.Context, mutation mistakesearch.Mutation, example *result.Counterexample) (*result.Counterexample, error) {
+func (s *subject) confirmCause(
+	ctx context.Context, mutation mistakesearch.Mutation, example *result.Counterexample,
+) (*result.Counterexample, error) {
 	c, err := s.CounterexampleCase(example)
 	if err != nil {
 		return nil, err
@@ -148,7 +151,9 @@ func (s *subject) behaviorsWithTraces(ctx context.Context, e explanation) ([]res
 // find returns a small trace that shows one fault of the program, or nil. The trace must satisfy isolation, which tests by
 // simulation that it triggers that fault, and the program must print on it what isolation predicts. find tries the catalogue's
 // example of the mistake first, if there is one.
-func (s *subject) find(ctx context.Context, e explanation, isolation mistakesearch.Isolation, example mistakesearch.Example) (*result.Counterexample, error) {
+func (s *subject) find(
+	ctx context.Context, e explanation, isolation mistakesearch.Isolation, example mistakesearch.Example,
+) (*result.Counterexample, error) {
 	allowed := func(trace *cases.Trace) bool { return isolation.Holds(trace) && s.exercise.Open.Fair(trace) }
 	tried := 0
 	for candidate := range e.candidates(isolation, example.Trace) {

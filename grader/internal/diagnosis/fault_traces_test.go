@@ -38,7 +38,9 @@ func traceOf(t *testing.T, suite *testSuite, example *result.Counterexample) *ca
 
 // actsAlone reports whether the program of a hypothesis prints the same wrong output as one of its mistakes,
 // and prints the right output without that mistake.
-func actsAlone(suite *testSuite, hypothesis mistakesearch.Hypothesis, mutation mistakesearch.Mutation, trace *cases.Trace) bool {
+func actsAlone(
+	suite *testSuite, hypothesis mistakesearch.Hypothesis, mutation mistakesearch.Mutation, trace *cases.Trace,
+) bool {
 	engine, alone := suite.engine(), mistakesearch.Hypothesis{mutation}
 	return engine.Shows(alone, trace) && !engine.Shows(hypothesis.Except(alone), trace) && slices.Equal(engine.Lines(hypothesis, trace), engine.Lines(alone, trace))
 }

@@ -20,7 +20,8 @@ var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(gradert
 
 // sameOutput reports whether two hypotheses produce the same output on the unseen traces.
 func sameOutput(a, b mistakesearch.Hypothesis) bool {
-	return !faults.Differ(gradertest.Exercise().NewSimulator(a.Mutations()...), gradertest.Exercise().NewSimulator(b.Mutations()...), unseen())
+	return !faults.Differ(gradertest.Exercise().NewSimulator(a.Mutations()...),
+		gradertest.Exercise().NewSimulator(b.Mutations()...), unseen())
 }
 
 // gradeHypothesis grades the program of a hypothesis.

@@ -47,9 +47,12 @@ func TestEachOutputErrorHasOneHint(t *testing.T) {
 		options := grader.Options{Limits: runner.DefaultLimits(), ScoreOnly: true}
 		program := replacing(isr.CorrectRules(), test.pattern, test.with)
 		result, err := builtInSuite(t).grade(t.Context(), program, options)
-		if fault, found := result.Hints.ToFixFirst(); err != nil || !found || fault.Kind != test.id || fault.Title == "" ||
-			!strings.Contains(fault.String(), test.text) || !slices.Equal(result.Hints.Strings(), []string{fault.String()}) {
-			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q", test.with, fault, result.Hints.Strings(), err, test.id, test.text)
+		fault, found := result.Hints.ToFixFirst()
+		if err != nil || !found || fault.Kind != test.id || fault.Title == "" ||
+			!strings.Contains(fault.String(), test.text) ||
+			!slices.Equal(result.Hints.Strings(), []string{fault.String()}) {
+			t.Errorf("%q: got %+v, the hints %q and %v; want only %s with %q",
+				test.with, fault, result.Hints.Strings(), err, test.id, test.text)
 		}
 	}
 }
@@ -62,7 +65,8 @@ func TestDebugPrintsChangeThePointsButNotTheDiagnosis(t *testing.T) {
 		noisy, err := builtInSuite(t).grade(t.Context(), replacing(rules, `\A`, "start\n"), options)
 		fault, _ := noisy.Hints.ToFixFirst()
 		if err != nil || noisy.Score != 0 || noisy.Verdict != result.WrongAnswer || fault.Kind != hints.DebugPrint {
-			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint", ids, noisy.Score, noisy.Verdict, fault, err)
+			t.Fatalf("%v: got %v, %s, %+v and %v; want no points, and the hint",
+				ids, noisy.Score, noisy.Verdict, fault, err)
 		}
 		if len(noisy.Mistakes) != len(ids) || !reflect.DeepEqual(noisy.Mistakes, plain.Mistakes) ||
 			ids != nil && !reflect.DeepEqual(noisy.Examples(), plain.Examples()) {

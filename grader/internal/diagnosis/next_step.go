@@ -18,7 +18,9 @@ import (
 // Students write a program stage by stage, so a list of all that is missing would not help. The step is the earliest
 // failing stage, with a trace that needs no later rule. An unwritten stage or rule is simulated like a mistake, by a
 // mutation that leaves it out; the field Unwritten of that mutation's entry is the id of the stage.
-func (s *subject) withNextStep(ctx context.Context, e explanation, hasIOError bool, runs []trial.Run) (explanation, error) {
+func (s *subject) withNextStep(
+	ctx context.Context, e explanation, hasIOError bool, runs []trial.Run,
+) (explanation, error) {
 	runs = lists.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
 	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, hasIOError, firstFailed, runs) {
@@ -43,7 +45,8 @@ func (s *subject) withNextStep(ctx context.Context, e explanation, hasIOError bo
 	// traces for the same problem.
 	e.Mistakes, e.Behavior = slices.Clone(e.Mistakes), slices.Clone(e.Behavior)
 	for i := range e.Mistakes {
-		if isolation := s.isolate(e.named, s.mutationOf(e.Mistakes[i])); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
+		isolation := s.isolate(e.named, s.mutationOf(e.Mistakes[i]))
+		if isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
 			setTrace(&e.Mistakes[i], trace)
 		}
 	}
@@ -73,7 +76,9 @@ func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, 
 		firstFailed == 0 && !slices.ContainsFunc(s.runs, printsOrFails) && !s.IsSubset:
 		return true
 	}
-	hasShownMistake := slices.ContainsFunc(e.Mistakes, func(c result.Claim) bool { return c.IsShown() && c.NotBegun == "" })
+	hasShownMistake := slices.ContainsFunc(e.Mistakes, func(c result.Claim) bool {
+		return c.IsShown() && c.NotBegun == ""
+	})
 	hasOtherCause := e.coverage.isExact() || hasShownMistake || hasIOError || slices.ContainsFunc(runs, trial.TimedOut)
 	if hasOtherCause || s.IsSubset || s.FailFast {
 		return false
@@ -196,13 +201,17 @@ func (s *subject) withinStage(stage string, original *cases.Trace) func(*cases.T
 
 // needsAny reports whether leaving out one of the rules changes the output on the trace.
 func (s *subject) needsAny(rules []int, trace *cases.Trace) bool {
-	return slices.ContainsFunc(rules, func(missing int) bool { return s.Engine().Shows(mistakesearch.Hypothesis{{Entry: missing}}, trace) })
+	return slices.ContainsFunc(rules, func(missing int) bool {
+		return s.Engine().Shows(mistakesearch.Hypothesis{{Entry: missing}}, trace)
+	})
 }
 
 // seemsImplemented reports whether the program passes most of the cases that need the rules that the
 // diagnosis finds missing in the stage.
 func (s *subject) seemsImplemented(stage string, named mistakesearch.Hypothesis, runs []trial.Run) bool {
-	missing := lists.Filter(named, func(m mistakesearch.Mutation) bool { return s.Engine().Entries[m.Entry].Unwritten == stage })
+	missing := lists.Filter(named, func(m mistakesearch.Mutation) bool {
+		return s.Engine().Entries[m.Entry].Unwritten == stage
+	})
 	affected := lists.Filter(runs, func(r trial.Run) bool { return s.Engine().Shows(missing, r.Trace) })
 	return 2*trial.CountFailures(affected) < len(affected)
 }

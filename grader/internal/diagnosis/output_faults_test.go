@@ -37,7 +37,8 @@ func TestSampledAFaultOfOutputChangesNoName(t *testing.T) {
 			program.Output = all[(first+round)%len(all)]
 			got := gradeProgram(t, suite, program)
 			if !slices.Equal(namesOf(got), want) || got.Hints.Overlookable() == nil {
-				t.Errorf("with %s: %v and the hints %q; want %v and a hint", program.Output.Name, namesOf(got), got.Hints.Strings(), want)
+				t.Errorf("with %s: %v and the hints %q; want %v and a hint",
+					program.Output.Name, namesOf(got), got.Hints.Strings(), want)
 			}
 		}
 	}
@@ -77,7 +78,8 @@ func TestAReplyAfterEveryCommandIsAFaultOfOutput(t *testing.T) {
 		want := gradeProgram(t, suite, plain)
 		chatty := chattyProgram{plain, []string{"APPEND", "FETCH"}}
 		got := gradeWith(t, suite, chatty, grader.Options{ForInstructor: true})
-		if len(got.Hints) != 1 || !got.Hints[0].FixFirst || got.Hints[0].Kind != result.HintUnaskedReply || got.Step != nil {
+		if len(got.Hints) != 1 || !got.Hints[0].FixFirst || got.Hints[0].Kind != result.HintUnaskedReply ||
+			got.Step != nil {
 			t.Errorf("%v: the hints are %q, and the step is %v", ids, got.Hints.Strings(), got.Step)
 		}
 		if !slices.Equal(namesOf(got), namesOf(want)) || got.ScoreIfFixed == nil || *got.ScoreIfFixed != want.Score {

@@ -25,7 +25,9 @@ func (s *subject) findResidual(ctx context.Context, e explanation, runs []trial.
 
 // describeResidual describes the failures that the named mistakes do not explain. It returns nil if there are none.
 // If fields is not empty, the description is about one of those output fields.
-func (s *subject) describeResidual(named mistakesearch.Hypothesis, runs []trial.Run, fields ...string) *result.Residual {
+func (s *subject) describeResidual(
+	named mistakesearch.Hypothesis, runs []trial.Run, fields ...string,
+) *result.Residual {
 	var all []residual.Divergence
 	for i := range runs {
 		if divergence, found := s.divergence(named, &runs[i]); found {

@@ -53,7 +53,9 @@ func (s *subject) withResidualTrace(ctx context.Context, residual *result.Residu
 
 // residualTrace returns the smallest failing trace found that triggers no named mistake, or nil. If no case
 // is such a trace, it tries random ones.
-func (s *subject) residualTrace(ctx context.Context, named mistakesearch.Hypothesis, size sizeFault) (*result.Counterexample, error) {
+func (s *subject) residualTrace(
+	ctx context.Context, named mistakesearch.Hypothesis, size sizeFault,
+) (*result.Counterexample, error) {
 	triggersNone := func(trace *cases.Trace) bool { return !s.Engine().Shows(named, trace) }
 	isResidual := func(r trial.Run) bool {
 		return r.Verdict == result.WrongAnswer && r.FirstDiff != nil && !r.Long && !r.Hidden && triggersNone(r.Trace)

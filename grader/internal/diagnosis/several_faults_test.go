@@ -74,7 +74,9 @@ func TestTheSentenceOfAnExampleIsAboutTheFieldOfItsMistake(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r := gradeProgram(t, builtInSuite(t), faults.Runner{Exercise: exercise, Simulator: exercise.NewSimulator(mistakes...)})
+	r := gradeProgram(t, builtInSuite(t), faults.Runner{
+		Exercise: exercise, Simulator: exercise.NewSimulator(mistakes...),
+	})
 	if got := shownClaim(t, r, "hw-decreases").Counterexample.Difference; !strings.Contains(got.Text, "HW has") {
 		t.Errorf("the difference is %+v; want a sentence about the HW", got)
 	}
@@ -83,8 +85,10 @@ func TestTheSentenceOfAnExampleIsAboutTheFieldOfItsMistake(t *testing.T) {
 func TestADebugPrintInsideAReplyIsOneFaultAndHidesNoOtherField(t *testing.T) {
 	program := replacing(gradertest.RulesWith(t, "hw-decreases"), " WRITES", "size=1\n WRITES")
 	r := gradeProgram(t, builtInSuite(t), program)
-	if len(r.Hints) != 1 || !r.Hints[0].FixFirst || r.Hints[0].Kind != result.HintMalformedReply || len(r.Mistakes) != 1 {
-		t.Errorf("the hints are %q, and the mistakes %v; want a malformed reply and one mistake", r.Hints.Strings(), namesOf(r))
+	if len(r.Hints) != 1 || !r.Hints[0].FixFirst || r.Hints[0].Kind != result.HintMalformedReply ||
+		len(r.Mistakes) != 1 {
+		t.Errorf("the hints are %q, and the mistakes %v; want a malformed reply and one mistake",
+			r.Hints.Strings(), namesOf(r))
 	}
 	if got := shownClaim(t, r, "hw-decreases").Counterexample.Difference; !strings.Contains(got.Text, "HW has") {
 		t.Errorf("the difference is %+v; want a sentence about the HW", got)

@@ -52,7 +52,8 @@ func withoutStages(engine *mistakesearch.Engine, stages []cases.Stage, bits uint
 		if stage.Shortcuts {
 			ids = []string{ids[random.IntN(len(ids))]}
 		}
-		if mutation := (mistakesearch.Mutation{Entry: engine.Find(ids[0])}); engine.Allows(h.hypothesis(), mutation.Entry) {
+		mutation := mistakesearch.Mutation{Entry: engine.Find(ids[0])}
+		if engine.Allows(h.hypothesis(), mutation.Entry) {
 			h.absent[stage.ID] = mistakesearch.Hypothesis{mutation}
 		}
 	}
@@ -77,7 +78,9 @@ func (h partialProgram) diagnosisErrors(suite *testSuite, r result.Result) []str
 		}
 	}
 	for stage, absent := range h.absent {
-		shortcut := slices.ContainsFunc(absent, func(m mistakesearch.Mutation) bool { return claimed(r, engine.Entries[m.Entry].ID) })
+		shortcut := slices.ContainsFunc(absent, func(m mistakesearch.Mutation) bool {
+			return claimed(r, engine.Entries[m.Entry].ID)
+		})
 		if !shortcut && !slices.Contains(r.NotBegun, stage) && suite.shows(h.hypothesis(), absent) && !suite.couldBeRight(h.hypothesis(), absent) {
 			wrong = append(wrong, stage+" is not reported as not begun")
 		}
@@ -105,7 +108,9 @@ func (h partialProgram) hasMistake(suite *testSuite, id string, r result.Result)
 // which can happen when few other stages are written.
 func (h partialProgram) equalsUnwritten(suite *testSuite, stage string) bool {
 	engine := suite.engine()
-	unwritten := slices.DeleteFunc(h.hypothesis(), func(m mistakesearch.Mutation) bool { return slices.Contains(h.planted, m) })
+	unwritten := slices.DeleteFunc(h.hypothesis(), func(m mistakesearch.Mutation) bool {
+		return slices.Contains(h.planted, m)
+	})
 	entry := slices.IndexFunc(engine.Entries, func(e mistakesearch.Entry) bool { return e.Unwritten == stage })
 	unwritten = unwritten.With(mistakesearch.Mutation{Entry: entry})
 	return !slices.ContainsFunc(suite.engine().Random(0), func(trace *cases.Trace) bool {
@@ -118,7 +123,8 @@ func (h partialProgram) equalsUnwritten(suite *testSuite, stage string) bool {
 func (h partialProgram) matchesClaims(suite *testSuite, r result.Result) bool {
 	var claimedHypothesis mistakesearch.Hypothesis
 	for _, claim := range r.Mistakes {
-		claimedHypothesis = claimedHypothesis.With(mistakesearch.Mutation{Entry: suite.engine().Find(claim.ID), Variant: claim.Variant})
+		mutation := mistakesearch.Mutation{Entry: suite.engine().Find(claim.ID), Variant: claim.Variant}
+		claimedHypothesis = claimedHypothesis.With(mutation)
 	}
 	program, actual, traces := suite.engine().Program(claimedHypothesis), suite.engine().Program(h.hypothesis()), suite.engine().Random(0)
 	for _, c := range suite.cases {
@@ -135,7 +141,8 @@ func (h partialProgram) matchesClaims(suite *testSuite, r result.Result) bool {
 func (s *testSuite) couldBeRight(hypothesis, part mistakesearch.Hypothesis) bool {
 	engine, rest := s.engine(), hypothesis.Except(part)
 	for entry := range engine.Entries {
-		if engine.Entries[entry].IsRewrite && engine.Allows(rest, entry) && sameOutput(hypothesis, rest.With(mistakesearch.Mutation{Entry: entry})) {
+		if engine.Entries[entry].IsRewrite && engine.Allows(rest, entry) &&
+			sameOutput(hypothesis, rest.With(mistakesearch.Mutation{Entry: entry})) {
 			return true
 		}
 	}
@@ -149,7 +156,9 @@ func (h partialProgram) isListedAsEquivalent(r result.Result, id string) bool {
 
 // shows reports whether removing part of the hypothesis changes the output on some case.
 func (s *testSuite) shows(hypothesis, part mistakesearch.Hypothesis) bool {
-	without := slices.DeleteFunc(slices.Clone(hypothesis), func(m mistakesearch.Mutation) bool { return slices.Contains(part, m) })
+	without := slices.DeleteFunc(slices.Clone(hypothesis), func(m mistakesearch.Mutation) bool {
+		return slices.Contains(part, m)
+	})
 	engine := s.engine()
 	return slices.ContainsFunc(s.cases, func(c trial.Case) bool {
 		return !slices.Equal(engine.Lines(hypothesis, c.Trace), engine.Lines(without, c.Trace))

@@ -90,7 +90,9 @@ func leftOutOf(track *mistakesearch.Engine, stage cases.Stage) mistakesearch.Hyp
 }
 
 func hasNameless(suite *testSuite, stage string) bool {
-	return slices.ContainsFunc(suite.engine().Entries, func(e mistakesearch.Entry) bool { return e.Nameless && e.ID == stage })
+	return slices.ContainsFunc(suite.engine().Entries, func(e mistakesearch.Entry) bool {
+		return e.Nameless && e.ID == stage
+	})
 }
 
 // checkStep checks the step of a right program that lacks all but the first stages.

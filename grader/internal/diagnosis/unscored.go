@@ -42,7 +42,10 @@ func unscoredCases(exercise *gen.Exercise, reorder bool) ([]trial.Case, error) {
 	traces = slices.DeleteFunc(traces, func(trace *cases.Trace) bool { return !exercise.Open.Fair(trace) })
 	hasGenerator := exercise.Write != nil
 	for i := len(traces); i < unscoredTraces && hasGenerator && err == nil; i++ {
-		options := gen.Options{Seed: unscoredSeed, Commands: unscoredCommands, Followers: exercise.MaxFollowers - i%max(1, exercise.MaxFollowers)}
+		options := gen.Options{
+			Seed: unscoredSeed, Commands: unscoredCommands,
+			Followers: exercise.MaxFollowers - i%max(1, exercise.MaxFollowers),
+		}
 		var trace *cases.Trace
 		if trace, err = gen.Candidate(exercise, options, i); err == nil {
 			traces = append(traces, trace)

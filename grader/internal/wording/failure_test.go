@@ -13,8 +13,12 @@ func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 		command          *result.CheckCommand
 		replayed, replay string
 	}{
-		{"isr", &result.CheckCommand{Args: []string{"leader.py"}}, "--case 1-log/a", "isrgrade check --case 1-log/a leader.py"},
-		{"kafka", &result.CheckCommand{TrackArgs: []string{"--track", "kafka"}, Args: []string{"--strict", "leader.py"}},
+		{
+			"isr", &result.CheckCommand{Args: []string{"leader.py"}}, "--case 1-log/a",
+			"isrgrade check --case 1-log/a leader.py",
+		},
+		{"kafka",
+			&result.CheckCommand{TrackArgs: []string{"--track", "kafka"}, Args: []string{"--strict", "leader.py"}},
 			"--track kafka --case 1-log/a", "isrgrade check --track kafka --case 1-log/a --strict leader.py"},
 		{"kafka", nil, "--track kafka --case 1-log/a",
 			"isrgrade check --track kafka --case 1-log/a leader.py"}, // a page of a class

@@ -51,7 +51,9 @@ func isrCatalogue() []reference.Mistake[isr.Rules] {
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range isrmistakes.All() {
 		metadata := reference.Metadata{ID: m.ID, Replaces: m.Replaces, Wraps: m.Wraps}
-		catalogue = append(catalogue, reference.Mistake[isr.Rules]{Metadata: metadata, Apply: m.Apply, Variants: m.Variants})
+		catalogue = append(catalogue, reference.Mistake[isr.Rules]{
+			Metadata: metadata, Apply: m.Apply, Variants: m.Variants,
+		})
 	}
 	return catalogue
 }

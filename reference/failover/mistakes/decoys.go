@@ -16,7 +16,11 @@ type mutation = func(*rules)
 // decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
 // that rule's field in [failover.Rules]. The flags Nameless and IsDecoy together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
-	return Mistake{Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:]}
+	return Mistake{
+		Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true},
+		Apply:    variants[0],
+		Variants: variants[1:],
+	}
 }
 
 func decoys() []Mistake {

@@ -18,8 +18,8 @@ import (
 	"isrgrade/reference/failover"
 )
 
-// Mistake is one entry of the catalogue. Its field Metadata holds the texts for the student. The function Apply makes the
-// mistake, by changing the field of [failover.Rules] that Replaces names. Many mistakes edit the field Steps, which
+// Mistake is one entry of the catalogue. Its field Metadata holds the texts for the student. The function Apply makes
+// the mistake, by changing the field of [failover.Rules] that Replaces names. Many mistakes edit the field Steps, which
 // lists the actions of each command or event; see [failover.Steps].
 //
 // The text Shows gives an example of the mistake. In it, 5, 6 and 7 are brokers, m1 and m2 are records, "LOG=0:m1" is a

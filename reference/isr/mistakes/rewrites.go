@@ -16,7 +16,8 @@ func rewrites() []catalogueEntry {
 	const wrapping, replacing = true, false
 	rewrite := func(id, field string, wraps bool, apply mutator) catalogueEntry {
 		return catalogueEntry{
-			Metadata: reference.Metadata{ID: id, Replaces: field, Wraps: wraps, Nameless: true, IsRewrite: true}, Apply: apply,
+			Metadata: reference.Metadata{ID: id, Replaces: field, Wraps: wraps, Nameless: true, IsRewrite: true},
+			Apply:    apply,
 		}
 	}
 	return []catalogueEntry{

@@ -14,7 +14,11 @@ type mutation = func(*kafka.Rules)
 // decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
 // that rule's field in [kafka.Rules]. The flags Nameless and IsDecoy together mark the entry as a decoy.
 func decoy(replaces string, variants ...mutation) Mistake {
-	return Mistake{Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:]}
+	return Mistake{
+		Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true},
+		Apply:    variants[0],
+		Variants: variants[1:],
+	}
 }
 
 // wrappingDecoy is like decoy, but for variants that call the existing rule and alter its result, instead of replacing

@@ -17,7 +17,9 @@ type mutator = func(*produce.Rules)
 // replacingDecoy returns a decoy whose variants replace the named field of the rules. In its
 // metadata (Words), Nameless means that it is never reported, and IsDecoy that it is a decoy.
 func replacingDecoy(field string, variants []mutator) Mistake {
-	return Mistake{Metadata: metadata{Replaces: field, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:]}
+	return Mistake{
+		Metadata: metadata{Replaces: field, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:],
+	}
 }
 
 // wrappingDecoy returns a decoy whose variants wrap the current rule in the named field. It can be
@@ -60,7 +62,8 @@ func isrMistakes() []mutator {
 			continue
 		}
 		for _, variant := range m.AllVariants() {
-			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Variant)) { // Variant is the variant's number
+			// Variant is the variant's number.
+			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Variant)) {
 				variants = append(variants, func(r *produce.Rules) { variant.Apply(&r.Lesson) })
 			}
 		}

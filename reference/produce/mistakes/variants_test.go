@@ -73,7 +73,9 @@ func TestEachVariantPrintsItsExpectedOutput(t *testing.T) {
 	for _, row := range variantRows() {
 		testRow := tracktest.Row{Trace: expandTrace(row.minISR, row.replicas, row.trace), Why: row.why}
 		for _, output := range row.variants {
-			testRow.Variants = append(testRow.Variants, tracktest.Variant{ID: output.id, Variant: output.variant, Want: output.want})
+			testRow.Variants = append(testRow.Variants, tracktest.Variant{
+				ID: output.id, Variant: output.variant, Want: output.want,
+			})
 		}
 		rows = append(rows, testRow)
 	}

@@ -64,7 +64,8 @@ func TestEachCallThatChangesAModeOrATimeIsPerformed(t *testing.T) {
 		{"file_setattr", [6]uint64{cwd, absolute}, unchanged, unix.EPERM},
 	} {
 		t.Run(row.call, func(t *testing.T) {
-			if err := errors.Join(file.Chmod(0o600), unix.Utimes(path, []unix.Timeval{{Sec: 1}, {Sec: 1}})); err != nil {
+			err := errors.Join(file.Chmod(0o600), unix.Utimes(path, []unix.Timeval{{Sec: 1}, {Sec: 1}}))
+			if err != nil {
 				t.Fatal(err)
 			}
 			if err := caller(os.Getpid()).perform(row.call, row.args, []string{dir}); !errors.Is(err, row.err) {

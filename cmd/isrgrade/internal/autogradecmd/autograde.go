@@ -104,7 +104,8 @@ func gradeOnPlatform(
 		SeedInArguments: cfg.Origin("suites.hidden.seed") == config.FromFlag,
 	}
 	if cfg.HasHidden() {
-		job.Secrets = slices.DeleteFunc([]string{cfg.SettingsFile(), cfg.Suites.Hidden.Dir}, func(name string) bool { return name == "" })
+		secrets := []string{cfg.SettingsFile(), cfg.Suites.Hidden.Dir}
+		job.Secrets = slices.DeleteFunc(secrets, func(name string) bool { return name == "" })
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)

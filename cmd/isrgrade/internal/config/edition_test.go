@@ -159,8 +159,8 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 		{"the export had own cases", editionInputs{file: oldInit, exported: "suites: {cases: a, edition: 2}"}, false,
 			false},
 		{"it was for another track", editionInputs{file: oldInit, exported: "track: kafka\n" + second}, false, false},
-		{"the cases are the same", editionInputs{file: "track: kafka\n" + oldInit, exported: "track: kafka\n" + second}, false,
-			false},
+		{"the cases are the same", editionInputs{file: "track: kafka\n" + oldInit, exported: "track: kafka\n" + second},
+			false, false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			cfg, exported := test.given.resolve(t), settingsFile(t, test.given.exported)

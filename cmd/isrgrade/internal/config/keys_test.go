@@ -49,7 +49,10 @@ func TestDifferentKeysNamesEachSettingThatAffectsGrades(t *testing.T) {
 		"suites.extra": {"suites: {extra: a}"}, "overrides": {"overrides: {ada: {points: 1}}"},
 		"weights, suites.extra": {"suites: {extra: a}\nweights: {own: 5}"},
 		"suites.random":         {"suites: {random: {count: 1}}", "suites: {random: {seed: 2}}"},
-		"suites.hidden":         {"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}", "suites: {hidden: {vary: true}}"},
+		"suites.hidden": {
+			"suites: {hidden: {dir: a}}", "suites: {hidden: {seed: 0}}", "suites: {hidden: {count: 1}}",
+			"suites: {hidden: {vary: true}}",
+		},
 		"limits": {
 			"limits: {wall: 1s}", "limits: {cpu: 1s}", "limits: {memory: 9MiB}", "limits: {stdout: 9MiB}", "limits: {stderr: 9MiB}", "limits: {scratch: 9MiB}", "limits: {processes: 9}",
 		},

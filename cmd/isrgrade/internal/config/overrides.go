@@ -60,7 +60,8 @@ func (c *Config) readClassKeys() error {
 		if err != nil {
 			return usage.Errorf("%s:%d: the override of %q %w", c.file.Name, line, entry.Key, err)
 		}
-		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: fmt.Sprintf("%s:%d", c.file.Name, entry.Line), Adjustment: override})
+		where := fmt.Sprintf("%s:%d", c.file.Name, entry.Line)
+		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: where, Adjustment: override})
 	}
 	return nil
 }

@@ -92,7 +92,9 @@ func TestSampledPrintedOverridesReadBackTheSame(t *testing.T) {
 	}
 	for range tier.Rounds(t, 20, 200) {
 		points := result.Points(random.IntN(20000))
-		want := class.NamedOverride{Name: word(), Adjustment: decision.Adjustment{Deduct: &points, Program: word(), Note: word()}}
+		want := class.NamedOverride{
+			Name: word(), Adjustment: decision.Adjustment{Deduct: &points, Program: word(), Note: word()},
+		}
 		cfg := Default(&defaultTrack().Track)
 		cfg.Overrides = Overrides{want}
 		var text bytes.Buffer
@@ -100,7 +102,8 @@ func TestSampledPrintedOverridesReadBackTheSame(t *testing.T) {
 			t.Fatal(err)
 		}
 		got, err := parseConfig(text.String())
-		if err != nil || got.Overrides[0].Name != want.Name || !reflect.DeepEqual(got.Overrides[0].Adjustment, want.Adjustment) {
+		if err != nil || got.Overrides[0].Name != want.Name ||
+			!reflect.DeepEqual(got.Overrides[0].Adjustment, want.Adjustment) {
 			t.Fatalf("%s\nreads back as %+v, %v; want %+v", &text, got.Overrides, err, want)
 		}
 	}

@@ -46,7 +46,10 @@ func TestPrecedence(t *testing.T) {
 		{Inputs{Last: last, Flags: flags{"strict": true}}, "limits.cpu", "7s", FromLastRun},
 		{Inputs{Last: unchanged, File: file}, "limits.cpu", "7s", FromLastRun},
 		{Inputs{Last: unchanged, File: file}, "overrides", "2", FromLastRun},
-		{Inputs{Last: LastRun{Settings: parsed(t, "show: full"), HasReadFile: true}, File: file}, "show", "hint", FromLastRun},
+		{
+			Inputs{Last: LastRun{Settings: parsed(t, "show: full"), HasReadFile: true}, File: file}, "show", "hint",
+			FromLastRun,
+		},
 		{Inputs{}, "output-penalty", "10", FromDefault},
 		{Inputs{File: file}, "output-penalty", "10", FromDefault},
 		{Inputs{Last: last, Flags: flags{"strict": true}}, "output-penalty", "100", FromDefault},

@@ -92,7 +92,8 @@ func Warnings(track *cases.Track, parts []grader.Part) []string {
 	if revealed := revealedCases(parts); len(revealed) > 0 {
 		warnings = append(warnings, "These visible cases are also hidden ones: "+someNames(revealed)+".")
 	}
-	return slices.Concat(warnings, withoutReply(all), notVaried(parts), withoutOutputFile(loaded), sameInputs(parts), unfairCases(track, loaded), BeyondLimits(track, loaded))
+	return slices.Concat(warnings, withoutReply(all), notVaried(parts), withoutOutputFile(loaded),
+		sameInputs(parts), unfairCases(track, loaded), BeyondLimits(track, loaded))
 }
 
 func isVariation(c cases.Case) bool { return c.VariationOf != "" }

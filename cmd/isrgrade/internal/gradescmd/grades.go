@@ -40,8 +40,8 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 		Name:      "fill",
 		Usage:     "fill in a downloaded grade sheet",
 		ArgsUsage: "[NEWFILE]",
-		Description: "The sheet is Moodle's grading worksheet, or the gradebook of Canvas, Blackboard or Brightspace. " +
-			"It may also be a plain roster, which gets a column of scores. Students are " +
+		Description: "The sheet is Moodle's grading worksheet, or the gradebook of Canvas, Blackboard or " +
+			"Brightspace. It may also be a plain roster, which gets a column of scores. Students are " +
 			"matched by id, login, email address or Moodle group.\n\n" +
 			"By default the command only shows what would change. With --write-changes it saves the changed " +
 			"rows as NEWFILE, whose default is the sheet's name with -changes added; upload that file. --write saves the whole " +
@@ -97,7 +97,8 @@ func verify(c *console.Console, ctx *cli.Context) error {
 	}
 	file, agrees := ctx.String("sheet"), false
 	if book.IsFilledFile(file, verified) && verified.IsPlain {
-		return usage.Errorf("%s is a list of scores that grades fill wrote, and verify checks only a platform's download; "+
+		return usage.Errorf("%s is a list of scores that grades fill wrote, "+
+			"and verify checks only a platform's download; "+
 			"to bring the list up to date, run the same grades fill again", file)
 	}
 	if book.IsFilledFile(file, verified) {

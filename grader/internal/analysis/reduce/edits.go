@@ -62,7 +62,8 @@ func repairCommand(validator reference.Validator, args []reference.Arg, command 
 		return true
 	}
 	for i := range args {
-		if args[i].Kind == reference.Offset && command.Args[i] != reference.Missing && lowerUntilValid(&command.Args[i], args[i].Min, allowed) {
+		if args[i].Kind == reference.Offset && command.Args[i] != reference.Missing &&
+			lowerUntilValid(&command.Args[i], args[i].Min, allowed) {
 			return true
 		}
 	}

@@ -25,7 +25,9 @@ func (p pair) splitBy(trace *cases.Trace) bool { return mistakesearch.Differ(p[0
 
 // unsplitPairs returns the pairs of hypotheses that are not yet told apart. It pairs each given hypothesis
 // with every alternative that prints the same output on the built-in cases and on the earlier traces.
-func unsplitPairs(exercise *gen.Exercise, hypotheses []mistakesearch.Hypothesis, earlier []*cases.Trace) ([]pair, error) {
+func unsplitPairs(
+	exercise *gen.Exercise, hypotheses []mistakesearch.Hypothesis, earlier []*cases.Trace,
+) ([]pair, error) {
 	builtIn, err := exercise.BuiltIn()
 	track := mistakesearch.NewTrack(&exercise.Track)
 	var pairs []pair
@@ -49,7 +51,8 @@ func randomHypotheses(exercise *gen.Exercise, count int) []mistakesearch.Hypothe
 	hypotheses := make([]mistakesearch.Hypothesis, count)
 	for i := range hypotheses {
 		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) { // catalogue mistakes only
-			hypotheses[i] = append(hypotheses[i], mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
+			hypotheses[i] = append(hypotheses[i],
+				mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
 		}
 	}
 	return hypotheses
@@ -116,7 +119,8 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 	if err != nil {
 		return err
 	}
-	pairs, err := unsplitPairs(exercise, append(singleMutations(mistakesearch.NewTrack(&exercise.Track)), randomHypotheses(exercise, hypotheses)...), earlier)
+	singles := singleMutations(mistakesearch.NewTrack(&exercise.Track))
+	pairs, err := unsplitPairs(exercise, append(singles, randomHypotheses(exercise, hypotheses)...), earlier)
 	if err != nil {
 		return err
 	}
