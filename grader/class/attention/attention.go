@@ -65,14 +65,6 @@ func (e AttentionEntry) Command(out string) string {
 	return DecideCommand(out, "--accept", e.ID)
 }
 
-// UndoCommand returns the shell command that removes the decision that the entry is about, or "" if there is none.
-func (e AttentionEntry) UndoCommand(out string) string {
-	if !e.CanUndo {
-		return ""
-	}
-	return DecideCommand(out, "--undo", e.ID)
-}
-
 // NeedsAttention returns what the instructor should check in a class.
 func NeedsAttention(class Index) Attention { return needsAttention(class, false /* isFilling */) }
 

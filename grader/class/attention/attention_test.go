@@ -170,21 +170,22 @@ func TestScoresThatChangedWithTheSettingsAreOnlyARemark(t *testing.T) {
 	}
 }
 
-func TestAnEntryOffersTheCommandsThatSettleIt(t *testing.T) {
+func TestAnEntryOffersTheCommandThatSettlesIt(t *testing.T) {
 	for _, test := range []struct {
-		rule         string
-		entry        AttentionEntry
-		accept, undo string
+		rule  string
+		entry AttentionEntry
+		want  string
 	}{
-		{"The command keeps the score as it is.", AttentionEntry{ID: "ada"}, "isrgrade decide graded ada --accept", ""},
-		{"An entry that stays has no command.", AttentionEntry{ID: "ada", Stays: true}, "", ""},
-		{"A doubtful decision can be accepted or undone.",
-			AttentionEntry{ID: "ada", CanUndo: true}, "isrgrade decide graded ada --accept", "isrgrade decide graded ada --undo"},
-		{"An id is quoted for the shell.", AttentionEntry{ID: "a; b"}, "isrgrade decide graded 'a; b' --accept", ""},
-		{"An id that looks like a flag comes after --.", AttentionEntry{ID: "-x"}, "isrgrade decide --accept -- graded -x", ""},
+		{"The command keeps the score as it is.", AttentionEntry{ID: "ada"}, "isrgrade decide graded ada --accept"},
+		{"An entry that stays has no command.", AttentionEntry{ID: "ada", Stays: true}, ""},
+		{"A doubtful decision can be accepted.",
+			AttentionEntry{ID: "ada", CanUndo: true}, "isrgrade decide graded ada --accept"},
+		{"An id is quoted for the shell.", AttentionEntry{ID: "a; b"}, "isrgrade decide graded 'a; b' --accept"},
+		{"An id that looks like a flag comes after --.",
+			AttentionEntry{ID: "-x"}, "isrgrade decide --accept -- graded -x"},
 	} {
-		if accept, undo := test.entry.Command("graded"), test.entry.UndoCommand("graded"); accept != test.accept || undo != test.undo {
-			t.Errorf("%s\ngot %q and %q; want %q and %q", test.rule, accept, undo, test.accept, test.undo)
+		if got := test.entry.Command("graded"); got != test.want {
+			t.Errorf("%s\ngot %q; want %q", test.rule, got, test.want)
 		}
 	}
 }
