@@ -103,16 +103,11 @@ func matrixTable(ctx *cli.Context, track *gen.Exercise, found []cases.Case) (gen
 }
 
 // matrixNotes returns the notes that are printed with the matrix. They name the mistakes that go untested because the
-// dialect allows them, the pairs of mistakes that no trace of the stage tells apart, and the cases that need a rule of a
-// later stage.
+// dialect allows them, and the cases that need a rule of a later stage.
 func matrixNotes(track *gen.Exercise, found []cases.Case, table gen.StageTable) []string {
 	var notes []string
 	if _, passed := config.AllowedMistakes(&track.Track, found); len(passed) > 0 {
 		notes = append(notes, "Not tested, since the dialect allows them: "+strings.Join(passed, ", ")+".")
-	}
-	if len(table.Inseparable) > 0 {
-		notes = append(notes,
-			"No trace of this stage tells "+firstPairs(table.Inseparable)+", within the bounds of the search.")
 	}
 	if len(table.NeedLater) > 0 {
 		notes = append(notes, "These cases need a rule of a later stage: "+firstFew(table.NeedLater)+".")

@@ -134,13 +134,10 @@ func (r review) ownCases() {
 		text += fmt.Sprintf("; %s gains most (%s points)", most.ID, gain(most))
 	}
 	r.paragraph("%s.", text)
-	repeats := r.repeats()
-	if len(repeats) == 0 {
-		r.paragraph("None of them exposes the same mistakes as another case.")
-		return
+	if repeats := r.repeats(); len(repeats) > 0 {
+		r.paragraph("%s the same mistakes as another case: %s.",
+			textfmt.Plural(len(repeats), "of them exposes", "of them expose"), textfmt.FirstFew(repeats, 2))
 	}
-	r.paragraph("%s the same mistakes as another case: %s.",
-		textfmt.Plural(len(repeats), "of them exposes", "of them expose"), textfmt.FirstFew(repeats, 2))
 }
 
 // repeats describes each of the author's cases that exposes the same mistakes as a built-in or an earlier case.
@@ -177,19 +174,9 @@ func (r review) summary() {
 	}
 	fmt.Fprintln(r)
 	r.paragraph("%s", text)
-	if len(t.Unseparated) == 0 {
-		r.paragraph("the cases distinguish all exposed mistakes")
-		return
+	if gap := display.Undistinguished(t.Unseparated, t.Inseparable); gap != "" {
+		r.paragraph("%s", gap)
 	}
-	r.paragraph("no case distinguishes %s", firstPairs(t.Unseparated))
-}
-
-func firstPairs(pairs []gen.Pair) string {
-	var texts []string
-	for _, pair := range pairs {
-		texts = append(texts, pair[0].ID+" from "+pair[1].ID)
-	}
-	return textfmt.FirstFew(texts, 1)
 }
 
 func firstFew(items []string) string { return textfmt.FirstFew(items, maxNamed) }

@@ -10,7 +10,6 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/submission"
-	"isrgrade/internal/suggest"
 )
 
 // A program that fails may have been written for another track, or for another dialect.
@@ -29,9 +28,8 @@ func OtherTracks(checkedID string) ([]submission.OtherTrack, error) {
 		}
 		others = append(others, submission.OtherTrack{
 			ID: exercise.ID, Suite: suite.SmokeTest(),
-			Hint: fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s yet. If you are just starting it, "+
-				"`%s` says what to write first; to check the program as it is, add --track %s",
-				exercise.ID, exercise.Title, checkedID, suggest.Command("handout --track %s", checkedID), exercise.ID),
+			Hint: fmt.Sprintf("the program answers the commands of the track %s (%s), and nothing of the track %s; "+
+				"to check it as it is, add --track %[1]s", exercise.ID, exercise.Title, checkedID),
 		})
 	}
 	return others, nil

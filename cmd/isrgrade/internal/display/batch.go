@@ -16,6 +16,7 @@ import (
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
+	"isrgrade/reference"
 )
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
@@ -73,7 +74,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 		}
 	}
 	writeScores(w, summary)
-	if summary.Dialect != "" {
+	if summary.Dialect != "" && summary.Dialect != reference.Handout {
 		fmt.Fprintf(w, "dialect: %s\n", textfmt.Visible(summary.Dialect))
 	}
 	if summary.OtherSettings > 0 {
@@ -93,8 +94,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if r.Uncleaned != nil { // errors from cleaning up, which affect no result
 		fmt.Fprintf(w, "not cleaned up: %s\n", textfmt.Visible(r.Uncleaned.Error()))
 	}
-	fmt.Fprintf(w, "reports: %s, %s, %s, %s\n", filepath.Join(outDir, folder.IndexFile), filepath.Join(outDir, folder.CSVFile),
-		filepath.Join(outDir, folder.JSONFile), filepath.Join(outDir, folder.JUnitFile))
+	fmt.Fprintf(w, "reports: %s, %s\n", filepath.Join(outDir, folder.IndexFile), filepath.Join(outDir, folder.CSVFile))
 	if r.Feedback != "" {
 		writeFeedback(w, outDir, r.Feedback, r.NoFeedback)
 	}
@@ -215,12 +215,17 @@ func writeChanges(w io.Writer, changes []class.Change) {
 	if len(changes) == 0 {
 		return
 	}
-	unchanged := 0
 	heading := "points recalculated without running any program"
 	if slices.ContainsFunc(changes, func(change class.Change) bool { return !change.OnlyWeights }) {
 		heading = "graded again"
 	}
+	if !slices.ContainsFunc(changes, class.Change.Moved) {
+		count := textfmt.Plural(len(changes), "submission", "submissions")
+		fmt.Fprintf(w, "%s: %s kept the score and the verdict\n", heading, count)
+		return
+	}
 	fmt.Fprintln(w, heading+", old -> new score")
+	unchanged := 0
 	for _, change := range changes {
 		if !change.Moved() { // same score and verdict
 			unchanged++
@@ -232,9 +237,7 @@ func writeChanges(w io.Writer, changes []class.Change) {
 		}
 		fmt.Fprintf(w, "  %s: %s -> %s%s\n", textfmt.Visible(label), change.FinalBefore, change.FinalAfter, changeNotes(change))
 	}
-	if unchanged == len(changes) {
-		fmt.Fprintf(w, "  %s kept the score and the verdict\n", textfmt.Plural(unchanged, "submission", "submissions"))
-	} else if unchanged > 0 {
+	if unchanged > 0 {
 		fmt.Fprintf(w, "  %s kept the score and the verdict\n", textfmt.Plural(unchanged, "other", "others"))
 	}
 }

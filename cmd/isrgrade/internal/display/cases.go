@@ -24,31 +24,33 @@ func Cases(out io.Writer, found []cases.Case) {
 	}
 }
 
-// Generated writes how many mistakes a generated suite exposes, and how many pairs of mistakes it tells
-// apart.
+// Generated writes how many mistakes a generated suite exposes, and the gaps that make gen exit with 1.
 func Generated(w io.Writer, written string, result gen.Result) {
-	mistakes, unexposed := len(result.Aim), len(result.Survivors) // Aim has the mistakes that the suite should expose
-	// Two mistakes that no trace exposes both print what a correct program prints, so they look alike too.
-	alike := len(result.Unseparated) + pairs(unexposed)
-	fmt.Fprintf(w, "%s; they expose %d of %s", written, mistakes-unexposed,
+	mistakes := len(result.Aim) // Aim has the mistakes that the suite should expose
+	fmt.Fprintf(w, "%s; they expose %d of %s\n", written, mistakes-len(result.Survivors),
 		textfmt.Plural(mistakes, "mistake", "mistakes"))
-	if mistakes > 1 {
-		fmt.Fprintf(w, " and tell apart %d of %s", pairs(mistakes)-alike, textfmt.Plural(pairs(mistakes), "pair", "pairs"))
-	}
-	fmt.Fprintln(w)
 	for _, mistake := range result.Survivors {
 		fmt.Fprintf(w, "  not exposed: %s\n", mistake.ID)
 	}
-	for _, pair := range result.Unseparated {
-		reason := ""
-		if slices.ContainsFunc(result.Inseparable, func(other gen.Pair) bool { return other[0].ID == pair[0].ID && other[1].ID == pair[1].ID }) {
-			reason = " (no trace of this stage can, within the bounds of the search)"
-		}
-		fmt.Fprintf(w, "  not told apart: %s and %s%s\n", pair[0].ID, pair[1].ID, reason)
+	if gap := Undistinguished(result.Unseparated, result.Inseparable); gap != "" {
+		fmt.Fprintf(w, "  %s\n", gap)
 	}
 }
 
-// pairs returns the number of unordered pairs of n things.
-func pairs(n int) int { return n * (n - 1) / 2 }
+// Undistinguished describes the pairs of mistakes that no case distinguishes, or returns "". It omits the
+// inseparable ones, for which no case could be written.
+func Undistinguished(unseparated, inseparable []gen.Pair) string {
+	var gaps []string
+	for _, pair := range unseparated {
+		isSame := func(other gen.Pair) bool { return other[0].ID == pair[0].ID && other[1].ID == pair[1].ID }
+		if !slices.ContainsFunc(inseparable, isSame) {
+			gaps = append(gaps, pair[0].ID+" from "+pair[1].ID)
+		}
+	}
+	if len(gaps) == 0 {
+		return ""
+	}
+	return "no case distinguishes " + textfmt.FirstFew(gaps, 1)
+}
 
 func bold(text string) string { return color.New(color.Bold).Sprint(text) }

@@ -9,7 +9,8 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// ExportChanges names the files that an export has left alone and, if it is an update, those that it has changed.
+// ExportChanges names the files that an export has left alone and, if it is an update, those that it has removed
+// or renamed.
 func ExportChanges(out io.Writer, changes export.Changes, isUpdate bool) {
 	list := func(heading string, names []string) {
 		if len(names) > 0 {
@@ -21,9 +22,9 @@ func ExportChanges(out io.Writer, changes export.Changes, isUpdate bool) {
 	}
 	plan := changes.Plan
 	if isUpdate {
-		list("added", plan[export.Add])
-		list("replaced", plan[export.Replace])
-		list("removed", plan[export.Remove])
+		if removed := plan[export.Remove]; len(removed) > 0 {
+			fmt.Fprintln(out, "removed:", textfmt.Visible(textfmt.FirstFew(removed, 3)))
+		}
 		list("renamed to end in "+export.StarterSuffix+", so that they replace no student's program", plan[export.RenameStarter])
 		list("added by somebody else and kept; unpacking replaces a student's files of these names", changes.Foreign)
 	}

@@ -24,8 +24,9 @@ type BatchProgress struct {
 	slow          []result.Person // the unfinished submissions that take long, the earliest first
 }
 
-// maxProgressLines is how many progress lines are written when there is no terminal.
-const maxProgressLines = 20
+// submissionsPerLine is how many submissions are graded between two progress lines when there is no terminal. The log
+// of a long job shows how far it is, and that of a small class has no such line.
+const submissionsPerLine = 100
 
 // NewBatchProgress returns a BatchProgress that writes to out.
 func NewBatchProgress(out io.Writer) *BatchProgress {
@@ -86,9 +87,7 @@ func (p *BatchProgress) advance(r result.Result) {
 		_ = p.bar.Add(1) // failing to draw the bar is harmless
 		return
 	}
-	// Print a line each time another 1/maxProgressLines of the class is graded.
-	linesDue := func(done int) int { return done * maxProgressLines / p.toGrade }
-	if linesDue(p.done) > linesDue(p.done-1) {
+	if p.done%submissionsPerLine == 0 {
 		fmt.Fprintf(p.out, "graded %d of %d\n", p.done, p.toGrade)
 	}
 }

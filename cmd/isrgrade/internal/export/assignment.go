@@ -61,17 +61,20 @@ func (a Assignment) WithoutHidden(ctx context.Context) (Assignment, error) {
 		return a, err
 	}
 	a.config = public
-	a.Notes = append(slices.Clip(a.Notes), "the hidden cases are left out, because students can read this export; isrgrade batch grades with them.")
 	if !a.settings.HasVisiblePoints() {
 		a.config.Weights = config.Default(a.Track()).Weights
 		if a.config.Suites.Extra != "" {
 			delete(a.config.Weights, cases.OwnStage)
 		}
-		a.Notes = append(a.Notes, "only the hidden cases are worth points, so the export gives the visible ones their default weights.")
+		a.Notes = append(slices.Clip(a.Notes),
+			"only the hidden cases are worth points, so the export gives the visible ones their default weights.")
 	}
 	a.settings, err = a.config.Settings(ctx)
 	return a, err
 }
+
+// HasHidden reports whether the assignment has hidden cases.
+func (a Assignment) HasHidden() bool { return a.config.HasHidden() }
 
 // Track returns the assignment's track, in its dialect.
 func (a Assignment) Track() *cases.Track { return a.settings.Suite.Track() }

@@ -40,14 +40,19 @@ func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, 
 	return assignment, err
 }
 
-// publicAssignment is like readAssignment, for an export that students can read. It returns the assignment twice: graded is
-// the whole assignment, as the instructor grades it, and public lacks the hidden cases.
-func publicAssignment(ctx *cli.Context, d export.Destination) (graded, public export.Assignment, err error) {
-	if graded, err = readAssignment(ctx, d); err != nil {
-		return graded, public, err
+// publicAssignment is like readAssignment, for an autograder that students can read. It leaves out the hidden cases,
+// with a note, because the autograder's scores then differ from those of batch.
+func publicAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, error) {
+	graded, err := readAssignment(ctx, d)
+	if err != nil {
+		return graded, err
 	}
-	public, err = graded.WithoutHidden(ctx.Context)
-	return graded, public, err
+	public, err := graded.WithoutHidden(ctx.Context)
+	if graded.HasHidden() {
+		public.Notes = append(public.Notes,
+			"the hidden cases are left out, because students can read this export; isrgrade batch grades with them.")
+	}
+	return public, err
 }
 
 // checkTrusted refuses a grading.yaml that was found, and may not be the instructor's.

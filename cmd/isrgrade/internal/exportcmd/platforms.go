@@ -76,7 +76,7 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	_, public, err := publicAssignment(ctx, d)
+	public, err := publicAssignment(ctx, d)
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func exportClassroom50(c *console.Console, ctx *cli.Context) error {
 	if ctx.String("hidden") != "" || ctx.IsSet("hidden-seed") {
 		return usage.Errorf("Classroom 50 publishes an autograder's files, so students could read the hidden cases; omit --hidden and --hidden-seed, and use them in `isrgrade batch`")
 	}
-	_, public, err := publicAssignment(ctx, d)
+	public, err := publicAssignment(ctx, d)
 	if err != nil {
 		return err
 	}

@@ -35,7 +35,11 @@ func exportStudent(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	graded, public, err := publicAssignment(ctx, d)
+	graded, err := readAssignment(ctx, d)
+	if err != nil {
+		return err
+	}
+	public, err := graded.WithoutHidden(ctx.Context)
 	if err != nil {
 		return err
 	}

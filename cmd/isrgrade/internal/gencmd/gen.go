@@ -181,7 +181,9 @@ func genVariations(
 	if track != &exercise.Track {
 		c.PrintNotes([]string{"The variations are in the dialect " + track.DialectName() + ", like their originals."})
 	}
-	c.PrintNotes(config.PartlyVariedNotes(track, originals, variations))
+	if cfg.Suites.Cases != "" { // An author cannot change the built-in cases.
+		c.PrintNotes(config.PartlyVariedNotes(track, originals, variations))
+	}
 	c.PrintNotes(config.Remarks(track, grader.StageParts(track, originals)))
 	return variations, nil
 }

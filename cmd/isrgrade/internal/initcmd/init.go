@@ -94,9 +94,6 @@ func run(c *console.Console, ctx *cli.Context) error {
 		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", setup.ConfigName, track.ID, track.Title)
 		fmt.Fprintf(out, "Next, write the folder for your students:\n  %s\n",
 			suggest.Command("export student assignment.zip"))
-		fmt.Fprintf(out, "Later, download the grade sheet or Moodle's worksheet, then the submissions, and grade:\n  %s\n",
-			suggest.Example("batch --roster grades.csv submissions.zip -o graded"))
-		fmt.Fprintln(out, "To return a page to each student, add --feedback canvas or --feedback moodle.")
 	})
 }
 
