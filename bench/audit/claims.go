@@ -22,7 +22,7 @@ const (
 	claimExample   = "example"   // the program fails the example of a finding, with the lines that are shown
 	claimError     = "error"     // the program crashes with the error that the summary gives
 	claimFirst     = "first"     // the first finding is one of the labelled faults
-	claimCondition = "condition" // the program fails only under the reported condition
+	claimCondition = "condition" // the program fails only beyond the reported size
 	claimSize      = "size"      // the reported size is enough to make the program fail, and nothing smaller does
 	claimAccount   = "account"   // the faults that are described without a name predict the program's output
 	claimName      = "name"      // the mistakes that are called certain predict the program's output
@@ -148,7 +148,7 @@ func (a *claimAudit) run() (err error) {
 		return err
 	}
 	if a.result.FailsWhen != nil {
-		a.record(claimCondition, "the program fails when, and only when, "+a.result.FailsWhen.Text, a.refuteCondition())
+		a.record(claimCondition, "the program fails only when "+a.result.FailsWhen.Text, a.refuteCondition())
 	}
 	switch {
 	case len(a.result.Behavior) > 0:

@@ -1,12 +1,10 @@
 package main
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/cases/gen"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/faults"
 	"isrgrade/reference"
@@ -19,8 +17,8 @@ import (
 
 // The random traces come from seeds that the grader does not use.
 const (
-	shortSeed, longSeed, conditionSeed, plainSeed = 40_001, 40_002, 40_003, 40_004
-	shortCommands, longCommands                   = 30, 300
+	shortSeed, longSeed, conditionSeed = 40_001, 40_002, 40_003
+	shortCommands, longCommands        = 30, 300
 )
 
 // makesMistake reports whether the program's first wrong reply on the claim's trace is also the first wrong reply
@@ -105,46 +103,14 @@ func (a *claimAudit) refuteOn(traces []*cases.Trace, r result.Result) string {
 	return refute(hypotheses[0])
 }
 
-// refuteCondition tests that the program prints what its shown mistakes predict on new traces that do not meet the
-// report's condition, and something else on one that does. It returns a counterexample, or "" if the claim holds.
+// refuteCondition returns a new trace within the reported size on which the program fails, or "" if there is none. Few
+// random traces exceed a size, so checkSize tests the report's own trace for the converse.
 func (a *claimAudit) refuteCondition() string {
-	const count, maxPerSide = 300, 60
-	at := slices.IndexFunc(a.exercise.Conditions, func(c gen.Condition) bool { return c.ID == a.result.FailsWhen.ID })
-	holds := beyondAnySize(a.track, a.result.FailsWhen)
-	if at >= 0 {
-		holds = a.exercise.Conditions[at].Holds
-	}
-	shown := where(a.result.SimulatedMistakes(), func(claim result.Claim) bool { return claim.IsShown() })
-	simulator := a.exercise.NewSimulator(a.mutations(shown...)...)
-	fails := func(trace *cases.Trace) bool {
-		got, ok := a.process.output(trace)
-		return !ok || !slices.Equal(got, wordsOf(trace.RepliesOf(simulator)))
-	}
-	// The grader tests conditions only on the traces that gen.PlainTraces makes. Random ones are an independent
-	// check, but lack the largest numbers.
+	const count, maxTried = 300, 60
+	isBeyond := beyondAnySize(a.track, a.result.FailsWhen)
 	traces := faults.Random(a.exercise, conditionSeed, count, shortCommands)
-	// Only a track that lists conditions for failing can generate those traces. The reports of the other tracks state only
-	// conditions about size.
-	if len(a.exercise.Conditions) > 0 {
-		traces = append(traces, gen.PlainTraces(a.exercise, plainSeed, count)...)
-	}
-	if a.result.FailsWhen.Besides {
-		// The program has a second fault, which the report describes separately: it rounds large numbers to a
-		// float64.
-		tooLongForFloat := regexp.MustCompile(`\d{16}`)
-		traces = where(traces, func(trace *cases.Trace) bool { return !tooLongForFloat.Match(trace.Output()) })
-	}
-	firstFailure := func(meets bool) string {
-		side := where(traces, func(trace *cases.Trace) bool { return holds(trace) == meets })
-		return firstWhere(side[:min(len(side), maxPerSide)], fails)
-	}
-	// Check that the program fails some trace that meets the condition. Skip this for a condition about size, which is not in
-	// exercise.Conditions (at < 0): few of these traces are large enough to meet it, and checkSize tests the report's own trace
-	// instead.
-	if at >= 0 && firstFailure(true) == "" {
-		return "(it passes every new trace that meets the condition)"
-	}
-	return firstFailure(false)
+	within := where(traces, func(trace *cases.Trace) bool { return !isBeyond(trace) })
+	return firstWhere(within[:min(len(within), maxTried)], a.process.fails)
 }
 
 // mutations returns the mutation of each named mistake.

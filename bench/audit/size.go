@@ -74,7 +74,7 @@ func (a *claimAudit) checkSize() error {
 	}
 	a.record(claimTrace, "the program fails this large trace", unless(a.process.fails(example), finding.Counterexample.Trace))
 	condition := a.result.FailsWhen
-	if condition == nil || condition.Besides || !sizeID.MatchString(condition.ID) || len(condition.Or) > 0 {
+	if condition == nil || !sizeID.MatchString(condition.ID) || len(condition.Or) > 0 {
 		return nil
 	}
 	builtIn, err := a.exercise.BuiltIn()

@@ -19,11 +19,6 @@ type Exercise struct {
 	// Judge checks a program's replies against each rule separately, to tell a student which rules the program keeps. It is
 	// nil if the track does not support that.
 	Judge *Judge
-	// Conditions lists properties of a trace, such as large numbers, on which a program's failures
-	// may depend; nil for none. WritePlain is like Write, but generates the short traces on which
-	// they are tested. Each condition must hold for some of these traces and not for others.
-	Conditions []Condition
-	WritePlain func(draft *Draft, options Options, index int) (description string)
 	// MaxFollowers is the maximum of Options.Followers, or 0 if the track has no such
 	// option.
 	MaxFollowers int

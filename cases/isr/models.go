@@ -13,8 +13,7 @@ import (
 func Exercise() gen.Exercise {
 	bounds := defaultBounds()
 	return gen.Exercise{
-		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers,
-		Conditions: conditions(), WritePlain: generatePlainTrace, Judge: newJudge(),
+		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers, Judge: newJudge(),
 		Search: bounds.models(), Bounds: bounds.String(),
 		Exam: []gen.ExamModel{
 			// With one follower, the exam must expose all faults (wrong values in a program's state).

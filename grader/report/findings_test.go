@@ -247,46 +247,6 @@ func TestThePageDrawsTheTraceThatItShowsAndNoBackticks(t *testing.T) {
 	wantParts(t, rest, "It prints <code>x</code>")
 }
 
-func TestTheConditionLeadsTheUnexplainedFaultAndSurvivesJSON(t *testing.T) {
-	r := withResidual()
-	r.Mistakes, r.Explained = nil, nil
-	r.FailsWhen = &result.Condition{ID: "id-above-127", Text: "a broker id is above 127", Failed: 16, Of: 17, Others: 133, Slips: []string{"Look at ==."}}
-	var stored strings.Builder
-	if err := report.WriteJSON(&stored, r); err != nil {
-		t.Fatal(err)
-	}
-	wantParts(t, stored.String(), `"fails_when"`, `"id": "id-above-127"`, `"text": "a broker id is above 127"`)
-	r, err := result.ReadJSON(strings.NewReader(stored.String()))
-	if err != nil {
-		t.Fatal(err)
-	}
-	const title = "Your program goes wrong only when a broker id is above 127"
-	text := textOf(t, r, report.TextOptions{})
-	wantParts(t, sectionOf(text, title), "expected")
-	wantParts(t, textOf(t, r, report.TextOptions{Verbose: true}), "It failed 16 of 17 such traces, and none of 133 others.")
-	wantParts(t, sectionOf(text, "Summary"), "Fix first: your program goes wrong only when a broker id is above 127")
-	if wantParts(t, htmlOf(t, r), title); strings.Contains(text, "An example") || strings.Contains(text, "Look at ==.") {
-		t.Errorf("want the condition as the title, and no guess at its cause:\n%s", text)
-	}
-}
-
-func TestAConditionDoesNotHideACrashAndIsOmittedBesideBrokenRules(t *testing.T) {
-	r := twoFaults()
-	r.Mistakes, r.Explained, r.Locations = nil, nil, nil
-	r.FailsWhen = &result.Condition{Text: "a broker id is above 127", Failed: 7, Of: 8, Others: 40}
-	failed := slices.IndexFunc(r.Cases, func(c result.CaseResult) bool { return c.Evidence != nil })
-	r.Cases[failed].Verdict, r.Remaining = result.RunTimeError, nil
-	text := textOf(t, r, report.TextOptions{})
-	wantParts(t, sectionOf(text, "Summary"), "Fix first: the program crashes")
-	wantParts(t, text, "It failed 7 of our 8 traces in which")
-
-	r.FailsWhen.Besides = true
-	r.Rules = []result.Rule{{ID: "leo", State: result.RuleBroken, Text: "APPEND adds to the LEO"}}
-	if text := textOf(t, r, report.TextOptions{}); strings.Contains(text, "127") {
-		t.Errorf("the report has the condition:\n%s", text)
-	}
-}
-
 func TestAStageThatFailsByANamedMistakeIsNotRecited(t *testing.T) {
 	r := twoFaults()
 	claim := slices.MinFunc(r.Mistakes, func(a, b result.Claim) int { return strings.Compare(a.Stage, b.Stage) })

@@ -86,11 +86,11 @@ const (
 	SoleBehavior = "behavior"
 )
 
-// Condition is a property that is shared by all traces on which the program was seen to fail.
+// Condition is a size that is exceeded by all traces on which the program was seen to fail.
 type Condition struct {
 	ID   string `json:"id"`
-	Text string `json:"text"` // the end of the sentence that begins "Your program goes wrong only when"
-	// Or has the ids of further conditions about size, if Text joins several with "or". ID is that of the first.
+	Text string `json:"text"` // the end of the sentence that begins "The program fails only when"
+	// Or has the ids of further sizes, if Text joins several with "or". ID is that of the first.
 	Or []string `json:"or,omitempty"`
 	// These fields are the evidence for the condition. Of counts the traces that meet the condition and were run to test it,
 	// and Failed counts those among them that the program failed. Others counts the traces that were run and do not meet the
@@ -98,7 +98,8 @@ type Condition struct {
 	Failed int `json:"failed"`
 	Of     int `json:"of"`
 	Others int `json:"others"`
-	// Besides reports that the program has other faults too, whose failures were not counted.
+	// Besides is set only in results of releases up to 1.18.0, for a condition that is no size and explains only some
+	// of the failures.
 	Besides bool `json:"besides,omitempty"`
 	// Slips describes programming errors that usually cause such failures in the program's language, one sentence each.
 	Slips []string `json:"slips,omitempty"`

@@ -176,8 +176,7 @@ type Diagnosis struct {
 	Explained *Explained `json:"explained,omitempty"`
 	// Crash is set if further runs have examined a crash.
 	Crash *Crash `json:"crash,omitempty"`
-	// FailsWhen is a condition that holds for every trace on which the program was seen to fail. Failures
-	// that the named mistakes explain do not count.
+	// FailsWhen is set if the size of the input explains every failure.
 	FailsWhen *Condition `json:"fails_when,omitempty"`
 	// Remaining is the residual: it describes the failures that no named mistake explains.
 	Remaining *Residual `json:"remaining,omitempty"`

@@ -50,6 +50,15 @@ func rulesWith(ids ...string) isr.Rules {
 	return mistakes.Apply(chosen...)
 }
 
+// wrongWhen returns rules that also print the wrong WRITES value in states that satisfy test.
+func wrongWhen(rules isr.Rules, test func(*isr.Config, *isr.State) bool) isr.Rules {
+	judged, accepts := rules.JudgedISR, rules.AcceptsWrites
+	var state *isr.State
+	rules.JudgedISR = func(s *isr.State) int { state = s; return judged(s) }
+	rules.AcceptsWrites = func(c *isr.Config, size int) bool { return accepts(c, size) != test(c, state) }
+	return rules
+}
+
 func hypothesisOf(ids ...string) (hypothesis mistakesearch.Hypothesis) {
 	for _, id := range ids {
 		hypothesis = hypothesis.With(mistakesearch.Mutation{Entry: theExercise().Engine().Find(id)})

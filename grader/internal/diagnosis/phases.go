@@ -30,8 +30,7 @@ func (s *subject) diagnose(ctx context.Context, f *progress) error {
 	if err := s.nameFaults(ctx, search, f); err != nil {
 		return err
 	}
-	// 3. Describe what is left: a hang, the stage to write next, the unexplained failures, what their inputs share,
-	// and a crash.
+	// 3. Describe what is left: a hang, the stage to write next, the unexplained failures, and a crash.
 	if err := s.describeUnexplained(ctx, f); err != nil {
 		return err
 	}
@@ -44,10 +43,7 @@ func (s *subject) tryFurtherTraces(ctx context.Context, f *progress) (err error)
 	if f.Counterexample, f.risks, err = s.tryUnscored(ctx); err != nil || f.Counterexample == nil {
 		return err
 	}
-	if f.size, f.coverage, err = s.findSizeFault(ctx); err != nil || f.coverage == bySize {
-		return err
-	}
-	f.FailsWhen, err = s.inAnyOrder().findCondition(ctx, explanation{}, nil /* runs */, f.size)
+	f.size, f.coverage, err = s.findSizeFault(ctx)
 	return err
 }
 
@@ -129,10 +125,6 @@ func (s *subject) describeUnexplained(ctx context.Context, f *progress) (err err
 		return nil
 	}
 	if f.Remaining, err = s.withResidualTrace(ctx, f.Remaining, s.shownFaults(f.explanation), f.size, f.Counterexample); err != nil {
-		return err
-	}
-	f.FailsWhen, err = s.findCondition(ctx, f.explanation, s.runs, f.size)
-	if err != nil {
 		return err
 	}
 	var wrongReply *trial.Run

@@ -8,10 +8,10 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
 	"isrgrade/runner"
@@ -44,7 +44,7 @@ func rulesIn(rules []result.Rule, state string) (ids []string) {
 func withStatusAfterEachCommand(t *testing.T, suite *testSuite, count int) []trial.Case {
 	const status = 2
 	var all []trial.Case
-	for _, trace := range gen.PlainTraces(suite.exercise, 9, count) {
+	for _, trace := range faults.Random(suite.exercise, 9, count, 24) {
 		commands := []reference.Command{{Verb: status}}
 		for _, command := range trace.Commands() {
 			commands = append(commands, command)

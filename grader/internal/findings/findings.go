@@ -25,7 +25,7 @@ func List(r result.Result) []Finding {
 	b := builder{Result: r}
 	all := slices.Concat(b.judgeError(), b.flaky(), b.hintsAndCrash(), b.wrongRules(), b.analyses())
 	all = b.withNextStage(all)
-	all = b.withConditionalFailures(b.withUnexplained(all))
+	all = b.withUnexplained(all)
 	slices.SortStableFunc(all, compare)
 	all = b.withBlockingOutputFirst(b.withEarliestFirst(all))
 	all = b.withLocations(all)
@@ -35,7 +35,6 @@ func List(r result.Result) []Finding {
 	}
 	b.markSymptoms(all)
 	b.describeLocations(all)
-	b.describeCondition(all)
 	return all
 }
 

@@ -80,20 +80,8 @@ func TestALikelyMistakeIsOneFinding(t *testing.T) {
 	wantHeadings(t, r, false, "(slip, likely)", "(c)")
 }
 
-func TestOneConditionMakesOneFindingOfTheRulesOnAField(t *testing.T) {
-	r := withRules("a", "b")
-	r.Rules[0].Counterexample.Field, r.Rules[1].Counterexample.Field = "ISR", "ISR"
-	r.Rules[1].Stage = "5-rejoin"
-	r.FailsWhen = &result.Condition{Text: "an id is 0"}
-	first := wantHeadings(t, r, false, "(a)")[0]
-	if first.Example == nil {
-		t.Errorf("got %+v, want a trace", first)
-	}
-}
-
-func TestARuleOnAnotherFieldIsNotListedUnderACondition(t *testing.T) {
+func TestRulesOnOneFieldAreOneFinding(t *testing.T) {
 	r := withRules("a", "b", "c")
-	r.FailsWhen = &result.Condition{Text: "an id is 0"}
 	for i, field := range []string{"ISR", "WRITES", "ISR"} {
 		r.Rules[i].Counterexample.Field = field
 	}
@@ -103,7 +91,6 @@ func TestARuleOnAnotherFieldIsNotListedUnderACondition(t *testing.T) {
 
 func TestAnEditClaimsOnlyTheExampleThatIsShown(t *testing.T) {
 	r := withRules("a", "b")
-	r.FailsWhen = &result.Condition{Text: "an id is 0"}
 	for fault, want := range map[string]string{"rule-a": "fixes this example;", "rule-b": "fixes the example of b;"} {
 		r.Locations = []result.Location{{File: "f", Line: 7, Evidence: result.EvidenceEdit, Fault: fault, Scope: &result.FixScope{}}}
 		if got := List(r)[indexOf(List(r), fault)].Lines[0].Text; !strings.Contains(got, want) {
