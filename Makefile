@@ -139,7 +139,7 @@ lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgr
 	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java runner/driver/Driver.java
 	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java runner/source/sourceline/support/IsrgradeLoop.java
 
-PYTHON = $(shell git ls-files 'grader/internal/*.py' 'runner/driver/*.py' 'runner/source/*.py' 'internal/*.py' 'bench/audit/*.py' 'bench/mutants/*.py' 'cmd/isrgrade/internal/export/*.py')
+PYTHON = $(shell git ls-files 'grader/internal/*.py' 'runner/driver/*.py' 'runner/source/*.py' 'internal/*.py' 'bench/mutants/*.py' 'cmd/isrgrade/internal/export/*.py')
 # The dot keeps the go command out of the environment.
 lint-python: # ruff and mypy on the Python that isrgrade embeds
 	test -x out/.lint/bin/mypy || { python3 -m venv out/.lint && out/.lint/bin/pip install --quiet ruff==0.17.8 mypy==2.5.0; }

@@ -26,9 +26,7 @@ type report struct {
 
 // hasFaultyLine reports whether the text report shows one of the program's faulty lines.
 func (r report) hasFaultyLine() bool {
-	return slices.ContainsFunc(r.result.Locations, func(at result.Location) bool {
-		return at.Evidence != result.EvidenceState && r.isFaulty(at)
-	})
+	return slices.ContainsFunc(r.result.Locations, r.isFaulty)
 }
 
 func (p program) isFaulty(at result.Location) bool {

@@ -12,8 +12,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// auditLocations prints how often isrgrade reports the faulty line, and how often the lines and the variable that
-// it reports are right.
+// auditLocations prints how often isrgrade reports the faulty line, and how often the lines that it reports are right.
 func auditLocations(binary string, programs []program, wholeSet string) error {
 	// The search is limited in wall time too, so each check gets two processors.
 	all, err := checkAll(binary, programs, max(1, runtime.NumCPU()/2), judgeLocations)
@@ -56,43 +55,12 @@ func checkLocationFloors(set string, faulty []locationJudgement) (err error) {
 	return err
 }
 
-// A locationJudgement holds a report, and the audit's verdict on the variable that the report says is wrong
-// (Result.Divergence).
-type locationJudgement struct {
-	report
-	// variableIsWrong is set if the variable really holds a wrong value.
-	variableIsWrong bool
-	// replayed is set if variableIsWrong was determined by running the faulty and the correct program. Where that is
-	// impossible, the variable counts as wrong if the fault's label "variables" lists it.
-	replayed bool
-}
+// A locationJudgement is a report whose lines are compared with the faulty ones.
+type locationJudgement struct{ report }
 
-func judgeLocations(r report, tempDir string) (j locationJudgement, err error) {
-	j.report = r
-	if !j.canJudgeVariable() {
-		return j, nil
-	}
-	var traces []string
-	for _, example := range r.result.Examples() {
-		if fault := r.result.Divergence.Fault; fault == "" || fault == example.Fault {
-			traces = append(traces, example.Trace)
-		}
-	}
-	j.variableIsWrong, j.replayed, err = replay(r.program, tempDir, *r.result.Divergence, traces...)
-	if !j.replayed {
-		j.variableIsWrong = slices.Contains(r.variables, baseName(r.result.Divergence.Variable))
-	}
-	return j, err
-}
+func judgeLocations(r report, _ string) (locationJudgement, error) { return locationJudgement{r}, nil }
 
-func (j locationJudgement) hasVariable() bool { return j.result.Divergence != nil }
-
-// canJudgeVariable reports whether the report names a wrong variable, and the program has a main.py that [replay] can run.
-func (j locationJudgement) canJudgeVariable() bool {
-	return j.hasVariable() && j.files["main.py"] != ""
-}
-
-func (j locationJudgement) hasLocation() bool { return len(j.result.Locations) > 0 || j.hasVariable() }
+func (j locationJudgement) hasLocation() bool { return len(j.result.Locations) > 0 }
 
 func (j locationJudgement) String() string {
 	parts := []string{j.name, string(j.result.Verdict)}
@@ -104,10 +72,6 @@ func (j locationJudgement) String() string {
 		reported = append(reported, fmt.Sprintf("%s:%d(%s)", at.File, at.Line, at.Evidence))
 	}
 	parts = append(parts, fmt.Sprint("reported ", reported))
-	if d := j.result.Divergence; d != nil {
-		parts = append(parts, fmt.Sprintf("after %q %s is %s, not %s; really wrong: %t, replayed: %t",
-			d.Command, d.Variable, d.Actual, d.Expected, j.variableIsWrong, j.replayed))
-	}
 	return fmt.Sprintf("%s | %.1f s", strings.Join(parts, " | "), j.cpu.Seconds())
 }
 
@@ -118,8 +82,6 @@ func printLocationTable(all []locationJudgement) {
 	}
 	correct := where(all, locationJudgement.isCorrect)
 	faulty := where(all, func(j locationJudgement) bool { return !j.isCorrect() })
-	withVariable := where(faulty, func(j locationJudgement) bool { return j.canJudgeVariable() && (j.replayed || len(j.variables) > 0) })
-	isWrong := func(j locationJudgement) bool { return j.variableIsWrong }
 
 	fmt.Println()
 	printFound("the faulty line is among the three reported: all slips", listedSlip, otherSlip)
@@ -138,13 +100,9 @@ func printLocationTable(all []locationJudgement) {
 	for _, language := range slices.Sorted(maps.Keys(byLanguage)) {
 		printShare("  in "+language, byLanguage[language], locationJudgement.hasFaultyLine)
 	}
-	for _, evidence := range []string{result.EvidenceEdit, result.EvidencePartial, result.EvidenceState, result.EvidenceWarning} {
+	for _, evidence := range []string{result.EvidenceEdit, result.EvidencePartial, result.EvidenceWarning} {
 		printShare("a line with the evidence "+evidence+" is faulty", areFaulty(faulty, evidence), func(is bool) bool { return is })
 	}
-	printShare("a wrong variable is reported", faulty, locationJudgement.hasVariable)
-	printShare("what is said of the variable is true", withVariable, isWrong)
-	printShare("  judged by replay", where(withVariable, func(j locationJudgement) bool { return j.replayed }), isWrong)
-	printShare("  judged by labels", where(withVariable, func(j locationJudgement) bool { return !j.replayed }), isWrong)
 	printShare("a right program gets a location", correct, locationJudgement.hasLocation)
 	printMedianCPU("median CPU time of a right program", correct)
 	printMedianCPU("median CPU time of a faulty program", faulty)

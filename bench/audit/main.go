@@ -7,8 +7,8 @@
 // the "try it" commands of the set heldout in the course's dialect. It prints each false claim with a
 // counterexample, and exits with 1 if there is one.
 //
-// The command "locations" counts how often a report has the faulty line, and how often each kind of line and the wrong
-// variable are right, on the set languages or the one that -set names. It exits with 1 if a correct program fails or
+// The command "locations" counts how often a report has the faulty line, and how often each kind of line
+// is right, on the set languages or the one that -set names. It exits with 1 if a correct program fails or
 // gets a location, or if a faulty one passes. Both commands also exit with 1 if a count is below its floor; see package gate.
 //
 // The command "speed" compares the wall time and the lines of whole reports with those of the build that -base names.

@@ -22,8 +22,8 @@ import (
 //	@
 //	-the old lines of a further replacement
 //
-// The labels "class" and "variables" set the fields of [program] with those names. Any other label only
-// describes the fault to a reader.
+// The label "class" sets the field of [program] with that name. Any other label only describes
+// the fault to a reader.
 //
 // Instead of source files, an archive may have a file "base" that names the archive whose source files it uses, as in tracks/kafka.
 //
@@ -63,9 +63,8 @@ type program struct {
 	repairs []change // together they make the program right; may be nil
 
 	faultyFile  string
-	faultyLines []int    // counted from 1; empty for a correct program
-	class       string   // one of the classes of faults above
-	variables   []string // the variables that the fault can make wrong, as baseName returns them
+	faultyLines []int  // counted from 1; empty for a correct program
+	class       string // one of the classes of faults above
 }
 
 func (p program) isCorrect() bool { return len(p.faultyLines) == 0 }
@@ -149,7 +148,7 @@ func (p program) withFault(fault string) (program, error) {
 		return p, err
 	}
 	p = p.withFiles(files)
-	p.fault, p.class, p.variables = fault, planted.labels["class"], strings.Fields(planted.labels["variables"])
+	p.fault, p.class = fault, planted.labels["class"]
 	if p.isCorrect() || maps.Equal(p.files, p.original) {
 		return p, fmt.Errorf("a fault must change the program and mark a line with %q", faultMark)
 	}
@@ -166,20 +165,19 @@ func withSeveralFaults(programs []program, count int) []program {
 		// Combine faults that are far apart in the archive, because adjacent ones are often about the same rule.
 		stride := len(planted) / count
 		for first := range stride {
-			var names, faults, variables []string
+			var names, faults []string
 			files := map[string]bool{}
 			for i := range count {
 				p := planted[first+i*stride]
 				names = append(names, path.Base(p.name))
 				faults = append(faults, strings.TrimSuffix(p.fault, "\n"))
-				variables = append(variables, p.variables...)
 				files[p.faultyFile] = true
 			}
 			p, err := base.withFault(strings.Join(faults, "\n@\n"))
 			if err != nil || len(files) > 1 {
 				continue
 			}
-			p.name, p.class, p.variables = path.Join(base.name, strings.Join(names, "+")), "", variables
+			p.name, p.class = path.Join(base.name, strings.Join(names, "+")), ""
 			all = append(all, p)
 		}
 	}

@@ -25,8 +25,7 @@ func sectionOf(text, words string) string {
 	return ""
 }
 
-// twoFaults returns a result with a confirmed line for its second mistake and a wrong variable for
-// its first.
+// twoFaults returns a result with a confirmed line for its second mistake.
 func twoFaults() result.Result {
 	r := withResidual()
 	r.Mistakes[0].Certain, r.Mistakes[1].Certain, r.Explained = true, true, nil
@@ -35,10 +34,8 @@ func twoFaults() result.Result {
 	r.Mistakes[1].Counterexample.Stderr = []string{"my debug line"}
 	r.Mistakes[0].Stage, r.Mistakes[1].Stage = "3-shrink", "2-fetch"
 	r.PrintsTheSame = [][]string{{"another-mistake"}}
-	r.Divergence = &result.Divergence{Command: "t=600 STATUS", Variable: "isr", Actual: "{5}", Expected: "{5, 6, 7}", Fault: "shrink-at-limit"}
 	r.Locations = []result.Location{
 		{File: "main.py", Line: 47, Evidence: result.EvidenceEdit, Source: "hw = low", Fault: "hw-decreases"},
-		{File: "main.py", Line: 12, Evidence: result.EvidenceState, Source: "isr.remove(f)", Fault: "shrink-at-limit"},
 		{File: "main.py", Line: 3, Evidence: result.EvidenceWarning, Source: "unused = 1", Message: "unused",
 			Fault: "hw-decreases"},
 	}

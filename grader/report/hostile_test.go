@@ -15,12 +15,12 @@ func hostile(text string) result.Result {
 	r.Exam = &result.ExamResult{}
 	r.Leniencies, r.Hints = []string{""}, hintOf("", "")
 	r.Members, r.Keys, r.LeftOut = []string{""}, []string{""}, []string{""}
-	r.Locations, r.Divergence = []result.Location{{Line: 1}, {Line: 2, NotRun: true}}, &result.Divergence{}
+	r.Locations = []result.Location{{Line: 1}, {Line: 2}}
 	r.Behavior = []result.Behavior{{Causes: []result.Cause{{}}}}
 	r.Error = ""
 	fill(reflect.ValueOf(&r).Elem(), text)
 	r.Schema = result.Schema
-	r.Locations[0].Evidence, r.Locations[1].Evidence = result.EvidenceEdit, result.EvidenceState
+	r.Locations[0].Evidence, r.Locations[1].Evidence = result.EvidenceEdit, result.EvidenceWarning
 	return r
 }
 

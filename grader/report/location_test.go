@@ -16,11 +16,9 @@ import (
 func withLocations() result.Result {
 	r := wrongAnswer()
 	r.Program, r.HiddenCases = "hw/leader.py", 0
-	r.Divergence = &result.Divergence{Command: "t=1 FETCH 6 offset 0", Variable: "followers[6].last_fetch_time", Actual: "0", Expected: "1"}
 	r.Locations = []result.Location{
 		{File: "leader.py", Line: 2, Evidence: result.EvidenceEdit, Source: "\tif a < b:"},
 		{File: "log.py", Line: 44, Evidence: result.EvidenceWarning, Source: "follower.last_fetch_time = now", Message: "unused"},
-		{File: "leader.py", Line: 3, Evidence: result.EvidenceState, Source: "three"},
 	}
 	return r
 }
@@ -44,19 +42,8 @@ func TestTextShowsLocations(t *testing.T) {
             A compiler warning on line 44 of log.py may point to a fault
             (unused).
 `)
-	if strings.Contains(render(t, write), "It should be") {
-		t.Error("the variable is shown beside a line")
-	}
 	result.Locations[0].Fix, result.HiddenCases = "if a <= b:", 1
 	wantParts(t, render(t, write), "every visible case pass.", "  With the change:\n            2 | if a <= b:\n")
-	result.Locations = nil
-	if strings.Contains(render(t, write), "It should be") {
-		t.Error("the variable is shown beside a name")
-	}
-	result.Mistakes, result.Divergence.Fault = nil, ""
-	wantParts(t, render(t, write), "After `t=1 FETCH 6 offset 0`, followers[6].last_fetch_time is 0.")
-	result.Divergence.Repeats = 1
-	wantParts(t, render(t, write), "After the second `t=1 FETCH 6 offset 0`,")
 }
 
 func TestAnEditIsNamedWithItsKindAndItsCases(t *testing.T) {
@@ -95,17 +82,6 @@ func TestALineIsNotSaidToHaveAConditionThatTheEditAdds(t *testing.T) {
 	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteLines(w, r) }), "Adding or changing a condition on line 2")
 }
 
-func TestTheLineThatSetsAVariableIsOnlyInJSON(t *testing.T) {
-	result := withLocations()
-	shown := render(t, func(w *strings.Builder) error {
-		return errors.Join(report.WriteText(w, result, report.TextOptions{}), report.WriteLines(w, result))
-	})
-	if strings.Contains(shown, "3 | three") || strings.Contains(shown, "leader.py:3") {
-		t.Errorf("line 3 is shown:\n%s", shown)
-	}
-	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteJSON(w, result) }), `"state"`)
-}
-
 func TestCrashIsDistinguishedFromLoop(t *testing.T) {
 	for verdict, want := range map[result.Verdict]string{
 		result.RunTimeError: "The program crashed on line 2", result.TimeLimitExceeded: "does not leave the loop on line 2, or in a call there",
@@ -130,7 +106,7 @@ func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
 	wantParts(t, render(t, lines), "a,b/leader.py:2: Changing line 2 of leader.py")
 	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
-		"\n::warning file=a%2Cb/log.py,line=44,title=Where to look::A compiler", "title=Where to look::After `t=1")
+		"\n::warning file=a%2Cb/log.py,line=44,title=Where to look::A compiler")
 }
 
 func TestSARIFPointsToLocations(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 )
 
 // A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
-// [Behavior]), an unwritten stage, a crash. Each has a string key, by which an [Example], a [Location] or a
-// [Divergence] refers to it. The key of a named mistake is its id.
+// [Behavior]), an unwritten stage, a crash. Each has a string key, by which an [Example] or a [Location]
+// refers to it. The key of a named mistake is its id.
 
 // The keys (see [Fault.Key]) of the faults that are neither a mistake of the catalogue, a broken rule nor a [Behavior].
 const (

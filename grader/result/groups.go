@@ -131,8 +131,7 @@ type VisibleFindings struct {
 	// run on the trace of that [FirstFinding].
 	LastFindingIsGone bool `json:"-"`
 	// Locations are at most three source lines to look at, best first.
-	Locations  []Location  `json:"locations,omitempty"`
-	Divergence *Divergence `json:"divergence,omitempty"` // the program's first wrong variable
+	Locations []Location `json:"locations,omitempty"`
 	// SearchNote explains why the search for the faulty source lines (Locations) was partly skipped or ended early.
 	SearchNote string `json:"search_note,omitempty"`
 	// SearchTimedOut is set if the reason is that its time was used up.

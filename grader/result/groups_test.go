@@ -77,7 +77,7 @@ func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 		Build Prebuilt Commit Verdict Score MaxScore GradedScore ScoreIfFixed VisibleScoreIfFixed
 		NoGainIfFixed OutputPenalty SoleFault Override PointsSet Reviewed Doubts Stages NextStage
 		Exam HiddenCases Edited NotRun NotRunBecause NotRunNames IsSelection OtherDialect OtherTrack
-		OnlyCase Notes Starter Risks RunRisks Leniencies PrintsCRLF Locations Divergence SearchNote
+		OnlyCase Notes Starter Risks RunRisks Leniencies PrintsCRLF Locations SearchNote
 		SearchTimedOut LastFindingIsGone DiagnosedVisibleOnly Cases Error`
 	const hinted = ` Flaky Step Mistakes Rules Behavior Findings TooLarge NotBegun PrintsTheSame Likeness Explained
 		Crash FailsWhen Remaining Hints EndedByClock`

@@ -16,9 +16,6 @@ type Location struct {
 	// Message is the compiler's warning, the message of a run-time check that fails only in a debug
 	// build, or [StackOverflow].
 	Message string `json:"message,omitempty"`
-	// NotRun reports that the line assigns the variable in [VisibleFindings.Divergence] but was not executed for the
-	// command after which that variable is wrong.
-	NotRun bool `json:"not_run,omitempty"`
 
 	// Fault is the key of the fault that this line belongs to, as in [Example], or "" if that is unknown.
 	Fault string `json:"fault,omitempty"`
@@ -97,21 +94,8 @@ const (
 	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
 	EvidencePartial = "partial" // a small change of the line fixes at least half of the failing cases, and breaks none
-	EvidenceState   = "state"   // the line assigns the first variable that goes wrong; see [Divergence]
 	EvidenceWarning = "warning" // the compiler warns of the line
 )
-
-// Divergence is the first variable of a program that differs from the reference's state.
-type Divergence struct {
-	Command  string `json:"command"` // the input line after which the variable differs
-	Variable string `json:"variable"`
-	Actual   string `json:"actual"`
-	Expected string `json:"expected"`
-	// Fault is the key of the fault on whose trace the variable was observed, or "".
-	Fault string `json:"fault,omitempty"`
-	// Repeats counts the earlier commands of the trace with the same text as Command.
-	Repeats int `json:"-"`
-}
 
 // CrashedVisibly reports whether the program ended with a run-time error on a visible case, or on one of
 // the extra traces that are run after it passes every case. If not, a location with EvidenceCrash and no

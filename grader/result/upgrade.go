@@ -37,6 +37,8 @@ func (d document) upgrade() Result {
 	if r.FolderSettings != nil && r.FolderSettings.Digests[OutputPenaltyKey] == absentDigest {
 		delete(r.FolderSettings.Digests, OutputPenaltyKey)
 	}
+	// Releases up to 1.18.0 stored the lines that assign a wrong variable. No report showed them.
+	r.Locations = slices.DeleteFunc(r.Locations, func(l Location) bool { return l.Evidence == "state" })
 	return r
 }
 

@@ -49,3 +49,24 @@ func TestAnOldResultIsReadInTodaysForm(t *testing.T) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }
+
+func TestAResultWithTheKeysOfRemovedAnalysesOpens(t *testing.T) {
+	r, err := ReadJSON(strings.NewReader(`{
+		"schema": "isrgrade/1", "score": 50,
+		"divergence": {"command": "t=0 STATUS", "variable": "hw", "actual": "1", "expected": "0"},
+		"locations": [
+			{"file": "a.py", "line": 3, "evidence": "edit"},
+			{"file": "a.py", "line": 9, "evidence": "state", "not_run": true}
+		],
+		"fails_when": {"id": "id-zero", "text": "a broker id is 0", "besides": true},
+		"counterexample": {"trace": "t=0 STATUS", "suspect": {"step": 1, "note": "HW stays 0"}}
+	}`))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := []any{r.Score.String(), r.Locations, r.FailsWhen.ID, r.Counterexample.Trace}
+	want := []any{"50", []Location{{File: "a.py", Line: 3, Evidence: EvidenceEdit}}, "id-zero", "t=0 STATUS"}
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}

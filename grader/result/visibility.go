@@ -164,16 +164,12 @@ func withoutHiddenCasesOf(stage StageResult, cases []CaseResult) StageResult {
 	return stage
 }
 
-// concealFaultKeys clears the field Fault in the locations and the divergence. That field can hold the id of a mistake, which
-// would reveal the diagnosis.
+// concealFaultKeys clears the field Fault in the locations. That field can hold the id of a mistake, which would
+// reveal the diagnosis.
 func concealFaultKeys(result *Result) {
 	result.Locations = slices.Clone(result.Locations)
 	for i := range result.Locations {
 		result.Locations[i].Fault = ""
-	}
-	if result.Divergence != nil {
-		divergence := *result.Divergence
-		divergence.Fault, result.Divergence = "", &divergence
 	}
 }
 

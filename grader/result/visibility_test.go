@@ -24,7 +24,7 @@ func hiddenResult() Result {
 	return Result{
 		Grade: Grade{Verdict: WrongAnswer, Score: 50, MaxScore: 300, HiddenCases: 1},
 		VisibleFindings: VisibleFindings{
-			Locations: []Location{{Fault: "named-line"}}, Divergence: &Divergence{Fault: "named-variable"},
+			Locations: []Location{{Fault: "named-line"}},
 		},
 		Diagnosis: Diagnosis{
 			Mistakes: []Claim{{ID: "hw-decreases", Hint: "named"}}, NotBegun: []string{"named-stage"},

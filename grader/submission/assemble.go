@@ -44,7 +44,6 @@ func (p *pipeline) assemble(found stepResults) result.Result {
 	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longTypeNote(r, runtime.GOOS))
 	r.Locations = relativeToSubmission(found.located.locations, found.prepared, found.choice.Part)
-	r.Divergence = found.located.divergence
 	r.SearchNote = found.located.note
 	r.SearchTimedOut = found.located.timedOut
 	if p.Options.ForInstructor {

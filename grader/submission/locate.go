@@ -26,10 +26,9 @@ const maxLocations = 3
 
 // located is the outcome of the search for the faulty line.
 type located struct {
-	locations  []result.Location // their files are relative to the build folder
-	divergence *result.Divergence
-	note       string
-	timedOut   bool // the note says that the search used up its time
+	locations []result.Location // their files are relative to the build folder
+	note      string
+	timedOut  bool // the note says that the search used up its time
 }
 
 // A lead is what the earlier steps know about a program, beyond its result.
@@ -66,11 +65,7 @@ func (g Grader) locate(
 		}
 	}()
 	search := g.findLines(budget, runners, prepared, r, known)
-	found := located{
-		locations:  bestLocations(search.Locations, g.ShowFix),
-		divergence: search.Divergence,
-		note:       search.Note,
-	}
+	found := located{locations: bestLocations(search.Locations, g.ShowFix), note: search.Note}
 	if search.OutOfTime || budget.Err() != nil {
 		debuglog.Fallback(ctx, "locate", "out of time")
 	}
@@ -178,20 +173,13 @@ func (g Grader) faultExamples(r result.Result, skipOutput bool) (faults []findin
 	return faults, traces
 }
 
-// bestLocations returns the locations with the strongest evidence, each line once. A NotRun location, an
-// assignment that the program skipped, is only a guess. It is dropped if an edit of the source is known to fix
-// all stages (it has no Scope) or the same fault.
+// bestLocations returns the locations with the strongest evidence, each line once.
 func bestLocations(locations []result.Location, showFix bool) []result.Location {
-	fixed := func(fault string) bool {
-		return slices.ContainsFunc(locations, func(location result.Location) bool {
-			return location.Evidence == result.EvidenceEdit && (location.Scope == nil || location.Fault == fault || fault == "")
-		})
-	}
 	var best []result.Location
-	for _, evidence := range []string{result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceState, result.EvidenceWarning} {
+	for _, evidence := range []string{result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceWarning} {
 		for _, location := range locations {
 			sameLine := func(other result.Location) bool { return other.File == location.File && other.Line == location.Line }
-			if location.Evidence != evidence || location.NotRun && fixed(location.Fault) || slices.ContainsFunc(best, sameLine) {
+			if location.Evidence != evidence || slices.ContainsFunc(best, sameLine) {
 				continue
 			}
 			if !showFix {

@@ -2,7 +2,6 @@ package submission
 
 import (
 	"slices"
-	"strings"
 	"testing"
 
 	lesson "isrgrade/cases/isr"
@@ -82,33 +81,6 @@ for stamp, word, *rest in rows[3:]:
 	}
 }
 
-func TestIntegrationAListThatSharesTheISRIsNotCalledWrong(t *testing.T) {
-	tier.Integration(t)
-	const source = `import sys
-for line in sys.stdin:
-    word, *rest = line.split()
-    if word == "LAG_MAX": lag = int(rest[0])
-    if word == "REPLICAS": ids = in_sync = rest
-    if word == "STATUS":
-        if int(rest[0]) >= lag: del in_sync[1:]
-        print(f"t={rest[0]} isr={','.join(in_sync)} hw=0 leo=0 writable=yes")
-`
-	if d := locateWithTraces(t, source, nil, lagsExactly).Divergence; d != nil && d.Variable == "ids" {
-		t.Errorf("got %+v, but the list of all replicas is not the ISR", d)
-	}
-}
-
-// The word of the ISR never has a follower here, and so agrees with every list that has nothing to do with brokers.
-func TestIntegrationAnUnrelatedListIsNotTakenForTheISR(t *testing.T) {
-	tier.Integration(t)
-	source, _ := plant(t, readSubmission(t, "isr/accepted/leader.py"), `",".join`, `", ".join`)
-	source, _ = plant(t, source, "if follower.leo >= self.hw:", "if True:")
-	d := gradeAndLocate(t, "python3", "leader.py", source).Divergence
-	if d != nil && !strings.HasSuffix(d.Variable, ".in_sync") {
-		t.Errorf("got %+v, but only in_sync is wrong", d)
-	}
-}
-
 func gradeAndLocate(t *testing.T, tool, name, source string) result.Result {
 	t.Helper()
 	needTools(t, tool)
@@ -131,27 +103,6 @@ func gradeAndLocate(t *testing.T, tool, name, source string) result.Result {
 		t.Fatal(err)
 	}
 	return result
-}
-
-func TestIntegrationTheLeaderNeverBelongsAmongTheRemoved(t *testing.T) {
-	tier.Integration(t)
-	const source = `import sys
-removed, seen, leo = set(), {}, 0
-for line in sys.stdin:
-    word, *rest = line.split()
-    if word == "LAG_MAX": lag = int(rest[0])
-    if word == "REPLICAS": ids = rest
-    if word == "APPEND": leo += int(rest[1])
-    if word == "FETCH" and int(rest[2]) == leo:
-        seen[rest[1]] = int(rest[0])
-        removed.discard(rest[1])
-    if word == "STATUS":
-        removed |= {i for i in ids if int(rest[0]) - seen.get(i, 0) >= lag}
-        print(f"t={rest[0]} isr={','.join(i for i in ids if i not in removed)} hw=0 leo={leo} writable=yes")
-`
-	if d := locateWithTraces(t, source, nil, lagsExactly).Divergence; d == nil || d.Variable != "removed" || d.Actual != "{1, 2}" || d.Expected != "{}" {
-		t.Errorf("got %+v, want that removed is {1, 2} and should be empty", d)
-	}
 }
 
 func TestIntegrationANeedlessConditionIsRemoved(t *testing.T) {

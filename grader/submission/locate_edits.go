@@ -19,8 +19,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// editLocations searches for a source line at which a small edit fixes one of the first faults in the report. In Python it
-// also searches for the first variable that holds a wrong value.
+// editLocations searches for a source line at which a small edit fixes one of the first faults in the report.
 func (g Grader) editLocations(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) locate.Findings {

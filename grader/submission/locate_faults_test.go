@@ -16,7 +16,6 @@ const (
 	lagsExactly  = "LAG_MAX 5\nREPLICAS 1 2\nSTATUS 5\n"
 	joinsAtHW    = "LAG_MAX 5\nREPLICAS 1 2\nSTATUS 6\nFETCH 7 2 0\nSTATUS 7\n"
 	keepsUpLate  = "LAG_MAX 5\nREPLICAS 1 2\nAPPEND 1 2\nFETCH 3 2 0\nAPPEND 4 1\nFETCH 5 2 2\nSTATUS 7\n"
-	notFetched   = "LAG_MAX 5\nREPLICAS 1 2\nAPPEND 1 3\nSTATUS 2\n"
 	secondBranch = "    elif offset >= f[\"leader_leo\"]:\n        f[\"caught_up\"] = f[\"fetched\"]\n"
 )
 
@@ -61,9 +60,6 @@ func TestIntegrationEachEditOfAPairBelongsToItsOwnFault(t *testing.T) {
 	if len(edits) != 2 || slices.ContainsFunc(edits, func(l result.Location) bool { return l.Fault != want[l.Line] }) {
 		t.Errorf("got %+v, want the lines and faults %v", edits, want)
 	}
-	if d := r.Divergence; d == nil || d.Fault != lagsExactly || d.Command != "STATUS 5" {
-		t.Errorf("got %+v, want the ISR after STATUS 5 of the first trace", d)
-	}
 }
 
 func TestIntegrationOnlyTheLinesOfTheNextStepAreSought(t *testing.T) {
@@ -71,9 +67,9 @@ func TestIntegrationOnlyTheLinesOfTheNextStepAreSought(t *testing.T) {
 	source := withMistake(t, "> lag_max", ">= lag_max", "offset >= hw", "offset > hw", secondBranch, "")
 	r := locateWithTraces(t, source, &result.Step{Stage: "3-shrink", Counterexample: &result.Counterexample{Trace: lagsExactly}}, keepsUpLate)
 	line := lineOf(t, source, ">= lag_max")
-	if len(r.Locations) == 0 || r.Locations[0].Line != line || r.Divergence == nil || r.Divergence.Fault != result.FaultStep ||
+	if len(r.Locations) == 0 || r.Locations[0].Line != line ||
 		slices.ContainsFunc(r.Locations, func(l result.Location) bool { return l.Fault != result.FaultStep || l.Joint }) {
-		t.Errorf("got %+v and %+v, want line %d and nothing of another fault", r.Locations, r.Divergence, line)
+		t.Errorf("got %+v, want line %d and nothing of another fault", r.Locations, line)
 	}
 }
 
@@ -97,52 +93,6 @@ func TestIntegrationNoEditOffsetsAnotherFault(t *testing.T) {
 	r := locateWithTraces(t, source, &result.Step{Stage: "1-log"})
 	if slices.ContainsFunc(editsOf(r), func(l result.Location) bool { return strings.Contains(l.Source, "lag_max = ") }) {
 		t.Errorf("got %+v, want no edit of the line that reads LAG_MAX", r.Locations)
-	}
-}
-
-func TestIntegrationAWrongValueIsFollowedBack(t *testing.T) {
-	tier.Integration(t)
-	const program = `import sys
-class Log:
-    end = mark = 0
-    def grow(self, n):
-        self.end += n
-        STORE
-    def view(self):
-        shown = VALUE
-        return self.end, shown
-log = Log()
-for line in sys.stdin:
-    word, *rest = line.split()
-    if word == "REPLICAS": ids = ",".join(rest)
-    if word == "APPEND": log.grow(int(rest[1]))
-    if word == "STATUS":
-        leo, watermark = log.view()
-        print(f"t={rest[0]} isr={ids} hw={watermark} leo={leo} writable=yes")
-`
-	for _, test := range []struct {
-		store, value string
-		line         int
-	}{
-		{"self.mark += n", "self.mark", 6},
-		{"pass", "self.end * 2", 8},
-		{"pass", "self.end", 8}, // the log's end is right
-	} {
-		source := strings.NewReplacer("STORE", test.store, "VALUE", test.value).Replace(program)
-		result := locateWithTraces(t, source, nil, notFetched)
-		if len(result.Locations) != 1 || result.Locations[0].Line != test.line || result.Locations[0].Fault != notFetched {
-			t.Errorf("%+v: got %+v and %+v", test, result.Locations, result.Divergence)
-		}
-	}
-}
-
-func TestIntegrationASharedRecordIsBlamedOnTheLineThatSharesIt(t *testing.T) {
-	tier.Integration(t)
-	const record = "dict(leo=0, caught_up=0, fetched=0, leader_leo=0)"
-	source := withMistake(t, "{r: "+record+" for r in numbers[1:]}", "dict(zip(numbers[1:], ["+record+"] * 99))")
-	result := locateWithTraces(t, source, nil, "LAG_MAX 5\nREPLICAS 1 2 3\nAPPEND 1 3\nFETCH 2 2 3\nSTATUS 2\n")
-	if want := lineOf(t, source, record); len(result.Locations) != 1 || result.Locations[0].Line != want {
-		t.Errorf("got %+v, want only line %d", result.Locations, want)
 	}
 }
 

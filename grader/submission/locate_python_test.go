@@ -11,7 +11,6 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-	"time"
 
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
@@ -103,9 +102,9 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 	sources := map[string]string{
 		"handout": readSubmission(t, "isr/accepted/leader.py"), "course": readSubmission(t, "course/accepted/main.py"),
 	}
-	for _, slip := range []struct{ dialect, right, wrong, variable, subject string }{
-		{"course", "if offset >= hw:", "if offset > hw:", "isr", "comparison"},
-		{"handout", "follower.last_fetch_time = now", "follower.last_fetch_tiem = now", "].last_fetch_time", "name"},
+	for _, slip := range []struct{ dialect, right, wrong, subject string }{
+		{"course", "if offset >= hw:", "if offset > hw:", "comparison"},
+		{"handout", "follower.last_fetch_time = now", "follower.last_fetch_tiem = now", "name"},
 	} {
 		source := sources[slip.dialect]
 		planted, line := plant(t, source, slip.right, slip.wrong)
@@ -117,9 +116,6 @@ func TestIntegrationLocatePythonFindsThePlantedLine(t *testing.T) {
 		want.Patch = &result.Patch{Line: line, Delete: 1, Insert: []string{want.Fix}}
 		if !slices.ContainsFunc(r.Locations, func(l result.Location) bool { return reflect.DeepEqual(l, want) }) {
 			t.Errorf("%s: got %+v, want %+v among them", slip.wrong, r.Locations, want)
-		}
-		if r.Divergence == nil || !strings.HasSuffix(r.Divergence.Variable, slip.variable) {
-			t.Errorf("%s: got the divergence %+v, want one of %s", slip.wrong, r.Divergence, slip.variable)
 		}
 	}
 }
@@ -169,8 +165,8 @@ func TestIntegrationLocatePythonSaysWhyItTriesNoEdits(t *testing.T) {
 func TestIntegrationLocatePythonFindsNothingInACorrectProgram(t *testing.T) {
 	tier.Integration(t)
 	result := locateInSource(t, "handout", readSubmission(t, "isr/accepted/leader.py"))
-	if len(result.Locations) > 0 || result.Divergence != nil {
-		t.Errorf("got %+v and %+v, want nothing", result.Locations, result.Divergence)
+	if len(result.Locations) > 0 {
+		t.Errorf("got %+v, want nothing", result.Locations)
 	}
 }
 
@@ -188,22 +184,6 @@ func TestIntegrationLocatePythonLooksIntoTheModulesOfAPackage(t *testing.T) {
 	result := locateInSubmission(t, "handout", toolchain.Submission{Path: folder})
 	if len(result.Locations) == 0 || path.Base(result.Locations[0].File) != "rules.py" || result.Locations[0].Line != line {
 		t.Errorf("got %+v, want line %d of rules.py first", result.Locations, line)
-	}
-	if result.Divergence == nil || !strings.HasSuffix(result.Divergence.Variable, "].last_fetch_time") {
-		t.Errorf("got the divergence %+v, want one of last_fetch_time", result.Divergence)
-	}
-}
-
-// No edit adds a branch, so the variable must be recognized although it is sometimes wrong.
-// The debug print tempts an edit to assign to sys.stderr, which would spoil all later runs.
-func TestIntegrationLocatePythonFindsTheVariableOfMissingCode(t *testing.T) {
-	tier.Integration(t)
-	source, _ := plant(t, readSubmission(t, "isr/wrong_answer/no-second-branch.py"), "    for line in ", "    print(file=sys.stderr)\n    for line in ")
-	// The limit is on CPU time, and only cuts the search for an edit short. The variable does not depend on that search.
-	fewEdits := func(g *Grader, _ *result.Result) { g.LocateTime = time.Second }
-	result := locateAtLevel(t, runner.LevelAuto, "handout", fileSubmission(t, "leader.py", source), "", fewEdits)
-	if result.Divergence == nil || !strings.Contains(result.Divergence.Variable, "caught_up") {
-		t.Errorf("got the divergence %+v, want one of the time when a follower was caught up", result.Divergence)
 	}
 }
 
@@ -232,17 +212,5 @@ func TestIntegrationLocatePythonFixesTheSelectedStage(t *testing.T) {
 	}))
 	if len(edits) == 0 || edits[0].Line != line || !reflect.DeepEqual(edits[0].Scope, &result.FixScope{Stages: []string{"3-shrink"}}) {
 		t.Errorf("got %+v, want a fix of 3-shrink on line %d", edits, line)
-	}
-}
-
-// The line that corrupts the value does not assign to the attribute by name.
-func TestIntegrationLocatePythonNamesTheLineThatWroteTheValue(t *testing.T) {
-	tier.Integration(t)
-	const right = "follower.last_fetch_time = now"
-	source, line := plant(t, readSubmission(t, "isr/accepted/leader.py"), right, right+"\n        vars(follower)['last_fetch_time'] += offset")
-	r := locateInSource(t, "handout", source)
-	wrote := slices.DeleteFunc(r.Locations, func(l result.Location) bool { return l.Evidence != result.EvidenceState })
-	if len(wrote) != 1 || wrote[0].Line != line+1 || wrote[0].NotRun {
-		t.Errorf("got %+v, want only line %d", wrote, line+1)
 	}
 }

@@ -24,11 +24,11 @@ import (
 func TestBestLocations(t *testing.T) {
 	edit := result.Location{File: "a", Line: 1, Evidence: result.EvidenceEdit, Fix: "x"}
 	crash := result.Location{File: "a", Line: 2, Evidence: result.EvidenceCrash}
-	state := func(line int) result.Location {
-		return result.Location{File: "a", Line: line, Evidence: result.EvidenceState}
+	warning := func(line int) result.Location {
+		return result.Location{File: "a", Line: line, Evidence: result.EvidenceWarning}
 	}
-	all := []result.Location{state(1), state(4), state(3), crash, edit}
-	if got, want := bestLocations(all, true), []result.Location{edit, crash, state(4)}; !slices.Equal(got, want) {
+	all := []result.Location{warning(1), warning(4), warning(3), crash, edit}
+	if got, want := bestLocations(all, true), []result.Location{edit, crash, warning(4)}; !slices.Equal(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 	if got := bestLocations(all, false); got[0].Fix != "" {
@@ -171,24 +171,14 @@ func TestOriginalFile(t *testing.T) {
 	}
 }
 
-func TestALineThatDidNotRunIsShownOnlyWithoutAFix(t *testing.T) {
-	idle, fix := result.Location{Line: 19, Evidence: result.EvidenceState, NotRun: true}, result.Location{Line: 21, Evidence: result.EvidenceEdit}
-	if got := bestLocations([]result.Location{idle, fix}, false); len(got) != 1 || got[0].Line != fix.Line {
-		t.Errorf("with a fix: %+v", got)
-	}
-	if got := bestLocations([]result.Location{idle}, false); len(got) != 1 {
-		t.Errorf("alone: %+v", got)
-	}
-}
-
 func (l located) addTo(r *result.Result) {
-	r.Locations, r.Divergence, r.SearchNote = l.locations, l.divergence, l.note
+	r.Locations, r.SearchNote, r.SearchTimedOut = l.locations, l.note, l.timedOut
 }
 
 // addEdits replaces the locations of a result with what the search for an edit finds.
 func (g Grader) addEdits(ctx context.Context, r runner.Runner, prepared toolchain.Prepared, graded *result.Result) {
 	found := g.editLocations(ctx, []runner.Runner{r}, prepared, *graded, lead{})
-	located{locations: found.Locations, divergence: found.Divergence, note: found.Note}.addTo(graded)
+	located{locations: found.Locations, note: found.Note}.addTo(graded)
 }
 
 // addLocations adds what the step locate finds to a result.

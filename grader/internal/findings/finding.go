@@ -61,8 +61,6 @@ type Finding struct {
 	Quotes []Quote
 	Text   []Paragraph
 	Items  []string // other faults that would give the same output; see [wording.OtherCausesIntro]
-	// Variable says which variable is the first with a wrong value, or is "".
-	Variable string
 	// SeenIn is the case from which Example was derived, or nil.
 	SeenIn *result.CaseResult
 

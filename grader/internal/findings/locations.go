@@ -31,7 +31,7 @@ func (b builder) isLanguageMisuse() bool {
 // withLocations gives each source line to the finding that it belongs to, if there is one. If a single edit makes every
 // visible case pass, the finding with that line moves to the front.
 func (b builder) withLocations(all []Finding) []Finding {
-	for _, l := range wording.ShownLocations(b.Result) {
+	for _, l := range b.Locations {
 		if at := b.ownerOf(all, l); at >= 0 {
 			all[at].Locations = append(all[at].Locations, l)
 		}
@@ -73,29 +73,13 @@ func (b builder) ownerOf(all []Finding, l result.Location) int {
 	})
 }
 
-// describeLocations puts the findings' source lines into words. A finding that is only a symptom gets b.Divergence,
-// which names the first variable with a wrong value, if that was seen in its example.
+// describeLocations puts the findings' source lines into words.
 func (b builder) describeLocations(all []Finding) {
 	for i := range all {
 		if all[i].Locations != nil {
 			b.addLines(&all[i], i == 0)
 		}
 	}
-	if b.Divergence == nil {
-		return
-	}
-	at := indexOf(all, b.Divergence.Fault)
-	if b.Divergence.Fault == "" && len(all) == 1 {
-		at = 0
-	}
-	if at >= 0 && all[at].hasNoLead() {
-		all[at].Variable = wording.DivergenceText(*b.Divergence)
-	}
-}
-
-// hasNoLead reports whether the finding has no name, rule or line.
-func (f Finding) hasNoLead() bool {
-	return f.Name == "" && f.Places == nil && f.Is(Unexplained, Analysis, Crash, NextStage)
 }
 
 func (b builder) addLines(f *Finding, isFirst bool) {

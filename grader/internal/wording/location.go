@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -22,13 +21,6 @@ const (
 // IsConfirmed reports whether a suspected source line is known to be faulty, because the grader edited it and saw a fault
 // disappear.
 func IsConfirmed(location result.Location) bool { return location.Evidence == result.EvidenceEdit }
-
-// ShownLocations returns the suspected source lines that a report shows. It leaves out a line whose only evidence is that it
-// assigns the first variable with a wrong value ([result.EvidenceState]). Such a line is usually correct, and only computes
-// with values that are already wrong, so it appears only in the JSON.
-func ShownLocations(r result.Result) []result.Location {
-	return slices.DeleteFunc(slices.Clone(r.Locations), func(l result.Location) bool { return l.Evidence == result.EvidenceState })
-}
 
 // MaxExcerpt is the length, in bytes, at which reports cut off a source line, message or value that they quote.
 const MaxExcerpt = 200
@@ -75,22 +67,8 @@ func withoutCommonIndent(a, b string) (string, string) {
 	return a, b
 }
 
-// DivergenceText returns two sentences on the first variable of the student's program that gets a wrong value: after which
-// command that happens, and what the value should be.
-func DivergenceText(d result.Divergence) string {
-	short := func(text string) string { return Clip(textfmt.Visible(text), MaxExcerpt) }
-	command := "`" + short(d.Command) + "`"
-	// Repeats counts the earlier commands with the same text. If there are any, say which occurrence is meant.
-	if d.Repeats == 1 {
-		command = "the second " + command
-	} else if d.Repeats > 1 {
-		command = fmt.Sprintf("%s number %d", command, d.Repeats+1)
-	}
-	return fmt.Sprintf("After %s, %s is %s. It should be %s.", command, short(d.Variable), short(d.Actual), short(d.Expected))
-}
-
-// LocationText returns a sentence, without a final period, that says why a source line is suspected. The location must be one
-// of [ShownLocations]. The argument example names the example that an edit corrects, as in "this example".
+// LocationText returns a sentence, without a final period, that says why a source line is suspected. The argument
+// example names the example that an edit corrects, as in "this example".
 func LocationText(r result.Result, location result.Location, example string) string {
 	line := lineText(r, location)
 	switch {

@@ -62,9 +62,8 @@ type Target struct {
 // Findings is what a search observed by running a program and edited copies of it. The zero value means that nothing
 // was found. Files are relative to the program's folder.
 type Findings struct {
-	Locations  []result.Location
-	Divergence *result.Divergence // a variable of the program that was seen to have a wrong value, or nil
-	Note       string             // why edits were not tried, for the report
+	Locations []result.Location
+	Note      string // why edits were not tried, for the report
 	// OutOfTime is set if the search for an edit reached its deadline, and OutOfCPU if it used up its CPU time.
 	OutOfTime, OutOfCPU bool
 }

@@ -29,7 +29,7 @@ const (
 
 // Python is a search for the fault in a Python program. It uses the driver, a Python script that is
 // embedded from the subfolder python. The driver runs once in the sandbox, where it lists and runs small
-// edits of the program, and compares its variables with the reference's state.
+// edits of the program.
 type Python struct {
 	Spec   runner.Spec
 	Launch driver.Launch // Spec.Argv, split into the interpreter, main file and arguments
@@ -48,13 +48,13 @@ func (p Python) Search(ctx context.Context, r runner.Runner) Findings {
 	edits, answer, err := p.runDriver(ctx, r)
 	var found Findings
 	if err == nil {
-		found, err = p.readAnswer(answer)
+		found, err = readAnswer(answer)
 	}
 	if err != nil && ctx.Err() == nil {
 		debuglog.Fallback(ctx, "Python search", err)
 		return Findings{Note: failedNote}
 	}
-	found.Locations = append(edits, found.Locations...)
+	found.Locations = edits
 	return found
 }
 
@@ -106,7 +106,7 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 			source := &pythonSource{folder: p.Folder, files: sources{}, in: bufio.NewReader(ours), out: ours}
 			edits, err = source.search(ctx, p.Goal)
 		}
-		debuglog.Log(ctx, "Python search", "comparisons ended", err)
+		debuglog.Log(ctx, "Python search", "ended", err)
 	})
 	spec.Stdin = theirs
 	outcome, err = r.Run(ctx, spec, nil, limits)
@@ -119,7 +119,7 @@ func (p Python) runWithSocket(ctx context.Context, r runner.Runner, spec runner.
 // pythonModules returns the modules of the driver, each after those that it imports.
 func pythonModules() []driver.Module {
 	var modules []driver.Module
-	for _, name := range []string{"version", "guard", "timer", "edits", "run", "snapshot", "patch", "fixes", "match", "origin", "watch", "state", "main"} {
+	for _, name := range []string{"version", "guard", "timer", "edits", "run", "coverage", "patch", "fixes", "main"} {
 		text, _ := pythonFiles.ReadFile("python/locate_" + name + ".py") // cannot fail, since the files are embedded
 		modules = append(modules, driver.Module{Name: "locate_" + name, Source: string(text)})
 	}

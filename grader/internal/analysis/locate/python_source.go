@@ -11,6 +11,7 @@ import (
 	"iter"
 	"slices"
 	"strings"
+	"unicode"
 
 	"isrgrade/grader/result"
 	"isrgrade/runner/source/sourceline"
@@ -19,6 +20,9 @@ import (
 // maxPythonOutput limits the size of an output or a reply that the driver, the Python script that runs
 // edited programs, may send. It is larger than any output that the driver keeps from a run.
 const maxPythonOutput = 5 << 20
+
+// maxPythonNote limits the bytes of the note that describes an edit.
+const maxPythonNote = 500
 
 // replyIndex marks a message from the driver as its reply to a question. The driver's other messages hold the output of a run,
 // and begin with the index of that run's trace; a reply begins with replyIndex instead.
@@ -50,27 +54,14 @@ type pythonReply struct {
 	OutOfTime bool `json:"out_of_time"`
 }
 
-// search looks for edits that fix the program, and returns their locations. Before it returns, it tells the driver on which
-// failing cases to look for a variable with a wrong value. The driver runs the program for that, so search goes on judging
-// outputs until the socket is closed.
+// search looks for edits that fix the program, and returns their locations.
 func (p *pythonSource) search(ctx context.Context, goal Goal) ([]result.Location, error) {
 	s := &search{Goal: goal, source: p, files: p.files}
 	locations, err := s.find(ctx)
 	if err != nil && !errors.Is(err, context.DeadlineExceeded) {
 		return locations, err
 	}
-	cases := goal.casesOf(nil)
-	failing := cases[:len(goal.Faults)]
-	if len(failing) == 0 {
-		failing = s.targetCases()
-	}
-	// The driver can match a program's variables with the reference's state only if that state is simple. This is so in the
-	// tracks that have a judge of rules, and only those tracks have traces other than the cases.
-	if len(s.all) == len(goal.Cases)+len(goal.OtherMistakes) {
-		failing = nil
-	}
-	_, err = p.ask(pythonQuestion{Ask: "finish", Traces: failing}, s.best.edits, cases, goal.passes)
-	return locations, err
+	return locations, json.NewEncoder(p.out).Encode(pythonQuestion{Ask: "finish"})
 }
 
 func (p *pythonSource) fixingEdits(_ context.Context, round int, base []edit, targets []int, accept func(run) bool) iter.Seq2[edit, error] {
@@ -103,10 +94,14 @@ func (p *pythonSource) validate(e *edit) error {
 		!slices.Contains([]string{"", result.ChangeMove, result.ChangeIndent, result.ChangeGlobal, result.ChangeUnwrap},
 			e.Change):
 		return errors.New("the driver's edit has an unknown kind of change")
-	case hasControl(strings.ReplaceAll(e.Text, "\n", "")) || e.Note != "" && isUnprintable(e.Note):
+	case hasControl(strings.ReplaceAll(e.Text, "\n", "")) || hasControl(e.Note) || len(e.Note) > maxPythonNote:
 		return errors.New("the driver's edit has text that cannot be shown")
 	}
 	return nil
+}
+
+func hasControl(text string) bool {
+	return strings.ContainsFunc(text, func(r rune) bool { return r != '\t' && !unicode.IsGraphic(r) })
 }
 
 func (p *pythonSource) firstRejected(_ context.Context, edits []edit, exact bool, traces []int, accept func(run) bool) (int, error) {

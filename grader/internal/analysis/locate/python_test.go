@@ -13,28 +13,10 @@ import (
 	"isrgrade/grader/internal/trial"
 )
 
-func TestPythonAnswerIsValidated(t *testing.T) {
-	const state = `"variable":"hw","actual":"0","expected":"1"`
-	exercise := isr.Exercise()
-	trace, err := exercise.Parse("one", []byte("LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"))
-	if err != nil {
+func TestAnEditOfTheDriverIsValidated(t *testing.T) {
+	folder := t.TempDir()
+	if err := os.WriteFile(filepath.Join(folder, "main.py"), []byte("a\nb\n"), 0o644); err != nil {
 		t.Fatal(err)
-	}
-	search := Python{Folder: t.TempDir(), Goal: Goal{Cases: []trial.Case{{Case: cases.Case{Trace: trace}}}}}
-	if err := os.WriteFile(filepath.Join(search.Folder, "main.py"), []byte("a\nb\n"), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	for answer, valid := range map[string]bool{
-		`{"state":{"command":0,"lines":[{"file":"main.py","line":1}],` + state + `}}`: true,
-		`{"trace":1,"state":{"command":0,` + state + `}}`:                             false,
-		``: false,
-		`{"state":{"command":1,"lines":[{"file":"main.py","line":1}],` + state + `}}`:                   false,
-		`{"state":{"command":0,"lines":[{"file":"main.py","line":3}],` + state + `}}`:                   false,
-		`{"state":{"command":0,` + state + `,"actual":"` + strings.Repeat("a", maxPythonText+1) + `"}}`: false,
-	} {
-		if found, err := search.readAnswer([]byte(answer)); (err == nil) != valid || (found.Divergence != nil) != valid {
-			t.Errorf("%s: got %+v, want valid = %v", answer, found, valid)
-		}
 	}
 	for e, valid := range map[edit]bool{
 		{File: "main.py", Line: 2, From: 2, To: 3, Text: "\tb = 1\n"}: true,
@@ -48,7 +30,7 @@ func TestPythonAnswerIsValidated(t *testing.T) {
 		{File: "main.py", Line: 1, Note: "a\nb"}:                      false,
 		{File: "main.py", Line: 1, Change: "other"}:                   false,
 	} {
-		if err := (&pythonSource{folder: search.Folder, files: sources{}}).validate(&e); (err == nil) != valid {
+		if err := (&pythonSource{folder: folder, files: sources{}}).validate(&e); (err == nil) != valid {
 			t.Errorf("%+v: got %v, want valid = %v", e, err, valid)
 		}
 	}

@@ -27,7 +27,7 @@ var templates = sync.OnceValue(func() *template.Template {
 func Write(w io.Writer, r result.Result, tracks *Dialects, code result.Source) error {
 	source := Source(code)
 	frame := webpage.NewFrame(textfmt.VisibleLines(wording.DisplayName(r)), "" /* script */)
-	r.Locations = source.withSourceLines(wording.ShownLocations(r))
+	r.Locations = source.withSourceLines(r.Locations)
 	page := newStudentPage(frame, r, tracks)
 	page.Source = source.visible()
 	page.SourceViews = page.Source.views(page.Locations)

@@ -26,12 +26,11 @@ type finding struct {
 // fault. The rest of the id is the kind of evidence against the line, such as result.EvidenceCrash.
 const locationRulePrefix = "location-"
 
-// locationFindings returns a finding for each suspected source line. If the grader found the first variable of the program
-// that gets a wrong value (r.Divergence), there is a finding for that too.
+// locationFindings returns a finding for each suspected source line.
 func locationFindings(r result.Result) []finding {
 	var all []finding
 	list := findings.List(r)
-	for i, location := range wording.ShownLocations(r) {
+	for i, location := range r.Locations {
 		var owner findings.Finding
 		hasLine := func(f findings.Finding) bool { return slices.Contains(f.Locations, location) }
 		if at := slices.IndexFunc(list, hasLine); at >= 0 {
@@ -42,9 +41,6 @@ func locationFindings(r result.Result) []finding {
 			message += " With the change: " + wording.Clip(textfmt.Visible(strings.TrimSpace(location.Fix)), wording.MaxExcerpt)
 		}
 		all = append(all, finding{locationPosition(r, location), locationRulePrefix + location.Evidence, message, strconv.Itoa(i)})
-	}
-	if r.Divergence != nil {
-		all = append(all, finding{likeliestPosition(r), locationRulePrefix + result.EvidenceState, wording.DivergenceText(*r.Divergence), ""})
 	}
 	return all
 }

@@ -67,9 +67,6 @@ func (p *printer) closing(f findings.Finding) {
 			p.WriteString(textfmt.WrapTo(p.width, margin+"- ", margin+"  ", textfmt.Visible(item)))
 		}
 	}
-	if f.Variable != "" {
-		p.prose("variable", f.Variable)
-	}
 	p.source(f.Lines)
 	if f.Kind == findings.Build && p.result.Build.Command != "" {
 		p.part("command", textfmt.Visible(p.result.Build.Command))

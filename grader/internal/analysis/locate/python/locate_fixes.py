@@ -6,10 +6,10 @@ import itertools
 from collections.abc import Iterator
 from typing import Any
 
+from locate_coverage import observe
 from locate_edits import Edit, Editor, apply
 from locate_patch import Patcher
 from locate_run import Edited, Runner, Trace, compiled, exact_runner
-from locate_snapshot import observe
 
 
 class EditSource:
@@ -91,9 +91,9 @@ class EditSource:
         """Returns edits of the original text, so that all line numbers refer to it."""
         executed: dict[str, set[int]] = {path: set() for path in self.sources}
         for code, target in itertools.product({(), self.compile(base) or ()}, targets):
-            snapshot = observe(self.runner, code, target.text(), count_lines=True)
+            coverage = observe(self.runner, code, target.text)
             for path, lines in executed.items():
-                lines.update(map(int, snapshot.counts.get(path, ()) if snapshot else ()))
+                lines.update(coverage.lines.get(path, ()))
         editors = [Editor(path, self.sources, executed[path]) for path in self.sources]
         tried: set[object] = set()
         groups = zip(*(editor.rounds_of_search() for editor in editors))

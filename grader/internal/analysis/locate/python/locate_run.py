@@ -39,17 +39,10 @@ class OutOfTime(Exception):
 
 
 class Trace(NamedTuple):
-    """An input; see pythonTrace in python_request.go."""
+    """An input, with its index in the request."""
 
     number: int
-    header: list[str]
-    commands: list[str]
-    replies: list[str]
-    brokers: list[str]
-    states: list[dict[str, list[int]]]
-
-    def text(self, commands: int | None = None) -> bytes:
-        return ("\n".join(self.header + self.commands[:commands]) + "\n").encode()
+    text: bytes
 
 
 class Grader:
@@ -181,7 +174,7 @@ class Runner:
 
     def outcome(self, edited: Edited, trace: Trace) -> tuple[bool, bytes]:
         """Returns whether a run ends well, and what it prints."""
-        output = self.run(trace.text(), lambda: self.execute(edited))
+        output = self.run(trace.text, lambda: self.execute(edited))
         return output is not None, self.printed
 
     def passes(self, edited: Edited, trace: Trace) -> bool:
