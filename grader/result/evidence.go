@@ -39,17 +39,6 @@ type Counterexample struct {
 	Changes []int `json:"changes,omitempty"`
 	// Notes is the part of Reasoning that leads to the right reply.
 	Notes []Note `json:"-"`
-	// Suspect is set only for a trace that derives from no hidden case, and whose fault has no name or description.
-	Suspect *SuspectStep `json:"suspect,omitempty"`
-}
-
-// A SuspectStep is the step in the reasoning of a [Counterexample] that goes best with the failed visible cases.
-type SuspectStep struct {
-	Step    int    `json:"step"`    // the position of its command, from 1
-	Keyword string `json:"keyword"` // the keyword of that command
-	Note    string `json:"note"`
-	Failed  int    `json:"failed"` // how many of the visible cases with such a step the program fails
-	Of      int    `json:"of"`
 }
 
 // Crash describes a visible case on which the program crashes.

@@ -53,9 +53,6 @@ const hiddenCaseError = "the grader failed in a hidden case"
 // them if any hidden case failed, since they might be based on that case, unless result.DiagnosedVisibleOnly is set.
 // The traces in result.Step, result.Mistakes, result.Findings and result.Behavior never derive from a hidden case.
 func Conceal(r Result, show Show) Result {
-	if show == ShowNone {
-		r = withoutSuspects(r)
-	}
 	if show == ShowFull || r.HiddenCases == 0 {
 		return r
 	}
@@ -85,10 +82,10 @@ func Conceal(r Result, show Show) Result {
 }
 
 // withoutHiddenExample removes a counterexample that may derive from a hidden case. The example of a named mistake does
-// not, and neither does one with a suspect step.
+// not.
 func (d Diagnosis) withoutHiddenExample() Diagnosis {
 	c := d.Counterexample
-	if c == nil || c.Minimal == Shortest || c.Mistake != "" || c.Suspect != nil {
+	if c == nil || c.Minimal == Shortest || c.Mistake != "" {
 		return d
 	}
 	d.Counterexample = nil
@@ -219,20 +216,4 @@ func concealFlaky(result Result, show Show) *Flaky {
 	default:
 		return nil
 	}
-}
-
-func withoutSuspects(r Result) Result {
-	without := func(c *Counterexample) *Counterexample {
-		if c != nil {
-			c = new(*c)
-			c.Suspect = nil
-		}
-		return c
-	}
-	r.Counterexample = without(r.Counterexample)
-	if r.Remaining != nil {
-		r.Remaining = new(*r.Remaining)
-		r.Remaining.Counterexample = without(r.Remaining.Counterexample)
-	}
-	return r
 }

@@ -38,7 +38,6 @@ func TestWhenAFailedHiddenCaseConcealsTheExample(t *testing.T) {
 		},
 		{"the example is a stored trace", ShowHint, &Counterexample{Minimal: Shortest}, nil, true},
 		{"the example is of a mistake", ShowHint, &Counterexample{Mistake: "early-rejoin"}, nil, true},
-		{"the example is of a suspect step", ShowHint, &Counterexample{Suspect: new(SuspectStep)}, nil, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := withFailedHiddenCase()

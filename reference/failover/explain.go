@@ -71,7 +71,6 @@ func (x *explainer) explainProduce() {
 	case size < x.config.MinISR:
 		x.addLine("ISR size %d < MIN_ISR %d: %s is refused", size, x.config.MinISR, record)
 	default:
-		// The suffix is a string and not a Note, so that a report counts all appends as the same kind of step.
 		offset, waits := x.before.Brokers[x.before.Leader].LEO(), ""
 		if x.after.Brokers[x.after.Leader].HW <= offset {
 			waits = "; the request waits"

@@ -66,7 +66,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 		"mistaken": "faults of output, absent header, certain mistakes, exact hints, traces of faults, " +
 			"next stage, distinct numbers",
 		"crashing": "faults of output, absent header, varying output, size limits, next stage, smallest trace, " +
-			"crash, distinct numbers, spectrum",
+			"crash, distinct numbers",
 		"chatty": "faults of output, smallest trace, distinct numbers",
 		"flaky":  "faults of output, absent header, certain mistakes, varying output",
 	}

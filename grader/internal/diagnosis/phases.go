@@ -34,8 +34,8 @@ func (s *subject) diagnose(ctx context.Context, f *progress) error {
 	if err := s.describeUnexplained(ctx, f); err != nil {
 		return err
 	}
-	// 4. Make the traces easy to read, mark a suspect step, name the mistakes that their effect defines, and rerun the
-	// trace of the previous check. Coming last, these runs affect no search.
+	// 4. Make the traces easy to read, name the mistakes that their effect defines, and rerun the trace of the
+	// previous check. Coming last, these runs affect no search.
 	return s.finishExamples(ctx, f)
 }
 
@@ -146,9 +146,6 @@ func (s *subject) finishExamples(ctx context.Context, f *progress) (err error) {
 	}
 	if f.Rules, err = s.withRuleExamples(ctx, f.Rules); err != nil {
 		return err
-	}
-	if example := f.symptomExample(); example != nil {
-		example.Suspect = s.findSuspectStep(ctx, example, s.shownFaults(f.explanation))
 	}
 	if err := s.nameEffects(ctx, f); err != nil {
 		return err

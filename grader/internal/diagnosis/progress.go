@@ -51,15 +51,3 @@ func (f *progress) firstExample() (example *result.Counterexample) {
 	}
 	return example
 }
-
-// symptomExample returns the example of the failures that have no name, description or broken rule, or nil.
-func (f *progress) symptomExample() *result.Counterexample {
-	switch {
-	case f.Step != nil || f.absentHeader != nil || f.coverage.endsSearch() || anyBroken(f.Rules):
-		return nil
-	case f.Remaining != nil && f.Remaining.Counterexample != nil:
-		return f.Remaining.Counterexample
-	default:
-		return f.Counterexample
-	}
-}

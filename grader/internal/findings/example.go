@@ -32,8 +32,6 @@ type Example struct {
 	// Case is the case that was run. If the example is a small trace, Trace is set instead.
 	Case  *result.CaseResult
 	Trace *result.Counterexample
-
-	suspect *result.SuspectStep
 }
 
 // An InputNote explains the command with an index in [Example.Input].
@@ -102,10 +100,9 @@ func exampleOfTrace(c *result.Counterexample) *Example {
 	if before := c.Line - 1; e.Wrong >= 0 && before <= len(c.Actual) && slices.EqualFunc(c.Expected[:before], c.Actual[:before], haveSameValues) {
 		e.setReasons(c.Reasoning, len(e.Input)-1)
 		e.setNotes(c.Notes, header)
-		e.suspect = c.Suspect
 		maps.DeleteFunc(e.Reasons, func(i int, _ []string) bool {
 			step := i - header + 1
-			isImportant := i == e.Wrong || slices.Contains(c.Changes, step) || e.suspect != nil && e.suspect.Step == step
+			isImportant := i == e.Wrong || slices.Contains(c.Changes, step)
 			return !isImportant && slices.Contains(answered, i)
 		})
 		return e

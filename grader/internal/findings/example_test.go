@@ -21,19 +21,3 @@ func TestAShortReportKeepsTheRequiredNotesAndThenTheLastOnes(t *testing.T) {
 		}
 	}
 }
-
-func TestAShortReportKeepsTheSuspectStepOnce(t *testing.T) {
-	for name, notes := range map[string][]InputNote{
-		"it has a note already": {{Index: 1, Text: "2 leaves"}, {Index: 2, Text: "the HW rises"}},
-		"it has none":           {{Index: 2, Text: "the HW rises"}},
-	} {
-		t.Run(name, func(t *testing.T) {
-			e := &Example{Notes: notes, Reasons: map[int][]string{1: {"2 leaves"}}}
-			e.suspect = &result.SuspectStep{Step: 1, Note: "2 leaves"}
-			builder{}.withSuspectStep(Finding{Example: e})
-			if main := e.MainNotes(0); len(main) != 1 || main[0].Text != "=> 2 leaves" || len(e.Notes) != 2 {
-				t.Errorf("the notes are %v, and the main ones %v", e.Notes, main)
-			}
-		})
-	}
-}

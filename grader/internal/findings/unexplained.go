@@ -65,7 +65,7 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		f.Text, f.details = f.details, nil
 		f.IsMinor = len(others) > 0
 	}
-	return append(others, b.withSuspectStep(f))
+	return append(others, f)
 }
 
 // hasUnexplained reports whether the program may have a fault besides the given ones.
