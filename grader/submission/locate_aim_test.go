@@ -105,6 +105,22 @@ func gradeAndLocate(t *testing.T, tool, name, source string) result.Result {
 	return result
 }
 
+// A further if around the body would make every case pass too.
+func TestIntegrationAWrongConditionIsNotBlamedOnItsBody(t *testing.T) {
+	tier.Integration(t)
+	for _, test := range []struct{ name, tool, right, wrong string }{
+		{"leader.py", "python3", "if follower.leo >= self.hw:", "if not follower.in_sync or offset < 0:"},
+		{"leader.c", "cc", "if (leo[f] >= hw)", "if (!in_isr[f] || offset < 0)"},
+		{"leader.c", "cc", "if (leo[f] >= hw)", "if (leo[f] >= hw);"},
+	} {
+		source, line := plant(t, readSubmission(t, "isr/accepted/"+test.name), test.right, test.wrong)
+		edits := editsOf(gradeAndLocate(t, test.tool, test.name, source))
+		if len(edits) != 1 || edits[0].Line != line {
+			t.Errorf("%s: got %+v, want line %d", test.wrong, edits, line)
+		}
+	}
+}
+
 func TestIntegrationANeedlessConditionIsRemoved(t *testing.T) {
 	tier.Integration(t)
 	for _, test := range []struct{ name, tool, right, condition string }{

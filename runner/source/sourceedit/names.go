@@ -13,6 +13,8 @@ import (
 const (
 	// owner matches the qualifier before a field's name, such as "this." or "state->". It may be empty.
 	owner = `(?:\w+(?:\.|->))*`
+	// fetchOffset matches a name that probably means the offset of a fetch, such as off or fetchOffset.
+	fetchOffset = `(?i:(?:fetch_?)?off(?:set)?)`
 	// watermark matches a name that probably means the high watermark, such as hw or highWatermark.
 	watermark = `\w*(?i:hw|water)\w*`
 )
@@ -25,7 +27,7 @@ func withNames(template, code string, at int) []string {
 		return []string{template}
 	}
 	// The pattern matches code such as `(offset` or `, fetch_off`.
-	offsets := regexp.MustCompile(`[^\w.>]((?i:(?:fetch_?)?off(?:set)?))\b`).FindAllStringSubmatch(code[:at], -1)
+	offsets := regexp.MustCompile(`[^\w.>](` + fetchOffset + `)\b`).FindAllStringSubmatch(code[:at], -1)
 	// The pattern matches code such as `this.hw = low`.
 	assigned := regexp.MustCompile(`(` + owner + `)(` + watermark + `) *= *[A-Za-z]`).FindStringSubmatch(code)
 	if assigned == nil || offsets == nil && strings.Contains(template, "<offset>") {

@@ -75,7 +75,7 @@ type Syntax struct {
 
 // AllRules returns the language's own rules and the shared ones, the likeliest first.
 func (s Syntax) AllRules() []Rule {
-	rules := slices.Concat(s.Rules, sharedRules(), s.elseRules(), statementRules())
+	rules := slices.Concat(s.Rules, s.conditionRules(), sharedRules(), s.elseRules(), statementRules())
 	slices.SortStableFunc(rules, func(a, b Rule) int { return a.Rank - b.Rank })
 	return rules
 }

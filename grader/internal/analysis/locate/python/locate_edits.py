@@ -175,9 +175,14 @@ class Editor:
         ]
 
     def rounds_of_search(self) -> list[Iterator[Edit]]:
-        """Adds the removals of tests, ahead of the edits that could switch a test off."""
-        first, second, *later = self.rounds()
-        return [first, itertools.chain(self.removals(), self.needless_tests(), second), *later]
+        """Adds the edits of tests, ahead of those that could have the same effect on another line."""
+        first, second, third, last = self.rounds()
+        return [
+            first,
+            itertools.chain(self.removals(), self.needless_tests(), second),
+            itertools.chain(self.join_tests(), third),
+            last,
+        ]
 
     def needless_tests(self) -> Iterator[Edit]:
         """Replaces an if with one of its branches."""
@@ -307,16 +312,37 @@ class Editor:
             return [b"return " + text, text.replace(b"==", b"=", 1), text + b"()"]
         return alternatives(WORDS, text)
 
-    def conditions(self) -> Iterator[Edit]:
-        """Lets a follower join only if its offset has reached the high watermark."""
+    def offsets_and_marks(self) -> list[tuple[bytes, bytes]]:
+        """Returns the pairs of names that may stand for a fetch's offset and the high watermark."""
         nodes = [n for n in ast.walk(self.tree) if isinstance(n, (ast.Name, ast.Attribute))]
         names = sorted({self.text(n) for n in nodes if isinstance(n.ctx, ast.Store)})
         marks = [name for name in names if re.search(rb"(?i)hw|water", name)]
         offsets = sorted(set(re.findall(rb"(?i)\b(?:fetch_?)?off(?:set)?\b", self.source)))
+        return list(itertools.product(offsets, marks))
+
+    def is_join(self, node: ast.AST) -> bool:
+        return isinstance(node, (ast.Expr, ast.Assign)) and bool(re.search(JOINS, self.text(node)))
+
+    def join_tests(self) -> Iterator[Edit]:
+        """Makes an existing test compare the offset with the high watermark."""
+        pairs = self.offsets_and_marks()
         for node in ast.walk(self.tree):
-            if isinstance(node, (ast.Expr, ast.Assign)) and re.search(JOINS, self.text(node)):
-                for parts in itertools.product(offsets, marks, [self.text(node)]):
-                    yield from self.replace(node, [b"if %s >= %s: %s" % parts])
+            if isinstance(node, ast.Compare):
+                marks = [mark for offset, mark in pairs if offset == self.text(node.left)]
+                yield from self.replace(node.comparators[0], marks)
+        for node in ast.walk(self.tree):
+            if isinstance(node, ast.If) and any(map(self.is_join, node.body)):
+                for form in (b"%s and %s >= %s", b"(%s) and %s >= %s"):
+                    texts = [form % (self.text(node.test), *pair) for pair in pairs]
+                    yield from self.replace(node.test, texts)
+
+    def conditions(self) -> Iterator[Edit]:
+        """Lets a follower join only if its offset has reached the high watermark."""
+        pairs = self.offsets_and_marks()
+        for node in ast.walk(self.tree):
+            if isinstance(node, ast.stmt) and self.is_join(node):
+                texts = [b"if %s >= %s: %s" % (*pair, self.text(node)) for pair in pairs]
+                yield from self.replace(node, texts)
 
     def wrappers(self) -> Iterator[Edit]:
         """Adds or removes a conversion, a copy, a call or a slice around a value."""
