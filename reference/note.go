@@ -8,6 +8,7 @@ import (
 
 // A Note explains one step of a command, and shows which branch of a rule the reference took.
 type Note struct {
+	Kind  string // equal for the notes of one branch, whatever their values
 	Lines []string
 	Topic Topic
 	// Broker is the id of the one broker that the note is about, or "".
@@ -45,14 +46,21 @@ func AboutBroker(topic Topic, broker int64, notes []Note) []Note {
 	return About(topic, notes)
 }
 
-// Notef formats a note of one line.
+// Notef formats a note of one line, whose kind is the format. A value that is itself a Note adds its kind, so a phrase
+// that depends on a branch should be one.
 func Notef(format string, values ...any) Note {
-	return Note{Lines: []string{fmt.Sprintf(format, values...)}}
+	note := Note{Kind: format, Lines: []string{fmt.Sprintf(format, values...)}}
+	for _, value := range values {
+		if phrase, isNote := value.(Note); isNote {
+			note.Kind += "|" + phrase.Kind
+		}
+	}
+	return note
 }
 
 // Then returns the note followed by its effect, as [Fold] does.
 func (n Note) Then(effect Note) Note {
-	return Note{Lines: Fold(n.String(), effect.String())}
+	return Note{Kind: n.Kind + "|" + effect.Kind, Lines: Fold(n.String(), effect.String())}
 }
 
 // String returns the note on one line.

@@ -71,6 +71,7 @@ func (x *explainer) explainProduce() {
 	case size < x.config.MinISR:
 		x.addLine("ISR size %d < MIN_ISR %d: %s is refused", size, x.config.MinISR, record)
 	default:
+		// The suffix is a string and not a Note, so that all appends are the same kind of step.
 		offset, waits := x.before.Brokers[x.before.Leader].LEO(), ""
 		if x.after.Brokers[x.after.Leader].HW <= offset {
 			waits = "; the request waits"

@@ -82,6 +82,20 @@ func TestExplainDoesNotModifyTheState(t *testing.T) {
 	}
 }
 
+func TestAnAppendIsOneKindOfStepWhetherOrNotItsRequestWaits(t *testing.T) {
+	var notes []reference.Note
+	for _, replicas := range []string{"5", "5 6"} {
+		config, commands, _ := read(t, "MIN_ISR 1\nREPLICAS "+replicas+"\nELR off\nt=0 PRODUCE m1\n")
+		machine := failover.Machine()
+		simulator := reference.NewSimulator(&machine, failover.CorrectRules())
+		simulator.Begin(config)
+		notes = append(notes, reference.NotesOf(simulator, &commands[0])[0])
+	}
+	if notes[0].Kind != notes[1].Kind || notes[0].String() == notes[1].String() {
+		t.Errorf("got %#v, want two texts of one kind", notes)
+	}
+}
+
 func equalNumbers(a, b []int64) bool {
 	for i := range a {
 		if a[i] != b[i] {

@@ -15,7 +15,7 @@ func Explain(c *Config, s *State, command Command) []string {
 	return reference.LinesOf(Notes(c, s, command))
 }
 
-// Notes is like [Explain], but keeps the topic of each line.
+// Notes is like [Explain], but keeps the kind of each line.
 func Notes(c *Config, s *State, command Command) []reference.Note {
 	var lines []reference.Note
 	rules, state := CorrectRules(), s.Clone()

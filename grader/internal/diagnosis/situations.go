@@ -5,18 +5,26 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/result"
+	"isrgrade/reference"
 )
 
 // A situation is a branch of a rule, together with whether the command that takes it prints a reply.
 type situation struct {
-	stepKind
+	verb   int
+	note   string // see [reference.Note.Kind]
 	prints bool
 }
 
 func situationsOf(trace *cases.Trace) (all []situation) {
 	replies := trace.Expected()
-	for _, step := range stepsOf(trace) {
-		all = append(all, situation{step.kind, len(replies[step.command-1]) > 0})
+	simulator := trace.Model.NewSimulator()
+	simulator.Begin(&trace.Config)
+	var reply reference.Reply
+	for i, command := range trace.Commands() {
+		for _, note := range reference.NotesOf(simulator, &command) {
+			all = append(all, situation{int(command.Verb), note.Kind, len(replies[i]) > 0})
+		}
+		simulator.Step(&command, &reply)
 	}
 	return all
 }
