@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
@@ -26,4 +27,20 @@ func TestACrashIsReducedUnlessAWrongReplyPrecedesIt(t *testing.T) {
 			t.Errorf("the trace is not reduced:\n%s", crash.Counterexample.Trace)
 		}
 	}
+}
+
+// hasRejoin reports whether a follower returns to the ISR, by the reference's state and not by its notes.
+func hasRejoin(trace *cases.Trace) bool {
+	simulator := trace.Model.NewSimulator()
+	simulator.Begin(&trace.Config)
+	for _, command := range trace.Commands() {
+		before := simulator.View()
+		simulator.Step(&command, new(reference.Reply))
+		for i, broker := range simulator.View().Brokers {
+			if broker.InISR && !before.Brokers[i].InISR {
+				return true
+			}
+		}
+	}
+	return false
 }
