@@ -27,7 +27,7 @@ func withNames(template, code string, at int) []string {
 		return []string{template}
 	}
 	// The pattern matches code such as `(offset` or `, fetch_off`.
-	offsets := regexp.MustCompile(`[^\w.>](` + fetchOffset + `)\b`).FindAllStringSubmatch(code[:at], -1)
+	offsets := regexp.MustCompile(`[^\w.>](`+fetchOffset+`)\b`).FindAllStringSubmatch(code[:at], -1)
 	// The pattern matches code such as `this.hw = low`.
 	assigned := regexp.MustCompile(`(` + owner + `)(` + watermark + `) *= *[A-Za-z]`).FindStringSubmatch(code)
 	if assigned == nil || offsets == nil && strings.Contains(template, "<offset>") {

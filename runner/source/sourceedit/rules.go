@@ -114,7 +114,7 @@ func (s Syntax) conditionRules() []Rule {
 	return []Rule{
 		// `offset >= lowest()` becomes `offset >= hw`.
 		{Rank: RankUnlikely, Fixes: earlyJoin + "|" + lateJoin,
-			Find: `(\b` + fetchOffset + ` *[<>]=? *)OPERAND`, With: []string{"$1<hw>"}},
+			Find: `(\b` + fetchOffset + ` *[<>]=? *)OPERAND`, With: []string{"${1}<hw>"}},
 		// `if (a) hw = low;` becomes `if (a && low > hw) hw = low;`.
 		s.narrowingRule(fallingHW, setsHW, "$5 > $4"),
 		// `if (a) isr.add(id);` becomes `if (a && offset >= hw) isr.add(id);`.
