@@ -20,7 +20,7 @@ func hostile(text string) result.Result {
 	r.Error = ""
 	fill(reflect.ValueOf(&r).Elem(), text)
 	r.Schema = result.Schema
-	r.Locations[0].Evidence, r.Locations[1].Evidence = result.EvidenceEdit, result.EvidenceWarning
+	r.Locations[0].Evidence, r.Locations[1].Evidence = result.EvidenceEdit, result.EvidenceWord
 	return r
 }
 

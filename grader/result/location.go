@@ -14,7 +14,7 @@ type Location struct {
 	Source string `json:"-"`
 	Fix    string `json:"fix,omitempty"`
 	// Message is the compiler's warning, the message of a run-time check that fails only in a debug
-	// build, or [StackOverflow].
+	// build, [StackOverflow], or the misspelled word.
 	Message string `json:"message,omitempty"`
 
 	// Fault is the key of the fault that this line belongs to, as in [Example], or "" if that is unknown.
@@ -94,6 +94,7 @@ const (
 	EvidenceEdit    = "edit"    // a small change of the line was seen to help; see Location.Scope
 	EvidenceCrash   = "crash"   // the program crashed or looped there
 	EvidencePartial = "partial" // a small change of the line fixes at least half of the failing cases, and breaks none
+	EvidenceWord    = "word"    // the line is the only one with a word that the program misspells in its output
 	EvidenceWarning = "warning" // the compiler warns of the line
 )
 

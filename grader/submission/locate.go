@@ -78,17 +78,16 @@ func (g Grader) locate(
 	case search.OutOfTime || budget.Err() != nil:
 		found.note = locate.OutOfTime(wait)
 		found.timedOut = true
-	// The default budget is short on purpose if the report already names a fault, so running out of it needs no note then.
-	case search.OutOfCPU && (g.LocateTime != 0 || !namesFault(r)):
+	case search.OutOfCPU:
 		found.note = locate.OutOfCPU(g.editBudget(r))
 		found.timedOut = true
 	}
 	return found, ctx.Err()
 }
 
-// findLines collects the suspect source lines from three sources: where the program crashes or loops, where the compiler
-// warns, and where a small edit makes cases pass. It uses only the first for a program that was written for another
-// exercise, or on which the check has given up.
+// findLines collects the suspect source lines from four sources: where the program crashes or loops, where the compiler
+// warns, where a small edit makes cases pass, and where a printed word is misspelled. It uses only the first for a
+// program that was written for another exercise, or on which the check has given up.
 func (g Grader) findLines(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) locate.Findings {
@@ -108,7 +107,7 @@ func (g Grader) findLines(
 		isOnLineBefore := func(edit result.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
 		return location.Evidence == result.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
 	})
-	found.Locations = append(others, found.Locations...)
+	found.Locations = slices.Concat(others, found.Locations, g.wordLocations(prepared, r))
 	return found
 }
 
@@ -176,7 +175,9 @@ func (g Grader) faultExamples(r result.Result, skipOutput bool) (faults []findin
 // bestLocations returns the locations with the strongest evidence, each line once.
 func bestLocations(locations []result.Location, showFix bool) []result.Location {
 	var best []result.Location
-	for _, evidence := range []string{result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceWarning} {
+	for _, evidence := range []string{
+		result.EvidenceEdit, result.EvidenceCrash, result.EvidencePartial, result.EvidenceWord, result.EvidenceWarning,
+	} {
 		for _, location := range locations {
 			sameLine := func(other result.Location) bool { return other.File == location.File && other.Line == location.Line }
 			if location.Evidence != evidence || slices.ContainsFunc(best, sameLine) {

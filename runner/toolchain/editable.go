@@ -55,6 +55,9 @@ func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 func (p Prepared) UsedSources() (map[string]string, bool) {
 	w, r := p.build.dir, p.build.recipe
 	files := r.SourcePaths(w)
+	if len(files) == 0 { // a build tool, such as make, chooses the sources
+		return nil, true
+	}
 	// For a Go module, the recipe names the folder of the main package. The module's other packages need not be read,
 	// because the caller's safety check rejects every import that is not on its allowlist.
 	if fileinfo.IsFolder(files[0]) {
@@ -77,6 +80,9 @@ func (p Prepared) UsedSources() (map[string]string, bool) {
 	}
 	return texts, true
 }
+
+// Masked returns the text of a source file with its comments and strings hidden; see [lang.Language.Masked].
+func Masked(file, text string) string { return lang.OfSource(file).Masked(text) }
 
 // A Copy is a copy of a program in a build folder of its own, in which the search for a faulty line can replace sources
 // and rebuild. It is not safe for concurrent use.

@@ -84,6 +84,8 @@ func LocationText(r result.Result, location result.Location, example string) str
 	case location.Evidence == result.EvidencePartial:
 		return withProviso(r, location, changeText(r, location)) +
 			fmt.Sprintf(" fixes %d of the %d failing cases, so the fault may be there", location.Fixed, location.Failed)
+	case location.Evidence == result.EvidenceWord:
+		return "The misspelled word `" + Clip(textfmt.Visible(location.Message), MaxExcerpt) + "` is on " + line
 	case location.Evidence == result.EvidenceWarning:
 		return "A compiler warning on " + line + " may point to a fault (" +
 			Clip(textfmt.Visible(location.Message), MaxExcerpt) + ")"
@@ -183,11 +185,14 @@ func excerpt(line int, source string) []string {
 	return lines
 }
 
-// SearchNote returns the note on why the search for the faulty source line was skipped or ended early, or "". A note that the
-// search ran out of time is returned only if verbose is set, because more time would rarely have found a line.
+// SearchNote returns the note on why the search for the faulty source line was skipped or ended early, or "". Only a
+// verbose note says how to allow more time, because that would rarely have found a line.
 func SearchNote(r result.Result, verbose bool) string {
-	if !verbose && r.SearchTimedOut {
-		return ""
+	switch {
+	case verbose || !r.SearchTimedOut:
+		return r.SearchNote
+	case len(r.Locations) == 0:
+		return result.SearchOutOfTime + "."
 	}
-	return r.SearchNote
+	return ""
 }

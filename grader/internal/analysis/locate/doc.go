@@ -1,5 +1,6 @@
 // Package locate finds the source lines at which a program is wrong: where it crashes or loops,
-// what its compiler warns of, and the line whose change removes the report's first finding.
+// what its compiler warns of, where it misspells a word of its output, and the line whose change
+// removes the report's first finding.
 //
 // To find the line to change, the package tries small edits of the program and runs each edited copy. search.go has that
 // search, and assess.go rates what an edit achieves. An edit is said to "count" if it achieves enough to be reported; see

@@ -46,7 +46,7 @@ func (l Language) codeWith(source string, keeps func(literal string) bool) strin
 // CodeOf reads a source or header, and returns its [Language.Code].
 func CodeOf(file string) string { return OfSource(file).Code(fileinfo.TextOf(file)) }
 
-// masked returns a source in which all comments and literals are hidden; see [scan.Syntax.Mask].
-func (l Language) masked(source string) string {
+// Masked returns a source in which all comments and literals are hidden; see [scan.Syntax.Mask].
+func (l Language) Masked(source string) string {
 	return scan.Syntax{Comments: l.Comments, Literals: l.Literals}.Mask(source)
 }

@@ -42,7 +42,7 @@ func (l Language) Libraries(code string) []string {
 	var names []string
 	switch l.CourseID {
 	case "python":
-		names = withoutWords(pythonModules(l.masked(code)), pythonStandardModules)
+		names = withoutWords(pythonModules(l.Masked(code)), pythonStandardModules)
 	case "javascript", "typescript":
 		code = regexp.MustCompile(`\b(?:import|export)\s+type\b[^'"=]*['"][^'"]*['"]`).ReplaceAllString(code, "") // drop imports of types
 		const statement = `(?m)(?:(?:^|[^.\w'"])(?:require|import)\s*\(|(?:^|;)\s*(?:import|(?:import|export)\b[\w\s{},*$]*\bfrom))`
@@ -51,7 +51,7 @@ func (l Language) Libraries(code string) []string {
 		imports := strings.Join(firstGroups(`(?m)^import\s*(\([^)]*\)|.*)`, code), "\n")
 		names = firstGroups(`"([\w-]+\.[^"]+)"`, imports)
 	case "rust":
-		code = l.masked(code)
+		code = l.Masked(code)
 		declared := firstGroups(`(?:\bmod\s|\bas\s|::|[{,])\s*(\w+)`, code)
 		used := firstGroups(`\b(?:use|extern\s+crate)\s+([a-z]\w*)\s*(?:::|;)`, code)
 		names = withoutWords(used, "std core alloc crate self super "+strings.Join(declared, " "))

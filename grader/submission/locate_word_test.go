@@ -1,0 +1,75 @@
+package submission
+
+import (
+	"strings"
+	"testing"
+
+	"isrgrade/grader/internal/analysis/locate"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
+	"isrgrade/runner/toolchain"
+)
+
+func TestAMisspelledWordThatOccursOnceGetsItsLine(t *testing.T) {
+	needTools(t, "python3")
+	const reply = "t=0 LEO=0 HW=0 ISR=1,2 WRITES=OK"
+	g, _ := newGrader(t)
+	r := openRunner(t)
+	for _, test := range []struct {
+		name, right, printed, source string
+		line                         int // 0 for none
+	}{
+		{"a missing letter", "WRITES", "WRITE", "a = 1\nb = 'WRITE=OK'", 2},
+		{"a comment has it too", "LEO", "LOE", "# LOE\nb = '\\nLOE='", 2},
+		{"a variable has that name", "LEO", "leo", "leo = 1\nb = f'leo={leo}'", 2},
+		{"it is a name in the code", "OK", "OKAY", "OKAY = 1", 1},
+		{"two strings have it", "LEO", "LOE", "a = 'LOE'\nb = 'LOE'", 0},
+		{"it is part of a longer word", "LEO", "LOE", "a = 'ALOE LOES'", 0},
+		{"it is another value", "OK", "NOT_ENOUGH_REPLICAS", "a = 'NOT_ENOUGH_REPLICAS'", 0},
+		{"it is a right word in the wrong place", "OK", "HW", "a = 'HW'", 0},
+		{"it resembles only a word that was printed", "HW=0", "HW=no", "a = 'no'", 0},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "a.py", test.source), toolchain.Options{})
+			if err != nil {
+				t.Fatal(err)
+			}
+			defer prepared.Close()
+			expected, actual := []string{reply}, []string{strings.Replace(reply, test.right, test.printed, 1)}
+			graded := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer}}
+			graded.Counterexample = &result.Counterexample{
+				Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n", Commands: 1, Line: 1,
+				Expected: expected, Actual: actual, Verdict: result.WrongAnswer,
+				Difference: &result.Difference{Step: 1, Expected: expected, Actual: actual},
+			}
+			line := 0
+			for _, location := range g.wordLocations(prepared, graded) {
+				line = location.Line
+			}
+			if line != test.line {
+				t.Errorf("got line %d, want %d", line, test.line)
+			}
+		})
+	}
+}
+
+func TestAProgramWithoutKnownSourcesHasNoLineOfAWord(t *testing.T) {
+	if location, found := locate.Word(toolchain.Prepared{Folder: t.TempDir()}, "LOE"); found {
+		t.Errorf("got %+v", location)
+	}
+}
+
+func TestASearchThatRanOutOfTimeIsMentionedOnlyWithoutALine(t *testing.T) {
+	const row = "\nThe search for the line ran out of time.\n"
+	r := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer}}
+	r.SearchNote = "The search for the line ran out of time after 20 s; set ISRGRADE_LOCATE_TIME=2m."
+	r.SearchTimedOut = true
+	for _, lines := range [][]result.Location{nil, {{File: "a.py", Line: 1, Evidence: result.EvidenceCrash}}} {
+		r.Locations = lines
+		var text strings.Builder
+		err := report.WriteText(&text, r, report.TextOptions{})
+		if err != nil || strings.Contains(text.String(), row) != (lines == nil) {
+			t.Errorf("with the lines %v, the report is %q, %v", lines, text.String(), err)
+		}
+	}
+}
