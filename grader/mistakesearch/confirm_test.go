@@ -78,7 +78,7 @@ func confirmedBy(before, since []Run) bool {
 	return s.confirms(Mutation{Entry: candidateEntry})
 }
 
-// The rule is that of "Likely" in docs/development/thresholds.md.
+// The rule is that of the verdict "likely" in docs/development/thresholds.md.
 func TestCandidateIsConfirmedOnlyIfExperimentsSupportIt(t *testing.T) {
 	for _, row := range []struct {
 		before, since []Run
