@@ -30,7 +30,8 @@ func TestAMisspelledWordThatOccursOnceGetsItsLine(t *testing.T) {
 		{"it resembles only a word that was printed", "HW=0", "HW=no", "a = 'no'", 0},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			prepared, err := toolchain.Prepare(t.Context(), r, fileSubmission(t, "a.py", test.source), toolchain.Options{})
+			submission := fileSubmission(t, "a.py", test.source)
+			prepared, err := toolchain.Prepare(t.Context(), r, submission, toolchain.Options{})
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -123,9 +123,11 @@ func (s Syntax) conditionRules() []Rule {
 		{Rank: RankUnlikely, Fixes: fallingHW, Find: before + setsHW + after,
 			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
 		// `isr.add(id);` becomes `if (offset >= hw) { isr.add(id); }`.
-		{Rank: RankUnlikely, Fixes: earlyJoin, Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
+		{Rank: RankUnlikely, Fixes: earlyJoin, Find: before + `(` + joins + `)` + after,
+			With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
 		// `if (offset >= leo) isr.add(id);` becomes `if (offset >= hw) isr.add(id);`.
-		{Rank: RankUnlikely, Fixes: lateJoin, Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
+		{Rank: RankUnlikely, Fixes: lateJoin, Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`,
+			With: []string{">= <hw>$1"}},
 		// Remove an if that guards an assignment with a comparison. This rule comes before the one that changes the
 		// comparison to !=, which would fix the program too, but would suggest a useless condition to the student.
 		// `if (offset > leo) leo = offset;` becomes `leo = offset;`.
@@ -134,8 +136,8 @@ func (s Syntax) conditionRules() []Rule {
 	}
 }
 
-// narrowingRule returns a rule that adds a test to the condition of an if whose body has a certain statement. The groups
-// of the pattern statement are numbered from 4.
+// narrowingRule returns a rule that adds a test to the condition of an if whose body has a certain statement. The
+// groups of the pattern statement are numbered from 4.
 func (s Syntax) narrowingRule(fixes, statement, test string) Rule {
 	head := `(\bif *\()(BALANCED)(\)\s*(?:\{(?:[^{}]*;)?\s*)?` // such as `if (a) { f(); `
 	if s.HasBareHeads {

@@ -5,7 +5,8 @@ import (
 	"fmt"
 )
 
-// pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end. See locate_main.py.
+// pythonAnswer is what the driver, the Python script that searches for the fault, prints at its end.
+// See locate_main.py.
 type pythonAnswer struct {
 	Stopped string // why the driver stopped early, as a code that stopNote knows, or ""
 }

@@ -21,8 +21,8 @@ const maxTypos = 2
 
 var outputWord = regexp.MustCompile(`[A-Za-z_]{2,}`)
 
-// MisspelledWords returns the words of a wrong line that resemble a word that the line lacks. It leaves out the words of
-// the text known.
+// MisspelledWords returns the words of a wrong line that resemble a word that the line lacks. It leaves out the words
+// of the text known.
 func MisspelledWords(d result.Difference, known string) []string {
 	wordsOf := func(lines ...string) []string { return outputWord.FindAllString(strings.Join(lines, "\n"), -1) }
 	printed := wordsOf(d.Actual...)
