@@ -7,6 +7,7 @@ import (
 	"isrgrade/grader/internal/analysis/locate"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/testing/tier"
 	"isrgrade/runner/toolchain"
 )
 
@@ -54,8 +55,17 @@ func TestAMisspelledWordThatOccursOnceGetsItsLine(t *testing.T) {
 	}
 }
 
-func TestAProgramWithoutKnownSourcesHasNoLineOfAWord(t *testing.T) {
-	if location, found := locate.Word(toolchain.Prepared{Folder: t.TempDir()}, "LOE"); found {
+func TestIntegrationAProjectThatMakeBuildsHasNoLineOfAWord(t *testing.T) {
+	tier.Integration(t)
+	needTools(t, "make")
+	folder := writeTempFile(t, "Makefile", "leader:\n\techo '#!/bin/sh' > leader && chmod +x leader\n")
+	submission := toolchain.Submission{Path: folder}
+	prepared, err := toolchain.Prepare(t.Context(), openRunner(t), submission, toolchain.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer prepared.Close()
+	if location, found := locate.Word(prepared, "echo"); found {
 		t.Errorf("got %+v", location)
 	}
 }
