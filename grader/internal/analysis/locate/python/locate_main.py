@@ -111,6 +111,7 @@ class Search:
         program.deadline = started + seconds
         program.cpu_limit = request["cpu"] or float("inf")
         self.serve(source)
+        self.log(f"trying edits took {time.monotonic() - started:.3f}s")
 
 
 def choose_runner(program: Program, text: bytes) -> Runner:
