@@ -24,6 +24,9 @@ type Track struct {
 	// Starter describes the unfinished program that students begin with. It lists the ids of mistakes and of unimplemented
 	// stages. The reference, changed in all these ways, prints the same as that program. Starter may be nil.
 	Starter []string
+	// TopicsByField has, for the label of a reply's field, the topics of the catalogue whose rules set its value.
+	// The quiz asks a user who gets the field wrong to review them.
+	TopicsByField map[string][]string
 	// RulesByTopic has, for a topic of the catalogue, the ids of the rules that reports mention and that belong to it.
 	RulesByTopic map[string][]string
 	Files        fs.FS // the built-in cases, in one folder for each stage

@@ -23,6 +23,11 @@ func Track() cases.Track {
 	return cases.Track{
 		ID: "failover", Title: "a partition whose brokers die",
 		Praise: "In them, each election and each log was right.",
+		TopicsByField: map[string][]string{
+			"LEADER": {mistakes.Elections}, "EPOCH": {mistakes.Elections}, "ISR": {mistakes.Members},
+			"ELR": {mistakes.ELR}, "LAST": {mistakes.ELR}, "LOST": {mistakes.Loss},
+			"HW": {mistakes.Copies}, "LOG": {mistakes.Copies, mistakes.Truncation},
+		},
 		// The starter program lacks these stages or rules.
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files,

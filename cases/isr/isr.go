@@ -39,6 +39,12 @@ func Track() cases.Track {
 		Usual:  true, // the default track
 		Praise: "In them, each ISR and each high watermark was right.",
 		Model:  mistakes.Model(), Stages: stages(), Files: files, RulesByTopic: rulesByTopic(),
+		TopicsByField: map[string][]string{
+			"LEO":    {string(mistakes.LogAndOffsets)},
+			"HW":     {string(mistakes.HighWatermarkRule)},
+			"ISR":    {string(mistakes.ShrinkRule), string(mistakes.JoinRule)},
+			"WRITES": {string(mistakes.StartAndMinISR)},
+		},
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "never-shrinks", "min-isr-ignored"},
 		Scenes:  playgroundExamples(), Buttons: buttons(), Dialects: dialectFiles, FairFiles: fairFiles,

@@ -23,6 +23,10 @@ func Track() cases.Track {
 	return cases.Track{
 		ID: "kafka", Title: "the leader of one partition as Apache Kafka 4.4.0 has it",
 		Praise: "In them, each answer and each request was right.",
+		TopicsByField: map[string][]string{
+			"LEO": {"The log"}, "HW": {"Fetches"}, "WRITES": {"Minimum ISR"}, "EPOCH": {"Epochs"}, "END": {"Epochs"},
+			"ISR": {"Shrinking", "Expanding"}, "PENDING": {"Shrinking", "Expanding"},
+		},
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-fetch", "3-acks", "4-shrink", "5-expand", "6-min-isr", "8-epochs"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files, Scenes: playgroundExamples(), Buttons: buttons(),

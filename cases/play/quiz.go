@@ -21,24 +21,27 @@ type Answered struct {
 	Text     string `json:"text"`
 }
 
-func (a Answered) normalized() string { return normalizeAnswer(strings.Split(a.Text, "\n")) }
-
 // Question shows the beginning of a trace. The user must say what a correct program prints for the
 // last command shown.
 type Question struct {
 	ID      string   `json:"id"`
 	Trace   []string `json:"trace"`   // header and commands
-	Lines   int      `json:"lines"`   // the number of lines in the correct answer, at least 1
 	Example string   `json:"example"` // a template for each kind of reply line
 }
 
 // Quiz asks the user to predict what a correct program prints. For each possible question it holds
-// the correct answer, and the answer that a program would give with each mistake in the track's
-// catalogue.
+// the correct answer, and the answer that a program would give with each of the track's named mistakes.
 type Quiz struct {
-	track *cases.Track
-	items []quizItem
-	order []int // the indices into items, shuffled according to the seed
+	track    *cases.Track
+	mistakes []quizMistake
+	items    []quizItem
+	order    []int // the indices into items, shuffled according to the seed
+}
+
+// quizMistake is a named mistake with the mutations that simulate it.
+type quizMistake struct {
+	reference.Metadata
+	mutations []reference.Mutation
 }
 
 // quizItem is a possible question, with the correct answer and the answer that each mistake leads to.
@@ -47,7 +50,7 @@ type quizItem struct {
 	step           int  // the index of the command whose reply is asked for
 	hasLargeNumber bool // whether the question has a number of five or more digits
 	correctAnswer  string
-	// mistakeAnswers[i] is the answer of a program that has mistake i of the catalogue.
+	// mistakeAnswers[i] is the answer of a program that has Quiz.mistakes[i].
 	mistakeAnswers []string
 }
 
@@ -58,6 +61,11 @@ const maxQuestionCommands = 20
 // questions.
 func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 	q := &Quiz{track: track}
+	for _, mistake := range track.Names() {
+		if mutations, err := track.ParseMutations(mistake.ID); err == nil {
+			q.mistakes = append(q.mistakes, quizMistake{mistake, mutations})
+		}
+	}
 	for _, trace := range traces {
 		q.addTrace(trace)
 	}
@@ -69,15 +77,19 @@ func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 // command if the correct program prints nothing for it, or if no mistake changes the reply.
 func (q *Quiz) addTrace(trace *cases.Trace) {
 	expected := trace.Expected()
-	mistakeReplies := make([][][]string, len(q.track.Catalogue))
+	mistakeReplies := make([][][]string, len(q.mistakes))
 	for entry := range mistakeReplies {
-		mistakeReplies[entry] = trace.RepliesOf(q.track.NewSimulator(reference.Mutation{Entry: entry}))
+		mistakeReplies[entry] = trace.RepliesOf(q.track.NewSimulator(q.mistakes[entry].mutations...))
 	}
 	for step := range min(len(trace.Steps), maxQuestionCommands) {
-		item := quizItem{trace: trace, step: step, correctAnswer: normalizeAnswer(expected[step])}
+		item := quizItem{trace: trace, step: step}
+		item.correctAnswer = item.normalize(expected[step])
 		exposesMistake := false
 		for entry := range mistakeReplies {
-			answer := normalizeAnswer(mistakeReplies[entry][step])
+			answer := item.correctAnswer
+			if reply := mistakeReplies[entry][step]; !slices.Equal(reply, expected[step]) {
+				answer = item.normalize(reply)
+			}
 			exposesMistake = exposesMistake || answer != item.correctAnswer
 			item.mistakeAnswers = append(item.mistakeAnswers, answer)
 		}
@@ -88,16 +100,19 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 	}
 }
 
-// normalizeAnswer returns an answer in the form in which answers are compared. It ignores spacing,
-// case and the leading time, which the question already shows.
-func normalizeAnswer(lines []string) string {
+// normalize returns the lines of an answer in the form in which answers are compared. Like the grader, it ignores the
+// order within a list of brokers. Because a person types the answer, it also ignores spacing and case, and the time may
+// be omitted where it is that of the command.
+func (item *quizItem) normalize(lines []string) string {
+	now := "T=" + strconv.FormatInt(item.trace.Steps[item.step].Command.Time, 10)
 	var kept []string
 	for _, line := range lines {
-		line = strings.Join(strings.Fields(line), " ")
-		line = strings.NewReplacer(" , ", ",", ", ", ",", " ,", ",").Replace(line)
-		words := strings.Fields(strings.ToUpper(line))
-		if len(words) > 0 && strings.HasPrefix(words[0], "T=") {
+		words := strings.Fields(strings.ToUpper(spacedComma.ReplaceAllString(line, ",")))
+		if len(words) > 0 && words[0] == now {
 			words = words[1:]
+		}
+		for i, word := range words {
+			words[i] = withSortedBrokers(&item.trace.Model.Grammar, word)
 		}
 		if text := strings.Join(words, " "); text != "" && text != "-" { // "-" stands for no output
 			kept = append(kept, text)
@@ -106,18 +121,49 @@ func normalizeAnswer(lines []string) string {
 	return strings.Join(kept, "\n")
 }
 
+var spacedComma = regexp.MustCompile(`\s*,\s*`)
+
+// withSortedBrokers sorts the list in a word such as ISR=7,5. It returns any other word unchanged.
+func withSortedBrokers(grammar *reference.Grammar, word string) string {
+	label, list, _ := strings.Cut(word, "=")
+	isBrokers := func(field reference.Arg) bool { return field.Kind == reference.Brokers && field.Label == label }
+	for _, shape := range grammar.Replies {
+		if strings.Contains(list, ",") && slices.ContainsFunc(shape.Fields, isBrokers) {
+			return label + "=" + strings.Join(slices.Sorted(strings.SplitSeq(list, ",")), ",")
+		}
+	}
+	return word
+}
+
+// A response is an answer of the user, normalized, together with its question.
+type response struct {
+	*quizItem
+	text string
+}
+
+// responses returns those answers that belong to a question of this quiz.
+func (q *Quiz) responses(answers []Answered) []response {
+	var all []response
+	for _, given := range answers {
+		if item, ok := q.find(given.Question); ok {
+			all = append(all, response{item, item.normalize(strings.Split(given.Text, "\n"))})
+		}
+	}
+	return all
+}
+
 // The quiz compares the user's answers with those of simulated programs, called candidates. A
-// candidate that has a mistake is identified by the index of that mistake in the catalogue.
+// candidate that has a mistake is identified by the index of that mistake in Quiz.mistakes.
 // correctProgram identifies the one candidate that has no mistake.
 const correctProgram = -1
 
 // bestCandidates returns the simulated programs (see correctProgram) that agree with the largest number of the user's
 // answers. The second result is that number of answers.
-func (q *Quiz) bestCandidates(answers []Answered) (best []int, matches int) {
-	for candidate := correctProgram; candidate < len(q.track.Catalogue); candidate++ {
+func (q *Quiz) bestCandidates(answers []response) (best []int, matches int) {
+	for candidate := correctProgram; candidate < len(q.mistakes); candidate++ {
 		n := 0
 		for _, given := range answers {
-			if item, ok := q.find(given.Question); ok && item.answerOf(candidate) == given.normalized() {
+			if given.answerOf(candidate) == given.text {
 				n++
 			}
 		}
@@ -152,7 +198,7 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 	if len(answers) >= Questions || len(answers) >= len(q.items) {
 		return Question{}, false
 	}
-	candidates, _ := q.bestCandidates(answers)
+	candidates, _ := q.bestCandidates(q.responses(answers))
 	best, bestCost := -1, 0
 	for _, i := range q.order {
 		if slices.ContainsFunc(answers, func(a Answered) bool { return a.Question == strconv.Itoa(i) }) {
@@ -162,7 +208,7 @@ func (q *Quiz) Next(answers []Answered) (Question, bool) {
 			best, bestCost = i, cost
 		}
 	}
-	return q.question(best), true
+	return Question{ID: strconv.Itoa(best), Trace: q.items[best].lines(), Example: replyForms(&q.track.Grammar)}, true
 }
 
 // commandsPerPair sets how much longer a question may be if it distinguishes more
@@ -211,14 +257,6 @@ func (item *quizItem) lines() []string {
 		lines = append(lines, item.trace.Text(step))
 	}
 	return lines
-}
-
-func (q *Quiz) question(i int) Question {
-	item := &q.items[i]
-	return Question{
-		ID: strconv.Itoa(i), Trace: item.lines(),
-		Lines: strings.Count(item.correctAnswer, "\n") + 1, Example: replyForms(&q.track.Grammar),
-	}
 }
 
 // replyForms returns every kind of reply line, with dots for its values. Showing only the kind that a

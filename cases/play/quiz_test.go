@@ -66,7 +66,7 @@ func takeQuiz(t *testing.T, track *cases.Track, quiz *play.Quiz, mutations ...re
 func TestCorrectAnswersNameNoMistake(t *testing.T) {
 	for _, track := range tracks.Exercises() {
 		summary := takeQuiz(t, &track.Track, quizOf(t, &track, 1))
-		if summary.Right != play.Questions || summary.Of != play.Questions || len(summary.Named) > 0 || len(summary.Open) > 0 || len(summary.Sit) == 0 {
+		if summary.Right != play.Questions || summary.Of != play.Questions || len(summary.Named) > 0 || len(summary.Review) > 0 || len(summary.Known) == 0 {
 			t.Errorf("%s: ten right answers are summarized as %+v", track.ID, summary)
 		}
 	}
@@ -106,7 +106,9 @@ func TestJudgeIgnoresCaseSpacingAndTime(t *testing.T) {
 		{"exact", right, true},
 		{"lower case, with extra spaces", "  " + strings.ToLower(strings.ReplaceAll(right, " ", "  ")) + " ", true},
 		{"without the time", right[strings.Index(right, " ")+1:], true},
+		{"spaces at the commas", strings.ReplaceAll(right, ",", " ,  "), true},
 		{"another number", strings.Replace(right, "LEO=", "LEO=9", 1), false},
+		{"another time", strings.Replace(right, "t=", "t=9", 1), false},
 		{"nothing", "-", false},
 	} {
 		judged, ok := quiz.Judge([]play.Answered{{Question: question.ID, Text: row.text}})

@@ -17,9 +17,3 @@ func TestTheOfferedTraceOpensWhereTheProgramsDiffer(t *testing.T) {
 		}
 	}
 }
-
-func TestAnAnswerMayHaveSpacesAtItsCommas(t *testing.T) {
-	if got := normalizeAnswer([]string{"t=1 isr=5, 6 ,  7 WRITES=OK"}); got != "ISR=5,6,7 WRITES=OK" {
-		t.Errorf("got %q", got)
-	}
-}

@@ -23,6 +23,10 @@ func Track() cases.Track {
 	return cases.Track{
 		ID: "produce", Title: "the leader answers producers and consumers",
 		Praise: "In them, each answer was right and came on time.",
+		TopicsByField: map[string][]string{
+			"OFFSET": {"Answers"}, "HW": {"Waiting for the high watermark"}, "ISR": {"Answers at STATUS"},
+			"WRITES": {"Refused before the append"}, "RECORDS": {"Consumers"},
+		},
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files,

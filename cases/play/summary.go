@@ -1,0 +1,117 @@
+package play
+
+import (
+	"slices"
+	"strings"
+
+	"isrgrade/internal/lists"
+)
+
+// Summary is the result of a whole quiz.
+type Summary struct {
+	Right int `json:"right"` // the number of correct answers
+	Of    int `json:"of"`    // the number of answers
+	// Named lists the mistakes with which a program would have given exactly the user's answers. It
+	// is empty if all answers are right.
+	Named []Named `json:"named"`
+	// Each topic of the catalogue is in one of the next four lists. A question is about a topic if a mistake of that
+	// topic changes its answer, so most questions are about several.
+	Review  []string `json:"review"`  // a wrong answer points to the topic
+	Unclear []string `json:"unclear"` // an answer about the topic was wrong, but points to another one
+	Known   []string `json:"known"`   // all answers about the topic were right
+	Unasked []string `json:"unasked"` // no question was about the topic
+}
+
+// Summarize returns the score, the mistakes that explain the answers, and the result by topic.
+func (q *Quiz) Summarize(answers []Answered) Summary {
+	all := q.responses(answers)
+	matching := q.matchingMistakes(all)
+	summary := Summary{Of: len(answers), Named: q.nameMistakes(matching)}
+	var asked, missed, review []string
+	for _, given := range all {
+		about := q.topicsWhere(func(entry int) bool { return given.mistakeAnswers[entry] != given.correctAnswer })
+		asked = append(asked, about...)
+		if given.text == given.correctAnswer {
+			summary.Right++
+			continue
+		}
+		missed = slices.Concat(missed, about, q.topicsOfWrongFields(given))
+		review = append(review, q.topicsToReview(given, about)...)
+	}
+	if len(matching) > 0 {
+		review = q.topicsWhere(func(entry int) bool { return slices.Contains(matching, entry) })
+	}
+	for _, topic := range q.topicsWhere(func(int) bool { return true }) {
+		switch {
+		case slices.Contains(review, topic):
+			summary.Review = append(summary.Review, topic)
+		case slices.Contains(missed, topic):
+			summary.Unclear = append(summary.Unclear, topic)
+		case slices.Contains(asked, topic):
+			summary.Known = append(summary.Known, topic)
+		default:
+			summary.Unasked = append(summary.Unasked, topic)
+		}
+	}
+	return summary
+}
+
+// topicsWhere returns the topics of those of q.mistakes for which keep reports true, each once.
+func (q *Quiz) topicsWhere(keep func(entry int) bool) []string {
+	var topics []string
+	for entry := range q.mistakes {
+		if keep(entry) {
+			topics = lists.AppendNew(topics, q.mistakes[entry].Topic)
+		}
+	}
+	return topics
+}
+
+// topicsToReview returns the topics that a wrong answer points to: those of its wrong fields, and of the mistakes that
+// print it. If there are none, as for an extra line, it returns all topics that the question is about.
+func (q *Quiz) topicsToReview(given response, about []string) []string {
+	topics := q.topicsWhere(func(entry int) bool { return given.mistakeAnswers[entry] == given.text })
+	topics = append(topics, q.topicsOfWrongFields(given)...)
+	if len(topics) == 0 {
+		return about
+	}
+	return topics
+}
+
+// topicsOfWrongFields returns the topics of each wrong field of an answer, and those of the mistakes that get
+// only that field wrong in this question.
+func (q *Quiz) topicsOfWrongFields(given response) []string {
+	var topics []string
+	for _, label := range given.wrongFields(given.text) {
+		topics = append(topics, q.track.TopicsByField[label]...)
+		topics = append(topics, q.topicsWhere(func(entry int) bool { return given.onlyWrongField(entry) == label })...)
+	}
+	return topics
+}
+
+// onlyWrongField returns the label of the field that a mistake gets wrong, or "" unless there is exactly one.
+func (item *quizItem) onlyWrongField(entry int) string {
+	if labels := item.wrongFields(item.mistakeAnswers[entry]); len(labels) == 1 {
+		return labels[0]
+	}
+	return ""
+}
+
+// wrongFields returns the labels, such as "HW", of the fields that a normalized answer lacks or has another value for.
+func (item *quizItem) wrongFields(answer string) []string {
+	if answer == item.correctAnswer {
+		return nil
+	}
+	var labels []string
+	for line := range strings.Lines(item.correctAnswer) {
+		var given string
+		given, answer, _ = strings.Cut(answer, "\n")
+		words := strings.Fields(given)
+		for word := range strings.FieldsSeq(line) {
+			if label, _, isField := strings.Cut(word, "="); isField && !slices.Contains(words, word) {
+				labels = lists.AppendNew(labels, label)
+			}
+		}
+	}
+	return labels
+}
