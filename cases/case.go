@@ -38,6 +38,10 @@ type Case struct {
 	Links string
 }
 
+// HasAllRules reports whether the case with the given name is one of those in a track's last stage in which all rules
+// meet.
+func HasAllRules(name string) bool { return strings.Contains(name, "/all-rules-") }
+
 const (
 	// MaxFileSize is the maximum size, in bytes, of a trace file or of a separate file of expected
 	// output.

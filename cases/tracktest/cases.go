@@ -20,9 +20,8 @@ func BuiltIn(t *testing.T, track *cases.Track) []cases.Case {
 	return suite
 }
 
-// HasAllRules reports whether a built-in case is one of the generated traces of the last stage, in which all rules
-// meet.
-func HasAllRules(c cases.Case) bool { return strings.Contains(c.Name, "/all-rules-") }
+// HasAllRules is [cases.HasAllRules] for a case.
+func HasAllRules(c cases.Case) bool { return cases.HasAllRules(c.Name) }
 
 // TracesOf returns the traces of cases.
 func TracesOf(all []cases.Case) iter.Seq[*cases.Trace] {

@@ -154,8 +154,10 @@ func searchNarrowsTheTable(t *testing.T, b browsertest.Tab) {
 func searchFindsAnID(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(300) // enough that the last rows are loaded lazily
 	class[7].Name, class[250].Name, class[260].Name = "Li Wei", "Li Wei", "Zoë Zimmermann"
+	class[3].Name, class[4].Name = "José Núñez", "Søren Weiß"
 	address := indexPage(t, class)
 	for query, want := range map[string]string{
+		"jose nunez": "José Núñez", "soren weiss": "Søren Weiß",
 		"s00261": "Zoë Zimmermann", "S00251": "Li Wei (s00251)", "wei s00008": "Li Wei (s00008)",
 	} {
 		b.Open(t, "about:blank") // a reload would keep the text of the search

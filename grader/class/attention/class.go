@@ -62,12 +62,6 @@ type Summary struct {
 	Starter               bool           // whether the program prints the same output as the starter code
 }
 
-// StageScore is a submission's score in one stage.
-type StageScore struct {
-	ID, Title       string
-	Score, MaxScore result.Points
-}
-
 // ClaimedMistake is a mistake that the diagnosis found in a submission: a [result.Claim] without its
 // explanations.
 type ClaimedMistake struct {

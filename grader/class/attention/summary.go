@@ -45,9 +45,7 @@ func Summarize(r result.Result) Summary {
 	for _, f := range findings.OfKind(shown, findings.Output) {
 		summary.OutputFaults = append(summary.OutputFaults, ClaimedMistake{ID: f.ID, Title: f.Label, Certain: true})
 	}
-	for _, stage := range r.Stages {
-		summary.Stages = append(summary.Stages, StageScore{ID: stage.ID, Title: stage.Title, Score: stage.Score, MaxScore: stage.MaxScore})
-	}
+	summary.Stages = stageScores(r)
 	for _, f := range findings.Named(shown) {
 		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{ID: f.ID, Title: f.Label, Certain: !f.Likely})
 	}
@@ -88,7 +86,7 @@ func tagsOf(r result.Result, shown []findings.Finding) []ClaimedMistake {
 		case f.Kind == findings.NextStage:
 			tag.Title, tag.Stage = "stage "+f.Brief(), f.Stage
 		case f.Kind == findings.Unexplained && i == 0 && r.NextStage != "":
-			tag.Title, tag.Stage = "the program first goes wrong in "+r.NextStage, r.NextStage
+			tag.Title, tag.Stage = firstFailure(r)
 		case f.Kind == findings.Unexplained:
 			tag.Title = "the program prints a wrong reply of unknown cause"
 		case f.Is(findings.Build, findings.JudgeError, findings.Unwritten):

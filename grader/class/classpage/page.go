@@ -50,7 +50,8 @@ type indexView struct {
 	Median, MaxScore result.Points
 	Verdicts         []countView
 	Bins             []binView
-	Stages           []distributionView
+	Stages           []attention.StageScore // the columns of the table of submissions
+	Distributions    []distributionView
 	Topics           []topicView
 	Clusters         []countView // groups of submissions with the same wrong output, which the diagnosis cannot explain
 	Copies           []duplicatesView
@@ -150,7 +151,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 		Topics:   topicViews(class, index, people),
 		Clusters: countViews(unexplainedClusters(class), people),
 		Copies:   duplicatesViews(findDuplicates(class), people), Date: textfmt.Visible(index.Date),
-		Bins: binViews(scoreBins(class)), Stages: distributionViews(stageDistributions(class), len(class)),
+		Bins: binViews(scoreBins(class)), Stages: stagesOf(class),
 		CPU: outlierViews(class, people, minExtraCPUMS, func(s attention.Summary) int64 { return s.CPUMS },
 			func(ms int64) string { return strconv.FormatInt(ms, 10) + " ms" }),
 		Memory: outlierViews(class, people, minExtraKiB, func(s attention.Summary) int64 { return s.PeakRSSKB },
@@ -159,6 +160,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise, view.Edition = class[0].Track, index.Edition
 	}
+	view.Distributions = distributionViews(stageDistributions(class, view.Stages), len(class))
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()
@@ -281,7 +283,7 @@ func outlierViews(class []attention.Summary, people []person, minExtra int64, us
 	return views
 }
 
-func rowViews(class []attention.Summary, people []person, stages []distributionView) []rowView {
+func rowViews(class []attention.Summary, people []person, stages []attention.StageScore) []rowView {
 	rows := make([]rowView, len(class))
 	for i, submission := range class {
 		rows[i] = rowView{
@@ -307,7 +309,7 @@ func adjustment(s attention.Summary) string {
 	return ""
 }
 
-func stageCells(submission attention.Summary, stages []distributionView) []stageCell {
+func stageCells(submission attention.Summary, stages []attention.StageScore) []stageCell {
 	cells := make([]stageCell, len(stages))
 	for i, stage := range stages {
 		cells[i].Stage = stage.ID

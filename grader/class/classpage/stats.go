@@ -126,22 +126,53 @@ func levelOf(score, maxScore result.Points) int {
 	}
 }
 
-// stageDistributions returns one stageDistribution per stage, in order of first appearance.
-func stageDistributions(class []attention.Summary) []stageDistribution {
-	var all []stageDistribution
-	indexOf := map[string]int{}
+// stagesOf returns the stages of a class in order of first appearance. Their AllRulesMax is the highest in the class.
+func stagesOf(class []attention.Summary) []attention.StageScore {
+	var all []attention.StageScore
 	for _, submission := range class {
 		for _, stage := range submission.Stages {
-			i, known := indexOf[stage.ID]
-			if !known {
-				i = len(all)
-				indexOf[stage.ID] = i
-				all = append(all, stageDistribution{ID: stage.ID, Title: stage.Title})
+			if i := indexOfStage(all, stage.ID); i >= 0 {
+				all[i].AllRulesMax = max(all[i].AllRulesMax, stage.AllRulesMax)
+			} else {
+				all = append(all, stage)
 			}
-			all[i].Counts[levelOf(stage.Score, stage.MaxScore)]++
 		}
 	}
 	return all
+}
+
+func indexOfStage(stages []attention.StageScore, id string) int {
+	return slices.IndexFunc(stages, func(stage attention.StageScore) bool { return stage.ID == id })
+}
+
+// stageDistributions judges each stage by its own cases. The cases in which all rules meet come last, in a row of
+// their own. A row that no submission has cases for is left out.
+func stageDistributions(class []attention.Summary, stages []attention.StageScore) []stageDistribution {
+	var all, apart []stageDistribution
+	for _, stage := range stages {
+		own := stageDistribution{ID: stage.ID, Title: stage.Title}
+		allRules := stageDistribution{ID: "all-rules", Title: "test every rule; their points count in " + stage.ID}
+		for _, submission := range class {
+			i := indexOfStage(submission.Stages, stage.ID)
+			if i < 0 {
+				continue
+			}
+			score := submission.Stages[i]
+			if score.LacksCases {
+				score.AllRulesMax = stage.AllRulesMax
+			}
+			if score.AllRulesMax > 0 {
+				allRules.Counts[levelOf(score.AllRulesScore, score.AllRulesMax)]++
+			}
+			if score.AllRulesMax == 0 || score.AllRulesMax < score.MaxScore {
+				own.Counts[levelOf(score.Score-score.AllRulesScore, score.MaxScore-score.AllRulesMax)]++
+			}
+		}
+		all = append(all, own)
+		apart = append(apart, allRules)
+	}
+	isEmpty := func(row stageDistribution) bool { return row.Counts == [numLevels]int{} }
+	return slices.DeleteFunc(append(all, apart...), isEmpty)
 }
 
 // The histogram has a bin for each ten percent of the maximum score, and a last one for full marks.

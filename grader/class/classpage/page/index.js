@@ -40,13 +40,20 @@ document.addEventListener("DOMContentLoaded", () => {
     found.textContent = size === total ? count : `${size} of ${count}`;
   }
 
+  // fold removes case and accents, so that "jose" finds José. Unicode has no decomposition for the listed letters.
+  const plainLetters = { ø: "o", ł: "l", đ: "d", ð: "d", ı: "i", ß: "ss", æ: "ae", œ: "oe", þ: "th" };
+  function fold(text) {
+    const unaccented = text.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "");
+    return unaccented.replace(/\P{ASCII}/gu, (letter) => plainLetters[letter] ?? letter);
+  }
+
   function redraw() {
-    const wanted = search.value.toLowerCase().split(/\s+/).filter(Boolean);
+    const wanted = fold(search.value).split(/\s+/).filter(Boolean);
     view = order;
     if (wanted.length > 0) {
       parseRows(total);
       // The titles hold the student's id and the remarks on the verdict.
-      searchTexts ??= rows.map((row) => [...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ").toLowerCase());
+      searchTexts ??= rows.map((row) => fold([...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ")));
       view = (order ?? rows.map((_, index) => index)).filter((index) => wanted.every((word) => searchTexts[index].includes(word)));
     }
     body.replaceChildren();
