@@ -5,33 +5,18 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
 
 	"isrgrade/cases/play"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/report/browsertest"
 )
-
-// takeQuiz answers the quiz as a program with the given mistakes would, and returns the final
-// heading and the named mistakes.
-const takeQuiz = `(async (ids) => {
-	await begin(quiz.seed);
-	while (quiz.question) {
-		const session = await engine.ask({ op: "play", track: quiz.track, trace: quiz.question.trace.join("\n") + "\n", mistakes: ids });
-		const last = session.steps[session.steps.length - 1];
-		byID("answer").value = (last.other || last).replies.join("\n") || "-";
-		byID("form").requestSubmit();
-		while (!document.getElementById("next")) await new Promise((rest) => setTimeout(rest, 1));
-		const before = quiz.answers.length;
-		byID("next").click();
-		while (document.getElementById("next") && quiz.answers.length === before) await new Promise((rest) => setTimeout(rest, 1));
-	}
-	while (byID("end").hidden) await new Promise((rest) => setTimeout(rest, 1));
-	return [byID("end").querySelector("h2").textContent, ...[...byID("named").children].map((one) => one.dataset.id)];
-})`
 
 // brokenWords lists the words that are spread over two lines, apart from those too long for a line.
 const brokenWords = `(() => {
@@ -43,6 +28,10 @@ const brokenWords = `(() => {
   }
   return broken;
 })()`
+
+// cutOffCards lists the cards whose content is wider than they are. A card hides the rest, and does not scroll.
+const cutOffCards = `[...document.querySelectorAll(".card")].filter((card) => card.scrollWidth > card.clientWidth)
+	.map((card) => card.textContent.slice(0, 30))`
 
 func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
 	b.Do(t, chromedp.EmulateViewport(390, 844))
@@ -62,11 +51,52 @@ func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
 		if wide := browsertest.Value[int](t, b, `document.documentElement.scrollWidth`); wide > 390 {
 			t.Errorf("%s is %d pixels wide on a phone of 390", entry.Name(), wide)
 		}
+		if cut := browsertest.Value[[]string](t, b, cutOffCards); len(cut) > 0 {
+			t.Errorf("%s cuts off the cards that begin with %q", entry.Name(), cut)
+		}
 		if broken := browsertest.Value[[]string](t, b, brokenWords); len(broken) > 0 {
 			t.Errorf("%s breaks these words on a phone: %q", entry.Name(), broken)
 		}
 	}
 	b.CheckQuiet(t)
+}
+
+// topLinks returns the addresses of the links at the top of a page, apart from that of the overview.
+const topLinks = `[...document.querySelectorAll("nav[aria-label=Site] a[href]")].slice(1).map((a) => a.getAttribute("href"))`
+
+func linksKeepTheTrack(t *testing.T, b browsertest.Tab, dir string) {
+	check := func(situation, track string) {
+		t.Helper()
+		links := browsertest.Value[[]string](t, b, topLinks)
+		if len(links) != 3 || slices.ContainsFunc(links, func(link string) bool { return !strings.Contains(link, track) }) {
+			t.Errorf("%s: the links are %q, want three to pages of %s", situation, links, track)
+		}
+	}
+	for _, page := range []string{"failover-handout.html", "failover-mistakes.html"} {
+		b.Open(t, address(dir, page, ""))
+		check(page, "failover")
+	}
+	for _, page := range []string{"play.html", "quiz.html"} {
+		visit(t, b, address(dir, page, "track=failover"))
+		check(page, "failover")
+		b.Do(t, chromedp.Focus(chromedp.CSS(".skip")), chromedp.KeyEvent(kb.Enter))
+		check(page+" after the skip link", "failover")
+		if focused := browsertest.Value[string](t, b, `document.activeElement.id`); focused != "main" {
+			t.Errorf("%s: the skip link moves the focus to %q", page, focused)
+		}
+		b.Do(t, chromedp.Focus(chromedp.CSS("#track")), chromedp.KeyEvent(kb.Home), chromedp.KeyEvent(kb.ArrowDown))
+		check(page+" after choosing the second track by keyboard", tracks.IDs()[1])
+	}
+	b.CheckQuiet(t)
+}
+
+func handoutLeadsToTheScenes(t *testing.T, b browsertest.Tab, dir string) {
+	b.Open(t, address(dir, "failover-handout.html", ""))
+	const target = `[...document.links].find((link) => link.textContent === "five scenes")?.click(),
+		document.querySelector(":target")?.textContent ?? ""`
+	if got := browsertest.Value[string](t, b, target); got != "Five ways to lose a record" {
+		t.Errorf("the link to the five scenes leads to %q", got)
+	}
 }
 
 func fitsALaptop(t *testing.T, b browsertest.Tab, dir string) {

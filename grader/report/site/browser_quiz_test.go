@@ -4,10 +4,31 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/reference"
 )
+
+// takeQuiz answers the quiz as a program with the given mistakes would, and returns the final
+// heading and the named mistakes.
+const takeQuiz = `(async (ids) => {
+	await begin(quiz.seed);
+	while (quiz.question) {
+		const trace = quiz.question.trace.join("\n") + "\n";
+		const last = (await engine.ask({ op: "play", track: quiz.track, trace, mistakes: ids })).steps.at(-1);
+		byID("answer").value = (last.other || last).replies.join("\n") || "-";
+		byID("form").requestSubmit();
+		while (!byID("next")) await new Promise((rest) => setTimeout(rest, 1));
+		const asked = quiz.question;
+		byID("next").click();
+		while (quiz.question === asked) await new Promise((rest) => setTimeout(rest, 1));
+	}
+	const named = [...byID("end").querySelectorAll("[data-id]")].map((one) => one.dataset.id);
+	return [byID("end").querySelector("h2").textContent, ...named];
+})`
 
 // quizWorks takes each track's quiz as a correct program and as one with a mistake. Ten questions
 // miss up to a tenth of the mistakes (cases/play tests that rate), so it tries up to three.
@@ -29,6 +50,78 @@ func quizWorks(t *testing.T, b browsertest.Tab, dir string) {
 			t.Errorf("%s: the quiz names none of the first three mistakes", track.ID)
 		}
 		b.Capture(t, "quiz-end-"+track.ID)
+	}
+	b.CheckQuiet(t)
+}
+
+// quizState describes the page: its heading, the text of the answer, and the verdict or the remark.
+const quizState = `[byID("progress"), { textContent: byID("answer").value },
+	document.querySelector("#verdict strong") ?? byID("remark")].map((one) => one.textContent).join("|")`
+
+func expectQuiz(t *testing.T, b browsertest.Tab, situation, want string) {
+	t.Helper()
+	if got := browsertest.Value[string](t, b, quizState); got != want {
+		t.Errorf("%s: the quiz shows %q, want %q", situation, got, want)
+	}
+}
+
+// answerByKeyboard types an answer and submits it. The focus must be in the field already.
+func answerByKeyboard(t *testing.T, b browsertest.Tab, text string) {
+	t.Helper()
+	b.Do(t, chromedp.KeyEvent(text+kb.Tab+kb.Enter))
+	waitFor(t, b, `document.activeElement.id === "verdict"`)
+}
+
+func continueByKeyboard(t *testing.T, b browsertest.Tab) {
+	t.Helper()
+	b.Do(t, chromedp.KeyEvent(kb.Tab+kb.Enter))
+	waitFor(t, b, `["answer", "end"].includes(document.activeElement.id)`)
+}
+
+func quizKeepsItsState(t *testing.T, b browsertest.Tab, dir string) {
+	visit(t, b, address(dir, "quiz.html", "track=failover&seed=2"))
+	answerByKeyboard(t, b, "x")
+	continueByKeyboard(t, b)
+	b.Do(t, chromedp.KeyEvent("HW"))
+	visit(t, b, browsertest.Value[string](t, b, `location.href`))
+	expectQuiz(t, b, "loaded again while typing", "Question 2 of 10|HW|")
+	answerByKeyboard(t, b, "")
+	b.Open(t, address(dir, "failover-mistakes.html", ""))
+	visit(t, b, address(dir, "quiz.html", "track=failover"))
+	expectQuiz(t, b, "back from another page", "Question 2 of 10|HW|✗ Not quite.")
+	b.CheckQuiet(t)
+}
+
+func quizSurvivesHaste(t *testing.T, b browsertest.Tab, dir string) {
+	visit(t, b, address(dir, "quiz.html", ""))
+	b.Do(t, chromedp.KeyEvent(" "+kb.Tab+kb.Enter))
+	expectQuiz(t, b, "an empty answer", "Question 1 of 10| |Type your answer first.")
+	answerByKeyboard(t, b, "x")
+	b.Do(t, chromedp.KeyEvent(kb.Enter))
+	expectQuiz(t, b, "a second Enter", "Question 1 of 10| x|✗ Not quite.")
+	browsertest.Value[bool](t, b, `byID("next").dispatchEvent(new MouseEvent("click", { detail: 2, bubbles: true }))`)
+	expectQuiz(t, b, "the second click of a double click", "Question 1 of 10| x|✗ Not quite.")
+	b.CheckQuiet(t)
+}
+
+// outOfView is a function that returns those of the given ids whose elements are not wholly in the window.
+const outOfView = `((...ids) => ids.filter((id) => {
+	const box = byID(id).getBoundingClientRect();
+	return box.top < -1 || box.bottom > innerHeight + 1;
+}))`
+
+func quizStaysInViewOnAPhone(t *testing.T, b browsertest.Tab, dir string) {
+	b.Do(t, chromedp.EmulateViewport(390, 660))
+	visit(t, b, address(dir, "quiz.html", "track=kafka"))
+	for question := 1; question <= 10; question++ {
+		if out := browsertest.Value[[]string](t, b, outOfView+`("progress", "last-command")`); len(out) > 0 {
+			t.Errorf("question %d opens with %q out of view", question, out)
+		}
+		answerByKeyboard(t, b, "x")
+		if out := browsertest.Value[[]string](t, b, outOfView+`("answer", "verdict")`); len(out) > 0 {
+			t.Errorf("after answer %d, %q is out of view", question, out)
+		}
+		continueByKeyboard(t, b)
 	}
 	b.CheckQuiet(t)
 }

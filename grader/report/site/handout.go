@@ -11,9 +11,20 @@ import (
 	"github.com/yuin/goldmark/extension"
 	"github.com/yuin/goldmark/parser"
 	"github.com/yuin/goldmark/text"
+
+	"isrgrade/docs"
 )
 
 func handoutPage(track string) string { return track + "-handout.html" }
+
+// trackHandout converts a track's handout and its appendices to HTML.
+func (w *writer) trackHandout(track *Track) (template.HTML, error) {
+	markdown, err := docs.WithAppendices(string(track.Handout), track.ID)
+	if err != nil {
+		return "", err
+	}
+	return w.handout([]byte(markdown))
+}
 
 // handout converts a handout, the Markdown description of an exercise, to HTML. Links to other handouts
 // point to their pages on the site, and links to other documents of the repository become plain text.

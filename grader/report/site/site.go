@@ -96,12 +96,13 @@ type pageData struct {
 	Topics  []topic
 }
 
+// link is one of the links at the top of a page.
 type link struct {
-	Address, Text string
-	// Part is "handout" or "mistakes" for a link to one of those pages, whose address depends on the
-	// selected track. It is "" for other links.
-	Part    string
-	Current bool
+	Text string
+	// Pattern is the address, with TRACK in place of the track's id. The playground and the quiz fill it in again when
+	// the reader selects another track.
+	Pattern string
+	Address string // "" for the page itself, where following the link would only lose the reader's work
 }
 
 type trackSummary struct {
@@ -120,7 +121,7 @@ func summaries(tracks []Track) []trackSummary {
 // page executes the template templateName, and adds the result to the site as the file with the given name. The argument
 // track is the id of the page's track, or "". If fill is not nil, it is called first to add the page's own data.
 func (w *writer) page(name, templateName, title, track string, fill func(*pageData)) {
-	data := pageData{Title: title, Track: track, Links: w.links(name, track), Tracks: summaries(w.tracks)}
+	data := pageData{Title: title, Track: track, Links: links(name, track), Tracks: summaries(w.tracks)}
 	if fill != nil {
 		fill(&data)
 	}
@@ -129,21 +130,29 @@ func (w *writer) page(name, templateName, title, track string, fill func(*pageDa
 	w.add(name, text.Bytes(), err)
 }
 
-func (w *writer) links(name, track string) []link {
-	links := []link{{Address: "index.html", Text: "Overview"}, {Address: "play.html", Text: "Playground"}, {Address: "quiz.html", Text: "Quiz"}}
+// links returns the links at the top of the named page. Those of a track's page lead to pages of the same track.
+func links(name, track string) []link {
+	all := []link{
+		{Text: "Overview", Pattern: "index.html"},
+		{Text: "Playground", Pattern: "play.html#track=TRACK"},
+		{Text: "Quiz", Pattern: "quiz.html#track=TRACK"},
+	}
 	if track != "" {
-		links = append(links,
-			link{Address: handoutPage(track), Text: "Handout", Part: "handout"},
-			link{Address: track + "-mistakes.html", Text: "Mistakes", Part: "mistakes"})
+		all = append(all,
+			link{Text: "Handout", Pattern: handoutPage("TRACK")},
+			link{Text: "Mistakes", Pattern: "TRACK-mistakes.html"})
 	}
-	for i := range links {
-		links[i].Current = links[i].Address == name
+	for i := range all {
+		address := strings.TrimSuffix(strings.Replace(all[i].Pattern, "TRACK", track, 1), "#track=")
+		if page, _, _ := strings.Cut(address, "#"); page != name {
+			all[i].Address = address
+		}
 	}
-	return links
+	return all
 }
 
 func (w *writer) trackPages(track *Track) {
-	handout, err := w.handout(track.Handout)
+	handout, err := w.trackHandout(track)
 	if err != nil {
 		w.add(handoutPage(track.ID), nil, err)
 		return

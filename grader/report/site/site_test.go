@@ -80,7 +80,7 @@ func TestAHandoutLinksToThePageOfAnotherHandoutAndToNoOtherDocument(t *testing.T
 	if page := texts["produce-handout.html"]; !strings.Contains(page, `<a href="isr-handout.html">`) {
 		t.Error("the handout of produce does not lead to that of isr")
 	}
-	if page := texts["failover-handout.html"]; !strings.Contains(page, "The five scenes show") {
+	if page := texts["failover-handout.html"]; !strings.Contains(page, "are also in the playground.") {
 		t.Error("the text of a removed link is missing")
 	}
 }

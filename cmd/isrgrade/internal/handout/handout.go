@@ -21,11 +21,6 @@ var (
 	// documentLink matches a link to another document. Its groups are the link's text and the document's
 	// name without ".md".
 	documentLink = regexp.MustCompile(`\[([^\]]*)\]\((?:[^():]*/)?([^():/]*)\.md(?:#[^()]*)?\)`)
-	// picture matches a paragraph that consists of a picture.
-	picture = regexp.MustCompile(`(?m)^\n!\[.*\)\n`)
-	// heading matches the start of a heading. It suits only documents without example traces, because a
-	// comment in a trace begins in the same way.
-	heading = regexp.MustCompile(`(?m)^#+ `)
 	// command matches the start of a command line that takes --track and --dialect.
 	command = regexp.MustCompile("(?m)(?:^    |`)isrgrade (?:starter|check|cases|explain|expect|mistakes) ")
 )
@@ -43,7 +38,7 @@ func Markdown(track *cases.Track) ([]byte, error) {
 			return nil, fmt.Errorf("write the handout in the dialect %s: %w", track.DialectName(), err)
 		}
 	}
-	if text, err = withAppendices(text, track.ID); err != nil {
+	if text, err = docs.WithAppendices(text, track.ID); err != nil {
 		return nil, err
 	}
 	text = documentLink.ReplaceAllStringFunc(text, func(link string) string {
@@ -51,27 +46,6 @@ func Markdown(track *cases.Track) ([]byte, error) {
 		return replaceLink(groups[1], groups[2], track.ID)
 	})
 	return []byte(text), nil
-}
-
-// withAppendices appends the documents named TRACK-*.md to which a handout links, and makes each link
-// point to the appended section. Their pictures are left out, because those are separate files.
-func withAppendices(text, trackID string) (string, error) {
-	for _, link := range documentLink.FindAllStringSubmatch(text, -1) {
-		label, name := link[1], link[2]
-		if !strings.HasPrefix(name, trackID+"-") {
-			continue
-		}
-		source, err := docs.Handout(name)
-		if err != nil {
-			return "", err
-		}
-		title, _, _ := strings.Cut(strings.TrimPrefix(string(source), "# "), "\n")
-		anchor := strings.ReplaceAll(strings.ToLower(title), " ", "-")
-		text = strings.Replace(text, link[0], "["+label+"](#"+anchor+")", 1)
-		appendix := picture.ReplaceAllString(string(source), "")
-		text += "\n" + heading.ReplaceAllString(appendix, "#$0")
-	}
-	return text, nil
 }
 
 // replaceLink returns the text that stands for a link to the named document. It names the command that

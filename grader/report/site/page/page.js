@@ -22,6 +22,23 @@ function trackIn(given) {
   return [...byID("track").options].some((option) => option.value === id) ? id : document.body.dataset.track;
 }
 
+const addressParameters = () => new URLSearchParams(location.hash.slice(1));
+
+// linkToTrack makes the links at the top lead to the pages of a track.
+function linkToTrack(id) {
+  for (const link of document.querySelectorAll("[data-pattern]")) link.href = link.dataset.pattern.replace("TRACK", id);
+}
+
+linkToTrack(trackIn(addressParameters()));
+addEventListener("hashchange", () => linkToTrack(trackIn(addressParameters())));
+byID("track").addEventListener("change", (event) => linkToTrack(event.target.value));
+
+// Following the link would replace the fragment of the address, which holds the state of the page.
+document.querySelector(".skip").addEventListener("click", (event) => {
+  event.preventDefault();
+  byID("main").focus();
+});
+
 // countIn returns a parameter of an address if it is a whole number that JavaScript holds exactly, or else null.
 function countIn(given, name) {
   const text = given.get(name) || "";

@@ -2,97 +2,189 @@
 // depends on which mistakes the answers so far have not ruled out.
 "use strict";
 
-const quiz = { track: null, seed: 1, answers: [], question: null };
+// answers are those that the reader has continued from. draft is the text for the current question, and isAnswered is
+// set while its verdict is shown.
+const quiz = { track: null, seed: 1, answers: [], draft: "", isAnswered: false, question: null };
+
+// The tab's storage keeps each quiz, so that it survives a reload and a visit to another page. A browser that blocks
+// cookies refuses the storage, and the quiz then works without it.
+const storageKey = (...parts) => [location.pathname, ...parts].join(" ");
+
+function stored(...parts) {
+  try {
+    return JSON.parse(sessionStorage.getItem(storageKey(...parts)));
+  } catch {
+    return null;
+  }
+}
+
+function save() {
+  const { track, seed, answers, draft, isAnswered } = quiz;
+  try {
+    sessionStorage.setItem(storageKey(track), JSON.stringify(seed));
+    sessionStorage.setItem(storageKey(track, seed), JSON.stringify({ answers, draft, isAnswered }));
+  } catch {
+    // See storageKey.
+  }
+}
 
 // Each seed selects one of the generated suites, wrapping around after the last.
 const tracesOf = (track, seed) => quizTraces[track][(seed - 1) % quizTraces[track].length];
 
-const askQuiz = (op) => engine.ask({
-  op, track: quiz.track, seed: quiz.seed, answers: quiz.answers, traces: tracesOf(quiz.track, quiz.seed),
-});
-
-async function next() {
-  const state = await askQuiz("quiz");
-  if (state.problem) return showProblem(state.problem);
-  quiz.question = state.question;
-  byID("progress").textContent = state.question ? `Question ${quiz.answers.length + 1} of ${state.of}` : "";
-  byID("told").replaceChildren();
-  byID("ask").hidden = !state.question;
-  byID("end").hidden = Boolean(state.question);
-  if (!state.question) return showEnd(state.summary);
-  byID("input").replaceChildren(...state.question.trace.map((line, i) =>
-    element("li", { class: i === state.question.trace.length - 1 ? "last" : null }, line)));
-  byID("last-command").textContent = state.question.trace[state.question.trace.length - 1];
-  byID("example").textContent = state.question.example;
-  byID("answer").value = "";
-  byID("answer").disabled = false;
-  byID("submit").hidden = false;
-  byID("answer").focus();
+async function askQuiz(op, answers) {
+  const { track, seed } = quiz;
+  const response = await engine.ask({ op, track, seed, answers, traces: tracesOf(track, seed) });
+  byID("problem").textContent = response.problem ?? "";
+  return response;
 }
 
-const showProblem = (problem) => byID("told").replaceChildren(element("p", { class: "bad" }, problem));
+const withDraft = () => [...quiz.answers, { question: quiz.question.id, text: quiz.draft }];
 
-async function submit(event) {
+// show draws the current question, with its verdict if it has one, or else the result of the quiz.
+async function show() {
+  save();
+  const { problem, question, summary, of } = await askQuiz("quiz", quiz.answers);
+  if (problem) return;
+  quiz.question = question;
+  byID("told").replaceChildren();
+  byID("ask").hidden = !question;
+  byID("end").hidden = Boolean(question);
+  if (!question) return showEnd(summary);
+  byID("progress").textContent = `Question ${quiz.answers.length + 1} of ${of}`;
+  byID("input").replaceChildren(...question.trace.map((line, i) =>
+    element("li", { class: i === question.trace.length - 1 ? "last" : null }, line)));
+  byID("input").scrollTop = byID("input").scrollHeight;
+  byID("last-command").textContent = question.trace.at(-1);
+  byID("example").textContent = question.example;
+  byID("answer").value = quiz.draft;
+  updateForm();
+  if (quiz.isAnswered) return showVerdict();
+  moveTo(byID("answer"), byID("form"));
+}
+
+// moveTo focuses an element. Unless everything from the heading to the element last is in view, it scrolls the heading
+// to the top. A reader who is choosing a track with the arrow keys stays in that list.
+function moveTo(focused, last) {
+  if (document.activeElement === byID("track")) return;
+  const card = focused.closest(".card");
+  focused.focus({ preventScroll: true });
+  if (card.getBoundingClientRect().top < 0 || last.getBoundingClientRect().bottom > innerHeight) card.scrollIntoView();
+}
+
+function updateForm() {
+  byID("answer").readOnly = quiz.isAnswered;
+  byID("submit").disabled = quiz.isAnswered;
+  byID("remark").textContent = "";
+}
+
+function submit(event) {
   event.preventDefault();
-  if (!byID("submit") || byID("answer").disabled) return;
-  const given = byID("answer").value;
-  if (given.trim() === "") return;
-  quiz.answers.push({ question: quiz.question.id, text: given });
-  const judged = await askQuiz("judge");
-  byID("answer").disabled = true;
-  byID("submit").hidden = true;
-  byID("told").replaceChildren(...verdict(judged));
-  byID("next").focus();
+  if (quiz.isAnswered) return;
+  if (byID("answer").value.trim() === "") {
+    byID("remark").textContent = "Type your answer first.";
+    byID("answer").focus();
+    return;
+  }
+  quiz.draft = byID("answer").value;
+  quiz.isAnswered = true;
+  save();
+  updateForm();
+  showVerdict();
+}
+
+// showVerdict gives the focus to the verdict and not to its button, so that a second Enter does not skip it.
+async function showVerdict() {
+  const judged = await askQuiz("judge", withDraft());
+  if (judged.problem) return;
+  byID("told").replaceChildren(element("div", { class: "told " + (judged.right ? "yes" : "no") },
+    verdict(judged),
+    ...matchingMistakes("Your answers so far", judged.mistakes),
+    element("details", { open: !judged.right }, element("summary", {}, "Why"),
+      element("ul", { class: "plain", id: "because" }, ...judged.because.map((line) => element("li", {}, line))))));
+  moveTo(byID("verdict"), byID("verdict"));
+  byID("verdict").scrollIntoView({ block: "nearest" });
 }
 
 function verdict(judged) {
-  const parts = [element("p", {}, element("strong", {}, judged.right ? "✓ Right." : "✗ Not quite."),
-    judged.right ? "" : " The right answer:")];
-  if (!judged.right) parts.push(element("pre", {}, judged.expected.join("\n")));
-  for (const mistake of judged.mistakes) {
-    parts.push(element("p", {}, "Your answer matches this mistake: ",
-      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ` (${mistake.title}).`));
-  }
-  parts.push(element("details", { open: !judged.right }, element("summary", {}, "Why"),
-    element("ul", { class: "plain", id: "because" }, ...judged.because.map((line) => element("li", {}, line)))));
-  parts.push(element("button", { type: "button", class: "primary", id: "next", onclick: next }, "Continue"));
-  return [element("div", { class: "told " + (judged.right ? "yes" : "no"), role: "status" }, ...parts)];
+  const text = judged.right ? [element("p", {}, element("strong", {}, "✓ Right."))] : [
+    element("p", {}, element("strong", {}, "✗ Not quite."), " The right answer to ",
+      element("code", {}, quiz.question.trace.at(-1)), ":"),
+    element("pre", {}, judged.expected.join("\n")),
+  ];
+  return element("div", { id: "verdict", role: "status", tabindex: -1 }, ...text,
+    element("button", { type: "button", class: "primary", id: "next", onclick: next }, "Continue"));
+}
+
+// matchingMistakes returns a sentence with the given subject and a list, or no elements if there are no mistakes.
+function matchingMistakes(subject, mistakes) {
+  if (!mistakes.length) return [];
+  const which = mistakes.length === 1 ? "this mistake" : "each of these mistakes";
+  const items = mistakes.map(({ id, title }) => element("li", { "data-id": id },
+    element("a", { href: `${quiz.track}-mistakes.html#${id}` }, id), ` (${title})`));
+  return [element("p", {}, `${subject} match ${which}:`), element("ul", {}, ...items)];
+}
+
+function next() {
+  Object.assign(quiz, { answers: withDraft(), draft: "", isAnswered: false });
+  byID("told").replaceChildren();
+  show();
 }
 
 function showEnd(summary) {
+  const unexplained = summary.right === summary.of ? "Your answers show no known mistake." :
+    "No single known mistake explains all of your answers.";
   byID("end").replaceChildren(
     element("h2", {}, `${summary.right} of ${summary.of} right`),
-    summary.named.length ? element("p", {}, "Your answers match ",
-      summary.named.length === 1 ? "this mistake:" : "one of these mistakes, which the questions could not tell apart:") :
-      element("p", {}, summary.right === summary.of ? "Your answers show no known mistake." : "No single known mistake explains all of your answers."),
-    element("ul", { id: "named" }, ...summary.named.map((mistake) => element("li", { "data-id": mistake.id },
-      element("a", { href: `${quiz.track}-mistakes.html#${mistake.id}` }, mistake.id), ` (${mistake.title})`))),
-    ...rules("Rules that you know", summary.sit), ...rules("Rules to review", summary.open),
+    ...(summary.named.length ? matchingMistakes("Your answers", summary.named) : [element("p", {}, unexplained)]),
+    ...rules("Rules to review", summary.review),
+    ...rules("Other rules in the questions that you got wrong", summary.unclear),
+    ...rules("Rules that you know", summary.known),
     ...rules("Not asked this time", summary.unasked),
-    element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) }, "Try ten more questions"));
-  byID("end").focus();
+    element("p", { class: "bar-of-controls" },
+      element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) }, "Try ten more questions"),
+      element("button", { type: "button", onclick: () => begin(quiz.seed) }, "Start this quiz again")));
+  moveTo(byID("end"), byID("end"));
 }
 
 // rules returns a list of elements, because replaceChildren would print a null as text.
 function rules(title, list) {
-  if (!list.length) return [];
+  if (!list) return [];
   return [element("div", {}, element("h3", {}, title), element("ul", {}, ...list.map((text) => element("li", {}, text))))];
 }
 
-function begin(seed) {
-  quiz.seed = seed;
-  quiz.answers = [];
+// begin shows the quiz of a seed, from its first question unless a saved state is given.
+function begin(seed, saved) {
+  Object.assign(quiz, { seed, answers: [], draft: "", isAnswered: false }, saved);
   history.replaceState(null, "", `#track=${quiz.track}&seed=${seed}`);
   byID("seed").textContent = seed;
-  return next();
+  return show();
 }
 
-const given = new URLSearchParams(location.hash.slice(1));
-quiz.track = trackIn(given);
-byID("track").value = quiz.track;
-byID("track").addEventListener("change", (event) => {
-  quiz.track = event.target.value;
-  begin(1);
-});
+// resume shows a quiz as the reader left it. Without a seed, it takes the track's latest quiz.
+function resume(track, givenSeed) {
+  const seed = givenSeed || stored(track) || 1;
+  quiz.track = track;
+  byID("track").value = track;
+  return begin(seed, stored(track, seed));
+}
+
+const openAddress = () => resume(trackIn(addressParameters()), countIn(addressParameters(), "seed"));
+
+// An answer or "Continue" moves the page, so the second click of a double click would hit whatever is there now.
+function ignoreSecondClick(event) {
+  if (event.detail < 2 || !event.target.closest("button, a, summary")) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+history.scrollRestoration = "manual"; // the quiz scrolls to its question or verdict itself
+addEventListener("click", ignoreSecondClick, { capture: true });
+addEventListener("hashchange", openAddress);
+byID("track").addEventListener("change", (event) => resume(event.target.value));
 byID("form").addEventListener("submit", submit);
-begin(countIn(given, "seed") || 1).then(() => document.body.classList.add("ready"));
+byID("answer").addEventListener("input", (event) => {
+  quiz.draft = event.target.value;
+  byID("remark").textContent = "";
+  save();
+});
+openAddress().then(() => document.body.classList.add("ready"));
