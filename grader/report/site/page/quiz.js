@@ -4,7 +4,7 @@
 
 // answers are those that the reader has continued from. draft is the text for the current question, and isAnswered is
 // set while its verdict is shown.
-const quiz = { track: null, seed: 1, answers: [], draft: "", isAnswered: false, question: null };
+const quiz = { track: null, seed: 1, answers: [], draft: "", isAnswered: false, question: null, clickedButton: null };
 
 // The tab's storage keeps each quiz, so that it survives a reload and a visit to another page. A browser that blocks
 // cookies refuses the storage, and the quiz then works without it.
@@ -73,7 +73,7 @@ function moveTo(focused, last) {
 
 function updateForm() {
   byID("answer").readOnly = quiz.isAnswered;
-  byID("submit").disabled = quiz.isAnswered;
+  byID("submit").ariaDisabled = quiz.isAnswered; // a click on a button that is really disabled takes the focus away
   byID("remark").textContent = "";
 }
 
@@ -170,15 +170,18 @@ function resume(track, givenSeed) {
 
 const openAddress = () => resume(trackIn(addressParameters()), countIn(addressParameters(), "seed"));
 
-// An answer or "Continue" moves the page, so the second click of a double click would hit whatever is there now.
+// Each button moves or changes the page, so the second click of a double click would hit whatever is there now.
 function ignoreSecondClick(event) {
-  if (event.detail < 2 || !event.target.closest("button, a, summary")) return;
-  event.preventDefault();
-  event.stopPropagation();
+  if (event.detail < 2) {
+    quiz.clickedButton = event.target.closest("button");
+  } else if (quiz.clickedButton) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
 }
 
 history.scrollRestoration = "manual"; // the quiz scrolls to its question or verdict itself
-addEventListener("click", ignoreSecondClick, { capture: true });
+for (const type of ["mousedown", "click"]) addEventListener(type, ignoreSecondClick, { capture: true });
 addEventListener("hashchange", openAddress);
 byID("track").addEventListener("change", (event) => resume(event.target.value));
 byID("form").addEventListener("submit", submit);
