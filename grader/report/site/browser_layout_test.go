@@ -18,10 +18,12 @@ import (
 	"isrgrade/grader/report/browsertest"
 )
 
-// brokenWords lists the words that are spread over two lines, apart from those too long for a line.
+// brokenWords lists the words that are spread over two lines, apart from those too long for a line. A name
+// with dots is one word.
 const brokenWords = `(() => {
   const broken = [], range = new Range(), texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(/\b\w{2,26}\b/g)) {
+  while (texts.nextNode()) for (const word of texts.currentNode.data.matchAll(/\w+(\.\w+)*/g)) {
+    if (word[0].length > 26) continue;
     range.setStart(texts.currentNode, word.index);
     range.setEnd(texts.currentNode, word.index + word[0].length);
     if (range.getClientRects().length > 1) broken.push(word[0]);
