@@ -64,13 +64,15 @@ func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
 }
 
 // topLinks returns the addresses of the links at the top of a page, apart from that of the overview.
-const topLinks = `[...document.querySelectorAll("nav[aria-label=Site] a[href]")].slice(1).map((a) => a.getAttribute("href"))`
+const topLinks = `[...document.querySelectorAll("nav[aria-label=Site] a[href]")]
+	.slice(1).map((a) => a.getAttribute("href"))`
 
 func linksKeepTheTrack(t *testing.T, b browsertest.Tab, dir string) {
 	check := func(situation, track string) {
 		t.Helper()
 		links := browsertest.Value[[]string](t, b, topLinks)
-		if len(links) != 3 || slices.ContainsFunc(links, func(link string) bool { return !strings.Contains(link, track) }) {
+		leadsElsewhere := func(link string) bool { return !strings.Contains(link, track) }
+		if len(links) != 3 || slices.ContainsFunc(links, leadsElsewhere) {
 			t.Errorf("%s: the links are %q, want three to pages of %s", situation, links, track)
 		}
 	}

@@ -102,7 +102,8 @@ func quizSurvivesHaste(t *testing.T, b browsertest.Tab, dir string) {
 	browsertest.Value[bool](t, b, `byID("next").dispatchEvent(new MouseEvent("click", { detail: 2, bubbles: true }))`)
 	expectQuiz(t, b, "the second click of a double click", "Question 1 of 10| x|✗ Not quite.")
 	continueByKeyboard(t, b)
-	const press = `byID("input").dispatchEvent(new MouseEvent("mousedown", { detail: 2, bubbles: true, cancelable: true }))`
+	const press = `byID("input").dispatchEvent(
+		new MouseEvent("mousedown", { detail: 2, bubbles: true, cancelable: true }))`
 	if browsertest.Value[bool](t, b, press) {
 		t.Error("a double click on Continue may take the focus from the answer")
 	}

@@ -141,7 +141,8 @@ function showEnd(summary) {
     ...rules("Rules that you know", summary.known),
     ...rules("Not asked this time", summary.unasked),
     element("p", { class: "bar-of-controls" },
-      element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) }, "Try ten more questions"),
+      element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) },
+        "Try ten more questions"),
       element("button", { type: "button", onclick: () => begin(quiz.seed) }, "Start this quiz again")));
   moveTo(byID("end"), byID("end"));
 }
