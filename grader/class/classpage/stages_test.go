@@ -56,7 +56,8 @@ func TestTheChartJudgesAStageByItsOwnCases(t *testing.T) {
 }
 
 func TestTheTableKeepsThePointsOfAllRulesInTheirStage(t *testing.T) {
-	page := indexText(t, attention.Index{Summaries: []attention.Summary{lastStage(3, "a", "all-rules-1", "-all-rules-2")}})
+	summary := lastStage(3, "a", "all-rules-1", "-all-rules-2")
+	page := indexText(t, attention.Index{Summaries: []attention.Summary{summary}})
 	if !strings.Contains(page, `data-label="7-last">10<`) || strings.Contains(page, `data-label="all-rules"`) {
 		t.Error("the table does not have the 10 points in the column of the stage alone")
 	}
