@@ -63,26 +63,36 @@ func xlsxRows(content []byte) ([]table.Row, error) {
 	if err := decodeXML(book, "xl/sharedStrings.xml", &shared); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
-	var sheet struct {
-		Rows []struct {
-			Number int        `xml:"r,attr"`
-			Cells  []xlsxCell `xml:"c"`
-		} `xml:"sheetData>row"`
+	rows := &rowCollector{shared: shared.Strings}
+	sheet := struct {
+		Rows *rowCollector `xml:"sheetData>row"`
+	}{rows}
+	err = decodeXML(book, name, &sheet)
+	return rows.kept, err
+}
+
+// A rowCollector decodes a sheet one row at a time, because a sheet may have a million empty ones.
+type rowCollector struct {
+	shared []richText
+	line   int // the number of the latest row
+	kept   []table.Row
+}
+
+// UnmarshalXML decodes the next row, and keeps it unless it is empty.
+func (c *rowCollector) UnmarshalXML(decoder *xml.Decoder, start xml.StartElement) error {
+	var row struct {
+		Number int        `xml:"r,attr"`
+		Cells  []xlsxCell `xml:"c"`
 	}
-	if err := decodeXML(book, name, &sheet); err != nil {
-		return nil, err
+	if err := decoder.DecodeElement(&row, &start); err != nil {
+		return err
 	}
-	var rows []table.Row
-	for i, row := range sheet.Rows {
-		cells, err := rowCells(row.Cells, shared.Strings)
-		if err != nil {
-			return nil, err
-		}
-		if len(cells) > 0 {
-			rows = append(rows, table.Row{Line: max(row.Number, i+1), Cells: cells})
-		}
+	c.line = max(row.Number, c.line+1)
+	cells, err := rowCells(row.Cells, c.shared)
+	if len(cells) > 0 {
+		c.kept = append(c.kept, table.Row{Line: c.line, Cells: cells})
 	}
-	return rows, nil
+	return err
 }
 
 // firstSheet returns the path of the first visible sheet in the archive.
@@ -138,7 +148,7 @@ func rowCells(cells []xlsxCell, shared []richText) ([]table.Cell, error) {
 		if err != nil {
 			return nil, err
 		}
-		if at = max(columnIndex(c.Ref), at+1); text != "" && at < maxColumns {
+		if at = max(columnIndex(c.Ref), at+1); strings.TrimSpace(text) != "" && at < maxColumns {
 			row = append(row, make([]table.Cell, at+1-len(row))...)
 			row[at].Text = text
 		}

@@ -1,6 +1,9 @@
 // Package table parses rosters and grade sheets in CSV, as platforms export them and
 // spreadsheets save them. Each cell records its byte range, so that a caller can replace it and
 // leave the rest of the text unchanged. Ambiguous input is an error.
+//
+// The package encoding/csv cannot do that job. It does not tell where a cell ends, reads no lines that end in a lone
+// CR, and accepts ="0042" only in a mode that also accepts a quote that is never closed.
 package table
 
 import (
@@ -48,15 +51,23 @@ type Problem struct {
 	What string
 }
 
-// byteOrderMark is what spreadsheets put in front of a text in UTF-8.
-const byteOrderMark = "\xef\xbb\xbf"
+const (
+	// byteOrderMark is what spreadsheets put in front of a text in UTF-8.
+	byteOrderMark = "\xef\xbb\xbf"
+	separators    = ",;\t|"
+)
 
 // Rows parses CSV text. Lines may end in LF, CRLF or CR, a quote in a cell is doubled, and
-// empty lines are skipped. After a problem, the rows end with the faulty cell, which has no text.
+// empty rows are skipped. After a problem, the rows end with the faulty cell, which has no text.
 func Rows(text []byte, separator byte) ([]Row, *Problem) {
 	at, line := len(text)-len(bytes.TrimPrefix(text, []byte(byteOrderMark))), 1
 	var rows []Row
 	for at < len(text) {
+		if size := emptyRowSize(text[at:]); size > 0 {
+			at += size
+			line++
+			continue
+		}
 		current := Row{Line: line}
 		for {
 			cell, problem := readCell(text, at, separator)
@@ -73,11 +84,21 @@ func Rows(text []byte, separator byte) ([]Row, *Problem) {
 		}
 		at += len(lineEnd(text[at:]))
 		line++
-		if len(current.Cells) > 1 || current.Cells[0].End > current.Cells[0].Start {
-			rows = append(rows, current)
-		}
+		rows = append(rows, current)
 	}
 	return rows, nil
+}
+
+// emptyRowSize returns the size of the first line with its ending if that line has no text, and otherwise 0. A
+// spreadsheet may save a million such rows. Every possible separator counts, since a caller may try each of them.
+func emptyRowSize(text []byte) int {
+	rest := bytes.TrimLeft(text, separators+` "`)
+	size := len(text) - len(rest)
+	isInQuotes := bytes.Count(text[:size], []byte(`"`))%2 == 1
+	if isInQuotes || len(rest) > 0 && lineEnd(rest) == "" {
+		return 0
+	}
+	return size + len(lineEnd(rest))
 }
 
 // readCell parses the cell that begins at offset start. On a syntax error, the second result describes
@@ -132,8 +153,8 @@ func lineEnd(text []byte) string {
 // separator is returned.
 func Separators(text []byte) []byte {
 	rest, declared := bytes.CutPrefix(bytes.TrimPrefix(text, []byte(byteOrderMark)), []byte("sep="))
-	if declared && len(rest) > 1 && len(lineEnd(rest[1:])) > 0 && strings.IndexByte(",;\t|", rest[0]) >= 0 {
+	if declared && len(rest) > 1 && len(lineEnd(rest[1:])) > 0 && strings.IndexByte(separators, rest[0]) >= 0 {
 		return []byte{rest[0]}
 	}
-	return []byte(",;	")
+	return []byte(",;\t")
 }
