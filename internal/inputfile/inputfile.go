@@ -4,6 +4,7 @@
 package inputfile
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io"
@@ -38,11 +39,21 @@ func ReadFS(files fs.FS, name string, limit int64) ([]byte, error) {
 		return nil, err
 	}
 	defer file.Close()
-	text, err := io.ReadAll(io.LimitReader(file, limit+1))
+	text, err := ReadAll(file, limit+1)
 	if int64(len(text)) > limit {
 		return nil, &fs.PathError{Op: "read", Path: name, Err: fmt.Errorf("the file is larger than the limit of %s; give a smaller one", textfmt.Size(limit, " "))}
 	}
 	return text, err
+}
+
+// ReadAll reads at most limit bytes of a file. Unlike [io.ReadAll], it takes no more memory than a regular file's size.
+func ReadAll(file fs.File, limit int64) ([]byte, error) {
+	var text bytes.Buffer
+	if info, err := file.Stat(); err == nil {
+		text.Grow(int(min(info.Size(), limit)) + bytes.MinRead)
+	}
+	_, err := text.ReadFrom(io.LimitReader(file, limit))
+	return text.Bytes(), err
 }
 
 // open opens a file. Opening a named pipe blocks until the pipe has a writer, so open gives up after

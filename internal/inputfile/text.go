@@ -18,7 +18,7 @@ func DecodingReader(r io.Reader) io.Reader {
 
 // Decode is like [DecodingReader], but for text in memory.
 func Decode(text []byte) []byte {
-	decoded, _ := io.ReadAll(DecodingReader(bytes.NewReader(text))) // The decoders replace what is invalid.
+	decoded, _, _ := transform.Bytes(unicode.BOMOverride(transform.Nop), text) // The decoders replace what is invalid.
 	return decoded
 }
 

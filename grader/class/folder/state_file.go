@@ -4,12 +4,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
+	"math"
 	"os"
 	"path/filepath"
 
 	"isrgrade/grader/class/journal"
+	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )
 
@@ -76,5 +77,5 @@ func ReadRegularFile(path string) ([]byte, error) {
 	if info, err := file.Stat(); err != nil || !info.Mode().IsRegular() {
 		return nil, errors.Join(fmt.Errorf("%s is not a regular file", path), err)
 	}
-	return io.ReadAll(file)
+	return inputfile.ReadAll(file, math.MaxInt64)
 }
