@@ -115,13 +115,14 @@ func (o *OpenPoints) tooLarge(trace *Trace) bool {
 	if o.MaxNumber == 0 {
 		return false
 	}
-	numbers := slices.Concat(trace.Config.Numbers, trace.Config.Brokers)
-	commands, simulator := trace.Commands(), trace.Model.NewSimulator()
-	reference.Play(simulator, &trace.Config, commands, func(i int, _ *reference.Reply) bool {
-		numbers = append(append(numbers, commands[i].Time), commands[i].Args[:]...)
-		return true
-	})
-	numbers, _ = simulator.Row(numbers) // append the numbers of the final state, such as the log's length
+	simulator := trace.Model.NewSimulator()
+	for i := range trace.Play(simulator) {
+		if command := &trace.Steps[i].Command; max(command.Time, slices.Max(command.Args[:])) > o.MaxNumber {
+			return true
+		}
+	}
+	// Row appends the numbers of the final state, such as the log's length.
+	numbers, _ := simulator.Row(slices.Concat(trace.Config.Numbers, trace.Config.Brokers))
 	return slices.Max(numbers) > o.MaxNumber
 }
 

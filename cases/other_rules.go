@@ -85,16 +85,18 @@ func (t *Track) mistakesBehind(files []*caseFile) (allowed, named []string) {
 // isReproducedBy reports whether a simulated program prints the expected replies that the file's author wrote. It stops at
 // the first difference, which saves time on a long trace, because most wrong programs differ early.
 func (f *caseFile) isReproducedBy(simulator reference.Simulator) bool {
-	same, printed := true, 0
-	reference.Play(simulator, &f.trace.Config, f.trace.Commands(), func(i int, reply *reference.Reply) bool {
+	printed := 0
+	for i, reply := range f.trace.Play(simulator) {
 		lines := f.trace.linesOf(reply)
-		same = len(f.outputs) > 0 || f.trace.Steps[i].CheckReplies(f.path, lines) == nil
+		same := len(f.outputs) > 0 || f.trace.Steps[i].CheckReplies(f.path, lines) == nil
 		for _, output := range f.outputs {
 			rest := output.lines[printed:]
 			same = same && slices.Equal(lines, rest[:min(len(lines), len(rest))])
 		}
+		if !same {
+			return false
+		}
 		printed += len(lines)
-		return same
-	})
-	return same && !slices.ContainsFunc(f.outputs, func(output outputFile) bool { return len(output.lines) > printed })
+	}
+	return !slices.ContainsFunc(f.outputs, func(output outputFile) bool { return len(output.lines) > printed })
 }

@@ -11,7 +11,7 @@ package cases
 
 import (
 	"io"
-	"slices"
+	"iter"
 	"strings"
 
 	"isrgrade/reference"
@@ -97,7 +97,8 @@ func (t *Trace) Input() []byte {
 		}
 		return []byte(strings.Join(lines, "\n") + "\n")
 	}
-	text := t.Model.Grammar.AppendHeader(nil, &t.Config)
+	const usualLineSize = 24
+	text := t.Model.Grammar.AppendHeader(make([]byte, 0, usualLineSize*len(t.Steps)), &t.Config)
 	for i := range t.Steps {
 		text = append(t.Model.Grammar.AppendCommand(text, &t.Config, &t.Steps[i].Command), '\n')
 	}
@@ -142,11 +143,25 @@ func (t *Trace) Expected() [][]string { return t.RepliesOf(t.Model.NewSimulator(
 // RepliesOf returns the lines that a simulated program prints for each command.
 func (t *Trace) RepliesOf(simulator reference.Simulator) [][]string {
 	replies := make([][]string, len(t.Steps))
-	reference.Play(simulator, &t.Config, t.Commands(), func(i int, reply *reference.Reply) bool {
+	for i, reply := range t.Play(simulator) {
 		replies[i] = t.linesOf(reply)
-		return true
-	})
+	}
 	return replies
+}
+
+// Play runs a simulated program, and yields the index of each step with its reply, which is valid until the next one.
+// Unlike [reference.Play], it needs no copy of the commands.
+func (t *Trace) Play(simulator reference.Simulator) iter.Seq2[int, *reference.Reply] {
+	return func(yield func(int, *reference.Reply) bool) {
+		simulator.Begin(&t.Config)
+		var reply reference.Reply
+		for i := range t.Steps {
+			simulator.Step(&t.Steps[i].Command, &reply)
+			if !yield(i, &reply) {
+				return
+			}
+		}
+	}
 }
 
 // linesOf returns the text of a reply, or nil if it has no lines.
@@ -164,8 +179,10 @@ func (t *Trace) linesOf(reply *reference.Reply) []string {
 // Output returns the complete output of a correct program.
 func (t *Trace) Output() []byte {
 	var text []byte
-	for _, line := range slices.Concat(t.Expected()...) {
-		text = append(append(text, line...), '\n')
+	for _, reply := range t.Play(t.Model.NewSimulator()) {
+		for _, line := range t.linesOf(reply) {
+			text = append(append(text, line...), '\n')
+		}
 	}
 	return text
 }
@@ -177,8 +194,8 @@ func (t *Trace) WithReplies() *Trace { return t.WithRepliesOf(t.Model.NewSimulat
 func (t *Trace) WithRepliesOf(simulator reference.Simulator) *Trace {
 	filled := *t
 	filled.Steps = append([]Step(nil), t.Steps...)
-	for i, replies := range t.RepliesOf(simulator) {
-		filled.Steps[i].Replies = replies
+	for i, reply := range t.Play(simulator) {
+		filled.Steps[i].Replies = t.linesOf(reply)
 	}
 	return &filled
 }

@@ -74,8 +74,5 @@ func (m fieldMaxima) exceeded(limits Limits) []string {
 
 // add raises the maxima in m to the values that occur in a valid trace of the track.
 func (m fieldMaxima) add(track string, trace *cases.Trace) {
-	Replace(track, trace, func(n Number) int64 {
-		m[n.Field] = max(m[n.Field], n.Value)
-		return n.Value
-	})
+	visit(track, trace, func(n Number) { m[n.Field] = max(m[n.Field], n.Value) })
 }

@@ -8,10 +8,13 @@ import (
 // Names returns the arguments of a trace's commands that are names rather than numbers, such as the names of records.
 func Names(trace *cases.Trace) []string {
 	var names []string
-	Rename(trace, func(name string) string {
-		names = append(names, name)
-		return name
-	})
+	for _, step := range trace.Steps {
+		for k, arg := range trace.Model.Grammar.Verbs[step.Command.Verb].Args {
+			if arg.Kind == reference.Name {
+				names = append(names, trace.Config.Names.Word(step.Command.Args[k]))
+			}
+		}
+	}
 	return names
 }
 

@@ -37,11 +37,14 @@ type Number struct {
 // come first.
 func Numbers(track string, trace *cases.Trace, quantity Quantity) []Number {
 	var all []Number
-	Replace(track, trace, func(n Number) int64 {
-		if n.Quantity == quantity {
-			all = append(all, n)
+	visit(track, trace, func(n Number) {
+		if n.Quantity != quantity {
+			return
 		}
-		return n.Value
+		if all == nil { // Growing a long list step by step would take several times its memory.
+			all = make([]Number, 0, len(trace.Steps)+len(trace.Config.Brokers))
+		}
+		all = append(all, n)
 	})
 	return all
 }
@@ -51,7 +54,7 @@ func Numbers(track string, trace *cases.Trace, quantity Quantity) []Number {
 // Base. If the first number is a duration from the header, it is also added to the time of every command. Sums that
 // overflow int64 are omitted.
 func Sums(numbers []Number) [][3]int64 {
-	var sums [][3]int64
+	sums := make([][3]int64, 0, 3*len(numbers))
 	add := func(x, y int64) {
 		if x <= math.MaxInt64-y {
 			sums = append(sums, [3]int64{x + y, x, y})
@@ -74,23 +77,41 @@ func Sums(numbers []Number) [][3]int64 {
 // of waiting requests, or the id by which a command refers to a broker of the header. Its result for these is ignored.
 func Replace(track string, trace *cases.Trace, replace func(Number) int64) *cases.Trace {
 	r := replacer{trace, replace}
-	config, commands := r.header(), trace.Commands()
-	validator := trace.Model.NewValidator()
-	validator.Begin(&trace.Config)
-	leo, _ := stateOf(track, validator)
-	for i, command := range commands {
-		commands[i] = r.command(command, leo)
-		validator.Take(&command)
-		var waiting int
-		leo, waiting = stateOf(track, validator)
-		replace(Number{Field: Field{string(Waiting), Waiting}, Value: int64(waiting)})
-	}
-	return cases.NewTrace(trace.Model, config, commands)
+	replaced := &cases.Trace{Model: trace.Model, Config: r.header(), Steps: make([]cases.Step, 0, len(trace.Steps))}
+	r.commands(track, func(command reference.Command) {
+		replaced.Steps = append(replaced.Steps, cases.Step{Command: command})
+	})
+	return replaced
+}
+
+// visit calls see for the same numbers as [Replace], but makes no copy of the trace.
+func visit(track string, trace *cases.Trace, see func(Number)) {
+	r := replacer{trace, func(n Number) int64 {
+		see(n)
+		return n.Value
+	}}
+	r.header()
+	r.commands(track, func(reference.Command) {})
 }
 
 type replacer struct {
 	trace   *cases.Trace
 	replace func(Number) int64
+}
+
+// commands passes each command to take, with its numbers replaced.
+func (r replacer) commands(track string, take func(reference.Command)) {
+	validator := r.trace.Model.NewValidator()
+	validator.Begin(&r.trace.Config)
+	leo, _ := stateOf(track, validator)
+	for i := range r.trace.Steps {
+		command := &r.trace.Steps[i].Command
+		take(r.command(*command, leo))
+		validator.Take(command)
+		var waiting int
+		leo, waiting = stateOf(track, validator)
+		r.replace(Number{Field: Field{string(Waiting), Waiting}, Value: int64(waiting)})
+	}
 }
 
 func (r replacer) header() reference.Config {

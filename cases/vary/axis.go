@@ -65,7 +65,11 @@ func newAxis(numbers []limits.Number, sums [][3]int64, points []int64, limit int
 	return a
 }
 
-func distinct(values []int64) []int64 { return slices.Compact(slices.Sorted(slices.Values(values))) }
+// distinct sorts the values in place, and returns them without duplicates.
+func distinct(values []int64) []int64 {
+	slices.Sort(values)
+	return slices.Compact(values)
+}
 
 // require restricts a.basis to the shifts in which the point sum moves as far as the points x and y together. The point
 // 0 never moves, so require(p, 0, 0) fixes the point p. The method is one step of Gaussian elimination, with Euclid's

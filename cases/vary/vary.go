@@ -20,6 +20,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"maps"
+	"runtime/debug"
 	"slices"
 	"sync"
 
@@ -59,7 +60,9 @@ func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed
 		if ctx.Err() != nil {
 			return nil, ctx.Err()
 		}
+		v.collectGarbage()
 		all = append(all, cases.Case{Name: c.Name, Stage: c.Stage, Trace: withComments(trace, c)})
+		v.collectGarbage()
 	}
 	return all, nil
 }
@@ -141,15 +144,28 @@ func (v *varier) vary(ctx context.Context) *cases.Trace {
 // change returns a copy of the trace with other values of one quantity. It tries each method several times, and takes
 // the first random result that v.accepts approves. If there is none, it returns the trace itself.
 func (v *varier) change(ctx context.Context, trace *cases.Trace, quantity limits.Quantity) *cases.Trace {
+	v.collectGarbage()
 	input := trace.Input()
 	for _, draw := range v.methods(trace, quantity) {
 		for i := 0; i < maxDraws && ctx.Err() == nil; i++ {
-			if drawn := draw(); drawn != nil && v.accepts(drawn, input) {
+			v.collectGarbage()
+			drawn := draw()
+			v.collectGarbage()
+			if drawn != nil && v.accepts(drawn, input) {
 				return drawn
 			}
 		}
 	}
 	return trace
+}
+
+// collectGarbage frees the memory of the last step of the work, if the trace is long. Each step needs several times the
+// size of the trace. The collector would often run in the middle of one, and then let the heap grow to twice as much.
+func (v *varier) collectGarbage() {
+	const longTrace = 20_000 // commands
+	if len(v.original.Steps) > longTrace {
+		debug.FreeOSMemory()
+	}
 }
 
 // A method returns a copy of a trace with new, random values of one quantity. It may return nil if the values happen to
@@ -181,8 +197,14 @@ func (v *varier) methods(trace *cases.Trace, quantity limits.Quantity) []method 
 		return []method{moveIDs, moveIDs}
 	}
 	var methods []method
-	sums := limits.Sums(numbers)
-	points := pointsOf(sums)
+	// Each value is a point. If the values alone are too many, the sums, which take much memory, are not needed.
+	var sums [][3]int64
+	values := valuesOf(numbers)
+	points := values
+	if len(values) <= maxPoints {
+		sums = limits.Sums(numbers)
+		points = pointsOf(sums)
+	}
 	if len(points) <= maxPoints {
 		// First try to vary all values, and then all but those of the header. The fallback is for a case in which
 		// changing the header changes which mistakes are exposed: a program that ignores the header may pass only with
@@ -195,9 +217,12 @@ func (v *varier) methods(trace *cases.Trace, quantity limits.Quantity) []method 
 	// The method of positions.go may change which of two timeouts or record counts is larger. A built-in case uses it
 	// only if the case is too large for the method of axis.go, because the measurements of how well variations test a
 	// program were made with that order preserved. For a user's case, see fewValues.
-	if len(points) > maxPoints || v.isUserCase && len(valuesOf(numbers)) > fewValues {
-		positions := sync.OnceValue(func() *positions { return newPositions(numbers, limit) })
-		methods = append(methods, func() *cases.Trace { return v.shifted(trace, quantity, positions().walk(v.Rand)) })
+	if len(points) > maxPoints || v.isUserCase && len(values) > fewValues {
+		methods = append(methods, func() *cases.Trace {
+			// The numbers and positions of a long trace are as large as the trace, so they are not kept between draws.
+			positions := newPositions(limits.Numbers(v.track.ID, trace, quantity), limit)
+			return v.shifted(trace, quantity, positions.walk(v.Rand))
+		})
 	}
 	return methods
 }
@@ -229,10 +254,7 @@ func (v *varier) shifted(trace *cases.Trace, quantity limits.Quantity, shift shi
 // omit as many header lines, agree on whether it depends on unspecified behavior, and expose the same mistakes.
 func (v *varier) accepts(trace *cases.Trace, previous []byte) bool {
 	input := trace.Input()
-	if bytes.Equal(input, previous) || bytes.Equal(input, v.input) {
-		return false
-	}
-	if _, err := v.track.Parse("a variation", input); err != nil {
+	if bytes.Equal(input, previous) || bytes.Equal(input, v.input) || !v.isValid(input) {
 		return false
 	}
 	// A dialect can omit a header line only while the line has its default value, so changing that value adds a line.
@@ -240,20 +262,31 @@ func (v *varier) accepts(trace *cases.Trace, previous []byte) bool {
 	return omitsSameLines && v.track.Open.Fair(trace) == v.isFair && slices.Equal(v.exposedBy(trace), v.exposed)
 }
 
+// isValid reports whether an input can be parsed, without keeping its commands.
+func (v *varier) isValid(input []byte) bool {
+	reader := cases.NewReader(v.track.Model, "a variation", bytes.NewReader(input))
+	if _, err := reader.Header(); err != nil {
+		return false
+	}
+	for reader.Next() {
+	}
+	return reader.Err() == nil
+}
+
 // exposedBy reports, for each mutant in v.mutants, whether its replies to the trace differ from the reference's.
 func (v *varier) exposedBy(trace *cases.Trace) []bool {
-	commands := trace.Commands()
-	var right []reference.Reply
-	reference.Play(v.track.NewSimulator(), &trace.Config, commands, func(_ int, reply *reference.Reply) bool {
-		right = append(right, reply.Clone())
-		return true
-	})
+	right := make([]reference.Reply, len(trace.Steps))
+	for i, reply := range trace.Play(v.track.NewSimulator()) {
+		right[i] = reply.Clone()
+	}
 	exposed := make([]bool, len(v.mutants))
 	for m, mutant := range v.mutants {
-		reference.Play(mutant, &trace.Config, commands, func(i int, reply *reference.Reply) bool {
-			exposed[m] = !reply.Equal(&right[i])
-			return !exposed[m]
-		})
+		for i, reply := range trace.Play(mutant) {
+			if !reply.Equal(&right[i]) {
+				exposed[m] = true
+				break
+			}
+		}
 	}
 	return exposed
 }
