@@ -6,7 +6,7 @@ import (
 	"context"
 	"os"
 	"os/signal"
-	"runtime/debug"
+	"runtime"
 	"syscall"
 
 	"github.com/urfave/cli/v2"
@@ -20,20 +20,18 @@ import (
 var commit string
 
 func main() {
-	tuneGC()
+	reserve := make([]byte, gcReserve)
 	console.EnableEscapeSequences()
 	cli.HelpPrinter = rootcmd.PrintHelp
 	ctx, _ := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	c := &console.Console{Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr, Commit: commit}
 	go c.ExitOnInterrupt(ctx)
-	os.Exit(rootcmd.Run(ctx, c, os.Args))
+	status := rootcmd.Run(ctx, c, os.Args)
+	runtime.KeepAlive(reserve)
+	os.Exit(status)
 }
 
-// tuneGC makes the garbage collector run after every 16 MiB of allocation instead of every 4 MiB. The live
-// heap is only a megabyte or two, and with the default setting collection took a tenth of the time of a
-// check. The environment variable GOGC overrides this setting.
-func tuneGC() {
-	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(400)
-	}
-}
+// gcReserve is memory that is never touched, and so takes none of the machine's. The garbage collector counts it as
+// live, and therefore runs that much later. The live heap of a check is only a few megabytes, and without the reserve
+// collection took a tenth of its time. A higher GOGC would do the same, but multiply the memory of large input too.
+const gcReserve = 8 << 20
