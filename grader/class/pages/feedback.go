@@ -2,6 +2,7 @@ package pages
 
 import (
 	"archive/zip"
+	"bytes"
 	"fmt"
 	"io"
 	"os"
@@ -90,15 +91,17 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 		return nil, nil
 	}
 	names := pageNames(run.Submissions)
+	old := zippedPages(out)
 	err = replaceFile(out, folder.FeedbackFile, func(w io.Writer) error {
 		zipped := zip.NewWriter(w)
 		for _, student := range run.Submissions {
 			if !run.Shard.Has(student.ID) {
 				continue
 			}
+			page := filepath.Join(out, folder.PageFolder, names[student.ID])
 			if name := FeedbackName(p, student.ID, student.Program); name == "" || !isGraded(student.ID) {
 				omitted = append(omitted, student.ID)
-			} else if err := addPage(zipped, name, filepath.Join(out, folder.PageFolder, names[student.ID])); err != nil {
+			} else if err := addPage(zipped, name, page, old[name]); err != nil {
 				return err
 			}
 		}
@@ -131,19 +134,35 @@ func StoredFeedback(out string) Platform {
 
 // FeedbackChecksums returns the checksum of each page in the folder.FeedbackFile in out, or nil if there is no such file.
 func FeedbackChecksums(out string) map[string]uint32 {
-	zipped, err := zip.OpenReader(filepath.Join(out, folder.FeedbackFile))
-	if err != nil {
+	pages := zippedPages(out)
+	if pages == nil {
 		return nil
 	}
-	defer zipped.Close()
 	checksums := map[string]uint32{}
-	for _, page := range zipped.File {
-		checksums[page.Name] = page.CRC32
+	for name, page := range pages {
+		checksums[name] = page.CRC32
 	}
 	return checksums
 }
 
-func addPage(zipped *zip.Writer, name, page string) error {
+// zippedPages returns the pages in the folder.FeedbackFile in out by name, or nil if there is no such archive. It keeps
+// the archive in memory, because Windows cannot replace a file that is open.
+func zippedPages(out string) map[string]*zip.File {
+	content, _ := folder.ReadRegularFile(filepath.Join(out, folder.FeedbackFile)) // NewReader then fails too.
+	zipped, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil
+	}
+	pages := map[string]*zip.File{}
+	for _, page := range zipped.File {
+		pages[page.Name] = page
+	}
+	return pages
+}
+
+// addPage adds the file page under the given name. Compressing is slow, so it copies old, which is that page in the
+// last archive or nil, if the text is the same.
+func addPage(zipped *zip.Writer, name, page string, old *zip.File) error {
 	info, err := os.Stat(page)
 	if err != nil {
 		return err
@@ -152,12 +171,25 @@ func addPage(zipped *zip.Writer, name, page string) error {
 	if err != nil {
 		return err
 	}
+	if old != nil && hasText(old, text) {
+		return zipped.Copy(old)
+	}
 	w, err := zipped.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: info.ModTime()})
 	if err != nil {
 		return err
 	}
 	_, err = w.Write(text)
 	return err
+}
+
+func hasText(page *zip.File, text []byte) bool {
+	reader, err := page.Open()
+	if err != nil {
+		return false
+	}
+	defer reader.Close()
+	stored, err := io.ReadAll(io.LimitReader(reader, int64(len(text))+1))
+	return err == nil && bytes.Equal(stored, text)
 }
 
 // RemoveFeedback deletes folder.FeedbackFile, so that pages with outdated scores cannot be uploaded.
