@@ -1,12 +1,9 @@
 package class
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -149,8 +146,8 @@ func readReports(path string, run manifest.Run) (Grades, error) {
 		return Grades{}, err
 	}
 	defer file.Close()
-	book, err := readResultsFile(file)
-	if err != nil {
+	var book Grades
+	if book.Results, book.Roster, err = result.ReadClass(file); err != nil {
 		return Grades{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
 	}
 	graded := map[string]bool{}
@@ -166,23 +163,6 @@ func readReports(path string, run manifest.Run) (Grades, error) {
 		book.Gone = append(book.Gone, result.Person{ID: student.ID, Name: student.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
 	return book, nil
-}
-
-func readResultsFile(file io.Reader) (Grades, error) {
-	var book Grades
-	var text bytes.Buffer // the file may be a pipe, which can be read only once
-	for result, err := range result.ReadClass(io.TeeReader(file, &text)) {
-		if err != nil {
-			return book, err
-		}
-		book.Results = append(book.Results, result)
-	}
-	var rest struct {
-		Roster *result.RosterGaps `json:"roster"`
-	}
-	err := json.Unmarshal(text.Bytes(), &rest)
-	book.Roster = rest.Roster
-	return book, err
 }
 
 // HasOverride reports whether the settings file changes a student's grade, which "isrgrade decide" then refuses to do.

@@ -202,10 +202,7 @@ func (s *classroom) file(name string) string {
 func (s *classroom) results() map[string]result.Result {
 	s.t.Helper()
 	byID := map[string]result.Result{}
-	for result, err := range readResults(s.t, s.plan.Out) {
-		if err != nil {
-			s.t.Fatal(err)
-		}
+	for _, result := range readResults(s.t, s.plan.Out) {
 		byID[result.ID] = result
 	}
 	return byID

@@ -2,7 +2,6 @@ package class
 
 import (
 	"bytes"
-	"iter"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,11 +10,15 @@ import (
 	"isrgrade/grader/result"
 )
 
-func readResults(t testing.TB, out string) iter.Seq2[result.Result, error] {
+func readResults(t testing.TB, out string) []result.Result {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(out, folder.JSONFile))
 	if err != nil {
 		t.Fatal(err)
 	}
-	return result.ReadClass(bytes.NewReader(text))
+	results, _, err := result.ReadClass(bytes.NewReader(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return results
 }

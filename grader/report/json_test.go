@@ -49,10 +49,11 @@ func TestClassReadsBackInItsOrder(t *testing.T) {
 			t.Fatalf("no class of schema %s: %v", result.ClassSchema, err)
 		}
 		var ids []string
-		for result, err := range result.ReadClass(strings.NewReader(text)) {
-			if err != nil {
-				t.Fatal(err)
-			}
+		read, _, err := result.ReadClass(strings.NewReader(text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, result := range read {
 			ids = append(ids, result.ID)
 		}
 		if len(ids) != len(results) {
@@ -94,7 +95,7 @@ func TestReadClassRejectsOtherDocuments(t *testing.T) {
 		{"empty", ""},
 		{"two documents", class + class},
 	} {
-		if err := lastError(result.ReadClass(strings.NewReader(row.text))); err == nil {
+		if _, _, err := result.ReadClass(strings.NewReader(row.text)); err == nil {
 			t.Errorf("%s is read without an error", row.why)
 		}
 	}
@@ -106,13 +107,6 @@ func TestAnotherSchemaIsNamedInTheError(t *testing.T) {
 	if !errors.As(err, &schema) || schema.Found != "isrgrade/9" || schema.Want != result.Schema {
 		t.Errorf("the error is %v", err)
 	}
-}
-
-func lastError(results func(func(result.Result, error) bool)) (last error) {
-	for _, err := range results {
-		last = err
-	}
-	return last
 }
 
 func TestJSONKeepsEveryCharacterAndHidesNone(t *testing.T) {

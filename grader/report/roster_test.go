@@ -27,17 +27,11 @@ func TestAClassWithARosterReadsBack(t *testing.T) {
 	if err := json.Unmarshal([]byte(text), &class); err != nil || !reflect.DeepEqual(class.Roster, rosterGaps()) || len(class.Results) != 2 {
 		t.Errorf("the roster reads back as %+v (%v)", class.Roster, err)
 	}
-	count := 0
-	for _, err := range result.ReadClass(strings.NewReader(text)) {
-		if err != nil {
-			t.Fatal(err)
-		}
-		count++
+	results, roster, err := result.ReadClass(strings.NewReader(text))
+	if err != nil || len(results) != 2 || !reflect.DeepEqual(roster, rosterGaps()) {
+		t.Errorf("%d results and the roster %+v are read (%v); want 2, and the written roster", len(results), roster, err)
 	}
-	if count != 2 {
-		t.Errorf("%d results are read; want 2", count)
-	}
-	if err := lastError(result.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")]))); err == nil {
+	if _, _, err := result.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")])); err == nil {
 		t.Error("a class that is cut off in the roster is read without an error")
 	}
 }

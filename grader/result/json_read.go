@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"iter"
 )
 
 // SchemaError reports a document with an unexpected schema.
@@ -29,25 +28,23 @@ func ReadJSON(r io.Reader) (Result, error) {
 	return res, nil
 }
 
-// ReadClass streams the output of WriteClassJSON and stops after an error. A truncated
-// document is an error.
-func ReadClass(r io.Reader) iter.Seq2[Result, error] {
-	return func(yield func(Result, error) bool) {
-		decoder := json.NewDecoder(r)
-		err := readClassHead(decoder)
-		for err == nil && decoder.More() {
-			var res Result
-			if res, err = decodeResult(decoder); err == nil && !yield(res, nil) {
-				return
-			}
-		}
-		if err == nil {
-			err = readClassEnd(decoder)
-		}
-		if err != nil {
-			yield(Result{}, fmt.Errorf("read a class: %w", err))
-		}
+// ReadClass reads the output of WriteClassJSON. The roster is nil if the class has none. A truncated document is an
+// error.
+func ReadClass(r io.Reader) (results []Result, roster *RosterGaps, err error) {
+	decoder := json.NewDecoder(r)
+	err = readClassHead(decoder)
+	for err == nil && decoder.More() {
+		var res Result
+		res, err = decodeResult(decoder)
+		results = append(results, res)
 	}
+	if err == nil {
+		err = readClassEnd(decoder, &roster)
+	}
+	if err != nil {
+		return nil, nil, fmt.Errorf("read a class: %w", err)
+	}
+	return results, roster, nil
 }
 
 func decodeResult(decoder *json.Decoder) (Result, error) {
@@ -82,18 +79,22 @@ func readClassHead(decoder *json.Decoder) error {
 	return expectToken(decoder, json.Delim('['))
 }
 
-// readClassEnd reads the rest of a class's JSON document after its last result. It ignores any further keys, such as
+// readClassEnd reads the rest of a class's JSON document after its last result. It ignores any further keys but
 // "roster", and checks that the document is complete.
-func readClassEnd(decoder *json.Decoder) error {
+func readClassEnd(decoder *json.Decoder, roster **RosterGaps) error {
 	if err := expectToken(decoder, json.Delim(']')); err != nil {
 		return err
 	}
 	for decoder.More() {
-		var skipped json.RawMessage
-		if _, err := decoder.Token(); err != nil {
+		key, err := decoder.Token()
+		if err != nil {
 			return unexpectedEOF(err)
 		}
-		if err := decoder.Decode(&skipped); err != nil {
+		var value any = new(json.RawMessage)
+		if key == "roster" {
+			value = roster
+		}
+		if err := decoder.Decode(value); err != nil {
 			return unexpectedEOF(err)
 		}
 	}

@@ -24,10 +24,11 @@ func classResults(t testing.TB, out string) map[string]result.Result {
 	}
 	defer file.Close()
 	byID := map[string]result.Result{}
-	for result, err := range result.ReadClass(file) {
-		if err != nil {
-			t.Fatal(err)
-		}
+	results, _, err := result.ReadClass(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, result := range results {
 		byID[result.ID] = result
 	}
 	return byID

@@ -118,12 +118,8 @@ func gradeFolder(t *testing.T, class string, flags ...string) (results []result.
 		t.Fatal(err, done.errOut)
 	}
 	defer file.Close()
-	for r, err := range result.ReadClass(file) {
-		if err != nil {
-			t.Fatal(err)
-		}
-		results = append(results, r)
-	}
+	results, _, err = result.ReadClass(file)
+	must(t, err)
 	return results
 }
 
