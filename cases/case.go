@@ -46,13 +46,13 @@ const (
 	// MaxFileSize is the maximum size, in bytes, of a trace file or of a separate file of expected
 	// output.
 	MaxFileSize = 16 * inputfile.MiB
-	// maxFolderSize limits the total size of the case files in a folder, because loaded cases take
+	// MaxFolderSize limits the total size of the case files in a folder, because loaded cases take
 	// many times their file size in memory. It is large enough for the 10,000 cases of default
 	// length that `isrgrade gen` can write at most.
-	maxFolderSize = 64 * inputfile.MiB
+	MaxFolderSize = 64 * inputfile.MiB
 )
 
-// checkSize returns an error if the case files in a folder are together larger than maxFolderSize. It looks only at their
+// checkSize returns an error if the case files in a folder are together larger than MaxFolderSize. It looks only at their
 // sizes, so that such a folder is refused before any file is read.
 func checkSize(files fs.FS) error {
 	var total int64
@@ -66,8 +66,8 @@ func checkSize(files fs.FS) error {
 		}
 		// Count at most MaxFileSize for each file. A file that is too large by itself is reported
 		// later, when it is read, with an error that names it.
-		if total += min(info.Size(), MaxFileSize); total > maxFolderSize {
-			return fmt.Errorf("together they are larger than the limit of %d MiB; give a folder with fewer cases", maxFolderSize/inputfile.MiB)
+		if total += min(info.Size(), MaxFileSize); total > MaxFolderSize {
+			return fmt.Errorf("together they are larger than the limit of %d MiB; give a folder with fewer cases", MaxFolderSize/inputfile.MiB)
 		}
 		return nil
 	})
@@ -125,7 +125,8 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 }
 
 // IsCaseFile reports whether [Track.Load] treats an entry of a folder as a case or as a case's expected output. It does so
-// for every regular file except hidden files, Markdown files, READMEs, and the descriptions and settings of Kattis.
+// for every regular file except hidden files, Markdown files, READMEs, the descriptions and settings of Kattis, and
+// what Windows, version control and editors keep in a folder. The name is relative to the folder of cases.
 func IsCaseFile(name string, entry fs.DirEntry) bool {
 	return entry.Type().IsRegular() && isCaseName(name)
 }
@@ -136,7 +137,15 @@ func isCaseName(name string) bool {
 	extension := path.Ext(base)
 	readme := stem == "readme" && extension != ".trace" && extension != inputExtension
 	kattis := extension == ".desc" || extension == ".hint" || base == "testdata.yaml" || base == "test_group.yaml"
-	return stem != "" && extension != ".md" && !readme && !kattis
+	ofTool := slices.ContainsFunc(strings.Split(strings.ToLower(name), "/"), isNameOfTool)
+	return stem != "" && extension != ".md" && !readme && !kattis && !ofTool
+}
+
+// isNameOfTool reports whether a tool has made the file or folder with this name, which is in lower case. Other folders
+// whose names begin with a dot may hold cases.
+func isNameOfTool(name string) bool {
+	names := []string{"thumbs.db", "desktop.ini", ".git", ".hg", ".svn", ".idea", ".vscode", "__pycache__"}
+	return slices.Contains(names, name)
 }
 
 // A caseFile is a parsed case file, together with the expected replies that its author wrote. The trace is valid, but the

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"bytes"
 	"fmt"
 	"io/fs"
 	"path"
@@ -10,7 +11,25 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// This file explains why cases that were made for another judge could not be loaded.
+// This file explains why cases that were made for another judge, or that lie beside other files, could not be loaded.
+
+// startOfTrace matches a header line or a command in the format of any track's handout.
+var startOfTrace = regexp.MustCompile(`(?i)^(?:\w+\s+\d|t\s*=\s*\d+\s+[a-z])`)
+
+// IsUnlikeCase reports whether a file has neither the name of a case nor the first line of one. It may then be a note,
+// or the script that wrote the cases.
+func (t *Track) IsUnlikeCase(name string, text []byte) bool {
+	if extension := path.Ext(name); extension == ".trace" || extension == inputExtension {
+		return false
+	}
+	reader := NewReader(t.Model, name, bytes.NewReader(text))
+	for line, more := reader.nextLine(); more; line, more = reader.nextLine() {
+		if first, _ := reader.cutComment(line); len(first) > 0 {
+			return !startOfTrace.Match(first) && (t.Dialect == nil || !reader.isDialectLine(first))
+		}
+	}
+	return true
+}
 
 // archiveError returns an error if a file is named like an archive.
 func archiveError(name string) error {

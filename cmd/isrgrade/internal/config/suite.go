@@ -170,7 +170,12 @@ func LoadAsWritten(track *cases.Track, dir string) ([]cases.Case, *cases.Track, 
 		}
 	}
 	if malformed && !cases.IsOutputFile(syntaxErr.File) {
-		if text := readRegularFile(syntaxErr.File); text != nil {
+		text := readRegularFile(syntaxErr.File)
+		if text != nil && !osfile.IsFile(dir) && track.IsUnlikeCase(syntaxErr.File, text) {
+			syntaxErr.Want = "if this file is not a case, move it out of " + dir
+			return nil, track, usage.Wrap(cases.Problems{syntaxErr})
+		}
+		if text != nil {
 			err = WithTraceAdvice(err, text, track)
 		}
 	}
