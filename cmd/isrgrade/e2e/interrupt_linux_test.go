@@ -36,7 +36,7 @@ var blockingArgs = map[string][]string{
 	"grades fill":        {"--results fifo --sheet fifo"},
 	"expect":             {"", "fifo"},
 	"explain":            {"", "empty-log"},
-	"gen":                {"--count 10000 --commands 10000 -o out"},
+	"gen":                {"--count 100 --commands 10000 -o out"},
 	"cases":              {""},
 	"cases matrix":       {"--cases /dev/stdin"},
 	"mistakes":           {""},

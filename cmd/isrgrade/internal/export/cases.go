@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -65,9 +66,10 @@ func WriteSuite(
 	}
 	var replaced []File
 	for i, file := range earlier[:min(len(earlier), len(files))] {
+		name := filepath.Join(dir, file.Name)
 		if HasAny(dir, []File{file}) {
 			replaced = append(replaced, files[i])
-		} else if name := filepath.Join(dir, file.Name); osfile.IsFile(name) {
+		} else if osfile.IsFile(name) && !HasAny(dir, files[i:i+1]) {
 			edited = append(edited, name)
 		}
 	}
@@ -138,10 +140,10 @@ func UnusedName(name string) string {
 	}
 }
 
-// checkOverwrite returns an error if dir holds other files than the given ones, because two suites in one folder would be
-// read as one. As an exception, files that go into a stage's folder may be added beside folders of other cases, beside
-// the author's own traces, and beside dot files. It also returns an error if one of the files exists with different
-// content, unless it is among the first numEarlier.
+// checkOverwrite returns an error if dir holds other cases than the given files, because two suites in one folder would
+// be read as one. As an exception, files that go into a stage's folder may be added beside folders of other cases, and
+// beside the author's own traces. It also returns an error if one of the files exists with different content, unless it
+// is among the first numEarlier.
 func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track) error {
 	written, isStage := map[string]bool{}, false
 	for _, file := range files {
@@ -158,8 +160,8 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 	for _, entry := range entries {
 		path := filepath.Join(dir, entry.Name())
 		hasOtherCases := entry.IsDir() && !HasAny(path, files)
-		mayJoin := isStage && (hasOtherCases || isOwnTrace(path) || strings.HasPrefix(entry.Name(), "."))
-		if !written[entry.Name()] && !mayJoin && (addsFiles || !entry.IsDir()) {
+		mayJoin := isStage && (hasOtherCases || isOwnTrace(path))
+		if !written[entry.Name()] && !mayJoin && (addsFiles || !entry.IsDir()) && !isSkipped(dir, entry.Name()) {
 			return usage.Errorf("--output %s: it has other files already, such as %s; %w", dir, entry.Name(), ErrOtherFiles)
 		}
 	}
@@ -170,6 +172,17 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 		}
 	}
 	return nil
+}
+
+// isSkipped reports whether nothing of a file or folder in dir would be read as a case.
+func isSkipped(dir, name string) bool {
+	folder := os.DirFS(dir)
+	return fs.WalkDir(folder, name, func(name string, entry fs.DirEntry, err error) error {
+		if err == nil && cases.IsCaseFile(name, entry) && cases.OriginalOf(folder, name) == "" {
+			return ErrOtherFiles
+		}
+		return err
+	}) == nil
 }
 
 // isOwnTrace reports whether a file is a trace that gen has not written.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/urfave/cli/v2"
 
@@ -16,25 +17,38 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// earlierSuite returns the cases that the same command, with a smaller count or with none, has written into --output.
+// earlierSuite returns the cases that the same command, with smaller counts or with none, has written into --output.
 // It returns nil if the folder has no such suite.
 func earlierSuite(ctx *cli.Context, track *gen.Exercise, options gen.Options, now []cases.Case) ([]cases.Case, error) {
 	dir, asPairs := ctx.String("output"), writesPairs(ctx, track)
-	count, found := earlierCount(dir, export.SuiteFiles(now, asPairs))
-	if !found || count >= len(now) || count == options.Count {
-		return nil, nil
+	var earlier []cases.Case
+	for _, count := range earlierCounts(dir, export.SuiteFiles(now, asPairs)) {
+		if count >= len(now) || count == options.Count {
+			continue
+		}
+		withCount := options
+		withCount.Count = count
+		suite, err := gen.Suite(ctx.Context, track, withCount)
+		if err != nil {
+			return nil, err
+		}
+		if !export.HasAny(dir, export.SuiteFiles(suite.Cases, asPairs)) {
+			continue
+		}
+		// A run that was killed may have replaced only some files of the smaller suite before it.
+		for i, c := range earlier[:min(len(earlier), len(suite.Cases))] {
+			if export.HasAny(dir, export.SuiteFiles([]cases.Case{c}, asPairs)) {
+				suite.Cases[i] = c
+			}
+		}
+		earlier = suite.Cases
 	}
-	options.Count = count
-	earlier, err := gen.Suite(ctx.Context, track, options)
-	if err != nil || !export.HasAny(dir, export.SuiteFiles(earlier.Cases, asPairs)) {
-		return nil, err
-	}
-	return earlier.Cases, nil
+	return earlier, nil
 }
 
-// earlierCount returns the count with which the files in a folder were generated. A trace file states it. Pairs do not,
-// so they are counted.
-func earlierCount(dir string, files []export.File) (count int, found bool) {
+// earlierCounts returns the counts with which the files in a folder were generated, in ascending order. A trace file
+// states its count. Pairs do not, so they are counted, and have only one.
+func earlierCounts(dir string, files []export.File) (counts []int) {
 	pairs := 0
 	for _, file := range files {
 		isInput := filepath.Ext(file.Name) == ".in"
@@ -45,14 +59,14 @@ func earlierCount(dir string, files []export.File) (count int, found bool) {
 		if err != nil {
 			continue
 		}
-		// An edited file keeps the count with which it was written, so the largest one is the latest.
 		if stated, isGenerated := gen.CountOf(string(text)); isGenerated {
-			count, found = max(count, stated), true
+			counts = append(counts, stated)
 		} else if isInput {
-			count, found = pairs, true
+			counts = []int{pairs}
 		}
 	}
-	return count, found
+	slices.Sort(counts)
+	return slices.Compact(counts)
 }
 
 // withNextStep adds advice to the error about a folder with other files. If the folder has some of the generated cases

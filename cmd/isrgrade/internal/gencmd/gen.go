@@ -95,6 +95,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		generated, err = genVariations(c, ctx, cfg, track, options)
 	} else {
 		generated, err = genForCatalogue(c, ctx, track, options)
+		err = withSizeAdvice(err)
 	}
 	if errors.Is(err, export.ErrOtherFiles) {
 		return withNextStep(err, ctx, &track.Track, options, generated)
@@ -169,7 +170,7 @@ func genVariations(
 	if err != nil {
 		return nil, err
 	}
-	if err := writeCases(c, ctx, exercise, variations, nil); err != nil {
+	if err := writeVariations(c, ctx, exercise, variations); err != nil {
 		return variations, err
 	}
 	unchanged := vary.Unchanged(originals, variations)
@@ -188,9 +189,34 @@ func genVariations(
 	return variations, nil
 }
 
+// writeVariations writes variations into --output. Their originals could be read, but may have had no replies, so it
+// leaves those out if the files would be too large with them.
+func writeVariations(c *console.Console, ctx *cli.Context, track *gen.Exercise, variations []cases.Case) error {
+	err := writeCases(c, ctx, track, variations, nil)
+	if !errors.Is(err, errTooLarge) {
+		return err
+	}
+	for _, variation := range variations {
+		for i := range variation.Trace.Steps {
+			variation.Trace.Steps[i].Replies = nil
+		}
+	}
+	err = writeCases(c, ctx, track, variations, nil)
+	if errors.Is(err, errTooLarge) {
+		return usage.Errorf("%w; vary fewer or shorter cases", err)
+	}
+	if err == nil {
+		c.PrintNotes([]string{"The files have no replies, which would make them too large; grading computes them."})
+	}
+	return err
+}
+
 func genForCatalogue(
 	c *console.Console, ctx *cli.Context, track *gen.Exercise, options gen.Options,
 ) ([]cases.Case, error) {
+	if err := checkExpectedSize(track, options, writesPairs(ctx, track)); err != nil {
+		return nil, err
+	}
 	result, err := gen.Suite(ctx.Context, track, options)
 	if errors.As(err, new(*gen.OptionError)) {
 		return nil, usage.Wrap(err)
@@ -235,6 +261,9 @@ func writeCases(c *console.Console, ctx *cli.Context, track *gen.Exercise, all, 
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	asPairs := writesPairs(ctx, track)
 	files := export.SuiteFiles(all, asPairs)
+	if err := checkSize(files); err != nil {
+		return err
+	}
 	// Pairs are named only by number, so add an index that says which case each of them is a variation of.
 	if asPairs && ctx.Bool("vary") {
 		files = append(files, export.PairIndex(all))
