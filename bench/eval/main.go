@@ -36,7 +36,7 @@ func main() {
 	repeat := flag.Int("repeat", 1, "programs per fault and number of mistakes; the part mistakes has 250 times as many")
 	verbose := flag.Bool("v", false, "list each false or missing name")
 	flag.Parse()
-	debug.SetGCPercent(400) // the same setting as isrgrade uses
+	debug.SetGCPercent(400) // Measurements trade memory for time.
 	exercise, found := tracks.Find(*track)
 	if !found {
 		log.Fatalf("unknown track %q", *track)
