@@ -67,12 +67,12 @@ func Cases(ctx context.Context, track *cases.Track, originals []cases.Case, seed
 	return all, nil
 }
 
-// mutantsOf returns a simulator for each variant of each mistake in a track's catalogue.
-func mutantsOf(track *cases.Track) []reference.Simulator {
-	var mutants []reference.Simulator
+// mutantsOf returns each variant of each mistake in a track's catalogue.
+func mutantsOf(track *cases.Track) []reference.Mutation {
+	var mutants []reference.Mutation
 	for entry := range track.Catalogue {
 		for variant := range track.Variants[entry] {
-			mutants = append(mutants, track.NewSimulator(reference.Mutation{Entry: entry, Variant: variant}))
+			mutants = append(mutants, reference.Mutation{Entry: entry, Variant: variant})
 		}
 	}
 	return mutants
@@ -113,7 +113,7 @@ func randomFor(seed uint64, name string) gen.Rand {
 type varier struct {
 	gen.Rand
 	track      *cases.Track
-	mutants    []reference.Simulator // one for each variant of each mistake
+	mutants    []reference.Mutation // one for each variant of each mistake
 	original   *cases.Trace
 	isUserCase bool   // whether the original was loaded from a user's file, rather than built in or generated
 	exposed    []bool // for each mutant, whether it fails the original
@@ -276,12 +276,15 @@ func (v *varier) isValid(input []byte) bool {
 // exposedBy reports, for each mutant in v.mutants, whether its replies to the trace differ from the reference's.
 func (v *varier) exposedBy(trace *cases.Trace) []bool {
 	right := make([]reference.Reply, len(trace.Steps))
-	for i, reply := range trace.Play(v.track.NewSimulator()) {
+	// One simulator serves for all programs, because its state can be as large as the trace.
+	simulator := v.track.NewSimulator()
+	for i, reply := range trace.Play(simulator) {
 		right[i] = reply.Clone()
 	}
 	exposed := make([]bool, len(v.mutants))
 	for m, mutant := range v.mutants {
-		for i, reply := range trace.Play(mutant) {
+		v.track.Remake(simulator, mutant)
+		for i, reply := range trace.Play(simulator) {
 			if !reply.Equal(&right[i]) {
 				exposed[m] = true
 				break
