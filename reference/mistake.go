@@ -23,7 +23,7 @@ type Metadata struct {
 	// or missing, the description of the mistake's main form, in the field Does, applies.
 	VariantDoes []string
 	Tempting    string // why the mistake looks right to a student
-	LessonSays  string // the correct rule, as the lesson or another source states it
+	LessonSays  string // the correct rule, in our own words
 	Shows       string // an example: a short trace, with the right output and the output under this mistake
 	// Hint is a hint that does not reveal the solution. Every question in it is a yes/no question,
 	// and "yes" means that the student has found the fault.

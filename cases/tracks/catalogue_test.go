@@ -179,3 +179,16 @@ func split(groups [][]program, track *cases.Track, tc cases.Case) [][]program {
 	}
 	return finer
 }
+
+// A report prints the rule without a source, and its reader may know only the handout. A single word in quotation marks
+// is a keyword of a trace.
+func TestNoRuleIsAQuotation(t *testing.T) {
+	for _, track := range All() {
+		for _, mistake := range track.Names() {
+			rule := regexp.MustCompile(`"\w+"`).ReplaceAllString(mistake.LessonSays, "")
+			if strings.Contains(rule, `"`) {
+				t.Errorf("%s: the rule has a quotation: %s", mistake.ID, mistake.LessonSays)
+			}
+		}
+	}
+}

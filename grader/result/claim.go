@@ -41,7 +41,7 @@ type Claim struct {
 	NotBegun string `json:"not_begun,omitempty"`
 
 	Does       string `json:"does,omitempty"`        // what a program with the mistake does
-	LessonSays string `json:"lesson_says,omitempty"` // the correct rule, as the lesson states it
+	LessonSays string `json:"lesson_says,omitempty"` // the correct rule
 	Hint       string `json:"hint,omitempty"`
 }
 

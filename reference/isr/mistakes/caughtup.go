@@ -32,8 +32,8 @@ func noSecondBranch() Mistake {
 			"is overwritten before it is tested; lastFetchTime is never stored.",
 		Tempting: `"Caught up" sounds like "has everything right now", and in a quiet trace that is enough. The ` +
 			`second branch looks like a refinement that can wait.`,
-		LessonSays: `The second branch "is what keeps a follower in sync under constant load": who now asks for ` +
-			`everything the leader had at its previous fetch "was caught up at that previous fetch".`,
+		LessonSays: "If a fetch reaches the LEO that the leader had at the follower's previous fetch, the follower " +
+			"was caught up then. This second branch lets it stay while the log keeps growing.",
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=300 (the leader has 4) and asks for offset 4 at t=600 " +
 			"(the leader has 8). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this " +
 			"one prints ISR=5.",
@@ -53,8 +53,8 @@ func secondBranchNow() Mistake {
 		Does: "The program sets lastCaughtUpTime to the time of this fetch in the second branch. Storing lastFetchTime " +
 			"before the rule has the same effect.",
 		Tempting: "The fetch is happening now, and the first branch uses that time too.",
-		LessonSays: `Such a follower "was caught up at that previous fetch", so the second branch sets lastCaughtUpTime to ` +
-			`lastFetchTime.`,
+		LessonSays: "The second branch shows only that the follower was caught up when it fetched before, so it " +
+			"sets lastCaughtUpTime to lastFetchTime.",
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=300 (the leader has 4) and asks for offset 4 at t=600 " +
 			"(the leader has 8). At t=900 a right program prints ISR=5, because 900 - 300 = 600; this one " +
 			"prints ISR=5,6.",
@@ -76,8 +76,8 @@ func secondBranchStrict() Mistake {
 		Does: "The program applies the second branch only when the follower asks for more than the leader had " +
 			"at its previous fetch, and not when it asks for exactly as much.",
 		Tempting: `"Ahead of last time" feels like real progress, and "the same as last time" feels like none.`,
-		LessonSays: `The follower must ask "for everything the leader had at its previous fetch": o >= ` +
-			`lastFetchLeaderLEO. Offset 10 means that it holds records 0 to 9, which is all there was.`,
+		LessonSays: "The second branch applies if the offset is at least lastFetchLeaderLEO. If both are 10, the " +
+			"follower has records 0 to 9, which is all that the leader had.",
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 while the leader has 10, and asks for offset 10 at " +
 			"t=400, after one more APPEND. At t=650 a right program prints ISR=5,6; this one prints " +
 			"ISR=5.",
@@ -99,8 +99,8 @@ func secondBranchAgainstHW() Mistake {
 			"with lastFetchLeaderLEO.",
 		Tempting: "The high watermark is the best-known offset in the log, and the rule for joining does compare with it. It is " +
 			"easy to carry the same test over.",
-		LessonSays: `The second branch reads "else if o >= lastFetchLeaderLEO". The HW says what the ISR holds in ` +
-			`common; being in sync is about what the leader had.`,
+		LessonSays: "The second branch compares the offset with lastFetchLeaderLEO, which is what the leader had. " +
+			"The HW is only what all members of the ISR have.",
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=200 from offset 0 (the leader has 10) and at t=400 from " +
 			"offset 3. At t=600 a right program prints ISR=5; this one takes 3 >= HW for caught up and " +
 			"prints ISR=5,6.",
@@ -120,8 +120,8 @@ func anyProgressCounts() Mistake {
 			"however far behind it is.",
 		Tempting: "It is moving, so it must be keeping up. A follower that works hard seems to deserve its " +
 			"place.",
-		LessonSays: `In sync means it "has caught up to the leader's log within the last ` +
-			`replica.lag.time.max.ms". Moving forward is not the same as arriving.`,
+		LessonSays: "A follower is caught up only if it reaches the leader's LEO, now or as it was at the previous " +
+			"fetch. A higher offset than before is not enough.",
 		Shows: "LAG_MAX 500, the leader has 100. Broker 6 fetches from 0, 10 and 20 at t=200, t=400 and " +
 			"t=600. At t=700 a right program prints ISR=5; this one prints ISR=5,6.",
 		Hint:     "Do you compare the offset with the follower's own LEO? Both branches compare it with a LEO of the leader.",
@@ -161,8 +161,8 @@ func anyFetchCounts() Mistake {
 		Does: "The program measures lag from the follower's last fetch, whatever offset it asked for: STATUS uses lastFetchTime, or every FETCH sets lastCaughtUpTime.",
 		Tempting: `A follower that still talks to the leader is alive, and "last seen" is how heartbeats work ` +
 			`everywhere else.`,
-		LessonSays: `lastCaughtUpTime and lastFetchTime are two things. The check is about "now - ` +
-			`lastCaughtUpTime", and only o >= L or o >= lastFetchLeaderLEO moves that.`,
+		LessonSays: "The lag counts from lastCaughtUpTime, and not from lastFetchTime. Only a fetch that reaches " +
+			"the leader's LEO or lastFetchLeaderLEO changes lastCaughtUpTime.",
 		Shows: "LAG_MAX 500, the leader has 100. Broker 6 asks for offset 0 at t=300 and again at t=600. At " +
 			"t=700 a right program prints ISR=5; this one prints ISR=5,6.",
 		Hint:     "Does STATUS use lastFetchTime, or does every FETCH set lastCaughtUpTime?",
@@ -182,8 +182,8 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 		Does: "The program stores lastFetchLeaderLEO and lastFetchTime only when one of the two branches " +
 			"applied. After any other fetch, it still remembers an older one.",
 		Tempting: "The three assignments look as if they belong together, so all of them end up inside the if.",
-		LessonSays: `The line "follower LEO = o;  lastFetchLeaderLEO = L;  lastFetchTime = t" stands after both ` +
-			`branches: every fetch is remembered.`,
+		LessonSays: "Every fetch sets the follower's LEO, lastFetchLeaderLEO and lastFetchTime, whether or not one " +
+			"of the two branches applies.",
 		Shows: "LAG_MAX 500. Broker 6 fetches from 0 at t=100 (the leader has 4), 2 at t=300 (8) and 8 at " +
 			"t=500 (12). At t=700 a right program prints ISR=5,6, because 700 - 300 = 400; this one " +
 			"prints ISR=5.",
@@ -209,8 +209,7 @@ func sharedFetchState() Mistake {
 			"judges each follower by whoever fetched last.",
 		Tempting: "The rule reads as if there were one follower, and with one follower a single pair of " +
 			"variables is right.",
-		LessonSays: `"The leader tracks, per follower": lastCaughtUpTime, lastFetchTime and the leader's LEO at ` +
-			`that fetch.`,
+		LessonSays: "Each follower has its own lastCaughtUpTime, lastFetchTime and lastFetchLeaderLEO.",
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=100 (the leader has 4), 7 at t=400 (8), then 6 asks for " +
 			"offset 4 at t=450. At t=550 a right program prints ISR=5,6,7; this one judged 6 by 7's " +
 			"fetch: ISR=5,7.",
@@ -233,8 +232,8 @@ func clockStartsAtFirstFetch() Mistake {
 		Topic: CaughtUpRule, Stage: "3-shrink",
 		Does:     "The program sets a follower's lastCaughtUpTime to the time of its first fetch, whatever the offset.",
 		Tempting: `A map that fills up as brokers appear is natural code, and "now" is a natural first value.`,
-		LessonSays: `Every number starts at 0. In the worked trace broker 7's first fetch comes at 120: "2 < 4 ` +
-			`but 2 >= 0 (its previous fetch saw LEO 0): lastCaughtUp(7)=0".`,
+		LessonSays: "Every number starts at 0. So a first fetch below the leader's LEO takes the second branch, and " +
+			"lastCaughtUpTime stays 0.",
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches for the first time at t=400, from offset 1. " +
 			"At t=600 a right program prints ISR=5, because 600 - 0 > 500; this one prints ISR=5,6.",
 		Hint:     "lastCaughtUpTime starts at 0. Do you start it at the time of the first fetch?",
@@ -269,8 +268,8 @@ func caughtUpAtHW() Mistake {
 		Does: "The program counts a follower as caught up at the moment when it asks for an offset at or above " +
 			"the high watermark.",
 		Tempting: "Reaching the HW is enough to join the ISR, so it seems enough to count as caught up too.",
-		LessonSays: `The first branch reads "o >= L": caught up means the end of the leader's log. The HW is what ` +
-			`the slowest member has, so the slowest always reaches it.`,
+		LessonSays: "The first branch compares the offset with the leader's LEO. The HW is what the slowest member " +
+			"has, so even the slowest reaches it.",
 		Shows: "LAG_MAX 500, the leader has 10. Broker 6 fetches from 0 at t=300 and from 5 at t=400. At t=700 a " +
 			"right program prints ISR=5, because 700 - 0 > 500; this one prints ISR=5,6.",
 		Hint:     "The offset must reach the leader's LEO. Do you compare it with the HW?",

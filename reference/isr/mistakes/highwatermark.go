@@ -36,8 +36,7 @@ func hwOverAllReplicas() Mistake {
 			"watermark.",
 		Tempting: `"Everybody has it" is the plainest idea of safe, and as long as nobody has left it is the ` +
 			`same number.`,
-		LessonSays: `It is "the smallest LEO among the ISR members". "Removing a slow follower can therefore make ` +
-			`it jump up."`,
+		LessonSays: "Only the members of the ISR count for the HW, so it can rise when a slow follower leaves.",
 		Shows: "LAG_MAX 500. 4 records at t=0, broker 6 never fetches. At t=550 it leaves, and a right " +
 			"program prints HW=4 ISR=5; this one prints HW=0 ISR=5.",
 		Hint:     "Only members of the ISR count for the HW. Does your minimum also include followers that have left?",
@@ -54,10 +53,9 @@ func hwDecreases() Mistake {
 	return Mistake{
 		ID: "hw-decreases", Title: "the program moves the HW backwards",
 		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: Seen{Implementations: 11, Notes: 2},
-		Does:     "The program sets the high watermark to the current minimum, even when that is lower than before.",
-		Tempting: "Assigning the minimum takes one line, and it nearly always gives the right HW.",
-		LessonSays: `The HW "only ever increases", "it never moves backwards": consumers have already read up to ` +
-			`it.`,
+		Does:       "The program sets the high watermark to the current minimum, even when that is lower than before.",
+		Tempting:   "Assigning the minimum takes one line, and it nearly always gives the right HW.",
+		LessonSays: "The HW never decreases, because consumers may already have read the records below it.",
 		Shows: "Broker 6 has all 4 records at t=10, then loses its tail and asks for offset 2 at t=20. At " +
 			"t=30 a right program prints HW=4; this one prints HW=2.",
 		Hint:     "The smallest LEO in the ISR can be below the HW. Do you lower the HW then?",
@@ -76,8 +74,8 @@ func hwIsLeaderLEO() Mistake {
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 0},
 		Does:     "The program sets the high watermark to the leader's LEO, whatever the followers have.",
 		Tempting: "The leader has the records, so they seem to be there.",
-		LessonSays: `The HW is "the offset below which every replica in the ISR has the data", the smallest LEO ` +
-			`among the ISR and not the largest.`,
+		LessonSays: "All members of the ISR must have the records below the HW, so it follows their smallest LEO, " +
+			"and not the largest.",
 		Shows: "The leader has 4 records, broker 6 asks for offset 3 at t=10. At t=20 a right program prints " +
 			"LEO=4 HW=3; this one prints HW=4.",
 		Hint:     "The HW is the smallest LEO in the ISR. Do you leave out the followers, or take the largest LEO?",
@@ -98,8 +96,8 @@ func hwWithoutLeader() Mistake {
 			"program does not move the high watermark.",
 		Tempting: "Followers are never ahead of the leader, so leaving it out changes nothing, until no " +
 			"follower is left.",
-		LessonSays: `"The smallest LEO among the ISR members (the leader's LEO included)." With the leader alone, ` +
-			`that is the leader's LEO.`,
+		LessonSays: "The HW follows the smallest LEO in the ISR, and the leader is a member too. If it is the only " +
+			"one, that is the leader's LEO.",
 		Shows: "LAG_MAX 500. Broker 6 leaves at t=600 with HW=4. Three more records are appended at t=610. " +
 			"At t=620 a right program prints LEO=7 HW=7; this one prints HW=4.",
 		Hint:     "The leader can be alone in the ISR. Does your minimum leave out its LEO?",
@@ -121,8 +119,8 @@ func hwOfMajority() Mistake {
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 2, Notes: 0},
 		Does:     "The program sets the high watermark to the offset that more than half of the replicas have reached.",
 		Tempting: "Raft and other quorum protocols commit that way, and it is well known.",
-		LessonSays: `Kafka does not vote: "every replica in the ISR has the data". It tolerates slow ones by ` +
-			`shrinking the ISR, not by outvoting them.`,
+		LessonSays: "The HW waits for all members of the ISR, and not for a majority. A slow follower holds it back " +
+			"until that follower leaves the ISR.",
 		Shows: "Brokers 5 and 6 have all 4 records at t=10, broker 7 has none and is still in the ISR. At " +
 			"t=20 a right program prints HW=0; this one prints HW=4.",
 		Hint:     "The HW waits for every member of the ISR. Do you take the middle LEO instead of the smallest?",

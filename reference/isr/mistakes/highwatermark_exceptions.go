@@ -11,8 +11,8 @@ func hwOffByOne() Mistake {
 		Does: "The program prints the offset of the last committed record: one less than the high " +
 			"watermark.",
 		Tempting: "Record 3 is the last one that is safe, so 3 is a natural thing to print.",
-		LessonSays: `Like the LEO, the HW is a bound: "the offset below which every replica in the ISR has the ` +
-			`data". With records 0 to 3 it is 4.`,
+		LessonSays: "Like the LEO, the HW is one more than the offset of a record. If all members of the ISR have " +
+			"records 0 to 3, it is 4.",
 		Shows: "Brokers 5 and 6 both hold records 0 to 3. At t=20 a right program prints HW=4; this one " +
 			"prints HW=3.",
 		Hint:     "When records 0 to 3 are committed, the HW is 4. Do you subtract 1?",
@@ -36,9 +36,8 @@ func hwSkipsNeverFetched() Mistake {
 		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 2},
 		Does: "The program leaves followers that have not fetched yet out of the minimum, so its high watermark " +
 			"runs ahead of them.",
-		Tempting: "Nothing is known about them, or the map has no entry, and the loop goes over what it knows.",
-		LessonSays: `"Every replica in the ISR has the data." All replicas start in the ISR with LEO 0, and hold ` +
-			`the HW at 0 until they fetch or leave.`,
+		Tempting:   "Nothing is known about them, or the map has no entry, and the loop goes over what it knows.",
+		LessonSays: "All replicas start in the ISR with LEO 0, and hold the HW at 0 until they fetch or leave.",
 		Shows: "4 records at t=0. Broker 6 asks for offset 3 at t=10, broker 7 has not fetched yet. At t=20 a " +
 			"right program prints HW=0 ISR=5,6,7; this one, which saw nobody to wait for at t=0, prints " +
 			"HW=4 ISR=5,6,7.",
@@ -71,8 +70,8 @@ func hwFrozenBelowMinISR() Mistake {
 		Does: "The program does not move the high watermark while the ISR is smaller than min.insync.replicas.",
 		Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as " +
 			"committed on too few copies.",
-		LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR ` +
-			`members", whatever min.insync.replicas says. That setting decides about WRITES only.`,
+		LessonSays: "This exercise uses a simpler rule: the HW follows the smallest LEO in the ISR, however small " +
+			"the ISR is. min.insync.replicas decides only about WRITES.",
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=550 a right program prints HW=4 " +
 			"ISR=5; this one prints HW=0 ISR=5.",
 		Hint:     "MIN_ISR decides only whether writes are accepted. Does your HW depend on it?",
@@ -97,8 +96,8 @@ func hwWaitsForJoiners() Mistake {
 			"join: those recently caught up or level with the leader.",
 		Tempting: "You are right about Kafka: today's broker does this, so that such followers can reach the HW before it moves " +
 			"again.",
-		LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR ` +
-			`members". Who is not yet a member does not count.`,
+		LessonSays: "This exercise uses a simpler rule: the HW follows the smallest LEO in the ISR. A follower that " +
+			"has not joined yet does not count.",
 		Shows: "LAG_MAX 500. Broker 6 is out at LEO 4, though caught up as of 560; the leader alone appends " +
 			"up to 12 at t=590. At t=600 a right program prints HW=12 ISR=5; this one prints HW=8 ISR=5.",
 		Hint:     "Does your minimum include a follower outside the ISR that is not late?",

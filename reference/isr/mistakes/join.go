@@ -29,8 +29,8 @@ func earlyRejoin() Mistake {
 		Topic:      JoinRule, Stage: "5-rejoin", Lesson: true, Seen: Seen{Implementations: 14, Notes: 5},
 		Does:     "The program brings a follower back into the ISR although its LEO is below the high watermark.",
 		Tempting: "It is back and asking for records: why keep it waiting outside?",
-		LessonSays: `It joins "as soon as its LEO is at or above the current HW", or "the HW would be vouching ` +
-			`for data it does not have".`,
+		LessonSays: "A follower rejoins only if its LEO has reached the HW, because every member of the ISR must " +
+			"have all records below the HW.",
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550 and asks for offset 0 at t=560. After an APPEND " +
 			"at t=570 the HW is 8, so its fetch from offset 4 is still too low: at t=590, ISR=5; this " +
 			"program prints ISR=5,6.",
@@ -52,8 +52,8 @@ func rejoinAtLeaderLEO() Mistake {
 			"reached the high watermark.",
 		Tempting: "Back in sync sounds like back at the end of the log, and it is the safest test one can think " +
 			"of.",
-		LessonSays: `It joins "as soon as its LEO is at or above the current HW". Under load the end of the log ` +
-			`runs away; the HW is all that the ISR vouches for.`,
+		LessonSays: "A follower rejoins when its LEO has reached the HW. Under load, it might never reach the " +
+			"leader's LEO.",
 		Shows: "LAG_MAX 500. Brokers 5 and 7 are at HW=4, 6 is out since t=600 and the leader has 8. Broker " +
 			"6 asks for offset 4 at t=630. At t=640 a right program prints ISR=5,6,7; this one prints " +
 			"ISR=5,7.",
@@ -71,10 +71,9 @@ func rejoinAboveHW() Mistake {
 	return Mistake{
 		ID: "rejoin-above-hw", Title: "the program keeps out a follower that is exactly at the HW",
 		Topic: JoinRule, Stage: "5-rejoin",
-		Does:     "The program keeps out a follower whose LEO equals the high watermark, and lets it rejoin only when it is above.",
-		Tempting: "Below the HW is clearly out and above it is clearly in, so it is easy to type > for >=.",
-		LessonSays: `The rule says "at or above the current HW", and the worked trace shows it: 4 >= HW(4), it ` +
-			`rejoins.`,
+		Does:       "The program keeps out a follower whose LEO equals the high watermark, and lets it rejoin only when it is above.",
+		Tempting:   "Below the HW is clearly out and above it is clearly in, so it is easy to type > for >=.",
+		LessonSays: "A LEO that equals the HW is enough: if the HW is 4, a follower that fetches offset 4 rejoins.",
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4. It asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "An offset equal to the HW is enough. Does your comparison require a greater one?",
@@ -94,8 +93,7 @@ func neverRejoins() Mistake {
 		Does: "The program never brings back a follower that left the ISR.",
 		Tempting: "Shrinking is the exciting half. The way back is two lines further down in the lesson and is " +
 			"easily missed.",
-		LessonSays: `"After a fetch, a follower that is not in the ISR joins it as soon as its LEO is at or above ` +
-			`the current HW."`,
+		LessonSays: "A follower outside the ISR rejoins when it fetches an offset at or above the HW.",
 		Shows: "LAG_MAX 500. Broker 6 is out since t=501 and asks for offset 10, the end of the log, at " +
 			"t=510. At t=520 a right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "Is the test for rejoining missing from FETCH, or always false? Do you add the follower to a copy of the ISR?",
@@ -116,8 +114,8 @@ func rejoinInCheck() Mistake {
 			"have reached the high watermark, then removes the late ones.",
 		Tempting: "Shrinking lives in the check, so expanding seems to belong beside it: one place for all " +
 			"changes of the ISR.",
-		LessonSays: `It joins "after a fetch", at once. From then on the HW waits for it, also before the next ` +
-			`STATUS.`,
+		LessonSays: "A follower rejoins at its fetch. From then on the HW waits for it, even before the next " +
+			"STATUS.",
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550 and asks for offset 4 (HW=4) at t=600; 4 more " +
 			"records at t=610. At t=620 a right program prints HW=4 ISR=5,6; this one prints HW=8 ISR=5.",
 		Hint:     "A follower rejoins during its own FETCH; STATUS only removes. Does your STATUS add followers to the ISR?",
@@ -162,8 +160,8 @@ func rejoinOnlyIfRecent() Mistake {
 		Does: "The program keeps out a follower that has reached the high watermark, unless that follower was " +
 			"also caught up within LAG_MAX.",
 		Tempting: "The next check would remove a late one anyway, so adding it looks pointless.",
-		LessonSays: `The rule for joining asks one thing: "at or above the current HW". Being late does not keep ` +
-			`a follower out; only a check removes it, and it may have caught up by then.`,
+		LessonSays: "To rejoin, a follower only has to reach the HW, even if it is late. Only a check removes it, " +
+			"and it may have caught up by then.",
 		Shows: "LAG_MAX 500. Broker 6 left at t=600, is late, but reaches HW=4 at t=620. It then counts at " +
 			"once: at t=660 a right program prints HW=8 ISR=5,6,7; this one kept it out: HW=12 ISR=5,7.",
 		Hint:     "Only the follower's LEO and the HW decide whether it rejoins. Do you also look at lastCaughtUpTime?",
@@ -205,9 +203,8 @@ func rejoinByOldLEO() Mistake {
 		Topic: JoinRule, Stage: "5-rejoin",
 		Does: "The program decides whether a follower rejoins before it stores the new LEO. So the follower rejoins one " +
 			"fetch too late.",
-		Tempting: "It seems natural to check whether the follower may join at the top of the FETCH handler.",
-		LessonSays: `It joins "after a fetch", by "its LEO", which "is the fetch offset in the follower's latest ` +
-			`request".`,
+		Tempting:   "It seems natural to check whether the follower may join at the top of the FETCH handler.",
+		LessonSays: "Whether a follower rejoins depends on its new LEO, which is the offset of this fetch.",
 		Shows: "LAG_MAX 500. Broker 6 is out since t=550, HW=4, and asks for offset 4 at t=600. At t=601 a " +
 			"right program prints ISR=5,6; this one prints ISR=5 and needs another fetch.",
 		Hint:     "Does your FETCH compare the follower's LEO with the HW before it stores the new LEO?",
@@ -226,8 +223,7 @@ func rejoinReadmitsAll() Mistake {
 			"follower fetches.",
 		Tempting: "A loop over the replicas after each fetch is handy, and those others do satisfy the " +
 			"condition.",
-		LessonSays: `"After a fetch, a follower that is not in the ISR joins": the one that fetched. Nobody joins ` +
-			`without a fetch of its own.`,
+		LessonSays: "Only the follower that fetches can rejoin. No follower joins without a fetch of its own.",
 		Shows: "LAG_MAX 500. Brokers 6 and 7 left at t=600 with LEO 4. Broker 6 rejoins at t=610; 7 must not " +
 			"come along and hold the HW. At t=690 a right program prints HW=12 ISR=5,6; this one prints " +
 			"HW=8 ISR=5,6,7.",

@@ -34,7 +34,7 @@ type Mistake struct {
 
 	Does       string // a description of the mistake, which begins "The program"
 	Tempting   string // why the mistake looks right to a student
-	LessonSays string // the correct rule, as the course lesson states it
+	LessonSays string // the correct rule
 	Shows      string // an example: a short trace, with the right output and the output under this mistake
 	Hint       string // a hint that does not reveal the solution
 

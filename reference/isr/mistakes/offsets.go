@@ -22,8 +22,8 @@ func appendSetsLEO() Mistake {
 		Topic: LogAndOffsets, Stage: "1-log",
 		Does:     "The program sets the leader's LEO to n at APPEND n, instead of moving it by n.",
 		Tempting: "The first APPEND of a trace looks the same either way.",
-		LessonSays: `The LEO is "the offset the next record will get", and APPEND 4 adds four records to what is ` +
-			`there.`,
+		LessonSays: "The LEO is the number of records in the log, and APPEND 4 adds four records to those that are " +
+			"there.",
 		Shows: "APPEND 4 at t=0 and APPEND 2 at t=10. At t=20 a right program prints LEO=6; this one prints " +
 			"LEO=2.",
 		Hint:     "APPEND adds its number to the LEO. Do you replace the LEO instead?",
@@ -42,7 +42,7 @@ func appendAddsOne() Mistake {
 		Topic: LogAndOffsets, Stage: "1-log",
 		Does:       "The program adds a single record at every APPEND, whatever its number says.",
 		Tempting:   "One command looks like one record, just as a list grows by one element at each push.",
-		LessonSays: `APPEND carries a count: in the worked trace "APPEND 4" makes the "leader LEO = 4".`,
+		LessonSays: "The number after APPEND counts records, so APPEND 4 raises the leader's LEO by 4.",
 		Shows:      "APPEND 4 at t=0. At t=10 a right program prints LEO=4; this one prints LEO=1.",
 		Hint:       "APPEND 4 adds four records. Do you always add just one?",
 		Replaces:   "Grow",
@@ -60,8 +60,8 @@ func offsetIsLastHeld() Mistake {
 		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 5, Notes: 1},
 		Does:     "The program treats the fetch offset as the follower's last record, so it stores a LEO that is one too high.",
 		Tempting: "Offsets count from 0 and one gets used to adding one somewhere.",
-		LessonSays: `The follower's LEO "is the fetch offset": "a follower asking for offset 7 has records 0 to ` +
-			`6", so its LEO is 7.`,
+		LessonSays: "A follower's LEO is the offset that it fetches. If it fetches offset 7, it already has the " +
+			"seven records 0 to 6, so its LEO is 7.",
 		Shows: "The leader has 4 records, broker 6 asks for offset 2 at t=10. At t=20 a right program prints " +
 			"HW=2; this one prints HW=3.",
 		Hint:     "A follower's LEO is exactly the offset of its fetch. Do you add 1?",
@@ -81,8 +81,8 @@ func offsetLessOne() Mistake {
 		Topic: LogAndOffsets, Stage: "2-fetch",
 		Does:     "The program stores the follower's LEO as one less than its fetch offset.",
 		Tempting: "Asking for 7 means that the last one held is 6, and 6 slips in as the LEO.",
-		LessonSays: `The LEO is "the offset the next record will get", not that of the last one held: "a follower ` +
-			`asking for offset 7 has records 0 to 6", and its LEO is 7.`,
+		LessonSays: "The LEO is one more than the offset of the last record. A follower that fetches offset 7 " +
+			"already has the records 0 to 6, and its LEO is 7.",
 		Shows: "The leader has 4 records and broker 6 asks for offset 4 at t=10: it has them all. At t=20 a " +
 			"right program prints HW=4; this one prints HW=3.",
 		Hint:     "A follower's LEO is exactly the offset of its fetch. Do you subtract 1?",
@@ -102,8 +102,8 @@ func followerLEONeverBack() Mistake {
 		Topic: LogAndOffsets, Stage: "6-high-watermark", Seen: Seen{Implementations: 5, Notes: 0},
 		Does:     "The program keeps the largest offset that a follower ever asked for as its LEO.",
 		Tempting: "Logs only grow, and the HW never goes back, so it seems that a follower's LEO cannot go back either.",
-		LessonSays: `It is "the fetch offset in the follower's latest request". A follower may have lost its ` +
-			`tail; only the HW "never moves backwards".`,
+		LessonSays: "A follower's LEO is the offset of its latest fetch, even if that is lower than before: it may " +
+			"have lost records. Only the HW never decreases.",
 		Shows: "The leader has 8. Broker 6 asks for offset 8 at t=10, then for 3 at t=20; broker 7 asks for " +
 			"8 at t=30. At t=40 a right program prints HW=3; this one prints HW=8.",
 		Hint:     "After a restart, a follower may fetch at a lower offset. Do you keep the larger, older offset as its LEO?",
@@ -134,8 +134,8 @@ func sentIsReceived() Mistake {
 		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 1},
 		Does:     "The program assumes after a fetch that the follower has every record that the leader has.",
 		Tempting: "The leader has just answered with those records, so they must have arrived.",
-		LessonSays: `What a follower holds is known only from what it asks for next: its LEO "is the fetch offset ` +
-			`in the follower's latest request".`,
+		LessonSays: "The leader learns what a follower has only from its next fetch, so the follower's LEO is the " +
+			"offset of its latest fetch.",
 		Shows: "The leader has 4 records, broker 6 asks for offset 1 at t=10. At t=20 a right program prints " +
 			"HW=1; this one prints HW=4.",
 		Hint:     "A follower's LEO is the offset that it asks for. Do you store the leader's LEO instead?",

@@ -38,8 +38,8 @@ func shrinkAtLimit() Mistake {
 		Does: "The program removes a follower whose lastCaughtUpTime is exactly LAG_MAX ms ago.",
 		Tempting: `"Max 500" often reads as "500 is already too much", and > and >= differ in this one ` +
 			`millisecond only.`,
-		LessonSays: `The check is "strictly greater": "a follower exactly replica.lag.time.max.ms behind is still ` +
-			`in sync".`,
+		LessonSays: "A follower leaves only if its lag is greater than replica.lag.time.max.ms. At exactly that " +
+			"lag, it stays.",
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=100. At t=600 it is exactly 500 ms behind: a right " +
 			"program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "A follower that was last caught up exactly LAG_MAX ms ago stays. Do you remove it?",
@@ -59,8 +59,8 @@ func equalityToStay() Mistake {
 		Does: "The program removes, at each check, a follower that lacks even one of the leader's records, " +
 			"however recently it was caught up.",
 		Tempting: "In sync sounds like having the same log, and while nothing is appended that is true.",
-		LessonSays: `"Keeping up" is "not 'has the same data now', because a busy leader is always a little ` +
-			`ahead"; equality "kicks every follower out constantly".`,
+		LessonSays: "A follower stays as long as it was caught up recently. It need not have every record now: " +
+			"under load, no follower does.",
 		Shows: "Broker 6 has all 4 records at t=100, then one more is appended at t=110. At t=120 a right " +
 			"program prints HW=4 ISR=5,6; this one prints HW=5 ISR=5.",
 		Hint:     "Only lastCaughtUpTime and LAG_MAX decide who leaves. Does your STATUS compare LEOs?",
@@ -92,8 +92,8 @@ func lagInRecords() Mistake {
 		Does: "The program compares how many records a follower is behind with LAG_MAX, a number of milliseconds.",
 		Tempting: "Lag as a count of records is easy to see, older Kafka had such a setting, and many articles " +
 			"still explain it that way.",
-		LessonSays: `The rule is about time: "now - lastCaughtUpTime > replica.lag.time.max.ms". A burst of ` +
-			`records puts nobody out of sync.`,
+		LessonSays: "Only the time since lastCaughtUpTime decides whether a follower leaves. A burst of records " +
+			"removes no follower.",
 		Shows: "LAG_MAX 500. 501 records are appended at t=0. At t=10 a right program prints HW=0 ISR=5,6; " +
 			"this one finds 501 > 500 and prints HW=501 ISR=5.",
 		Hint:     "LAG_MAX is a time. Does your STATUS compare it with offsets?",
@@ -124,8 +124,8 @@ func neverShrinks() Mistake {
 		Does: "The program prints at STATUS, but never removes anybody from the ISR.",
 		Tempting: "The periodic check has no command of its own, so it is easy to leave for later; the first " +
 			"traces look right without it.",
-		LessonSays: `"A periodic check removes a follower from the ISR when now - lastCaughtUpTime > ` +
-			`replica.lag.time.max.ms". Here STATUS runs that check, then prints.`,
+		LessonSays: "Before it prints, STATUS removes each follower whose lastCaughtUpTime is more than " +
+			"replica.lag.time.max.ms ago.",
 		Shows: "LAG_MAX 500. 4 records at t=0 and broker 6 never fetches. At t=501 a right program prints " +
 			"HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
 		Hint:     "Is the check missing from STATUS? If not, does it compare the wrong time, or remove followers from a copy of the ISR?",
@@ -146,8 +146,8 @@ func equalLEOExempt() Mistake {
 			"fetched.",
 		Tempting: "You are right about Kafka: today's broker makes this exception, since such a follower misses " +
 			"nothing.",
-		LessonSays: `This exercise keeps the lesson's plain rule: a follower leaves "when now - lastCaughtUpTime ` +
-			`> replica.lag.time.max.ms". It makes no exception for an equal LEO.`,
+		LessonSays: "This exercise uses a simpler rule: a follower leaves if its lag is above " +
+			"replica.lag.time.max.ms, even if its LEO equals the leader's.",
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=100 and falls silent. At t=700 a right program " +
 			"prints ISR=5, because 700 - 100 = 600; this one prints ISR=5,6.",
 		Hint:     "Only lastCaughtUpTime and LAG_MAX decide who leaves. Do you make an exception for a follower that has every record?",
@@ -167,8 +167,8 @@ func neverFetchedExempt() Mistake {
 		Topic: ShrinkRule, Stage: "3-shrink",
 		Does:     "The program keeps a follower in the ISR until its first fetch, however late it is.",
 		Tempting: "Without a fetch there is nothing to measure, or no entry in the map, so the check skips it.",
-		LessonSays: `Every follower starts in the ISR with lastCaughtUpTime 0, and "now - lastCaughtUpTime" holds ` +
-			`for it as for any other.`,
+		LessonSays: "Every follower starts in the ISR with lastCaughtUpTime 0. One that never fetches leaves by the " +
+			"same rule as any other.",
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=50, broker 7 never fetches. At t=501 a right " +
 			"program prints HW=4 ISR=5,6; this one prints HW=0 ISR=5,6,7.",
 		Hint:     "Before its first fetch, a follower's lastCaughtUpTime is 0. Does your STATUS skip such a follower?",
@@ -189,8 +189,8 @@ func neverFetchedOut() Mistake {
 		Does: "The program removes, at the first check, every follower that has not fetched yet, even when " +
 			"LAG_MAX has not passed.",
 		Tempting: `A follower that never fetched has no records, and "never caught up" sounds infinitely late.`,
-		LessonSays: `A follower leaves only when "now - lastCaughtUpTime" is greater than the limit, and ` +
-			`lastCaughtUpTime starts at 0: it has LAG_MAX to appear.`,
+		LessonSays: "A follower leaves only if its lag is greater than the limit. lastCaughtUpTime starts at 0, so " +
+			"it has LAG_MAX for its first fetch.",
 		Shows: "LAG_MAX 500. 4 records at t=0 and no fetch so far. At t=100 a right program prints HW=0 " +
 			"ISR=5,6; this one prints HW=4 ISR=5.",
 		Hint:     "Before its first fetch, a follower's lastCaughtUpTime is 0. Do you always treat such a follower as late?",
@@ -210,8 +210,8 @@ func checkOnEveryCommand() Mistake {
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 7, Notes: 2},
 		Does:     "The program also checks for late followers before each APPEND and FETCH.",
 		Tempting: "Every command brings a new time, so checking each time looks careful.",
-		LessonSays: `The check is "a periodic check", and in this exercise STATUS runs it and nothing else does. Between two ` +
-			`checks a late follower stays, and may still catch up.`,
+		LessonSays: "In this exercise, only STATUS removes followers. Between two checks, a late follower stays, " +
+			"and may still catch up.",
 		Shows: "LAG_MAX 500. Broker 6 fetches at t=100, and again at t=520 from offset 4, so its lastCaughtUpTime is 100. " +
 			"The APPEND at t=510 must not remove it: at t=530, HW=4 ISR=5,6; this program prints HW=8 ISR=5.",
 		Hint:     "Only STATUS removes followers. Do your APPEND and FETCH do it too?",
@@ -235,9 +235,8 @@ func leaderRemovable() Mistake {
 		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 6, Notes: 0},
 		Does: "The program checks the leader like a follower. The leader never fetches from itself, so after " +
 			"LAG_MAX the program removes it from its own ISR.",
-		Tempting: "One loop over all replicas is the shortest code, and the leader is a replica.",
-		LessonSays: `"The leader is never removed." The ISR is "the leader plus every follower that is keeping ` +
-			`up".`,
+		Tempting:   "One loop over all replicas is the shortest code, and the leader is a replica.",
+		LessonSays: "The leader always stays in the ISR. Only followers can be late.",
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=501. At t=502 a right program prints ISR=5,6; this " +
 			"one prints ISR=6.",
 		Hint:     "The leader never leaves. Does your STATUS check it like a follower?",
@@ -299,8 +298,8 @@ func keepsMinISR() Mistake {
 		Topic: ShrinkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 1, Notes: 0},
 		Does:     "The program stops removing followers once the ISR is down to min.insync.replicas.",
 		Tempting: `"The smallest ISR size" sounds like a floor that the leader must defend.`,
-		LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes". It ` +
-			`refuses writes to "a shrunken ISR"; it keeps nobody in.`,
+		LessonSays: "min.insync.replicas only decides whether writes are accepted. A late follower leaves even if " +
+			"the ISR then becomes too small.",
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=501 a right program prints ISR=5 " +
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints ISR=5,6 WRITES=OK.",
 		Hint:     "A late follower leaves even if the ISR becomes too small. Does your check look at MIN_ISR?",
@@ -335,8 +334,8 @@ func expelsBelowHW() Mistake {
 		Does: "The program also removes a member whose LEO is below the high watermark, though that member is " +
 			"not late.",
 		Tempting: "The HW covers records that this member no longer has, so it seems wrong to keep it.",
-		LessonSays: `Only time removes: "now - lastCaughtUpTime > replica.lag.time.max.ms". Being at or above the ` +
-			`HW is the condition for joining, not for staying.`,
+		LessonSays: "A follower leaves only because of the time since its lastCaughtUpTime. It must reach the HW to " +
+			"join, but not to stay.",
 		Shows: "LAG_MAX 500. Broker 6 is caught up with 4 records at t=10, then asks for offset 2 at t=20. " +
 			"At t=30 a right program prints ISR=5,6; this one prints ISR=5.",
 		Hint:     "The HW decides who rejoins, not who leaves. Does your check look at it?",
@@ -357,8 +356,8 @@ func lateByHalfMore() Mistake {
 		Does: "The program removes a follower only when it is more than one and a half times LAG_MAX behind.",
 		Tempting: "Kafka runs its check every half LAG_MAX, so a follower may really survive that long there. " +
 			"It is tempting to build the delay into the rule.",
-		LessonSays: `The limit is replica.lag.time.max.ms itself: "strictly greater" than it, and the follower ` +
-			`leaves in the next check, which here is the next STATUS.`,
+		LessonSays: "The limit is replica.lag.time.max.ms itself. A follower whose lag is above it leaves at the " +
+			"next STATUS.",
 		Shows: "LAG_MAX 500. 4 records at t=0, no fetch. At t=750 a right program prints HW=4 ISR=5, because " +
 			"750 > 500; this one waits beyond 750 and prints HW=0 ISR=5,6.",
 		Hint:     "Compare with LAG_MAX exactly as the header gives it.",

@@ -16,8 +16,8 @@ func checkAtFetchOnly() Mistake {
 		Does: "The program looks for late followers at the end of each FETCH. At STATUS it only prints, so it " +
 			"removes nobody until some follower fetches.",
 		Tempting: "A fetch is where the leader learns about its followers, so it seems the moment to judge them.",
-		LessonSays: `The check is "a periodic check", and here STATUS runs it: shrink, raise the HW, print. A ` +
-			`follower that fell silent makes no fetch to be judged by.`,
+		LessonSays: "STATUS removes the late followers, raises the HW and prints. A check at a fetch would never " +
+			"remove a follower that has stopped fetching.",
 		Shows: "LAG_MAX 500. 4 records at t=0 and nobody fetches. At t=501 a right program prints HW=4 ISR=5; " +
 			"this one prints HW=0 ISR=5,6.",
 		Hint:     "Only STATUS removes followers. Do you remove them in FETCH instead?",
@@ -50,8 +50,8 @@ func lagInWholeSeconds() Mistake {
 			"up to one. It then keeps followers too long. If it rounds the timestamps too, it removes some " +
 			"too early.",
 		Tempting: "Many time functions give seconds, and a test that waits whole seconds never notices the lost milliseconds.",
-		LessonSays: `Times and replica.lag.time.max.ms are milliseconds, and a follower leaves when its age is ` +
-			`"strictly greater" than the limit, even by one of them.`,
+		LessonSays: "Times and replica.lag.time.max.ms are in milliseconds. A follower leaves if its lag is above " +
+			"the limit, even by one millisecond.",
 		Shows: "LAG_MAX 500. 4 records at t=0, no fetch. At t=600 a right program prints HW=4 ISR=5; this one rounds both 600 " +
 			"and 500 down to 0 seconds and prints HW=0 ISR=5,6.",
 		Hint:     "All times are milliseconds. Do you divide or round a time or LAG_MAX?",
@@ -87,8 +87,8 @@ func lagInTimeAndRecords() Mistake {
 			"programs remove a follower only when both are true.",
 		Tempting: "Old Kafka had two limits, one in messages and one in milliseconds, and two tests look safer " +
 			"than one.",
-		LessonSays: `There is one limit and it is a time: "now - lastCaughtUpTime > replica.lag.time.max.ms". How ` +
-			`many records are missing plays no part.`,
+		LessonSays: "A follower leaves if more than replica.lag.time.max.ms has passed since its lastCaughtUpTime. " +
+			"The number of records that it lacks does not matter.",
 		Shows: "LAG_MAX 500. Broker 6 is caught up at t=0; 501 records are appended at t=10. At t=20 a right program prints HW=0 " +
 			"ISR=5,6; this one prints HW=501 ISR=5.",
 		Hint:     "The rule for leaving the ISR is about time only. Does your check also count records?",
@@ -127,8 +127,8 @@ func lagByRecordAge() Mistake {
 		Does: "The program asks how long ago the record at the follower's offset was appended. It never treats " +
 			"a follower that lacks nothing as late.",
 		Tempting: "How long the follower has been missing something sounds like the very definition of lag.",
-		LessonSays: `The age is "now - lastCaughtUpTime": when the follower last proved that it was caught up, ` +
-			`not when the records that it lacks were written.`,
+		LessonSays: "The lag counts from lastCaughtUpTime, when the follower was last caught up, and not from when " +
+			"the records that it lacks were written.",
 		Shows: "LAG_MAX 500. Broker 6 has all 4 records at t=100; the next is appended at t=550. At t=650 a " +
 			"right program prints ISR=5, because 650 - 100 > 500; this one prints ISR=5,6.",
 		Hint:     "Does your STATUS use the time of an APPEND instead of lastCaughtUpTime?",
@@ -150,8 +150,8 @@ func neverCaughtUpExempt() Mistake {
 		Does: "The program gives a follower no lastCaughtUpTime until a fetch shows it caught up, and skips it " +
 			"in the check until then.",
 		Tempting: "None or null is a natural way to store that it never happened, and the check cannot subtract from that.",
-		LessonSays: `lastCaughtUpTime is 0 at the start, not missing. "now - lastCaughtUpTime" then says how long ` +
-			`the follower has had to catch up.`,
+		LessonSays: "lastCaughtUpTime is 0 at the start, and not missing. So the lag of a follower that has never " +
+			"caught up counts from time 0.",
 		Shows: "LAG_MAX 500, the leader has 4. Broker 6 fetches from offset 0 at t=100 and is never caught up. " +
 			"At t=600 a right program prints HW=4 ISR=5; this one prints HW=0 ISR=5,6.",
 		Hint:     "lastCaughtUpTime starts at 0. Does your STATUS skip a follower for which it is 0 or not set?",
@@ -182,8 +182,8 @@ func lenientShrink() reference.Metadata {
 			"even if no other is late.",
 		Tempting: "Removing a follower seems harsh, so it gets a margin or a second chance. Rounding the times " +
 			"has the same effect.",
-		LessonSays: `A follower leaves in the first check at which its lag is "strictly greater" than the limit, ` +
-			`even by one millisecond.`,
+		LessonSays: "A follower leaves in the first check at which its lag is above the limit, even by one " +
+			"millisecond.",
 		Shows: "LAG_MAX 500. Broker 6 catches up at t=100, and then stays silent. At t=601 a right program " +
 			"prints ISR=5; one that allows a margin prints ISR=5,6.",
 		Hint: "A follower leaves as soon as its lag exceeds LAG_MAX. Do you add a margin, round the times, or " +

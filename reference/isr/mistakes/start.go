@@ -51,8 +51,8 @@ func minISRStrict() Mistake {
 		Topic: StartAndMinISR, Stage: "7-min-isr",
 		Does:     "The program refuses writes when the ISR has exactly min.insync.replicas members.",
 		Tempting: `"At least 2 replicas" is easily read as 2 besides the leader, and it is easy to type > for >=.`,
-		LessonSays: `min.insync.replicas is "the smallest ISR size for which the leader accepts such writes". ` +
-			`That size is itself accepted, and the leader is part of the ISR.`,
+		LessonSays: "An ISR of exactly min.insync.replicas members is large enough, and the leader is one of its " +
+			"members.",
 		Shows: "MIN_ISR 2 and both replicas in sync. At t=0 a right program prints WRITES=OK; this one " +
 			"prints WRITES=NOT_ENOUGH_REPLICAS.",
 		Hint: "Exactly MIN_ISR members are enough, and the leader is one of them. Do you leave out the leader, or " +
@@ -72,8 +72,8 @@ func minISRIgnored() Mistake {
 		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: Seen{Implementations: 4, Notes: 0},
 		Does:     "The program accepts writes even when the ISR has fewer than min.insync.replicas members.",
 		Tempting: "The header line is read and set aside, and most traces never shrink that far.",
-		LessonSays: `"With min.insync.replicas=2 and a shrunken ISR of one, produce requests fail with ` +
-			`NOT_ENOUGH_REPLICAS." It is the ISR that counts.`,
+		LessonSays: "Writes are refused while the ISR has fewer than min.insync.replicas members. Replicas outside " +
+			"the ISR do not count.",
 		Shows: "LAG_MAX 500, MIN_ISR 2. 4 records at t=0, no fetch. At t=501 a right program prints ISR=5 " +
 			"WRITES=NOT_ENOUGH_REPLICAS; this one prints WRITES=OK.",
 		Hint:     "Is the comparison with MIN_ISR missing? If not, do you count all replicas instead of the ISR, or never store MIN_ISR?",
@@ -92,8 +92,8 @@ func minISRIsEveryone() Mistake {
 		Topic: StartAndMinISR, Stage: "7-min-isr",
 		Does:     "The program accepts writes only while the whole replica list is in sync.",
 		Tempting: `acks=all says "all", and that sounds like all replicas.`,
-		LessonSays: `acks=all waits for "every replica in the ISR", and writes are accepted from ` +
-			`min.insync.replicas members up. One slow follower must not stop them.`,
+		LessonSays: "Writes are accepted as long as the ISR has at least min.insync.replicas members. One slow " +
+			"follower must not stop them.",
 		Shows: "LAG_MAX 500, MIN_ISR 2. Broker 6 is caught up at t=100, broker 7 never fetches. At t=550 a " +
 			"right program prints ISR=5,6 WRITES=OK; this one prints WRITES=NOT_ENOUGH_REPLICAS.",
 		Hint:     "MIN_ISR members are enough. Do you require all replicas to be in the ISR?",

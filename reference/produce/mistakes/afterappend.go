@@ -122,9 +122,10 @@ func afterAppendNoOffset() Mistake {
 		Metadata: metadata{
 			ID: "after-append-no-offset", Title: "the program prints OFFSET=-1 with an error after the append",
 			Topic: afterAppendTopic, Stage: "5-after-append",
-			Does:       "The program prints OFFSET=-1 in the answer NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
-			Tempting:   "An error and an offset in one answer look like a contradiction.",
-			LessonSays: `"The record has already been written to the leader's log": -1 would say that it was not.`,
+			Does:     "The program prints OFFSET=-1 in the answer NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
+			Tempting: "An error and an offset in one answer look like a contradiction.",
+			LessonSays: "The records are in the leader's log despite the error. An offset of -1 would say that they " +
+				"are not.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. STATUS at t=501: a right program prints " +
 				"ERROR=NOT_ENOUGH_REPLICAS_AFTER_APPEND OFFSET=0; this one prints OFFSET=-1.",
 			Hint: "OFFSET is given whenever the records are in the log, even with an error. Do you print -1 for " +
@@ -143,8 +144,9 @@ func afterAppendUndone() Mistake {
 			Seen: "TableProApp/TablePro pull 3023, on what a replay then does",
 			Does: "The program removes the request's records from the leader's log when it answers " +
 				"NOT_ENOUGH_REPLICAS_AFTER_APPEND.",
-			Tempting:   "In a database an error rolls back.",
-			LessonSays: `"The record has already been written to the leader's log", and it stays: followers may have fetched it and consumers may have read it.`,
+			Tempting: "In a database an error rolls back.",
+			LessonSays: "The records stay in the leader's log despite the error: followers may have fetched them, " +
+				"and consumers may have read them.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. PRODUCE 1 acks all at t=0, no fetch. At t=501 it fails; the STATUS line of a " +
 				"right program says LEO=1 HW=1; this one says LEO=0.",
 			Hint: "After NOT_ENOUGH_REPLICAS_AFTER_APPEND the records stay in the log. Do you lower the LEO when you " +
@@ -183,8 +185,8 @@ func hwFrozenBelowMinISR() Mistake {
 			Seen:     "today's Kafka, where it is right (KAFKA-15583, apache/kafka pull 18880)",
 			Does:     "The program does not advance the high watermark while the ISR is smaller than MIN_ISR.",
 			Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as committed on too few copies.",
-			LessonSays: `This exercise keeps the lesson's plain rule: the HW is "the smallest LEO among the ISR members", ` +
-				"even below MIN_ISR.",
+			LessonSays: "This exercise uses a simpler rule: the HW follows the smallest LEO in the ISR, even below " +
+				"MIN_ISR.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. APPEND 1 at t=0, no fetch. STATUS at t=501: a right program prints LEO=1 HW=1; " +
 				"this one prints LEO=1 HW=0.",
 			Hint: "The HW rises to the smallest LEO in the ISR, even with fewer than MIN_ISR members. Does your code " +

@@ -33,8 +33,8 @@ func answersNotAtStatus() Mistake {
 			Does: "The program does not answer the waiting producers when the high watermark rises at STATUS because a " +
 				"follower was removed.",
 			Tempting: "Fetches move the high watermark, so FETCH seems the only place to check. Kafka itself had this bug for years.",
-			LessonSays: `"Removing a slow follower can therefore make it jump up": the HW has risen, so the requests that ` +
-				`waited for it are answered.`,
+			LessonSays: "The HW can rise when STATUS removes a slow follower. The requests that waited for that HW " +
+				"are then answered.",
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 never fetches. At t=501 STATUS drops it: a " +
 				"right program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one prints the STATUS line alone.",
 			Hint:     "The HW can also rise in a STATUS, when a slow follower is dropped. Do you ignore the waiting producers there?",
@@ -87,8 +87,8 @@ func acksAllEveryReplica() Mistake {
 			Does: "The program answers a request with acks all only when each broker of REPLICAS has its records, " +
 				"in the ISR or not.",
 			Tempting: "All means all, and many explanations leave the ISR out.",
-			LessonSays: `acks all waits for "every replica in the ISR". A follower that has left the ISR does not count, so ` +
-				"it cannot block the producers.",
+			LessonSays: "acks all waits for the members of the ISR. A follower that has left the ISR does not " +
+				"count, so it cannot block the producers.",
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0, broker 6 is dead. STATUS at t=501 drops it: a right " +
 				"program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one waits forever.",
 			Hint: "A producer with acks all waits for the HW, not for all replicas. Do you also wait for followers " +
@@ -113,8 +113,8 @@ func acksAllISRAtArrival() Mistake {
 			Seen:     `kafka-source, section 5: "They sound the same but aren't"`,
 			Does:     "The program records the ISR when the request arrives, and waits until all of those replicas have its records.",
 			Tempting: `"Every replica in the ISR" needs a list, and the obvious one is the ISR at the time of the append.`,
-			LessonSays: `The answer is given "once the HW has passed them", and the HW depends on the current ISR. It does ` +
-				`not wait for a follower that has been removed.`,
+			LessonSays: "A request is answered when the HW passes its records, and the HW depends on the current " +
+				"ISR. It does not wait for a follower that has been removed.",
 			Shows: "LAG_MAX 500. PRODUCE 1 acks all at t=0 with 5 and 6 in sync. At t=501 broker 6 is dropped: a " +
 				"right program prints t=501 PRODUCE=1 ERROR=NONE OFFSET=0; this one still waits for broker 6.",
 			Hint: "The HW alone decides when a producer is answered. Do you save the ISR when the request arrives, and " +

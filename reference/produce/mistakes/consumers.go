@@ -31,9 +31,10 @@ func consumeToLEO() Mistake {
 		Metadata: metadata{
 			ID: "consume-to-leo", Title: "the program lets consumers read up to the LEO",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "The program gives a consumer all records that the leader has.",
-			Tempting:   "They are in the log, and a follower gets them too.",
-			LessonSays: `"Consumers only see records below the HW". The other records may be lost if the leader fails.`,
+			Does:     "The program gives a consumer all records that the leader has.",
+			Tempting: "They are in the log, and a follower gets them too.",
+			LessonSays: "A consumer may read only the records below the HW. The other records may be lost if the " +
+				"leader fails.",
 			Shows: "APPEND 3 at t=0, no fetch, CONSUME 1 offset 0 min 1 wait 100 at t=10. A right program lets it wait; " +
 				"this one prints t=10 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=3.",
 			Hint:     "A consumer reads below the HW, never up to the LEO. Do you compute RECORDS from the LEO?",
@@ -184,9 +185,10 @@ func consumeLateEmpty() Mistake {
 		Metadata: metadata{
 			ID: "consume-late-empty", Title: "the program gives no records to a consumer that times out",
 			Topic: consumeTopic, Stage: "7-consume",
-			Does:       "The program answers RECORDS=0 to a consumer whose wait ends, although some records are available.",
-			Tempting:   "It did not get its minimum, and for producers a timeout is an error.",
-			LessonSays: `For a consumer, the end of the wait is not an error: it gets "whatever data is available".`,
+			Does:     "The program answers RECORDS=0 to a consumer whose wait ends, although some records are available.",
+			Tempting: "It did not get its minimum, and for producers a timeout is an error.",
+			LessonSays: "For a consumer, the end of the wait is not an error: it gets the records that it can read " +
+				"by then, if any.",
 			Shows: "One record below the HW. CONSUME 1 offset 0 min 2 wait 100 at t=20, STATUS at t=200. A right program prints " +
 				"t=120 CONSUME=1 ERROR=NONE OFFSET=0 RECORDS=1; this one prints RECORDS=0.",
 			Hint: "At its deadline a consumer gets what there is below the HW, even if that is less than min. Do you " +

@@ -27,7 +27,7 @@ func minISRUnchecked() Mistake {
 			Topic: minISRTopic, Stage: "4-min-isr",
 			Does:       "The program appends a request with acks all although the ISR is below MIN_ISR.",
 			Tempting:   "STATUS already says NOT_ENOUGH_REPLICAS, and the append works just as well without a check.",
-			LessonSays: `MIN_ISR is "the smallest ISR size for which the leader accepts such writes at all".`,
+			LessonSays: "While the ISR has fewer than MIN_ISR members, the leader refuses a request with acks all.",
 			Shows: "LAG_MAX 500, MIN_ISR 2. STATUS at t=501 leaves the leader alone. PRODUCE 1 acks all at t=510: " +
 				"a right program prints ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
 			Hint: "With acks all and fewer than MIN_ISR members in the ISR, answer NOT_ENOUGH_REPLICAS. Do you accept " +
@@ -93,7 +93,7 @@ func minISRStrict() Mistake {
 			Seen:       "the isr track, where it is common",
 			Does:       "The program refuses a request with acks all when the ISR has exactly MIN_ISR members.",
 			Tempting:   `"At least two replicas" is easily read as two besides the leader, and it is easy to type > for >=.`,
-			LessonSays: `MIN_ISR is "the smallest ISR size for which the leader accepts such writes", so exactly that size is enough.`,
+			LessonSays: "The leader refuses acks all only below MIN_ISR, so an ISR of exactly that size is enough.",
 			Shows: "MIN_ISR 2 and both replicas in sync. PRODUCE 1 acks all at t=0: a right program lets it wait; " +
 				"this one prints t=0 PRODUCE=1 ERROR=NOT_ENOUGH_REPLICAS OFFSET=-1.",
 			Hint:     "An ISR of exactly MIN_ISR members is enough, and the leader counts as one. Do you refuse a request then?",

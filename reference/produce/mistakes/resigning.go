@@ -116,9 +116,10 @@ func resignAccepts() Mistake {
 		Metadata: metadata{
 			ID: "resign-accepts", Title: "the program still accepts requests after RESIGN",
 			Topic: resignTopic, Stage: "8-resign",
-			Does:       "The program handles PRODUCE and CONSUME after RESIGN as it did before.",
-			Tempting:   "RESIGN answers the waiting requests, and that seems to be all that it has to do.",
-			LessonSays: `"Clients only talk to the leader." This broker no longer leads: it appends nothing and answers NOT_LEADER_OR_FOLLOWER.`,
+			Does:     "The program handles PRODUCE and CONSUME after RESIGN as it did before.",
+			Tempting: "RESIGN answers the waiting requests, and that seems to be all that it has to do.",
+			LessonSays: "Only a leader serves clients. This broker no longer leads, so it appends nothing and " +
+				"answers NOT_LEADER_OR_FOLLOWER.",
 			Shows: "RESIGN at t=0, PRODUCE 1 acks 1 at t=10. A right program prints t=10 PRODUCE=1 " +
 				"ERROR=NOT_LEADER_OR_FOLLOWER OFFSET=-1; this one prints ERROR=NONE OFFSET=0.",
 			Hint: "After RESIGN, every PRODUCE and CONSUME is rejected, and nothing is written. Do you still handle " +

@@ -39,8 +39,8 @@ func acksAllAtOnce() Mistake {
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a request with acks all as soon as the leader has its records.",
 			Tempting: "The append has worked, and the followers will fetch the records soon enough.",
-			LessonSays: `acks all is answered "once every replica in the ISR has the records". If the leader dies ` +
-				`before that, a record that was acknowledged is gone.`,
+			LessonSays: "acks all is answered only when all members of the ISR have the records. Otherwise an " +
+				"acknowledged record would be lost if the leader failed.",
 			Shows: "PRODUCE 1 acks all at t=0 with a follower in the ISR. A right program prints nothing yet; " +
 				"this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint:     "With acks all, a producer waits until the HW is at base + n. Do you answer it at once, as with acks 1?",
@@ -62,8 +62,8 @@ func acksAllMinISR() Mistake {
 				"apache/kafka pull 19973",
 			Does:     "The program answers a request with acks all as soon as MIN_ISR replicas have its records.",
 			Tempting: `"Minimum in-sync replicas" sounds like the number of copies that an answer needs, and much documentation has said so.`,
-			LessonSays: `acks all waits for "every replica in the ISR", not for a fixed number of copies. MIN_ISR only says ` +
-				"how large the ISR must be.",
+			LessonSays: "acks all waits for all members of the ISR, and not for a fixed number of copies. MIN_ISR " +
+				"only says how large the ISR must be.",
 			Shows: "MIN_ISR 1. PRODUCE 1 acks all at t=0 with a follower in the ISR. A right program prints " +
 				"nothing yet; this one prints t=0 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint: "A producer with acks all waits for the HW, not for MIN_ISR copies. Do you count the replicas that " +
@@ -85,8 +85,8 @@ func acksAllMajority() Mistake {
 			Seen:     "Kafka's own documentation, whose sentence about a majority apache/kafka pull 19016 took out",
 			Does:     "The program answers a request with acks all when more than half of the replicas have its records.",
 			Tempting: "Raft, Paxos and most databases commit by majority, and three brokers suggest two out of three.",
-			LessonSays: `acks all waits until "every replica in the ISR" has the records. Any member of the ISR may become ` +
-				"the leader, so each must have them.",
+			LessonSays: "acks all waits until all members of the ISR have the records. Any of them may become the " +
+				"leader, so each must have them.",
 			Shows: "REPLICAS 5 6 7, all in sync. PRODUCE 1 acks all at t=0, then broker 6 fetches it all at t=10. " +
 				"A right program prints nothing; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint:     "A producer with acks all waits for the HW, not for a majority. Do you count the replicas that have its records?",
@@ -106,8 +106,8 @@ func acksAllAnyFollower() Mistake {
 			Topic: waitTopic, Stage: "2-wait",
 			Does:     "The program answers a request with acks all as soon as one follower has its records.",
 			Tempting: "A fetch shows that the follower has the records, so it seems the moment to answer the waiting request.",
-			LessonSays: `"Every replica in the ISR has the records": the slowest member decides, and that is what ` +
-				`the high watermark says.`,
+			LessonSays: "acks all waits for the slowest member of the ISR, and the high watermark says how far that " +
+				"member is.",
 			Shows: "REPLICAS 5 6 7 8, all in sync. PRODUCE 1 acks all at t=0, broker 6 fetches it all at t=10. " +
 				"A right program prints nothing; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint: "A producer with acks all waits until the HW is at base + n. Do you compare with one follower's " +
@@ -169,7 +169,7 @@ func requiredIsFirst() Mistake {
 			Topic: waitTopic, Stage: "2-wait",
 			Does:       "The program answers a request as soon as the high watermark has passed the first of its records.",
 			Tempting:   "The answer contains the offset of the first record, so it is natural to compare with that.",
-			LessonSays: `acks all waits until "every replica in the ISR has the records": all records of the request.`,
+			LessonSays: "acks all waits until all members of the ISR have all records of the request.",
 			Shows: "PRODUCE 1 acks all records 3 at t=0, broker 6 fetches from offset 1 at t=10. A right program " +
 				"waits; this one prints t=10 PRODUCE=1 ERROR=NONE OFFSET=0.",
 			Hint:     "A producer needs the HW at base + n, so that all its records are safe. Do you compare the HW with base alone?",
