@@ -25,6 +25,9 @@ var (
 	number = regexp.MustCompile(`^(?:(-?)0*(\d+)(?:n|L| ?ms)?|(-?)(\d{1,15})\.0+)$`)
 	// leadingNumber matches a number among the values that have no label.
 	leadingNumber = regexp.MustCompile(`^[^\pL\d]*(\d+)`)
+	// insertedNumber matches a number in brackets that touches an element of a list, as a debug print does in 5[1],6.
+	// It does not match a first element that a whole list follows, as in 5[6, 7].
+	insertedNumber = regexp.MustCompile(`[\])}>]\d|\d[\[({<].*[\])}>][ ,]+\d|,.*\d[\[({<]`)
 )
 
 // read returns the values of a group in the handout's format, given the text that follows its label.
@@ -92,6 +95,9 @@ func readList(field *reference.Arg, text string) (string, bool) {
 	if field.Kind == reference.Names {
 		// Any word could be a name, so words that only spaces separate may as well be debug text.
 		return strings.Join(elements, ","), strings.Count(text, ",") == len(elements)-1
+	}
+	if insertedNumber.MatchString(text) {
+		return "", false
 	}
 	elements = slices.DeleteFunc(elements, func(element string) bool { return element == "set" })
 	for i := range elements {
