@@ -55,9 +55,18 @@ func (t Tolerance) suspectsRule(r Run) bool {
 	return !t.unasked && r.Output.Has(tolerant.UnaskedReply) || !t.repeats && r.Output.Has(tolerant.RepeatedReply)
 }
 
-// AnswersLastOnce reports whether the run passes, although its last command has a reply.
+// AnswersLastOnce reports whether the last command has a reply, and the run shows that the program does not repeat it:
+// the run passes, or its surplus reply is an earlier one.
 func (r *Run) AnswersLastOnce() bool {
-	return !r.Failed() && len(r.Expected) > 0 && r.CommandOf(len(r.Expected)-1) == len(r.Trace.Steps)-1
+	if len(r.Expected) == 0 || r.CommandOf(len(r.Expected)-1) != len(r.Trace.Steps)-1 {
+		return false
+	}
+	if !r.Failed() {
+		return true
+	}
+	replies := r.ReadReplies()
+	last := len(replies) - 1
+	return last >= len(r.Expected) && FieldValues(replies[last])["t"] != FieldValues(replies[last-1])["t"]
 }
 
 func (t Tolerance) learnHarmless(r Run) {
