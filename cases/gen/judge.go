@@ -35,6 +35,8 @@ type Effect struct {
 	Reply func(trace *cases.Trace, lines []string) int
 	// Precondition, unless it is nil, must hold for at least one run of the program.
 	Precondition func(trace *cases.Trace, lines []string) bool
+	// Refutation, unless it is nil, is like Reply, but finds a reply which shows that the effect has another cause.
+	Refutation func(trace *cases.Trace, lines []string) int
 }
 
 // A MistakeTest decides whether a program makes one mistake, whatever else is wrong with it. It runs a trigger, which
@@ -75,4 +77,7 @@ type Step struct {
 	// Needs lists the ids of other rules whose violation could cause the same reply. The grader ignores this Step unless
 	// each of those rules was tested and never broken.
 	Needs []string
+	// IsSymptom is set if another fault on the same trace may be the cause. Such a Step cannot show that the rule is
+	// broken, but keeps it from being reported as held.
+	IsSymptom bool
 }

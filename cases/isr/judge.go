@@ -35,6 +35,9 @@ type stepJudge struct {
 	// hadWrongLEO is set once the program has printed a wrong LEO. Its ISR and HW may then be wrong for that reason alone, so
 	// the rules on when followers leave or join, and on how far the HW rises, are no longer checked.
 	hadWrongLEO bool
+	// hadWrongISR is set once the program has printed a wrong ISR. It may then have computed its HW correctly, but from
+	// other members than those that it prints.
+	hadWrongISR bool
 	steps       []gen.Step
 }
 
@@ -68,7 +71,20 @@ func judgeSteps(trace *cases.Trace, lines []string) []gen.Step {
 		j.judgeHW()
 		j.judgeWrites()
 	}
+	j.markWrongLeader()
 	return j.steps
+}
+
+// markWrongLeader marks the steps of a trace on which the program removes the leader. It may have taken another broker
+// for the leader from the start, which makes right code break the rules on followers, on the HW and on writes.
+func (j *stepJudge) markWrongLeader() {
+	removesLeader := func(step gen.Step) bool { return step.Rule == "leader-stays" && step.Broken != "" }
+	if !slices.ContainsFunc(j.steps, removesLeader) {
+		return
+	}
+	for i, step := range j.steps {
+		j.steps[i].IsSymptom = !slices.Contains([]string{"leo", "start", "members", "leader-stays"}, step.Rule)
+	}
 }
 
 // add records the result of checking the current reply against step.Rule. broken reports whether the reply breaks the rule, and
@@ -120,6 +136,7 @@ func (j *stepJudge) judgeISR() {
 	if !j.now.hasISR {
 		return
 	}
+	j.hadWrongISR = j.hadWrongISR || j.now.differs(j.wanted, labelISR)
 	invalid, found := j.invalidID(j.now)
 	if slices.Contains(j.config.Replicas, invalid) {
 		j.add(gen.Step{Rule: "members"}, true, found, "Your program lists broker %d more than once.", invalid)
@@ -134,7 +151,8 @@ func (j *stepJudge) judgeISR() {
 			j.add(gen.Step{Rule: "start"}, true, !is, "Your program starts without broker %d in the ISR.", id)
 		case !j.before.hasISR, replica == isr.Leader && !was:
 		case replica == isr.Leader:
-			j.add(gen.Step{Rule: "leader-stays"}, j.time > j.config.LagMax, !is, "Your program removed broker %d, which is the leader.", id)
+			j.add(gen.Step{Rule: "leader-stays"}, j.time > j.config.LagMax, !is,
+				"Your program removed broker %d, which is the leader: the first of REPLICAS.", id)
 		case j.hadWrongLEO:
 		case was:
 			j.judgeMember(replica, is)
@@ -191,7 +209,11 @@ func (j *stepJudge) judgeOutsider(follower int, joins bool) {
 	}
 	switch {
 	case j.command.Kind != isr.Fetch || j.command.Follower != follower:
-		j.add(gen.Step{Rule: "no-early-join"}, false, joins, "Your program let broker %d rejoin without a fetch of its own.", id)
+		step := gen.Step{Rule: "no-early-join"}
+		if age > limit { // the cases on removing a late follower also show that it comes back
+			step.Stage = "3-shrink"
+		}
+		j.add(step, false, joins, "Your program let broker %d rejoin without a fetch of its own.", id)
 	case !hasHW:
 	case offset < hw && joins:
 		j.add(gen.Step{Rule: "no-early-join"}, false, true, "Your program let broker %d rejoin at offset %d, although the HW was %d.", id, offset, hw)
@@ -226,9 +248,11 @@ func (j *stepJudge) judgeHW() {
 	if j.command.Kind != isr.Fetch && lowest > before || len(j.now.isr) < len(j.config.Replicas) {
 		stage = "6-high-watermark"
 	}
-	j.add(gen.Step{Rule: "hw-waits", Stage: stage}, lowest < j.right.LeaderLEO(), now > max(before, lowest),
+	waits := gen.Step{Rule: "hw-waits", Stage: stage, IsSymptom: j.hadWrongISR}
+	rises := gen.Step{Rule: "hw-rises", Stage: stage, IsSymptom: j.hadWrongISR}
+	j.add(waits, lowest < j.right.LeaderLEO(), now > max(before, lowest),
 		"Your program raised the HW to %d, but broker %d in its ISR has the LEO %d.", now, slowest, lowest)
-	j.add(gen.Step{Rule: "hw-rises", Stage: stage}, lowest > before, now < lowest,
+	j.add(rises, lowest > before, now < lowest,
 		"Your program's HW is %d, but every member of its ISR has reached offset %d, so the HW should be %[2]d.", now, lowest)
 }
 

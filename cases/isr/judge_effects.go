@@ -20,6 +20,7 @@ func effects() []gen.Effect {
 		{
 			ID: "early-rejoin", Field: labelISR, Rules: []string{"no-early-join"},
 			EditedRule: "join", Traces: earlyRejoinTraces, Reply: firstReply(interval.rejoinsEarly),
+			Refutation: firstReply(interval.returnsWithoutFetch),
 		},
 		{
 			ID: "hw-decreases", Field: labelHW, Rules: []string{"hw-never-falls"},
@@ -131,7 +132,11 @@ func (in interval) removesLate(follower int) bool {
 }
 
 // keepsSilent requires that no other follower is late, because a loop that changes its list skips the second of two.
+// It also requires the leader in the ISR, because the program might otherwise take the follower for the leader.
 func (in interval) keepsSilent(follower int) bool {
+	if !in.lists(in.now, isr.Leader) {
+		return false
+	}
 	for other := 1; other < len(in.config.Replicas); other++ {
 		if other != follower && in.isLate(other) {
 			return false
@@ -140,6 +145,13 @@ func (in interval) keepsSilent(follower int) bool {
 	wasMember := !in.before.hasISR || in.lists(in.before, follower)
 	isSilent := in.time-in.end.Replicas[follower].LastFetchTime > in.config.LagMax
 	return wasMember && isSilent && in.lists(in.now, follower)
+}
+
+// returnsWithoutFetch reports whether a late follower is back although nobody has fetched. The test for joining cannot
+// be the cause of that.
+func (in interval) returnsWithoutFetch(follower int) bool {
+	isBack := in.before.hasISR && !in.lists(in.before, follower) && in.lists(in.now, follower)
+	return isBack && in.isLate(follower) && len(in.fetches) == 0
 }
 
 // rejoinsEarly requires that the program's HW has had no reason to decrease since it was printed. The follower could

@@ -66,10 +66,22 @@ func TestWhenAProgramKeepsASilentFollower(t *testing.T) {
 	checkEffect(t, interval.keepsSilent, []effectRow{
 		{"it stays", silent, "0 5,6,7; 0 5,6,7", true},
 		{"it leaves", silent, "0 5,6,7; 0 5,7", false},
+		{"the leader leaves instead", silent, "0 5,6,7; 0 6,7", false},
 		{"it had left, and is back", silent, "0 5,7; 0 5,6,7", false},
 		{"another follower is late too", then(nil, wait(601)), "0 5,7", false},
 		{"the ISR has an unknown broker", silent, "0 5,6,7; 0 5,6,7,9", false},
 		{"an earlier ISR cannot be read", silent, "0 None; 0 5,6,7", false},
+	})
+}
+
+func TestWhenAFollowerReturnsWithoutAFetch(t *testing.T) {
+	late := then(nil, wait(601), wait(700))
+	checkEffect(t, interval.returnsWithoutFetch, []effectRow{
+		{"it is back", late, "0 5; 0 5,6", true},
+		{"it never left", late, "0 5,6; 0 5,6", false},
+		{"it stays out", late, "0 5; 0 5", false},
+		{"it is not late", then(nil, wait(100), wait(200)), "0 5; 0 5,6", false},
+		{"another follower has fetched", then(nil, wait(601), fetch(650, 2, 0), wait(700)), "0 5; 0 5,6", false},
 	})
 }
 

@@ -114,8 +114,8 @@ type Risk struct {
 // RiskCourseTest is the id of the risk that the program fails one of the course's own tests.
 const RiskCourseTest = "course-test"
 
-// IsShown reports whether a trace was found on which the program makes this mistake alone. A claim for which
-// no trace was sought counts as shown.
+// IsShown reports whether a trace was found on which the program makes this mistake alone, or which shows its effect.
+// A claim for which no trace was sought counts as shown.
 func (c Claim) IsShown() bool { return c.Shown == nil || *c.Shown }
 
 // IsUnfinished reports whether the program seems to lack a whole stage.

@@ -80,7 +80,9 @@ func (s *subject) findEffect(ctx context.Context, effect gen.Effect, limit sizeF
 		found = &own[at]
 	}
 	qualifies := func(r trial.Run) bool { return effect.Precondition == nil || effect.Precondition(r.Trace, r.Lines) }
-	if err != nil || found == nil || !slices.ContainsFunc(slices.Concat(own, s.runs), qualifies) {
+	refutes := func(r trial.Run) bool { return effect.Refutation != nil && effect.Refutation(r.Trace, r.Lines) >= 0 }
+	all := slices.Concat(own, s.runs)
+	if err != nil || found == nil || !slices.ContainsFunc(all, qualifies) || slices.ContainsFunc(all, refutes) {
 		return nil, err
 	}
 	return found, nil
@@ -118,13 +120,18 @@ func (s *subject) isSymptom(e explanation, effect gen.Effect, trace *cases.Trace
 // mistake's own rule, and the effect shows on the trace because of it.
 func (s *subject) formOf(e explanation, effect gen.Effect, trace *cases.Trace) int {
 	for i, edit := range e.edits {
-		alone := mistakesearch.Hypothesis{edit}
-		isNeeded := s.modelShows(e.named, effect, trace) && !s.modelShows(e.named.Except(alone), effect, trace)
-		if e.Behavior[i].Rule == effect.EditedRule && (isNeeded || s.modelShows(alone, effect, trace)) {
+		if e.Behavior[i].Rule == effect.EditedRule && s.isCause(e, edit, effect, trace) {
 			return i
 		}
 	}
 	return -1
+}
+
+// isCause reports whether a named fault has the effect on a trace, or the others would not have it without that one.
+func (s *subject) isCause(e explanation, fault mistakesearch.Mutation, effect gen.Effect, trace *cases.Trace) bool {
+	alone := mistakesearch.Hypothesis{fault}
+	isNeeded := s.modelShows(e.named, effect, trace) && !s.modelShows(e.named.Except(alone), effect, trace)
+	return isNeeded || s.modelShows(alone, effect, trace)
 }
 
 func (s *subject) modelShows(model mistakesearch.Hypothesis, effect gen.Effect, trace *cases.Trace) bool {
@@ -160,10 +167,18 @@ func wrongValues(run trial.Run) (count int) {
 	return count
 }
 
-// addEffect records a mistake that a run shows, and links the behavior and the broken rules that describe it too.
+// addEffect records a mistake that a run shows, and links the behavior and the broken rules that describe it too. If
+// the cause is a certain mistake that only lacks an example, the run becomes its example, and the effect gets no name.
 func (s *subject) addEffect(f *progress, effect gen.Effect, run *trial.Run) {
 	example := exampleAt(new(run.AsRead()), effect.Reply(run.Trace, run.Lines), s.exercise.Word(effect.Field))
 	if f.indexOf(effect.ID) < 0 {
+		isCause := func(c result.Claim) bool {
+			return c.Certain && !c.IsShown() && s.isCause(f.explanation, s.mutationOf(c), effect, run.Trace)
+		}
+		if at := slices.IndexFunc(f.Mistakes, isCause); at >= 0 {
+			setTrace(&f.Mistakes[at], example)
+			return
+		}
 		mistake, _ := s.exercise.Named(effect.ID)
 		claim := claimOf(mistake, 0)
 		claim.ByEffect = true

@@ -75,9 +75,10 @@ func (x *Exercise) JudgeRules(runs []trial.Run) []result.Rule {
 	for _, judged := range x.exercise.Judge.Rules {
 		rule := result.Rule{ID: judged.ID, State: result.RuleUntested, Text: x.translate(judged.Text)}
 		broken := lists.Filter(steps[rule.ID], func(step judgedStep) bool { return step.Broken != "" })
-		if len(broken) > 0 {
-			rule = x.brokenRule(judged, slices.MinFunc(broken, clearerStep))
-		} else if len(steps[rule.ID]) >= minRuleTests {
+		proofs := lists.Filter(broken, func(step judgedStep) bool { return !step.IsSymptom })
+		if len(proofs) > 0 {
+			rule = x.brokenRule(judged, slices.MinFunc(proofs, clearerStep))
+		} else if len(broken) == 0 && len(steps[rule.ID]) >= minRuleTests {
 			rule.State = result.RuleHeld
 		}
 		rules = append(rules, rule)

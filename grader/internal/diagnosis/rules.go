@@ -96,7 +96,8 @@ func (s *subject) shortenRuleTrace(ctx context.Context, judged gen.Rule, rule re
 			return err
 		}
 		for _, step := range s.stepsOf(run) {
-			if step.Rule == rule.ID && step.Broken != "" && step.Differs && step.Reply == len(run.Expected)-1 {
+			isProof := step.Rule == rule.ID && step.Broken != "" && !step.IsSymptom
+			if isProof && step.Differs && step.Reply == len(run.Expected)-1 {
 				found := s.brokenRule(judged, step)
 				trace, rule.Observed, rule.Counterexample = smaller, found.Observed, found.Counterexample
 			}
