@@ -11,6 +11,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader"
 	"isrgrade/grader/internal/diagnosis"
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
@@ -102,5 +103,26 @@ func gradeWith(t testing.TB, suite *testSuite, program runner.Runner, options gr
 	if err != nil {
 		t.Fatal(err)
 	}
+	checkFirstFinding(t, r)
 	return r
+}
+
+// checkFirstFinding checks what holds for every wrong program: its first finding has an input, from which a report
+// builds the command to try it, and the lines that differ unless the run ended badly.
+func checkFirstFinding(t testing.TB, r result.Result) {
+	t.Helper()
+	all := findings.Of(r, false /* detailed */).Findings
+	if r.Verdict == result.Accepted || r.FailedHiddenCase() {
+		return
+	}
+	if len(all) == 0 {
+		t.Fatal("a wrong program has no finding")
+	}
+	example := all[0].Example
+	if example == nil || len(example.Input) == 0 {
+		t.Fatalf("the first finding has no input: %s", all[0].Heading())
+	}
+	if example.Verdict() == result.WrongAnswer && len(example.Expected)+len(example.Actual) == 0 {
+		t.Errorf("the first finding has no expected or actual line: %s", all[0].Heading())
+	}
 }

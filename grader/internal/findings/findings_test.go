@@ -16,7 +16,8 @@ const rightReply = "t=0 LEO=0 HW=0 ISR=5,6 WRITES=OK"
 func traceWith(lagMax string) *result.Counterexample {
 	return &result.Counterexample{
 		Trace: "LAG_MAX " + lagMax + "\nMIN_ISR 1\nREPLICAS 5 6\nt=0 STATUS\n> " + rightReply + "\n", Line: 1,
-		Expected: []string{rightReply}, Actual: []string{"t=0 LEO=0 HW=0 ISR=5 WRITES=OK"}, Verdict: result.WrongAnswer,
+		Expected: []string{rightReply}, Actual: []string{"t=0 LEO=0 HW=0 ISR=5 WRITES=NOT_ENOUGH_REPLICAS"},
+		Verdict: result.WrongAnswer,
 	}
 }
 

@@ -20,7 +20,7 @@ const (
 	otherHint
 	wrongRule   // these are ordered by their stages
 	unexplained // the wrong replies that no finding of the rank wrongRule explains
-	consequence // a crash after a wrong reply, whose line may well be right
+	consequence // a crash or a broken rule after a wrong reply, whose line may well be right
 	largeInput
 )
 

@@ -34,7 +34,7 @@ func (b builder) wrongRules() (all []Finding) {
 		if at < 0 {
 			// Two rules on one field in one stage, such as those on when a follower leaves, mostly break for one reason.
 			isAlike := func(f Finding) bool { return f.Stage == broken.Stage && areRulesOnOneField(f, broken) }
-			broken.IsMinor = slices.ContainsFunc(all, isAlike)
+			broken.IsMinor = broken.IsMinor || slices.ContainsFunc(all, isAlike)
 			all = append(all, broken)
 			continue
 		}
@@ -74,9 +74,12 @@ func brokenRule(rule result.Rule) Finding {
 	// Another fault may have made the field right again. The trace would then show only that fault.
 	c := cmp.Or(rule.Example, rule.Counterexample)
 	expected, actual := wording.LineAt(c.Expected, c.Line), wording.LineAt(c.Actual, c.Line)
-	if c.Field == "" || trial.FieldValues(expected)[c.Field] != trial.FieldValues(actual)[c.Field] {
-		f.Example = exampleOfTrace(c)
+	if c.Field != "" && trial.FieldValues(expected)[c.Field] == trial.FieldValues(actual)[c.Field] {
+		f.rank = consequence
+		f.IsMinor = true
+		return f
 	}
+	f.Example = exampleOfTrace(c)
 	return f
 }
 

@@ -78,7 +78,7 @@ func (b builder) hasUnexplained(others []Finding) bool {
 	switch {
 	case b.Verdict == result.Accepted || b.Step != nil || b.Flaky != nil:
 		return false
-	case len(OfKind(others, Rule)) > 0 && !b.precedesAll(others):
+	case slices.ContainsFunc(OfKind(others, Rule), hasExample) && !b.precedesAll(others):
 		return false
 	// No simulation can tell which failures an effect explains, but those of an earlier stage have another cause.
 	case hasEffect(others) && slices.ContainsFunc(others, func(f Finding) bool { return f.Stage <= b.NextStage }):
