@@ -9,6 +9,8 @@ type Difference struct {
 	// Title says the same without the values and the command, as in "the program prints a wrong ISR". Results of
 	// releases up to 1.15.0 do not have it.
 	Title string `json:"title,omitempty"`
+	// IsNeverPrinted is set for a missing line if no run has a line of its kind. Title then says so.
+	IsNeverPrinted bool `json:"never_printed,omitempty"`
 	// Field names the wrong value that Text is about, as the handout does. It is "" unless both lines are replies.
 	Field string `json:"-"`
 	Step  int    `json:"step"` // the position of the command in the trace, from 1

@@ -22,6 +22,7 @@ func (s *subject) nameMistakes(ctx context.Context, search mistakeSearch) (_ exp
 			return explanation{}, err
 		}
 	}
+	verdict = session.WithoutUnseen(verdict)
 	if verdict.Certain {
 		// Restate may replace "this stage is not begun" with a description of one small edit, which helps more.
 		return s.newExplanation(verdict, session.Restate(verdict)), nil

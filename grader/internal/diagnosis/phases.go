@@ -153,6 +153,7 @@ func (s *subject) finishExamples(ctx context.Context, f *progress) (err error) {
 	if err := s.markDecidingNotes(f); err != nil {
 		return err
 	}
+	s.markUnprinted(f)
 	f.lastFindingIsGone, err = s.recheckLastFinding(ctx)
 	return err
 }

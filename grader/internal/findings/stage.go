@@ -64,9 +64,25 @@ func (b builder) withNextStage(all []Finding) []Finding {
 		next = Finding{Kind: Unexplained, Key: next.Key, Stage: stage, Example: next.Example, rank: nextStage}
 		next.Title = "the program fails cases of stage " + stage
 	}
+	next = b.withUnprintedLine(next)
 	// A program that prints nothing fails the first stage for that reason alone.
 	next.IsMinor = slices.ContainsFunc(all, func(f Finding) bool { return f.Kind == Hint && f.ID == result.HintNoOutput })
 	return append(all, next)
+}
+
+// withUnprintedLine returns the finding of the next stage with the fact that the program never prints the kind of line
+// that its example lacks. That is the heading, unless the program behaves as if the whole stage were not written.
+func (b builder) withUnprintedLine(next Finding) Finding {
+	switch {
+	case next.Example == nil || !next.Example.IsNeverPrinted:
+	case next.Kind == NextStage && slices.Contains(b.NotBegun, next.Stage):
+		next.Text = slices.Concat(NoteLabel.of(next.Example.Title), next.Text)
+	default:
+		next.Kind = Unexplained
+		next.ID, next.short = "", ""
+		next.Title = next.Example.Title
+	}
+	return next
 }
 
 // showSame reports whether a finding describes the failure in the example of the next stage.
@@ -113,7 +129,7 @@ func (b builder) withUnwrittenJoined(all []Finding) []Finding {
 		hasFinding := func(f Finding) bool { return f.Stage == stage }
 		return stage <= b.NextStage || slices.ContainsFunc(kept, hasFinding)
 	})
-	if len(stages) == 0 || len(b.completeFix()) > 0 {
+	if len(stages) == 0 || len(b.completeFix()) > 0 || all[0].Kind == NextStage && !b.passesLaterStage() {
 		return kept
 	}
 	joined := Finding{Kind: Unwritten, Title: "stage " + stages[0] + " is missing or not working yet"}
@@ -122,6 +138,14 @@ func (b builder) withUnwrittenJoined(all []Finding) []Finding {
 		joined.Title = "stages " + strings.Join(stages, ", ") + " are missing or not working yet"
 	}
 	return append(kept, joined)
+}
+
+// passesLaterStage reports whether most cases of some stage after the earliest incomplete one pass. Otherwise the
+// missing stage hides what the later ones do, and any list of those that are missing too would be arbitrary.
+func (b builder) passesLaterStage() bool {
+	return slices.ContainsFunc(b.Stages, func(s result.StageResult) bool {
+		return s.ID > b.NextStage && 2*s.Passed >= s.Cases
+	})
 }
 
 // isForLater reports whether a finding only says that a stage after the earliest incomplete one is not written.

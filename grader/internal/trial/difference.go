@@ -215,6 +215,15 @@ func (f replyFormat) kindOf(line outputLine) string {
 	return f.nameOf(line)
 }
 
+// KindOfReply returns the words for the kind of a reply that is in the handout's format, such as "the answer to FETCH".
+func KindOfReply(model *reference.Model, reply string) string {
+	var line outputLine
+	if fitted, fits := model.Grammar.Fit(reply); fits {
+		line = outputLine{reply: &fitted, name: model.Grammar.Replies[fitted.Shape].Name}
+	}
+	return replyFormat{model: model}.kindOf(line)
+}
+
 // titleOfValues returns the values of Title and Field for a line that was aligned with the expected one.
 func (f replyFormat) titleOfValues(want, got outputLine, preferred string) (title, field string) {
 	if want.reply == nil || got.reply == nil {
