@@ -27,7 +27,8 @@ func (s *Session) isUnseen(h Hypothesis, mistake Mutation) bool {
 		with, without := s.engine.Lines(h, run.Trace), s.engine.Lines(h.Except(alone), run.Trace)
 		wrong := linesNotIn(run.Printed, s.engine.Lines(nil, run.Trace))
 		isPrinted := func(line string) bool { return slices.Contains(wrong, line) }
-		if slices.ContainsFunc(linesNotIn(with, without), isPrinted) {
+		// Another mistake may print the same line, so the mistake's own output counts too.
+		if slices.ContainsFunc(slices.Concat(linesNotIn(with, without), s.engine.Lines(alone, run.Trace)), isPrinted) {
 			return false
 		}
 		if len(with) < len(without) {

@@ -146,7 +146,8 @@ func lacksEarlierLines(r *trial.Run) bool {
 func extraFirstLine(r *trial.Run) (string, bool) {
 	isExtra := r.Verdict == result.WrongAnswer && len(r.Expected) > 1 && len(r.Replies) == len(r.Expected)+1 && slices.Equal(r.NormalizedLines[1:], r.Expected)
 	// A line that equals the first reply would look like a repeat in the example.
-	return "the program prints one line too many before its first reply", isExtra && r.NormalizedLines[0] != r.Expected[0]
+	isExtra = isExtra && r.NormalizedLines[0] != r.Expected[0]
+	return "the program prints one line too many before its first reply", isExtra
 }
 
 func stopsAfterFirstReply(r *trial.Run) (string, bool) {
