@@ -53,6 +53,8 @@ var hostilePrograms = []hostileProgram{
 	{does: "ignores every signal and sleeps", command: []string{"linger", "ignore-signals"}, ending: wantWallLimit, limits: shortWall},
 	{does: "closes its output and runs on", command: []string{"linger", "close-stdout"}, ending: wantWallLimit, limits: shortWall},
 	{does: "takes 400 MiB of memory", command: []string{"consume", "memory"}, ending: []Ending{MemoryLimit}},
+	{does: "takes 400 MiB in an unlimited stack", command: []string{"consume", "memory-stack"},
+		ending: []Ending{MemoryLimit}},
 	{does: "takes 320 MiB in eight children", command: []string{"consume", "memory-children"}, ending: []Ending{MemoryLimit}},
 	{does: "holds memory in memfds", command: []string{"consume", "memory-files"}, ending: wantExited},
 	{does: "holds memory in shared mappings", command: []string{"consume", "memory-shared"}, ending: wantExited},

@@ -33,7 +33,8 @@ func rlimits(limits Limits, countProcesses bool) []rlimit {
 		{unix.RLIMIT_NOFILE, "open files", maxOpenFiles, maxOpenFiles},
 		{unix.RLIMIT_CORE, "core size", 0, 0},
 		{unix.RLIMIT_DATA, "data size", dataSize(limits), dataSize(limits)},
-		{unix.RLIMIT_STACK, "stack size", stackSize, uint64(max(limits.Memory, stackSize))},
+		// Templates for contests ask for an unlimited stack. The pages that it uses count as memory, like any others.
+		{unix.RLIMIT_STACK, "stack size", stackSize, unix.RLIM_INFINITY},
 		{unix.RLIMIT_MSGQUEUE, "message queues", 0, 0},
 		{unix.RLIMIT_RTPRIO, "real-time priority", 0, 0},
 	}

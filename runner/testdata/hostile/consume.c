@@ -2,6 +2,7 @@
 #include "hostile.h"
 #include <pthread.h>
 #include <sys/mman.h>
+#include <sys/resource.h>
 
 static void touch(long bytes) {
     volatile char *p = malloc(bytes);
@@ -11,6 +12,20 @@ static void touch(long bytes) {
 static int memory_alone(void) {
     for (int i = 0; i < 40; i++) touch(10 * MIB);
     sleep(2);
+    return finished();
+}
+
+static int descend(long mebibytes) {
+    volatile char frame[MIB];
+    for (long i = MIB - 1; i >= 0; i -= 4096) frame[i] = 1;
+    if (mebibytes == 0) return sleep(2);
+    return descend(mebibytes - 1) + frame[MIB - 1];
+}
+
+static int memory_in_stack(void) {
+    struct rlimit unlimited = {RLIM_INFINITY, RLIM_INFINITY};
+    if (setrlimit(RLIMIT_STACK, &unlimited) != 0) return 1;
+    descend(400);
     return finished();
 }
 
@@ -102,6 +117,7 @@ int main(int argc, char **argv) {
     if (is_mode(argv, "cpu")) return processor_alone();
     if (is_mode(argv, "cpu-children")) return processor_in_children();
     if (is_mode(argv, "memory")) return memory_alone();
+    if (is_mode(argv, "memory-stack")) return memory_in_stack();
     if (is_mode(argv, "memory-children")) return memory_in_children();
     if (is_mode(argv, "memory-files")) return memory_in_files();
     if (is_mode(argv, "memory-shared")) return memory_in_shared_mappings();
