@@ -29,7 +29,7 @@ var (
 	otherProcessCalls = []string{
 		"ptrace", "process_vm_readv", "process_vm_writev", "process_madvise", "process_mrelease",
 		"kcmp", "pidfd_getfd", "get_robust_list", "migrate_pages", "move_pages",
-		"sched_setscheduler", "sched_setparam", "sched_setattr", "setpriority", "ioprio_set",
+		"sched_setparam", "sched_setattr", "setpriority", "ioprio_set",
 	}
 
 	// These calls use System V and POSIX IPC objects. Such objects outlive their process, and their memory does not
@@ -111,7 +111,11 @@ func conditionalDenials(info *arch.Info, self threadIdentity, rules Rules) []con
 		}
 		conditions = append(conditions, conditionalDenial{seccomp.NameWithConditions{Name: d.call, Conditions: d.when}, action})
 	}
-	return conditions
+	// MSBuild sets the usual scheduling policy for each of its threads, and stops if that fails. A filter cannot tell
+	// whose thread is meant, so the call is not performed.
+	usualPolicy := seccomp.ArgumentConditions{{Argument: 1, Operation: seccomp.Equal, Value: unix.SCHED_NORMAL}}
+	ignored := seccomp.NameWithConditions{Name: "sched_setscheduler", Conditions: usualPolicy}
+	return append(conditions, conditionalDenial{ignored, noEffect})
 }
 
 // denials lists the calls that are refused for some arguments. The argument self is the thread that starts
@@ -131,6 +135,10 @@ func denials(self threadIdentity, rules Rules) []denial {
 		{"prlimit64", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: 0}}},
 		// A thread may choose only its own processors, which .NET does for each thread that it starts.
 		{"sched_setaffinity", seccomp.ArgumentConditions{{Argument: 0, Operation: seccomp.NotEqual, Value: 0}}},
+		// The usual policy is not set either; see [conditionalDenials].
+		{"sched_setscheduler", seccomp.ArgumentConditions{
+			{Argument: 1, Operation: seccomp.NotEqual, Value: unix.SCHED_NORMAL},
+		}},
 		// Deny signals to the thread that starts programs.
 		{"kill", lowWordIs(0, thread)},
 		{"tkill", lowWordIs(0, thread)},

@@ -10,7 +10,6 @@ import (
 
 	seccomp "github.com/elastic/go-seccomp-bpf"
 	"github.com/elastic/go-seccomp-bpf/arch"
-	"golang.org/x/net/bpf"
 	"golang.org/x/sys/unix"
 )
 
@@ -48,32 +47,12 @@ func CanReadChildren() bool {
 	return !slices.Contains([]string{"2", "3"}, strings.TrimSpace(string(mode)))
 }
 
-// newListener installs a filter that suspends the calls, and returns the descriptor from which to receive them. The
-// seccomp library cannot do that, because it drops the descriptor.
+// newListener installs a filter that suspends the calls, and returns the descriptor from which to receive them.
 func newListener(info *arch.Info) (uintptr, error) {
 	suspended := seccomp.SyscallGroup{Names: knownCalls(info, metadataCalls), Action: seccomp.ActionUserNotify}
 	policy := seccomp.Policy{DefaultAction: seccomp.ActionAllow, Syscalls: []seccomp.SyscallGroup{suspended}}
-	instructions, err := policy.Assemble()
-	if err != nil {
-		return 0, err
-	}
-	raw, err := bpf.Assemble(instructions)
-	if err != nil {
-		return 0, err
-	}
-	var filter []unix.SockFilter
-	for _, each := range raw {
-		filter = append(filter, unix.SockFilter{Code: each.Op, Jt: each.Jt, Jf: each.Jf, K: each.K})
-	}
-	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
 	// The second flag keeps a signal from interrupting a call that is being served.
-	const flags = unix.SECCOMP_FILTER_FLAG_NEW_LISTENER | unix.SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV
-	listener, _, errno := unix.Syscall(
-		unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, flags, uintptr(unsafe.Pointer(&program)))
-	if errno != 0 {
-		return 0, errno
-	}
-	return listener, nil
+	return installFilter(policy, unix.SECCOMP_FILTER_FLAG_NEW_LISTENER|unix.SECCOMP_FILTER_FLAG_WAIT_KILLABLE_RECV)
 }
 
 // notification is struct seccomp_notif of linux/seccomp.h.

@@ -4,9 +4,11 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"unsafe"
 
 	seccomp "github.com/elastic/go-seccomp-bpf"
 	"github.com/elastic/go-seccomp-bpf/arch"
+	"golang.org/x/net/bpf"
 	"golang.org/x/sys/unix"
 )
 
@@ -21,6 +23,10 @@ const noSuchCall = seccomp.ActionErrno | seccomp.Action(unix.ENOSYS)
 // notSupported makes a call fail as if the file system lacked the feature.
 const notSupported = seccomp.ActionErrno | seccomp.Action(unix.EOPNOTSUPP)
 
+// noEffect makes a call report success without being performed. The kernel does that for the error number 0, which the
+// seccomp library would turn into EPERM, so [installFilter] removes the number that is used here.
+const noEffect = seccomp.ActionErrno | 0xFFFF
+
 // filterSystemCalls installs filters that allow every system call known to the seccomp library, except
 // the denied ones. Newer calls and those of other architectures are refused.
 func filterSystemCalls(self threadIdentity, rules Rules) error {
@@ -29,11 +35,40 @@ func filterSystemCalls(self threadIdentity, rules Rules) error {
 		return fmt.Errorf("find the list of system calls: %w", err)
 	}
 	for _, policy := range systemCallPolicies(info, self, rules) {
-		if err := seccomp.LoadFilter(seccomp.Filter{NoNewPrivs: true, Policy: policy}); err != nil {
+		if _, err := installFilter(policy, 0); err != nil {
 			return err
 		}
 	}
 	return nil
+}
+
+// installFilter applies a policy to the calling thread, which must have set no_new_privs. It returns the descriptor that
+// the flags ask for, if any, which the seccomp library would drop.
+func installFilter(policy seccomp.Policy, flags uintptr) (uintptr, error) {
+	instructions, err := policy.Assemble()
+	if err != nil {
+		return 0, err
+	}
+	for i, instruction := range instructions {
+		if instruction == (bpf.RetConstant{Val: uint32(noEffect)}) {
+			instructions[i] = bpf.RetConstant{Val: uint32(seccomp.ActionErrno)}
+		}
+	}
+	raw, err := bpf.Assemble(instructions)
+	if err != nil {
+		return 0, err
+	}
+	var filter []unix.SockFilter
+	for _, each := range raw {
+		filter = append(filter, unix.SockFilter{Code: each.Op, Jt: each.Jt, Jf: each.Jf, K: each.K})
+	}
+	program := unix.SockFprog{Len: uint16(len(filter)), Filter: &filter[0]}
+	descriptor, _, errno := unix.Syscall(
+		unix.SYS_SECCOMP, unix.SECCOMP_SET_MODE_FILTER, flags, uintptr(unsafe.Pointer(&program)))
+	if errno != 0 {
+		return 0, errno
+	}
+	return descriptor, nil
 }
 
 // systemCallPolicies returns the seccomp filters, all of which a system call must pass. The first allows or refuses

@@ -90,6 +90,7 @@ func TestFilterJudgesEachCallAsListed(t *testing.T) {
 	want["setsid"] = refused     // where a program must not leave its group
 	want["setpgid"] = refused    // without the key
 	want["socketpair"] = refused // for the family 0 that evaluate passes
+	want["sched_setscheduler"] = int(noEffect)
 	for name, number := range info.SyscallNames {
 		if got := m.evaluate(t, uint32(info.ID), number); got != want[name] {
 			t.Errorf("%s: got %#x, want %#x", name, got, want[name])
@@ -125,6 +126,9 @@ func TestFilterJudgesArguments(t *testing.T) {
 		{"one's own processors", "sched_setaffinity", []uint64{0}, allowed},
 		{"the processors of another", "sched_setaffinity", []uint64{77}, refused},
 		{"the same, disguised", "sched_setaffinity", []uint64{77 | upperHalf}, refused},
+		{"the usual scheduling policy", "sched_setscheduler", []uint64{77, unix.SCHED_NORMAL}, int(noEffect)},
+		{"another scheduling policy", "sched_setscheduler", []uint64{77, unix.SCHED_IDLE}, refused},
+		{"the usual one, disguised", "sched_setscheduler", []uint64{77, upperHalf}, refused},
 		{"signals to others are for Landlock", "kill", []uint64{77}, allowed},
 		{"the starting thread", "kill", []uint64{thread}, refused},
 		{"the same, disguised", "kill", []uint64{thread | upperHalf}, refused},
