@@ -41,23 +41,31 @@ func (b Builder) compileLeniently(
 		return usual, usualErr
 	}
 	rejections := []*CompileError{Rejection(usualErr)}
-	for lenient, err := range lenientRecipes(w, r, tools) {
+	for way, err := range lenientBuilds(w, r, tools) {
 		if err != nil {
 			return r, err
 		}
-		stats, err := b.Compile(ctx, w, lenient, tools)
+		stats, err := b.Compile(ctx, w, way.Recipe, tools)
 		if Rejection(err) == nil {
 			built.Stats = stats
 			built.Rejection = rejections[0].Output
 			built.firstRejection = built.Rejection
-			return lenient, err
+			return way.Recipe, err
 		}
-		rejections = append(rejections, Rejection(err))
+		if !way.isStrict {
+			rejections = append(rejections, Rejection(err))
+		}
 		if err := restore(); err != nil {
 			return r, err
 		}
 	}
 	return usual, withoutForgivenErrors(rejections)
+}
+
+// A lenientBuild is another way to build a program that the compiler has rejected.
+type lenientBuild struct {
+	recipe.Recipe
+	isStrict bool // it also rejects code that the usual build accepts, so its errors are never shown
 }
 
 // keepCopy returns a function that undoes what a build of r has done to the copy. Only a Makefile writes among the
@@ -76,21 +84,25 @@ func keepCopy(w workspace.Dir, r recipe.Recipe) (restore func() error, err error
 	return restore, workspace.Replace(kept, w.Src)
 }
 
-// lenientRecipes yields the ways to build r that an older or a newer compiler would accept. Each is prepared in w just
-// before it is yielded.
-func lenientRecipes(w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) iter.Seq2[recipe.Recipe, error] {
-	return func(yield func(recipe.Recipe, error) bool) {
-		if changed, err := useInstalledGo(w, tools["go"]); (changed || err != nil) && !yield(r, err) {
+// lenientBuilds yields the ways to build r that another compiler would accept. Each is prepared in w just before it is
+// yielded.
+func lenientBuilds(
+	w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool,
+) iter.Seq2[lenientBuild, error] {
+	return func(yield func(lenientBuild, error) bool) {
+		changed, err := useInstalledGo(w, tools["go"])
+		if (changed || err != nil) && !yield(lenientBuild{Recipe: r}, err) {
 			return
 		}
-		for _, flags := range r.Language.Standards.Lenient {
-			if !yield(r.WithStandard(flags, noExtraFlags), nil) {
+		standards := r.Language.Standards
+		for _, flags := range slices.Concat(standards.Lenient, standards.Strict) {
+			if !yield(lenientBuild{r.WithStandard(flags, noExtraFlags), slices.Contains(standards.Strict, flags)}, nil) {
 				return
 			}
 		}
 		if form := r.Language.LenientForm; form != nil {
 			other := r
-			if other.Language = form(r.Language); !yield(other, nil) {
+			if other.Language = form(r.Language); !yield(lenientBuild{Recipe: other}, nil) {
 				return
 			}
 		}
@@ -99,7 +111,7 @@ func lenientRecipes(w workspace.Dir, r recipe.Recipe, tools map[string]installed
 			for _, level := range r.HigherStartLevels(w) {
 				above := r
 				above.StartLevel = level
-				if !yield(above, nil) {
+				if !yield(lenientBuild{Recipe: above}, nil) {
 					return
 				}
 			}
@@ -109,11 +121,11 @@ func lenientRecipes(w workspace.Dir, r recipe.Recipe, tools map[string]installed
 		}
 		for _, name := range r.MakeLanguages {
 			l := lang.Named(name)
-			for _, flags := range l.Standards.Lenient {
+			for _, flags := range slices.Concat(l.Standards.Lenient, l.Standards.Strict) {
 				path, err := wrapCompiler(w, tools, l.Needs[0], flags)
 				wrapped := r
 				wrapped.Language.BuildEnv = slices.Concat(r.Language.BuildEnv, []string{"PATH=" + path})
-				if !yield(wrapped, err) {
+				if !yield(lenientBuild{wrapped, slices.Contains(l.Standards.Strict, flags)}, err) {
 					return
 				}
 			}

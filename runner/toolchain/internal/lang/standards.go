@@ -22,6 +22,12 @@ func cStandards() Standards {
 			"-std=gnu17 " + warnings + " -lm",
 			"-std=gnu2x -include stdbool.h -Dnullptr=0 " + warnings + " -lm",
 		},
+		// The flag -pthread defines _REENTRANT, and so keeps the oldest functions of POSIX, such as strtok_r. The call of a
+		// hidden function must be an error, because its result would be cut to an int.
+		Strict: []string{
+			"-std=c17 -U_REENTRANT -fcommon -Werror=implicit-function-declaration -lm",
+			"-std=c2x -fcommon -Werror=implicit-function-declaration -lm",
+		},
 		Defaults: []string{"-lm"}, HostedFlags: []string{"-lm"},
 		ScriptNote: "run_tests.sh cannot build it without -lm. Avoid the functions of math.h.",
 	}
