@@ -80,6 +80,9 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	if cause := g.explainOwnModule(program, path, r); cause != nil {
 		return causeOfFirstFailure(*cause, r), nil
 	}
+	if cause := explainHabitOfC(program, r); cause != nil {
+		return causeOfFirstFailure(*cause, r), nil
+	}
 	if cause := g.explainUnportableInput(ctx, runners[0], program, r); cause != nil {
 		return causeOfFirstFailure(*cause, r), nil
 	}

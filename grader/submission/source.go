@@ -25,6 +25,9 @@ type sourceFile struct {
 // maxSourceBytes is how much of a source file is read, in bytes.
 const maxSourceBytes = 1 << 20
 
+// maxSourceFiles is how many source files of a program are read.
+const maxSourceFiles = 20
+
 // sourceOf reads a single file or the entry point of a course folder.
 func sourceOf(path string) sourceFile {
 	folder := filepath.Dir(path)
@@ -35,32 +38,34 @@ func sourceOf(path string) sourceFile {
 	if !isRegular(path) {
 		return sourceFile{}
 	}
-	file, err := os.Open(path)
-	if err != nil {
-		return sourceFile{}
-	}
-	defer file.Close()
-	// Ignore a read error: the text is used only to guess what the program is for, and a part of it will
-	// do.
-	text, _ := io.ReadAll(io.LimitReader(file, maxSourceBytes))
-	source := sourceFile{name: filepath.Base(path), text: text}
+	source := sourceFile{name: filepath.Base(path), text: readStart(path)}
 	if _, found, _ := toolchain.ReadCourse(folder); found {
 		source.courseFolder = folder
 	}
 	return source
 }
 
+// readStart returns the start of a file. It ignores errors, because the text is only searched for a cause of failure.
+func readStart(path string) []byte {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil
+	}
+	defer file.Close()
+	text, _ := io.ReadAll(io.LimitReader(file, maxSourceBytes))
+	return text
+}
+
 func (s sourceFile) mentions(word string) bool { return bytes.Contains(s.text, []byte(word)) }
 
-// allSourcesOf returns the text of up to 20 source files in a program's folder, concatenated into one sourceFile without a
+// allSourcesOf returns the text of the source files in a program's folder, concatenated into one sourceFile without a
 // name.
 func allSourcesOf(program grader.Program) (all sourceFile) {
-	const maxFiles = 20
 	if program.Folder == "" {
 		return all
 	}
 	names := toolchain.Sources(program.Folder, program.Language, nil)
-	for _, name := range names[:min(len(names), maxFiles)] {
+	for _, name := range names[:min(len(names), maxSourceFiles)] {
 		all.text = append(all.text, strings.Join(sourceline.ReadLines(program.Folder, name), "\n")...)
 	}
 	return all

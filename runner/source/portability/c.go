@@ -24,6 +24,11 @@ const missingName = "(?:declaration of function|undeclared (?:function|identifie
 const checkedFunction = "['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?cat|strtok|strnlen|fopen|freopen|gets|" +
 	"memcpy|memmove|qsort)_s['’\"]"
 
+// undeclaredMacro matches the call of a macro of Microsoft's <stdlib.h> in C. Its groups are the file with the line, and
+// the name. A variable of that name, or a missing std:: in C++, gets other messages.
+const undeclaredMacro = `(?m)^(?:\./)?(.{1,80}?:\d+):\d+: \w+: (?:implicit declaration of|call to undeclared) ` +
+	`function \W{1,3}((?:__)?(?:max|min))\b`
+
 // CAdvice returns advice if the output of a failed C or C++ build misses a header, function or type that only Windows
 // has. Otherwise it returns "". The argument code is that of the program, without comments and literals.
 func CAdvice(output, code string) string {
@@ -39,6 +44,14 @@ func CAdvice(output, code string) string {
 		}
 		standard := cmp.Or(map[string]string{"gets": "fgets", "sprintf": "snprintf", "vsprintf": "vsnprintf"}[name], name)
 		return fmt.Sprintf("Only Microsoft's C library has %s_s: use %s instead, which takes its standard arguments.", name, standard)
+	}
+	if match := regexp.MustCompile(undeclaredMacro).FindStringSubmatch(output); match != nil && !defines(code, match[2]) {
+		comparison := ">"
+		if strings.HasSuffix(match[2], "min") {
+			comparison = "<"
+		}
+		const advice = "%s calls %s, which only Microsoft's C library has: add #define %[2]s(a, b) ((a) %[3]s (b) ? (a) : (b))"
+		return fmt.Sprintf(advice, match[1], match[2], comparison)
 	}
 	for _, match := range regexp.MustCompile(missingName).FindAllStringSubmatch(output, -1) {
 		name := match[1] + match[2]

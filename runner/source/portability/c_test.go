@@ -35,3 +35,19 @@ func TestCAdviceFitsTheProgram(t *testing.T) {
 		t.Errorf("got %q, want strtok_r, which also keeps its place in nested loops", got)
 	}
 }
+
+func TestOnlyACallOfMaxInCIsBlamedOnMicrosoft(t *testing.T) {
+	const call = "./a.c:7:9: warning: implicit declaration of function ‘max’ [-Wimplicit-function-declaration]"
+	for _, test := range []struct{ name, output, code, want string }{
+		{"gcc", call, "", "a.c:7 calls max"},
+		{"clang", "a.c:3:1: error: call to undeclared function '__min'; ISO C99", "", "__min(a, b) ((a) < (b)"},
+		{"a definition after the call", call, "int max(int a, int b) {", ""},
+		{"a variable", "a.c:7:9: error: ‘max’ undeclared (first use in this function)", "", ""},
+		{"C++ without std::", "a.cpp:7:9: error: ‘max’ was not declared in this scope", "", ""},
+		{"another function", "a.c:7:9: warning: implicit declaration of function ‘maximum’", "", ""},
+	} {
+		if got := CAdvice(test.output, test.code); !strings.Contains(got, test.want) || test.want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
