@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"bytes"
 	"slices"
 	"strings"
 
@@ -13,6 +14,7 @@ import (
 // caller must have set r.Outcome.
 func (r *Run) Judge(output []byte, strict bool) {
 	r.isStrict = strict
+	r.Outcome = withExitOfDotnet(r.Outcome)
 	r.compare(output)
 	isPlain := len(r.Lines) > 0 && len(r.Replies) == len(r.Lines) && len(r.Lines) <= len(r.Expected)
 	if !r.Failed() || isPlain && r.Outcome.ExitCode == 0 && !tolerant.JoinsBrokers(r.Trace, r.Replies) {
@@ -25,6 +27,16 @@ func (r *Run) Judge(output []byte, strict bool) {
 	}
 	r.Output = tolerant.Read(r.Trace, len(r.Expected), printed)
 	r.isFlood = r.Output == nil
+}
+
+// withExitOfDotnet turns the signal with which .NET ends after an unhandled exception into the exit status that a shell
+// shows for it. Other runtimes exit with a status then, and the same slip must cost the same points.
+func withExitOfDotnet(o runner.Outcome) runner.Outcome {
+	const statusOfAbort = 134
+	if o.Signal == "SIGABRT" && bytes.Contains(o.Stderr, []byte("Unhandled exception. ")) {
+		o.Ending, o.Signal, o.ExitCode = runner.Exited, "", statusOfAbort
+	}
+	return o
 }
 
 func (r *Run) compare(output []byte) {
