@@ -131,6 +131,11 @@ func (s Staged) Choose(ctx context.Context, tester Tester) (Choice, error) {
 // nothing. It returns best if that program itself fails or looks like the student's own solution, or if no likely solution
 // fails.
 func preferFailing(candidates []Candidate, trials []Trial, best int) int {
+	// Binaries come last, even behind a helper script.
+	likely := slices.IndexFunc(candidates, func(c Candidate) bool { return !c.isMinor() })
+	if likely >= 0 && candidates[likely].IsPrebuilt() {
+		return likely
+	}
 	if trials[best].mayBeOwn() || candidates[best].IsOwn() {
 		return best
 	}

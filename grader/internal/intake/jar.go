@@ -2,7 +2,9 @@ package intake
 
 import (
 	"os"
+	"path"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/runner/toolchain"
@@ -38,5 +40,7 @@ func (u *unpacker) openJars() error {
 
 func (p Part) hasSources() bool {
 	// A program without a source's extension counts too, since it may be a script that starts the .jar.
-	return p.renamedPath != "" || len(toolchain.Programs(p.Path)) > 0 || len(toolchain.Sources(p.Path, "", nil)) > 0
+	isNoJar := func(program toolchain.Program) bool { return !strings.EqualFold(path.Ext(program.Name), ".jar") }
+	hasProgram := slices.ContainsFunc(toolchain.Programs(p.Path), isNoJar)
+	return p.renamedPath != "" || hasProgram || len(toolchain.Sources(p.Path, "", nil)) > 0
 }

@@ -85,7 +85,7 @@ func (p Part) filesWhere(match func(file string) bool) []string {
 // isUnsupportedSource reports whether a file is named like a program in a well-known language that is not
 // in the table of languages.
 func isUnsupportedSource(file string) bool {
-	return portability.IsOtherLanguage(file) && !toolchain.IsSource(file)
+	return portability.IsOtherLanguage(file) && !toolchain.IsSource(file) && !toolchain.IsRunnableJar(file)
 }
 
 // isSourceWithoutExtension reports whether a file without an extension, or with only .txt, looks like source code. It returns
