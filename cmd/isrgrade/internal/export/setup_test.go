@@ -4,6 +4,8 @@ import (
 	"os/exec"
 	"strings"
 	"testing"
+
+	"isrgrade/cmd/isrgrade/internal/starter"
 )
 
 // fakeApt stands in for the commands of setup.sh that would change the machine.
@@ -33,6 +35,23 @@ func TestSetupInstallsCMakeAndTheNewestJDKAndGo(t *testing.T) {
 			if err != nil || !strings.Contains(string(out), want) {
 				t.Errorf("with %s: %v; want %q in\n%s", packages, err, want, out)
 			}
+		}
+	}
+}
+
+// A handout offers the languages of the starters, and no others.
+func TestSetupInstallsEveryLanguageThatStudentsAreOffered(t *testing.T) {
+	script, err := templates.ReadFile("templates/gradescope/setup.sh")
+	if err != nil {
+		t.Fatal(err)
+	}
+	packages := map[string]string{
+		"python": " python3 ", "javascript": " nodejs ", "c": " gcc ", "c++": " g++ ", "rust": " rustc",
+		"java": "default-jdk-headless", "go": "golang-go",
+	}
+	for _, language := range starter.Languages() {
+		if name, known := packages[language]; !known || !strings.Contains(string(script), name) {
+			t.Errorf("setup.sh does not install %s", language)
 		}
 	}
 }
