@@ -28,6 +28,7 @@ jobs:
         with:
           go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs .NET with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the parts with a new seed, as root because .ci/run installs packages
