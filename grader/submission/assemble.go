@@ -102,11 +102,13 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	if choice.Product != "" && (prepared.Source == "" || len(others) == 0) {
 		graded, others = prepared.Main, lists.AppendNew(slices.Clone(prepared.Unused), others...)
 	}
+	if len(others) > 0 || p.Local && len(p.staged.Candidates) > 1 {
+		r.Sources = []string{path.Clean(choice.Name)}
+	}
 	if len(others) == 0 {
 		return r
 	}
 	const maxNamed = 8
-	r.Sources = []string{path.Clean(choice.Name)}
 	r.OtherPrograms = others[:min(len(others), maxNamed)]
 	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(r.OtherPrograms, ", ")
 	r.Hints = slices.Concat(result.HintList{{Kind: result.HintChosen, Problem: r.Chosen}}, r.Hints)

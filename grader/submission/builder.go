@@ -34,7 +34,7 @@ type builder struct {
 
 	latest        *toolchain.Compiled
 	latestProgram *toolchain.Program // the program of the latest build
-	scriptErr     error              // why [builder.callScriptIfBetter] failed for the latest build
+	fallbackErr   error              // why another way to build or start that program could not be tried
 	// silentPrograms holds, for each language, one candidate that printed no reply. [pipeline.checkSilentPrograms] later tests
 	// whether that language's tools work on this machine. The files of these builds may already be deleted.
 	silentPrograms []toolchain.Prepared
@@ -64,9 +64,9 @@ func (b *builder) close() {
 func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Compiled {
 	if b.latest == nil || b.latestProgram != c.Submission.Program {
 		b.close()
-		compiled := toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain)
+		compiled, err := b.withBestTool(ctx, toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain))
 		b.latest, b.latestProgram = &compiled, c.Submission.Program
-		b.scriptErr = b.callScriptIfBetter(ctx, c, compiled)
+		b.fallbackErr = cmp.Or(err, b.callScriptIfBetter(ctx, c, compiled))
 	}
 	return b.latest
 }
@@ -74,7 +74,7 @@ func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Co
 // build makes a candidate ready to run.
 func (b *builder) build(ctx context.Context, c intake.Candidate) builtProgram {
 	p, err := b.compile(ctx, c).Prepare(ctx, c.Product)
-	err = cmp.Or(err, b.scriptErr)
+	err = cmp.Or(err, b.fallbackErr)
 	return builtProgram{p, err, b.programOf(p)}
 }
 

@@ -28,6 +28,8 @@ type preparer struct {
 	tools *Tools
 	// isRelease makes C and C++ compile with NDEBUG defined, as they do in a release build of CMake.
 	isRelease bool
+	// otherTool, if not nil, builds the program in place of the usual tools of its language.
+	otherTool *lang.OtherTool
 	sourceAccess
 }
 
@@ -88,7 +90,7 @@ func Compile(ctx context.Context, r runner.Runner, submission Submission, option
 	case submission.Path == "":
 		return Compiled{err: &failure.UsageError{Subject: "check", What: "there is nothing to check", Remedy: "name a program, a source file or a folder"}}
 	}
-	return p.compilePath(ctx, submission)
+	return p.compileWithAnyTool(ctx, submission)
 }
 
 // compilePath compiles a submission that is a file or a folder.
@@ -217,6 +219,12 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	if p.isRelease && r.Language.HasHeaders() {
 		r.Language.Build += " -DNDEBUG"
 		r.Language.ManualBuild += " -DNDEBUG"
+	}
+	if p.otherTool != nil {
+		r.Language = p.otherTool.Adapt(r.Language)
+		if p.otherTool.ChoosesSources {
+			c.inputs = nil
+		}
 	}
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {

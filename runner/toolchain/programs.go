@@ -50,6 +50,9 @@ func IsSource(name string) bool {
 	return known || lang.IsHeader(name) || filepath.Base(name) == "Makefile"
 }
 
+// IsRunnableJar reports whether a file is a .jar with a main class.
+func IsRunnableJar(file string) bool { return fileinfo.IsRunnableJar(file) }
+
 // IsTest reports whether a slash-separated path is named like a test, as tests/a.c and LeaderTest.java are.
 func IsTest(name string) bool { return fileinfo.IsTest(name) }
 

@@ -82,9 +82,11 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 		cache.versions().Put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
 	}
-	if !finding.Found && l.OlderTools != nil {
-		if older, err := t.survey(ctx, cache, l.OlderTools(l)); err != nil || older.Found {
-			return older, err
+	if !finding.Found && len(l.OtherTools) > 0 {
+		other := l.OtherTools[0].Adapt(l)
+		other.OtherTools = l.OtherTools[1:]
+		if found, err := t.survey(ctx, cache, other); err != nil || found.Found {
+			return found, err
 		}
 	}
 	if finding.Found && l.WarmNote != nil {

@@ -21,7 +21,13 @@ func Sources(submission toolchain.Submission, r result.Result) []string {
 		return r.Sources
 	}
 	if len(r.Sources) > 0 {
-		return toolchain.Sources(folder, r.Language, r.Sources[:1])
+		graded := r.Sources[0]
+		sources := toolchain.Sources(folder, r.Language, []string{graded})
+		file := filepath.Join(folder, graded)
+		if !toolchain.IsSource(file) && osfile.IsFile(file) && toolchain.Programs(file) != nil { // an executable
+			return slices.Insert(sources, 0, graded)
+		}
+		return sources
 	}
 	var likeliest []string
 	if found := toolchain.Programs(folder); len(found) > 0 {

@@ -36,7 +36,7 @@ func remedyFor(path string) string {
 		".jl":    "run it with its interpreter: " + check("--", "julia", path),
 		".ipynb": "export the notebook as a program " + export + ", then: " + check(stem),
 		".class": "run it with Java: " + check("--", "java", "-cp", filepath.Dir(path), filepath.Base(stem)),
-		".jar":   "run it with Java: " + check("--", "java", "-jar", path),
+		".jar":   "it names no main class; if it holds sources, " + unpack(unzip),
 		".zip":   unpack(unzip),
 		".tar":   unpack("tar -xf " + file + " -C"),
 		".gz":    unpack("tar -xf " + file + " -C"),

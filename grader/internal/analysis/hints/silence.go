@@ -32,7 +32,8 @@ func (s source) printsNothing(r *trial.Run) (string, bool) {
 func (s source) hasFieldOf(reply string) bool {
 	field := fieldName.FindString(reply)
 	inString := regexp.MustCompile(`(?m)^[ \t]*(?:[^#/*\s][^#\n]*)?["'\x60].*` + field)
-	return field != "" && s.contains(inString, ".py", ".js", ".cjs", ".mjs", ".ts", ".c", ".cpp", ".go", ".java", ".rs")
+	isInOtherLanguage := s.contains(inString, ".py", ".c", ".cpp", ".go", ".java", ".rs")
+	return field != "" && (isInOtherLanguage || s.javaScriptContains(inString))
 }
 
 // callArguments matches the arguments of a call, with parentheses nested up to three deep.
@@ -43,7 +44,7 @@ var closeListener = regexp.MustCompile(
 	`(?m)^[^/\n]*\bstdin(?:\s*\.\w+` + callArguments + `)*\s*\.(?:on|once|addListener)\(\s*["'\x60]close\b`)
 
 func (s source) javaScriptContains(pattern *regexp.Regexp) bool {
-	return s.contains(pattern, ".js", ".cjs", ".mjs", ".ts")
+	return s.contains(pattern, ".js", ".cjs", ".mjs", ".ts", ".cts", ".mts")
 }
 
 // waitsForClose detects a Node.js program that prints nothing because it waits for the event "close" of standard input.

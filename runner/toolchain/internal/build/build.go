@@ -66,29 +66,7 @@ type Stats struct {
 
 // Build compiles the program that r describes in the build folder w, if its language has a build command. The argument
 // subject is the submission's path, for error messages.
-func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (Result, error) {
-	built, err := b.buildWithTools(ctx, w, r, subject)
-	if err == nil || r.Language.OlderTools == nil {
-		return built, err
-	}
-	debuglog.Fallback(ctx, "the usual tools of "+r.Language.Name, err)
-	r.Language = r.Language.OlderTools(r.Language)
-	older, olderErr := b.buildWithTools(ctx, w, r, subject)
-	if olderErr == nil {
-		return older, nil
-	}
-	// The usual tools know the whole language, so their error is the true one.
-	if errors.As(err, new(*CompileError)) || Rejection(olderErr) == nil {
-		return built, err
-	}
-	Rejection(olderErr).Remark = r.Language.RejectionRemark
-	return older, olderErr
-}
-
-// buildWithTools builds r with the tools that its language needs.
-func (b Builder) buildWithTools(
-	ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string,
-) (built Result, err error) {
+func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (built Result, err error) {
 	tools, err := b.Finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
 		return built, err

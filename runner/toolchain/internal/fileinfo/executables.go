@@ -49,6 +49,16 @@ func LacksPermission(info fs.FileInfo, head []byte) bool {
 	return runtime.GOOS != "windows" && !IsExecutable(info) && KindOf(head) == ScriptFile
 }
 
+// IsScriptWithoutPermission is like [LacksPermission] for a file that has not been read.
+func IsScriptWithoutPermission(file string) bool {
+	info, err := os.Lstat(file)
+	if err != nil || !info.Mode().IsRegular() {
+		return false
+	}
+	head, _ := HeadOf(file)
+	return LacksPermission(info, head)
+}
+
 // graderName is the name of isrgrade's own executable. ExecutablesBelow skips it, because a student's
 // repository contains a copy if it was set up with "isrgrade export" for GitHub.
 const graderName = "isrgrade"

@@ -9,7 +9,7 @@ import (
 )
 
 // csharpLanguage returns the table entry for C#. The compiler of the .NET SDK is started directly, because
-// "dotnet build" takes several times as long, and downloads the framework that the project names.
+// "dotnet build" takes several times as long.
 func csharpLanguage() Language {
 	return Language{
 		Name:       "C#",
@@ -23,7 +23,7 @@ func csharpLanguage() Language {
 		Run:               "{dotnet} {out}/program.dll",
 		RunEnv:            DotnetEnv(),
 		Configure:         configureDotnet,
-		OlderTools:        withMono,
+		OtherTools:        []OtherTool{dotnetBuild(), mono()},
 		CompileTogether:   true,
 		FailsIfRestricted: true,
 		UniqueMainPattern: `\bstatic\s.*\bMain\s*\(`,
@@ -50,15 +50,21 @@ func hasTopLevelStatements(code string) bool {
 	return rest != "" && !strings.HasPrefix(rest, "\xff\xfe") && !csharpDeclaration.MatchString(rest)
 }
 
+func mono() OtherTool {
+	return OtherTool{
+		Name: "Mono", Adapt: withMono,
+		RejectionRemark: "This machine has no .NET SDK, so Mono was used. " +
+			"Mono rejects C# that is newer than version 7, such as top-level statements and implicit usings. " +
+			"If the program has any, install the .NET SDK.",
+	}
+}
+
 // withMono changes the table entry of C# to build and run with Mono.
 func withMono(l Language) Language {
-	l.Needs, l.Configure, l.OlderTools = []installed.Need{monoNeed(), mcsNeed()}, nil, nil
+	l.Needs, l.Configure = []installed.Need{monoNeed(), mcsNeed()}, nil
 	l.Build, l.BuildEnv = "{mcs} -out:{out}/program.exe {sources}", MonoEnv()
 	l.Run, l.RunEnv = "{mono} {out}/program.exe", MonoEnv()
 	l.ManualBuild, l.ManualRun = "mcs -out:{stem}.exe {sources}", "mono {stem}.exe"
-	l.RejectionRemark = "This machine has no .NET SDK, so Mono was used. " +
-		"Mono rejects C# that is newer than version 7, such as top-level statements and implicit usings. " +
-		"If the program has any, install the .NET SDK."
 	return l
 }
 

@@ -94,7 +94,7 @@ func configureDotnet(w workspace.Dir, sources []string, tools map[string]install
 	const settings = `{"runtimeOptions": {"framework": {"name": "Microsoft.NETCore.App", "version": "%s.0.0-0"}}}`
 	tools["csc"] = installed.Tool{Path: filepath.Join(sdk, "Roslyn", "bincore", "csc.dll")}
 	return errors.Join(
-		os.WriteFile(usings, []byte(globalUsings(projectAbove(w))), 0o644),
+		os.WriteFile(usings, []byte(globalUsings(fileinfo.TextOf(projectAbove(w)))), 0o644),
 		os.WriteFile(filepath.Join(w.Out, dotnetOptionsFile), []byte(options), 0o644),
 		os.WriteFile(filepath.Join(w.Out, "program.runtimeconfig.json"), fmt.Appendf(nil, settings, major), 0o644),
 	)
@@ -110,11 +110,11 @@ func CSharpProject(folder string) string {
 	return ""
 }
 
-// projectAbove returns the text of the project file that the program belongs to, or "".
+// projectAbove returns the path of the project file that the program belongs to, or "".
 func projectAbove(w workspace.Dir) string {
 	for folder := w.ProgramDir; osfile.Within(folder, w.Src); folder = filepath.Dir(folder) {
 		if project := CSharpProject(folder); project != "" {
-			return fileinfo.TextOf(project)
+			return project
 		}
 	}
 	return ""

@@ -76,10 +76,9 @@ type Language struct {
 	Configure func(w workspace.Dir, sources []string, tools map[string]installed.Tool) error
 	// LenientForm returns the Language to try if the same tools reject the program.
 	LenientForm func(l Language) Language
-	// OlderTools returns the Language to use if the tools in Needs are missing, or reject the program.
-	OlderTools func(l Language) Language
-	// RejectionRemark is set by OlderTools. It is shown if they reject a program, and the usual tools are missing.
-	RejectionRemark string
+	// OtherTools lists other ways to build the language, in the order in which they are tried if the usual tools are
+	// missing, or fail on a program.
+	OtherTools []OtherTool
 	// FindProducts is called after the build, and returns the executables or classes that could be run as
 	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
 	// none has such a name, it returns them all together with an error.
@@ -125,6 +124,18 @@ type Language struct {
 	Diagnostics Diagnostics
 }
 
+// An OtherTool is another way to build a language.
+type OtherTool struct {
+	Name  string
+	Adapt func(l Language) Language // changes the language's row to use this tool
+	// ChoosesSources is set if the tool reads the project itself. It is then not tried with other sources, and its errors
+	// replace those of the usual tools if they contain SourceError.
+	ChoosesSources bool
+	SourceError    string
+	// RejectionRemark is shown if the tool rejects a program, and the usual tools are missing.
+	RejectionRemark string
+}
+
 // Standards describes the versions of a language, such as C++17 and C++20. Defaults, ScriptFlags and
 // HostedFlags hold compiler flags that replace the placeholder {standard}.
 type Standards struct {
@@ -133,6 +144,9 @@ type Standards struct {
 	// Lenient lists the flags to try if all others fail. They accept what an older or a newer compiler accepts by default,
 	// so that the points do not depend on the compiler's version.
 	Lenient []string
+	// Strict lists the flags to try last. With them, the system's headers declare fewer names that are not standard, so
+	// a program may use those for its own.
+	Strict []string
 	// ScriptFlags selects the standard that run_tests.sh, the local test script of the course "Build Kafka", uses.
 	// ScriptNote is shown to the student if the program builds only with another standard.
 	ScriptFlags, ScriptNote string

@@ -73,8 +73,12 @@ func InterpretedBy(interpreter string) (Language, bool) {
 // {main}, directly.
 func OfProgram(head []byte) Language {
 	if fileinfo.KindOf(head) == fileinfo.ScriptFile {
-		if l, ok := InterpretedBy(path.Base(fileinfo.Shebang(head)[0])); ok {
+		interpreter := path.Base(fileinfo.Shebang(head)[0])
+		if l, ok := InterpretedBy(interpreter); ok {
 			return l
+		}
+		if interpreter == "dotnet" { // It would compile the file in every run.
+			return Named("C#")
 		}
 	}
 	return Language{Name: "executable", Run: "{main}", ManualRun: "{./main}"}

@@ -81,7 +81,7 @@ func javaScriptFiles(name string) []string {
 }
 
 func typeScriptFiles(name string) []string {
-	return append(javaScriptFiles(name), strings.TrimSuffix(name, ".js")+".ts", name+"/index.ts")
+	return append(javaScriptFiles(name), name+".ts", TypeScriptName(name), name+"/index.ts")
 }
 
 // moduleImports calls add with the files that the mod, use and require statements of a Rust or Perl

@@ -217,6 +217,14 @@ const javac = "{javac} -J-Xshare:auto -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerial
 	// The encoding properties make javac print its messages in UTF-8, in Java 17 and later.
 	" -J-Dfile.encoding=UTF-8 -J-Dsun.stderr.encoding=UTF-8 -J-Dstderr.encoding=UTF-8"
 
+// Jar returns the language of a .jar file that has a main class. It is not in the table, because it has no sources.
+func Jar() Language {
+	return Language{
+		Name: "Java archive", Needs: []installed.Need{javaNeed()},
+		Run: "{java}" + jvmFlags + "-jar {main}", ManualRun: "java -jar {main}",
+	}
+}
+
 func jvmLanguages() []Language {
 	return []Language{
 		{

@@ -23,7 +23,7 @@ import (
 func TypeScript() Language {
 	return Language{
 		Name:       "TypeScript",
-		Extensions: []string{".ts"},
+		Extensions: []string{".ts", ".mts", ".cts"},
 		Comments:   scan.CComments(),
 		Literals:   scan.JavaScript,
 		Needs:      []installed.Need{nodeNeed(), esbuildNeed()},
@@ -50,8 +50,23 @@ const (
 )
 
 func adaptTypeScript(l Language, w *workspace.Dir, main, _ string) (Language, error) {
-	return withModuleType(l, w.ProgramDir), defineImportMeta(*w, filepath.Join(w.ProgramDir, main))
+	switch filepath.Ext(main) {
+	case ".mts":
+		l = asModule(l)
+	case ".cts": // always CommonJS
+	default:
+		l = withModuleType(l, w.ProgramDir)
+	}
+	return l, defineImportMeta(*w, filepath.Join(w.ProgramDir, main))
 }
+
+// IsDeclarationFile reports whether a file is named like the declarations of TypeScript, which have no code.
+func IsDeclarationFile(name string) bool {
+	return TypeScript().MatchesFile(name) && strings.HasSuffix(name, ".d"+filepath.Ext(name))
+}
+
+// TypeScriptName returns the name of the source from which tsc makes a JavaScript file, such as x.mts for x.mjs.
+func TypeScriptName(name string) string { return strings.TrimSuffix(name, "js") + "ts" }
 
 // withModuleType changes l to build an ES module if the program's package.json asks for one.
 func withModuleType(l Language, folder string) Language {
@@ -74,7 +89,7 @@ func asModule(l Language) Language {
 // main one.
 func defineImportMeta(w workspace.Dir, main string) error {
 	use := regexp.MustCompile(`\bimport\.meta\b`)
-	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, func(name string) bool { return strings.HasSuffix(name, ".ts") }) {
+	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, TypeScript().MatchesFile) {
 		text := fileinfo.TextOf(file)
 		if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() || !use.MatchString(text) || fileinfo.IsTruncated(text) {
 			continue

@@ -50,6 +50,7 @@ type Program struct {
 const (
 	maxSources      = 300     // source files that are considered
 	maxBackups      = 16      // backup files, such as leader.c.bak, that are considered
+	maxJars         = 16      // .jar files that are considered
 	maxSearchedText = 4 << 20 // total bytes that are read from the source files
 )
 
@@ -57,8 +58,8 @@ const (
 // it is a program. It runs nothing.
 func Find(folder string) []Program {
 	if !fileinfo.IsFolder(folder) {
-		if _, known := lang.OfFile(folder); known || fileinfo.IsProgramFile(folder) {
-			return ranked([]Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isBinary(folder)}})
+		if _, known := lang.OfFile(folder); known || fileinfo.IsProgramFile(folder) || fileinfo.IsRunnableJar(folder) {
+			return ranked([]Program{{Name: filepath.Base(folder), Default: true, Prebuilt: isPrebuilt(folder)}})
 		}
 		return nil
 	}
@@ -73,7 +74,7 @@ func Find(folder string) []Program {
 		return s.emptySources
 	}
 	for i, program := range s.programs {
-		s.programs[i].Prebuilt = isBinary(filepath.Join(folder, program.Name))
+		s.programs[i].Prebuilt = isPrebuilt(filepath.Join(folder, program.Name))
 		// A file that tsc may have generated is marked Minor even if there is no tsconfig.json. It is removed from the
 		// list, below, only if there is better evidence that it is generated.
 		s.programs[i].Minor = program.Minor || isGenerated(program.Name, s.sources, true /* usesTSC */)
@@ -82,7 +83,7 @@ func Find(folder string) []Program {
 		project, found := fileinfo.FindUpward(filepath.Dir(filepath.Join(folder, p.Name)), "tsconfig.json")
 		return s.isOldBuild(p.Name) || isGenerated(p.Name, s.sources, found && osfile.Within(project, folder))
 	}
-	return ranked(slices.DeleteFunc(s.programs, isCopy))
+	return s.withGuessesLast(ranked(slices.DeleteFunc(s.programs, isCopy)))
 }
 
 // programSearch holds the state of [Find].
@@ -91,6 +92,7 @@ type programSearch struct {
 	programs     []Program
 	emptySources []Program         // empty source files, which are returned only if there is no other program
 	backups      []Program         // files such as leader.c.bak that could be a main file
+	jars         []string          // the .jar files, relative to root
 	skipped      []string          // library and course folders, whose files are not listed as separate programs
 	sources      []string          // relative to root
 	texts        map[string]string // the content of each source
@@ -109,11 +111,17 @@ func searchFolder(folder string) *programSearch {
 // AllSources returns the sources of a folder that may belong to a program, relative to the folder.
 func AllSources(folder string) []string { return searchFolder(folder).sources }
 
-// executables returns the sorted names of the executable files below s.root, except those in library and course folders
-// (s.skipped).
+// executables returns the sorted names of the executable files below s.root, and then those of the .jar files with a
+// main class. It leaves out those in library and course folders (s.skipped).
 func (s *programSearch) executables() []string {
 	found, _ := fileinfo.ExecutablesBelow(s.root) // Prepare reports a folder that it cannot read
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(found)), func(name string) bool {
+	names := slices.Sorted(maps.Keys(found))
+	for _, name := range s.jars {
+		if _, isScript := found[name]; !isScript && fileinfo.IsRunnableJar(filepath.Join(s.root, name)) {
+			names = append(names, name)
+		}
+	}
+	return slices.DeleteFunc(names, func(name string) bool {
 		return slices.ContainsFunc(s.skipped, func(folder string) bool { return folder == "." || strings.HasPrefix(name, folder+"/") })
 	})
 }
@@ -127,7 +135,7 @@ func (s *programSearch) isOldBuild(name string) bool {
 	}
 	inBuildFolder := fileinfo.IsOutput(name) || slices.ContainsFunc(strings.Split(path.Dir(name), "/"), isIDEFolder)
 	inBuildFolder = inBuildFolder || fileinfo.IsFile(filepath.Join(s.root, path.Dir(name), "CMakeCache.txt"))
-	return inBuildFolder && slices.ContainsFunc(s.sources, isCompiled) && isBinary(filepath.Join(s.root, name))
+	return inBuildFolder && slices.ContainsFunc(s.sources, isCompiled) && isPrebuilt(filepath.Join(s.root, name))
 }
 
 func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
@@ -148,7 +156,9 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	original := fileinfo.WithoutBackupSuffix(name)
 	l, known := lang.OfFile(original)
 	switch {
-	case !known || !entry.Type().IsRegular() || entry.Name()[0] == '.' || strings.HasSuffix(original, ".d.ts"):
+	case strings.EqualFold(path.Ext(name), ".jar") && entry.Type().IsRegular() && len(s.jars) < maxJars:
+		s.jars = append(s.jars, name)
+	case !known || !entry.Type().IsRegular() || entry.Name()[0] == '.' || lang.IsDeclarationFile(original):
 	case original == name && len(s.sources) < maxSources:
 		s.sources = append(s.sources, name)
 	case original != name && len(s.backups) < maxBackups && fileinfo.HasContent(file) && l.HasMain(fileinfo.TextOf(file)):

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/lang"
 )
 
 // setuptoolsOutput matches the folder into which setuptools copies a package.
@@ -23,7 +24,7 @@ func isGenerated(name string, sources []string, usesTSC bool) bool {
 			return false
 		case stem == "tempCodeRunnerFile": // the editor extension Code Runner saves the selected text beside the source file
 			return path.Dir(source) == path.Dir(name) && path.Ext(source) == extension
-		case path.Ext(source) == ".ts" && slices.Contains([]string{".js", ".mjs", ".cjs"}, extension):
+		case lang.TypeScript().MatchesFile(source) && slices.Contains([]string{".js", ".mjs", ".cjs"}, extension):
 			isOutput := fileinfo.IsOutput(name) || path.Base(path.Dir(name)) == "lib"
 			return fileinfo.Stem(source) == stem && (usesTSC && path.Dir(source) == path.Dir(name) || isOutput && !fileinfo.IsTestBackupOrOutput(source))
 		}

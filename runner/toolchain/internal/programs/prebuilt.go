@@ -21,16 +21,7 @@ func Fallbacks(folder string, programs []Program) []Program {
 		return nil
 	}
 	s := searchFolder(folder)
-	found := s.backups
-	for _, name := range s.executables() {
-		_, isSource := lang.OfFile(fileinfo.WithoutBackupSuffix(name))
-		if !isSource && !s.isOldBuild(name) && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
-			found = append(found, Program{
-				Name: name, Minor: true,
-				TestOrBackup: fileinfo.IsTestBackupOrOutput(name), Prebuilt: isBinary(filepath.Join(folder, name)),
-			})
-		}
-	}
+	found := slices.Concat(s.backups, s.otherExecutables(programs))
 	if len(buildOutput(folder)) == 0 {
 		return found
 	}
@@ -43,11 +34,57 @@ func Fallbacks(folder string, programs []Program) []Program {
 	return found
 }
 
+// withGuessesLast keeps helper scripts from displacing a program. To the ranked programs, it adds the binaries that
+// cannot be old builds, unless a source is plainly the student's own. If there is then a program beyond doubt, it marks
+// the scripts without the permission to execute as Minor.
+func (s *programSearch) withGuessesLast(programs []Program) []Program {
+	isGuess := func(p Program) bool {
+		_, isSource := lang.OfFile(p.Name)
+		return !p.Own && (!isSource || isShell(p.Name)) && fileinfo.IsScriptWithoutPermission(filepath.Join(s.root, p.Name))
+	}
+	isPlain := func(p Program) bool { return !p.Minor && !p.TestOrBackup && !isGuess(p) }
+	isOwnSource := func(p Program) bool { return p.Own && !isShell(p.Name) }
+	if !slices.ContainsFunc(s.sources, isCompiled) && !slices.ContainsFunc(programs, isOwnSource) {
+		hasPlain := slices.ContainsFunc(programs, isPlain)
+		for _, other := range s.otherExecutables(programs) {
+			if other.Prebuilt && !other.TestOrBackup {
+				other.Minor = hasPlain
+				programs = append(programs, other)
+			}
+		}
+	}
+	if !slices.ContainsFunc(programs, isPlain) {
+		return programs
+	}
+	for i, p := range programs {
+		programs[i].Minor = p.Minor || isGuess(p)
+	}
+	slices.SortStableFunc(programs, Program.Compare)
+	return programs
+}
+
+// otherExecutables returns the executable files that are neither sources, old builds nor among the given programs.
+func (s *programSearch) otherExecutables(programs []Program) (found []Program) {
+	for _, name := range s.executables() {
+		_, isSource := lang.OfFile(fileinfo.WithoutBackupSuffix(name))
+		if !isSource && !s.isOldBuild(name) && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
+			found = append(found, Program{
+				Name: name, Minor: true,
+				TestOrBackup: fileinfo.IsTestBackupOrOutput(name), Prebuilt: isPrebuilt(filepath.Join(s.root, name)),
+			})
+		}
+	}
+	return found
+}
+
 // isCompiled reports whether a file is named like a source that is compiled before it runs.
 func isCompiled(name string) bool {
 	l, _ := lang.OfFile(name)
 	return l.CompileTogether || l.IsNative()
 }
+
+// isPrebuilt reports whether a file is a program that has already been compiled.
+func isPrebuilt(file string) bool { return isBinary(file) || fileinfo.IsRunnableJar(file) }
 
 // isBinary reports whether a file holds machine code, for this machine or another.
 func isBinary(file string) bool {

@@ -23,6 +23,9 @@ func RecognizeFile(w workspace.Dir, subject, name string) (Recipe, error) {
 	if err != nil {
 		return Recipe{}, fmt.Errorf("reading the copy: %w", err)
 	}
+	if fileinfo.IsRunnableJar(file) {
+		return Recipe{Language: lang.Jar(), Sources: []string{name}}, nil
+	}
 	if fileinfo.IsUTF16(head) { // a compiler would report each zero byte as an error
 		return Recipe{}, &failure.UsageError{Subject: subject, What: "it is text in UTF-16", Remedy: "save it as UTF-8"}
 	}
@@ -85,6 +88,9 @@ func FromUsedSources(file, root string) Recipe {
 	// run.
 	if head, _ := fileinfo.HeadOf(file); (l.Secondary || !known) && fileinfo.IsProgram(head) {
 		l = lang.OfProgram(head)
+	}
+	if fileinfo.IsRunnableJar(file) {
+		l = lang.Jar()
 	}
 	if module, found := l.ModuleAbove(filepath.Dir(file)); found && osfile.Within(module, root) {
 		l = l.InModule()

@@ -65,11 +65,12 @@ func namedByPackage(folder string) ([]string, error) {
 // src/x.ts for dist/x.js, or nil.
 func typeScriptSource(folder, main string) *Recipe {
 	names := []string{main}
-	if _, inner, ok := strings.Cut(strings.TrimSuffix(main, filepath.Ext(main))+".ts", "/"); ok && fileinfo.IsFile(filepath.Join(folder, "tsconfig.json")) {
-		names = append(names, "src/"+inner, inner)
+	if _, inner, ok := strings.Cut(main, "/"); ok && fileinfo.IsFile(filepath.Join(folder, "tsconfig.json")) {
+		plain := strings.TrimSuffix(inner, filepath.Ext(inner)) + ".ts"
+		names = append(names, "src/"+plain, plain, "src/"+lang.TypeScriptName(inner), lang.TypeScriptName(inner))
 	}
 	for _, name := range names {
-		if strings.HasSuffix(name, ".ts") && fileinfo.IsFile(filepath.Join(folder, name)) {
+		if lang.TypeScript().MatchesFile(name) && fileinfo.IsFile(filepath.Join(folder, name)) {
 			return &Recipe{Language: lang.TypeScript(), Sources: []string{name}}
 		}
 	}
