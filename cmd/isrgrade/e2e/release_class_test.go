@@ -110,11 +110,7 @@ func TestEvalReleaseLowersNoScoreOfAnOrdinaryProject(t *testing.T) {
 	tier.Eval(t)
 	needsReleaseTools(t)
 	class := writeAccidents(t)
-	releases := earlierReleases(t)
-	earlier := map[string]string{}
-	for _, release := range releases[len(releases)-2:] {
-		earlier[release.version] = buildRelease(t, release.commit)
-	}
+	earlier := lastTwoReleases(t)
 	for name, commands := range map[string]string{"short cases": "20", "only long cases": "1000"} {
 		t.Run(name, func(t *testing.T) {
 			dir := t.TempDir()
