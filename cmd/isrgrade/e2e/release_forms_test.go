@@ -66,7 +66,7 @@ func compareRightPrograms(t *testing.T, class string) {
 	}
 }
 
-func makeExecutable(t *testing.T, file string) {
+func allowExecution(t *testing.T, file string) {
 	if err := os.Chmod(file, 0o755); err != nil {
 		t.Fatal(err)
 	}
@@ -83,7 +83,7 @@ func writeForms(t *testing.T, class, suffix string) (folders []string) {
 	}
 	script := filepath.Join(class, "script"+suffix)
 	python := sourceOf(t, "submissions/isr/accepted/leader.py")
-	makeExecutable(t, writeFile(t, script, "isr", "#!/usr/bin/env python3\n"+python))
+	allowExecution(t, writeFile(t, script, "isr", "#!/usr/bin/env python3\n"+python))
 	native := filepath.Join(class, "executable"+suffix)
 	writeFile(t, native, "README.md", "The program is isr.\n")
 	mustRunIn(t, native, "cc", "-o", "isr", filepath.Join(root, "submissions/isr/accepted/leader.c"))
@@ -106,7 +106,7 @@ func TestEvalReleaseGradesNoHelperScript(t *testing.T) {
 	} {
 		for _, folder := range writeForms(t, class, "-with-"+name) {
 			if file := writeFile(t, folder, helper.file, helper.text); helper.isExecutable {
-				makeExecutable(t, file)
+				allowExecution(t, file)
 			}
 		}
 	}

@@ -50,7 +50,8 @@ func CAdvice(output, code string) string {
 		if strings.HasSuffix(match[2], "min") {
 			comparison = "<"
 		}
-		const advice = "%s calls %s, which only Microsoft's C library has: add #define %[2]s(a, b) ((a) %[3]s (b) ? (a) : (b))"
+		const advice = "%s calls %s, which only Microsoft's C library has: " +
+			"put #define %[2]s(a, b) ((a) %[3]s (b) ? (a) : (b)) at the top of that file."
 		return fmt.Sprintf(advice, match[1], match[2], comparison)
 	}
 	for _, match := range regexp.MustCompile(missingName).FindAllStringSubmatch(output, -1) {
