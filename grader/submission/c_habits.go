@@ -32,7 +32,8 @@ func explainHabitOfC(program grader.Program, graded result.Result) *result.Hint 
 				Kind:    "redirects-output",
 				Title:   "the program redirects its output to a file",
 				Problem: place + " calls freopen for stdout",
-				Advice:  "Remove each freopen of stdin and stdout: the grader uses no files, and does not define ONLINE_JUDGE",
+				Advice: "Remove each freopen of stdin and stdout: " +
+					"the grader uses no files, and does not define ONLINE_JUDGE",
 			}
 		}
 	}

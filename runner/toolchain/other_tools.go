@@ -2,6 +2,7 @@ package toolchain
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 
@@ -33,7 +34,7 @@ func (p *preparer) compileWithAnyTool(ctx context.Context, submission Submission
 		switch {
 		case rejected == nil:
 		case !errors.As(usual.err, new(*CompileError)):
-			rejected.Remark = tool.RejectionRemark
+			rejected.Remark = cmp.Or(rejected.Remark, tool.RejectionRemark)
 			usual = other
 		case tool.ChoosesSources && bytes.Contains(rejected.Output, []byte(tool.SourceError)):
 			usual = other

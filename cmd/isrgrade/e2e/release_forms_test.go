@@ -86,7 +86,7 @@ func writeForms(t *testing.T, class, suffix string) (folders []string) {
 	allowExecution(t, writeFile(t, script, "isr", "#!/usr/bin/env python3\n"+python))
 	native := filepath.Join(class, "executable"+suffix)
 	writeFile(t, native, "README.md", "The program is isr.\n")
-	mustRunIn(t, native, "cc", "-o", "isr", filepath.Join(root, "submissions/isr/accepted/leader.c"))
+	mustRunIn(t, root, "cc", "-o", filepath.Join(native, "isr"), "submissions/isr/accepted/leader.c")
 	return append(folders, script, native)
 }
 

@@ -16,7 +16,8 @@ func TestOnlyTheAbortOfDotnetCountsAsAnExit(t *testing.T) {
 		{"an assertion in C", "SIGABRT", "a.c:3: main: Assertion failed.", runner.Signaled},
 		{"another signal", "SIGSEGV", exception, runner.Signaled},
 	} {
-		got := withExitOfDotnet(runner.Outcome{Ending: runner.Signaled, Signal: test.signal, Stderr: []byte(test.stderr)})
+		ended := runner.Outcome{Ending: runner.Signaled, Signal: test.signal, Stderr: []byte(test.stderr)}
+		got := withExitOfDotnet(ended)
 		if got.Ending != test.want || got.Ending == runner.Exited && got.ExitCode == 0 {
 			t.Errorf("%s: got %v with the status %d, want %v", test.name, got.Ending, got.ExitCode, test.want)
 		}

@@ -42,8 +42,8 @@ func filterSystemCalls(self threadIdentity, rules Rules) error {
 	return nil
 }
 
-// installFilter applies a policy to the calling thread, which must have set no_new_privs. It returns the descriptor that
-// the flags ask for, if any, which the seccomp library would drop.
+// installFilter applies a policy to the calling thread, which must have set no_new_privs. It returns the descriptor
+// that the flags ask for, if any, which the seccomp library would drop.
 func installFilter(policy seccomp.Policy, flags uintptr) (uintptr, error) {
 	instructions, err := policy.Assemble()
 	if err != nil {

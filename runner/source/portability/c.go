@@ -24,8 +24,8 @@ const missingName = "(?:declaration of function|undeclared (?:function|identifie
 const checkedFunction = "['‘`\"]_?(v?[sf]?scanf|v?[sf]?n?printf|strn?cpy|strn?cat|strtok|strnlen|fopen|freopen|gets|" +
 	"memcpy|memmove|qsort)_s['’\"]"
 
-// undeclaredMacro matches the call of a macro of Microsoft's <stdlib.h> in C. Its groups are the file with the line, and
-// the name. A variable of that name, or a missing std:: in C++, gets other messages.
+// undeclaredMacro matches the call of a macro of Microsoft's <stdlib.h> in C. Its groups are the file with the line,
+// and the name. A variable of that name, or a missing std:: in C++, gets other messages.
 const undeclaredMacro = `(?m)^(?:\./)?(.{1,80}?:\d+):\d+: \w+: (?:implicit declaration of|call to undeclared) ` +
 	`function \W{1,3}((?:__)?(?:max|min))\b`
 
@@ -45,7 +45,8 @@ func CAdvice(output, code string) string {
 		standard := cmp.Or(map[string]string{"gets": "fgets", "sprintf": "snprintf", "vsprintf": "vsnprintf"}[name], name)
 		return fmt.Sprintf("Only Microsoft's C library has %s_s: use %s instead, which takes its standard arguments.", name, standard)
 	}
-	if match := regexp.MustCompile(undeclaredMacro).FindStringSubmatch(output); match != nil && !defines(code, match[2]) {
+	match := regexp.MustCompile(undeclaredMacro).FindStringSubmatch(output)
+	if match != nil && !defines(code, match[2]) {
 		comparison := ">"
 		if strings.HasSuffix(match[2], "min") {
 			comparison = "<"

@@ -23,7 +23,8 @@ func Starter(ctx *cli.Context, language string, track *cases.Track) (name string
 	language = strings.ToLower(language)
 	source, found := starter.Find(language)
 	if !found {
-		return "", nil, usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, and the exercise says what any program must do: see `%s`",
+		return "", nil, usage.Errorf("there is no starter in %q; there are %s. The nearest is %s, "+
+			"and the exercise says what any program must do: see `%s`",
 			language, starter.Names(), starter.Nearest(language), ReadHandoutCommand(ctx))
 	}
 	return source.InDialect(*track)

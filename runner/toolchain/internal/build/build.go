@@ -66,7 +66,9 @@ type Stats struct {
 
 // Build compiles the program that r describes in the build folder w, if its language has a build command. The argument
 // subject is the submission's path, for error messages.
-func (b Builder) Build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string) (built Result, err error) {
+func (b Builder) Build(
+	ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string,
+) (built Result, err error) {
 	tools, err := b.Finder.Resolve(ctx, subject, r.Language.Name, r.Language.Needs)
 	if err != nil {
 		return built, err

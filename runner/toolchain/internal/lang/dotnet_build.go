@@ -33,7 +33,8 @@ func withDotnetBuild(l Language) Language {
 		"DOTNET_NOLOGO=1", "DOTNET_CLI_TELEMETRY_OPTOUT=1", "DOTNET_GENERATE_ASPNET_CERTIFICATE=false",
 		"DOTNET_CLI_WORKLOAD_UPDATE_NOTIFY_DISABLE=1", "DOTNET_SKIP_WORKLOAD_INTEGRITY_CHECK=1",
 		"DOTNET_ADD_GLOBAL_TOOLS_TO_PATH=0", "MSBuildEnableWorkloadResolver=false",
-		"DOTNET_TC_CallCounting=0", // Optimizing MSBuild's own code costs more time than it saves.
+		"NUGET_SCRATCH={cache}/scratch", // NuGet would wait forever for the user's name, which the sandbox hides.
+		"DOTNET_TC_CallCounting=0",      // Optimizing MSBuild's own code costs more time than it saves.
 	})
 	return l
 }

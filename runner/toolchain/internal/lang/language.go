@@ -128,8 +128,8 @@ type Language struct {
 type OtherTool struct {
 	Name  string
 	Adapt func(l Language) Language // changes the language's row to use this tool
-	// ChoosesSources is set if the tool reads the project itself. It is then not tried with other sources, and its errors
-	// replace those of the usual tools if they contain SourceError.
+	// ChoosesSources is set if the tool reads the project itself. It is then not tried with other sources, and its
+	// errors replace those of the usual tools if they contain SourceError.
 	ChoosesSources bool
 	SourceError    string
 	// RejectionRemark is shown if the tool rejects a program, and the usual tools are missing.

@@ -22,8 +22,8 @@ func cStandards() Standards {
 			"-std=gnu17 " + warnings + " -lm",
 			"-std=gnu2x -include stdbool.h -Dnullptr=0 " + warnings + " -lm",
 		},
-		// The flag -pthread defines _REENTRANT, and so keeps the oldest functions of POSIX, such as strtok_r. The call of a
-		// hidden function must be an error, because its result would be cut to an int.
+		// The flag -pthread defines _REENTRANT, and so keeps the oldest functions of POSIX, such as strtok_r. The
+		// call of a hidden function must be an error, because its result would be cut to an int.
 		Strict: []string{
 			"-std=c17 -U_REENTRANT -fcommon -Werror=implicit-function-declaration -lm",
 			"-std=c2x -fcommon -Werror=implicit-function-declaration -lm",

@@ -40,7 +40,8 @@ func Fallbacks(folder string, programs []Program) []Program {
 func (s *programSearch) withGuessesLast(programs []Program) []Program {
 	isGuess := func(p Program) bool {
 		_, isSource := lang.OfFile(p.Name)
-		return !p.Own && (!isSource || isShell(p.Name)) && fileinfo.IsScriptWithoutPermission(filepath.Join(s.root, p.Name))
+		mayBeHelper := !p.Own && (!isSource || isShell(p.Name))
+		return mayBeHelper && fileinfo.IsScriptWithoutPermission(filepath.Join(s.root, p.Name))
 	}
 	isPlain := func(p Program) bool { return !p.Minor && !p.TestOrBackup && !isGuess(p) }
 	isOwnSource := func(p Program) bool { return p.Own && !isShell(p.Name) }
@@ -67,7 +68,8 @@ func (s *programSearch) withGuessesLast(programs []Program) []Program {
 func (s *programSearch) otherExecutables(programs []Program) (found []Program) {
 	for _, name := range s.executables() {
 		_, isSource := lang.OfFile(fileinfo.WithoutBackupSuffix(name))
-		if !isSource && !s.isOldBuild(name) && !slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name }) {
+		isListed := slices.ContainsFunc(programs, func(p Program) bool { return p.Name == name })
+		if !isSource && !s.isOldBuild(name) && !isListed {
 			found = append(found, Program{
 				Name: name, Minor: true,
 				TestOrBackup: fileinfo.IsTestBackupOrOutput(name), Prebuilt: isPrebuilt(filepath.Join(s.root, name)),
