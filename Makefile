@@ -46,8 +46,8 @@ dist-check: # build the Linux amd64 archive, unpack it, and use it without Go
 	.ci/dist-check $(VERSION)
 
 # The programs are in Go, because whoever has built isrgrade has that compiler.
-demo: build ## check programs with the three classic mistakes, and a right one
-	@for mistake in shrink-at-limit no-second-branch early-rejoin; do \
+demo: build ## check programs with the four classic mistakes, and a right one
+	@for mistake in shrink-at-limit lenient-shrink no-second-branch early-rejoin; do \
 		echo "\$$ isrgrade check submissions/isr/wrong_answer/$$mistake.go"; \
 		$(BIN) check submissions/isr/wrong_answer/$$mistake.go; test $$? -eq 1 || exit 1; echo; \
 	done

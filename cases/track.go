@@ -36,6 +36,8 @@ type Track struct {
 	// Scenes names the built-in cases that the playground offers as examples.
 	Scenes  []string
 	Buttons []Button // the playground's buttons
+	// Shortcuts are those that the playground offers besides the classic mistakes.
+	Shortcuts []Shortcut
 	// Dialects holds the built-in dialect files, named NAME.yaml. A dialect is another format for
 	// the same exercise, such as the format of a course. The field is nil if the track has no
 	// dialects.

@@ -104,7 +104,9 @@ func (m *Model) Allowing(ids []string) *Model {
 	renumbered := func(mutations []Mutation) []Mutation {
 		mutations = slices.Clone(mutations)
 		for i := range mutations {
-			mutations[i].Entry = original[mutations[i].Entry]
+			if entry := mutations[i].Entry; entry < len(original) { // those of EffectOnly keep their numbers
+				mutations[i].Entry = original[entry]
+			}
 		}
 		return mutations
 	}

@@ -7,10 +7,10 @@ type Metadata struct {
 	ID string // in kebab-case; an id never changes
 	// Title is a short sentence, which usually begins "the program".
 	Title string
-	// CommonName is what people call a classic mistake. It is "" for all others.
+	// CommonName is what people call a classic mistake, one of the four in the README. It is "" for all others.
 	CommonName string
-	// Form is set for a mistake that only its effect defines. It is the id of a mistake of the catalogue with that
-	// effect.
+	// Form is set for a mistake that only its effect defines; see Model.EffectOnly. It is the id of a mistake of the
+	// catalogue with that effect, at which generated traces aim instead.
 	Form   string
 	Topic  string // the part of the exercise that the mistake belongs to
 	Stage  string // the id of the stage that introduces the rule that this mistake breaks

@@ -15,8 +15,9 @@ type Model struct {
 	// Catalogue describes the named mistakes. An entry is an element of Catalogue or of Nameless,
 	// and a [Mutation] identifies one variant of one entry.
 	Catalogue []Metadata
-	// EffectOnly describes the named mistakes that have no entry, because only their effect defines them. They cannot
-	// be simulated, and no generated trace aims at them.
+	// EffectOnly describes the named mistakes that only their effect defines. Each is simulated by its plainest form,
+	// under a Mutation.Entry after those of Nameless. They are not in Catalogue, because the diagnosis must name them
+	// in any form, and because the traces of a seed depend on Catalogue.
 	EffectOnly []Metadata
 	// NewValidator returns an input validator. Call its Begin method before any other.
 	NewValidator func() Validator
@@ -51,12 +52,16 @@ type Model struct {
 
 // NewModel builds a model from the parts of a track. modifiedRules names the fields of R that
 // mistakes modify instead of replacing, such as a list of steps. Several mistakes that modify such
-// a field can be combined.
+// a field can be combined. In catalogue, the nameless entries follow the named ones, and those with a Form come last.
 func NewModel[C, S, R any](
 	grammar Grammar, newValidator func() Validator, machine Machine[C, S, R], catalogue []Mistake[R], modifiedRules ...string,
 ) *Model {
 	model := &Model{Grammar: grammar, NewValidator: newValidator, modifiedRules: modifiedRules}
 	for _, mistake := range catalogue {
+		if mistake.Form != "" {
+			model.EffectOnly = append(model.EffectOnly, mistake.Metadata)
+			continue
+		}
 		if mistake.Nameless {
 			model.Nameless = append(model.Nameless, mistake.Metadata)
 		} else {
@@ -134,6 +139,14 @@ func (m *Model) Find(id string) int {
 	return slices.IndexFunc(m.Catalogue, func(entry Metadata) bool { return entry.ID == id })
 }
 
+// EntryOf returns the Mutation.Entry of the one of [Model.Names] that has this id, or -1.
+func (m *Model) EntryOf(id string) int {
+	if at := slices.IndexFunc(m.EffectOnly, func(mistake Metadata) bool { return mistake.ID == id }); at >= 0 {
+		return len(m.Catalogue) + len(m.Nameless) + at
+	}
+	return m.Find(id)
+}
+
 // Compatible reports whether a program can make both mistakes. That is so if they change different
 // rules, if one of them only wraps the rule, or if the rule is one that mistakes modify instead of
 // replacing (see [NewModel]).
@@ -142,13 +155,16 @@ func (m *Model) Compatible(a, b int) bool {
 	return a != b && (first.Replaces != second.Replaces || first.Wraps || second.Wraps || slices.Contains(m.modifiedRules, first.Replaces))
 }
 
-// Metadata returns the description of the entry with this number, from Catalogue or from Nameless. The entries are
-// numbered as in Mutation.Entry.
+// Metadata returns the description of the entry with this number, as in Mutation.Entry.
 func (m *Model) Metadata(entry int) *Metadata {
 	if entry < len(m.Catalogue) {
 		return &m.Catalogue[entry]
 	}
-	return &m.Nameless[entry-len(m.Catalogue)]
+	entry -= len(m.Catalogue)
+	if entry < len(m.Nameless) {
+		return &m.Nameless[entry]
+	}
+	return &m.EffectOnly[entry-len(m.Nameless)]
 }
 
 // Play runs the commands from the initial state and passes each reply to onReply. It stops
@@ -176,10 +192,14 @@ func (m *Model) Names() []Metadata {
 
 // Named returns the one of [Model.Names] that has this id.
 func (m *Model) Named(id string) (Metadata, bool) {
-	for _, mistake := range m.Names() {
-		if mistake.ID == id {
-			return mistake, true
-		}
+	entry := m.EntryOf(id)
+	if entry < 0 {
+		return Metadata{}, false
 	}
-	return Metadata{}, false
+	return *m.Metadata(entry), true
+}
+
+// Classic returns the classic mistakes, which are those with a common name. Most tracks have none.
+func (m *Model) Classic() []Metadata {
+	return slices.DeleteFunc(m.Names(), func(mistake Metadata) bool { return mistake.CommonName == "" })
 }

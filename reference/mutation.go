@@ -12,14 +12,14 @@ import (
 // Mutation identifies a mutation of the correct rules: one variant of one catalogue entry.
 //
 // Entry is an index into Model.Catalogue. A value of len(Catalogue) or more refers to
-// Model.Nameless, the rule changes that are never reported as mistakes. Variant 0 is the main form
-// of the mistake, Mistake.Apply. Higher variants select the elements of Mistake.Variants, and after
-// those the elements of Mistake.Altered.
+// Model.Nameless, the rule changes that are never reported as mistakes, and after those to Model.EffectOnly.
+// Variant 0 is the main form of the mistake, Mistake.Apply. Higher variants select the elements of Mistake.Variants,
+// and after those the elements of Mistake.Altered.
 type Mutation struct{ Entry, Variant int }
 
 // ParseMutations returns the mutations with these names. A name is either the id of a mistake, which means
 // its variant 0, or an id followed by a slash and a variant's number, as in "no-timeout/1". The
-// error is an UnknownMistakeError, an EffectOnlyError, an UnknownVariantError or a ConflictError.
+// error is an UnknownMistakeError, an UnknownVariantError or a ConflictError.
 func (m *Model) ParseMutations(ids ...string) ([]Mutation, error) {
 	var mutations []Mutation
 	for _, id := range ids {
@@ -29,7 +29,7 @@ func (m *Model) ParseMutations(ids ...string) ([]Mutation, error) {
 		}
 		for _, other := range mutations {
 			if !m.Compatible(other.Entry, mutation.Entry) {
-				return nil, ConflictError{m.Catalogue[other.Entry].ID, id, m.Catalogue[mutation.Entry].Replaces}
+				return nil, ConflictError{m.Metadata(other.Entry).ID, id, m.Metadata(mutation.Entry).Replaces}
 			}
 		}
 		mutations = append(mutations, mutation)
@@ -39,17 +39,17 @@ func (m *Model) ParseMutations(ids ...string) ([]Mutation, error) {
 
 func (m *Model) parseMutation(name string) (Mutation, error) {
 	id, suffix, hasVariant := strings.Cut(name, "/")
-	entry := m.Find(id)
-	if named, isNamed := m.Named(id); entry < 0 && isNamed {
-		return Mutation{}, fmt.Errorf("%w, such as its form %s", EffectOnlyError{id}, named.Form)
-	}
+	entry := m.EntryOf(id)
 	if entry < 0 {
 		return Mutation{}, UnknownMistakeError{id, m.nearestID(id)}
 	}
 	if !hasVariant {
 		return Mutation{Entry: entry}, nil
 	}
-	numVariants := m.Variants[entry]
+	numVariants := 1
+	if entry < len(m.Catalogue) {
+		numVariants = m.Variants[entry]
+	}
 	variant, err := strconv.Atoi(suffix)
 	if err != nil || variant < 0 || variant >= numVariants {
 		return Mutation{}, UnknownVariantError{id, suffix, numVariants}
@@ -85,7 +85,7 @@ func (m *Model) idOfCommonName(text string) string {
 	if at := slices.IndexFunc(words, func(word string) bool { return word == "or" || word == "vs" }); at > 0 {
 		words = words[:at]
 	}
-	for _, mistake := range m.Names() {
+	for _, mistake := range m.Classic() {
 		known := wordsOf(mistake.CommonName)
 		unknown := slices.DeleteFunc(slices.Clone(words), func(word string) bool { return slices.Contains(known, word) })
 		if 2*len(unknown) < len(words) {
@@ -93,13 +93,6 @@ func (m *Model) idOfCommonName(text string) string {
 		}
 	}
 	return ""
-}
-
-// EffectOnlyError is returned for the id of one of [Model.EffectOnly].
-type EffectOnlyError struct{ ID string }
-
-func (e EffectOnlyError) Error() string {
-	return e.ID + " has many forms, and cannot be simulated; choose another mistake"
 }
 
 // UnknownMistakeError is returned for an id that is not in the catalogue.

@@ -32,7 +32,7 @@ func Track() cases.Track {
 		Starter: []string{"1-copies", "2-members", "3-election", "5-loss", "6-operator", "8-elr"},
 		Model:   mistakes.Model(), Stages: stages(), Files: files,
 		Editions: []cases.Edition{{Files: editionfs.Older(files, older, "edition1")}, {}, {Files: files}},
-		Scenes:   playgroundExamples(), Buttons: buttons(),
+		Scenes:   playgroundExamples(), Buttons: buttons(), Shortcuts: shortcuts(),
 	}
 }
 

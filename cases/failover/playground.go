@@ -15,6 +15,18 @@ func playgroundExamples() []string {
 	}
 }
 
+// shortcuts returns both versions of each scenario of KIP-101.
+func shortcuts() []cases.Shortcut {
+	var all []cases.Shortcut
+	scenes := playgroundExamples()
+	for i, group := range []string{"KIP-101, a restart", "KIP-101, a power cut"} {
+		all = append(all,
+			cases.Shortcut{Group: group, Label: "with leader epochs", Scene: scenes[i]},
+			cases.Shortcut{Group: group, Label: "without: truncate-to-hw", Scene: scenes[i], Mistake: "truncate-to-hw"})
+	}
+	return all
+}
+
 // buttons returns the playground's buttons. The words in braces are filled in from the current state.
 // Looks marks the command that prints the state, and ByItself the one that a follower sends
 // automatically as time passes.
@@ -26,10 +38,10 @@ func buttons() []cases.Button {
 		{Label: "elect uncleanly", Line: "ELECT unclean"},
 		{Label: "fetch", Line: "FETCH {broker}", ByItself: true},
 		{Label: "crash", Line: "CRASH {broker} lost 0"},
-		{Label: "crash: a record is gone", Line: "CRASH {broker} lost 1"},
+		{Label: "crash and lose {number}", Line: "CRASH {broker} lost {number}"},
 		{Label: "stop in good order", Line: "STOP {broker}"},
 		{Label: "start", Line: "START {broker}"},
 		{Label: "restart unnoticed", Line: "RESTART {broker} lost 0"},
-		{Label: "restart: a record is gone", Line: "RESTART {broker} lost 1"},
+		{Label: "restart and lose {number}", Line: "RESTART {broker} lost {number}"},
 	}
 }

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/cases/classic"
+	"isrgrade/cases/ranking"
 	"isrgrade/internal/lists"
 )
 
 // The cases of a stage share its points. So further cases leave the cost of a mistake as it is only if it fails the
-// same share of them as of the built-in ones. This file chooses traces that do so for the other classic mistakes.
+// same share of them as of the built-in ones. This file chooses traces that do so for the other main mistakes.
 
 // balanceEdition is the edition of the built-in cases that the choice goes by. It must not follow the newest edition,
 // because a seed keeps its bytes.
@@ -20,14 +20,14 @@ const balanceEdition = 3
 type balance struct {
 	programs *programs
 	builtIn  int   // the number of those cases
-	failed   []int // for each classic mistake that is not aimed at, how many of them it fails
+	failed   []int // for each main mistake that is not aimed at, how many of them it fails
 	// excess has, for each such mistake, how many more chosen traces it fails than its share, times builtIn.
 	excess []int
 }
 
 func (c *completion) newBalance() (*balance, error) {
 	var entries []int
-	for _, mistake := range classic.First(&c.exercise.Track)[:classic.Count] {
+	for _, mistake := range ranking.Of(&c.exercise.Track)[:ranking.Main] {
 		entry := c.exercise.Find(cmp.Or(mistake.Form, mistake.ID))
 		if entry >= 0 && !slices.Contains(c.options.Mistakes, entry) {
 			entries = append(entries, entry)

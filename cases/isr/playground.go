@@ -16,12 +16,13 @@ func playgroundExamples() []string {
 // previous fetch.
 func buttons() []cases.Button {
 	return []cases.Button{
-		{Label: "append 1", Line: "APPEND 1"},
+		{Label: "append {number}", Line: "APPEND {number}"},
 		{Label: "append 3", Line: "APPEND 3"},
 		{Label: "STATUS: check and print", Line: "STATUS", Looks: true},
 		{Label: "fetch the next", Line: "FETCH {broker} offset {lastFetchLeaderLEO}", ByItself: true},
 		{Label: "fetch from the end", Line: "FETCH {broker} offset {end}"},
 		{Label: "fetch the same again", Line: "FETCH {broker} offset {LEO}"},
 		{Label: "fetch from 0: it lost its log", Line: "FETCH {broker} offset 0"},
+		{Label: "fetch from {number}", Line: "FETCH {broker} offset {number}"},
 	}
 }

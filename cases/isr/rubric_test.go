@@ -34,14 +34,6 @@ func lossOf(suite []cases.Case, stage string, program reference.Simulator) (l lo
 	return l
 }
 
-func oneMillisecondTooLenient() reference.Simulator {
-	machine, rules := isr.Machine(), isr.CorrectRules()
-	rules.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
-		return replica != isr.Leader && t-s.Replicas[replica].LastCaughtUpTime-1 > c.LagMax
-	}
-	return reference.NewSimulator(&machine, rules)
-}
-
 func inDialect(t *testing.T, track cases.Track, name string) *cases.Track {
 	t.Helper()
 	track, err := dialect.Open(track, name)
@@ -55,7 +47,8 @@ func TestAMistakeOfTheLessonCostsHalfOfItsOwnStageAndLessOfEveryOther(t *testing
 	for _, name := range []string{reference.Handout, dialect.Course} {
 		track := inDialect(t, track, name)
 		suite := tracktest.BuiltIn(t, track)
-		losses := map[string]loss{"lenient-shrink": lossOf(suite, "3-shrink", oneMillisecondTooLenient())}
+		lenient := track.NewSimulator(reference.Mutation{Entry: track.EntryOf("lenient-shrink")})
+		losses := map[string]loss{"lenient-shrink": lossOf(suite, "3-shrink", lenient)}
 		for entry, mistake := range track.Catalogue {
 			if mistake.Lesson && mistake.ID != "equality-to-stay" { // that one spoils nearly every reply
 				losses[mistake.ID] = lossOf(suite, mistake.Stage, track.NewSimulator(reference.Mutation{Entry: entry}))

@@ -20,8 +20,8 @@ func playgroundExamples() []string {
 // previous fetch.
 func buttons() []cases.Button {
 	return []cases.Button{
-		{Label: "append, acks all", Line: "APPEND 1 acks all"},
-		{Label: "append, acks 1", Line: "APPEND 1 acks 1"},
+		{Label: "append {number}, acks all", Line: "APPEND {number} acks all"},
+		{Label: "append {number}, acks 1", Line: "APPEND {number} acks 1"},
 		{Label: "CHECK the ISR", Line: "CHECK"},
 		{Label: "STATUS: print", Line: "STATUS", Looks: true},
 		{Label: "the controller agrees", Line: "ANSWER OK"},
@@ -30,6 +30,7 @@ func buttons() []cases.Button {
 		{Label: "fetch the next", Line: "FETCH {broker}@{broker epoch} offset {lastFetchLeaderLEO} epoch {leader epoch}", ByItself: true},
 		{Label: "fetch from the end", Line: "FETCH {broker}@{broker epoch} offset {end} epoch {leader epoch}"},
 		{Label: "fetch from 0: it lost its log", Line: "FETCH {broker}@{broker epoch} offset 0 epoch {leader epoch}"},
+		{Label: "fetch from {number}", Line: "FETCH {broker}@{broker epoch} offset {number} epoch {leader epoch}"},
 		{Label: "metadata: fenced", Line: "BROKER {broker}@{broker epoch} FENCED"},
 		{Label: "metadata: alive", Line: "BROKER {broker}@{broker epoch} ALIVE"},
 	}

@@ -5,8 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"math"
-	"slices"
-	"strings"
 
 	"isrgrade/cases"
 )
@@ -29,34 +27,11 @@ type request struct {
 	Track    string      `json:"track"`
 	Trace    string      `json:"trace"`
 	Mistakes []string    `json:"mistakes"`
-	Time     json.Number `json:"time"` // ms; the page sends a string, because its numbers are not exact beyond 2^53
+	Time     json.Number `json:"time"`   // ms; the page sends a string, because its numbers are not exact beyond 2^53
+	Number   json.Number `json:"number"` // for the buttons that take a number
 	Seed     uint64      `json:"seed"`
 	Traces   []string    `json:"traces"` // the traces from which a quiz takes its questions
 	Answers  []Answered  `json:"answers"`
-}
-
-// About describes a track to the page.
-type About struct {
-	ID       string    `json:"id"`
-	Title    string    `json:"title"`
-	Mistakes []Listed  `json:"mistakes"`
-	Scenes   []Opening `json:"scenes"` // the example traces
-}
-
-// Listed is an entry in the page's list of mistakes.
-type Listed struct {
-	Named        // the mistake's id and title
-	Topic string `json:"topic"`
-}
-
-// Opening is an example trace that the user can load into the playground, with its description.
-type Opening struct {
-	Title string   `json:"title"`
-	Words []string `json:"words"` // the lines of the description
-	Trace string   `json:"trace"`
-	// Step is the number of commands that the page plays when it loads the example. It is 0, or 1 if
-	// none of the playground's buttons is valid before the first command.
-	Step int `json:"step"`
 }
 
 // quizResponse is the response to a "quiz" request. It holds either the next question or the
@@ -102,7 +77,7 @@ func (d *Desk) answer(req *request) (any, error) {
 		if err != nil {
 			return nil, fmt.Errorf("the time %s is not a whole number of at most %d", req.Time, int64(math.MaxInt64))
 		}
-		return Buttons(track, req.Trace, time), nil
+		return Buttons(track, req.Trace, time, req.Number.String()), nil
 	case "quiz", "judge":
 		quiz, err := d.quiz(track, req)
 		if err != nil {
@@ -159,40 +134,4 @@ func (q *Quiz) reply(req *request) (any, error) {
 		return nil, fmt.Errorf("the answer does not belong to a question in this quiz")
 	}
 	return judged, nil
-}
-
-func describeTrack(track *cases.Track) (About, error) {
-	a := About{ID: track.ID, Title: track.Title, Mistakes: []Listed{}, Scenes: []Opening{}}
-	for _, mistake := range track.Catalogue {
-		a.Mistakes = append(a.Mistakes, Listed{Named{mistake.ID, mistake.Title}, mistake.Topic})
-	}
-	builtIn, err := track.BuiltIn()
-	if err != nil {
-		return About{}, err
-	}
-	for _, name := range track.Scenes { // the names of the example cases
-		for _, c := range builtIn {
-			if c.Name == name {
-				a.Scenes = append(a.Scenes, newExample(track, c.Trace))
-			}
-		}
-	}
-	return a, nil
-}
-
-// newExample converts a built-in case to an example for the page. It removes the expected replies,
-// because the playground computes them when it plays the trace.
-func newExample(track *cases.Track, trace *cases.Trace) Opening {
-	stripped := *trace
-	stripped.Intro, stripped.Trailing = nil, nil
-	stripped.Steps = slices.Clone(trace.Steps)
-	for i := range stripped.Steps {
-		stripped.Steps[i].Replies = nil
-	}
-	example := Opening{Title: trace.Title(), Words: trimLines(trace.Intro), Trace: stripped.String()}
-	groups := Buttons(track, strings.Join(trace.Header(), "\n"), trace.Steps[0].Command.Time)
-	if !slices.ContainsFunc(groups, func(group Group) bool { return len(group.Buttons) > 0 }) {
-		example.Step = 1
-	}
-	return example
 }

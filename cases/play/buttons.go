@@ -32,12 +32,13 @@ const noBroker = -1
 
 // Buttons returns buttons for the commands that could validly follow the trace at time t, in ms.
 // The first group is for the partition as a whole, and one group for each broker follows. Buttons
-// returns no groups if the trace is invalid.
-func Buttons(track *cases.Track, text string, t int64) []Group {
+// returns no groups if the trace is invalid. The user's number takes the place of {number}; see [cases.Button].
+func Buttons(track *cases.Track, text string, t int64, number string) []Group {
 	builder, ok := newButtonBuilder(track, text, t)
 	if !ok {
 		return []Group{}
 	}
+	builder.number = number
 	groups := []Group{builder.group("partition", noBroker)}
 	for i, id := range builder.config.Brokers {
 		groups = append(groups, builder.group("broker "+strconv.FormatInt(id, 10), i))
@@ -54,6 +55,7 @@ type buttonBuilder struct {
 	config *reference.Config
 	view   reference.View // the state after the trace, with its named values (facts)
 	unused string         // the number to substitute for the placeholder {unused}
+	number string         // the same for {number}
 }
 
 func newButtonBuilder(track *cases.Track, text string, t int64) (*buttonBuilder, bool) {
@@ -82,8 +84,10 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 		if !ok {
 			continue
 		}
-		if !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Line == line }) {
-			group.Buttons = append(group.Buttons, Press{button.Label, line})
+		label := strings.ReplaceAll(button.Label, "{number}", b.number)
+		takesNumber := label != button.Label
+		if takesNumber || !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Line == line }) {
+			group.Buttons = append(group.Buttons, Press{label, line})
 		}
 		if button.ByItself { // sent automatically
 			group.Runs = line
@@ -137,6 +141,8 @@ func (b *buttonBuilder) placeholderValue(name string, broker int) (string, bool)
 		return strconv.FormatInt(b.config.Brokers[broker], 10), true
 	case "unused":
 		return b.unused, true
+	case "number":
+		return b.number, true
 	case "end":
 		for i := range b.view.Brokers {
 			if b.view.Brokers[i].Leads {
@@ -146,7 +152,7 @@ func (b *buttonBuilder) placeholderValue(name string, broker int) (string, bool)
 		return "", false
 	}
 	if broker != noBroker {
-		if value, known := lookUpFact(factsOf(&b.view.Brokers[broker]), name); known {
+		if value, known := lookUpFact(factsOf(&b.view, broker), name); known {
 			return value, true
 		}
 	}

@@ -64,26 +64,29 @@ func newMoment(config *reference.Config, before, now reference.View) *Moment {
 	}
 	for i := range now.Brokers {
 		name := "broker " + strconv.FormatInt(config.Brokers[i], 10)
-		moment.Lanes = append(moment.Lanes, newLane(name, &before.Brokers[i], &now.Brokers[i], maxLEO))
+		lane := newLane(name, &now.Brokers[i], maxLEO)
+		lane.Facts = newFacts(factsOf(&before, i), factsOf(&now, i))
+		moment.Lanes = append(moment.Lanes, lane)
 	}
 	return moment
 }
 
-func newLane(name string, before, now *reference.BrokerView, maxLEO int64) Lane {
-	return Lane{
-		Name: name, Badges: badges(now), In: now.InISR, Down: now.Down,
-		Log: newLog(now, maxLEO), Facts: newFacts(factsOf(before), factsOf(now)),
-	}
+func newLane(name string, now *reference.BrokerView, maxLEO int64) Lane {
+	return Lane{Name: name, Badges: badges(now), In: now.InISR, Down: now.Down, Log: newLog(now, maxLEO)}
 }
 
-// factsOf returns the named values of a broker, beginning with its log end offset (LEO) if that is
-// known.
-func factsOf(broker *reference.BrokerView) []reference.Fact {
-	if broker.LEO == reference.Missing {
-		return broker.Facts
+// factsOf returns the named values of a broker. They begin with its log end offset (LEO) if that is known, and with its
+// own HW if the partition has no single one.
+func factsOf(view *reference.View, index int) []reference.Fact {
+	broker := &view.Brokers[index]
+	var facts []reference.Fact
+	if broker.LEO != reference.Missing {
+		facts = append(facts, reference.Fact{Name: reference.LabelLEO, Value: strconv.FormatInt(broker.LEO, 10)})
 	}
-	leo := reference.Fact{Name: reference.LabelLEO, Value: strconv.FormatInt(broker.LEO, 10)}
-	return append([]reference.Fact{leo}, broker.Facts...)
+	if _, isShared := lookUpFact(view.Facts, reference.LabelHW); !isShared {
+		facts = append(facts, reference.Fact{Name: reference.LabelHW, Value: strconv.FormatInt(broker.HW, 10)})
+	}
+	return append(facts, broker.Facts...)
 }
 
 func badges(now *reference.BrokerView) []Badge {

@@ -23,7 +23,7 @@ func TestEverySceneOpensWithALeaderAndButtons(t *testing.T) {
 				step := session.Steps[scene.Step-1]
 				view, text = step.View, strings.Join(strings.Split(scene.Trace, "\n")[:step.Line], "\n")
 			}
-			if len(play.Buttons(&track, text, time)[0].Buttons) == 0 {
+			if len(play.Buttons(&track, text, time, "1")[0].Buttons) == 0 {
 				t.Errorf("%s: %q opens without buttons", track.ID, scene.Title)
 			}
 			for _, moment := range []*play.Moment{session.Start, view} {

@@ -28,7 +28,12 @@ type Session struct {
 	Steps      []Step  `json:"steps"`
 	// Parts is the index of the first step at which the program with mistakes prints something
 	// other than the correct program, or -1 if there is no such step.
-	Parts int `json:"parts"`
+	Parts  int     `json:"parts"`
+	Causes []Cause `json:"causes"` // the mistakes at that step
+	// Refusal says why the mistakes cannot be played, or is "".
+	Refusal string `json:"refusal"`
+	// HeaderLines is the number of lines before the first command, if there is one.
+	HeaderLines int `json:"headerLines"`
 }
 
 // Problem is what is wrong with a line of a trace.
@@ -55,14 +60,13 @@ type Other struct {
 	View    *Moment  `json:"view"`
 }
 
-// Play simulates a correct program on a trace file and, if ids is not empty, a program
-// with all those mistakes. An unknown id is reported as a problem on line 0.
-func Play(track *cases.Track, text string, ids []string) Session {
+// Play simulates a correct program on a trace file and, if names is not empty, a program
+// with all those mistakes. The names are those of [reference.Model.ParseMutations].
+func Play(track *cases.Track, text string, names []string) Session {
 	session := Session{Problems: []Problem{}, Steps: []Step{}, Parts: -1}
-	mutations, unknown := findMutations(track.Model, ids)
-	if unknown != "" {
-		session.Problems = append(session.Problems, Problem{0, "unknown mistake " + unknown})
-		return session
+	mutations, err := track.ParseMutations(names...)
+	if err != nil {
+		session.Refusal = err.Error()
 	}
 	reader := cases.NewReader(track.Model, "trace", strings.NewReader(text))
 	config, err := reader.Header()
@@ -75,19 +79,6 @@ func Play(track *cases.Track, text string, ids []string) Session {
 		session.Problems[len(session.Problems)-1].Text += "\n" + advice
 	}
 	return session
-}
-
-// findMutations looks up the mistakes with these ids, choosing the first variant of each. If an id is
-// not in the catalogue, the function returns that id as its second result.
-func findMutations(model *reference.Model, ids []string) (mutations []reference.Mutation, unknown string) {
-	for _, id := range ids {
-		entry := model.Find(id)
-		if entry < 0 {
-			return nil, id
-		}
-		mutations = append(mutations, reference.Mutation{Entry: entry})
-	}
-	return mutations, ""
 }
 
 func problemsOf(err error) []Problem {
@@ -140,10 +131,16 @@ func (s *Session) play(track *cases.Track, config *reference.Config, reader *cas
 		faulty = newSimulation(track.Model, config, mutations)
 		s.OtherStart = newMoment(config, faulty.view, faulty.view)
 	}
+	var commands []reference.Command
 	for reader.Next() {
+		if commands == nil {
+			s.HeaderLines = reader.Step().Line - 1
+		}
+		commands = append(commands, reader.Step().Command)
 		s.Steps = append(s.Steps, newStep(track, config, reader.Step(), correct, faulty))
 		if last := &s.Steps[len(s.Steps)-1]; s.Parts < 0 && last.Other != nil && !slices.Equal(last.Replies, last.Other.Replies) {
 			s.Parts = len(s.Steps) - 1
+			s.Causes = causes(cases.NewTrace(track.Model, *config, commands), mutations)
 		}
 	}
 }

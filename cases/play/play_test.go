@@ -76,8 +76,8 @@ func TestPlayShowsTheStepsBeforeAProblem(t *testing.T) {
 	if len(session.Steps) > 1 || session.Start == nil {
 		t.Errorf("%d steps are shown before the problem", len(session.Steps))
 	}
-	if got := play.Play(lesson(), workedTrace, []string{"no-such"}); len(got.Problems) != 1 || !strings.Contains(got.Problems[0].Text, "no-such") {
-		t.Errorf("an unknown mistake gives %v", got.Problems)
+	if got := play.Play(lesson(), workedTrace, []string{"no-such"}); !strings.Contains(got.Refusal, "no-such") {
+		t.Errorf("an unknown mistake gives %q", got.Refusal)
 	}
 }
 
@@ -113,14 +113,14 @@ func TestEveryButtonOfEveryTrackIsValidWhereItIsOffered(t *testing.T) {
 		for _, tc := range builtIn {
 			text := string(tc.Trace.Input())
 			last := tc.Trace.Steps[len(tc.Trace.Steps)-1].Command.Time
-			for _, group := range play.Buttons(&track, text, last+1) {
+			for _, group := range play.Buttons(&track, text, last+1, "1") {
 				for _, press := range group.Buttons {
 					offered[press.Label] = true
 				}
 			}
 		}
 		for _, button := range track.Buttons {
-			if !offered[button.Label] {
+			if !offered[strings.ReplaceAll(button.Label, "{number}", "1")] {
 				t.Errorf("%s: the button %q is not offered after any built-in case", track.ID, button.Label)
 			}
 		}
@@ -128,7 +128,7 @@ func TestEveryButtonOfEveryTrackIsValidWhereItIsOffered(t *testing.T) {
 }
 
 func TestButtonsAreOnlyThoseThatAreValidNow(t *testing.T) {
-	groups := play.Buttons(lesson(), header+"t=0 APPEND 2\n", 7)
+	groups := play.Buttons(lesson(), header+"t=0 APPEND 2\n", 7, "1")
 	var lines []string
 	for _, group := range groups {
 		for _, press := range group.Buttons {
@@ -145,7 +145,7 @@ func TestButtonsAreOnlyThoseThatAreValidNow(t *testing.T) {
 			t.Errorf("the leader is offered %q", line)
 		}
 	}
-	if got := play.Buttons(lesson(), "LAG_MAX x\n", 0); len(got) != 0 {
+	if got := play.Buttons(lesson(), "LAG_MAX x\n", 0, "1"); len(got) != 0 {
 		t.Errorf("got buttons after an invalid trace: %v", got)
 	}
 }

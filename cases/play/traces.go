@@ -2,10 +2,7 @@ package play
 
 import (
 	"context"
-	"errors"
 	"fmt"
-	"math"
-	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -27,31 +24,4 @@ func QuizTraces(ctx context.Context, exercise *gen.Exercise, seed uint64) ([]*ca
 		traces = append(traces, c.Trace)
 	}
 	return traces, nil
-}
-
-// differingExample returns the built-in case on which a program with these mistakes is wrong soonest, opened at that
-// step.
-func differingExample(track *cases.Track, ids []string) (Opening, error) {
-	builtIn, err := track.BuiltIn()
-	if err != nil {
-		return Opening{}, err
-	}
-	mutations, _ := findMutations(track.Model, ids) // Play reports an unknown id
-	var best *cases.Trace
-	soonest := math.MaxInt
-	for _, c := range builtIn {
-		actual := c.Trace.RepliesOf(track.NewSimulator(mutations...))
-		for step, expected := range c.Trace.Expected() {
-			if step < soonest && !slices.Equal(expected, actual[step]) {
-				best = c.Trace
-				soonest = step
-			}
-		}
-	}
-	if best == nil {
-		return Opening{}, errors.New("together, these mistakes change the output of no built-in case")
-	}
-	example := newExample(track, best)
-	example.Step = soonest + 1
-	return example, nil
 }

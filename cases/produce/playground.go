@@ -20,9 +20,9 @@ func playgroundExamples() []string {
 // previous fetch.
 func buttons() []cases.Button {
 	return []cases.Button{
-		{Label: "produce, acks all", Line: "PRODUCE {unused} acks all records 1 timeout 1000"},
-		{Label: "produce, acks 1", Line: "PRODUCE {unused} acks 1 records 1 timeout 1000"},
-		{Label: "produce, acks 0", Line: "PRODUCE {unused} acks 0 records 1 timeout 1000"},
+		{Label: "produce {number}, acks all", Line: "PRODUCE {unused} acks all records {number} timeout 1000"},
+		{Label: "produce {number}, acks 1", Line: "PRODUCE {unused} acks 1 records {number} timeout 1000"},
+		{Label: "produce {number}, acks 0", Line: "PRODUCE {unused} acks 0 records {number} timeout 1000"},
 		{Label: "consume from the HW", Line: "CONSUME {unused} offset {HW} min 1 wait 500"},
 		{Label: "consume from 0", Line: "CONSUME {unused} offset 0 min 1 wait 500"},
 		{Label: "STATUS: check and print", Line: "STATUS", Looks: true},
@@ -30,5 +30,6 @@ func buttons() []cases.Button {
 		{Label: "fetch the next", Line: "FETCH {broker} offset {lastFetchLeaderLEO}", ByItself: true},
 		{Label: "fetch from the end", Line: "FETCH {broker} offset {end}"},
 		{Label: "fetch from 0: it lost its log", Line: "FETCH {broker} offset 0"},
+		{Label: "fetch from {number}", Line: "FETCH {broker} offset {number}"},
 	}
 }

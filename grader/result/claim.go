@@ -14,7 +14,7 @@ type Claim struct {
 	// ByEffect reports that the program makes the mistake in a form that the catalogue cannot simulate. Explains, Of
 	// and Costs are then unknown, and 0.
 	ByEffect bool `json:"by_effect,omitempty"`
-	// Classic marks the few mistakes that have a common name.
+	// Classic marks the four classic mistakes, which have a common name.
 	Classic bool `json:"classic,omitempty"`
 	// Rivalled reports that the named mistakes reproduce the output exactly, but so does another set of
 	// mistakes in Result.PrintsTheSame that is no larger and does not include this one. Only reading the

@@ -27,7 +27,7 @@ func compileForm(t *testing.T, form, output string) {
 	}
 }
 
-func TestIntegrationTheGuideSaysWhatEachClassicMistakeCosts(t *testing.T) {
+func TestIntegrationTheGuideSaysWhatTheMainMistakesCost(t *testing.T) {
 	tier.Integration(t)
 	needTools(t, "leader.c")
 	t.Parallel()

@@ -9,14 +9,14 @@ import (
 	"testing"
 
 	"isrgrade/cases"
-	"isrgrade/cases/classic"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/ranking"
 	"isrgrade/cases/tracks"
 	"isrgrade/internal/testing/tier"
 )
 
 // afterRecipe follows a recipe of cases.md in a new assignment, with the given stage in place of the page's. It returns
-// what the recipe and the matrix printed, and by how many points each classic mistake has moved.
+// what the recipe and the matrix printed, and by how many points each main mistake has moved.
 func afterRecipe(t *testing.T, track *cases.Track, heading, stage string) (printed string, moved map[string]float64) {
 	dir := t.TempDir()
 	runCommand(t, dir, "isrgrade init --track "+track.ID+" && "+enableExtra)
@@ -30,8 +30,8 @@ func afterRecipe(t *testing.T, track *cases.Track, heading, stage string) (print
 		before, _ := strconv.ParseFloat(row[3], 64)
 		moved[row[1]] = now - before
 	}
-	if len(moved) != classic.Count || strings.Contains(matrix, "no reply") {
-		t.Fatalf("want a row for each classic mistake, and a reply in each case:\n%s", matrix)
+	if len(moved) != ranking.Main || strings.Contains(matrix, "no reply") {
+		t.Fatalf("want a row for each main mistake, and a reply in each case:\n%s", matrix)
 	}
 	return printed + strings.Join(strings.Fields(matrix), " "), moved
 }
@@ -91,7 +91,7 @@ func TestIntegrationEachRecipeForCasesKeepsItsPromise(t *testing.T) {
 
 func checkTopic(t *testing.T, track *cases.Track, stage string) {
 	_, moved := afterRecipe(t, track, "Cases for one topic", stage)
-	for _, mistake := range classic.First(track)[:classic.Count] {
+	for _, mistake := range ranking.Of(track)[:ranking.Main] {
 		id := cmp.Or(mistake.Form, mistake.ID)
 		isException := id == "equality-to-stay" && stage == "1-log" // the page names it
 		switch points := moved[id]; {

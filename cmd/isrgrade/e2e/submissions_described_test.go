@@ -114,6 +114,7 @@ func TestIntegrationDescribedProgramsGetTheNamesInTheirFirstComment(t *testing.T
 		t.Run(filepath.Base(file), func(t *testing.T) {
 			t.Parallel()
 			r := gradeInInterpreter(t, tracks.Default, file)
+			checkPlaygroundLinks(t, r)
 			if r.Verdict != result.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", r.Verdict)
 			}
@@ -139,6 +140,7 @@ func TestIntegrationTheBinaryDiagnosesDescribedPrograms(t *testing.T) {
 			t.Parallel()
 			needTools(t, file)
 			r, done := checkJSON(t, file)
+			checkPlaygroundLinks(t, r)
 			if done.status != exit.Failed || r.Verdict != result.WrongAnswer {
 				t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, r.Verdict)
 			}

@@ -19,6 +19,7 @@ func TestIntegrationDescribedProgramsOfTheOtherTracksGetTheNamesInTheirFirstComm
 		t.Run(file, func(t *testing.T) {
 			t.Parallel()
 			r := gradeOnAllCases(t, track, file)
+			checkPlaygroundLinks(t, r)
 			if r.Verdict != result.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", r.Verdict)
 			}

@@ -104,6 +104,7 @@ func TestIntegrationUnknownMistakesAreNeverClaimedForCertainAndGetAMinimalTrace(
 			t.Parallel()
 			needTools(t, file)
 			r := gradeOnAllCases(t, tracks.Default, onDisk(t, file))
+			checkPlaygroundLinks(t, r)
 			if r.Verdict != result.WrongAnswer {
 				t.Errorf("verdict %s, want wrong_answer", r.Verdict)
 			}
@@ -141,6 +142,7 @@ func TestIntegrationSubmissionsGetTheVerdictOfTheirFolder(t *testing.T) {
 				t.Parallel()
 				needTools(t, file)
 				result, done := checkJSON(t, slices.Concat(flags, []string{onDisk(t, file)})...)
+				checkPlaygroundLinks(t, result)
 				if done.status != exit.Failed || string(result.Verdict) != folder {
 					t.Errorf("status %d, verdict %s; want 1, %s\n%s", done.status, result.Verdict, folder, done.errOut)
 				}
@@ -181,6 +183,7 @@ func TestIntegrationIOErrorsGetTheVerdictInTheirFirstLine(t *testing.T) {
 				t.Fatalf("the first line is %q, want # verdict: ...", first)
 			}
 			r := gradeIOError(t, onDisk(t, file))
+			checkPlaygroundLinks(t, r)
 			if string(r.Verdict) != want {
 				t.Errorf("verdict %s, want %s", r.Verdict, want)
 			}

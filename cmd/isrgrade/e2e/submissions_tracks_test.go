@@ -66,6 +66,13 @@ func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *
 				if done.status != exit.Failed || r.Verdict != result.WrongAnswer {
 					t.Errorf("status %d, verdict %s; want 1, wrong_answer", done.status, r.Verdict)
 				}
+				checkPlaygroundLinks(t, r)
+				if track.Find(want) < 0 { // only its effect defines this mistake
+					if len(r.Mistakes) != 1 || r.Mistakes[0].ID != want || !r.Mistakes[0].Proven {
+						t.Errorf("named %+v, want %s alone, proven", r.Mistakes, want)
+					}
+					return
+				}
 				if len(r.Mistakes) != 1 || r.Mistakes[0].ID != want || !r.Mistakes[0].Certain {
 					t.Errorf("named %+v, want %s alone, certain", r.Mistakes, want)
 				}
@@ -107,7 +114,7 @@ func wrongPrograms(t *testing.T, track string) []string {
 func flagsForMistake(t *testing.T, track cases.Track, id string) []string {
 	t.Helper()
 	flags := []string{"--track", track.ID}
-	for _, mistake := range track.Model.Catalogue {
+	for _, mistake := range track.Names() {
 		if mistake.ID == id && !tier.Large() {
 			return append(flags, "--stage", mistake.Stage)
 		}

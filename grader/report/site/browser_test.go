@@ -31,6 +31,12 @@ func TestIntegrationSite(t *testing.T) {
 	dir := writeSite(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab, string){
 		"a page opened as a file plays the whole trace":         playsEveryTrace,
+		"a report's link shows what the program printed":        showsTheReport,
+		"a shortcut shows and explains its mistake":             shortcutsExplain,
+		"typed text is never lost":                              keepsTypedText,
+		"the keyboard keeps the state and the focus":            keyboardKeepsTheState,
+		"another track stops the cluster":                       anotherTrackStopsTheCluster,
+		"buttons take a number":                                 buttonsTakeANumber,
 		"scenes can be typed and chosen":                        typesEveryScene,
 		"an invalid line is reported with its number":           reportsAWrongLine,
 		"two programs are compared at their first divergence":   showsFirstDivergence,
@@ -137,7 +143,7 @@ type playedStep struct {
 
 // playAll steps through a trace in the page and reads what it shows.
 const playAll = `(async (track, text) => {
-	if (play.track.id !== track) await chooseTrack(track, {});
+	if (play.track.id !== track) await chooseTrack(track);
 	byID("trace").value = text;
 	await replay(0);
 	const steps = [];
@@ -263,9 +269,9 @@ func buttonsAddCommands(t *testing.T, b browsertest.Tab, dir string) {
 
 func worksByKeyboard(t *testing.T, b browsertest.Tab, dir string) {
 	visit(t, b, play.Address(address(dir, "play.html", ""), "isr", exactlyLagMax))
-	b.Do(t, chromedp.KeyEvent(kb.Home), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowLeft))
+	b.Do(t, chromedp.KeyEvent(kb.ArrowLeft+kb.ArrowLeft+kb.ArrowRight+kb.ArrowLeft))
 	if got := browsertest.Value[string](t, b, `byID("where").textContent`); got != "1 of 3: t=0 APPEND 1" {
-		t.Errorf("after Home, right, right, left the page shows %q", got)
+		t.Errorf("after left, left, right, left the page shows %q", got)
 	}
 	unnamed := browsertest.Value[[]string](t, b, `[...document.querySelectorAll("button, select, input, textarea")].filter((one) =>
 		!(one.getAttribute("aria-label") || one.textContent.trim() || (one.labels && one.labels.length))).map((one) => one.outerHTML)`)
@@ -281,7 +287,7 @@ func urlRestoresState(t *testing.T, b browsertest.Tab, dir string) {
 	waitFor(t, b, `location.hash.includes("step=2")`)
 	shared := browsertest.Value[string](t, b, `location.href`)
 	visit(t, b, shared)
-	got := browsertest.Value[string](t, b, `[play.at, selectedMistakes().join(), byID("trace").value].join("|")`)
+	got := browsertest.Value[string](t, b, `[play.at, play.mistakes.join(), byID("trace").value].join("|")`)
 	if want := "2|shrink-at-limit|" + exactlyLagMax; got != want {
 		t.Errorf("the shared URL restores %q, want %q", got, want)
 	}
@@ -312,7 +318,7 @@ func timesAreExactOrRefused(t *testing.T, b browsertest.Tab, dir string) {
 		{"5", "1.6", "t=7 ", ""},
 		{"5", "-3", "t=5 ", ""},
 		{"5", "", "t=5 ", ""},
-		{"99999999999999999999", "1", "t=1 ", ""}, // the line is invalid, so the buttons follow the header
+		{"99999999999999999999", "1", "", "the trace has an error"},
 	} {
 		visit(t, b, play.Address(address(dir, "play.html", ""), "isr", header+"t="+row.last+" STATUS\n"))
 		got := browsertest.Value[[]string](t, b, `(byID("wait").value = `+quoted(row.wait)+`,

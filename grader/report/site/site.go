@@ -19,6 +19,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/play"
+	"isrgrade/reference"
 )
 
 //go:embed page
@@ -30,7 +31,7 @@ type Track struct {
 	Handout []byte // Markdown
 	// Suites holds the quiz's traces: one generated suite per seed, starting at seed 1.
 	Suites [][]*cases.Trace
-	// Shortest holds the smallest trace that shows each mistake, in the order of the track's catalogue.
+	// Shortest holds the smallest trace that shows each mistake, in the order of the track's Names.
 	// An entry is nil if no such trace is known.
 	Shortest []*Example
 }
@@ -94,6 +95,7 @@ type pageData struct {
 	Handout template.HTML
 	Stages  []cases.Stage
 	Topics  []topic
+	Classic []reference.Metadata
 }
 
 // link is one of the links at the top of a page.
@@ -113,7 +115,7 @@ type trackSummary struct {
 func summaries(tracks []Track) []trackSummary {
 	all := make([]trackSummary, len(tracks))
 	for i, track := range tracks {
-		all[i] = trackSummary{track.ID, track.Title, len(track.Stages), len(track.Catalogue)}
+		all[i] = trackSummary{track.ID, track.Title, len(track.Stages), len(track.Names())}
 	}
 	return all
 }
@@ -162,6 +164,7 @@ func (w *writer) trackPages(track *Track) {
 	})
 	w.page(track.ID+"-mistakes.html", "mistakes.html", "Common mistakes: "+track.Title, track.ID, func(data *pageData) {
 		data.Topics = topics(track)
+		data.Classic = track.Classic()
 	})
 }
 
@@ -169,7 +172,7 @@ func (w *writer) trackPages(track *Track) {
 func (w *writer) scripts(style string, program []byte) {
 	siteStyle, err := pages.ReadFile("page/site.css")
 	w.add("style.css", append([]byte(style+"\n"), siteStyle...), err)
-	for _, name := range []string{"engine.js", "page.js", "play.js", "quiz.js"} {
+	for _, name := range []string{"engine.js", "page.js", "play.js", "play-buttons.js", "play-draw.js", "quiz.js"} {
 		text, err := pages.ReadFile("page/" + name)
 		w.add(name, text, err)
 	}
@@ -202,11 +205,10 @@ type topic struct {
 	Entries []entry
 }
 
-// entry is one mistake on a track's page of common mistakes. Its texts say what a program with the mistake does (Does), why
-// that is tempting (Tempting), what is right (LessonSays), and on which inputs the mistake shows (Shows).
+// entry is one mistake on a track's page of common mistakes.
 type entry struct {
-	ID, Title, Does, Tempting, LessonSays, Shows, Hint string
-	Shortest                                           *exampleView
+	reference.Metadata
+	Shortest *exampleView
 }
 
 // exampleView is an Example prepared for its template.
@@ -219,22 +221,19 @@ type exampleView struct {
 
 func topics(track *Track) []topic {
 	var all []topic
-	for _, mistake := range track.Names() {
+	for i, mistake := range track.Names() {
 		at := slices.IndexFunc(all, func(t topic) bool { return t.Name == mistake.Topic })
 		if at < 0 {
 			all = append(all, topic{Name: mistake.Topic})
 			at = len(all) - 1
 		}
-		all[at].Entries = append(all[at].Entries, entry{
-			mistake.ID, mistake.Title, mistake.Does, mistake.Tempting, mistake.LessonSays, mistake.Shows, mistake.Hint,
-			newExampleView(track, track.Find(mistake.ID), mistake.ID),
-		})
+		all[at].Entries = append(all[at].Entries, entry{mistake, newExampleView(track, i, mistake.ID)})
 	}
 	return all
 }
 
 func newExampleView(track *Track, i int, id string) *exampleView {
-	if i < 0 || i >= len(track.Shortest) || track.Shortest[i] == nil {
+	if i >= len(track.Shortest) || track.Shortest[i] == nil {
 		return nil
 	}
 	example := track.Shortest[i]

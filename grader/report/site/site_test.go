@@ -135,7 +135,7 @@ func TestMistakesAreShownEscapedWithTheirTraceInThePlayground(t *testing.T) {
 	texts := files(t)
 	for _, track := range tracks.All() {
 		page := texts[track.ID+"-mistakes.html"]
-		for _, metadata := range track.Catalogue {
+		for _, metadata := range track.Names() {
 			if !strings.Contains(page, `id="`+metadata.ID+`"`) {
 				t.Errorf("%s: the page of mistakes has no %s", track.ID, metadata.ID)
 			}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -47,10 +48,8 @@ prints instead.
 func catalogueAsMarkdown(t *testing.T, all []example) []byte {
 	out, model := []byte(docsHead), mistakes.Model()
 	out = append(out, "| a classic mistake | its id |\n|---|---|\n"...)
-	for _, m := range model.Names() {
-		if m.CommonName != "" {
-			out = fmt.Appendf(out, "| %s | [%s](#%[2]s) |\n", m.CommonName, m.ID)
-		}
+	for _, m := range model.Classic() {
+		out = fmt.Appendf(out, "| %s | [%s](#%[2]s) |\n", m.CommonName, m.ID)
 	}
 	out = append(out, "\n| id | what is wrong | stage |\n|---|---|---|\n"...)
 	for _, m := range model.Names() {
@@ -58,17 +57,15 @@ func catalogueAsMarkdown(t *testing.T, all []example) []byte {
 	}
 	topic := ""
 	for _, m := range model.Names() {
-		var shown example
-		if i := model.Find(m.ID); i >= 0 && i < len(all) && all[i].id == m.ID {
-			shown = all[i]
-		} else if i >= 0 {
-			t.Fatalf("%s has no example at its position in testdata/shows", m.ID)
+		at := slices.IndexFunc(all, func(s example) bool { return s.id == m.ID })
+		if at < 0 {
+			t.Fatalf("%s has no example in testdata/shows", m.ID)
 		}
 		if m.Topic != topic {
 			topic = m.Topic
 			out = fmt.Appendf(out, "\n## %s\n", topic)
 		}
-		out = append(out, section(m, shown)...)
+		out = append(out, section(m, all[at])...)
 	}
 	return out
 }
@@ -83,9 +80,7 @@ func section(m reference.Metadata, s example) []byte {
 	} {
 		out = fmt.Appendf(out, "\n**%s.** %s\n", part.name, part.text)
 	}
-	if s.id != "" {
-		out = fmt.Appendf(out, "\n```\n%s```\n", s.text)
-	}
+	out = fmt.Appendf(out, "\n```\n%s```\n", s.text)
 	return fmt.Appendf(out, "\n**Hint.** %s\n", m.Hint)
 }
 

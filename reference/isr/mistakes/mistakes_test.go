@@ -17,7 +17,7 @@ var topicsInOrder = []mistakes.Topic{
 	mistakes.HighWatermarkRule, mistakes.LogAndOffsets, mistakes.StartAndMinISR,
 }
 
-// wantEntry holds the stable attributes of an entry. They come from the list of classic mistakes,
+// wantEntry holds the stable attributes of an entry. They come from the list of known mistakes,
 // not from the catalogue under test.
 type wantEntry struct {
 	topic                  mistakes.Topic
@@ -96,7 +96,7 @@ var catalogue = []wantEntry{
 	{mistakes.StartAndMinISR, "member-at-first-fetch", false, 0, 0},
 }
 
-func TestTheCatalogueIsTheListOfClassicMistakesInItsOrder(t *testing.T) {
+func TestTheCatalogueIsTheListOfKnownMistakesInItsOrder(t *testing.T) {
 	all := mistakes.All()
 	if len(all) != len(catalogue) {
 		t.Fatalf("%d entries, want %d; a new mistake needs a row in this file's catalogue", len(all), len(catalogue))

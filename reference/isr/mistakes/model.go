@@ -27,9 +27,8 @@ func Model() *reference.Model {
 	// These entries are never reported. Rewrites are other correct ways to write a rule. Decoys are
 	// wrong rules that keep a merely similar mistake from being named.
 	catalogue = slices.Concat(catalogue, unwrittenStages(), rewrites(), editDecoys(), decoys())
-	model := reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), catalogue, stepsField)
-	model.EffectOnly = []reference.Metadata{lenientShrink()}
-	return model
+	catalogue = append(catalogue, lenientShrink())
+	return reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), catalogue, stepsField)
 }
 
 // prior returns an estimate of how common the mistake is, which the diagnosis uses to rank

@@ -2,16 +2,15 @@ package mistakes_test
 
 import (
 	"embed"
-	"fmt"
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
+	"isrgrade/cases"
 	"isrgrade/cases/tracktest"
-	"isrgrade/reference/isr"
+	"isrgrade/reference"
 	"isrgrade/reference/isr/mistakes"
 )
 
@@ -26,24 +25,22 @@ var showsFiles embed.FS
 // example is one block.
 type example struct {
 	id           string
-	text         string // as written, without the first line
-	header       []string
-	config       isr.Config
-	commands     []isr.Command
+	text         string   // as written, without the first line
+	input        string   // text without the replies
 	right, wrong []string // one reply per STATUS
 }
 
 func TestEachExampleMatchesItsEntry(t *testing.T) {
+	model := mistakes.Model()
 	for _, s := range examples(t) {
 		t.Run(s.id, func(t *testing.T) {
-			mistake, ok := mistakes.ByID(s.id)
-			if !ok {
-				t.Fatalf("no entry is called %q", s.id)
+			mutations, err := model.ParseMutations(s.id)
+			if err != nil {
+				t.Fatal(err)
 			}
-			rules, mutant := isr.CorrectRules(), mistakes.Apply(mistake)
-			tracktest.EqualLines(t, "the reference", replies(&rules, s), s.right)
-			tracktest.EqualLines(t, "the mistake", replies(&mutant, s), s.wrong)
-			checkShowsText(t, mistake.Shows, s)
+			tracktest.EqualLines(t, "the reference", replies(t, model, s), s.right)
+			tracktest.EqualLines(t, "the mistake", replies(t, model, s, mutations...), s.wrong)
+			checkShowsText(t, model.Metadata(mutations[0].Entry).Shows, s)
 		})
 	}
 }
@@ -54,7 +51,7 @@ func TestEachEntryHasItsOwnExample(t *testing.T) {
 		shown = append(shown, s.id)
 	}
 	var ids []string
-	for _, mistake := range mistakes.All() {
+	for _, mistake := range mistakes.Model().Names() {
 		ids = append(ids, mistake.ID)
 	}
 	tracktest.EqualLines(t, "examples, in order", shown, ids)
@@ -77,7 +74,7 @@ func checkShowsText(t *testing.T, shows string, s example) {
 		}
 	}
 	for _, line := range headerPattern.FindAllString(shows, -1) {
-		if !slices.Contains(s.header, line) {
+		if !strings.Contains(s.input, line+"\n") {
 			t.Errorf("Shows mentions %q, which is not in the trace's header", line)
 		}
 	}
@@ -105,12 +102,13 @@ func firstDifference(s example) (right, wrong []string) {
 	return nil, nil
 }
 
-func replies(rules *isr.Rules, s example) []string {
-	var lines []string
-	for _, reply := range rules.Run(&s.config, s.commands) {
-		lines = append(lines, reply.String())
+func replies(t *testing.T, model *reference.Model, s example, mutations ...reference.Mutation) []string {
+	t.Helper()
+	trace, err := (&cases.Track{Model: model}).Parse(s.id, []byte(s.input))
+	if err != nil {
+		t.Fatal(err)
 	}
-	return lines
+	return slices.Concat(trace.RepliesOf(model.NewSimulator(mutations...))...)
 }
 
 func examples(t *testing.T) []example {
@@ -124,78 +122,23 @@ func examples(t *testing.T) []example {
 		}
 		for _, block := range strings.Split("\n"+string(content), "\n== ")[1:] {
 			id, text, _ := strings.Cut(block, "\n")
-			s, err := parseExample(strings.TrimRight(text, "\n") + "\n")
-			if err != nil {
-				t.Fatalf("%s: %s: %v", name, id, err)
-			}
-			s.id = id
-			all = append(all, s)
+			all = append(all, parseExample(id, strings.TrimRight(text, "\n")+"\n"))
 		}
 	}
 	return all
 }
 
-func parseExample(text string) (example, error) {
-	s := example{text: text}
+func parseExample(id, text string) example {
+	s := example{id: id, text: text}
 	for line := range strings.Lines(text) {
-		if err := s.parseLine(strings.TrimSuffix(line, "\n")); err != nil {
-			return s, fmt.Errorf("%q: %w", line, err)
+		switch mark, reply, _ := strings.Cut(strings.TrimSpace(line), " "); mark {
+		case ">":
+			s.right, s.wrong = append(s.right, reply), append(s.wrong, reply)
+		case "!":
+			s.wrong[len(s.wrong)-1] = reply
+		default:
+			s.input += line
 		}
 	}
-	return s, nil
-}
-
-func (s *example) parseLine(line string) error {
-	mark, rest, _ := strings.Cut(line, " ")
-	switch mark {
-	case ">":
-		s.right, s.wrong = append(s.right, rest), append(s.wrong, rest)
-		return nil
-	case "!":
-		s.wrong[len(s.wrong)-1] = rest
-		return nil
-	case "LAG_MAX", "MIN_ISR", "REPLICAS":
-		s.header = append(s.header, line)
-		return s.parseHeader(mark, rest)
-	default:
-		return s.parseCommand(line)
-	}
-}
-
-func (s *example) parseHeader(name, value string) error {
-	for field := range strings.FieldsSeq(value) {
-		n, err := strconv.ParseInt(field, 10, 64)
-		if err != nil {
-			return err
-		}
-		switch name {
-		case "LAG_MAX":
-			s.config.LagMax = n
-		case "MIN_ISR":
-			s.config.MinISR = int(n)
-		case "REPLICAS":
-			s.config.Replicas = append(s.config.Replicas, n)
-		}
-	}
-	return nil
-}
-
-func (s *example) parseCommand(line string) error {
-	var command isr.Command
-	var broker int64
-	var err error
-	switch {
-	case strings.Contains(line, " APPEND "):
-		command.Kind = isr.Append
-		_, err = fmt.Sscanf(line, "t=%d APPEND %d", &command.Time, &command.Records)
-	case strings.Contains(line, " FETCH "):
-		command.Kind = isr.Fetch
-		_, err = fmt.Sscanf(line, "t=%d FETCH %d offset %d", &command.Time, &broker, &command.Offset)
-		command.Follower = slices.Index(s.config.Replicas, broker)
-	default:
-		command.Kind = isr.Status
-		_, err = fmt.Sscanf(line, "t=%d STATUS", &command.Time)
-	}
-	s.commands = append(s.commands, command)
-	return err
+	return s
 }

@@ -174,8 +174,9 @@ func neverCaughtUpExempt() Mistake {
 	}
 }
 
-func lenientShrink() reference.Metadata {
-	return reference.Metadata{
+// lenientShrink is not in [All], since the diagnosis names it by its effect. Its plainest form is one millisecond late.
+func lenientShrink() catalogueEntry {
+	metadata := reference.Metadata{
 		ID: "lenient-shrink", Title: "the program keeps a follower beyond LAG_MAX",
 		CommonName: "lenient shrink", Form: "late-by-half-more", Topic: string(ShrinkRule), Stage: "3-shrink",
 		Does: "The program does remove followers, but keeps one that has been silent for longer than LAG_MAX, " +
@@ -188,5 +189,11 @@ func lenientShrink() reference.Metadata {
 			"prints ISR=5; one that allows a margin prints ISR=5,6.",
 		Hint: "A follower leaves as soon as its lag exceeds LAG_MAX. Do you add a margin, round the times, or " +
 			"test anything else?",
+		Replaces: "Leaves",
 	}
+	return catalogueEntry{Metadata: metadata, Apply: func(r *isr.Rules) {
+		r.Leaves = func(c *isr.Config, s *isr.State, replica int, t int64) bool {
+			return replica != isr.Leader && t-s.Replicas[replica].LastCaughtUpTime-1 > c.LagMax
+		}
+	}}
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
-	"isrgrade/cases/classic"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/ranking"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/grader/result"
@@ -51,7 +51,7 @@ func writeReview(
 		_, isBuiltIn := r.builtIn.points[c.Name]
 		return isBuiltIn && cfg.Suites.Cases == "" || !slices.Contains(table.Cases, c.Name)
 	})
-	r.classicMistakes()
+	r.mainMistakes()
 	r.cheapestMistakes()
 	r.ownCases()
 	r.summary()
@@ -70,9 +70,9 @@ func (r review) paragraph(format string, args ...any) {
 	fmt.Fprint(r, textfmt.Wrapped(textfmt.Visible(fmt.Sprintf(format, args...)), ""))
 }
 
-// classicMistakes writes the points of the classic mistakes.
-func (r review) classicMistakes() {
-	mistakes := slices.DeleteFunc(classic.First(&r.track.Track), func(m reference.Metadata) bool {
+// mainMistakes writes the points of the main mistakes.
+func (r review) mainMistakes() {
+	mistakes := slices.DeleteFunc(ranking.Of(&r.track.Track), func(m reference.Metadata) bool {
 		return !slices.ContainsFunc(r.table.Mistakes,
 			func(row reference.Metadata) bool { return row.ID == cmp.Or(m.Form, m.ID) })
 	})
@@ -84,7 +84,7 @@ func (r review) classicMistakes() {
 		heading += " built-in cases only"
 	}
 	fmt.Fprintln(r, heading)
-	for _, m := range mistakes[:min(classic.Count, len(mistakes))] {
+	for _, m := range mistakes[:min(ranking.Main, len(mistakes))] {
 		id, label := m.ID, m.ID
 		if m.Form != "" {
 			id, label = m.Form, m.ID+", as "+m.Form

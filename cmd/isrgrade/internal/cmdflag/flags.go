@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"net/url"
+	"path"
 	"reflect"
 	"slices"
 	"strings"
@@ -179,13 +180,19 @@ func Site() cli.Flag {
 	return &cli.StringFlag{Name: "site", Usage: "link HTML reports to the playground at `ADDRESS` (see isrgrade export site)"}
 }
 
-// SiteOf validates the URL given with --site and returns it without a trailing slash.
+// SiteOf validates the URL given with --site and returns that of the site's folder, without a trailing slash.
+// The URL may be that of any page of the site, as a browser shows it.
 func SiteOf(given string) (string, error) {
 	address, err := url.Parse(given)
 	if err != nil || given != "" && !slices.Contains([]string{"http", "https", "file"}, address.Scheme) {
-		return "", usage.Errorf("--site is %q; give the whole address of the folder with its index.html, as in https://example.edu/replication", given)
+		return "", usage.Errorf("--site is %q; give the whole address of the site, as in https://example.edu/replication", given)
 	}
-	return strings.TrimSuffix(given, "/"), nil
+	folder, _, _ := strings.Cut(given, "#")
+	folder, _, _ = strings.Cut(folder, "?")
+	if strings.HasSuffix(address.Path, ".html") {
+		folder, _ = path.Split(folder)
+	}
+	return strings.TrimSuffix(folder, "/"), nil
 }
 
 func Dialect() cli.Flag {

@@ -49,10 +49,8 @@ func Mistakes(out io.Writer, track *cases.Track) {
 // writeCommonNames leads from what people call the classic mistakes to their ids.
 func writeCommonNames(out io.Writer, track *cases.Track) {
 	var names []string
-	for _, mistake := range track.Names() {
-		if mistake.CommonName != "" {
-			names = append(names, fmt.Sprintf("  %s is %s\n", mistake.CommonName, mistake.ID))
-		}
+	for _, mistake := range track.Classic() {
+		names = append(names, fmt.Sprintf("  %s is %s\n", mistake.CommonName, mistake.ID))
 	}
 	if names != nil {
 		fmt.Fprintf(out, "\n%s\n%s", bold("The classic mistakes"), strings.Join(names, ""))
@@ -61,7 +59,7 @@ func writeCommonNames(out io.Writer, track *cases.Track) {
 
 // Mistake describes one mistake and explains a short trace that exposes it.
 func Mistake(ctx context.Context, out Output, track *gen.Exercise, mutation reference.Mutation) error {
-	describeMistake(out, track.Catalogue[mutation.Entry], mutation.Variant)
+	describeMistake(out, *track.Metadata(mutation.Entry), mutation.Variant)
 	return writeExample(ctx, out, track, mutation)
 }
 
@@ -116,10 +114,6 @@ func MistakeByID(ctx context.Context, out Output, track *gen.Exercise, id string
 	id = strings.TrimSuffix(id, "?") // results.csv marks a likely mistake in this way
 	if rule, found := FindRule(track, id); found {
 		return Rule(out, track, rule)
-	}
-	if mistake, found := track.Named(id); found && track.Find(id) < 0 {
-		describeMistake(out, mistake, 0)
-		return nil
 	}
 	mutations, err := track.ParseMutations(id)
 	// A dialect (a variant of the exercise) may omit a mistake that the handout's catalogue has.

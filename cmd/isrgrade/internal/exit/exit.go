@@ -73,8 +73,7 @@ func is[T error](err error) bool {
 func isUsage(err error) bool {
 	return is[usage.Error](err) || is[*cases.SyntaxError](err) || is[*toolchain.UsageError](err) ||
 		is[reference.UnknownMistakeError](err) || is[reference.UnknownVariantError](err) ||
-		is[reference.ConflictError](err) ||
-		is[reference.EffectOnlyError](err)
+		is[reference.ConflictError](err)
 }
 
 // ClassError converts an error from package class to a usage error if the user can correct it.

@@ -141,8 +141,7 @@ func findExplanation(ctx *cli.Context, track *gen.Exercise, name string) func(di
 	// Look for the mistake in the track's default dialect. Another dialect's catalogue omits the mistakes that it accepts as
 	// correct.
 	fullTrack, _ := tracks.Find(track.ID)
-	_, isNamed := fullTrack.Named(name)
-	if _, err := fullTrack.ParseMutations(name); err == nil || isNamed {
+	if _, err := fullTrack.ParseMutations(name); err == nil {
 		return func(out display.Output) error { return display.MistakeByID(ctx.Context, out, track, name) }
 	}
 	if rule, found := display.FindRule(track, name); found {

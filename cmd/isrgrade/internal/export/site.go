@@ -35,7 +35,7 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 	}
 	var all []site.Track
 	for _, exercise := range tracks.Exercises() {
-		fmt.Fprintf(notes, "track %s: the quiz, and the shortest traces of %d mistakes\n", exercise.ID, len(exercise.Catalogue))
+		fmt.Fprintf(notes, "track %s: the quiz, and the shortest traces of %d mistakes\n", exercise.ID, len(exercise.Names()))
 		track, err := siteTrack(ctx, &exercise)
 		if err != nil {
 			return nil, fmt.Errorf("make the pages of track %s: %w", exercise.ID, err)
@@ -79,8 +79,8 @@ func siteTrack(ctx context.Context, exercise *gen.Exercise) (site.Track, error) 
 		}
 		track.Suites = append(track.Suites, traces)
 	}
-	for entry := range exercise.Catalogue {
-		example, err := siteExample(ctx, exercise, reference.Mutation{Entry: entry})
+	for _, mistake := range exercise.Names() {
+		example, err := siteExample(ctx, exercise, reference.Mutation{Entry: exercise.EntryOf(mistake.ID)})
 		if err != nil {
 			return site.Track{}, err
 		}

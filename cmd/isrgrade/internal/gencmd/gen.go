@@ -53,7 +53,7 @@ func New(c *console.Console) *cli.Command {
 			&cli.StringSliceFlag{
 				Name: "mistakes", Aliases: []string{"mistake"},
 				Usage: "aim at these mistakes or groups of mistakes, `ID,...`; with the id of a stage, " +
-					"write short cases for its classic mistakes",
+					"write short cases for its main mistakes, as in cases matrix",
 			},
 			&cli.IntFlag{Name: "followers", Usage: "`NUMBER` of followers in every trace", DefaultText: "mixed"},
 			&cli.IntFlag{Name: "commands", Usage: "at most this `NUMBER` of commands per trace", DefaultText: strconv.Itoa(gen.MaxCommands)},

@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"isrgrade/cases"
-	"isrgrade/cases/classic"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/ranking"
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
@@ -22,7 +22,7 @@ func withMistakes(options gen.Options, track *cases.Track, names []string) (gen.
 		if track.StageIndex(name) >= 0 {
 			return options, usage.Errorf("--mistakes: the stage %s must stand alone; run gen once for each stage", name)
 		}
-		if named, isNamed := track.Named(name); isNamed {
+		if named, isNamed := track.Named(strings.TrimSuffix(name, "/0")); isNamed {
 			name = cmp.Or(named.Form, name)
 		}
 		mutations, err := track.ParseMutations(name)
@@ -67,12 +67,12 @@ func groupOf(track *cases.Track, name, stage string) []int {
 	return upToStage
 }
 
-// focusedOn returns the options for short cases that make the classic mistakes of a stage cost more. If the stage has
+// focusedOn returns the options for short cases that make the main mistakes of a stage cost more. If the stage has
 // none, its most frequent mistake takes their place.
 func focusedOn(options gen.Options, track *cases.Track, stage string) (gen.Options, error) {
-	for rank, mistake := range classic.First(track) {
+	for rank, mistake := range ranking.Of(track) {
 		entry := track.Find(cmp.Or(mistake.Form, mistake.ID))
-		isWanted := rank < classic.Count || options.Mistakes == nil
+		isWanted := rank < ranking.Main || options.Mistakes == nil
 		if mistake.Stage == stage && isWanted && entry >= 0 && !slices.Contains(options.Mistakes, entry) {
 			options.Mistakes = append(options.Mistakes, entry)
 		}

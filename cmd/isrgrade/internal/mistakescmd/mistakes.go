@@ -50,7 +50,7 @@ func showMistakes(c *console.Console, ctx *cli.Context, out io.Writer) error {
 		// The words may be a common name, such as "early rejoin".
 		_, err := track.ParseMutations(strings.Join(ctx.Args().Slice(), " "))
 		unknown, ok := errors.AsType[reference.UnknownMistakeError](err)
-		if ok && unknown.Near != "" && track.Find(ctx.Args().First()) < 0 {
+		if ok && unknown.Near != "" && track.EntryOf(ctx.Args().First()) < 0 {
 			return err
 		}
 		return usage.Errorf("%d ids given; give one, or none to list all", ctx.NArg())

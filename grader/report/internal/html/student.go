@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"net/url"
 	"slices"
 	"strconv"
 	"strings"
 
-	"isrgrade/cases/play"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/webpage"
 	"isrgrade/grader/internal/wording"
@@ -106,7 +104,11 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects) st
 	page.Summary, page.Remarks = findings.Summarize(r, report.Findings, noPraise), report.Remarks
 	page.Summary.Places = append(page.Summary.Places, wording.NonEmpty(findings.LaterPlace(report.Findings))...)
 	for _, finding := range report.Findings {
-		page.Findings = append(page.Findings, findingView{Finding: finding, Run: newExampleView(r, finding.Example)})
+		run := newExampleView(r, finding.Example)
+		if run != nil {
+			run.PlaygroundURL = playgroundURL(r, finding, tracks)
+		}
+		page.Findings = append(page.Findings, findingView{Finding: finding, Run: run})
 	}
 	// Draw the picture from the raw result instead of the escaped copy r, because package picture escapes text by itself.
 	for i, finding := range findings.Of(raw, detailed).Findings {
@@ -227,20 +229,8 @@ func newExampleView(r result.Result, e *findings.Example) *exampleView {
 		for _, text := range e.Case.Evidence.Diff {
 			view.DiffLines = append(view.DiffLines, newDiffLine(text))
 		}
-	} else if isSafeURL(r.Site) && !wording.UsesOtherDialect(r) { // the playground reads only the handout's format
-		var ids []string
-		for _, mistake := range findings.OfKind(findings.List(r), findings.Mistake) {
-			ids = append(ids, mistake.ID)
-		}
-		view.PlaygroundURL = play.Address(r.Site+"/play.html", r.Track, strings.Join(e.Input, "\n")+"\n", ids...)
 	}
 	return view
-}
-
-// isSafeURL reports whether text is a URL that is safe to link to.
-func isSafeURL(text string) bool {
-	address, err := url.Parse(text)
-	return err == nil && slices.Contains([]string{"http", "https", "file"}, address.Scheme)
 }
 
 func newDiffLine(text string) diffLine {

@@ -1,6 +1,6 @@
 # expect: no-second-branch shrink-at-limit hw-decreases min-isr-strict
 # partly: early-rejoin hw-only-at-status
-# Five classic mistakes, of which four can be seen: any fetch brings a follower back, but one
+# Five common mistakes, of which four can be seen: any fetch brings a follower back, but one
 # that is below HW is late, and without a second branch it stays late, so that the next
 # check takes it out again before anything is printed. HW is worked out there alone.
 import sys

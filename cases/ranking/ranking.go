@@ -1,5 +1,5 @@
-// Package classic says which mistakes of a track matter most to an instructor.
-package classic
+// Package ranking says which mistakes of a track matter most to an instructor.
+package ranking
 
 import (
 	"cmp"
@@ -9,12 +9,12 @@ import (
 	"isrgrade/reference"
 )
 
-// Count is the number of mistakes that count as a track's classic ones.
-const Count = 7
+// Main is the number of a track's main mistakes, which are the first of its ranking.
+const Main = 7
 
-// First returns the mistakes of a track. First come those that have a common name or that the lesson mentions,
+// Of returns the mistakes of a track. First come the classic ones and those that the lesson mentions,
 // and then the most frequent others.
-func First(track *cases.Track) []reference.Metadata {
+func Of(track *cases.Track) []reference.Metadata {
 	rank := func(m reference.Metadata) int64 { return reference.Bit(m.Lesson || m.CommonName != "") }
 	return slices.SortedStableFunc(slices.Values(track.Names()), func(a, b reference.Metadata) int {
 		return cmp.Or(cmp.Compare(rank(b), rank(a)), cmp.Compare(b.Prior, a.Prior))

@@ -1,0 +1,142 @@
+// Draws the playground's session: the state at the current step, the output, and why the programs differ.
+"use strict";
+
+function drawProblems(problems) {
+  const box = byID("problems");
+  const lineButton = (line) => element("button", { type: "button", onclick: () => select(line) }, "line " + line);
+  box.replaceChildren(...problems.map(({ line, text }) =>
+    element("li", {}, ...(line ? [lineButton(line), ": "] : []), text)));
+  box.hidden = problems.length === 0;
+  byID("trace").setAttribute("aria-invalid", problems.length > 0);
+}
+
+// select marks a line of the trace's text.
+function select(line) {
+  const area = byID("trace"), lines = area.value.split("\n");
+  const from = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
+  area.focus();
+  area.setSelectionRange(from, from + (lines[line - 1] || "").length);
+}
+
+function draw() {
+  const { session, at } = play;
+  byID("slider").value = at;
+  byID("slider").setAttribute("aria-valuetext", at === 0 ? "before the first command" : session.steps[at - 1].command);
+  byID("where").textContent = at === 0 ? "before the first command" : `${at} of ${session.steps.length}: ${session.steps[at - 1].command}`;
+  const now = at === 0 ? { view: session.start, other: session.otherStart && { view: session.otherStart }, because: [], replies: [] } : session.steps[at - 1];
+  byID("right").replaceChildren(...(now.view ? [drawState(now.view, "the state of a right program")] : []));
+  byID("wrong").replaceChildren(...(now.other ? [drawState(now.other.view, "the state of the program with mistakes")] : []));
+  byID("leaders").classList.toggle("two", Boolean(now.other));
+  byID("because").replaceChildren(...now.because.map((line) => element("li", {}, line)));
+  byID("because-title").hidden = now.because.length === 0;
+  byID("causes").hidden = session.parts < 0 || at <= session.parts;
+  drawButtons();
+  drawNotes(now.notes || []);
+  markLines();
+}
+
+function drawNotes(notes) {
+  byID("notes").replaceChildren(...notes.map((line) => element("p", {}, line)));
+}
+
+// drawLines lists the commands, each with the replies of both programs.
+function drawLines() {
+  const { steps, parts: firstDifference } = play.session; // an index in steps, or -1
+  byID("lines").replaceChildren(...steps.map((step, i) =>
+    element("li", { id: "line" + (i + 1), class: i === firstDifference ? "parts" : null },
+      element("button", { type: "button", class: "command", onclick: () => go(i + 1) }, step.command),
+      ...replyLines(step, i === firstDifference))));
+}
+
+// drawDifference says where the outputs first differ, and what each mistake does there.
+function drawDifference() {
+  const { steps, parts, otherStart, refusal, causes } = play.session;
+  const summary = byID("parts"), names = play.mistakes.join(", ");
+  summary.hidden = !otherStart && !refusal;
+  byID("wrong-title").textContent = "with " + names;
+  for (const offer of document.querySelectorAll(".differ")) offer.hidden = !otherStart || parts >= 0;
+  if (parts < 0) {
+    summary.textContent = refusal ? `No mistake is on: ${refusal}.` : `With ${names}, this trace gets the right output.`;
+    return;
+  }
+  summary.replaceChildren("The outputs first differ at ",
+    element("button", { type: "button", onclick: () => go(parts + 1) }, `command ${parts + 1}: ${steps[parts].command}`));
+  byID("causes").replaceChildren(...replyLines(steps[parts], true), ...causes.flatMap(causeLines));
+}
+
+function causeLines(cause) {
+  const name = element("a", { href: `${play.track.id}-mistakes.html#${cause.id}` }, cause.id);
+  if (!cause.acts) return [element("p", {}, name, " is on too, but does not change the output up to there.")];
+  return [element("p", {}, name, ": " + cause.does), element("p", {}, element("b", {}, "What is right: "), cause.rule)];
+}
+
+// drawReport shows what a report says about the student's program, for as long as the trace is the report's.
+function drawReport() {
+  const report = currentReport();
+  byID("report").hidden = !report;
+  if (!report) return;
+  const [printed, expected, actual] = ["printed", "expected", "actual"].map((key) => report.getAll(key));
+  const parts = [];
+  if (expected.length || actual.length) {
+    parts.push(...labelledReplies("right", "right: ", expected), ...labelledReplies("wrong", "✗ yours: ", actual));
+  }
+  if (report.get("verdict")) parts.push(element("p", { class: "bad" }, "Verdict: " + report.get("verdict")));
+  if (!printed.length) {
+    parts.push(element("p", {}, "It printed nothing."));
+  } else if (!same(printed, actual)) {
+    // A report keeps at most one line more than a right program prints.
+    const mayBeCut = printed.length > play.session.steps.flatMap((step) => step.replies).length;
+    parts.push(element("p", {}, mayBeCut ? "Its output begins:" : "Its output:"),
+      element("pre", { tabindex: 0 }, printed.join("\n")));
+  }
+  byID("report-text").replaceChildren(...parts, element("p", { class: "note" }, likenessText(printed)));
+}
+
+function likenessText(printed) {
+  if (!play.session.otherStart) return "No mistake is on, so the steps below are those of a right program.";
+  const isSame = same(printed, play.session.steps.flatMap((step) => step.other.replies));
+  return `A program with ${play.mistakes.join(", ")} prints ${isSame ? "the same" : "something else"} here.`;
+}
+
+// drawScene names and describes the scene, for as long as the trace is that of one.
+function drawScene() {
+  const scene = currentScene();
+  byID("scene").value = scene ? scene.name : "";
+  byID("story").replaceChildren(...(scene ? scene.words : []).map((line) => element("p", {}, line)));
+}
+
+// markMistakes shows in the list and in the shortcuts which mistakes are on.
+function markMistakes() {
+  const ids = play.session.refusal ? [] : play.mistakes.map(idOf);
+  for (const box of document.querySelectorAll("#mistakes input")) box.checked = ids.includes(box.value);
+  byID("made").textContent = ids.length ? `(${ids.length} selected)` : "";
+  document.querySelectorAll("#shortcuts button").forEach((button, i) =>
+    button.setAttribute("aria-pressed", isShown(play.track.shortcuts[i])));
+}
+
+function replyLines(step, isFirstDifference) {
+  if (!step.other || same(step.replies, step.other.replies)) return step.replies.map((line) => element("code", { class: "reply" }, "> " + line));
+  const sign = isFirstDifference ? "✗ " : "";
+  return [
+    ...labelledReplies("right", "right: ", step.replies),
+    ...labelledReplies("wrong", sign + "with the mistake: ", step.other.replies),
+  ];
+}
+
+const labelledReplies = (kind, who, lines) => (lines.length ? lines : ["(nothing)"]).map((line) =>
+  element("code", { class: "reply " + kind }, element("b", {}, who), line));
+
+const same = (a, b) => a.length === b.length && a.every((line, i) => line === b[i]);
+
+// markLines marks the current command and scrolls the list to it. scrollIntoView would also move the page.
+function markLines() {
+  const list = byID("lines"), current = byID("line" + play.at);
+  for (const item of list.children) item.removeAttribute("aria-current");
+  if (!current) {
+    list.scrollTop = 0;
+    return;
+  }
+  current.setAttribute("aria-current", "step");
+  // The list is positioned, so offsetTop counts from its top.
+  list.scrollTop = current.offsetTop - Math.max(0, list.clientHeight - current.offsetHeight) / 2;
+}
