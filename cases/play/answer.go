@@ -77,7 +77,7 @@ func (d *Desk) answer(req *request) (any, error) {
 		if err != nil {
 			return nil, fmt.Errorf("the time %s is not a whole number of at most %d", req.Time, int64(math.MaxInt64))
 		}
-		return Buttons(track, req.Trace, time, req.Number.String()), nil
+		return Buttons(track, req.Trace, time, cmp.Or(req.Number, "1").String()), nil
 	case "quiz", "judge":
 		quiz, err := d.quiz(track, req)
 		if err != nil {
