@@ -191,5 +191,6 @@ function listen() {
 
 openAddress().then(() => {
   listen();
+  byID("trace").readOnly = false; // loading would have replaced what was typed
   document.body.classList.add("ready");
 });
