@@ -185,8 +185,7 @@ function listen() {
   byID("trace").addEventListener("focus", () => setRunning(false)); // the cluster would move the caret
   byID("trace").addEventListener("input", onTyping);
   document.addEventListener("keydown", onKey);
-  // The link "Skip to content" changes the address too.
-  addEventListener("hashchange", () => (location.hash === "#main" ? writeAddress() : openAddress()));
+  addEventListener("hashchange", openAddress);
 }
 
 openAddress().then(() => {
