@@ -32,8 +32,8 @@ func TestALinkTurnsOnOnlyMistakesThatPrintTheSame(t *testing.T) {
 		{"one millisecond late", "t=501 STATUS", "t=501" + kept, "lenient-shrink", "lenient-shrink"},
 		{"twice the limit", "t=900 STATUS", "t=900" + kept, "lenient-shrink", ""},
 		{"another wrong value", "t=501 STATUS", "t=501 LEO=0 HW=1 ISR=5,6 WRITES=OK", "lenient-shrink", ""},
-		{"a mistake that plays no part", "t=500 STATUS", "t=500" + removed, "early-rejoin shrink-at-limit", "shrink-at-limit"},
-		{"two that exclude each other", "t=501 STATUS", "t=501" + kept, "shrink-at-limit lenient-shrink", "lenient-shrink"},
+		{"an idle mistake", "t=500 STATUS", "t=500" + removed, "early-rejoin shrink-at-limit", "shrink-at-limit"},
+		{"two of one rule", "t=501 STATUS", "t=501" + kept, "shrink-at-limit lenient-shrink", "lenient-shrink"},
 		{"right output before a crash", "t=1 STATUS", "t=1" + kept, "early-rejoin", ""},
 		{"an unreadable trace", "t=1 NONSENSE", "t=1" + kept, "early-rejoin", ""},
 		{
@@ -41,7 +41,8 @@ func TestALinkTurnsOnOnlyMistakesThatPrintTheSame(t *testing.T) {
 			"min-isr-strict shrink-at-limit", "min-isr-strict,shrink-at-limit",
 		},
 	} {
-		run := play.Run{Input: oneFollower + row.commands, Printed: []string{row.printed}, Mistakes: strings.Fields(row.named)}
+		run := play.Run{Input: oneFollower + row.commands, Printed: []string{row.printed}}
+		run.Mistakes = strings.Fields(row.named)
 		_, fragment, _ := strings.Cut(run.Address("play.html", lesson()), "#")
 		got, err := url.ParseQuery(fragment)
 		if err != nil || got.Get("mistakes") != row.want || got.Get("printed") != row.printed {

@@ -66,7 +66,8 @@ func checkPlaygroundLinks(t *testing.T, r result.Result) {
 		if slices.Equal(right, link["printed"]) && link.Get("verdict") == "" {
 			t.Errorf("%v shows nothing wrong", link)
 		}
-		if expected := link.Get("expected"); step > 0 && expected != "" && !slices.Contains(session.Steps[step-1].Replies, expected) {
+		expected := link.Get("expected")
+		if step > 0 && expected != "" && !slices.Contains(session.Steps[step-1].Replies, expected) {
 			t.Errorf("%v opens at a command that prints %q", link, session.Steps[step-1].Replies)
 		}
 	}
@@ -86,7 +87,8 @@ func TestALinkHasTheReportsRunUnlessThatIsConcealedOrInADialect(t *testing.T) {
 		Expected: []string{right}, Actual: []string{wrong}, Verdict: result.WrongAnswer,
 	}
 	links := playgroundLinks(t, r)
-	if len(links) != 1 || links[0].Get("trace") != input || links[0].Get("printed") != wrong || links[0].Get("step") != "1" {
+	if len(links) != 1 || links[0].Get("trace") != input || links[0].Get("printed") != wrong ||
+		links[0].Get("step") != "1" {
 		t.Errorf("got the links %v", links)
 	}
 	for _, show := range []result.Show{result.ShowActual, result.ShowHint, result.ShowNone} {

@@ -29,7 +29,8 @@ func openPlayground(t *testing.T, b browsertest.Tab, address string) playTab {
 // do runs a script, and waits until the page has drawn its buttons.
 func (p playTab) do(script string) {
 	p.Helper()
-	browsertest.Value[bool](p.T, p.tab, script+`; new Promise((done) => setTimeout(done)).then(drawButtons).then(() => true)`)
+	const drawn = `; new Promise((done) => setTimeout(done)).then(drawButtons).then(() => true)`
+	browsertest.Value[bool](p.T, p.tab, script+drawn)
 }
 
 func (p playTab) keys(keys string) {
@@ -42,7 +43,8 @@ func (p playTab) keys(keys string) {
 func (p playTab) press(group, label string) {
 	p.Helper()
 	p.do("")
-	p.do(`[...document.querySelectorAll('[aria-label="` + group + `"] button')].find((one) => one.textContent === ` + quoted(label) + `).focus()`)
+	p.do(`[...document.querySelectorAll('[aria-label="` + group + `"] button')]
+		.find((one) => one.textContent === ` + quoted(label) + `).focus()`)
 	p.keys(kb.Enter)
 }
 
@@ -86,7 +88,8 @@ func shortcutsExplain(t *testing.T, b browsertest.Tab, dir string) {
 		p.expect(`byID("story").innerText + byID("notes").innerText === ""`, "true")
 	}
 	b.Capture(t, "play-classic")
-	p.do(`for (const id of ["shrink-at-limit", "lenient-shrink"]) setTimeout(() => document.querySelector("[value=" + id + "]").click())`)
+	p.do(`for (const id of ["shrink-at-limit", "lenient-shrink"])
+		setTimeout(() => document.querySelector("[value=" + id + "]").click())`)
 	p.expect(`play.mistakes + "."`, "early-rejoin,lenient-shrink.")
 
 	p = openPlayground(t, b, address(dir, "play.html", "track=failover"))

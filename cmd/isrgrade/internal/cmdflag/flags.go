@@ -185,7 +185,8 @@ func Site() cli.Flag {
 func SiteOf(given string) (string, error) {
 	address, err := url.Parse(given)
 	if err != nil || given != "" && !slices.Contains([]string{"http", "https", "file"}, address.Scheme) {
-		return "", usage.Errorf("--site is %q; give the whole address of the site, as in https://example.edu/replication", given)
+		return "", usage.Errorf("--site is %q; give the whole address of the site, as in "+
+			"https://example.edu/replication", given)
 	}
 	folder, _, _ := strings.Cut(given, "#")
 	folder, _, _ = strings.Cut(folder, "?")

@@ -56,11 +56,13 @@ function drawDifference() {
   byID("wrong-title").textContent = "with " + names;
   for (const offer of document.querySelectorAll(".differ")) offer.hidden = !otherStart || parts >= 0;
   if (parts < 0) {
-    summary.textContent = refusal ? `No mistake is on: ${refusal}.` : `With ${names}, this trace gets the right output.`;
+    summary.textContent = refusal ? `No mistake is on: ${refusal}.` :
+      `With ${names}, this trace gets the right output.`;
     return;
   }
-  summary.replaceChildren("The outputs first differ at ",
-    element("button", { type: "button", onclick: () => go(parts + 1) }, `command ${parts + 1}: ${steps[parts].command}`));
+  const label = `command ${parts + 1}: ${steps[parts].command}`;
+  const jump = element("button", { type: "button", onclick: () => go(parts + 1) }, label);
+  summary.replaceChildren("The outputs first differ at ", jump);
   byID("causes").replaceChildren(...replyLines(steps[parts], true), ...causes.flatMap(causeLines));
 }
 

@@ -14,6 +14,7 @@ const play = {
 };
 
 const idOf = (name) => name.split("/")[0];
+const sceneNamed = (name) => play.track.scenes.find((scene) => scene.name === name);
 const currentScene = () => play.track.scenes.find((scene) => scene.trace === play.text);
 const currentReport = () => (play.report?.get("trace") === play.text ? play.report : null);
 
@@ -101,7 +102,7 @@ function isShown(shortcut) {
 // follow shows a shortcut at the first difference. For a mistake alone, it keeps a trace that is the user's own,
 // and a second click turns the mistake off.
 async function follow(shortcut) {
-  const scene = play.track.scenes.find((one) => one.name === shortcut.scene);
+  const scene = sceneNamed(shortcut.scene);
   if (!scene && isShown(shortcut)) return setMistakes([]);
   if (scene) await showScene(scene);
   await setMistakes(shortcut.mistake ? [shortcut.mistake] : []);
@@ -129,8 +130,8 @@ function grouped(items, key) {
 }
 
 function mistakeBox(mistake) {
-  return element("label", {},
-    element("input", { type: "checkbox", value: mistake.id, onchange: (event) => toggle(mistake, event.target.checked) }),
+  const onchange = (event) => toggle(mistake, event.target.checked);
+  return element("label", {}, element("input", { type: "checkbox", value: mistake.id, onchange }),
     element("span", {}, element("code", {}, mistake.id), " " + mistake.title));
 }
 
@@ -172,7 +173,7 @@ function onTyping() {
 
 function listen() {
   byID("track").addEventListener("change", (event) => chooseTrack(event.target.value));
-  byID("scene").addEventListener("change", (event) => event.target.value && showScene(play.track.scenes[event.target.selectedIndex - 1]));
+  byID("scene").addEventListener("change", (event) => event.target.value && showScene(sceneNamed(event.target.value)));
   byID("slider").addEventListener("input", (event) => go(Number(event.target.value)));
   byID("first").addEventListener("click", () => go(0));
   byID("back").addEventListener("click", () => go(play.at - 1));
