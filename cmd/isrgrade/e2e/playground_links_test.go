@@ -19,7 +19,7 @@ import (
 // playgroundLinks returns the parameters of each link to the playground on a result's page.
 func playgroundLinks(t *testing.T, r result.Result) []url.Values {
 	t.Helper()
-	r.Site = "https://example.edu"
+	r.Site = "file:///public"
 	var page strings.Builder
 	err := report.WriteHTML(&page, r, func(id string) (cases.Track, bool) {
 		exercise, found := tracks.Find(id)

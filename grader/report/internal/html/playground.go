@@ -1,6 +1,7 @@
 package html
 
 import (
+	"html/template"
 	"net/url"
 	"slices"
 
@@ -13,7 +14,7 @@ import (
 
 // playgroundURL returns the address that opens a finding's example in the site's playground, or "". A case has none,
 // since it may be hidden. Neither has a dialect, since the playground reads only the handout's format.
-func playgroundURL(r result.Result, finding findings.Finding, tracks *Dialects) string {
+func playgroundURL(r result.Result, finding findings.Finding, tracks *Dialects) template.URL {
 	e := finding.Example
 	if e.Trace == nil || !isSafeURL(r.Site) || wording.UsesOtherDialect(r) {
 		return ""
@@ -33,7 +34,8 @@ func playgroundURL(r result.Result, finding findings.Finding, tracks *Dialects) 
 	if e.Verdict() != result.WrongAnswer {
 		run.Verdict = wording.VerdictText(e.Verdict())
 	}
-	return run.Address(r.Site+"/play.html", track)
+	// The template would replace a plain string that has the scheme "file".
+	return template.URL(run.Address(r.Site+"/play.html", track))
 }
 
 // mistakeNames returns the mistakes that the report names, each with its variant. The one with the given id is first.

@@ -3,6 +3,7 @@ package html
 import (
 	"cmp"
 	"fmt"
+	"html/template"
 	"maps"
 	"slices"
 	"strconv"
@@ -66,8 +67,8 @@ type exampleView struct {
 	Heading          string // says how the output differs from the expected one
 	Expected, Actual []wording.MarkedLine
 	DiffLines        []diffLine
-	Command          string // a shell command that repeats the run, or ""
-	PlaygroundURL    string // opens the trace in the site's playground; "" for none
+	Command          string       // a shell command that repeats the run, or ""
+	PlaygroundURL    template.URL // opens the trace in the site's playground; "" for none
 }
 
 type traceLine struct {
