@@ -123,7 +123,7 @@ func keepsTypedText(t *testing.T, b browsertest.Tab, dir string) {
 	p.expect(`byID("trace").value`, typed)
 	for _, replace := range []string{`showScene(play.track.scenes[1])`, `chooseTrack("kafka")`} {
 		p.do(replace)
-		p.do(`history.back()`)
+		browsertest.Value[bool](t, b, `history.back(), true`) // p.do would rewrite the address, and so cancel this
 		waitFor(t, b, `byID("trace").value === `+quoted(typed))
 	}
 	b.CheckQuiet(t)

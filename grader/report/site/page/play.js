@@ -186,7 +186,8 @@ function listen() {
   byID("trace").addEventListener("focus", () => setRunning(false)); // the cluster would move the caret
   byID("trace").addEventListener("input", onTyping);
   document.addEventListener("keydown", onKey);
-  addEventListener("hashchange", openAddress);
+  // "hashchange" comes later, when writeAddress may have overwritten the address already.
+  addEventListener("popstate", openAddress);
 }
 
 openAddress().then(() => {
