@@ -62,9 +62,7 @@ const maxQuestionCommands = 20
 func NewQuiz(track *cases.Track, traces []*cases.Trace, seed uint64) *Quiz {
 	q := &Quiz{track: track}
 	for _, mistake := range track.Names() {
-		if mutations, err := track.ParseMutations(mistake.ID); err == nil {
-			q.mistakes = append(q.mistakes, quizMistake{mistake, mutations})
-		}
+		q.mistakes = append(q.mistakes, quizMistake{mistake, []reference.Mutation{{Entry: track.EntryOf(mistake.ID)}}})
 	}
 	for _, trace := range traces {
 		q.addTrace(trace)

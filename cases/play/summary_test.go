@@ -24,7 +24,10 @@ type asked struct {
 func answersTo(t *testing.T, track *cases.Track, question play.Question) asked {
 	a := asked{right: answerAs(t, track, question)}
 	for _, mistake := range track.Names() {
-		mutations, _ := track.ParseMutations(mistake.ID) // none for a mistake that cannot be simulated
+		mutations, err := track.ParseMutations(mistake.ID)
+		if err != nil {
+			t.Fatal(err)
+		}
 		a.mistakes = append(a.mistakes, answerAs(t, track, question, mutations...))
 	}
 	return a

@@ -56,12 +56,6 @@ func (d Diagnosis) SimulatedMistakes() []Claim {
 	return slices.DeleteFunc(slices.Clone(d.Mistakes), func(c Claim) bool { return c.ByEffect })
 }
 
-// StandsFor reports whether the claim only means that one of the given stages is not begun. It reports false
-// if just one stage is not begun, because that stage's missing rule is then shown as an ordinary mistake.
-func (c *Claim) StandsFor(notBegun []string) bool {
-	return len(notBegun) > 1 && slices.Contains(notBegun, c.NotBegun)
-}
-
 // Explained counts the cases whose whole output the named mistakes reproduce.
 type Explained struct {
 	Cases int `json:"cases"`
