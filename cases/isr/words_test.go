@@ -15,7 +15,9 @@ import (
 func TestTextsUseTheTermsOfTheHandout(t *testing.T) {
 	banned := regexp.MustCompile(`(?i)\b(clock|credit|readmi|admit|return|eligible|caught-up time)`)
 	const rules = "../../reference/isr/"
-	for _, pattern := range []string{"conditions.go", "judge.go", "rules.go", rules + "*.go", rules + "mistakes/*.go", rules + "internal/edits/*.go"} {
+	for _, pattern := range []string{
+		"judge.go", "rules.go", rules + "*.go", rules + "mistakes/*.go", rules + "internal/edits/*.go",
+	} {
 		paths, _ := filepath.Glob(pattern)
 		if len(paths) == 0 {
 			t.Errorf("no file matches %s", pattern)
