@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -57,15 +58,26 @@ func (r *Run) DifferenceAt(expected, printed int, field string) *result.Differen
 		want, got = want[:1], got[:1]
 	}
 	d.Step, d.Text = command+1, r.when(command, slices.Concat(want, got)[0])+what
-	// Any command since the last reply may have printed a line that is no reply.
-	if d.Kind == result.DifferenceExtra && got[0].reply == nil && expected < len(r.Expected) {
-		d.Text = "before the reply to " + r.commandName(command) + ", " + what
+	if d.Kind == result.DifferenceExtra && expected < len(r.Expected) {
+		d.Text = cmp.Or(r.describeUnplaced(expected, command, got[0]), d.Text)
 	}
 	d.Expected, d.Actual = printedLines(want), printedLines(got)
 	d.Before = r.rightLines(command, expected-1, printed-1, -1)
 	slices.Reverse(d.Before)
 	d.After = r.rightLines(command, expected+len(want), printed+len(got), +1)
 	return d
+}
+
+// describeUnplaced describes an extra line that does not show which command printed it. It returns "" for other lines.
+func (r *Run) describeUnplaced(expected, command int, line outputLine) string {
+	const what = "there is an extra line"
+	switch {
+	case line.reply == nil: // any command since the last reply may have printed it
+		return "before the reply to " + r.commandName(command) + ", " + what
+	case expected == 0 && line.time() == 0 && line.id == "": // the program may not have read a command yet
+		return "before the first reply, " + what
+	}
+	return ""
 }
 
 // withField returns the normalized lines from the index printed on. If the first is a reply that cannot be read whole,
@@ -215,7 +227,7 @@ func (f replyFormat) kindOf(line outputLine) string {
 	return f.nameOf(line)
 }
 
-// KindOfReply returns the words for the kind of a reply that is in the handout's format, such as "the answer to FETCH".
+// KindOfReply returns the words for the kind of a reply in the handout's format, such as "the answer to" and a command.
 func KindOfReply(model *reference.Model, reply string) string {
 	var line outputLine
 	if fitted, fits := model.Grammar.Fit(reply); fits {

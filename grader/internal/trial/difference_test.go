@@ -60,6 +60,19 @@ t=9 STATUS
 	}
 }
 
+func TestALineThatMayPrecedeAllCommandsIsBlamedOnNone(t *testing.T) {
+	track, _ := tracks.Find("isr")
+	trace, err := track.Parse("trace", []byte("LAG_MAX 9\nMIN_ISR 1\nREPLICAS 5\nt=0 APPEND 2\nt=0 STATUS\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := differenceOf(NewCase(cases.Case{Trace: trace}),
+		"t=0 LEO=0 HW=0 ISR=5 WRITES=OK", "t=0 LEO=2 HW=2 ISR=5 WRITES=OK")
+	if want := "before the first reply, there is an extra line"; got == nil || got.Text != want {
+		t.Errorf("got %+v, want %q", got, want)
+	}
+}
+
 func TestAFieldWithoutAValueIsCalledBlank(t *testing.T) {
 	track, _ := tracks.Find("isr")
 	trace, err := track.Parse("trace", []byte("LAG_MAX 9\nMIN_ISR 1\nREPLICAS 5\nt=0 STATUS\n"))

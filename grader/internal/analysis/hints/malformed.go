@@ -54,7 +54,7 @@ func printsPrompt(r *trial.Run) (string, bool) {
 	return fmt.Sprintf("the program prints %q on standard output before it reads or answers", fault.Text), found
 }
 
-const promptAdvice = `The prompt of input("…") and a print without a line end count as output. ` +
+const promptAdvice = `A prompt, as in Python's input("…"), and a print without a line end count as output. ` +
 	"Read without a prompt, and send debug text to standard error"
 
 func repliesOnStderr(r *trial.Run) (string, bool) {
