@@ -27,6 +27,7 @@ func cStandards() Standards {
 		Strict: []string{
 			"-std=c17 -U_REENTRANT -fcommon -Werror=implicit-function-declaration -lm",
 			"-std=c2x -fcommon -Werror=implicit-function-declaration -lm",
+			"-std=c17 -D_POSIX_C_SOURCE=200809L -fcommon -Werror=implicit-function-declaration -lm",
 		},
 		Defaults: []string{"-lm"}, HostedFlags: []string{"-lm"},
 		ScriptNote: "run_tests.sh cannot build it without -lm. Avoid the functions of math.h.",
