@@ -69,6 +69,7 @@ func writeExport(
 	display.ExportChanges(c.Stderr, changes, isUpdate)
 	if isUpdate {
 		c.PrintNotes(updateNotes(ctx, d))
+		c.PrintNotes(removedCasesNote(d, changes.Plan[export.Remove]))
 	} else if ctx.Bool("update") && ctx.String("language") != "" {
 		c.PrintNotes([]string{"there was no export to update, so this one has a starter, which can replace a student's program."})
 	}
@@ -127,6 +128,21 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 		notes = append(notes, "this command does not look at README.md; "+suggest.Example("export student --update")+" does.")
 	}
 	return notes
+}
+
+// removedCasesNote says how students get rid of the cases that an update has removed, which unpacking does not do.
+func removedCasesNote(d export.Destination, removed []string) []string {
+	var folders []string
+	for _, name := range removed {
+		if folder := export.CaseFolder(name); folder != "" {
+			folders = lists.AppendNew(folders, folder)
+		}
+	}
+	if folders == nil || d.Kind != "student" || d.IsTemplate() {
+		return nil
+	}
+	const text = "tell students to delete their %s before they take the update, or check still runs the removed cases."
+	return []string{fmt.Sprintf(text, strings.Join(folders, " and "))}
 }
 
 // protectSecrets makes Git ignore an export that reveals the hidden cases, and the instructor's secret files in a
