@@ -31,8 +31,6 @@ type Compiled struct {
 	// inputs records the sources and flags that the compiler was given, so that a failed build can be retried with other
 	// sources. It is nil if no retry is allowed, as for a program in a folder of the course "Build Kafka".
 	inputs *buildInputs
-	// untried lists the other tools of the language that have not been given the program.
-	untried []lang.OtherTool
 }
 
 // buildState holds what is needed to run a program that was built, or to compile it again.

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner/toolchain/internal/build"
@@ -18,16 +19,13 @@ import (
 // most reliable error.
 func (p *preparer) compileWithAnyTool(ctx context.Context, submission Submission) Compiled {
 	usual := p.compilePath(ctx, submission)
-	tools := lang.Named(usual.common.Language).OtherTools
 	if !usual.isRefused() {
-		usual.untried = tools
 		return usual
 	}
-	for i, tool := range tools {
+	for _, tool := range lang.Named(usual.common.Language).OtherTools {
 		debuglog.Fallback(ctx, "the usual tools of "+usual.common.Language, usual.err)
 		other := p.compileWith(ctx, submission, tool)
 		if !other.isRefused() {
-			other.untried = tools[i+1:]
 			return other
 		}
 		rejected := build.Rejection(other.err)
@@ -56,14 +54,25 @@ func (p preparer) compileWith(ctx context.Context, submission Submission, tool l
 }
 
 // HasOtherTools reports whether the program was built, and other tools could build it too.
-func (c Compiled) HasOtherTools() bool { return c.err == nil && len(c.untried) > 0 }
+func (c Compiled) HasOtherTools() bool { return c.err == nil && len(c.untriedTools()) > 0 }
+
+// untriedTools returns the other tools of the language that come after the one that built the program.
+func (c Compiled) untriedTools() []lang.OtherTool {
+	if c.build == nil {
+		return nil
+	}
+	tools := lang.Named(c.common.Language).OtherTools
+	used := c.build.preparer.otherTool
+	isUsed := func(tool lang.OtherTool) bool { return used != nil && tool.Name == used.Name }
+	return tools[slices.IndexFunc(tools, isUsed)+1:]
+}
 
 // TryOtherTools is for a program that passes no case. It builds it with each of the other tools of its language, and
 // calls rate for each build that succeeds. It returns the first build with the highest rating, or c if none exceeds the
 // given rating, and closes the others. It stops at a rating of enough, or returns a build with a fault of the grader.
 func (c Compiled) TryOtherTools(ctx context.Context, rating, enough int, rate func(Compiled) int) Compiled {
 	best := c
-	for _, tool := range c.untried {
+	for _, tool := range c.untriedTools() {
 		if rating >= enough {
 			break
 		}
