@@ -40,6 +40,7 @@ func (p *pipeline) assemble(found stepResults) result.Result {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
 	}
 	r.OtherTrack = found.mismatch.alsoTrack
+	r.NotBegun = lists.AppendNew(found.mismatch.notBegun, r.NotBegun...)
 	r.IsSelection = !p.runsAllCases()
 	r.Risks = p.courseRisks(r, found.prepared)
 	r.Notes = slices.Concat(r.Notes, found.mismatch.notes, found.prepared.Notes, lineEndNote(r), longTypeNote(r, runtime.GOOS))

@@ -42,6 +42,8 @@ type mismatch struct {
 	other    otherExercise // "" unless the program was written for another exercise, which no edit fixes
 
 	alsoTrack string // the track whose commands the program answers too, or ""
+	// notBegun is the first stage, if the program answers only the commands of the track that this one extends.
+	notBegun []string
 }
 
 // An otherExercise says what else a program was written for: another course, edition, lesson, dialect or track. Its value is
@@ -107,6 +109,7 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 		other, err := g.otherTrackOf(ctx, runners, program, nil)
 		if other != nil && g.TrackIsChosen && r.Step != nil && len(extraCommands(other.Suite.Model(), g.Suite.Model())) == 0 {
 			found.notes = append(found.notes, "So far, the program answers the commands of the track "+other.ID+", which this one extends.")
+			found.notBegun = []string{r.Step.Stage}
 		} else if other != nil {
 			found = other.mismatch(other.Hint, found.notes)
 		}
