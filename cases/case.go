@@ -52,8 +52,8 @@ const (
 	MaxFolderSize = 64 * inputfile.MiB
 )
 
-// checkSize returns an error if the case files in a folder are together larger than MaxFolderSize. It looks only at their
-// sizes, so that such a folder is refused before any file is read.
+// checkSize returns an error if the case files in a folder are together larger than MaxFolderSize. It looks only at
+// their sizes, so that such a folder is refused before any file is read.
 func checkSize(files fs.FS) error {
 	var total int64
 	return fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
@@ -67,7 +67,8 @@ func checkSize(files fs.FS) error {
 		// Count at most MaxFileSize for each file. A file that is too large by itself is reported
 		// later, when it is read, with an error that names it.
 		if total += min(info.Size(), MaxFileSize); total > MaxFolderSize {
-			return fmt.Errorf("together they are larger than the limit of %d MiB; give a folder with fewer cases", MaxFolderSize/inputfile.MiB)
+			return fmt.Errorf("together they are larger than the limit of %d MiB; give a folder with fewer cases",
+				MaxFolderSize/inputfile.MiB)
 		}
 		return nil
 	})

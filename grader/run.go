@@ -97,7 +97,10 @@ func (o Options) WithoutWarmRuns() Options {
 }
 
 func (o Options) withoutEarlyStop() Options {
-	o.FailFast, o.MaxTimeouts, o.HopelessAfter, o.UntilTimeout = false, 0, 0, false
+	o.FailFast = false
+	o.MaxTimeouts = 0
+	o.HopelessAfter = 0
+	o.UntilTimeout = false
 	return o
 }
 

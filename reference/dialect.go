@@ -76,8 +76,8 @@ func (m *Model) ReadReply(line string) (handout string, ok bool) {
 func (m *Model) Allowing(ids []string) *Model {
 	allowing := *m
 	allowing.Catalogue, allowing.Nameless, allowing.Variants, allowing.Altered = nil, nil, nil, nil
-	// Variants and Altered hold counts of variants. Both have one element for each entry of Catalogue and of Nameless, so
-	// this loop visits all entries.
+	// Variants and Altered hold counts of variants. Both have one element for each entry of Catalogue and of Nameless,
+	// so this loop visits all entries.
 	var kept, allowed []int
 	for entry := range m.Variants {
 		if entry < len(m.Catalogue) && slices.Contains(ids, m.Catalogue[entry].ID) {

@@ -19,8 +19,8 @@ type Metadata struct {
 	Prior  int    // the prior: an estimate of how common the mistake is, relative to the other entries
 
 	Does string // a description of the mistake, which begins "The program"
-	// VariantDoes holds a description for each element of Mistake.Variants, in the same order. Where an element is empty
-	// or missing, the description of the mistake's main form, in the field Does, applies.
+	// VariantDoes holds a description for each element of Mistake.Variants, in the same order. Where an element is
+	// empty or missing, the description of the mistake's main form, in the field Does, applies.
 	VariantDoes []string
 	Tempting    string // why the mistake looks right to a student
 	LessonSays  string // the correct rule, in our own words

@@ -152,7 +152,8 @@ func (m *Model) EntryOf(id string) int {
 // replacing (see [NewModel]).
 func (m *Model) Compatible(a, b int) bool {
 	first, second := m.Metadata(a), m.Metadata(b)
-	return a != b && (first.Replaces != second.Replaces || first.Wraps || second.Wraps || slices.Contains(m.modifiedRules, first.Replaces))
+	return a != b && (first.Replaces != second.Replaces || first.Wraps || second.Wraps ||
+		slices.Contains(m.modifiedRules, first.Replaces))
 }
 
 // Metadata returns the description of the entry with this number, as in Mutation.Entry.

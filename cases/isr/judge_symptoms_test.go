@@ -32,7 +32,8 @@ func TestAWrongHWAfterAWrongISRIsOnlyASymptom(t *testing.T) {
 				"t=650 LEO=4 HW=0 ISR=" + test.at600 + " WRITES=OK",
 				"t=700 LEO=4 " + test.at700 + " WRITES=OK",
 			})
-			at := slices.IndexFunc(steps, func(step gen.Step) bool { return step.Rule == test.rule && step.Broken != "" })
+			isBroken := func(step gen.Step) bool { return step.Rule == test.rule && step.Broken != "" }
+			at := slices.IndexFunc(steps, isBroken)
 			if at < 0 || steps[at].IsSymptom != test.isSymptom {
 				t.Errorf("the steps are %+v; want %s broken, as a symptom: %t", steps, test.rule, test.isSymptom)
 			}

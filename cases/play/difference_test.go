@@ -20,7 +20,8 @@ func TestTheFirstDifferenceSaysWhichMistakesAct(t *testing.T) {
 		t.Errorf("got %+v, want that only lenient-shrink acts", causes)
 	}
 	// Each of these keeps the follower, so neither is needed.
-	causes = play.Play(lesson(), oneFollower+"t=501 STATUS\n", []string{"never-fetched-exempt", "lenient-shrink"}).Causes
+	causes = play.Play(lesson(), oneFollower+"t=501 STATUS\n",
+		[]string{"never-fetched-exempt", "lenient-shrink"}).Causes
 	if len(causes) != 2 || !causes[0].Acts || !causes[1].Acts {
 		t.Errorf("got %+v, want that both act", causes)
 	}

@@ -66,7 +66,8 @@ func takeQuiz(t *testing.T, track *cases.Track, quiz *play.Quiz, mutations ...re
 func TestCorrectAnswersNameNoMistake(t *testing.T) {
 	for _, track := range tracks.Exercises() {
 		summary := takeQuiz(t, &track.Track, quizOf(t, &track, 1))
-		if summary.Right != play.Questions || summary.Of != play.Questions || len(summary.Named) > 0 || len(summary.Review) > 0 || len(summary.Known) == 0 {
+		if summary.Right != play.Questions || summary.Of != play.Questions || len(summary.Named) > 0 ||
+			len(summary.Review) > 0 || len(summary.Known) == 0 {
 			t.Errorf("%s: ten right answers are summarized as %+v", track.ID, summary)
 		}
 	}

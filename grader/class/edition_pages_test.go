@@ -12,7 +12,8 @@ func TestAPageNamesTheNewEditionThoughItsCasesAreTheSame(t *testing.T) {
 	s.run()
 	s.plan.Grading.Edition = 3
 	s.run()
-	if page := s.file("students/ada.html"); !strings.Contains(page, "edition 3") || strings.Contains(page, "edition 2") {
+	if page := s.file("students/ada.html"); !strings.Contains(page, "edition 3") ||
+		strings.Contains(page, "edition 2") {
 		t.Error("the page does not name edition 3 alone")
 	}
 }

@@ -41,7 +41,8 @@ type Grades struct {
 	typedNow []result.Person
 }
 
-// Index returns the summaries of the results and the notices about the class, in the form that [attention.NeedsAttention] takes.
+// Index returns the summaries of the results and the notices about the class, in the form that
+// [attention.NeedsAttention] takes.
 func (b Grades) Index() attention.Index {
 	index := attention.Index{Roster: cmp.Or(attention.IndexOf(b.run, b.store, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
 	for _, result := range b.Results {
@@ -53,8 +54,8 @@ func (b Grades) Index() attention.Index {
 // Folder returns the output folder, or "" if the results file was copied elsewhere.
 func (b Grades) Folder() string { return b.out }
 
-// RecheckConfig calls recheck to find out whether the configuration file has changed since the last run. If it has, the file
-// is added to the settings that b.Notices asks the instructor to check.
+// RecheckConfig calls recheck to find out whether the configuration file has changed since the last run. If it has, the
+// file is added to the settings that b.Notices asks the instructor to check.
 func (b *Grades) RecheckConfig(recheck func(manifest.ConfigFile) manifest.ConfigFile) {
 	b.run.Config = recheck(b.run.Config)
 	b.Notices.Settings = attention.SettingsToCheck(b.run)
@@ -72,8 +73,8 @@ func (b Grades) Decisions() []result.Person {
 	return all
 }
 
-// History looks up a student by id, name or email address. It returns the student, and a line of text for each decision about
-// that student, the earliest first. Any error is an *UnknownIDError.
+// History looks up a student by id, name or email address. It returns the student, and a line of text for each decision
+// about that student, the earliest first. Any error is an *UnknownIDError.
 func (b Grades) History(name string) (result.Person, []string, error) {
 	found, err := b.find(name)
 	if err != nil {
@@ -94,8 +95,8 @@ func (b Grades) find(name string) (students.Student, error) {
 	return found[0], nil
 }
 
-// HandedInNoProgram returns the students who handed in something, but no program, such as those who only typed text. They are
-// the students in Roster.Missing who have a note; those without a note handed in nothing at all.
+// HandedInNoProgram returns the students who handed in something, but no program, such as those who only typed text.
+// They are the students in Roster.Missing who have a note; those without a note handed in nothing at all.
 func (b Grades) HandedInNoProgram() []result.Person {
 	if b.Roster == nil {
 		return nil
@@ -131,15 +132,17 @@ func ReadGrades(path string) (Grades, error) {
 	case err != nil || !hasRun:
 		return book, err
 	}
-	book.out, book.run, book.OtherCases = string(out), run, pages.LastRecord(out).Summary.OtherCases
+	book.out = string(out)
+	book.run = run
+	book.OtherCases = pages.LastRecord(out).Summary.OtherCases
 	book.store = state.Store
 	book.Notices = attention.IndexOf(run, book.store, nil).Notices
 	book.Notices.Decisions = run.Decisions(book.store)
 	return book, stateErr
 }
 
-// readReports reads the results file (JSONFile) at path. From the description of the run that wrote the file, it adds the
-// submissions that have no result, and those that have left the class's folder.
+// readReports reads the results file (JSONFile) at path. From the description of the run that wrote the file, it adds
+// the submissions that have no result, and those that have left the class's folder.
 func readReports(path string, run manifest.Run) (Grades, error) {
 	file, err := os.Open(path)
 	if err != nil {

@@ -29,7 +29,8 @@ func TestAClassWithARosterReadsBack(t *testing.T) {
 	}
 	results, roster, err := result.ReadClass(strings.NewReader(text))
 	if err != nil || len(results) != 2 || !reflect.DeepEqual(roster, rosterGaps()) {
-		t.Errorf("%d results and the roster %+v are read (%v); want 2, and the written roster", len(results), roster, err)
+		t.Errorf("%d results and the roster %+v are read (%v); want 2, and the written roster",
+			len(results), roster, err)
 	}
 	if _, _, err := result.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")])); err == nil {
 		t.Error("a class that is cut off in the roster is read without an error")

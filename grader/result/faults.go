@@ -47,8 +47,8 @@ type Step struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
-// Finding is a fault that one of the analyses in package diagnosis has found, and describes in its own words. Reports print all
-// findings alike, so a new analysis needs no code in the reports.
+// Finding is a fault that one of the analyses in package diagnosis has found, and describes in its own words. Reports
+// print all findings alike, so a new analysis needs no code in the reports.
 type Finding struct {
 	ID    string `json:"id"`    // the string that identifies the fault; see [Fault.Key]
 	Title string `json:"title"` // what the program does, in lower case
@@ -175,7 +175,8 @@ func (d Diagnosis) counterexampleFault() Fault {
 	switch c := d.Counterexample; {
 	case c.Mistake != "":
 		return Fault{Name: c.Mistake}
-	case len(d.Mistakes) > 0 && d.Mistakes[0].IsShown() && (c.Minimal == Shortest || len(d.Mistakes) == 1 && d.Mistakes[0].Exact()):
+	case len(d.Mistakes) > 0 && d.Mistakes[0].IsShown() &&
+		(c.Minimal == Shortest || len(d.Mistakes) == 1 && d.Mistakes[0].Exact()):
 		return Fault{Name: d.Mistakes[0].ID} // earlier releases did not always set c.Mistake
 	case len(d.Behavior) == 1:
 		return Fault{Behavior: 1}

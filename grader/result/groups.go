@@ -51,8 +51,8 @@ type Submission struct {
 	Commit string `json:"commit,omitempty"`
 	// Prebuilt reports that the graded program was handed in as an executable.
 	Prebuilt bool `json:"prebuilt,omitempty"`
-	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file was used
-	// in place of another that could do the same job. The same sentences appear in Notes.
+	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file
+	// was used in place of another that could do the same job. The same sentences appear in Notes.
 	Duplicates []string `json:"-"`
 	SHA256     string   `json:"sha256"`
 	// SourceSHA256 is the hex SHA-256 of the sources without comments and white space. It is set only when
@@ -67,7 +67,8 @@ type Submission struct {
 	Build *Build `json:"build,omitempty"`
 }
 
-// Grade is the part of a [Result] with the points, the counts and the instructor's fields. Every level of [Show] has it.
+// Grade is the part of a [Result] with the points, the counts and the instructor's fields. Every level of [Show] has
+// it.
 type Grade struct {
 	// Doubts lists open questions about which file should be graded, for the instructor to decide.
 	Doubts   []Doubt `json:"doubts,omitempty"`
@@ -102,8 +103,8 @@ type Grade struct {
 	Exam *ExamResult `json:"exam,omitempty"`
 	// HiddenCases counts the cases that are graded but not shown.
 	HiddenCases int `json:"hidden_cases"`
-	// Edited is the outcome of the edited cases, which detect a program that has memorized the answers. It is nil if none were
-	// run. It is for the instructor, and no report for a student shows it.
+	// Edited is the outcome of the edited cases, which detect a program that has memorized the answers. It is nil if
+	// none were run. It is for the instructor, and no report for a student shows it.
 	Edited *EditedCases `json:"edited_cases,omitempty"`
 	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.
 	NotRun        int      `json:"not_run,omitempty"`
@@ -127,8 +128,8 @@ type VisibleFindings struct {
 	// Risks lists reasons for which the online course's own tests may reject the program. It is set only
 	// for a program in a course folder.
 	Risks []Risk `json:"risks,omitempty"`
-	// LastFindingIsGone reports that the program no longer shows the fault that the previous check reported first, when it is
-	// run on the trace of that [FirstFinding].
+	// LastFindingIsGone reports that the program no longer shows the fault that the previous check reported first, when
+	// it is run on the trace of that [FirstFinding].
 	LastFindingIsGone bool `json:"-"`
 	// Locations are at most three source lines to look at, best first.
 	Locations []Location `json:"locations,omitempty"`
@@ -140,8 +141,8 @@ type VisibleFindings struct {
 	OnlyCase *Evidence `json:"-"`
 	// Leniencies lists, once each, the deviations from the exact format that were accepted.
 	Leniencies []string `json:"leniencies,omitempty"`
-	// RunRisks lists the reasons, seen in the program's runs, for which the online course's own tests may reject it. Package
-	// submission adds them to Risks if the program is in a course folder.
+	// RunRisks lists the reasons, seen in the program's runs, for which the online course's own tests may reject it.
+	// Package submission adds them to Risks if the program is in a course folder.
 	RunRisks []Risk `json:"-"`
 	// PrintsCRLF is set when a visible case had \r\n line ends.
 	PrintsCRLF bool `json:"-"`
@@ -154,15 +155,15 @@ type Diagnosis struct {
 	// Step is set if the program is unfinished. A report then describes only the stage to write next.
 	Step     *Step   `json:"next_step,omitempty"`
 	Mistakes []Claim `json:"mistakes"`
-	// Rules says which rules of the exercise the program keeps and which it breaks. It is set only if the track can check its
-	// rules one by one, and the mistakes that are named with certainty do not explain all of the output.
+	// Rules says which rules of the exercise the program keeps and which it breaks. It is set only if the track can
+	// check its rules one by one, and the mistakes that are named with certainty do not explain all of the output.
 	Rules []Rule `json:"rules,omitempty"`
 	// Behavior describes what the program does beyond the named mistakes, if that is known exactly.
 	Behavior []Behavior `json:"behavior,omitempty"`
 	// Findings are the faults that no other field describes.
 	Findings []Finding `json:"findings,omitempty"`
-	// TooLarge is set if the program fails once its input exceeds some size (the finding [FaultSize]). It names the failed
-	// visible cases that exceed that size.
+	// TooLarge is set if the program fails once its input exceeds some size (the finding [FaultSize]). It names the
+	// failed visible cases that exceed that size.
 	TooLarge []string `json:"too_large,omitempty"`
 	// NotBegun lists the stages that appear to be entirely unimplemented.
 	NotBegun []string `json:"not_begun,omitempty"`

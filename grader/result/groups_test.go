@@ -91,7 +91,8 @@ func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 		for name, value := range fieldsOf(Conceal(whole, show)) {
 			isEmpty := value.IsZero() || value.Kind() == reflect.Slice && value.Len() == 0
 			if !isEmpty && !slices.Contains(strings.Fields(allowed), name) {
-				t.Errorf("--show %s reveals Result.%s; list it here only if that tells no more of a hidden case", show, name)
+				t.Errorf("--show %s reveals Result.%s; list it here only if that tells no more of a hidden case",
+					show, name)
 			}
 		}
 	}

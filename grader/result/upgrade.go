@@ -7,8 +7,8 @@ import (
 	"strings"
 )
 
-// This file brings a result that an earlier release stored into today's form. All releases share one [Schema], so an old
-// form is recognized by a missing key.
+// This file brings a result that an earlier release stored into today's form. All releases share one [Schema], so an
+// old form is recognized by a missing key.
 
 // The first releases stored no track and no dialect, because they had only these.
 const (

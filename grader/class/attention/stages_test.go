@@ -23,7 +23,8 @@ func TestAFaultThatShowsOnlyInAllRulesCasesBelongsToNoStage(t *testing.T) {
 			{Name: "7-last/all-rules-1", Stage: "7-last", Verdict: row.allRules},
 			{Stage: "hidden", Hidden: true, Verdict: fails},
 		}
-		if title, stage := firstFailure(r); title != "the program first goes wrong in "+row.place || stage != row.stage {
+		if title, stage := firstFailure(r); title != "the program first goes wrong in "+row.place ||
+			stage != row.stage {
 			t.Errorf("%+v: got %q in the stage %q", row, title, stage)
 		}
 	}

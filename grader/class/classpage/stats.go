@@ -195,7 +195,8 @@ func scoreBins(class []attention.Summary) [numBins]int {
 // fault that it can describe but not name) or with a mistake that it calls "certain". A known score without
 // a fault of output counts too.
 func isExplained(s attention.Summary) bool {
-	return len(s.Behavior) > 0 || s.IfFixed != "" || slices.ContainsFunc(s.Mistakes, func(m attention.ClaimedMistake) bool { return m.Certain })
+	return len(s.Behavior) > 0 || s.IfFixed != "" ||
+		slices.ContainsFunc(s.Mistakes, func(m attention.ClaimedMistake) bool { return m.Certain })
 }
 
 // faultsOf also serves a summary that does not come from [attention.Summarize].

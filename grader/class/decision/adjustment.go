@@ -125,7 +125,10 @@ func equalPoints(a, b *result.Points) bool { return reflect.DeepEqual(a, b) }
 // Apply returns the result with the adjustment's points and note. If the grader itself failed (a judge
 // error), there is no score to deduct from, so only an adjustment that sets Points has an effect.
 func (a Adjustment) Apply(r result.Result) result.Result {
-	a.Reviewed, a.Revision, a.Key = false, 0, "" // these fields are for the instructor, and must not affect the result
+	// These fields are for the instructor, and must not affect the result.
+	a.Reviewed = false
+	a.Revision = 0
+	a.Key = ""
 	if a == (Adjustment{}) || r.Verdict == result.JudgeError && a.Points == nil {
 		return r
 	}

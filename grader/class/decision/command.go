@@ -81,7 +81,9 @@ func (c Command) Accepts(override Adjustment) bool {
 func (c Command) CombinedWith(override Adjustment) Adjustment {
 	joint := override
 	if c.Adjustment.ChangesGrade() {
-		joint.Points, joint.Deduct, joint.Program = c.Adjustment.Points, c.Adjustment.Deduct, c.Adjustment.Program
+		joint.Points = c.Adjustment.Points
+		joint.Deduct = c.Adjustment.Deduct
+		joint.Program = c.Adjustment.Program
 	}
 	joint.Note = cmp.Or(c.Adjustment.Note, override.Note)
 	joint.Reviewed = override.Reviewed || c.Adjustment.Reviewed && c.Accepts(override)

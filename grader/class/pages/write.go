@@ -89,18 +89,21 @@ func Write(class Class, last Record) (Record, error) {
 	for i, summary := range index.Summaries {
 		index.Summaries[i].Fingerprint = fingerprints[summary.ID]
 	}
-	if class.Tracks != nil && len(index.Summaries) > 0 {
-		if track, found := class.Tracks(index.Summaries[0].Track); found {
-			index.Topic = track.TopicOf
-		}
-	}
-	index.Page = func(summary attention.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
-	writeIndex := func(w io.Writer) error { return classpage.Write(w, index) }
-	if err := replaceFile(class.Out, folder.IndexFile, writeIndex); err != nil {
+	if err := w.writeClassPage(index); err != nil {
 		return Record{}, err
 	}
 	sizes, err := fileSizes(class.Out)
 	return Record{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
+}
+
+func (w writer) writeClassPage(index attention.Index) error {
+	if w.Tracks != nil && len(index.Summaries) > 0 {
+		if track, found := w.Tracks(index.Summaries[0].Track); found {
+			index.Topic = track.TopicOf
+		}
+	}
+	index.Page = func(summary attention.Summary) string { return path.Join(folder.PageFolder, w.names[summary.ID]) }
+	return replaceFile(w.Out, folder.IndexFile, func(file io.Writer) error { return classpage.Write(file, index) })
 }
 
 // stageIDs returns the stage ids of the first result. All results of a run have the same stages.

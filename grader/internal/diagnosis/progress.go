@@ -34,8 +34,8 @@ func (f *progress) diagnosis() Diagnosis {
 	return d
 }
 
-// firstExample returns the trace of the next stage, or else that of the first named fault, or else that of the residual.
-// It returns nil if none of them has one.
+// firstExample returns the trace of the next stage, or else that of the first named fault, or else that of the
+// residual. It returns nil if none of them has one.
 func (f *progress) firstExample() (example *result.Counterexample) {
 	if f.Step != nil {
 		example = f.Step.Counterexample

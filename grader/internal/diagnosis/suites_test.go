@@ -20,7 +20,8 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-// The tests of package diagnosis_test grade simulated programs as "isrgrade check" does, and check the findings in the result.
+// The tests of package diagnosis_test grade simulated programs as "isrgrade check" does, and check the findings in the
+// result.
 
 const totalPoints result.Points = 100_00 // in hundredths
 

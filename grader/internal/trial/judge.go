@@ -34,7 +34,9 @@ func (r *Run) Judge(output []byte, strict bool) {
 func withExitOfDotnet(o runner.Outcome) runner.Outcome {
 	const statusOfAbort = 134
 	if o.Signal == "SIGABRT" && bytes.Contains(o.Stderr, []byte("Unhandled exception. ")) {
-		o.Ending, o.Signal, o.ExitCode = runner.Exited, "", statusOfAbort
+		o.Ending = runner.Exited
+		o.Signal = ""
+		o.ExitCode = statusOfAbort
 	}
 	return o
 }

@@ -32,16 +32,19 @@ func Submissions(w io.Writer, folder string, found class.Class) {
 	}
 	for _, submission := range found.Submissions {
 		if len(submission.LeftOut) > 0 {
-			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n", textfmt.Visible(submission.ID), textfmt.Visible(strings.Join(submission.LeftOut, ", ")))
+			fmt.Fprintf(w, "note: %s uploaded a file again; the earlier upload is left out: %s\n",
+				textfmt.Visible(submission.ID), textfmt.Visible(strings.Join(submission.LeftOut, ", ")))
 		}
 	}
-	fmt.Fprintf(w, "%s in %s (%s)", textfmt.Plural(len(found.Submissions), "submission", "submissions"), textfmt.Visible(found.Folder), found.Layout)
+	fmt.Fprintf(w, "%s in %s (%s)",
+		textfmt.Plural(len(found.Submissions), "submission", "submissions"), textfmt.Visible(found.Folder), found.Layout)
 	if found.Layout == class.PlainLayout {
 		fmt.Fprint(w, ": not a platform's download, so each file or folder is one submission")
 	}
 	fmt.Fprintln(w)
 	if found.OneFolder {
-		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n", textfmt.Visible(found.Submissions[0].Files[0].Path))
+		fmt.Fprintf(w, "the folder %s is graded as one submission; if submissions are in it, give that folder\n",
+			textfmt.Visible(found.Submissions[0].Files[0].Path))
 	}
 }
 
@@ -89,7 +92,8 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	}
 	EditedCSV(w, r.EditedCSV)
 	if r.RemovedFeedback != "" {
-		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n", filepath.Join(outDir, folder.FeedbackFile), r.RemovedFeedback)
+		fmt.Fprintf(w, "deleted %s; to write it again, run batch with --feedback %s\n",
+			filepath.Join(outDir, folder.FeedbackFile), r.RemovedFeedback)
 	}
 	if r.Uncleaned != nil { // errors from cleaning up, which affect no result
 		fmt.Fprintf(w, "not cleaned up: %s\n", textfmt.Visible(r.Uncleaned.Error()))
@@ -119,7 +123,8 @@ func EditedCSV(w io.Writer, kept string) {
 func writeChangedPages(w io.Writer, outDir string, count int) {
 	if count > 0 {
 		fmt.Fprintf(w, "%s changed; if you have uploaded %s, upload it again\n",
-			textfmt.Plural(count, "page has", "pages have"), textfmt.Visible(filepath.Join(outDir, folder.FeedbackFile)))
+			textfmt.Plural(count, "page has", "pages have"),
+			textfmt.Visible(filepath.Join(outDir, folder.FeedbackFile)))
 	}
 }
 

@@ -101,7 +101,8 @@ func OpenDestination(path string, kind Kind) (Destination, error) {
 	if !exists {
 		return d, nil
 	}
-	if err := json.Unmarshal(inputfile.Decode(data), &d.record); err != nil || d.record.Schema != recordSchema || d.record.Flags == nil || d.record.Files == nil {
+	if err := json.Unmarshal(inputfile.Decode(data), &d.record); err != nil || d.record.Schema != recordSchema ||
+		d.record.Flags == nil || d.record.Files == nil {
 		return d, usage.Errorf("%s in %s is damaged, or from a newer isrgrade; restore or delete it, or give a new destination", RecordName, path)
 	}
 	return d, nil

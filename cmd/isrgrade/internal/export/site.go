@@ -35,7 +35,8 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 	}
 	var all []site.Track
 	for _, exercise := range tracks.Exercises() {
-		fmt.Fprintf(notes, "track %s: the quiz, and the shortest traces of %d mistakes\n", exercise.ID, len(exercise.Names()))
+		fmt.Fprintf(notes, "track %s: the quiz, and the shortest traces of %d mistakes\n",
+			exercise.ID, len(exercise.Names()))
 		track, err := siteTrack(ctx, &exercise)
 		if err != nil {
 			return nil, fmt.Errorf("make the pages of track %s: %w", exercise.ID, err)

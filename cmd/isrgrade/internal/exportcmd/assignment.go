@@ -11,8 +11,8 @@ import (
 
 // This file has the steps that the exports of an assignment share: the students' folder and the three autograders.
 
-// readAssignment reads the settings of an export command, from its flags and its file, and returns the assignment that they
-// describe.
+// readAssignment reads the settings of an export command, from its flags and its file, and returns the assignment that
+// they describe.
 func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, error) {
 	exported := d.Settings()
 	cfg, err := setup.ReadConfig(ctx, setup.Sources{Exported: exported})

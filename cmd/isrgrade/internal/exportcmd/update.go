@@ -55,8 +55,8 @@ func flagsToRecord(ctx *cli.Context) map[string]string {
 	return flags
 }
 
-// checkNothingForgotten refuses an update that would reset a setting which neither a flag nor the settings file mentions.
-// Only a key that was deleted from that file goes back to its default.
+// checkNothingForgotten refuses an update that would reset a setting which neither a flag nor the settings file
+// mentions. Only a key that was deleted from that file goes back to its default.
 func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	in, err := setup.ReadInputs(ctx, setup.Sources{})
 	if err != nil {
@@ -78,7 +78,8 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 		}
 	}
 	isHidden := func(key string) bool { return strings.HasPrefix(key, "suites.hidden.") }
-	if filepath.Base(config.Resolve(in).SettingsFile()) == config.PublicName && !in.File.HasHidden() && slices.ContainsFunc(lost, isHidden) {
+	if filepath.Base(config.Resolve(in).SettingsFile()) == config.PublicName && !in.File.HasHidden() &&
+		slices.ContainsFunc(lost, isHidden) {
 		return usage.Errorf("%s has hidden cases, which the students' file %s lacks; give your own settings, as in: %s",
 			d.Path, config.PublicName, updateCommand(ctx, d, []string{"config"}))
 	}

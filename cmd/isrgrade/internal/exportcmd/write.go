@@ -155,7 +155,8 @@ func protectSecrets(d export.Destination, assignment export.Assignment, files []
 	var notes []string
 	for _, secret := range assignment.Secrets(filepath.Join(d.Path, setup.ConfigName)) {
 		isExported := func(file export.File) bool { return osfile.SameFile(filepath.Join(d.Path, file.Name), secret) }
-		if !d.IsTemplate() || !osfile.Within(secret, osfile.RealPath(d.Path)) || slices.ContainsFunc(files, isExported) {
+		if !d.IsTemplate() || !osfile.Within(secret, osfile.RealPath(d.Path)) ||
+			slices.ContainsFunc(files, isExported) {
 			continue
 		}
 		added, err := export.IgnoreInGit(secret)

@@ -153,7 +153,8 @@ func sourcesOf(l lang.Language, folder string) []string {
 			}
 			return nil
 		}
-		if l.MatchesFile(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") && !lang.IsDeclarationFile(name) && fileinfo.HasContent(file) {
+		if l.MatchesFile(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") &&
+			!lang.IsDeclarationFile(name) && fileinfo.HasContent(file) {
 			relative, _ := filepath.Rel(folder, file)
 			sources = append(sources, filepath.ToSlash(relative))
 		}
