@@ -119,7 +119,9 @@ func gradeFolder(t *testing.T, class string, flags ...string) (results []result.
 	}
 	defer file.Close()
 	results, _, err = result.ReadClass(file)
-	must(t, err)
+	if err != nil {
+		t.Fatal(err)
+	}
 	return results
 }
 
