@@ -31,9 +31,7 @@ func (x *Exercise) EvidenceOf(r *trial.Run) *result.Evidence {
 		return e
 	}
 	if r.FirstDiff == nil {
-		// The report's reader cannot look up the input of a hidden case elsewhere.
-		needsInput := r.Hidden || len(r.Lines) < len(r.Expected)
-		if needsInput && !r.Long {
+		if !r.Long {
 			e.Trace = inputUpTo(r.Trace, len(r.Trace.Steps)-1)
 		}
 		return e
