@@ -143,7 +143,7 @@ func rejecting(suffix, message string) *fakeRunner {
 func TestACompilerThatRejectsEverythingIsBlamedEachTime(t *testing.T) {
 	g, _ := newGrader(t)
 	r := rejecting(".c", "cannot execute cc1\n")
-	for i, want := range []int{12, 24} { // the program and the sample, each with five builds and a version query
+	for i, want := range []int{14, 28} { // the program and the sample, each with six builds and a version query
 		graded, err := g.Grade(t.Context(), []runner.Runner{r}, fileSubmission(t, "leader.c", "thing\n"), "ada", nil)
 		if checkVerdictAndMetadata(t, graded, result.JudgeError); err != nil || !strings.Contains(graded.Error, "cannot execute cc1") || r.runs != want {
 			t.Errorf("submission %d: %v, %q after %d runs", i+1, err, graded.Error, r.runs)
