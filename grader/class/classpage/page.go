@@ -160,7 +160,9 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	if len(class) > 0 { // all submissions of a class are graded on the same track
 		view.Exercise, view.Edition = class[0].Track, index.Edition
 	}
-	view.Distributions = distributionViews(stageDistributions(class, view.Stages), len(class))
+	// Points that were set for a student without a submission belong to no stage.
+	submitted := slices.DeleteFunc(slices.Clone(class), attention.Summary.IsAbsent)
+	view.Distributions = distributionViews(stageDistributions(submitted, view.Stages), len(submitted))
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()

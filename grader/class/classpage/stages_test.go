@@ -65,3 +65,13 @@ func TestTheTableKeepsThePointsOfAllRulesInTheirStage(t *testing.T) {
 		t.Error("the chart has no row for the all-rules cases")
 	}
 }
+
+func TestTheChartLeavesOutAStudentWithoutASubmission(t *testing.T) {
+	absent := lastStage(1)
+	absent.PointsSet = true
+	page := indexText(t, attention.Index{Summaries: []attention.Summary{lastStage(1, "a"), absent}})
+	const bar = `<rect class="h3" x="0" width="1000" height="10"><title>all: 1</title>`
+	if !strings.Contains(page, bar) || !strings.Contains(page, "<title>none: 0</title>") {
+		t.Error("the one submission, which has all points, does not fill the bar of its stage")
+	}
+}
