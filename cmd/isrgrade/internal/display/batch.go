@@ -65,7 +65,8 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	writeKept(w, r)
 	writeMerge(w, r)
 	summary := r.Summary
-	fmt.Fprint(w, textfmt.Plural(summary.Count, "submission", "submissions"))
+	handedIn := summary.Count - summary.Verdicts[result.NoSubmission]
+	fmt.Fprint(w, textfmt.Plural(handedIn, "submission", "submissions"))
 	if r.Left > 0 { // Left counts the submissions that were not graded because of --only
 		fmt.Fprintf(w, " (left out for lack of a current result: %d)", r.Left)
 	}

@@ -52,3 +52,12 @@ func TestOnlyPairsThatACaseCouldDistinguishAreNamed(t *testing.T) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestAStudentWithPointsButNoFilesIsNotCountedAsASubmission(t *testing.T) {
+	var out strings.Builder
+	verdicts := map[result.Verdict]int{result.Accepted: 2, result.NoSubmission: 1}
+	BatchSummary(&out, "graded", class.Report{Summary: pages.Summary{Count: 3, Verdicts: verdicts}})
+	if want := "2 submissions\n       2 accepted\n       1 no submission\n"; !strings.HasPrefix(out.String(), want) {
+		t.Errorf("the summary is %q, and should begin with %q", out.String(), want)
+	}
+}
