@@ -37,14 +37,9 @@ type Allowlist struct {
 
 	// library, if not empty, names one of the [lists]. The names in it are exempt from Names.
 	library string
-	// exempter is nil if the language needs none.
-	exempter exempter
-}
-
-// An exempter finds the harmless uses of guarded code that one regular expression cannot recognize.
-type exempter interface {
-	// exempt takes the text of a file as [Allowlist.Guarded] sees it. Its results count as matches of [Allowlist.Allowed].
-	exempt(code string) []span
+	// exempters find the harmless uses of guarded code that one regular expression cannot recognize. They take the text
+	// of a file as Guarded sees it, and their results count as matches of Allowed.
+	exempters []func(code string) []span
 }
 
 // A Use is a place in a program's source that the [Allowlist] refuses, because the code there (Word) could access
@@ -94,8 +89,10 @@ func (g Guard) FirstUse(sources map[string]string) (Use, bool) {
 		})
 		allowed := spans(g.allowed, withStrings(code, source), 0)
 		refused := outside(append(spans(g.guarded, code, 0), names...), allowed)
-		if e := g.syntax.Allowlist.exempter; e != nil && len(refused) > 0 {
-			refused = outside(refused, e.exempt(code))
+		for _, exempt := range g.syntax.Allowlist.exempters {
+			if len(refused) > 0 {
+				refused = outside(refused, exempt(code))
+			}
 		}
 		if len(refused) == 0 {
 			continue

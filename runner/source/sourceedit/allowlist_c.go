@@ -16,12 +16,6 @@ const (
 	cType = `(?:[\w:]+[ \t]+)*[\w:]+(?:[ \t]*<[\w:,<>*+() \t]*>(?:::\w+)?)?`
 )
 
-type cExempter struct{}
-
-func (cExempter) exempt(code string) []span {
-	return append(declaredVariables(code), ownRemoves(code)...)
-}
-
 // declaredVariables finds the names in declarations such as `Row a(n), b(n);`. They are exempt only there, because the
 // same text could declare two library functions.
 func declaredVariables(code string) []span {

@@ -15,12 +15,6 @@ const (
 	javaStream = `(?:java\.io\.)?(?:\w*OutputStream|\w*Writer|PrintStream|StringBuilder|StringBuffer)`
 )
 
-type javaExempter struct{}
-
-func (javaExempter) exempt(code string) []span {
-	return append(unusedImports(code), wrappingPrinters(code)...)
-}
-
 // unusedImports finds the imports through which the file uses no class, or only harmless ones.
 func unusedImports(code string) []span {
 	imports := regexp.MustCompile(`\bimport\s+(static\s+)?([\w.]+)\.(\w+|\*)\s*;`) // such as `import java.io.File;`

@@ -95,7 +95,8 @@ func javaAllowlist() Allowlist {
 			`\bimport\s+java\.io\.(?:FileDescriptor|` + fileStream + `);`,
 			`\bIO\.(?:print|println|readln)\b`, words(`FileNotFoundException Array\.newInstance`),
 		},
-		exempter: javaExempter{}, isOwn: isInScope, implicitNames: javaBaseClasses,
+		exempters: []func(string) []span{unusedImports, wrappingPrinters},
+		isOwn:     isInScope, implicitNames: javaBaseClasses,
 	}
 }
 
@@ -182,8 +183,8 @@ func cAllowlist() Allowlist {
 			`(?:\.|->)remove\(|\bremove\(\s*[\w.>-]*\bbegin\(`, // such as `isr.remove(` or `remove(isr.begin(`
 			`\branges::remove\(`,
 		},
-		library:  "c-functions",
-		exempter: cExempter{},
-		isOwn:    isOwnInC,
+		library:   "c-functions",
+		exempters: []func(string) []span{declaredVariables, ownRemoves},
+		isOwn:     isOwnInC,
 	}
 }

@@ -154,11 +154,8 @@ func Go() *Syntax {
 }
 
 // C returns the edits and the allowlist of C.
-func C() *Syntax { return cEdits() }
-
-// cEdits returns the edits and the allowlist that C and C++ share, with the given extra rules added.
-func cEdits(extra ...Rule) *Syntax {
-	return &Syntax{Literals: scan.C, Allowlist: cAllowlist(), Switch: cSwitch(), BuildCost: 50, Rules: append(extra, []Rule{
+func C() *Syntax {
+	return &Syntax{Literals: scan.C, Allowlist: cAllowlist(), Switch: cSwitch(), BuildCost: 50, Rules: []Rule{
 		shadowing(`(?:(?:unsigned|long|int|bool|auto|ll|(?:std::)?\w+_t|[A-Z]\w*) *)+`), missingBreak(),
 		missingZero(RankTypical), missingZero(RankLastResort),
 		// Drop static from a local variable: `static int n;` becomes `int n;`.
@@ -172,21 +169,23 @@ func cEdits(extra ...Rule) *Syntax {
 		{Find: `\b(a|s)toi\(`, With: []string{"${1}toll("}, Widens: true},
 		// `int n;` becomes `long long n;`.
 		{Find: `\b(?:unsigned +)?(?:int|unsigned|u?int32_t)( +\w+ *[=;,)\[]|[@)])`, With: []string{"long long$1"}, Widens: true, Rank: 1},
-	}...)}
+	}}
 }
 
-// CXX returns the edits and the allowlist of C++.
+// CXX returns the edits and the allowlist of C++, which are those of C and some more edits.
 func CXX() *Syntax {
-	syntax := cEdits(
+	syntax := C()
+	syntax.Rules = append([]Rule{
 		// Declare a reference instead of a copy. `for (auto f : all)` becomes `for (auto& f : all)`.
-		Rule{Find: `((?:\n +|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`, With: []string{"$1& $2"}},
+		{Find: `((?:\n +|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`,
+			With: []string{"$1& $2"}},
 		// `numeric_limits<int>` becomes `numeric_limits<long long>`.
-		Rule{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
+		{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
 		// Pass by reference. `void f(State s)` becomes `void f(State& s)`.
-		Rule{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
+		{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
 		// `void f(long hw)` becomes `void f(long& hw)`.
-		Rule{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
-	)
+		{Find: `([(,] *(?:long long|long|int|ll|int64_t)) +(\w+ *[,)])`, With: []string{"$1& $2"}, Rank: 3},
+	}, syntax.Rules...)
 	syntax.BuildCost, syntax.HasSlowErrors = 800, true
 	return syntax
 }
