@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -89,7 +88,7 @@ type Grader struct {
 // not compile yields a result, not an error. A returned error is a *toolchain.UsageError, an internal
 // error, or the error of ctx; in the last case the result holds the cases that were run.
 func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission toolchain.Submission, name string, progress func()) (result.Result, error) {
-	g.Toolchain = g.toolchainOptions(ctx, submission)
+	g = g.withTools(ctx, submission)
 	resolved, err := filepath.EvalSymlinks(submission.Path)
 	if g.Local || submission.Path == "" || err != nil { // a bad path is reported later, when the program is built
 		return g.GradeStaged(ctx, runners, intake.InPlace(submission), name, progress)
@@ -120,7 +119,8 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 // GradeStaged is like [Grader.Grade], for a submission that package intake has already unpacked and
 // searched for programs.
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
-	g.Toolchain, g.Options.Local = g.toolchainOptions(ctx, staged.Candidates[0].Submission), g.Local
+	g = g.withTools(ctx, staged.Candidates[0].Submission)
+	g.Options.Local = g.Local
 	p := pipeline{builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress}
 	p.folderSettings = map[string]*result.FolderSettings{}
 	p.passOverOtherExercises()
@@ -136,18 +136,12 @@ func (g Grader) GradeConfirmed(ctx context.Context, runners []runner.Runner, sta
 	return g.GradeStaged(ctx, runners, staged, name, progress)
 }
 
-// toolchainOptions returns the options for building a submission. The same options are used to check that
+// withTools completes the options for building a submission. The same options are used to check that
 // the machine's tools work, so that the check examines the tools that the build used.
-func (g Grader) toolchainOptions(ctx context.Context, submission toolchain.Submission) toolchain.Options {
-	options := g.Toolchain
-	options.Local = g.Local
-	switch {
-	case options.Tools == nil && g.Local:
-		options.Tools = toolchain.ToolsFor(ctx, submission)
-	case options.Tools == nil:
-		options.Tools = toolchain.NewTools(os.Getenv("PATH"))
-	}
-	return options
+func (g Grader) withTools(ctx context.Context, submission toolchain.Submission) Grader {
+	g.Toolchain.Local = g.Local
+	g.Toolchain = g.Toolchain.WithTools(ctx, submission)
+	return g
 }
 
 // passedNoCase reports whether the program passed no case, and the diagnosis found neither a named mistake nor a

@@ -43,7 +43,7 @@ func (p *preparer) prepareCommand(ctx context.Context, words []string) (Prepared
 	case "dotnet":
 		spec.Env = append(spec.Env, lang.DotnetEnv()...)
 	}
-	items, err := workspace.HashFiles(words[1:])
+	digest, err := workspace.HashCommand(words)
 	if err != nil {
 		return Prepared{}, err
 	}
@@ -60,7 +60,7 @@ func (p *preparer) prepareCommand(ctx context.Context, words []string) (Prepared
 	}
 	spec = withLinks(spec, workDir, linked)
 	spec.Read = fileinfo.MinimalPaths(append(spec.Read, p.AllowRead...))
-	return Prepared{Spec: spec, Language: "command", SHA256: workspace.HashCommand(words, items), ByHand: ShellCommands{Run: words}}, nil
+	return Prepared{Spec: spec, Language: "command", SHA256: digest, ByHand: ShellCommands{Run: words}}, nil
 }
 
 // runtimeOf returns the name of the runtime that command starts, such as java for scala, or "" if

@@ -25,7 +25,7 @@ func TestCommandCanReadItsArgumentsAndTheirFolders(t *testing.T) {
 			if got := run(t, r, p, ""); got != "42\n" {
 				t.Errorf("printed %q, want 42", got)
 			}
-			if p.Language != "command" || p.Build.Steps != 0 {
+			if p.Language != "command" || p.BuildOutput != nil {
 				t.Errorf("prepared as %+v", p)
 			}
 		})

@@ -78,8 +78,7 @@ func TestEndlessBuildIsStoppedAndNamesTheLimit(t *testing.T) {
 	r := openRunner(t, runner.LevelAuto)
 	needs(t, "make")
 	root := folder(t, map[string]string{"Makefile": "all:\n\tsleep 100\n"})
-	limits := runner.Limits{Wall: 300 * time.Millisecond}
-	_, failure := compileError(t, r, root, toolchain.Options{Limits: limits})
+	_, failure := compileError(t, r, root, toolchain.Options{WallLimit: 300 * time.Millisecond})
 	if failure.Outcome.Ending != runner.WallLimit || !strings.Contains(failure.Reason(), "300ms") {
 		t.Errorf("ending %v, reason %q", failure.Outcome.Ending, failure.Reason())
 	}
@@ -132,8 +131,8 @@ func TestWarningsOfAGoodBuildAreKept(t *testing.T) {
 	needs(t, "gcc")
 	root := folder(t, map[string]string{"leader.c": "#warning mind this\nint main(void) { return 0; }\n"})
 	p := prepare(t, r, toolchain.Submission{Path: root})
-	if p.Build.Steps != 1 || !strings.Contains(string(p.Build.Output), "mind this") {
-		t.Errorf("build: %+v", p.Build)
+	if !strings.Contains(string(p.BuildOutput), "mind this") {
+		t.Errorf("build: %q", p.BuildOutput)
 	}
 }
 
@@ -143,9 +142,9 @@ func TestIntegrationMakefileUsesTheSharedGoLibrary(t *testing.T) {
 	// With -v, the go command names each package that it compiles.
 	files := map[string]string{"Makefile": "leader:\n\tgo build -v -o leader main.go\n", "main.go": doublers[goRow].source}
 	p := prepare(t, openRunner(t, runner.LevelAuto), toolchain.Submission{Path: folder(t, files)})
-	compiled := strings.Fields(string(p.Build.Output))
+	compiled := strings.Fields(string(p.BuildOutput))
 	if !slices.Contains(compiled, "command-line-arguments") || slices.Contains(compiled, "runtime") {
-		t.Errorf("want only the program to be compiled, and not the standard library:\n%s", p.Build.Output)
+		t.Errorf("want only the program to be compiled, and not the standard library:\n%s", p.BuildOutput)
 	}
 }
 

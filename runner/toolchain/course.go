@@ -3,7 +3,6 @@ package toolchain
 import (
 	"context"
 
-	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -15,9 +14,6 @@ const CourseManifest = course.ManifestName
 // Course is the manifest of a course folder: the course's Name, and the Language and Entrypoint of the program. Its
 // fields are untrusted.
 type Course = course.Course
-
-// Risk is a reason for which the course "Build Kafka" may reject a program. docs/students/course.md lists the ids.
-type Risk = portability.Risk
 
 // ReadCourse reads the course manifest in folder. The result found reports whether a manifest exists,
 // valid or not. If the manifest is invalid, or its entry point is not a file in the folder, the error

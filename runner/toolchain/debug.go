@@ -96,16 +96,16 @@ func (p Prepared) Warnings(ctx context.Context, r runner.Runner, out string) ([]
 	if d.WarningBuild == "" {
 		return nil, nil
 	}
-	built, err := p.build.buildInto(ctx, r, out, d.WarningBuild)
+	output, err := p.build.buildInto(ctx, r, out, d.WarningBuild)
 	if failed := (*CompileError)(nil); errors.As(err, &failed) {
-		built.Output = failed.Output // the compiler may have printed warnings before it failed
+		output = failed.Output // the compiler may have printed warnings before it failed
 	}
-	return d.Warnings.Find(string(built.Output)), err
+	return d.Warnings.Find(string(output)), err
 }
 
 // buildInto runs command in place of the program's usual build command. The placeholder {out} stands for
 // the folder out.
-func (b buildState) buildInto(ctx context.Context, r runner.Runner, out, command string) (build.Stats, error) {
+func (b buildState) buildInto(ctx context.Context, r runner.Runner, out, command string) ([]byte, error) {
 	b.preparer.Runner = r
 	b.dir.Out, b.dir.Cache = out, out
 	b.recipe.Language.Build = strings.Replace(command, "{standard}", b.recipe.Standard, 1)

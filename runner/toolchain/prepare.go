@@ -55,19 +55,15 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 // classes) of a build. It copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The
 // caller must close the result.
 func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
-	p := preparer{tools: options.Tools, sourceAccess: options.sourceAccess, Builder: build.Builder{
-		Runner: r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, Limits: options.Limits, Local: options.Local, Progress: options.Progress,
+	p := preparer{sourceAccess: options.sourceAccess, Builder: build.Builder{
+		Runner: r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, WallLimit: options.WallLimit,
+		Local: options.Local, Progress: options.Progress,
 	}}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
 		submission = program
 	}
-	switch {
-	case p.tools == nil && options.Local: // the submission is the user's own
-		p.tools = ToolsFor(ctx, submission)
-	case p.tools == nil:
-		p.tools = NewTools(os.Getenv("PATH"))
-	}
+	p.tools = options.WithTools(ctx, submission).Tools
 	p.Finder, p.GoLibraryLock = p.tools.finder, &p.tools.goCacheMu
 	var err error
 	p.AllowRead, err = absolutePaths(options.AllowRead)
@@ -270,11 +266,11 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	return err
 }
 
-// build compiles the program in the build folder w. It stores in prepared the build's statistics, and the reasons that it
-// found why the course "Build Kafka" may reject the program.
+// build compiles the program in the build folder w. It stores in prepared the compiler's output, and the reasons
+// that it found why the course "Build Kafka" may reject the program.
 func (p *preparer) build(ctx context.Context, w workspace.Dir, r recipe.Recipe, subject string, prepared *Prepared) (*buildState, error) {
 	built, err := p.Build(ctx, w, r, subject)
-	prepared.Build, prepared.Risks = Build(built.Stats), built.Risks
+	prepared.BuildOutput, prepared.Risks = built.Output, built.Risks
 	if err != nil {
 		return nil, err
 	}

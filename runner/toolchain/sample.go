@@ -25,7 +25,11 @@ import (
 // and returns an error if that fails. It returns nil for a name that Tools.Survey reports but that is
 // not a language, such as Makefile.
 func SmokeTest(ctx context.Context, r runner.Runner, languageName string, options Options) error {
-	return runSample(ctx, r, languageName, options, runner.Limits{})
+	l := lang.Named(languageName)
+	if l.Sample == "" {
+		return nil
+	}
+	return runSample(ctx, r, l.Name, "main"+l.Extensions[0], l.Sample, options, runner.Limits{})
 }
 
 // CheckMachine checks whether the machine is at fault for a program that does not build or prints
@@ -57,13 +61,13 @@ func checkMachine(ctx context.Context, r runner.Runner, languages []string, opti
 	limits.CPU, limits.Wall, limits.Patience = max(limits.CPU, defaults.CPU), max(limits.Wall, defaults.Wall), 0
 	for _, name := range languages {
 		var err error
-		switch {
+		switch l := lang.Named(name); {
 		case name == recipe.MakefileName:
-			err = runSampleFile(ctx, r, name, "Makefile", "all: ;", options, limits)
-		case lang.Named(name).Sample == "":
+			err = runSample(ctx, r, name, "Makefile", "all: ;", options, limits)
+		case l.Sample == "":
 			err = checkShell(ctx, r, limits)
 		default:
-			err = runSample(ctx, r, name, options, limits)
+			err = runSample(ctx, r, name, "main"+l.Extensions[0], l.Sample, options, limits)
 		}
 		// A *UsageError does not show that the machine is broken. The sample Makefile always causes one, because it builds
 		// no executable. It may also mean that a compiler is not installed, and a student's Makefile need not use the
@@ -115,16 +119,10 @@ func checkSpace(buildRoot string) error {
 	return nil
 }
 
-func runSample(ctx context.Context, r runner.Runner, languageName string, options Options, limits runner.Limits) error {
-	l := lang.Named(languageName)
-	if l.Sample == "" {
-		return nil
-	}
-	return runSampleFile(ctx, r, languageName, "main"+l.Extensions[0], l.Sample, options, limits)
-}
-
-// runSampleFile builds and runs a program of one file, which must copy a line from its input to its output.
-func runSampleFile(ctx context.Context, r runner.Runner, languageName, name, source string, options Options, limits runner.Limits) error {
+// runSample builds and runs a program of one file, which must copy a line from its input to its output.
+func runSample(
+	ctx context.Context, r runner.Runner, languageName, name, source string, options Options, limits runner.Limits,
+) error {
 	folder, err := tempfolder.Make(options.BuildRoot, "sample")
 	if err != nil {
 		return fmt.Errorf("make a folder for a small program: %w", err)

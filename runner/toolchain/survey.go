@@ -26,18 +26,11 @@ type FoundTool = installed.FoundTool
 
 // VersionCache caches the versions of tools between runs of isrgrade, so that [Tools.Survey] need not start every
 // compiler and interpreter. [Prepare] always asks the tools themselves.
-type VersionCache installed.VersionCache
+type VersionCache = installed.VersionCache
 
 // OpenVersionCache reads the cache in file, or returns an empty one if it cannot. If file is "", the
 // cache is never saved.
-func OpenVersionCache(file string) *VersionCache {
-	return (*VersionCache)(installed.OpenVersionCache(file))
-}
-
-// Save writes the cache if it has changed.
-func (m *VersionCache) Save() error { return m.versions().Save() }
-
-func (m *VersionCache) versions() *installed.VersionCache { return (*installed.VersionCache)(m) }
+func OpenVersionCache(file string) *VersionCache { return installed.OpenVersionCache(file) }
 
 // Survey looks for the tools of every language, and for make and CMake. It runs each tool to learn its version,
 // unless the version is already in cache.
@@ -63,7 +56,7 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 	resolved := map[string]installed.Tool{}
 	for _, n := range l.Needs {
 		candidates := t.finder.Candidates(n, resolved)
-		if known, found := cache.versions().Get(n, candidates); found {
+		if known, found := cache.Get(n, candidates); found {
 			resolved[n.Role] = installed.Tool{Path: known.Path}
 			finding.Tools = append(finding.Tools, known)
 			continue
@@ -79,7 +72,7 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 		}
 		resolved[n.Role] = found
 		described := FoundTool{Name: n.Role, Path: found.Path, Version: installed.VersionOf(ctx, found.Path, n.Version)}
-		cache.versions().Put(n, candidates, described)
+		cache.Put(n, candidates, described)
 		finding.Tools = append(finding.Tools, described)
 	}
 	if !finding.Found && len(l.OtherTools) > 0 {

@@ -24,10 +24,12 @@
 package toolchain
 
 import (
+	"time"
+
 	"isrgrade/runner"
 	"isrgrade/runner/driver"
 	"isrgrade/runner/internal/tempfolder"
-	"isrgrade/runner/toolchain/internal/build"
+	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -46,9 +48,8 @@ type Submission struct {
 
 // Options configure Prepare. The zero value suits a single submission.
 type Options struct {
-	// Tools finds compilers and interpreters. If it is nil, Prepare uses the tools on PATH, or calls
-	// [ToolsFor] if Local is set. Share one value among many submissions, since it caches what it
-	// finds.
+	// Tools finds compilers and interpreters. If it is nil, Prepare calls [Options.WithTools]. Share one value among
+	// many submissions, since it caches what it finds.
 	Tools *Tools
 	// AllowRead lists further files and folders that the program may read.
 	AllowRead []string
@@ -58,8 +59,8 @@ type Options struct {
 	// CacheRoot is the folder that keeps compiled standard libraries between submissions; empty means
 	// the user's cache folder. A submission can only read from it.
 	CacheRoot string
-	// Limits bound each step of a build. A zero field gets a default, which is higher than for a student's program.
-	Limits runner.Limits
+	// WallLimit bounds the time of each step of a build; zero means a minute.
+	WallLimit time.Duration
 	// Local marks the submission as the user's own, rather than a student's that is being graded. A
 	// single source file is then copied together with the files that it needs, and the build may read
 	// the packages that the user has downloaded.
@@ -110,8 +111,9 @@ type Prepared struct {
 	// InCourse reports that the program is in a folder of the course "Build Kafka". Risks then lists the reasons why the
 	// course may reject the program. Both fields are set even if Prepare returns a *CompileError.
 	InCourse bool
-	Risks    []Risk
-	Build    Build
+	Risks    []portability.Risk
+	// BuildOutput has the warnings of a successful build, as the compiler wrote them.
+	BuildOutput []byte
 	// ByHand holds the commands that build and run the program without isrgrade.
 	ByHand ShellCommands
 
@@ -120,10 +122,6 @@ type Prepared struct {
 	languages       []string    // the languages whose tools build and run the program; CheckMachine tests each
 	build           *buildState // nil for a command
 }
-
-// Build summarizes a successful build: its Steps, which are 0 if there was nothing to compile or check, its Wall and CPU
-// time, its PeakRSS in bytes, and the Output with the compiler's warnings.
-type Build build.Stats
 
 // Close removes the build folder; the Spec cannot be run afterwards.
 func (p Prepared) Close() error {

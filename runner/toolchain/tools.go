@@ -23,22 +23,24 @@ type Tools struct {
 // NewTools returns the tools on path, a list of folders as in the variable PATH.
 func NewTools(path string) *Tools { return &Tools{finder: installed.NewFinder(path)} }
 
-// ToolsFor returns the tools that a shell would start in the submission's folder. Use it only for the
-// user's own submission, because files in that folder can select the tools. For other people's
-// submissions use [NewTools], which ignores such files.
-func ToolsFor(ctx context.Context, submission Submission) *Tools {
-	t := NewTools(os.Getenv("PATH"))
+// WithTools returns o with its Tools set, if they are nil, to those on PATH. For the user's own submission (Local),
+// these are the tools that a shell would start in its folder. The files of other people's submissions select no tools.
+func (o Options) WithTools(ctx context.Context, submission Submission) Options {
+	if o.Tools != nil {
+		return o
+	}
+	o.Tools = NewTools(os.Getenv("PATH"))
 	folder, err := filepath.Abs(submission.Path)
-	if err != nil {
-		return t
+	if !o.Local || err != nil {
+		return o
 	}
 	if course, found := CourseFolder(folder); found && submission.Path != "" {
 		folder = course
 	} else if !fileinfo.IsFolder(folder) {
 		folder = filepath.Dir(folder)
 	}
-	t.finder.UseProject(ctx, folder)
-	return t
+	o.Tools.finder.UseProject(ctx, folder)
+	return o
 }
 
 // findNamed returns the tool with exactly this name, or the zero tool.

@@ -38,30 +38,21 @@ type Builder struct {
 
 	AllowRead            []string
 	BuildRoot, CacheRoot string
-	Limits               runner.Limits
+	WallLimit            time.Duration
 	Local                bool
 	Progress             func(doing string)
 }
 
-// A Result describes a build. Stats and Risks are set even if it has failed.
+// A Result describes a build. Risks is set even if it has failed.
 type Result struct {
 	Recipe recipe.Recipe             // the language, sources and flags of the actual build
 	Tools  map[string]installed.Tool // keyed by role, the placeholder of a tool in commands, such as "cc" for {cc}
-	Stats  Stats
-	Risks  []portability.Risk // reasons why the course "Build Kafka" may reject the program
+	Output []byte                    // the warnings of a successful build, as the compiler wrote them
+	Risks  []portability.Risk        // reasons why the course "Build Kafka" may reject the program
 	// Rejection is the output of the usual build, if the program builds only with lenient flags.
 	Rejection []byte
 	// firstRejection is the output of the first build, if that failed. Another standard may have accepted the program.
 	firstRejection []byte
-}
-
-// Stats summarizes a successful build. Steps is 0 if there was nothing to compile or check.
-type Stats struct {
-	Steps   int
-	Wall    time.Duration
-	CPU     time.Duration
-	PeakRSS int64  // the peak resident memory of any step, in bytes
-	Output  []byte // warnings, as the compiler wrote them
 }
 
 // Build compiles the program that r describes in the build folder w, if its language has a build command. The argument
@@ -77,8 +68,14 @@ func (b Builder) Build(
 		return built, &failure.UsageError{Subject: subject, What: r.Language.Name + " programs cannot run at the confinement level restricted",
 			Remedy: "use a machine that offers the level full or, for a program that you trust, --confine limits", Machine: true} // not the submission's fault
 	}
-	if err := b.addOptionalTools(ctx, tools, r.OptionalTools); err != nil {
-		return built, err
+	for _, n := range r.OptionalTools {
+		found, err := b.Finder.Find(ctx, n, tools)
+		if err != nil {
+			return built, err
+		}
+		if found.Path != "" {
+			tools[n.Role] = found
+		}
 	}
 	if r, err = b.withDownloadedPackages(ctx, w, r, tools); err != nil {
 		return built, err
@@ -118,7 +115,7 @@ func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Lang
 	answer, _ := b.Finder.Cached("version "+compiler.Path, func() (installed.Tool, error) {
 		spec := runner.Spec{Argv: append([]string{compiler.Path}, l.Needs[at].Version...), Read: compiler.Read, Env: compiler.Env}
 		spec.Env = slices.Concat(spec.Env, l.Needs[at].VersionEnv)
-		outcome, err := b.Runner.Run(ctx, spec, nil, DefaultLimits())
+		outcome, err := b.Runner.Run(ctx, spec, nil, b.buildLimits())
 		if err != nil || outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
 			return installed.Tool{}, err
 		}
@@ -131,27 +128,16 @@ func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Lang
 	return err
 }
 
-func (b Builder) addOptionalTools(ctx context.Context, tools map[string]installed.Tool, needs []installed.Need) error {
-	for _, n := range needs {
-		found, err := b.Finder.Find(ctx, n, tools)
-		if err != nil {
-			return err
-		}
-		if found.Path != "" {
-			tools[n.Role] = found
-		}
-	}
-	return nil
-}
-
-// Compile runs the build. If the build uses the Go compiler, it first fills the build's cache from
-// a shared cache of Go's compiled standard library.
-func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (Stats, error) {
+// Compile runs the build, and returns the compiler's warnings. If the build uses the Go compiler, it first fills the
+// build's cache from a shared cache of Go's compiled standard library.
+func (b Builder) Compile(
+	ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool,
+) ([]byte, error) {
 	var sharedCaches []string
 	if compiler, ok := tools["go"]; ok {
 		var err error
-		if sharedCaches, err = b.goLibrary(compiler).Seed(ctx, w, r.Language); err != nil {
-			return Stats{}, err
+		if sharedCaches, err = b.seedGoCache(ctx, w, r.Language, compiler); err != nil {
+			return nil, err
 		}
 	}
 	if r.NextBuild != nil {
@@ -160,7 +146,7 @@ func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 			r.Language.Build, err = r.NextBuild(w)
 		}
 		if err != nil {
-			return Stats{}, err
+			return nil, err
 		}
 	}
 	if r.Language.Name == "C++" && strings.Contains(r.Language.Build, "{sources}") && slices.ContainsFunc(r.Sources, lang.Named("C").MatchesFile) {
@@ -172,21 +158,23 @@ func (b Builder) Compile(ctx context.Context, w workspace.Dir, r recipe.Recipe, 
 // compileMixed builds a program that has both C and C++ sources. It first compiles the C sources as C. If that build
 // fails, it compiles every source as C++, as "g++ main.cpp log.c" does; a program whose headers lack extern "C" links only
 // in that way. If both attempts fail, it returns the error of the first.
-func (b Builder) compileMixed(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool) (stats Stats, err error) {
+func (b Builder) compileMixed(
+	ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool,
+) (output []byte, err error) {
 	linked, err := b.withObjectsOfC(ctx, w, r, tools)
 	if err == nil {
-		stats, err = b.runBuild(ctx, w, linked, tools, nil, b.buildLimits())
+		output, err = b.runBuild(ctx, w, linked, tools, nil, b.buildLimits())
 	}
 	if Rejection(err) == nil {
-		return stats, err
+		return output, err
 	}
-	if stats, secondErr := b.runBuild(ctx, w, r, tools, nil, b.buildLimits()); Rejection(secondErr) == nil {
-		return stats, secondErr
+	if output, secondErr := b.runBuild(ctx, w, r, tools, nil, b.buildLimits()); Rejection(secondErr) == nil {
+		return output, secondErr
 	}
 	if LacksDefinition(err) {
 		Rejection(err).Remark = `A function that C and C++ share must be declared extern "C" in C++.`
 	}
-	return Stats{}, err
+	return nil, err
 }
 
 // withObjectsOfC compiles the C sources of a C++ program to object files, and returns a recipe that links those object
@@ -210,21 +198,12 @@ func (b Builder) withObjectsOfC(ctx context.Context, w workspace.Dir, r recipe.R
 	return linked, nil
 }
 
-func (b Builder) goLibrary(compiler installed.Tool) goLibrary {
-	limits := DefaultLimits()
-	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // compiling Go's standard library takes minutes on a busy machine
-	return goLibrary{
-		Lock: b.GoLibraryLock, CacheRoot: b.CacheRoot, Compiler: compiler, Progress: b.Progress,
-		Build: func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error {
-			_, err := b.runBuild(ctx, w, r, map[string]installed.Tool{"go": compiler}, caches, limits)
-			return err
-		},
-	}
-}
-
 // runBuild runs the build command in the sandbox. Besides the build folder, the command may read the
 // files of its tools and the paths in reads.
-func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, reads []string, limits runner.Limits) (Stats, error) {
+func (b Builder) runBuild(
+	ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, reads []string,
+	limits runner.Limits,
+) ([]byte, error) {
 	var env []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
 		reads, env = append(reads, tools[role].Read...), append(env, tools[role].Env...)
@@ -243,7 +222,7 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 	spec.Write = []string{w.Src, w.Out, w.Cache}
 	outcome, err := b.Runner.Run(ctx, spec, nil, limits)
 	if err != nil {
-		return Stats{}, fmt.Errorf("building a program in %s: %w", r.Language.Name, err)
+		return nil, fmt.Errorf("building a program in %s: %w", r.Language.Name, err)
 	}
 	// The compiler's messages are read from Stderr. On Windows, no shell has redirected stdout to stderr (see
 	// commandInFolder), so join the two here.
@@ -255,16 +234,16 @@ func (b Builder) runBuild(ctx context.Context, w workspace.Dir, r recipe.Recipe,
 		if r.Language.Name == recipe.CMakeName {
 			outcome.Stderr = withoutGeneratedPaths(outcome.Stderr, w)
 		}
-		return Stats{}, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome, Limits: limits, code: cCode(w)}
+		return nil, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome,
+			Limits: limits, code: cCode(w)}
 	}
-	return Stats{Steps: 1, Wall: outcome.Wall, CPU: outcome.CPU, PeakRSS: outcome.PeakRSS, Output: outcome.Stderr}, nil
+	return outcome.Stderr, nil
 }
 
-// DefaultLimits returns the default limits of one build step. They are higher than the limits for
-// running a student's program.
-func DefaultLimits() runner.Limits {
+// buildLimits returns the limits of one build step. They are higher than the limits for running a student's program.
+func (b Builder) buildLimits() runner.Limits {
 	return runner.Limits{
-		Wall:      60 * time.Second,
+		Wall:      cmp.Or(b.WallLimit, 60*time.Second),
 		CPU:       60 * time.Second,
 		Memory:    2 << 30,
 		Stdout:    16 << 20,
@@ -272,18 +251,6 @@ func DefaultLimits() runner.Limits {
 		Scratch:   1 << 30,
 		Processes: 256,
 	}
-}
-
-func (b Builder) buildLimits() runner.Limits {
-	limits, defaults := b.Limits, DefaultLimits()
-	limits.Wall = cmp.Or(limits.Wall, defaults.Wall)
-	limits.CPU = cmp.Or(limits.CPU, defaults.CPU)
-	limits.Memory = cmp.Or(limits.Memory, defaults.Memory)
-	limits.Stdout = cmp.Or(limits.Stdout, defaults.Stdout)
-	limits.Stderr = cmp.Or(limits.Stderr, defaults.Stderr)
-	limits.Scratch = cmp.Or(limits.Scratch, defaults.Scratch)
-	limits.Processes = cmp.Or(limits.Processes, defaults.Processes)
-	return limits
 }
 
 // NewDir makes a build folder.

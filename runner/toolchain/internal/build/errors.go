@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/runner"
@@ -12,6 +11,7 @@ import (
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
@@ -80,23 +80,11 @@ func (e *CompileError) cause() string {
 // than the one that rejected the program, or "".
 func (e *CompileError) CourseNote() string {
 	hosted := lang.Named(e.Language).HostedVersion
-	local := versionNumbers(e.Version)
-	if e.Outcome.Ending != runner.Exited || len(local) == 0 || slices.Compare(local, versionNumbers(hosted)) >= 0 {
+	local := regexp.MustCompile(`\d+(\.\d+)*`).FindString(e.Version) // such as 3.11.2 in "Python 3.11.2"
+	if e.Outcome.Ending != runner.Exited || local == "" || recipe.CompareVersions(local, hosted) >= 0 {
 		return ""
 	}
 	return fmt.Sprintf("The course has %s %s, which accepts some code that this version rejects.", e.Language, hosted)
-}
-
-// versionNumbers returns the parts of the first version in a text, such as 3, 11 and 2 for "Python 3.11.2".
-func versionNumbers(text string) []int {
-	var numbers []int
-	version := regexp.MustCompile(`\d+(\.\d+)*`).FindString(text)
-	for part := range strings.SplitSeq(version, ".") {
-		if number, err := strconv.Atoi(part); err == nil {
-			numbers = append(numbers, number)
-		}
-	}
-	return numbers
 }
 
 func (e *CompileError) Error() string {

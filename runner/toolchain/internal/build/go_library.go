@@ -14,7 +14,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
+	"time"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner/internal/tempfolder"
@@ -29,16 +29,6 @@ import (
 // called layers. Each layer is compiled once into a shared cache, whose entries are linked into the private
 // cache of each build. The shared caches are built from trusted source and are read-only, so one submission
 // cannot poison another.
-
-// goLibrary provides Go's compiled standard library to one build.
-type goLibrary struct {
-	Lock      *sync.Mutex // held while a part of the library (a goLayer) is compiled, so that it is compiled once
-	CacheRoot string      // "" means the user's cache folder
-	Compiler  installed.Tool
-	Progress  func(doing string) // may be nil
-	// Build runs the build of a trusted program in the sandbox, which may also read the given caches.
-	Build func(ctx context.Context, w workspace.Dir, r recipe.Recipe, caches []string) error
-}
 
 // goLayer is a part of Go's standard library that is compiled once into a cache of its own.
 type goLayer struct {
@@ -83,11 +73,13 @@ func (l goLayer) importingProgram() string {
 	return "package main\n\nimport _ \"" + strings.Join(l.packages, "\"\nimport _ \"") + "\"\n\nfunc main() {}\n"
 }
 
-// Seed links the shared caches of Go's compiled standard library into the build's private cache, and returns the folders
-// that the build must be able to read. If the shared caches cannot be created, the build still works but takes longer. For
-// go vet, which analyzes every imported package, a further layer caches the results of that analysis.
-func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) ([]string, error) {
-	root := workspace.CacheFolder(g.CacheRoot)
+// seedGoCache links the shared caches of Go's compiled standard library into the build's private cache, and returns the
+// folders that the build must be able to read. If the shared caches cannot be created, the build still works but takes
+// longer. For go vet, which analyzes every imported package, a further layer caches the results of that analysis.
+func (b Builder) seedGoCache(
+	ctx context.Context, w workspace.Dir, l lang.Language, compiler installed.Tool,
+) ([]string, error) {
+	root := workspace.CacheFolder(b.CacheRoot)
 	if root == "" {
 		debuglog.Fallback(ctx, "Go's compiled library", "there is no cache folder")
 		return nil, nil
@@ -101,11 +93,12 @@ func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) (
 	for _, layer := range layers {
 		// The cache key includes ProbeOutput, which has the compiler's version and location, so each compiler gets its own
 		// caches.
-		key := sha256.Sum256([]byte(g.Compiler.ProbeOutput + strings.Join(lang.GoBuildEnv(), " ") + layer.importingProgram() + layer.command))
+		env := strings.Join(lang.GoBuildEnv(), " ")
+		key := sha256.Sum256([]byte(compiler.ProbeOutput + env + layer.importingProgram() + layer.command))
 		shared := filepath.Join(root, "go-"+hex.EncodeToString(key[:8]))
 		// Each later layer is compiled on top of the first layer only, so that its content does not
 		// depend on which other layers this program needs.
-		exists, err := g.ensureSharedCache(ctx, layer, caches[:min(1, len(caches))], shared)
+		exists, err := b.ensureSharedCache(ctx, compiler, layer, caches[:min(1, len(caches))], shared)
 		if err != nil {
 			return nil, err
 		}
@@ -119,9 +112,11 @@ func (g goLibrary) Seed(ctx context.Context, w workspace.Dir, l lang.Language) (
 
 // ensureSharedCache compiles a layer on top of the caches in base into the folder shared, unless that
 // already exists. It reports false if the folder cannot be created.
-func (g goLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []string, shared string) (exists bool, err error) {
-	g.Lock.Lock()
-	defer g.Lock.Unlock()
+func (b Builder) ensureSharedCache(
+	ctx context.Context, compiler installed.Tool, layer goLayer, base []string, shared string,
+) (exists bool, err error) {
+	b.GoLibraryLock.Lock()
+	defer b.GoLibraryLock.Unlock()
 	if _, err := os.Stat(shared); err == nil {
 		return true, nil
 	}
@@ -135,10 +130,10 @@ func (g goLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []
 		return false, nil
 	}
 	defer func() { err = errors.Join(err, w.Temp.Remove()) }()
-	if g.Progress != nil && layer.notice != "" {
-		g.Progress(layer.notice)
+	if b.Progress != nil && layer.notice != "" {
+		b.Progress(layer.notice)
 	}
-	if err := g.compileLayer(ctx, layer, base, w); err != nil {
+	if err := b.compileLayer(ctx, compiler, layer, base, w); err != nil {
 		return false, err
 	}
 	// Publish the cache with a single rename, so that no process sees a partial cache.
@@ -149,7 +144,9 @@ func (g goLibrary) ensureSharedCache(ctx context.Context, layer goLayer, base []
 }
 
 // compileLayer compiles a layer into w's cache, reusing the caches in base.
-func (g goLibrary) compileLayer(ctx context.Context, layer goLayer, base []string, w workspace.Dir) error {
+func (b Builder) compileLayer(
+	ctx context.Context, compiler installed.Tool, layer goLayer, base []string, w workspace.Dir,
+) error {
 	if err := os.WriteFile(filepath.Join(w.Src, "main.go"), []byte(layer.importingProgram()), 0o644); err != nil {
 		return fmt.Errorf("writing the source for the Go cache: %w", err)
 	}
@@ -161,7 +158,10 @@ func (g goLibrary) compileLayer(ctx context.Context, layer goLayer, base []strin
 	// GOGC=400 makes the compiler spend less time collecting garbage; its output is the same.
 	l.BuildEnv = append(l.BuildEnv, "GOGC=400")
 	r := recipe.Recipe{Language: l, Sources: []string{"main.go"}}
-	if err := g.Build(ctx, w, r, slices.Clone(base)); err != nil {
+	limits := b.buildLimits()
+	limits.Wall, limits.CPU = 10*time.Minute, 5*time.Minute // the library takes minutes on a busy machine
+	tools := map[string]installed.Tool{"go": compiler}
+	if _, err := b.runBuild(ctx, w, r, tools, slices.Clone(base), limits); err != nil {
 		// Do not wrap err: callers would take a *CompileError for an error in the student's program.
 		return fmt.Errorf("compiling Go's standard library: %v", err)
 	}

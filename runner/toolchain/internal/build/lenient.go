@@ -45,9 +45,9 @@ func (b Builder) compileLeniently(
 		if err != nil {
 			return r, err
 		}
-		stats, err := b.Compile(ctx, w, way.Recipe, tools)
+		output, err := b.Compile(ctx, w, way.Recipe, tools)
 		if Rejection(err) == nil {
-			built.Stats = stats
+			built.Output = output
 			built.Rejection = rejections[0].Output
 			built.firstRejection = built.Rejection
 			return way.Recipe, err

@@ -27,7 +27,7 @@ var (
 // Notes tells the student what some compilers reject in a program that has been built.
 func (r Result) Notes() []string {
 	const someCompilers = "Only some compilers accept this program. "
-	output := string(r.Stats.Output) + string(r.firstRejection)
+	output := string(r.Output) + string(r.firstRejection)
 	include := "the missing #include"
 	header := suggestedHeader.FindStringSubmatch(output)
 	if header != nil {

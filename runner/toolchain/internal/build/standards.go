@@ -31,7 +31,7 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 	// standard, the error is only about the flag.
 	var firstErr, err error
 	for _, standard := range s.Defaults {
-		if built.Stats, err = b.Compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); Rejection(err) == nil {
+		if built.Output, err = b.Compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); Rejection(err) == nil {
 			return r.WithStandard(standard, noExtraFlags), err
 		}
 		debuglog.Fallback(ctx, "the standard "+standard, err)
@@ -52,9 +52,10 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 	// grader's newer standard.
 	s := r.Language.Standards
 	var err error
-	built.Stats, err = b.Compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
+	built.Output, err = b.Compile(ctx, w, r.WithStandard(s.ScriptFlags, s.CompatWarnings), tools)
 	// Stop if the compiler hit a limit, or if the program built and the newer standard cannot break it.
-	if err != nil && Rejection(err) == nil || err == nil && !s.MayFailWithNewer(built.Stats.Output, filepath.Join(w.ProgramDir, r.Sources[0])) {
+	if err != nil && Rejection(err) == nil ||
+		err == nil && !s.MayFailWithNewer(built.Output, filepath.Join(w.ProgramDir, r.Sources[0])) {
 		return r.WithStandard(s.ScriptFlags, noExtraFlags), err
 	}
 	at := slices.IndexFunc(s.HostedFlags, func(standard string) bool { return b.hasStandard(ctx, r.Language, tools, standard) })
@@ -64,7 +65,7 @@ func (b Builder) compileForCourse(ctx context.Context, w workspace.Dir, r recipe
 	newer := r.WithStandard(s.HostedFlags[at], noExtraFlags)
 	if err != nil {
 		debuglog.Fallback(ctx, "the build of run_tests.sh", err)
-		if built.Stats, err = b.Compile(ctx, w, newer, tools); err == nil {
+		if built.Output, err = b.Compile(ctx, w, newer, tools); err == nil {
 			built.Risks = append(built.Risks, portability.Risk{ID: "script-standard", Text: s.ScriptNote})
 		}
 		return newer, err

@@ -33,9 +33,6 @@ func Folder(path string) (folder string, found bool) {
 
 // onlySubfolder returns the only subfolder of a folder that has no source files.
 func onlySubfolder(folder string) (string, bool) {
-	if !fileinfo.IsFolder(folder) {
-		return "", false
-	}
 	var inner []string
 	for _, name := range fileinfo.NamesIn(folder) {
 		if strings.HasPrefix(name, ".") || name == "__MACOSX/" {

@@ -34,7 +34,7 @@ func ExecutablesBelow(folder string) (map[string]time.Time, error) {
 		if err != nil {
 			return err
 		}
-		head, err := headIn(root, path)
+		head, err := headOf(root.Open, path)
 		if err == nil && (IsExecutable(info) && IsProgram(head) || LacksPermission(info, head)) {
 			found[path] = info.ModTime()
 		}

@@ -122,24 +122,14 @@ func Shebang(head []byte) []string {
 }
 
 // HeadOf returns the first bytes of a file.
-func HeadOf(file string) ([]byte, error) {
-	f, err := os.Open(file)
+func HeadOf(file string) ([]byte, error) { return headOf(os.Open, file) }
+
+// headOf is like [HeadOf], but opens the file with the given function, such as that of an [os.Root].
+func headOf(open func(string) (*os.File, error), file string) ([]byte, error) {
+	f, err := open(file)
 	if err != nil {
 		return nil, err
 	}
-	return readHead(f)
-}
-
-// headIn is like [HeadOf], but does not follow links out of root.
-func headIn(root *os.Root, file string) ([]byte, error) {
-	f, err := root.Open(file)
-	if err != nil {
-		return nil, err
-	}
-	return readHead(f)
-}
-
-func readHead(f *os.File) ([]byte, error) {
 	defer f.Close()
 	return io.ReadAll(io.LimitReader(f, headSize))
 }

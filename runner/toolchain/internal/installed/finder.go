@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
@@ -306,22 +307,15 @@ func VersionOf(ctx context.Context, path string, args []string) string {
 
 // FirstLine returns the first line of text that is not blank.
 func FirstLine(text string) string {
-	for line := range strings.Lines(text) {
-		if text := strings.TrimSpace(line); text != "" {
-			return text
-		}
-	}
-	return ""
+	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
+	return strings.TrimSpace(line)
 }
 
 // SearchPath returns a PATH with the tools' folders before the system's.
 func SearchPath(tools map[string]Tool) string {
 	var folders []string
 	for _, role := range slices.Sorted(maps.Keys(tools)) {
-		folder := filepath.Dir(tools[role].Path)
-		if !slices.Contains(folders, folder) {
-			folders = append(folders, folder)
-		}
+		folders = lists.AppendNew(folders, filepath.Dir(tools[role].Path))
 	}
 	return strings.Join(append(folders, systemPath()), string(filepath.ListSeparator))
 }

@@ -64,13 +64,11 @@ func javacNeed() installed.Need {
 	}
 }
 
-// CCNeed describes the C compiler.
-func CCNeed() installed.Need {
+func ccNeed() installed.Need {
 	return simpleNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang")
 }
 
-// RustcNeed describes the Rust compiler.
-func RustcNeed() installed.Need {
+func rustcNeed() installed.Need {
 	return installed.Need{
 		Role: "rustc", Candidates: []string{"rustc"}, Install: "Rust", Version: []string{"--version"},
 		Probe: installed.Probe{Args: []string{"--print", "sysroot"}, Parse: installed.ParseRootOf("rustc")},

@@ -68,8 +68,7 @@ func asPythonModule(l Language, w *workspace.Dir, source, origin string) (Langua
 		}
 		root, needed, main = w.Src, true, filepath.Join(w.ProgramDir, source)
 	}
-	relative, _ := filepath.Rel(root, strings.TrimSuffix(main, ".py"))
-	parts := strings.Split(filepath.ToSlash(relative), "/")
+	parts := strings.Split(fileinfo.Relative(root, strings.TrimSuffix(main, ".py")), "/")
 	if !needed || slices.ContainsFunc(parts, func(part string) bool { return !isModuleName(part) }) {
 		return l, nil
 	}

@@ -10,6 +10,7 @@ import (
 	"sync"
 	"unicode"
 
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
@@ -22,12 +23,7 @@ var CommonMainStems = [...]string{"main", "leader", "app", "program", "solution"
 // name that matches. It reports false if no name matches, or if two names have the matching stem.
 func PickMain(names, extra []string, stemOf func(string) string) (string, bool) {
 	for _, wanted := range append(slices.Clone(extra), CommonMainStems[:]...) {
-		var matching []string
-		for _, name := range names {
-			if strings.EqualFold(stemOf(name), wanted) {
-				matching = append(matching, name)
-			}
-		}
+		matching := lists.Filter(names, func(name string) bool { return strings.EqualFold(stemOf(name), wanted) })
 		if len(matching) > 0 {
 			return matching[0], len(matching) == 1
 		}

@@ -101,7 +101,7 @@ func nativeLanguages() []Language {
 			Headers:           []string{".h", ".hpp"},
 			Comments:          scan.CComments(),
 			Literals:          scan.C,
-			Needs:             []installed.Need{CCNeed()},
+			Needs:             []installed.Need{ccNeed()},
 			Build:             "{cc} -O2 -pthread -o {program} {sources} {standard}",
 			Standards:         cStandards(),
 			Diagnostics:       cDiagnostics("{cc}", "{cc} -pthread -o {program} {sources} {standard}", sourceedit.C()),
@@ -139,24 +139,11 @@ func nativeLanguages() []Language {
 	}
 }
 
-// rustLinker returns the tools that a Rust build needs on the operating system named system, and the flag that tells rustc
-// which linker to use. On Windows there is no such flag, because rustc finds the linker by itself: Microsoft's, or the gcc
-// that comes with rustup.
-func rustLinker(system string) (needs []installed.Need, flag string) {
-	if system == "windows" {
-		return []installed.Need{RustcNeed()}, ""
-	}
-	return []installed.Need{RustcNeed(), CCNeed()}, " -C linker={cc}"
-}
-
-// RustNeeds returns the tools that build a program in Rust on this system.
-func RustNeeds() []installed.Need {
-	needs, _ := rustLinker(runtime.GOOS)
-	return needs
-}
-
 func rustLanguage() Language {
-	needs, linker := rustLinker(runtime.GOOS)
+	needs, linker := []installed.Need{rustcNeed(), ccNeed()}, " -C linker={cc}"
+	if runtime.GOOS == "windows" { // rustc finds the linker by itself: Microsoft's, or the gcc that comes with rustup
+		needs, linker = needs[:1], ""
+	}
 	return Language{
 		Name:                  "Rust",
 		Extensions:            []string{".rs"},

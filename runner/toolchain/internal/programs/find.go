@@ -142,8 +142,7 @@ func (s *programSearch) visit(file string, entry fs.DirEntry, err error) error {
 	if s.visited++; s.visited > fileinfo.MaxEntries {
 		return fs.SkipAll
 	}
-	relative, _ := filepath.Rel(s.root, file)
-	name := filepath.ToSlash(relative)
+	name := fileinfo.Relative(s.root, file)
 	switch {
 	case err != nil:
 		return nil

@@ -19,7 +19,6 @@ import (
 // Sources lists a folder's source files and headers, relative to the folder. Files of the named language come first. Among
 // those, the files listed in preferred come first, followed by the likeliest main file.
 func Sources(folder, languageName string, preferred []string) []string {
-	all := lang.All()
 	penalties := map[string][]bool{}
 	var names []string
 	entries := 0
@@ -33,10 +32,10 @@ func Sources(folder, languageName string, preferred []string) []string {
 		if entry.IsDir() && isToolFolder(entry.Name()) {
 			return fs.SkipDir
 		}
-		at := slices.IndexFunc(all, func(l lang.Language) bool { return l.MatchesFile(name) })
-		if entry.Type().IsRegular() && (at >= 0 || lang.IsHeader(name)) {
+		l, isSource := lang.OfFile(name)
+		if entry.Type().IsRegular() && (isSource || lang.IsHeader(name)) {
 			names = append(names, name)
-			penalties[name] = sourcePenalties(name, at < 0, at >= 0 && all[at].Name == languageName, preferred)
+			penalties[name] = sourcePenalties(name, !isSource, isSource && l.Name == languageName, preferred)
 		}
 		return nil
 	})

@@ -13,6 +13,7 @@ import (
 	"strings"
 	"time"
 
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -152,9 +153,7 @@ func (r Recipe) CorrectIncludes(w workspace.Dir) ([]string, error) {
 		}
 		for _, change := range changes {
 			note := fmt.Sprintf("#include %s was read as %s. Correct it: Linux needs forward slashes and the exact letter case.", change[0], change[1])
-			if !slices.Contains(notes, note) {
-				notes = append(notes, note)
-			}
+			notes = lists.AppendNew(notes, note)
 		}
 	}
 	return notes, nil

@@ -63,9 +63,6 @@ func SourcesListedByCMake(main, root string) []string {
 // main file first. It leaves out an executable whose sources cannot be determined. It also leaves out executables that
 // have the same main file but different sources, because the project does not say which of them is the solution.
 func cmakeExecutables(folder string) [][]string {
-	if !fileinfo.IsFile(filepath.Join(folder, cmakeFile)) {
-		return nil
-	}
 	var all [][]string
 	for _, files := range readPlainCMake(fileinfo.TextOf(filepath.Join(folder, cmakeFile))) {
 		if sources := existingSources(folder, files); sources != nil {

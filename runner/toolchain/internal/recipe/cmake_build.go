@@ -92,7 +92,7 @@ func prepareForCMake(w workspace.Dir, version string) error {
 		err = os.WriteFile(filepath.Join(query, "codemodel-v2"), nil, 0o644)
 	}
 	lower := func(command string) string {
-		if match := minimumVersion.FindStringSubmatch(command); slices.Compare(versionNumbers(match[2]), versionNumbers(version)) > 0 {
+		if match := minimumVersion.FindStringSubmatch(command); CompareVersions(match[2], version) > 0 {
 			return match[1] + version
 		}
 		return command
@@ -107,6 +107,9 @@ func prepareForCMake(w workspace.Dir, version string) error {
 	}
 	return nil
 }
+
+// CompareVersions orders two versions, such as "3.9" and "3.10", by their numbers.
+func CompareVersions(a, b string) int { return slices.Compare(versionNumbers(a), versionNumbers(b)) }
 
 // versionNumbers returns the numbers of a version, such as 3 and 10 for "3.10". For a range such as "3.10...3.28", it
 // returns the numbers of the lower bound.

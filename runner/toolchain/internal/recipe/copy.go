@@ -19,11 +19,7 @@ type CopyFunc func(w *workspace.Dir) (Recipe, string, error)
 // CopyFolder copies a folder into the build folder, and returns its recipe and digest. The
 // digest is empty if the folder could not be copied.
 func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
-	absolute, err := filepath.Abs(path)
-	if err != nil {
-		return Recipe{}, "", fmt.Errorf("finding the current directory: %w", err)
-	}
-	items, err := workspace.CopyFolder(absolute, w.Src)
+	items, err := workspace.CopyFolder(osfile.AbsPath(path), w.Src)
 	if err != nil {
 		return Recipe{}, "", err
 	}

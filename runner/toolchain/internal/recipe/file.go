@@ -110,8 +110,7 @@ func FromUsedSources(file, root string) Recipe {
 func (r Recipe) withSources(files []string) Recipe {
 	r.Sources = nil
 	for _, file := range files {
-		name, _ := filepath.Rel(filepath.Dir(files[0]), file)
-		r.Sources = append(r.Sources, filepath.ToSlash(name))
+		r.Sources = append(r.Sources, fileinfo.Relative(filepath.Dir(files[0]), file))
 	}
 	r.RequestedProduct, r.Language = fileinfo.Stem(r.Sources[0]), r.Language.WithIncludeFolders()
 	return r

@@ -77,8 +77,7 @@ func mainPackages(module string) []string {
 		}
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, nil, parser.PackageClauseOnly)
 		if err == nil && parsed.Name.Name == "main" {
-			relative, _ := filepath.Rel(module, filepath.Dir(file))
-			found[filepath.ToSlash(relative)] = true
+			found[fileinfo.Relative(module, filepath.Dir(file))] = true
 		}
 		return nil
 	})
@@ -93,7 +92,7 @@ func ignoredByGo(folder string) bool {
 func cargoPackage(string) (Recipe, error) {
 	return Recipe{Language: lang.Language{
 		Name:  "Rust",
-		Needs: append(lang.RustNeeds(), lang.CargoNeed()),
+		Needs: append(slices.Clip(lang.Named("Rust").Needs), lang.CargoNeed()),
 		Build: "{cargo} build --release --offline",
 		BuildEnv: []string{
 			"RUSTC={rustc}", "CARGO_HOME={cache}", "CARGO_TARGET_DIR={out}/target", "CARGO_TERM_COLOR=never",

@@ -155,8 +155,7 @@ func sourcesOf(l lang.Language, folder string) []string {
 		}
 		if l.MatchesFile(name) && !strings.HasPrefix(name, ".") && !strings.HasSuffix(name, "_test.go") &&
 			!lang.IsDeclarationFile(name) && fileinfo.HasContent(file) {
-			relative, _ := filepath.Rel(folder, file)
-			sources = append(sources, filepath.ToSlash(relative))
+			sources = append(sources, fileinfo.Relative(folder, file))
 		}
 		return nil
 	})

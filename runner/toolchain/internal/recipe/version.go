@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/refs"
@@ -68,13 +69,10 @@ func (r Recipe) sourcesWithOneMain(texts map[string]string) ([]string, error) {
 // sources, those in kept were chosen as the program. A source also counts
 // as used if another source loads it, if it is a test, or if it is __init__.py.
 func unusedSources(all, kept []string, texts map[string]string) []string {
-	var unused []string
-	for _, name := range all {
-		if !slices.Contains(kept, name) && name != "__init__.py" && !fileinfo.IsTest(name) && !lang.IsLoaded(name, texts) {
-			unused = append(unused, name)
-		}
-	}
-	return unused
+	return lists.Filter(all, func(name string) bool {
+		isUsed := slices.Contains(kept, name) || name == "__init__.py" || fileinfo.IsTest(name)
+		return !isUsed && !lang.IsLoaded(name, texts)
+	})
 }
 
 // An Alternative is a pair of C or C++ files that can replace each other, of which the build used one and left out the other.

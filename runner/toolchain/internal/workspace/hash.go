@@ -39,45 +39,37 @@ func HashFolder(items []Item) string {
 	return hex.EncodeToString(digest.Sum(nil))
 }
 
-// HashCommand returns a digest that covers the words of a command and the items, which are the files
-// that those words name.
-func HashCommand(words []string, items []Item) string {
+// HashCommand returns a digest that covers the words of a command, and the files that its arguments name.
+func HashCommand(words []string) (string, error) {
+	var items []Item
+	for _, word := range words[1:] {
+		if strings.HasPrefix(word, "-") || !fileinfo.IsFile(word) {
+			continue
+		}
+		item, err := hashFile(word)
+		if err != nil {
+			return "", failure.Unreadable(word, err)
+		}
+		items = append(items, item)
+	}
 	digest := sha256.New()
 	for _, word := range words {
 		fmt.Fprintf(digest, "%d %s\n", len(word), word)
 	}
 	fmt.Fprintln(digest, HashFolder(items))
-	return hex.EncodeToString(digest.Sum(nil))
+	return hex.EncodeToString(digest.Sum(nil)), nil
 }
 
 // hashFile hashes one file, keeping its name as given.
 func hashFile(name string) (Item, error) {
 	file, err := os.Open(name)
 	if err != nil {
-		return Item{}, failure.Unreadable(name, err)
+		return Item{}, err
 	}
 	defer file.Close()
 	item := Item{Kind: fileItem, Path: name}
 	digest := sha256.New()
-	if item.Size, err = io.Copy(digest, file); err != nil {
-		return Item{}, failure.Unreadable(name, err)
-	}
+	item.Size, err = io.Copy(digest, file)
 	digest.Sum(item.Sum[:0])
-	return item, nil
-}
-
-// HashFiles hashes the files that the arguments of a command name.
-func HashFiles(words []string) ([]Item, error) {
-	var items []Item
-	for _, word := range words {
-		if strings.HasPrefix(word, "-") || !fileinfo.IsFile(word) {
-			continue
-		}
-		item, err := hashFile(word)
-		if err != nil {
-			return nil, err
-		}
-		items = append(items, item)
-	}
-	return items, nil
+	return item, err
 }
