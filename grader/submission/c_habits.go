@@ -70,12 +70,9 @@ func findCompiled(program grader.Program, pattern *regexp.Regexp) (place string,
 
 // linesWithoutComments reads a source of C or C++. Its lines keep their numbers.
 func linesWithoutComments(folder, name string) []string {
-	var source strings.Builder
-	for _, line := range sourceline.ReadLines(folder, name) {
-		source.WriteString(strings.TrimSuffix(line, "\n") + "\n")
-	}
+	source := strings.Join(sourceline.ReadLines(folder, name), "")
 	syntax := scan.Syntax{Comments: scan.CComments(), Literals: scan.C}
-	code := syntax.Map(source.String(), func(kind scan.Kind, text string) string {
+	code := syntax.Map(source, func(kind scan.Kind, text string) string {
 		if kind == scan.Comment {
 			return strings.Repeat("\n", strings.Count(text, "\n"))
 		}

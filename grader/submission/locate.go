@@ -33,9 +33,9 @@ type located struct {
 
 // A lead is what the earlier steps know about a program, beyond its result.
 type lead struct {
-	other     otherExercise
-	tolerance trial.Tolerance // see [locate.Goal]
-	passed    []string        // the cases that pass with that tolerance
+	isForOther bool            // see [mismatch]
+	tolerance  trial.Tolerance // see [locate.Goal]
+	passed     []string        // the cases that pass with that tolerance
 }
 
 // locate finds the source lines at which the program is probably wrong. It does nothing unless the program failed
@@ -91,7 +91,7 @@ func (g Grader) locate(
 func (g Grader) findLines(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) locate.Findings {
-	if known.other != "" || g.gaveUpOnHang(r) {
+	if known.isForOther || g.gaveUpOnHang(r) {
 		return locate.Findings{Locations: g.crashLocations(ctx, runners[0], prepared, r)}
 	}
 	var suspects []result.Location

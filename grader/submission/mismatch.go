@@ -36,32 +36,21 @@ type OtherDialect struct {
 // A mismatch explains a failure that is not due to a wrong rule: the program is empty or silent, or was written for another
 // dialect, track or lesson. For a program that passes, it can say that the program also implements another track.
 type mismatch struct {
-	notes    []string
-	cause    *result.Hint  // the fault to fix first
-	onlyHint bool          // show only the hint of cause, which makes all other hints pointless
-	other    otherExercise // "" unless the program was written for another exercise, which no edit fixes
+	notes      []string
+	cause      *result.Hint // the fault to fix first
+	onlyHint   bool         // show only the hint of cause, which makes all other hints pointless
+	isForOther bool         // the program was written for another exercise, which no edit fixes
 
 	alsoTrack string // the track whose commands the program answers too, or ""
 	// notBegun is the first stage, if the program answers only the commands of the track that this one extends.
 	notBegun []string
 }
 
-// An otherExercise says what else a program was written for: another course, edition, lesson, dialect or track. Its value is
-// also the Kind of the [result.Hint] that reports this.
-type otherExercise string
-
-const (
-	forOtherCourse  otherExercise = "other-course"
-	forOtherEdition otherExercise = "other-edition"
-	forOtherLesson  otherExercise = "other-lesson"
-	forOtherDialect otherExercise = "other-dialect"
-	forOtherTrack   otherExercise = "other-track"
-)
-
-// otherExerciseMismatch returns the mismatch for a program that was written for another exercise. The title and the hint become its
-// cause, which tells the student what to do, and the notes give the evidence.
-func otherExerciseMismatch(other otherExercise, title, hint string, notes ...string) mismatch {
-	return mismatch{notes: notes, cause: &result.Hint{Kind: string(other), Title: title, Problem: hint}, other: other}
+// otherExerciseMismatch returns the mismatch for a program that was written for another course, edition, lesson,
+// dialect or track. The kind, the title and the hint become its cause, which tells the student what to do, and the
+// notes give the evidence.
+func otherExerciseMismatch(kind, title, hint string, notes ...string) mismatch {
+	return mismatch{notes: notes, cause: &result.Hint{Kind: kind, Title: title, Problem: hint}, isForOther: true}
 }
 
 // explainMismatch checks whether a program fails because it is empty or silent, or because it was written for another
@@ -70,7 +59,8 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	if r.Verdict == result.Accepted {
 		return g.extendingTrack(ctx, runners[0], program)
 	}
-	if hasIOError(r, hints.DoesNotExit) || hasIOError(r, hints.DebugPrint) && r.PassedNothing() {
+	first, _ := r.Hints.ToFixFirst()
+	if first.Kind == hints.DoesNotExit || first.Kind == hints.DebugPrint && r.PassedNothing() {
 		return mismatch{}, nil // the program is for this track, and further runs would fail for the same reason
 	}
 	source := sourceOf(path)
@@ -94,7 +84,8 @@ func (g Grader) explainMismatch(ctx context.Context, runners []runner.Runner, pr
 	}
 	if r.OtherDialect != "" { // the result already has a note that names the dialect
 		hint := fmt.Sprintf("Read and print the format of the dialect %s, or check the program with --dialect %s", r.Dialect, r.OtherDialect)
-		return otherExerciseMismatch(forOtherDialect, "the program uses the format of the dialect "+r.OtherDialect, hint, found.notes...), ctx.Err()
+		title := "the program uses the format of the dialect " + r.OtherDialect
+		return otherExerciseMismatch("other-dialect", title, hint, found.notes...), ctx.Err()
 	}
 	found.cause = g.explainSilence(ctx, runners[0], program, r)
 	switch {
@@ -195,26 +186,27 @@ func (g Grader) otherLesson(ctx context.Context, r runner.Runner, program grader
 		if isForThisLesson {
 			return mismatch{notes: []string{course.OtherNote()}}
 		}
-		return otherExerciseMismatch(forOtherCourse, "the program is for another course", advice, course.OtherNote())
+		return otherExerciseMismatch("other-course", "the program is for another course", advice, course.OtherNote())
 	}
 	// The older edition's word alone proves nothing, since a program for this edition may use it as the name of a constant. So
 	// also require that the source lacks the first keyword of this edition's header.
 	if source.mentions(dialect.OlderEditionWord) && !source.mentions(model.Grammar.Header[0].Name) {
 		note := "The program reads " + dialect.OlderEditionWord + ". " + dialect.OlderEdition
-		return otherExerciseMismatch(forOtherEdition, "the program is for an older edition of the course", advice, note)
+		return otherExerciseMismatch("other-edition", "the program is for an older edition of the course", advice, note)
 	}
 	if graded.Dialect != dialect.Course || graded.OtherDialect != "" {
 		return mismatch{}
 	}
 	if lesson := g.lessonPassed(ctx, r, program, source.courseFolder); lesson != "" {
 		note := fmt.Sprintf("The program is for another lesson: it passes the first test in tests/%s. %s", lesson, scopeNote)
-		return otherExerciseMismatch(forOtherLesson, "the program is for another lesson", advice, note)
+		return otherExerciseMismatch("other-lesson", "the program is for another lesson", advice, note)
 	}
 	if source.name == "" || isForThisLesson {
 		return mismatch{}
 	}
 	note := fmt.Sprintf("The program seems to be for another lesson: it has no command %s. %s", replyingCommand, scopeNote)
-	return otherExerciseMismatch(forOtherLesson, "the program has no command "+replyingCommand+", so it seems to be for another lesson", advice, note)
+	title := "the program has no command " + replyingCommand + ", so it seems to be for another lesson"
+	return otherExerciseMismatch("other-lesson", title, advice, note)
 }
 
 // lessonPassed runs the program on the first test of each other lesson in a course folder. It returns the name

@@ -23,7 +23,7 @@ type OtherTrack struct {
 }
 
 func (t *OtherTrack) mismatch(hint string, notes []string) mismatch {
-	found := otherExerciseMismatch(forOtherTrack, "the program is for the track "+t.ID, hint, notes...)
+	found := otherExerciseMismatch("other-track", "the program is for the track "+t.ID, hint, notes...)
 	found.alsoTrack = t.ID
 	return found
 }

@@ -66,7 +66,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		found.mismatch, err = ran.grader.explainMismatch(ctx, p.runners, built.program, choice.Submission.Path, diagnosed)
 	}
 	if err == nil {
-		known := lead{found.mismatch.other, found.diagnosis.Tolerance, found.diagnosis.PassedWithTolerance}
+		known := lead{found.mismatch.isForOther, found.diagnosis.Tolerance, found.diagnosis.PassedWithTolerance}
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), known)
 	}
 	result := p.withAlternativeDoubts(ctx, p.assemble(found), choice)

@@ -30,11 +30,6 @@ func (g Grader) explainSilence(ctx context.Context, r runner.Runner, program gra
 	return &hint
 }
 
-func hasIOError(r result.Result, id string) bool {
-	hint, found := r.Hints.ToFixFirst()
-	return found && hint.Kind == id
-}
-
 // pipeSize is the number of bytes that can be written to a pipe without blocking, on every supported system.
 const pipeSize = 4096
 
@@ -47,22 +42,12 @@ const (
 	endsWithoutReading
 )
 
-// probeInput returns the first visible case that has a reply and fits a pipe. It does not depend on which cases were
-// selected, and is nil if there is no such case.
-func (g Grader) probeInput() []byte {
+// probe runs a program on the first visible case that has a reply and fits a pipe, whichever cases were selected. The
+// input is in a pipe, because the offset of a file does not move if the program opens /dev/stdin or seeks back.
+func (g Grader) probe(ctx context.Context, r runner.Runner, spec runner.Spec) probeResult {
 	visible, _ := cmp.Or(g.Whole, g.Suite).VisibleCases() // after an error the list is empty
 	at := slices.IndexFunc(visible, func(c trial.Case) bool { return len(c.Expected) > 0 && len(c.Input) < pipeSize })
 	if at < 0 {
-		return nil
-	}
-	return visible[at].Input
-}
-
-// probe runs a program on a short case. The input is in a pipe, because the offset of a file does not move if the
-// program opens /dev/stdin or seeks back.
-func (g Grader) probe(ctx context.Context, r runner.Runner, spec runner.Spec) probeResult {
-	input := g.probeInput()
-	if input == nil {
 		return inconclusive
 	}
 	reader, writer, err := os.Pipe()
@@ -70,7 +55,7 @@ func (g Grader) probe(ctx context.Context, r runner.Runner, spec runner.Spec) pr
 		return inconclusive
 	}
 	defer reader.Close()
-	written, err := writer.Write(input)
+	written, err := writer.Write(visible[at].Input)
 	if writer.Close() != nil || err != nil {
 		return inconclusive
 	}
