@@ -88,19 +88,14 @@ func DefaultLimits() Limits {
 
 func (l Limits) withDefaults() Limits {
 	d := DefaultLimits()
-	cpu := cmp.Or(l.CPU, d.CPU)
-	return Limits{
-		CPU:       cpu,
-		Wall:      cmp.Or(l.Wall, WallFor(cpu)),
-		Patience:  l.Patience,
-		Lines:     l.Lines,
-		Linger:    l.Linger,
-		Memory:    cmp.Or(l.Memory, d.Memory),
-		Stdout:    cmp.Or(l.Stdout, d.Stdout),
-		Stderr:    cmp.Or(l.Stderr, d.Stderr),
-		Scratch:   cmp.Or(l.Scratch, d.Scratch),
-		Processes: cmp.Or(l.Processes, d.Processes),
-	}
+	l.CPU = cmp.Or(l.CPU, d.CPU)
+	l.Wall = cmp.Or(l.Wall, WallFor(l.CPU))
+	l.Memory = cmp.Or(l.Memory, d.Memory)
+	l.Stdout = cmp.Or(l.Stdout, d.Stdout)
+	l.Stderr = cmp.Or(l.Stderr, d.Stderr)
+	l.Scratch = cmp.Or(l.Scratch, d.Scratch)
+	l.Processes = cmp.Or(l.Processes, d.Processes)
+	return l
 }
 
 // fileSize returns the value for RLIMIT_FSIZE, the kernel's limit on the size of any one file. That

@@ -2,24 +2,10 @@
 
 package runner
 
-import (
-	"context"
-	"fmt"
-	"runtime"
-)
+import "runtime"
 
-// openLevel returns a Runner for options.Level. The strongest level on this system is LevelLimits,
-// which limits the resources of a process group. The higher levels exist only on Linux.
-func openLevel(_ context.Context, options Options) (Runner, error) {
-	why := fmt.Sprintf("%s has neither Landlock nor namespaces; use Linux, or a Linux virtual machine", runtime.GOOS)
-	switch options.Level {
-	case LevelNone:
-		return newPlainRunner(options, Confinement{Level: LevelNone, Why: "demanded", NotEnforced: notEnforced(LevelNone)})
-	case LevelAuto, LevelLimits:
-		return newPlainRunner(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)})
-	}
-	return nil, fmt.Errorf("confinement %s is not available: %s", options.Level, why)
-}
+// whyNoSandbox is the reason why the levels above LevelLimits are not available.
+const whyNoSandbox = runtime.GOOS + " has neither Landlock nor namespaces; use Linux, or a Linux virtual machine"
 
 func notEnforced(level Level) []string {
 	missing := []string{
@@ -33,6 +19,3 @@ func notEnforced(level Level) []string {
 	}
 	return missing
 }
-
-// RunSupervisorIfAsked does nothing on this system, which has no sandbox supervisor.
-func RunSupervisorIfAsked() {}

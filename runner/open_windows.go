@@ -1,22 +1,7 @@
 package runner
 
-import (
-	"context"
-	"fmt"
-)
-
-// openLevel returns a Runner for options.Level. The strongest level on Windows is LevelLimits, which
-// limits resources with a Job Object. The higher levels exist only on Linux.
-func openLevel(_ context.Context, options Options) (Runner, error) {
-	const why = "isrgrade cannot confine programs on Windows; use WSL 2 or Linux"
-	switch options.Level {
-	case LevelNone:
-		return newPlainRunner(options, Confinement{Level: LevelNone, Why: "demanded", NotEnforced: notEnforced(LevelNone)})
-	case LevelAuto, LevelLimits:
-		return newPlainRunner(options, Confinement{Level: LevelLimits, Why: why, NotEnforced: notEnforced(LevelLimits)})
-	}
-	return nil, fmt.Errorf("confinement %s is not available: %s", options.Level, why)
-}
+// whyNoSandbox is the reason why the levels above LevelLimits are not available.
+const whyNoSandbox = "isrgrade cannot confine programs on Windows; use WSL 2 or Linux"
 
 func notEnforced(level Level) []string {
 	missing := []string{
@@ -28,6 +13,3 @@ func notEnforced(level Level) []string {
 	}
 	return missing
 }
-
-// RunSupervisorIfAsked does nothing on this system, which has no sandbox supervisor.
-func RunSupervisorIfAsked() {}

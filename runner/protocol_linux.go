@@ -19,7 +19,7 @@ import (
 // run. A request holds the time limits and the descriptors for stdin, stdout and stderr. Closing the
 // socket makes the supervisor kill its programs and exit.
 
-// supervisorName is the argv[0] by which RunSupervisorIfAsked recognizes a supervisor.
+// supervisorName is the argv[0] by which a process recognizes that it is a supervisor.
 const supervisorName = "isrgrade-confined-helper"
 
 // The numbers of the file descriptors that a supervisor inherits: its socket to the grader, and the file that holds its
@@ -100,27 +100,11 @@ var errSupervisorGone = errors.New("the sandbox supervisor has ended")
 // run because the supervisor, not the kernel, enforces them.
 type timeLimits struct {
 	CPU, Wall time.Duration
-	Lines     int // the expected number of output lines; a program that has printed them must exit soon
+	Lines     int64 // the expected number of output lines; a program that has printed them must exit soon
 	Linger    time.Duration
 }
 
 const timeLimitsSize = 4 * 8 // the size in bytes of an encoded timeLimits
-
-func (l timeLimits) encode() []byte {
-	data := binary.NativeEndian.AppendUint64(nil, uint64(l.CPU))
-	data = binary.NativeEndian.AppendUint64(data, uint64(l.Wall))
-	data = binary.NativeEndian.AppendUint64(data, uint64(l.Lines))
-	return binary.NativeEndian.AppendUint64(data, uint64(l.Linger))
-}
-
-func decodeTimeLimits(data [timeLimitsSize]byte) timeLimits {
-	return timeLimits{
-		CPU:    time.Duration(binary.NativeEndian.Uint64(data[:8])),
-		Wall:   time.Duration(binary.NativeEndian.Uint64(data[8:16])),
-		Lines:  int(binary.NativeEndian.Uint64(data[16:24])),
-		Linger: time.Duration(binary.NativeEndian.Uint64(data[24:])),
-	}
-}
 
 // receiveRequest waits for the next request, and returns its stdin, stdout and stderr and its limits.
 // It returns io.EOF when the socket is closed.
@@ -145,7 +129,9 @@ func receiveRequest(socket int) ([]int, timeLimits, error) {
 	if err != nil || len(files) != 3 {
 		return nil, timeLimits{}, fmt.Errorf("request with %d descriptors (%w)", len(files), err)
 	}
-	return files, decodeTimeLimits(data), nil
+	var times timeLimits
+	_, err = binary.Decode(data[:], binary.NativeEndian, &times)
+	return files, times, err
 }
 
 func writeConfig(config sandboxConfig) (*os.File, error) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"net"
@@ -30,13 +31,12 @@ const (
 // LevelFull, the strongest confinement, it has its own mount namespace and writes nothing to disk but a
 // compiler's output.
 type sandbox struct {
-	requested     Spec // the caller's Spec, before links were resolved
-	config        sandboxConfig
-	scratchParent string        // the parent of the scratch folder on disk; empty at LevelFull
-	pathInfos     []os.FileInfo // the results of statPaths when the sandbox started; see canRun
-	process       *supervisorProcess
-	conn          *net.UnixConn
-	mustClose     bool // the sandbox cannot be reused, and must be closed after the current run
+	requested Spec // the caller's Spec, before links were resolved
+	config    sandboxConfig
+	pathInfos []os.FileInfo // the results of statPaths when the sandbox started; see canRun
+	process   *supervisorProcess
+	conn      *net.UnixConn
+	mustClose bool // the sandbox cannot be reused, and must be closed after the current run
 	// groupToKill is the ID of the program's process group if the supervisor failed before it
 	// confirmed that the program was gone. The close method then kills that group. Otherwise it is 0.
 	groupToKill  int
@@ -82,9 +82,8 @@ func (s *sandbox) chooseScratchPath(options Options) {
 	if s.config.Level == LevelFull {
 		return
 	}
-	s.scratchParent = filepath.Join(tempDir(options), "isrgrade-run-"+rand.Text())
-	s.config.ScratchParent = s.scratchParent
-	s.config.Scratch = filepath.Join(s.scratchParent, "scratch")
+	s.config.ScratchParent = filepath.Join(tempDir(options), "isrgrade-run-"+rand.Text())
+	s.config.Scratch = filepath.Join(s.config.ScratchParent, "scratch")
 	s.config.Writable = []string{s.config.Scratch}
 }
 
@@ -135,8 +134,10 @@ func (s *sandbox) run(ctx context.Context, files stdio) (runReport, error) {
 	for _, f := range files.files() {
 		descriptors = append(descriptors, int(f.Fd()))
 	}
-	times := timeLimits{CPU: s.config.Limits.CPU, Wall: s.config.Limits.Wall, Lines: s.config.Limits.Lines, Linger: s.config.Limits.Linger}
-	if _, _, err := s.conn.WriteMsgUnix(times.encode(), unix.UnixRights(descriptors...), nil); err != nil {
+	limits := s.config.Limits
+	times := timeLimits{CPU: limits.CPU, Wall: limits.Wall, Lines: int64(limits.Lines), Linger: limits.Linger}
+	request, _ := binary.Append(nil, binary.NativeEndian, times) // cannot fail, since all fields have a fixed size
+	if _, _, err := s.conn.WriteMsgUnix(request, unix.UnixRights(descriptors...), nil); err != nil {
 		return runReport{}, fmt.Errorf("ask the supervisor for a run: %w", err)
 	}
 	answer, err := s.receive(ctx, s.config.Limits.Wall+gracePeriod)
@@ -191,7 +192,7 @@ func (s *sandbox) receive(ctx context.Context, timeout time.Duration) (reply, er
 // exitTimeout returns how long the supervisor may take to exit. Below LevelFull it must remove the
 // program's files, possibly tens of thousands on a busy machine.
 func (s *sandbox) exitTimeout() time.Duration {
-	if s.scratchParent != "" {
+	if s.config.ScratchParent != "" {
 		return time.Minute
 	}
 	return gracePeriod
@@ -213,8 +214,8 @@ func (s *sandbox) close() error {
 	if s.groupToKill != 0 {
 		_ = unix.Kill(-s.groupToKill, unix.SIGKILL) // the error is ignored: it is ESRCH if no process was left
 	}
-	if s.scratchParent == "" {
+	if s.config.ScratchParent == "" {
 		return err
 	}
-	return errors.Join(err, tempfolder.RemoveAll(s.scratchParent))
+	return errors.Join(err, tempfolder.RemoveAll(s.config.ScratchParent))
 }

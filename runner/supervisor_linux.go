@@ -59,7 +59,7 @@ func (s *supervisor) serve() error {
 		if err != nil {
 			return err
 		}
-		s.config.Limits.CPU, s.config.Limits.Wall, s.config.Limits.Lines = times.CPU, times.Wall, times.Lines
+		s.config.Limits.CPU, s.config.Limits.Wall, s.config.Limits.Lines = times.CPU, times.Wall, int(times.Lines)
 		s.config.Limits.Linger = times.Linger
 		answer, err := s.handleRequest(files)
 		if err != nil {

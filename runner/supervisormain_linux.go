@@ -19,14 +19,10 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// A supervisor is this executable, started again under another name. Taking over here, before main, confines the
-// programs of every caller. The supervisor needs only this package and its imports, which are initialized by now.
-func init() { RunSupervisorIfAsked() }
-
-// RunSupervisorIfAsked checks whether this process was started as a supervisor, the child process that
-// sets up a sandbox and runs programs in it. If so, it does that work and never returns. Importing this package
-// already does so, and a further call has no effect.
-func RunSupervisorIfAsked() {
+// A supervisor, the child process that sets up a sandbox and runs programs in it, is this executable, started again
+// under another name. Taking over here, before main, confines the programs of every caller. The supervisor needs only
+// this package and its imports, which are initialized by now.
+func init() {
 	if os.Args[0] != supervisorName {
 		return
 	}
