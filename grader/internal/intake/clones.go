@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/internal/intake/archive"
 	"isrgrade/grader/internal/intake/gitrepo"
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
 
@@ -23,7 +24,7 @@ func readGitHubClassroom(folder string, items []dirItem) (layoutResult, error) {
 		return layoutResult{}, nil
 	}
 	prefix := ""
-	if assignment, found := strings.CutSuffix(baseName(folder), "-submissions"); found {
+	if assignment, found := strings.CutSuffix(filepath.Base(osfile.AbsPath(folder)), "-submissions"); found {
 		prefix = assignment + "-"
 	} else if len(clones) > 1 {
 		prefix = sharedPrefix(studentsClones(clones), "-")
@@ -39,7 +40,7 @@ const classroom50Scores = "scores.csv"
 // CLASSROOM-ASSIGNMENT_submissions_TIME.
 func readClassroom50(folder string, items []dirItem) (layoutResult, error) {
 	users := classroom50Users(filepath.Join(folder, classroom50Scores))
-	assignment, _, named := strings.Cut(baseName(folder), "_submissions_")
+	assignment, _, named := strings.Cut(filepath.Base(osfile.AbsPath(folder)), "_submissions_")
 	items = withoutFiles(items, classroom50Scores)
 	clones, others := splitClones(folder, items)
 	if len(clones) == 0 && users != nil { // the repositories were copied without their .git folders
@@ -115,13 +116,6 @@ func cloneSubmissions(folder string, clones []string, prefix string) []Submissio
 		submissions = append(submissions, newSubmission(folder, cmp.Or(strings.TrimPrefix(clone, prefix), clone), clone))
 	}
 	return submissions
-}
-
-func baseName(folder string) string {
-	if absolute, err := filepath.Abs(folder); err == nil {
-		folder = absolute
-	}
-	return filepath.Base(folder)
 }
 
 // studentsClones leaves out the clones that are evidently no student's, such as the template, because their names need

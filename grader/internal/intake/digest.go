@@ -245,15 +245,11 @@ func (d *digester) hashUpload(upload Upload, walk func(root string, visit visito
 }
 
 func (d *digester) hashFile(path, name string) error {
-	in, size, err := archive.OpenRegular(path, name)
+	in, info, err := archive.OpenRegular(path, name)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
-	info, err := in.Stat()
-	if err != nil {
-		return fmt.Errorf("stat %s: %w", name, err)
-	}
-	fmt.Fprintf(d.hash, "file %q %03o %d\n", name, info.Mode().Perm()&0o111, size)
+	fmt.Fprintf(d.hash, "file %q %03o %d\n", name, info.Mode().Perm()&0o111, info.Size())
 	return d.copy(d.hash, in, name)
 }

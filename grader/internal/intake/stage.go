@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain"
 )
 
@@ -27,8 +28,6 @@ type Candidate struct {
 	// Upload identifies the upload that holds the program's main file, by its index in the list given to
 	// [Stage].
 	Upload int
-
-	renamed bool // the program is in Part.renamedPath, the copy in which leader.py.txt became leader.py
 }
 
 // Staged is an unpacked copy of the attempt that will be graded, ready to be built. An attempt is the
@@ -167,9 +166,7 @@ func (a attempt) withoutProgram() (Staged, error) {
 func namesOf(candidates []Candidate) []string {
 	var names []string
 	for _, candidate := range candidates {
-		if !slices.Contains(names, candidate.Name) {
-			names = append(names, candidate.Name)
-		}
+		names = lists.AppendNew(names, candidate.Name)
 	}
 	return names
 }

@@ -191,15 +191,11 @@ func (u *unpacker) copyItem(source, target, name string, entry fs.DirEntry) erro
 
 // copyFile copies a regular file.
 func (u *unpacker) copyFile(source, target, name string) error {
-	in, _, err := archive.OpenRegular(source, name)
+	in, info, err := archive.OpenRegular(source, name)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
-	info, err := in.Stat()
-	if err != nil {
-		return fmt.Errorf("stat %s: %w", name, err)
-	}
 	out, err := os.OpenFile(target, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644|info.Mode().Perm()&0o111)
 	if os.IsExist(err) {
 		return archive.Refuse(name, "give each file a name of its own", "two files have this name")

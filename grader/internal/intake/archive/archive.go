@@ -139,11 +139,12 @@ func (u *Unpacker) List(file string) ([]Item, error) {
 // Those do not count against the limits on files and bytes. An invalid or unsafe archive is a *RefusedError.
 func (u *Unpacker) UnpackExcept(file, target string, skip func(Item) bool) error {
 	u.skip = skip
-	in, size, err := OpenRegular(file, subject)
+	in, info, err := OpenRegular(file, subject)
 	if err != nil {
 		return err
 	}
 	defer in.Close()
+	size := info.Size()
 	if size > u.limits.Packed {
 		return Refuse(subject, packAgain, "it has %d MiB; at most %d are unpacked", size>>20, u.limits.Packed>>20)
 	}

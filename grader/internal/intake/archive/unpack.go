@@ -20,26 +20,26 @@ import (
 // folders, each of which takes a disk block.
 const maxDepth = 40
 
-// OpenRegular opens a regular file and returns its size. It refuses links and special files, and does
+// OpenRegular opens a regular file and returns its description. It refuses links and special files, and does
 // not block on a named pipe. Errors refer to the file by the name argument.
-func OpenRegular(file, name string) (*os.File, int64, error) {
+func OpenRegular(file, name string) (*os.File, fs.FileInfo, error) {
 	in, err := osfile.OpenNoFollow(file)
 	if errors.Is(err, syscall.ELOOP) {
-		return nil, 0, IsLink.Refuse(name, "put the file itself there", "%s is a link", name)
+		return nil, nil, IsLink.Refuse(name, "put the file itself there", "%s is a link", name)
 	}
 	if err != nil {
-		return nil, 0, fmt.Errorf("open %s: %w", name, err)
+		return nil, nil, fmt.Errorf("open %s: %w", name, err)
 	}
 	info, err := in.Stat()
 	if err != nil {
 		in.Close()
-		return nil, 0, fmt.Errorf("stat %s: %w", name, err)
+		return nil, nil, fmt.Errorf("stat %s: %w", name, err)
 	}
 	if !info.Mode().IsRegular() {
 		in.Close()
-		return nil, 0, NotRegular.Refuse(name, "hand in a file, a folder or an archive", "%s is neither a file nor a folder", name)
+		return nil, nil, NotRegular.Refuse(name, "hand in a file, a folder or an archive", "%s is neither a file nor a folder", name)
 	}
-	return in, info.Size(), nil
+	return in, info, nil
 }
 
 // admit validates the name of an item, counts the item against the limits, and returns the cleaned
