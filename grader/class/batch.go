@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"isrgrade/grader/class/decision"
@@ -191,7 +190,7 @@ func (b *batch) grade(ctx context.Context) error {
 	if err := b.checkExercise(before); err != nil {
 		return err
 	}
-	b.session.store.ObserveDownload()
+	b.session.store.Rows = b.session.store.Rows.WithDownload()
 	return b.wrapInterrupt(ctx, b.storeSources(ctx))
 }
 
@@ -294,8 +293,7 @@ func (e Submission) withChoice(store decision.Store) Submission {
 
 // gradedPrograms returns the value of [manifest.Run.Programs].
 func (b *batch) gradedPrograms() map[string]string {
-	programs := map[string]string{}
-	maps.Copy(programs, b.session.store.Programs())
+	programs := b.session.store.Programs()
 	for _, submission := range b.session.class {
 		if submission.keptContent != "" {
 			programs[submission.ID] = b.session.previous.Programs[submission.ID]

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"os"
 	"reflect"
 	"slices"
 
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
@@ -55,17 +55,13 @@ type Decided struct {
 	Scaled   string // a text that converts After to the grade sheet's maximum; "" if that is the same
 }
 
-// RequestError reports why a decision is refused.
-type RequestError struct{ What, Want string } // the problem and its remedy
-
-func (e *RequestError) Error() string { return e.What + "; " + e.Want }
-
+// requestError is like [refusal.New], but escapes the control characters that a student's names may have.
 func requestError(remedy, format string, args ...any) error {
-	return &RequestError{textfmt.Visible(fmt.Sprintf(format, args...)), textfmt.Visible(remedy)}
+	return &refusal.Error{What: textfmt.Visible(fmt.Sprintf(format, args...)), Want: textfmt.Visible(remedy)}
 }
 
 // RecordDecision stores a decision in the output folder out, and rewrites the reports. It runs no program. It returns
-// the effect on each named student, and the state of the class. After a *RequestError, *UnknownIDError or *BusyError,
+// the effect on each named student, and the state of the class. After a *refusal.Error, *UnknownIDError or *BusyError,
 // nothing has changed. After a *ReportsError, the decision is stored.
 func RecordDecision(out string, request Request, tracks report.Tracks) ([]Decided, Report, error) {
 	var decided []Decided
@@ -187,15 +183,8 @@ func (s *session) hasResultOf(student students.Student, program string) bool {
 // the folder or archive with the class's submissions. If the submission is no longer there, the choice is accepted, and the
 // next run checks it.
 func checkProgram(in string, student students.Student, program string) error {
-	var found Class
-	if info, err := os.Stat(in); err == nil && info.IsDir() {
-		found, _ = Find(in, nil)
-	} else if err == nil {
-		var remove func()
-		found, remove, _ = FindInArchive(in)
-		defer remove()
-	}
-	defer found.Remove()
+	found, remove, _ := findIn(in, nil)
+	defer remove()
 	err := submissionOf(student).checkNotReplaced(program)
 	if at := indexOfID(found.Submissions, student.ID); at >= 0 {
 		submission := found.Submissions[at]

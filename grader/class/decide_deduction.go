@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -71,7 +72,7 @@ func (s *session) checkDeduction(request Request, found []students.Student) erro
 	}
 	lines = textfmt.MapStrings(slices.Insert(lines, 0, "nothing is decided; say what you mean:"), textfmt.Visible)
 	what := "the deduction would replace the decision for " + strings.Join(refused, "; and for ")
-	return &RequestError{textfmt.Visible(what), strings.Join(lines, "\n  ")}
+	return &refusal.Error{What: textfmt.Visible(what), Want: strings.Join(lines, "\n  ")}
 }
 
 // A meaning is a whole decision that a refused deduction may stand for.

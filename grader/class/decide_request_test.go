@@ -10,6 +10,7 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
@@ -75,11 +76,11 @@ func (r requestForAda) advice(t *testing.T) string {
 	if err == nil {
 		return ""
 	}
-	refusal, ok := errors.AsType[*RequestError](err)
+	refused, ok := errors.AsType[*refusal.Error](err)
 	if !ok {
 		t.Fatal(err)
 	}
-	return strings.Join(strings.Fields(refusal.Want)[:2], " ")
+	return strings.Join(strings.Fields(refused.Want)[:2], " ")
 }
 
 func TestWhichDecisionsAreRefused(t *testing.T) {

@@ -8,8 +8,10 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 )
 
@@ -103,8 +105,9 @@ func TestAnIDIsDecidedAsTheListShowsIt(t *testing.T) {
 	class := newClassroom(t, map[string]string{"a\u202eb.sh": script(crashDirective), "a b.sh": scriptWith()})
 	entry := class.run().Summary.Attention[0].Entries[0]
 	class.decide(Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
-	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(entry.Command("out"), "\u202e") {
-		t.Errorf("after %s the list is %v", entry.Command("out"), list)
+	command := attention.DecideCommand("out", "--accept", entry.ID)
+	if list := class.run().Summary.Attention; len(list) > 0 || strings.Contains(command, "\u202e") {
+		t.Errorf("after %s the list is %v", command, list)
 	}
 }
 
@@ -132,7 +135,7 @@ func TestAReplacedUploadCannotBeChosen(t *testing.T) {
 		_, _, err := RecordDecision(class.plan.Out, request, findTrack)
 		return err
 	}
-	if err := choose("leader.sh"); !errors.As(err, new(*RequestError)) || !strings.Contains(err.Error(), later) {
+	if err := choose("leader.sh"); !errors.As(err, new(*refusal.Error)) || !strings.Contains(err.Error(), later) {
 		t.Errorf("the earlier upload: got %v; want a refusal that names the later one", err)
 	}
 	if err := choose(later); err != nil {

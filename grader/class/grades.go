@@ -23,7 +23,7 @@ import (
 type Grades struct {
 	Results    []result.Result
 	Roster     *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
-	OtherCases []string           // set if the results mix two sets of cases; see [Report.OtherCases]
+	OtherCases []string           // set if the results mix two sets of cases; see [pages.Summary.OtherCases]
 	// Ungraded are the submissions that have no result because the run graded only a part of the class.
 	Ungraded []students.Student
 	// EditedCSV is [Report.EditedCSV]. The methods that store something in the output folder set it.

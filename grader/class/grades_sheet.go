@@ -8,7 +8,6 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/report"
 )
@@ -18,9 +17,10 @@ import (
 // SheetOptions completes the options for filling or verifying a grade sheet with what the output folder knows: which students
 // have no result, what earlier sheets have shown, and how to look up a student by name.
 func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
-	options.Ungraded, options.NoProgram, options.Gone, options.AbsentID = b.Ungraded, b.HandedInNoProgram(), b.Gone, b.AbsentIDs()
+	options.Ungraded, options.Gone = b.Ungraded, b.Gone
+	options.AbsentID = absentIDFunc(b.run.Submissions, Recall(b.out).storedRoster().listed().Missing(b.run.Roster))
 	options.Unseen = b.unseen
-	options.NoProgram = slices.Concat(b.typedNow, options.NoProgram)
+	options.NoProgram = slices.Concat(b.typedNow, b.HandedInNoProgram())
 	options.Conclude = b.conclude
 	options.ReadBefore = b.store.Read
 	options.Known, options.LateWarnings = b.store.Rows, b.store.LateWarnings
@@ -100,10 +100,4 @@ func (b Grades) HasWritten(file string) bool {
 // a new download from the platform. Such a file does not show which grades the platform has.
 func (b Grades) IsFilledFile(file string, verified gradebook.Filling) bool {
 	return isFilledOutput(b.store.Sheets, file, verified.Text, verified.HasExportedNumbers)
-}
-
-// AbsentIDs returns a function that looks up a student who is in a grade sheet but has no submission. The function returns
-// the id that the output folder uses for that student.
-func (b Grades) AbsentIDs() func(students.Student) string {
-	return absentIDFunc(b.run.Submissions, toStored(Recall(b.out).storedRoster().missingSubmissions(b.run.Roster)))
 }

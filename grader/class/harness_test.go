@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases/gen"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/runner"
@@ -237,3 +238,8 @@ func isrExercise() *gen.Exercise {
 }
 
 func findTrack(string) (cases.Track, bool) { return lesson.Track(), true }
+
+// isRefusal reports whether err is a refusal whose message has the given text.
+func isRefusal(err error, text string) bool {
+	return errors.As(err, new(*refusal.Error)) && strings.Contains(err.Error(), text)
+}

@@ -20,6 +20,7 @@ import (
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -100,7 +101,7 @@ func (m *historyModel) only(r *rapid.T) {
 	plan := m.plan(r, m.class.plan.Out, false)
 	plan.Only = []string{"9"}
 	done, err := Run(r.Context(), plan)
-	if errors.As(err, new(*OtherSettingsError)) {
+	if isRefusal(err, "--only would drop") {
 		return // a student has come back, whose result is of older settings
 	}
 	if err != nil {
@@ -211,7 +212,7 @@ func (m *historyModel) paste(r *rapid.T) {
 	before := m.class.results()
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
-			if entry.Command("out") != "" {
+			if !entry.Stays {
 				m.decide(r, entry.ID, Request{IDs: []string{entry.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 			}
 		}
@@ -259,7 +260,7 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
-	if after, _ := os.ReadFile(filepath.Join(out, "state/facts.json")); errors.As(err, new(*RequestError)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
+	if after, _ := os.ReadFile(filepath.Join(out, "state/facts.json")); errors.As(err, new(*refusal.Error)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
 		return
 	}
 	if err != nil || mustRefuse {

@@ -1,14 +1,12 @@
 package class
 
 import (
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
 	"testing"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/class/merge"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -97,7 +95,7 @@ func TestAMergeRefusesAnIDThatStandsForAnotherSubmission(t *testing.T) {
 	class.plan.Out += "-new"
 	class.addFolder("hw-li", true)
 	class.run()
-	if _, err := Merge([]string{class.plan.Out}, first, "", findTrack); !errors.As(err, new(*merge.MergeError)) {
+	if _, err := Merge([]string{class.plan.Out}, first, "", findTrack); !isRefusal(err, `the id "li" stands for`) {
 		t.Errorf("got %v, but li is another clone in the new folder", err)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/internal/intake/archive"
 )
 
@@ -42,7 +43,11 @@ func (b *batch) plan(ctx context.Context) ([]job, error) {
 	settings.outdated = b.outdated
 	b.work = planWork(candidates, settings)
 	if id := b.work.mixedStagesID; id != "" {
-		return nil, &OtherStagesError{s.plan.Out, id}
+		const problem = "%s holds results of another build of isrgrade, such as that of %q, " +
+			"whose stages or points differ from this run's"
+		const remedy = "repeat the flags of the run that made them, " +
+			"or grade the whole class again with --regrade and without --only"
+		return nil, refusal.New(remedy, problem, s.plan.Out, id)
 	}
 	return jobs, nil
 }

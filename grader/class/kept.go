@@ -1,7 +1,6 @@
 package class
 
 import (
-	"fmt"
 	"slices"
 
 	"isrgrade/internal/lists"
@@ -13,11 +12,6 @@ import (
 //
 // The journal stores each result with a key, which has digests of the submitted files (Content), the cases
 // (Suite), their weights, the options and the build of isrgrade (Grader). The session's key is this run's key.
-
-// Kept describes the results that another build of isrgrade produced and that this run did not regrade.
-type Kept struct {
-	Count int
-}
 
 // outdatedSettings returns the value of [manifest.Run.Outdated].
 func (b *batch) outdatedSettings() []string {
@@ -37,15 +31,4 @@ func (b *batch) outdatedSettings() []string {
 	}
 	slices.Sort(outdated)
 	return slices.DeleteFunc(outdated, func(id string) bool { return id == s.key.SettingsID() })
-}
-
-// OtherStagesError reports that the reports would mix results with different stages or points.
-type OtherStagesError struct {
-	Out string
-	ID  string // the id of a submission whose result was kept
-}
-
-func (e *OtherStagesError) Error() string {
-	return fmt.Sprintf("%s holds results of another build of isrgrade, such as that of %q, whose stages or points differ from this run's; "+
-		"repeat the flags of the run that made them, or grade the whole class again with --regrade and without --only", e.Out, e.ID)
 }

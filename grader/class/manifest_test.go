@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 )
 
 func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
@@ -21,9 +22,9 @@ func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})
 	second.plan.Out = first.plan.Out
 	_, err := second.tryRun(context.Background())
-	var other *manifest.OtherClassError
+	var other *refusal.Error
 	if !errors.As(err, &other) {
-		t.Fatalf("the second class: got %v; want an OtherClassError", err)
+		t.Fatalf("the second class: got %v; want a refusal", err)
 	}
 	for _, word := range []string{first.dir, second.dir, first.plan.Out, "another output folder", "2 submissions"} {
 		if !strings.Contains(err.Error(), word) {
@@ -122,8 +123,8 @@ func TestMergeDoesNotReplaceTheGradebookOfAnotherClass(t *testing.T) {
 	first := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	first.run()
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})
-	var other *manifest.OtherClassError
-	if _, err := Merge(gradeInShards(t, second, 2), first.plan.Out, "", findTrack); !errors.As(err, &other) {
-		t.Errorf("Merge returned %v; want an OtherClassError", err)
+	_, err := Merge(gradeInShards(t, second, 2), first.plan.Out, "", findTrack)
+	if !isRefusal(err, "for another class") {
+		t.Errorf("Merge returned %v; want a refusal of the other class", err)
 	}
 }

@@ -21,7 +21,7 @@ import (
 // Each student keeps the result of the newest submission, and no student is removed. The settings and the roster are those of
 // the folder that was graded last. If show is not "", it replaces that folder's setting for how much the reports reveal of
 // hidden cases; a level that reveals their input holds only until the reports are written again.
-// The error is a *MergeError if a shard is missing, repeated or unfinished, or if the shards were graded with
+// The error is a *refusal.Error if a shard is missing, repeated or unfinished, or if the shards were graded with
 // different settings.
 func Merge(folders []string, out string, show result.Show, tracks report.Tracks) (done Report, err error) {
 	var sources []*merge.Source

@@ -1,15 +1,12 @@
 package class
 
 import (
-	"errors"
 	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
-	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/merge"
 	"isrgrade/grader/result"
 )
 
@@ -75,11 +72,11 @@ func TestAnotherClassIsNotMerged(t *testing.T) {
 	ours.run()
 	theirs.run()
 	_, err := Merge([]string{theirs.plan.Out}, ours.plan.Out, "", findTrack)
-	if !errors.As(err, new(*manifest.OtherClassError)) {
+	if !isRefusal(err, "for another class") {
 		t.Errorf("into the other's folder: %v", err)
 	}
 	_, err = Merge([]string{theirs.plan.Out, ours.plan.Out}, t.TempDir(), "", findTrack)
-	if !errors.As(err, new(*merge.MergeError)) {
+	if !isRefusal(err, "no submission in common") {
 		t.Errorf("into a new folder: %v", err)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/merge"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 
 	"isrgrade/internal/testing/tier"
@@ -115,7 +115,7 @@ func TestIntegrationInconsistentShardsAreNotMerged(t *testing.T) {
 			s := newClassroom(t, map[string]string{"ada.sh": scriptWith(), "alan.sh": scriptWith("hw-decreases"), "grace.sh": script(crashDirective), "kurt.sh": scriptWith(), "emmy.sh": scriptWith()})
 			folders := test.corrupt(t, s, gradeInShards(t, s, 3))
 			_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
-			var wrong *merge.MergeError
+			var wrong *refusal.Error
 			if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.wantErr) {
 				t.Errorf("the error is %v; want one that names %q", err, test.wantErr)
 			}
@@ -140,7 +140,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	var wrong *merge.MergeError
+	var wrong *refusal.Error
 	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
@@ -161,7 +161,7 @@ func TestAnEmptyShardWithDifferentCasesIsNotMerged(t *testing.T) {
 	s.plan.Out = filepath.Join(t.TempDir(), "other")
 	s.run()
 	folders[empty] = s.plan.Out
-	var wrong *merge.MergeError
+	var wrong *refusal.Error
 	_, err := Merge(folders, filepath.Join(t.TempDir(), "merged"), "", findTrack)
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "cases") {
 		t.Errorf("the error is %v; want one that names the cases", err)
@@ -174,9 +174,8 @@ func TestShardsCannotShareAnOutputFolder(t *testing.T) {
 	s.plan.Shard = manifest.Shard{Index: 1, Count: 2}
 	s.run()
 	s.plan.Shard = manifest.Shard{Index: 2, Count: 2}
-	var wrong *manifest.ShardError
-	if _, err := s.tryRun(t.Context()); !errors.As(err, &wrong) {
-		t.Errorf("the second shard: got %v; want a ShardError", err)
+	if _, err := s.tryRun(t.Context()); !isRefusal(err, "holds shard 1/2, and this is shard 2/2") {
+		t.Errorf("the second shard: got %v; want a refusal", err)
 	}
 }
 

@@ -2,27 +2,14 @@ package class
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
-
-// OtherSettingsError reports that Plan.Only would drop the results of other submissions, because
-// they were graded with other settings.
-type OtherSettingsError struct {
-	Out     string
-	Count   int      // the number of results that would be dropped
-	Changed []string // the settings that differ, named as by [session.settingNames]
-}
-
-func (e *OtherSettingsError) Error() string {
-	return fmt.Sprintf("%s holds results of other submissions that were graded with other settings (%d; what differs: %s), and --only would drop them from the reports; "+
-		"omit --only", e.Out, e.Count, strings.Join(e.Changed, ", "))
-}
 
 // checkUnselectedResults prevents a run that grades only some submissions (Plan.Only) from dropping the rest from the
 // reports. Those omit results that were graded with different settings, and such a run would not
@@ -30,27 +17,30 @@ func (e *OtherSettingsError) Error() string {
 // that are kept from a different build of isrgrade are exempt, because they stay in the reports (see kept.go).
 func (b *batch) checkUnselectedResults() error {
 	s := b.session
-	refusal := &OtherSettingsError{Out: s.plan.Out}
+	count := 0
+	var changed []string
 	for _, submission := range s.submissions {
 		// at has the digests of the stored result, and s.key those of this run.
 		at, graded := s.journal.ByID[submission.ID]
-		isKept := at.GraderDigest != s.key.Grader && !slices.Contains(b.outdated, at.Key.SettingsID())
-		if !graded || isKept || at.SettingsDigest == s.key.Digest() || b.isSelected(submission.ID) {
+		isKept := at.Key.Grader != s.key.Grader && !slices.Contains(b.outdated, at.Key.SettingsID())
+		if !graded || isKept || at.Key.WithoutContent().Digest() == s.key.Digest() || b.isSelected(submission.ID) {
 			continue
 		}
-		if refusal.Count++; refusal.Count > 1 { // the message names the differences of the first result only
+		if count++; count > 1 { // the message names the differences of the first result only
 			continue
 		}
 		key, stored, err := s.journal.Read(at)
 		if err != nil {
 			return err
 		}
-		refusal.Changed = s.settingNames(lists.Filter(s.key.Diff(key), isSetting), stored)
+		changed = s.settingNames(lists.Filter(s.key.Diff(key), isSetting), stored)
 	}
-	if refusal.Count == 0 {
+	if count == 0 {
 		return nil
 	}
-	return refusal
+	const problem = "%s holds results of other submissions that were graded with other settings " +
+		"(%d; what differs: %s), and --only would drop them from the reports"
+	return refusal.New("omit --only", problem, s.plan.Out, count, strings.Join(changed, ", "))
 }
 
 // showSettings returns how much the reports reveal of hidden cases, and the exceptions for individual

@@ -2,9 +2,6 @@ package class
 
 import (
 	"context"
-	"errors"
-	"slices"
-	"strings"
 	"testing"
 )
 
@@ -17,8 +14,7 @@ func TestOnlyIsRefusedIfItWouldInvalidateOtherResults(t *testing.T) {
 	s.write("ada.sh", scriptWith())
 	s.plan.Only, s.plan.Grading.Suite = []string{"ada"}, ordinarySuite()
 	_, err := s.tryRun(context.Background())
-	var refusal *OtherSettingsError
-	if !errors.As(err, &refusal) || refusal.Count != 2 || !slices.Equal(refusal.Changed, []string{"cases"}) || !strings.Contains(err.Error(), "--only") {
+	if !isRefusal(err, "(2; what differs: cases), and --only") {
 		t.Fatalf("without the hidden cases the error is %v; want one that names the cases of 2 others", err)
 	}
 	sameReports(t, s.reports(), want)

@@ -3,6 +3,7 @@ package class
 import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 )
 
 // load reads the last run and the facts of the plan's output folder, and starts an update of it.
@@ -12,7 +13,8 @@ func load(w *folder.Writer, plan Plan) (*update, error) {
 		return nil, err
 	}
 	if isUsed := state.Run.Schema != ""; isUsed && state.Run.Shard.String() != plan.Shard.String() {
-		return nil, &manifest.ShardError{Out: plan.Out, Has: state.Run.Shard, Wants: plan.Shard}
+		return nil, refusal.New("give each shard an output folder of its own",
+			"%s holds shard %s, and this is shard %s", plan.Out, state.Run.Shard, plan.Shard)
 	}
 	if plan, err = plan.withUnselected(state.Run, state.Store, w.Journal); err != nil {
 		return nil, err

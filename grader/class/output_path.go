@@ -1,42 +1,40 @@
 package class
 
 import (
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
 
-// PlaceError reports that an output folder would overlap the submissions.
-type PlaceError struct{ Out, What string }
-
-func (e *PlaceError) Error() string {
-	return fmt.Sprintf("the output folder %s %s; give another one, outside of the submissions", e.Out, e.What)
+// placeError reports that an output folder would overlap the submissions.
+func placeError(out, what string) error {
+	return refusal.New("give another one, outside of the submissions", "the output folder %s %s", out, what)
 }
 
-// CheckPlace returns a *PlaceError if using out as the output folder would mix the reports with the
+// CheckPlace returns a *refusal.Error if using out as the output folder would mix the reports with the
 // submissions in dir.
 func (c Class) CheckPlace(dir, out string) error {
 	path := osfile.RealPath(out)
 	if path == osfile.RealPath(dir) || path == osfile.RealPath(c.Folder) {
-		return &PlaceError{out, "is the folder of the submissions"}
+		return placeError(out, "is the folder of the submissions")
 	}
 	for _, subfolder := range []string{folder.PageFolder, folder.StateName} {
 		if osfile.Within(osfile.RealPath(dir), filepath.Join(path, subfolder)) {
-			return &PlaceError{out, "would have its own files among the submissions in " + dir}
+			return placeError(out, "would have its own files among the submissions in "+dir)
 		}
 	}
 	if submission, found := c.submissionAround(path); found {
-		return &PlaceError{out, "is inside a submission, " + textfmt.Visible(submission)} // escapes control characters
+		return placeError(out, "is inside a submission, "+textfmt.Visible(submission)) // escapes control characters
 	}
 	if filepath.Dir(path) == osfile.RealPath(c.Folder) && folder.HoldsOtherFiles(path) {
-		return &PlaceError{out, "is a submission"}
+		return placeError(out, "is a submission")
 	}
 	return nil
 }
@@ -68,11 +66,11 @@ func checkMergePlace(out string, submissions []students.Student) error {
 			continue
 		}
 		if dir == path {
-			return &PlaceError{out, "is the folder of the submissions"}
+			return placeError(out, "is the folder of the submissions")
 		}
 		isAround := func(program string) bool { return osfile.Within(path, program) && !osfile.IsFile(program) }
 		if at := slices.IndexFunc(found, isAround); at >= 0 {
-			return &PlaceError{out, "is inside a submission, " + textfmt.Visible(found[at])}
+			return placeError(out, "is inside a submission, "+textfmt.Visible(found[at]))
 		}
 	}
 	return nil

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 )
 
 // makeOutput makes the output folder of a run that has graded nothing yet.
@@ -138,7 +139,7 @@ func TestAnOutputFolderMustNotMixWithTheSubmissions(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var place *PlaceError
+		var place *refusal.Error
 		if err := found.CheckPlace(folder, out); errors.As(err, &place) != test.refused {
 			t.Errorf("%s: %s for the class in %s: got %v; want refused = %t", test.why, test.out, test.folder, err, test.refused)
 		}

@@ -18,15 +18,10 @@ type NamedOverride struct {
 	Where string // file and line, for errors
 }
 
-// ResolveOverrides finds the submission that each override (a manual correction of a grade) names.
-// If the override chooses a program, it sets [students.Student.Choice] in submissions. Errors include the file and line
-// of the override.
-func ResolveOverrides(named []NamedOverride, submissions []Submission) (decision.Overrides, error) {
-	return new(Memory).ResolveOverrides(named, submissions, nil, nil)
-}
-
-// ResolveOverrides is like the function [ResolveOverrides], but an override may also name a student who has no submission: one
-// on the roster (gaps.Missing), or one whom the output folder remembers from earlier runs. The roster and gaps may be nil.
+// ResolveOverrides finds the submission that each override (a manual correction of a grade) names. If the override
+// chooses a program, it sets [students.Student.Choice] in submissions. An override may also name a student who has no
+// submission: one on the roster (gaps.Missing), or one whom the output folder remembers from earlier runs. The roster
+// and gaps may be nil. Errors include the file and line of the override.
 func (m *Memory) ResolveOverrides(
 	named []NamedOverride, submissions []Submission, roster *Roster, gaps *result.RosterGaps,
 ) (decision.Overrides, error) {
@@ -81,10 +76,7 @@ func (m *Memory) KeepOverrides(submissions []Submission) (decision.Overrides, er
 	}
 	var all decision.Overrides
 	for _, old := range decision.IDs(m.previous.Overrides) {
-		id, found := renamed[old]
-		if !found {
-			id = old
-		}
+		id := cmp.Or(renamed[old], old)
 		if all == nil {
 			all = decision.Overrides{}
 		}

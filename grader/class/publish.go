@@ -59,8 +59,7 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	done := Report{Summary: record.Summary, Roster: s.plan.Roster, Left: len(s.submissions) - record.Summary.Count,
-		OtherCases: s.idsOnOtherCases(), NoFeedback: noFeedback}
+	done := Report{Summary: record.Summary, Left: len(s.submissions) - record.Summary.Count, NoFeedback: noFeedback}
 	done.Feedback, done.EditedCSV = s.plan.Feedback, editedCSV
 	for name, checksum := range pages.FeedbackChecksums(s.plan.Out) {
 		if oldPages != nil && oldPages[name] != checksum {

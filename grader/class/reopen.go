@@ -84,8 +84,7 @@ func Recover(out string, tracks report.Tracks) error {
 }
 
 // edit locks an output folder, and calls change, which may alter the session's decisions and the description of the last run.
-// It then stores the changes and rewrites the reports. If tracks is nil, it stores only the decisions, and the next command
-// rewrites the reports.
+// It then stores the changes and rewrites the reports.
 func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) (manifest.Run, error)) (done Report, err error) {
 	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Folder(out).Has(folder.Unfinished) {
 		return Report{}, requestError("give the folder that isrgrade batch -o wrote", "%s is not an output folder", out)
@@ -97,9 +96,6 @@ func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) 
 		}
 		if m, err = change(s, m); err != nil {
 			return err
-		}
-		if tracks == nil {
-			return w.WriteDecisions(s.store)
 		}
 		// The change takes effect when WriteDecisions stores it. Set the Deciding mark first, so that [Recover] knows to
 		// rewrite the reports if the process is interrupted before they are written.

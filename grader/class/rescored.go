@@ -36,7 +36,7 @@ func (u *update) lastResult(submission Submission, content string) (*storedResul
 	}
 	// Another build of isrgrade may have hashed the same files differently.
 	same := key.Content == content ||
-		at.GraderDigest != s.key.Grader && submission.matchesOldDigest(key.Content, result)
+		at.Key.Grader != s.key.Grader && submission.matchesOldDigest(key.Content, result)
 	return &storedResult{key, result, same}, nil
 }
 
@@ -60,7 +60,8 @@ func (u *update) recordEarlierScore(submission Submission, key journal.Key) erro
 	}
 	// There is nothing new to record if the grader had failed, the settings are the same, or an interrupted
 	// run has recorded the score already.
-	if at := s.journal.ByID[submission.ID]; at.IsJudgeError || at.SettingsDigest == key.WithoutContent().Digest() ||
+	at := s.journal.ByID[submission.ID]
+	if at.IsJudgeError || at.Key.WithoutContent().Digest() == key.WithoutContent().Digest() ||
 		pending && u.lastRunInterrupted {
 		return nil
 	}

@@ -41,7 +41,7 @@ type Plan struct {
 	Jobs    int            // the number of submissions to grade concurrently
 	// Students is the roster, which is stored in the output folder; nil for none.
 	Students *Roster
-	// Overrides are the instructor's manual corrections of grades; see [ResolveOverrides].
+	// Overrides are the instructor's manual corrections of grades; see [Memory.ResolveOverrides].
 	Overrides decision.Overrides
 	// Settings holds the options of Plan.Grading in an encoding that the caller chooses. It is stored in the output folder,
 	// and [Memory.Settings] returns it to a later run. SettingsKept is set if this run reuses the stored settings, because
@@ -108,15 +108,10 @@ func (c Change) Moved() bool { return c.Before != c.After || c.OldVerdict != c.N
 // Report is the outcome of a run.
 type Report struct {
 	Summary pages.Summary
-	Roster  *result.RosterGaps // as in the plan
-	Changes []Change           // sorted by id
-	Graded  int                // the number of submissions that this run graded
-	Left    int                // the number of submissions left ungraded because of Plan.Only
-	Kept    Kept               // results of another build of isrgrade, which were not regraded
-	// OtherCases warns that the reports mix two sets of cases, because results that a different build
-	// of isrgrade produced on different cases were kept. It then lists the ids of the smaller group.
-	// Otherwise it is nil.
-	OtherCases []string
+	Changes []Change // sorted by id
+	Graded  int      // the number of submissions that this run graded
+	Left    int      // the number of submissions left ungraded because of Plan.Only
+	Kept    int      // the number of results of another build of isrgrade, which were not regraded
 	// Feedback is the platform for which FeedbackFile was written, or "".
 	Feedback pages.Platform
 	// ChangedPages counts the pages in FeedbackFile that its last version lacked, or had with other content.
@@ -154,9 +149,8 @@ func (e *InterruptedError) Error() string {
 func (e *InterruptedError) Unwrap() error { return e.Err }
 
 // Run grades the submissions that have no current result, and writes the reports. Errors are
-// *InterruptedError, *BusyError, *ShardError, *OtherClassError, *OutputError, *UnknownIDError,
-// *OtherSettingsError, *OtherTrackError, *OtherExerciseError, *OtherStagesError, *FeedbackError, *ConflictError,
-// *NewerError, *ReportsError, or internal.
+// *InterruptedError, *refusal.Error, *BusyError, *OutputError, *UnknownIDError, *OtherTrackError,
+// *OtherExerciseError, *ConflictError, *NewerError, *ReportsError, or internal.
 // An error that affects only one submission is in its result.
 func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Submissions), plan.Folder); err != nil {
@@ -197,7 +191,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	}
 	done, err := u.write(m)
 	done.Graded = b.graded
-	done.Kept = Kept{b.work.kept}
+	done.Kept = b.work.kept
 	done.Uncleaned = errors.Join(b.cleanupErrors...)
 	return done, err
 }

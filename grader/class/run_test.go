@@ -179,7 +179,7 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 	}
 	before := s.runs.Load()
 	s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}, Unknown: []result.Person{{ID: "alan"}}}
-	report := s.run()
+	s.run()
 	var written result.Class
 	if err := json.Unmarshal([]byte(s.file(folder.JSONFile)), &written); err != nil {
 		t.Fatal(err)
@@ -187,8 +187,8 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 	if written.Roster == nil || !slices.Equal(written.Roster.Missing, s.plan.Roster.Missing) || !slices.Equal(written.Roster.Unknown, s.plan.Roster.Unknown) {
 		t.Errorf("results.json has %+v; want %+v", written.Roster, s.plan.Roster)
 	}
-	if !strings.Contains(s.file(folder.IndexFile), "Kurt (9)") || report.Roster != s.plan.Roster {
-		t.Error("the class's page or the report lacks Kurt, who handed in nothing")
+	if !strings.Contains(s.file(folder.IndexFile), "Kurt (9)") {
+		t.Error("the class's page lacks Kurt, who handed in nothing")
 	}
 	if strings.Contains(s.file(folder.CSVFile), "Kurt") || s.runs.Load() != before {
 		t.Error("Kurt has a row in the gradebook, or something was graded again")

@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -78,7 +79,7 @@ func (m *platformModel) decide(r *rapid.T) {
 	}).Draw(r, "request")
 	request.IDs = []string{m.student(r)}
 	_, done, err := RecordDecision(m.class.plan.Out, request, findTrack)
-	if errors.As(err, new(*RequestError)) || errors.As(err, new(*students.UnknownIDError)) {
+	if errors.As(err, new(*refusal.Error)) || errors.As(err, new(*students.UnknownIDError)) {
 		return
 	}
 	if err != nil {
@@ -290,7 +291,7 @@ func (m *platformModel) deductAndAccept(r *rapid.T) {
 	deduct := func(points result.Points) {
 		request := Request{IDs: []string{id}, Adjustment: decision.Adjustment{Deduct: &points}}
 		_, _, err := RecordDecision(m.class.plan.Out, request, findTrack)
-		if err != nil && !errors.As(err, new(*RequestError)) { // the grader may have failed
+		if err != nil && !errors.As(err, new(*refusal.Error)) { // the grader may have failed
 			r.Fatal(err)
 		}
 	}

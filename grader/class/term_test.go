@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -130,7 +131,7 @@ func (m *termModel) fillAndUpload(d snapshot) {
 
 func (m *termModel) decide(id string, decision decision.Adjustment) {
 	_, _, err := RecordDecision(m.class.plan.Out, Request{IDs: []string{id}, Adjustment: decision}, m.class.plan.Tracks)
-	if errors.As(err, new(*RequestError)) { // there is no score to deduct from
+	if errors.As(err, new(*refusal.Error)) { // there is no score to deduct from
 		return
 	}
 	m.must(err)

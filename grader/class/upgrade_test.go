@@ -189,8 +189,8 @@ func TestFeedbackNamesCarryThePlatformsIDs(t *testing.T) {
 	}
 	s := newClassroom(t, map[string]string{"ashann_101_9001_leader.sh": scriptWith()})
 	s.plan.Feedback = pages.Moodle
-	if _, err := s.tryRun(context.Background()); !errors.As(err, new(*pages.FeedbackError)) {
-		t.Errorf("Moodle feedback for a Canvas download: got %v; want a FeedbackError", err)
+	if _, err := s.tryRun(context.Background()); !isRefusal(err, "--feedback: ") {
+		t.Errorf("Moodle feedback for a Canvas download: got %v; want a refusal", err)
 	}
 	s.plan.Feedback = pages.Canvas
 	s.run()

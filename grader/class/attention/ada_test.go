@@ -33,7 +33,7 @@ type adasRecord struct {
 
 func (a adasRecord) build() StudentRecord {
 	row := uploaded.Row{
-		Grade:      a.grade,
+		Cell:       uploaded.Cell{Grade: a.grade},
 		Submission: uploaded.Submission{IsNewer: a.newer, IsUndated: a.undated},
 		Snapshot:   uploaded.Snapshot{IsHandedIn: a.handedIn, IsReopened: a.reopened},
 	}

@@ -22,7 +22,15 @@ func TestAHeadingHasOneCommandAndEachAdviceOnce(t *testing.T) {
 	if want := "a: one\nc; d: three\nfor these 2: do this\nb: two; do that\na: four\n"; got != want {
 		t.Errorf("got\n%swant\n%s", got, want)
 	}
-	if accept, undo := concern.Commands("out"); accept != "isrgrade decide --accept -- out a -c" || undo != "" {
-		t.Errorf("got %q and %q", accept, undo)
+	if got := acceptCommand("out", concern.Entries...); got != "isrgrade decide --accept -- out a -c" {
+		t.Errorf("got %q", got)
 	}
+}
+
+// acceptCommand returns the command that is offered for accepting the entries, or "".
+func acceptCommand(out string, entries ...AttentionEntry) (command string) {
+	for _, choice := range (Concern{Entries: entries}).acceptChoices(out) {
+		command += choice.Command
+	}
+	return command
 }

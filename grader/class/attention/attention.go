@@ -56,15 +56,6 @@ type PointsOffer struct {
 	ReplacesDeduction bool
 }
 
-// Command returns the shell command that settles the entry, which removes it from the list of the output folder out. It
-// returns "" if no decision can settle the entry.
-func (e AttentionEntry) Command(out string) string {
-	if e.Stays {
-		return ""
-	}
-	return DecideCommand(out, "--accept", e.ID)
-}
-
 // NeedsAttention returns what the instructor should check in a class.
 func NeedsAttention(class Index) Attention { return needsAttention(class, false /* isFilling */) }
 
@@ -121,12 +112,9 @@ func (a Attention) WithFreshSheet() Attention {
 	return a
 }
 
-func (a Attention) has(matches func(AttentionEntry) bool) bool {
-	return slices.ContainsFunc(a, func(concern Concern) bool { return slices.ContainsFunc(concern.Entries, matches) })
-}
-
 // NeedsDownload reports whether some graded files have been replaced, so that the submissions should be downloaded
 // again.
 func (a Attention) NeedsDownload() bool {
-	return a.has(func(e AttentionEntry) bool { return e.IsHeld })
+	isHeld := func(e AttentionEntry) bool { return e.IsHeld }
+	return slices.ContainsFunc(a, func(concern Concern) bool { return slices.ContainsFunc(concern.Entries, isHeld) })
 }

@@ -184,7 +184,7 @@ func TestAnEntryOffersTheCommandThatSettlesIt(t *testing.T) {
 		{"An id that looks like a flag comes after --.",
 			AttentionEntry{ID: "-x"}, "isrgrade decide --accept -- graded -x"},
 	} {
-		if got := test.entry.Command("graded"); got != test.want {
+		if got := acceptCommand("graded", test.entry); got != test.want {
 			t.Errorf("%s\ngot %q; want %q", test.rule, got, test.want)
 		}
 	}

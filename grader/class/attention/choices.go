@@ -51,14 +51,6 @@ func (c Concern) idsWhere(matches func(AttentionEntry) bool) (ids []string) {
 	return ids
 }
 
-// Commands returns two shell commands for the output folder out. The first accepts the concern's entries, which removes them
-// from the list. The second undoes the decisions that the entries warn about. Either is "" if it applies to no entry.
-func (c Concern) Commands(out string) (accept, undo string) {
-	open := c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })
-	decided := c.idsWhere(func(e AttentionEntry) bool { return e.CanUndo })
-	return DecideCommand(out, "--accept", open...), DecideCommand(out, "--undo", decided...)
-}
-
 // A Choice is one line about a way to answer the entries of a concern: its effect in words, its command, or both.
 type Choice struct{ Text, Command string }
 
@@ -101,7 +93,7 @@ func (c Concern) acceptChoices(out string) []Choice {
 	if c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
 		c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.HidesWork })
 	}
-	accept, _ := c.Commands(out)
+	accept := DecideCommand(out, "--accept", c.idsWhere(func(e AttentionEntry) bool { return !e.Stays })...)
 	if accept == "" {
 		return nil
 	}

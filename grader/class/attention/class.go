@@ -18,7 +18,6 @@ type Summary struct {
 	Score, MaxScore             result.Points
 	Stages                      []StageScore
 	Mistakes                    []ClaimedMistake
-	BrokenRules                 []result.Rule     // rules that the program breaks, without traces; set only if no mistake is named
 	Behavior                    []result.Behavior // faults that are described but have no name
 	Faults                      []ClaimedMistake  // the faults that the student's page shows
 	Fingerprint                 string            // hash of the program's output
@@ -43,17 +42,16 @@ type Summary struct {
 	Crashes               string // a warning that a program with some points crashes in most cases
 	Hangs                 string // the same for a program that reaches the time limit
 	GradedFile            string
-	Prebuilt              bool             // the program was handed in as an executable
-	AlsoTrack             string           // another track whose commands the program answers, or ""
-	FirstFinding          string           // the first finding on the student's page, in a few words
-	OutputFaults          []ClaimedMistake // the most important first
-	Restored              result.Points    // what the output penalty adds to the points of the stages
-	IfFixed               string           // see [findings.IfFixedText]
-	ScoreIfFixed          *result.Points   // see [result.Grade.ScoreIfFixed]
-	UnreadablePoints      result.Points    // see [result.Result.UnreadablePoints]
-	PenaltyShare          result.Points    // see [result.Result.PenaltyShare]
-	HasOutputPenalty      bool             // whether it was scored with that setting
-	PredatesIfFixed       bool             // see [result.Result.PredatesScoreIfFixed]
+	Prebuilt              bool           // the program was handed in as an executable
+	AlsoTrack             string         // another track whose commands the program answers, or ""
+	FirstFinding          string         // the first finding on the student's page, in a few words
+	Restored              result.Points  // what the output penalty adds to the points of the stages
+	IfFixed               string         // see [findings.IfFixedText]
+	ScoreIfFixed          *result.Points // see [result.Grade.ScoreIfFixed]
+	UnreadablePoints      result.Points  // see [result.Result.UnreadablePoints]
+	PenaltyShare          result.Points  // see [result.Result.PenaltyShare]
+	HasOutputPenalty      bool           // whether it was scored with that setting
+	PredatesIfFixed       bool           // see [result.Result.PredatesScoreIfFixed]
 	CostlyFault           wording.CostlyFault
 	Doubts                []result.Doubt // questions for the instructor, such as which file counts
 	GradedScore           *result.Points // the score before the instructor's override; nil without one

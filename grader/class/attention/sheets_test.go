@@ -14,7 +14,8 @@ import (
 func row(id, name string, grade *uploaded.Grade) change {
 	return func(class *Index, _ *Summary) {
 		student := students.Student{ID: id, Name: name, Keys: []string{name}}
-		class.Notices.Sheets.Rows = append(class.Notices.Sheets.Rows, uploaded.Row{Student: student, Grade: grade})
+		class.Notices.Sheets.Rows = append(class.Notices.Sheets.Rows,
+			uploaded.Row{Student: student, Cell: uploaded.Cell{Grade: grade}})
 	}
 }
 

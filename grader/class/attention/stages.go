@@ -17,14 +17,6 @@ type StageScore struct {
 	LacksCases bool
 }
 
-func stageScores(r result.Result) []StageScore {
-	var scores []StageScore
-	for _, stage := range r.Stages {
-		scores = append(scores, stageScore(stage, r.Cases))
-	}
-	return scores
-}
-
 func stageScore(stage result.StageResult, all []result.CaseResult) StageScore {
 	score := StageScore{ID: stage.ID, Title: stage.Title, Score: stage.Score, MaxScore: stage.MaxScore}
 	listed := 0

@@ -42,17 +42,11 @@ func Summarize(r result.Result) Summary {
 	if r.OutputPenalty != nil {
 		summary.Restored = wording.GradedScore(r) - r.ScoreOfCases()
 	}
-	for _, f := range findings.OfKind(shown, findings.Output) {
-		summary.OutputFaults = append(summary.OutputFaults, ClaimedMistake{ID: f.ID, Title: f.Label, Certain: true})
+	for _, stage := range r.Stages {
+		summary.Stages = append(summary.Stages, stageScore(stage, r.Cases))
 	}
-	summary.Stages = stageScores(r)
 	for _, f := range findings.Named(shown) {
 		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{ID: f.ID, Title: f.Label, Certain: !f.Likely})
-	}
-	for _, rule := range findings.OfKind(shown, findings.Rule) {
-		if len(summary.Mistakes) == 0 {
-			summary.BrokenRules = append(summary.BrokenRules, result.Rule{ID: rule.ID, Text: rule.Should})
-		}
 	}
 	return summary
 }

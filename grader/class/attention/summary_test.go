@@ -46,7 +46,7 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 		result.ID, result.Name = "7", "Ann"
 		got := attentionOf(result)
 		if len(got) != 1 || !strings.HasSuffix(got[0].Entries[0].Text, want) ||
-			got[0].Entries[0].Command("out") != "isrgrade decide out 7 --accept" {
+			acceptCommand("out", got[0].Entries[0]) != "isrgrade decide out 7 --accept" {
 			t.Errorf("the list is %+v; want one entry that ends with %q", got, want)
 		}
 	}
@@ -61,7 +61,7 @@ func TestAnEntryIsSafeToPrint(t *testing.T) {
 			Submission: result.Submission{ID: id},
 			Grade:      result.Grade{Score: 1, MaxScore: 1, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}}},
 		})[0].Entries[0]
-		if all := entry.Text + entry.Command(id); all != textfmt.Visible(all) {
+		if all := entry.Text + acceptCommand(id, entry); all != textfmt.Visible(all) {
 			t.Fatalf("%q is not safe to print", all)
 		}
 	})

@@ -20,10 +20,8 @@ const (
 	unusedOverride Kind = "unused-override"
 	missing        Kind = "missing"
 	mayBeStudents  Kind = "may-be-students"
-	unfilled       Kind = "unfilled"
 	notInSheet     Kind = "not-in-sheet"
 	emptyRow       Kind = "empty-row"
-	doubtfulMatch  Kind = "match"
 )
 
 // A topic is a heading of the list, with the function that finds a student's questions for it. That function is nil if
@@ -64,13 +62,13 @@ func allTopics() []topic {
 			title: "choices of a program that wait for the next batch"},
 	}
 	last := []topic{
-		{kind: unfilled, ask: ofKind(decision.KindUnfilled), passes: checkedByVerify,
+		{kind: "unfilled", ask: ofKind(decision.KindUnfilled), passes: checkedByVerify,
 			title: "cells left unchanged"},
 		{kind: notInSheet, ask: askNotInSheet, passes: noRow,
 			title: "submissions that are not in the sheet"},
 		{kind: emptyRow, ask: askEmptyRow, passes: checkedByVerify,
 			title: "students of the sheet without a submission"},
-		{kind: doubtfulMatch, ask: ofKind(decision.KindMatch), passes: displacesNothing,
+		{kind: "match", ask: ofKind(decision.KindMatch), passes: displacesNothing,
 			title: "matches to check"},
 	}
 	return slices.Concat(first, runTopics(), last)

@@ -26,7 +26,7 @@ type Adjustment struct {
 	Reviewed bool `json:"reviewed,omitempty"`
 	Revision int  `json:"revision,omitempty"`
 	// Key is the name of the student as the instructor wrote it in the configuration file, or "" if that is unknown.
-	// class.ResolveOverrides sets it.
+	// class.Memory.ResolveOverrides sets it.
 	Key string `json:"key,omitempty"`
 }
 
@@ -119,8 +119,6 @@ func (a Adjustment) Equal(other Adjustment) bool {
 	a.Key = other.Key
 	return reflect.DeepEqual(a, other)
 }
-
-func equalPoints(a, b *result.Points) bool { return reflect.DeepEqual(a, b) }
 
 // Apply returns the result with the adjustment's points and note. If the grader itself failed (a judge
 // error), there is no score to deduct from, so only an adjustment that sets Points has an effect.

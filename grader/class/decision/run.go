@@ -151,7 +151,7 @@ func (s Store) withInferredFacts(run Run, id string, now Facts) OverrideWithFact
 		return run.withFirstRunFacts(id, now)
 	}
 	seen := s.Shown[lastID]
-	isNewDeduction := override.Deduct != nil && !equalPoints(override.Deduct, old.Override.Deduct)
+	isNewDeduction := override.Deduct != nil && !reflect.DeepEqual(override.Deduct, old.Override.Deduct)
 	// An override that still chooses the same program is taken to be about the old files, among which that choice was made.
 	keepsChoice := override.Program != "" && override.Program == old.Override.Program
 	switch {
@@ -201,7 +201,7 @@ func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
 	}
 	for id, old := range s.Overrides {
 		last := s.Shown[id]
-		changedScore := !equalPoints(old.Override.Score(last), Adjustment{}.Score(last)) ||
+		changedScore := !reflect.DeepEqual(old.Override.Score(last), Adjustment{}.Score(last)) ||
 			old.Override.Program != "" && current[id].Score != last.Score
 		if changedScore && !successors[id].ChangesGrade() {
 			removed[id] = old.Override

@@ -46,9 +46,6 @@ func (s *Store) Add(r Record) {
 // Observe adds what a sheet has shown; see [Sheets.With].
 func (s *Store) Observe(sheet Sheet, scores []uploaded.Score) { s.Sheets = s.With(sheet, scores) }
 
-// ObserveDownload records that a run has read the downloaded submissions.
-func (s *Store) ObserveDownload() { s.Rows = s.Rows.WithDownload() }
-
 // Follow moves the commands and the rows of sheets from the students of the last run to those of the present one.
 func (s *Store) Follow(last, present []students.Student, stamp Stamp) {
 	present = s.Rows.WithKeys(present)

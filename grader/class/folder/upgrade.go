@@ -20,7 +20,7 @@ type storedFacts struct {
 	RemovedEarlier decision.Overrides                    `json:"removed"`
 	Given          map[string]storedCommand              `json:"commands"`
 	Merged         map[string]storedCommand              `json:"merged_commands"` // the commands that the shards had at the last merge
-	Filled         []decision.FilledSheet                `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
+	Filled         []filledSheet                         `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
 }
 
 type storedCommand struct {
@@ -30,6 +30,16 @@ type storedCommand struct {
 	Removed          *decision.Adjustment `json:"removed"` // a removed override whose warning the command has ended
 	OverrideChanged  bool                 `json:"superseded"`
 	Pending          bool                 `json:"pending"`
+}
+
+// A filledSheet is what release 1.6.0 stored of a file that "grades fill" had written.
+type filledSheet struct {
+	Digest string `json:"digest"`
+	// Scores holds, by student id, the final score when the file was written, or "" if the student had none.
+	Scores map[string]string `json:"scores"`
+	// PointsSet covers the students who had several submissions for their one row of the sheet. It says, by submission
+	// id, whether the instructor had set that submission's points.
+	PointsSet map[string]bool `json:"points_set"`
 }
 
 // unknownShard is the placeholder for the name of the shard that a command came from. Release 1.5.0 did not store that name.
@@ -84,7 +94,7 @@ func (f storedFacts) upgraded() decision.Store {
 
 // withFilledFile converts release 1.6.0's description of a filled grade sheet to the current format. For each student in the
 // file, it stores the score from that time as the grade that the platform is assumed to have.
-func withFilledFile(sheets decision.Sheets, file decision.FilledSheet) decision.Sheets {
+func withFilledFile(sheets decision.Sheets, file filledSheet) decision.Sheets {
 	for _, id := range slices.Sorted(maps.Keys(file.Scores)) {
 		grade := &uploaded.Grade{Points: new(result.Points)}
 		// If a student had several submissions for one row, the row was filled in only from a submission whose points the

@@ -104,7 +104,6 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, wh
 			f.filling.Differences = append(f.filling.Differences, d)
 		}
 	case match.Note != "":
-		f.filling.Notes = append(f.filling.Notes, label)
 		f.addEntry(decision.Entry{Kind: decision.KindMatch, ID: r.ID, Detail: label}, person, "")
 	}
 	for _, at := range match.Students {

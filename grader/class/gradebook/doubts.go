@@ -46,14 +46,14 @@ func (f *filler) doubtAge(rows []*row) {
 // doubtColumn doubts a column if the results belong to another one. Unlike the other doubts, it also holds if no cell
 // changes, because the advice about a differing cell would then replace a grade of another assignment.
 func (f *filler) doubtColumn(rows []*row) {
-	f.filling.OtherColumns = f.otherColumns(rows)
+	others := f.otherColumns(rows)
 	hasDifference := slices.ContainsFunc(f.filling.Differences, func(d Difference) bool { return !d.NoRow })
-	if f.filling.OtherColumns == nil || unconfirmed(rows) == nil && (!hasDifference || len(f.replaced) > 0) {
+	if others == nil || unconfirmed(rows) == nil && (!hasDifference || len(f.replaced) > 0) {
 		return
 	}
 	f.filling.ToConfirm = unconfirmed(rows)
 	f.filling.Doubts = append(f.filling.Doubts, Doubt{
-		What:   "these results were filled into the column " + textfmt.QuoteAll(f.filling.OtherColumns),
+		What:   "these results were filled into the column " + textfmt.QuoteAll(others),
 		Want:   fmt.Sprintf("if %q is another assignment, give its own output folder as --results", f.filling.Column),
 		Unless: "the scores belong in this column, as when the assignment was made anew",
 	})
@@ -67,8 +67,8 @@ func (f *filler) doubtColumn(rows []*row) {
 	}
 }
 
-// otherColumns returns the value of [Filling.OtherColumns]. A column that has left the sheet does not count: its
-// assignment was deleted, and may have been made anew.
+// otherColumns returns the headers of other columns for which these results were written, if none were for this one.
+// A column that has left the sheet does not count: its assignment was deleted, and may have been made anew.
 func (f *filler) otherColumns(rows []*row) (titles []string) {
 	isUsed := map[string]bool{} // by the id of a column
 	for _, r := range rows {

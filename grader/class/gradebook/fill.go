@@ -228,7 +228,6 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 		return results[at : at+1]
 	}
 	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
-	f.filling.Notes = append(f.filling.Notes, person.Label())
 	entry := decision.Entry{Kind: decision.KindMatch, ID: results[at].ID, Detail: person.Note, Displaces: true}
 	f.addEntry(entry, person, "")
 	return results[at : at+1]
@@ -254,7 +253,6 @@ func (f *filler) listMissing(r *row, person result.Person, reason noZero) {
 	if isBlank(r.cell) && f.whyNoZero(r).why == "" {
 		if !f.wantsZero(r) {
 			entry.CanZero = true
-			f.filling.WithoutZero = append(f.filling.WithoutZero, Difference{Student: r.label(), ID: id})
 		} else if student.NoSubmission {
 			return // the instructor has asked for the zero, and the worksheet confirms that nothing was handed in
 		}

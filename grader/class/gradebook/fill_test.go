@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/class/decision"
 )
 
 func TestWhatFillWrites(t *testing.T) {
@@ -203,7 +205,8 @@ func TestWhenFillOffersAZero(t *testing.T) {
 		{"the cell already has 0", situation{absent: true, handedIn: true, cell: "0"}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := test.given.run(t).WithoutZero != nil; got != test.want {
+			canZero := func(e decision.Entry) bool { return e.CanZero }
+			if got := slices.ContainsFunc(test.given.run(t).Entries, canZero); got != test.want {
 				t.Errorf("offers a zero: got %t, want %t", got, test.want)
 			}
 		})

@@ -94,7 +94,6 @@ type Filling struct {
 	Unknown  []string // submissions without a row
 	Missing  []string // rows of students without a submission
 	Unsure   []Unsure
-	Notes    []string // matches that the instructor should check
 	Kept     []Change // changes that were not made because of Options.Keep
 	// Differences lists every student whose cell in Text is not the final score, whatever the instructor has decided.
 	Differences []Difference
@@ -108,8 +107,8 @@ type Filling struct {
 	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
 	// "2 hours late".
 	Late map[string]string
-	// Entries holds the warnings of Unknown, Missing, Unsure and Notes as entries for the list "Needs your attention". Each
-	// has the id that names its student in "isrgrade decide".
+	// Entries holds Unknown, Missing, Unsure and the doubtful matches as entries for the list "Needs your attention".
+	// Each has the id that names its student in "isrgrade decide".
 	Entries []decision.Entry
 	// Rows lists the same students as Students, each with the grade that the student's cell has in Text.
 	Rows []uploaded.Row
@@ -120,9 +119,6 @@ type Filling struct {
 	// Options.Accept).
 	Accepted []Difference
 	Count    int // the number of students in the sheet
-	// OtherColumns has the headers of other columns for which these results were written, if none were for Column.
-	// Column may then belong to another assignment.
-	OtherColumns []string
 	// IsMoodle is set for Moodle's worksheet.
 	IsMoodle bool
 	// HasExportedNumbers is set if every grade in the column is written with as many decimals as the column's maximum, as in a
@@ -144,8 +140,6 @@ type Filling struct {
 	// LateDeductions lists the late submissions in Moodle's worksheet from which the instructor has deducted points. The
 	// worksheet does not show whether Moodle takes a penalty too.
 	LateDeductions []Difference
-	// WithoutZero lists the students whose cell stays empty, and would get 0 with Options.ZeroMissing.
-	WithoutZero []Difference
 }
 
 // Options control how a sheet is filled.

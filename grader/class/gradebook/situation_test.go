@@ -147,7 +147,8 @@ func (s situation) options() Options {
 }
 
 func (s situation) knownRow(keys []string) uploaded.Row {
-	known := uploaded.Row{IsRepeated: s.repeated, Accepted: s.accepted, LastAccepted: s.lastAccepted}
+	var known uploaded.Row
+	known.Cell = uploaded.Cell{IsRepeated: s.repeated, Accepted: s.accepted, LastAccepted: s.lastAccepted}
 	known.Keys = keys
 	known.Submission = uploaded.Submission{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {

@@ -72,7 +72,7 @@ func (f *filler) skipIfOld(r *row) bool {
 	return true
 }
 
-// typedGrade returns the next value of [uploaded.Row.Typed].
+// typedGrade returns the next value of [uploaded.Cell.Typed].
 func (f *filler) typedGrade(r *row) *uploaded.Grade {
 	cell := f.grade(r.cell)
 	switch {

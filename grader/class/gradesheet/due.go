@@ -1,6 +1,9 @@
 package gradesheet
 
-import "strings"
+import (
+	"cmp"
+	"strings"
+)
 
 // markOwnDueDates sets [Student.OwnDueDate]. A worksheet has due dates only if some student or group has an override. The
 // teacher's time zone is unknown, so only a status that says "overdue" shows that a date has passed. With a marking workflow
@@ -19,10 +22,7 @@ func (l *List) markOwnDueDates() {
 		if hasPassed[due] || len(hasPassed) == 0 && 2*counts[due] > len(l.Students) {
 			continue
 		}
-		if due == "" {
-			due = "none"
-		}
-		l.Students[i].OwnDueDate = due
+		l.Students[i].OwnDueDate = cmp.Or(due, "none")
 	}
 }
 

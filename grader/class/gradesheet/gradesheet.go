@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/table"
+	"isrgrade/internal/lists"
 )
 
 // List is a table with one row for each student.
@@ -159,9 +160,7 @@ func (l *List) add(row table.Row) *Problem {
 		}
 		column.rows[key] = len(l.Students)
 		student.DisplayID = cmp.Or(student.DisplayID, text)
-		if !slices.Contains(student.Keys, table.ID(text)) {
-			student.Keys = append(student.Keys, table.ID(text))
-		}
+		student.Keys = lists.AppendNew(student.Keys, table.ID(text))
 		if column.kind == emailKey {
 			student.Email = cmp.Or(student.Email, text)
 		}

@@ -36,13 +36,11 @@ type Journal struct {
 // Position locates a record in the journal's file. It also holds the record's [Key], so that a caller can tell whether the
 // result is still valid without reading it.
 type Position struct {
-	Offset         int64
-	length         int
-	KeyDigest      [sha256.Size]byte // the hash of the record's whole key
-	SettingsDigest [sha256.Size]byte // the hash of the key without the digest of the submission's files
-	Key            Key
-	GraderDigest   string // Key.Grader, the digest of the isrgrade executable
-	IsJudgeError   bool   // whether the grader itself failed on the submission
+	Offset       int64
+	length       int
+	KeyDigest    [sha256.Size]byte // the hash of the record's whole key
+	Key          Key
+	IsJudgeError bool // whether the grader itself failed on the submission
 	// isOldFormat is set if the line has no checksum, or a key that [Journal.Recognize] has converted.
 	isOldFormat bool
 }
@@ -167,18 +165,19 @@ func (j *Journal) load() error {
 		if err != nil {
 			return fmt.Errorf("read the journal: %w", err)
 		}
-		summary, err := parseRecord(line)
+		id, at, err := parseRecord(line)
 		anyChecksum = anyChecksum || err == nil
 		// Lines without a checksum are valid only at the start of the file, where the first release wrote them.
 		if errors.Is(err, ErrChecksum) && !anyChecksum && isFirstReleaseRecord(line) {
 			err = nil
 		}
 		end := offset + int64(len(line))
-		invalid := InvalidLine{j.path, number, summary.id, err}
+		invalid := InvalidLine{j.path, number, id, err}
 		switch {
 		case err == nil:
 			j.reject(torn...)
-			j.index(summary, Position{Offset: offset, length: len(line), isOldFormat: !anyChecksum})
+			at.Offset, at.isOldFormat = offset, !anyChecksum
+			j.index(id, at)
 			torn, j.size = nil, end
 		case errors.Is(err, ErrChecksum): // the line is complete, so it was edited and not cut off by a killed run
 			j.reject(append(torn, invalid)...)
@@ -199,18 +198,11 @@ func (j *Journal) reject(lines ...InvalidLine) {
 	j.Invalid = append(j.Invalid, lines...)
 }
 
-// recordSummary holds the fields of a record that the journal needs for its indexes.
-type recordSummary struct {
-	id           string
-	key          Key
-	isJudgeError bool
-}
-
 var errNoRecord = errors.New("it has no id or no verdict")
 
-// parseRecord parses a line. If only its checksum is wrong, it returns the record together with
-// ErrChecksum.
-func parseRecord(line []byte) (recordSummary, error) {
+// parseRecord returns the id in a line, and its position without the offset. If only its checksum is wrong, it returns
+// both together with ErrChecksum.
+func parseRecord(line []byte) (id string, at Position, err error) {
 	var fields struct {
 		ID     string `json:"id"`
 		Key    Key    `json:"key"`
@@ -219,53 +211,46 @@ func parseRecord(line []byte) (recordSummary, error) {
 		} `json:"result"`
 	}
 	if err := json.Unmarshal(line, &fields); err != nil {
-		return recordSummary{}, err
+		return "", at, err
 	}
 	if fields.ID == "" || fields.Result.Verdict == "" {
-		return recordSummary{}, errNoRecord
+		return "", at, errNoRecord
 	}
-	found := recordSummary{fields.ID, fields.Key, fields.Result.Verdict == result.JudgeError}
+	at = Position{length: len(line), Key: fields.Key, IsJudgeError: fields.Result.Verdict == result.JudgeError}
 	if !HasChecksum(line) {
-		return found, ErrChecksum
+		return fields.ID, at, ErrChecksum
 	}
-	return found, nil
+	return fields.ID, at, nil
 }
 
 // index adds a valid record to the indexes.
-func (j *Journal) index(summary recordSummary, at Position) {
-	at.KeyDigest, at.SettingsDigest = summary.key.Digest(), summary.key.WithoutContent().Digest()
-	at.Key, at.GraderDigest, at.IsJudgeError = summary.key, summary.key.Grader, summary.isJudgeError
-	j.ByID[summary.id], j.history[summary.id] = at, append(j.history[summary.id], at)
+func (j *Journal) index(id string, at Position) {
+	at.KeyDigest = at.Key.Digest()
+	j.ByID[id], j.history[id] = at, append(j.history[id], at)
 	if !at.IsJudgeError {
-		j.ByRunDigest[summary.key.RunDigest()] = at
+		j.ByRunDigest[at.Key.RunDigest()] = at
 	}
-	j.Invalid = slices.DeleteFunc(j.Invalid, func(line InvalidLine) bool { return line.ID == summary.id })
+	j.Invalid = slices.DeleteFunc(j.Invalid, func(line InvalidLine) bool { return line.ID == id })
 }
 
 // Add records a result. When it returns, the line is on disk.
 func (j *Journal) Add(id string, key Key, r result.Result) error {
-	var text, compact bytes.Buffer
+	var text bytes.Buffer
 	if err := result.WriteJSON(&text, r); err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
-	if err := json.Compact(&compact, text.Bytes()); err != nil {
-		return fmt.Errorf("record %s: %w", id, err)
-	}
-	line, err := json.Marshal(record{id, key, compact.Bytes()})
+	line, err := json.Marshal(record{id, key, text.Bytes()}) // Marshal puts the result on one line
 	if err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
-	return j.append(recordSummary{id, key, r.Verdict == result.JudgeError}, append(WithChecksum(line), '\n'))
-}
-
-func (j *Journal) append(summary recordSummary, line []byte) error {
+	line = append(WithChecksum(line), '\n')
 	if _, err := j.file.WriteAt(line, j.size); err != nil {
 		return fmt.Errorf("write the journal: %w", err)
 	}
 	if err := j.sync(); err != nil {
 		return fmt.Errorf("write the journal: %w", err)
 	}
-	j.index(summary, Position{Offset: j.size, length: len(line)})
+	j.index(id, Position{Offset: j.size, length: len(line), Key: key, IsJudgeError: r.Verdict == result.JudgeError})
 	j.size += int64(len(line))
 	return nil
 }

@@ -34,11 +34,10 @@ func (j *Journal) Recognize(cases Cases) {
 		if !at.Key.IsFromFirstRelease() || at.Key.Suite != cases.FirstRelease {
 			continue
 		}
-		key := at.Key
-		key.Suite = cases.Suite
-		key.Weights = cases.Weights
+		at.Key.Suite = cases.Suite
+		at.Key.Weights = cases.Weights
 		at.isOldFormat = true
-		j.index(recordSummary{id, key, at.IsJudgeError}, at)
+		j.index(id, at)
 	}
 }
 

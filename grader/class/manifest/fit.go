@@ -6,20 +6,11 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 )
 
-// This file checks that a new run may reuse an existing output folder, which must hold the same shard, track and class.
-
-// ShardError reports that an output folder belongs to another shard.
-type ShardError struct {
-	Out        string
-	Has, Wants Shard // the shards of the stored results and of this run
-}
-
-func (e *ShardError) Error() string {
-	return fmt.Sprintf("%s holds shard %s, and this is shard %s; give each shard an output folder of its own", e.Out, e.Has, e.Wants)
-}
+// This file checks that a new run may reuse an existing output folder, which must hold the same track and class.
 
 // OtherTrackError reports that an output folder holds the results of another exercise.
 type OtherTrackError struct {
@@ -33,25 +24,10 @@ func (e *OtherTrackError) Error() string {
 	return fmt.Sprintf(text, e.Out, e.Has, e.Wants)
 }
 
-// OtherClassError reports that an output folder holds the gradebook of another class, which
-// would be lost.
-type OtherClassError struct {
-	Out        string
-	Has, Wants string // the folders of submissions of the earlier run and of this run
-	Count      int    // the number of submissions that have results in Out
-}
-
-func (e *OtherClassError) Error() string {
-	return fmt.Sprintf("%s holds the results of %d submissions from %s, and none of them is in %s; "+
-		"to add late work, put it with the other submissions or download them all again, and grade the whole class; "+
-		"for another class, give another output folder",
-		e.Out, e.Count, e.Has, e.Wants)
-}
-
 // CheckClass prevents the results in the output folder out from being replaced by those of another class. The receiver
 // describes the folder's last run, and submissions holds those of the new run, from the folder in. The two count as the
 // same class if they share at least one submission id, whatever their paths. CheckClass returns the submissions that were
-// graded earlier and are not in the new run, or an *OtherClassError.
+// graded earlier and are not in the new run, or an *refusal.Error.
 func (m Run) CheckClass(
 	out, in string, graded *journal.Journal, submissions []students.Student,
 ) (gone []students.Student, err error) {
@@ -72,7 +48,10 @@ func (m Run) CheckClass(
 		}
 	}
 	if count > 0 && !anyPresent {
-		return nil, &OtherClassError{out, cmp.Or(m.Folder, "another folder"), in, count}
+		const remedy = "to add late work, put it with the other submissions or download them all again, " +
+			"and grade the whole class; for another class, give another output folder"
+		return nil, refusal.New(remedy, "%s holds the results of %d submissions from %s, and none of them is in %s",
+			out, count, cmp.Or(m.Folder, "another folder"), in)
 	}
 	return gone, nil
 }

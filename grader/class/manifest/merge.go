@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 // WithStudent returns m with one student's data replaced by that of the other run: the submission, the chosen program, and the
@@ -20,10 +21,12 @@ func (m Run) WithStudent(id string, other Run) Run {
 		}
 	}
 	m.Submissions = replace(m.Submissions, other.Submissions, func(s students.Student) bool { return s.ID == id })
-	m.Programs = maps.Clone(m.Programs)
-	if delete(m.Programs, id); other.Programs[id] != "" {
-		m.Programs = with(m.Programs, id, other.Programs[id])
+	programs := map[string]string{}
+	maps.Copy(programs, m.Programs)
+	if delete(programs, id); other.Programs[id] != "" {
+		programs[id] = other.Programs[id]
 	}
+	m.Programs = programs
 	if m.Roster == nil {
 		return m
 	}
@@ -41,19 +44,5 @@ func (m Run) WithStudent(id string, other Run) Run {
 
 // replace returns a copy of ours without the elements that match, followed by the elements of theirs that match.
 func replace[T any](ours, theirs []T, matches func(T) bool) []T {
-	ours = slices.DeleteFunc(slices.Clone(ours), matches)
-	for _, element := range theirs {
-		if matches(element) {
-			ours = append(ours, element)
-		}
-	}
-	return ours
-}
-
-func with(values map[string]string, key, value string) map[string]string {
-	if values == nil {
-		values = map[string]string{}
-	}
-	values[key] = value
-	return values
+	return append(slices.DeleteFunc(slices.Clone(ours), matches), lists.Filter(theirs, matches)...)
 }

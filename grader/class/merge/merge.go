@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake/downloadname"
 )
@@ -65,7 +66,7 @@ func (m *Merger) Add(class Class) error {
 	m.Run.Overrides, m.Run.MergedOverrides = m.addDecisions(class, ours), theirs.Overrides
 	for _, id := range decision.IDs(m.Run.Overrides, theirs.Overrides) {
 		if holder := m.HolderOf(id); holder != m.own.Source && m.Run.Overrides[id].Program != holder.Run.Overrides[id].Program {
-			return mergeError("run batch there again with the same settings",
+			return refusal.New("run batch there again with the same settings",
 				"%s and %s differ in the program that an override chooses for %q", m.own.Source.Path, holder.Path, id)
 		}
 	}
@@ -130,7 +131,7 @@ func (m *Merger) checkIDs(class Class) error {
 	for _, theirs := range class[0].Run.Submissions {
 		own := ours[theirs.ID]
 		if own.Stem() != theirs.Stem() && !own.IsAbsent() && own.HasIDFromName() && theirs.HasIDFromName() {
-			return mergeError("run batch with -o "+m.own.Source.Path+" instead", "the id %q stands for %q, but in %s for %q",
+			return refusal.New("run batch with -o "+m.own.Source.Path+" instead", "the id %q stands for %q, but in %s for %q",
 				own.ID, own.Program, class.name(), theirs.Program)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
@@ -24,15 +25,6 @@ import (
 )
 
 // This file opens the folders that are merged, and checks that they fit together.
-
-// MergeError reports why output folders cannot be merged.
-type MergeError struct{ What, Want string } // the problem and its remedy
-
-func (e *MergeError) Error() string { return e.What + "; " + e.Want }
-
-func mergeError(remedy, format string, args ...any) error {
-	return &MergeError{fmt.Sprintf(format, args...), remedy}
-}
 
 // A Source is an opened output folder: a shard, or a whole class.
 type Source struct {
@@ -49,12 +41,12 @@ func Open(path, out string, upgrader folder.Upgrader) (*Source, error) {
 		path = filepath.Dir(path)
 	}
 	if osfile.RealPath(path) == osfile.RealPath(out) {
-		return nil, mergeError("name only the other folders, since the output folder keeps what it has", "%s is also the output folder", path)
+		return nil, refusal.New("name only the other folders, since the output folder keeps what it has", "%s is also the output folder", path)
 	}
 	f := folder.Folder(path)
 	_, err := f.Manifest()
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, mergeError("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", path)
+		return nil, refusal.New("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", path)
 	}
 	if err != nil {
 		return nil, err
@@ -105,7 +97,8 @@ func Group(sources []*Source) ([]Class, error) {
 			return nil, err
 		}
 		if _, err := first.Run.CheckClass(first.Path, f.Path, first.Journal, f.Submissions()); err != nil || ourTrack != theirTrack {
-			return nil, mergeError("give copies of one output folder; to add late work, put it with the other submissions, and run batch",
+			return nil, refusal.New(
+				"give copies of one output folder; to add late work, put it with the other submissions, and run batch",
 				"%s and %s have no submission in common, or hold different exercises", first.Path, f.Path)
 		}
 		classes = append(classes, Class{f})
@@ -160,13 +153,13 @@ func checkShards(shards []*Source) error {
 		}
 		name := shard.Run.Shard.String()
 		if before, found := seen[name]; found {
-			return mergeError("give each shard once", "%s and %s both hold shard %s", before, shard.Path, name)
+			return refusal.New("give each shard once", "%s and %s both hold shard %s", before, shard.Path, name)
 		}
 		seen[name] = shard.Path
 	}
 	for i := range max(1, first.Run.Shard.Count) {
 		if name := (manifest.Shard{Index: i + 1, Count: first.Run.Shard.Count}).String(); seen[name] == "" {
-			return mergeError("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
+			return refusal.New("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
 		}
 	}
 	if err := cmp.Or(checkSameFiles(shards), checkComplete(shards)); err != nil {
@@ -174,7 +167,7 @@ func checkShards(shards []*Source) error {
 	}
 	for _, shard := range shards {
 		if folder.Folder(shard.Path).Has(folder.Unfinished) {
-			return mergeError("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.Path)
+			return refusal.New("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.Path)
 		}
 	}
 	return checkSameTools(shards)
@@ -182,14 +175,14 @@ func checkShards(shards []*Source) error {
 
 func checkSameClass(first, shard *Source) error {
 	if changed := journal.PartNames(shard.Run.Key.Diff(first.Run.Key)); len(changed) > 0 {
-		return mergeError("grade all shards with the same build of isrgrade, and the same cases and options",
+		return refusal.New("grade all shards with the same build of isrgrade, and the same cases and options",
 			"%s and %s were graded differently: not the same %s", first.Path, shard.Path, strings.Join(changed, ", "))
 	}
 	if shard.Run.Shard.Count != first.Run.Shard.Count {
-		return mergeError("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
+		return refusal.New("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
 	}
 	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
-		return mergeError("run every shard again with the same settings; changed points grade nothing again",
+		return refusal.New("run every shard again with the same settings; changed points grade nothing again",
 			"%s and %s have different overrides", first.Path, shard.Path)
 	}
 	return nil
@@ -209,7 +202,7 @@ func checkComplete(shards []*Source) error {
 				missing = append(missing, strings.TrimSuffix(label, " (shard 1/1)"))
 			} else if !at.Key.CountsIn(shard.Run.Key) {
 				changed := journal.PartNames(at.Key.WithoutContent().Diff(shard.Run.Key))
-				return mergeError("run the shard again: it continues where it stopped",
+				return refusal.New("run the shard again: it continues where it stopped",
 					"%s in %s was graded with another %s", student.ID, shard.Path, strings.Join(changed, ", "))
 			}
 		}
@@ -220,7 +213,7 @@ func checkComplete(shards []*Source) error {
 	const shown = 10
 	list := textfmt.FirstFew(missing, shown)
 	if len(shards) == 1 {
-		return mergeError("run batch there without --only", "not graded yet in %s: %s", shards[0].Path, list)
+		return refusal.New("run batch there without --only", "not graded yet in %s: %s", shards[0].Path, list)
 	}
-	return mergeError("run their shards again: each continues where it stopped", "not graded yet: %s", list)
+	return refusal.New("run their shards again: each continues where it stopped", "not graded yet: %s", list)
 }

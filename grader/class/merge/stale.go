@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 )
 
 // This file finds shards that were graded from other files, or with other tools, than the rest.
@@ -26,7 +27,7 @@ func checkSameFiles(shards []*Source) error {
 	if stale == nil {
 		return nil
 	}
-	return mergeError("grade all shards from the same folder, with the same roster. If the later run had the right files, run again: "+strings.Join(stale, ", "),
+	return refusal.New("grade all shards from the same folder, with the same roster. If the later run had the right files, run again: "+strings.Join(stale, ", "),
 		"%s and %s, which ran later, saw different %s", stale[0], latest.Path, what)
 }
 
@@ -50,7 +51,7 @@ func checkSameTools(shards []*Source) error {
 	for _, shard := range shards {
 		for _, student := range shard.Run.Submissions {
 			at := shard.Journal.ByID[student.ID]
-			if shard.Run.Shard.IsWhole() || at.GraderDigest != shard.Run.Key.Grader {
+			if shard.Run.Shard.IsWhole() || at.Key.Grader != shard.Run.Key.Grader {
 				continue
 			}
 			for language, tools := range at.Key.Versions.All {
@@ -59,7 +60,7 @@ func checkSameTools(shards []*Source) error {
 				}
 				first[language] = cmp.Or(first[language], use{tools, shard.Path})
 				if other := first[language]; other.tools != tools {
-					return mergeError("run the shards again with one version, and without --only", "not the same tools: %s graded %s with %s, and %s with %s",
+					return refusal.New("run the shards again with one version, and without --only", "not the same tools: %s graded %s with %s, and %s with %s",
 						other.shard, language, other.tools, shard.Path, tools)
 				}
 			}

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/refusal"
 
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
@@ -28,12 +29,7 @@ const (
 	Canvas Platform = "canvas"
 )
 
-// FeedbackError reports that no feedback can be written for a platform.
-type FeedbackError struct{ What, Want string } // the problem and its remedy
-
-func (e *FeedbackError) Error() string { return "--feedback: " + e.What + "; " + e.Want }
-
-// CheckFeedback returns a *FeedbackError if the platform is unknown, or if no submission's name has the ids that the
+// CheckFeedback returns a *refusal.Error if the platform is unknown, or if no submission's name has the ids that the
 // platform needs. The argument in names the folder of submissions for the error message.
 func CheckFeedback(p Platform, submissions []students.Student, in string) error {
 	hasFileName := func(student students.Student) bool { return FeedbackName(p, student.ID, student.Program) != "" }
@@ -41,9 +37,10 @@ func CheckFeedback(p Platform, submissions []students.Student, in string) error 
 	case p == "":
 		return nil
 	case p != Moodle && p != Canvas:
-		return &FeedbackError{fmt.Sprintf("the platform is %q", p), "give moodle or canvas"}
+		return refusal.New("give moodle or canvas", "--feedback: the platform is %q", p)
 	case !slices.ContainsFunc(submissions, hasFileName):
-		return &FeedbackError{fmt.Sprintf("no name in %s has the ids that the upload to %s needs", in, p), "grade the platform's download with its names unchanged"}
+		return refusal.New("grade the platform's download with its names unchanged",
+			"--feedback: no name in %s has the ids that the upload to %s needs", in, p)
 	}
 	return nil
 }

@@ -2,10 +2,10 @@ package students
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
 
 // CheckColumns returns a note on which columns were read, if the roster lacks names or ids, and otherwise "". It takes
@@ -36,15 +36,11 @@ func (r *Roster) CheckColumns(submissions int, gaps *result.RosterGaps) (string,
 }
 
 func columnList(headings []string) string {
-	var quoted []string
-	for _, heading := range headings {
-		quoted = append(quoted, strconv.Quote(heading))
-	}
-	switch len(quoted) {
+	switch len(headings) {
 	case 0:
 		return "no column"
 	case 1:
-		return "the column " + quoted[0]
+		return "the column " + textfmt.QuoteAll(headings)
 	}
-	return "the columns " + strings.Join(quoted, ", ")
+	return "the columns " + textfmt.QuoteAll(headings)
 }

@@ -87,7 +87,8 @@ func TestWhoseGradeNeedsAnUpload(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			ada := students.Student{ID: test.rowID, Keys: []string{"7", "ada@x", "8"}}
-			different, without := Rows{{Student: ada, Grade: test.cell, Accepted: test.accepted}}.Compare(test.scores)
+			rows := Rows{{Student: ada, Cell: Cell{Grade: test.cell, Accepted: test.accepted}}}
+			different, without := rows.Compare(test.scores)
 			if got := len(different) + len(without); got != test.want {
 				t.Errorf("grades to upload: got %d, want %d", got, test.want)
 			}

@@ -22,19 +22,7 @@ import (
 // an ID, and a person with two submissions has two rows.
 type Row struct {
 	students.Student
-	Grade *Grade `json:"grade,omitempty"` // the grade last written or seen; nil if no such sheet was filled or verified
-	Base  Base   `json:"base,omitempty"`
-	// IsRepeated is set if the last write was a second attempt to give the platform this person's score, because the cell still
-	// showed another grade after the first. If the old grade then appears once more, the platform may be undoing the upload, as
-	// a late policy does.
-	IsRepeated bool `json:"repeated,omitempty"`
-	// Accepted is set if the instructor has accepted the cell as right, although it differs from the results.
-	Accepted *Acceptance `json:"accepted,omitempty"`
-	// LastAccepted is the instructor's latest acceptance of the cell's current content. Unlike Accepted, it is kept when the
-	// score or the submission changes, so that a message can say for which score the cell was accepted.
-	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
-	// Typed is the grade that somebody had set on the platform, according to the last sheet that was certainly new.
-	Typed      *Grade     `json:"typed,omitempty"`
+	Cell                  // in the column that was used last
 	Submission Submission `json:"submission,omitzero"`
 	Snapshot   Snapshot   `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
 	// HasRosterZero is set once "grades fill" has written 0 for a missing submission into a plain roster.
@@ -46,15 +34,21 @@ type Row struct {
 	OtherColumns map[string]Cell `json:"other_columns,omitempty"` // what is remembered of other columns, by their ids
 }
 
-// A Cell holds what is remembered of a person's grade in a column other than Row.Column, the column that was used last. Its
-// fields have the same meaning as in [Row].
+// A Cell holds what is remembered of a person's grade in one column.
 type Cell struct {
-	Grade        *Grade      `json:"grade,omitempty"`
-	Base         Base        `json:"base,omitempty"`
-	IsRepeated   bool        `json:"repeated,omitempty"`
-	Accepted     *Acceptance `json:"accepted,omitempty"`
+	Grade *Grade `json:"grade,omitempty"` // the grade last written or seen; nil if no such sheet was filled or verified
+	Base  Base   `json:"base,omitempty"`
+	// IsRepeated is set if the last write was a second attempt to give the platform this person's score, because the
+	// cell still showed another grade after the first. If the old grade then appears once more, the platform may be
+	// undoing the upload, as a late policy does.
+	IsRepeated bool `json:"repeated,omitempty"`
+	// Accepted is set if the instructor has accepted the cell as right, although it differs from the results.
+	Accepted *Acceptance `json:"accepted,omitempty"`
+	// LastAccepted is the instructor's latest acceptance of the cell's current content. Unlike Accepted, it is kept
+	// when the score or the submission changes, so that a message can say for which score the cell was accepted.
 	LastAccepted *Acceptance `json:"last_accepted,omitempty"`
-	Typed        *Grade      `json:"typed,omitempty"`
+	// Typed is the grade that somebody had set on the platform, according to the last sheet that was certainly new.
+	Typed *Grade `json:"typed,omitempty"`
 }
 
 // inColumn returns the row switched to the given column: its grade, base and acceptances are those remembered for that column,
@@ -64,14 +58,11 @@ func (r Row) inColumn(column string) Row {
 		r.Column = cmp.Or(column, r.Column)
 		return r
 	}
-	cells := map[string]Cell{r.Column: {r.Grade, r.Base, r.IsRepeated, r.Accepted, r.LastAccepted, r.Typed}}
+	cells := map[string]Cell{r.Column: r.Cell}
 	maps.Copy(cells, r.OtherColumns)
-	cell := cells[column]
+	r.Cell = cells[column]
 	delete(cells, column)
 	r.Column, r.OtherColumns = column, cells
-	r.Grade, r.Base, r.IsRepeated, r.Accepted = cell.Grade, cell.Base, cell.IsRepeated, cell.Accepted
-	r.LastAccepted = cell.LastAccepted
-	r.Typed = cell.Typed
 	return r
 }
 
@@ -175,9 +166,8 @@ func (rows Rows) Updater() func(Row) Row {
 			old.Accepted = nil
 		}
 		if row.Grade == nil {
-			row.Grade, row.Base, row.IsRepeated, row.Accepted = old.Grade, old.Base, old.IsRepeated, old.Accepted
-			row.LastAccepted = old.LastAccepted
-			row.Typed = cmp.Or(row.Typed, old.Typed)
+			old.Typed = cmp.Or(row.Typed, old.Typed)
+			row.Cell = old.Cell
 		}
 		return row
 	}

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-
-	"isrgrade/grader/result"
 )
 
 // NoDate is what Moodle writes in place of a date if there is no submission.
@@ -157,10 +155,7 @@ func (rows Rows) HasNewer(id string) bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.ID == id && row.Submission.IsNewer && !row.Submission.HadSameFiles })
 }
 
-// Describe returns a message that explains that the graded files are out of date, and what to do about it.
-func (s Submission) Describe() string { return result.WithAdvice(s.Problem()) }
-
-// Problem returns the two parts of [Submission.Describe].
+// Problem explains that the graded files are out of date, and what to do about it.
 func (s Submission) Problem() (problem, advice string) {
 	what := "handed in again on " + s.Date()
 	switch s.Date() {

@@ -151,11 +151,10 @@ func writeMerge(w io.Writer, result class.Report) {
 
 // writeKept writes how many results were reused although a different build of isrgrade produced them.
 func writeKept(w io.Writer, result class.Report) {
-	kept := result.Kept
-	if kept.Count == 0 {
+	if result.Kept == 0 {
 		return
 	}
-	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", textfmt.Plural(kept.Count, "result", "results"))
+	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", textfmt.Plural(result.Kept, "result", "results"))
 }
 
 // writeFeedback writes the path of the feedback archive and lists the submissions that were left out of it.

@@ -12,8 +12,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/merge"
-	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
@@ -84,11 +83,9 @@ func ClassError(err error) error {
 		return fmt.Errorf("%w; nothing is lost; run the same command to continue", err)
 	case isUnknown && len(unknown.Near) == 0: // the error has no suggestion of its own, so add the most similar known id
 		return usage.Errorf("%w%s", err, usage.DidYouMean(textfmt.Visible(reference.Nearest(unknown.ID, unknown.Known))))
-	case isUnknown, is[*folder.BusyError](err), is[*manifest.ShardError](err), is[*manifest.OtherClassError](err),
-		is[*folder.OutputError](err), is[*class.OtherSettingsError](err), is[*manifest.OtherTrackError](err),
-		is[*merge.MergeError](err), is[*class.OtherStagesError](err), is[*pages.FeedbackError](err),
-		is[*class.RequestError](err), is[*class.ConflictError](err), is[*folder.NewerError](err),
-		is[*class.PlaceError](err), is[*class.OtherExerciseError](err):
+	case isUnknown, is[*refusal.Error](err), is[*folder.BusyError](err),
+		is[*folder.OutputError](err), is[*manifest.OtherTrackError](err),
+		is[*class.ConflictError](err), is[*folder.NewerError](err), is[*class.OtherExerciseError](err):
 		return usage.Wrap(err)
 	default:
 		return err
