@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"isrgrade/grader"
-	"isrgrade/grader/class/attention"
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/gradertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/faults"
@@ -95,9 +95,9 @@ func TestAReplyAfterOneKindOfCommandIsAFaultOfOutput(t *testing.T) {
 			suite := builtInSuite(t)
 			plain := faults.Runner{Exercise: suite.exercise, Simulator: suite.exercise.NewSimulator()}
 			r := gradeWith(t, suite, chattyProgram{plain, []string{command}}, grader.Options{ForInstructor: true})
-			got := attention.Summarize(r)
-			if len(got.OutputFaults) != 1 || got.OutputFaults[0].ID != result.HintExtraReply {
-				t.Errorf("the faults are %v, want an extra reply", got.OutputFaults)
+			got := findings.OfKind(findings.Of(r, false /* detailed */).Findings, findings.Output)
+			if len(got) != 1 || got[0].ID != result.HintExtraReply {
+				t.Errorf("the faults are %v, want an extra reply", got)
 			}
 			isUnreadable := func(c result.CaseResult) bool { return c.Unreadable == result.SeveralCandidates }
 			if !slices.ContainsFunc(r.Cases, isUnreadable) {
