@@ -190,6 +190,7 @@ func (m *historyModel) plan(r *rapid.T, out string, config bool) Plan {
 		r.Fatal(err)
 	}
 	plan, memory, suite := m.class.plan, Recall(out), m.file.suite
+	memory.AssignIDs(found.Submissions)
 	plan.Out = out
 	plan.Submissions = found.Submissions
 	plan.Folder = found.Folder

@@ -16,9 +16,22 @@ import (
 // Without a platform, an id is a name less its extension, or less the prefix that all clones share. A further name can
 // change those ids, but decisions and uploaded grades refer to them. So the output folder's ids are permanent.
 
-// AssignIDs gives each submission its permanent id, and sorts them by it. [Run] does so too. A caller needs this method
-// only to use the ids earlier, as for resolving overrides.
-func (m *Memory) AssignIDs(submissions []Submission) { rename(submissions, m.changedIDs(submissions)) }
+// AssignIDs gives each submission its permanent id, and sorts them by it. Call it once, before the roster and the
+// overrides are matched with the submissions.
+func (m *Memory) AssignIDs(submissions []Submission) {
+	changed := m.changedIDs(submissions)
+	if len(changed) == 0 {
+		return
+	}
+	for i, e := range submissions {
+		if id, found := changed[e.ID]; found {
+			submissions[i].ID = id
+			submissions[i].idFromName = id
+		}
+	}
+	order := downloadname.IDOrder()
+	slices.SortStableFunc(submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
+}
 
 // changedIDs returns the permanent id of each submission that has another one now, by the latter.
 func (m *Memory) changedIDs(submissions []Submission) map[string]string {
@@ -74,43 +87,4 @@ func (e Submission) newcomerID(known []students.Student) string {
 		}
 	}
 	return cmp.Or(longest, e.ID)
-}
-
-func rename(submissions []Submission, changed map[string]string) {
-	if len(changed) == 0 {
-		return
-	}
-	for i, e := range submissions {
-		if id, found := changed[e.ID]; found {
-			submissions[i].ID = id
-			submissions[i].idFromName = id
-		}
-	}
-	order := downloadname.IDOrder()
-	slices.SortStableFunc(submissions, func(a, b Submission) int { return order(a.ID, b.ID) })
-}
-
-// withPermanentIDs returns the plan with the output folder's ids, wherever it refers to a submission.
-func (p Plan) withPermanentIDs() Plan {
-	memory := Recall(p.Out)
-	changed := memory.changedIDs(p.Submissions)
-	if len(changed) == 0 {
-		return p
-	}
-	p.Submissions = slices.Clone(p.Submissions)
-	rename(p.Submissions, changed)
-	p.Roster = students.WithChangedIDs(p.Roster, changed)
-	given := p.Overrides
-	p.Overrides = maps.Clone(given)
-	clear(p.Overrides)
-	for id, override := range given {
-		// An override that is written for a permanent id, or that the last run had, keeps its student.
-		name := cmp.Or(override.Key, id)
-		last, _ := memory.idOfKey(name)
-		if students.Index(memory.previous.Submissions, name) >= 0 {
-			last = name
-		}
-		p.Overrides[cmp.Or(last, changed[id], id)] = override
-	}
-	return p
 }

@@ -156,7 +156,6 @@ func Run(ctx context.Context, plan Plan) (done Report, err error) {
 	if err := pages.CheckFeedback(plan.Feedback, toStored(plan.Submissions), plan.Folder); err != nil {
 		return Report{}, err
 	}
-	plan = plan.withPermanentIDs()
 	plan.Roster = students.WithDistinctIDs(plan.Roster, toStored(plan.Submissions))
 	// Add the students who have points from an override, but no files.
 	plan.Submissions = plan.withAbsent(plan.Submissions, nil)

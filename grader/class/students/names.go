@@ -1,11 +1,8 @@
 package students
 
 import (
-	"cmp"
 	"path"
 	"strings"
-
-	"isrgrade/grader/result"
 )
 
 // This file is about the submissions whose ids come from their names, and not from a platform.
@@ -49,30 +46,4 @@ func SecondRepositories(all []Student) map[string][]Student {
 		}
 	}
 	return second
-}
-
-// WithChangedIDs returns a copy of gaps, which may be nil, in which the submissions have the given new ids.
-func WithChangedIDs(gaps *result.RosterGaps, changed map[string]string) *result.RosterGaps {
-	if gaps == nil {
-		return nil
-	}
-	renamed := func(people []result.Person) (all []result.Person) {
-		for _, person := range people {
-			person.ID = cmp.Or(changed[person.ID], person.ID)
-			all = append(all, person)
-		}
-		return all
-	}
-	next := *gaps
-	next.Unknown = renamed(gaps.Unknown)
-	next.Drafts = renamed(gaps.Drafts)
-	next.Several = nil
-	for _, student := range gaps.Several {
-		var ids []string
-		for _, id := range student.Submissions {
-			ids = append(ids, cmp.Or(changed[id], id))
-		}
-		next.Several = append(next.Several, result.PersonSubmissions{Person: student.Person, Submissions: ids})
-	}
-	return &next
 }
