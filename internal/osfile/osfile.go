@@ -34,3 +34,9 @@ func IsFile(path string) bool {
 	info, err := os.Stat(path)
 	return err == nil && !info.IsDir()
 }
+
+// Exists reports whether there is a file or folder at path. A broken symbolic link does not count.
+func Exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
+}

@@ -13,16 +13,13 @@ func RealPath(path string) string {
 	if err != nil {
 		return path
 	}
-	missing := ""
-	for {
-		if resolved, err := filepath.EvalSymlinks(full); err == nil {
-			return filepath.Join(resolved, missing)
-		}
-		if full == filepath.Dir(full) {
-			return filepath.Join(full, missing)
-		}
-		full, missing = filepath.Dir(full), filepath.Join(filepath.Base(full), missing)
+	if resolved, err := filepath.EvalSymlinks(full); err == nil {
+		return resolved
 	}
+	if full == filepath.Dir(full) {
+		return full
+	}
+	return filepath.Join(RealPath(filepath.Dir(full)), filepath.Base(full))
 }
 
 // RealParentPath is like RealPath, but does not resolve the last element.

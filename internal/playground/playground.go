@@ -59,7 +59,11 @@ func Build(ctx context.Context) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("build the playground: %w", err)
 	}
-	return compress(program)
+	var packed bytes.Buffer
+	writer := gzip.NewWriter(&packed)
+	_, err = writer.Write(program)
+	err = errors.Join(err, writer.Close())
+	return packed.Bytes(), err
 }
 
 // runGo runs the go command with WebAssembly as its target. It ignores the user's GOFLAGS and go.work
@@ -76,14 +80,4 @@ func runGo(ctx context.Context, dir string, args ...string) error {
 		return fmt.Errorf("go %s: %w: %s", args[0], err, bytes.TrimSpace(stderr.Bytes()))
 	}
 	return nil
-}
-
-func compress(program []byte) ([]byte, error) {
-	var packed bytes.Buffer
-	writer := gzip.NewWriter(&packed)
-	_, err := writer.Write(program)
-	if err := errors.Join(err, writer.Close()); err != nil {
-		return nil, fmt.Errorf("compress the playground: %w", err)
-	}
-	return packed.Bytes(), nil
 }

@@ -10,10 +10,12 @@ import (
 // Visible returns s as one line in which every character can be seen. Control characters become Unicode's
 // symbols for them (␀ ␉ ␊ ␍ ␛), other invisible or bidirectional characters become escapes such as \u202e,
 // and invalid UTF-8 becomes \xff. It is not reversible.
-func Visible(s string) string { return visible(s, false) }
+func Visible(s string) string { return escape(s, IsVisible) }
 
 // VisibleLines is like Visible, but keeps newlines.
-func VisibleLines(s string) string { return visible(s, true) }
+func VisibleLines(s string) string {
+	return escape(s, func(r rune) bool { return r == '\n' || IsVisible(r) })
+}
 
 // VisibleBlanks is like Visible, but also shows leading, repeated and trailing spaces as ␣.
 func VisibleBlanks(s string) string {
@@ -29,7 +31,8 @@ func VisibleBlanks(s string) string {
 	return Visible(text.String())
 }
 
-func visible(s string, keepLines bool) string {
+// escape replaces invalid UTF-8, and the characters for which isKept reports false. It always keeps printable ASCII.
+func escape(s string, isKept func(rune) bool) string {
 	if isPlain(s) {
 		return s
 	}
@@ -39,7 +42,7 @@ func visible(s string, keepLines bool) string {
 		switch {
 		case r == utf8.RuneError && size == 1:
 			fmt.Fprintf(&text, `\x%02x`, s[i])
-		case r == '\n' && keepLines || IsVisible(r):
+		case isKept(r):
 			text.WriteRune(r)
 		default:
 			text.WriteString(placeholder(r))
@@ -86,15 +89,5 @@ func VisibleBytes(s string) string {
 	if utf8.ValidString(s) {
 		return s
 	}
-	var text strings.Builder
-	for i := 0; i < len(s); {
-		r, size := utf8.DecodeRuneInString(s[i:])
-		if r == utf8.RuneError && size == 1 {
-			fmt.Fprintf(&text, `\x%02x`, s[i])
-		} else {
-			text.WriteRune(r)
-		}
-		i += size
-	}
-	return text.String()
+	return escape(s, func(rune) bool { return true })
 }

@@ -74,21 +74,19 @@ func (f File) Decode(v any) error {
 // explainError turns an error from the YAML library into a message for the user that includes the line
 // number.
 func (f File) explainError(err error) error {
-	var yamlErr yaml.Error
-	if !errors.As(err, &yamlErr) || yamlErr.GetToken() == nil {
+	yamlErr, ok := errors.AsType[yaml.Error](err)
+	if !ok || yamlErr.GetToken() == nil {
 		return fmt.Errorf("%s: %w", f.Name, err)
 	}
 	line, word := yamlErr.GetToken().Position.Line, yamlErr.GetToken().Value
 	if err := f.checkNoBreakSpace(line, f.textOfLine(line)); err != nil {
 		return err
 	}
-	var unknown *yaml.UnknownFieldError
-	var syntax *yaml.SyntaxError
 	key := f.keyAt(yamlErr.GetToken())
 	switch {
-	case errors.As(err, &unknown):
+	case errors.As(err, new(*yaml.UnknownFieldError)):
 		return fmt.Errorf("%s:%d: there is no key %q here; %s", f.Name, line, word, f.help)
-	case errors.As(err, &syntax):
+	case errors.As(err, new(*yaml.SyntaxError)):
 		return fmt.Errorf("%s:%d: %s", f.Name, line, f.syntaxAdvice(line, yamlErr.GetMessage()))
 	case key == "":
 		return fmt.Errorf("%s:%d: %s is not a table of keys and values; %s", f.Name, line, describeValue(word), f.help)
@@ -111,8 +109,8 @@ func describeValue(word string) string {
 
 // typeAdvice returns advice for a value of the wrong type.
 func (f File) typeAdvice(err error) string {
-	var mistyped *yaml.TypeError
-	if !errors.As(err, &mistyped) {
+	mistyped, ok := errors.AsType[*yaml.TypeError](err)
+	if !ok {
 		return f.help
 	}
 	switch mistyped.DstType.Kind() {
