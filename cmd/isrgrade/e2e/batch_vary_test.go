@@ -12,7 +12,6 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
 	"isrgrade/cmd/isrgrade/internal/config"
-	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -78,7 +77,8 @@ func TestIntegrationOnlyLookupTablesAreListed(t *testing.T) {
 			writeFile(t, class, "sequence.py", sequenceTable(t, c.track, c.dialect, right))
 			const seed = "8675309123456"
 			runCommand(t, dir, "isrgrade init --track "+c.track+" --dialect "+c.dialect)
-			writeFile(t, dir, setup.ConfigName, regexp.MustCompile(`seed: \d+`).ReplaceAllString(read(dir, setup.ConfigName), "seed: "+seed))
+			settings := regexp.MustCompile(`seed: \d+`).ReplaceAllString(read(dir, config.FileName), "seed: "+seed)
+			writeFile(t, dir, config.FileName, settings)
 			for _, shard := range []string{"1", "2"} {
 				runCommand(t, dir, "isrgrade batch --config grading.yaml --shard "+shard+"/2 "+class+" -o "+shard)
 			}

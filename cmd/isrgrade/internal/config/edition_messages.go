@@ -84,19 +84,10 @@ func (c *Config) howToSetEdition(edition int) string {
 		return fmt.Sprintf(`write a %s with the line "suites: {edition: %d}"`, FileName, edition)
 	case c.namesEdition():
 		return fmt.Sprintf(`write "edition: %d" instead in %s`, edition, c.fileName())
-	case c.hasTable("suites"):
+	case c.file.Root().Get("suites").Line != 0:
 		return fmt.Sprintf(`add "edition: %d" under "suites:" in %s`, edition, c.fileName())
 	}
 	return fmt.Sprintf(`add the line "suites: {edition: %d}" to %s`, edition, c.fileName())
-}
-
-func (c *Config) hasTable(key string) bool {
-	for _, entry := range c.file.Root().Entries() {
-		if entry.Key == key {
-			return true
-		}
-	}
-	return false
 }
 
 // IsEditionOpen reports whether neither a key nor an output folder has chosen the edition of the built-in cases.

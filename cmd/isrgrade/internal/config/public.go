@@ -52,17 +52,6 @@ type publicSuites struct {
 	Random  Random `yaml:"random,omitempty"`
 }
 
-// publicKeys returns the advice for an isrgrade.yaml that has another key.
-func publicKeys() string {
-	var names []string
-	for _, key := range Keys() {
-		if key.Has(Public) {
-			names = lists.AppendNew(names, key.group())
-		}
-	}
-	return "this file can have only " + strings.Join(names, ", ")
-}
-
 // PublicFileAround returns the isrgrade.yaml in the nearest folder that is or contains path, or "". The result is
 // relative if path is.
 func PublicFileAround(path string) string {
@@ -122,7 +111,8 @@ func readPublic(name string) (yamlfile.File, error) {
 	if err != nil {
 		return yamlfile.File{}, fmt.Errorf("read the settings: %w", err)
 	}
-	file, err := yamlfile.New(name, text, publicKeys())
+	public := lists.Filter(Keys(), func(key Key) bool { return key.Has(Public) })
+	file, err := yamlfile.New(name, text, "this file can have only "+KeyNames(public))
 	if err != nil {
 		return file, err
 	}

@@ -36,7 +36,6 @@ const maxWeight = 100 * 1_000_000
 
 // Settings are the parsed and validated values of a Config.
 type Settings struct {
-	Track    string
 	Suite    *grader.Suite
 	Parts    []grader.Part // the groups of cases that Suite was built from
 	Notes    []string      // notes for the user on settings without effect, and the [Remarks] on the cases
@@ -89,7 +88,7 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 
 // Validate checks the configuration and returns the settings without the suite.
 func (c *Config) Validate() (Settings, error) {
-	settings := Settings{Track: c.Track, Jobs: c.Jobs}
+	settings := Settings{Jobs: cmp.Or(c.Jobs, runtime.NumCPU())}
 	if _, err := c.weights(); err != nil {
 		return settings, err
 	}
@@ -98,9 +97,6 @@ func (c *Config) Validate() (Settings, error) {
 	}
 	if c.Jobs < 0 {
 		return settings, c.errorAt("jobs", "give 1 or more, or 0 for one per processor", "it is %d", c.Jobs)
-	}
-	if c.Jobs == 0 {
-		settings.Jobs = runtime.NumCPU()
 	}
 	if err := c.checkSuites(); err != nil {
 		return settings, err

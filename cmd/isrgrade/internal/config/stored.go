@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/reference"
 )
@@ -116,14 +117,11 @@ func digest(file yamlfile.File) string { return fmt.Sprintf("%x", sha256.Sum256(
 // NonDefaultKeys returns the keys to which the text of an exported settings file gives other values than their defaults.
 // A key has no Flag if the flag could not give its value.
 func NonDefaultKeys(text []byte) ([]Key, error) {
-	file, err := yamlfile.New("", text, "")
-	if err != nil {
-		return nil, err
+	exported := LoadExported(text)
+	if exported == nil {
+		return nil, errors.New("the exported settings are damaged")
 	}
-	cfg, err := load(file, "")
-	if err != nil {
-		return nil, err
-	}
+	cfg := *exported
 	defaults, err := Load("", cfg.Track)
 	defaults.Track = tracks.Default
 	defaults.Suites.Edition = cfg.Suites.Edition // an update keeps it; see [Inputs.Exported]
@@ -158,13 +156,8 @@ func (c *Config) FollowMove(from, to string) {
 	for _, path := range paths {
 		inside, err := filepath.Rel(from, *path)
 		wasInside := err == nil && filepath.IsAbs(*path) && filepath.IsLocal(inside)
-		if wasInside && !exists(*path) && exists(filepath.Join(to, inside)) {
+		if wasInside && !osfile.Exists(*path) && osfile.Exists(filepath.Join(to, inside)) {
 			*path = filepath.Join(Absolute(to), inside)
 		}
 	}
-}
-
-func exists(path string) bool {
-	_, err := os.Stat(path)
-	return err == nil
 }

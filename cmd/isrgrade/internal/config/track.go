@@ -30,12 +30,9 @@ func DialectOfFolder(folder string) string {
 	return reference.Handout
 }
 
-// RecognizeDialect returns the built-in dialect that the start of a trace is written in.
+// RecognizeDialect returns the built-in dialect that the start of a trace is written in. The track must exist.
 func RecognizeDialect(trackID string, start []byte) string {
-	track, found := FindTrack(trackID)
-	if !found {
-		return reference.Handout
-	}
+	track, _ := FindTrack(trackID)
 	return dialect.Recognize(track, start)
 }
 

@@ -13,33 +13,30 @@ import (
 	"isrgrade/cases/limits"
 	"isrgrade/cases/vary"
 	"isrgrade/grader"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/textfmt"
 )
 
-// Remarks returns the notes that a command prints about cases that the user has written. They name the backup copies and
-// symbolic links that were skipped when the cases were loaded, and include the [Warnings].
+// Remarks returns the notes that a command prints about cases that the user has written. They name the backup copies,
+// such as a.trace~, and the symbolic links that were skipped when the cases were loaded, and include the [Warnings].
 func Remarks(track *cases.Track, parts []grader.Part) []string {
-	var notes []string
-	if skipped := SkippedBackups(parts); skipped != "" {
-		notes = append(notes, "Skipped as an editor's copy of a case: "+skipped+".")
-	}
-	return slices.Concat(notes, skippedLinks(parts), Warnings(track, parts))
-}
-
-// skippedLinks returns a note on the symbolic links in the folders of cases, if there are any.
-func skippedLinks(parts []grader.Part) []string {
-	// Each case lists all the links of the folder that it was loaded from, so keep only one copy of each list.
-	var folders []string
+	var backups, links, notes []string
 	for _, c := range casesIn(parts) {
-		if c.Links != "" && !slices.Contains(folders, c.Links) {
-			folders = append(folders, c.Links)
+		if c.Leftovers != "" {
+			backups = append(backups, c.Leftovers)
+		}
+		if c.Links != "" { // Each case lists all the links of its folder, so keep only one copy of each list.
+			links = lists.AppendNew(links, c.Links)
 		}
 	}
-	if len(folders) == 0 {
-		return nil
+	if backups != nil {
+		notes = append(notes, "Skipped as an editor's copy of a case: "+someNames(backups)+".")
 	}
-	links := strings.Split(strings.Join(folders, ", "), ", ")
-	return []string{"Skipped as a symbolic link: " + someNames(links) + ". To use such a case, replace the link with a copy."}
+	if links != nil {
+		names := someNames(strings.Split(strings.Join(links, ", "), ", "))
+		notes = append(notes, "Skipped as a symbolic link: "+names+". To use such a case, replace the link with a copy.")
+	}
+	return append(notes, Warnings(track, parts)...)
 }
 
 // PartlyVariedNotes returns notes for "gen --vary" on the cases that were varied only in part: their input has changed, but their
@@ -64,18 +61,6 @@ func PartlyVariedNotes(track *cases.Track, originals, variations []cases.Case) [
 	note(limits.Time, "times")
 	note(limits.Offset, "offsets")
 	return notes
-}
-
-// SkippedBackups returns, for a message, a list of the backup copies of case files, such as a.trace~, that were skipped when the
-// cases were loaded. It returns "" if there are none.
-func SkippedBackups(parts []grader.Part) string {
-	var files []string
-	for _, c := range casesIn(parts) {
-		if c.Leftovers != "" {
-			files = append(files, c.Leftovers)
-		}
-	}
-	return someNames(files)
 }
 
 // Warnings returns the likely mistakes in the user's cases, a line each. A warning names a case but never quotes it,

@@ -11,10 +11,10 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/export"
-	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/internal/gitignore"
 	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
@@ -153,7 +153,7 @@ func protectSecrets(d export.Destination, assignment export.Assignment, files []
 		return append([]string{d.Path + " reveals the hidden cases, so keep it from students."}, notes...), err
 	}
 	var notes []string
-	for _, secret := range assignment.Secrets(filepath.Join(d.Path, setup.ConfigName)) {
+	for _, secret := range assignment.Secrets(filepath.Join(d.Path, config.FileName)) {
 		isExported := func(file export.File) bool { return osfile.SameFile(filepath.Join(d.Path, file.Name), secret) }
 		if !d.IsTemplate() || !osfile.Within(secret, osfile.RealPath(d.Path)) ||
 			slices.ContainsFunc(files, isExported) {

@@ -15,6 +15,7 @@ import (
 	"isrgrade/cases/dialect"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/outfile"
@@ -66,11 +67,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
 		return usage.Errorf("init takes no argument, but %q is given; run it in the assignment's folder, and name the exercise with --track", ctx.Args().First())
 	}
-	cfg, err := setup.ReadConfig(ctx, setup.Sources{})
-	if err != nil {
-		return err
-	}
-	track, err := cfg.Exercise()
+	cfg, track, err := setup.ReadExercise(c, ctx, setup.Sources{})
 	if err != nil {
 		return err
 	}
@@ -82,16 +79,17 @@ func run(c *console.Console, ctx *cli.Context) error {
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectKey, cfg.Edition(), seed)
 	defer c.DelayExit()()
 	const advice = "for another assignment, run isrgrade init in a new folder"
-	if err := outfile.Create(setup.ConfigName, text, osfile.PrivateMode("."), advice); err != nil {
+	if err := outfile.Create(config.FileName, text, osfile.PrivateMode("."), advice); err != nil {
 		return err
 	}
-	notes, err := export.IgnoreInGit(setup.ConfigName)
+	notes, err := export.IgnoreInGit(config.FileName)
 	if err != nil {
-		return errors.Join(err, os.Remove(setup.ConfigName))
+		return errors.Join(err, os.Remove(config.FileName))
 	}
 	c.PrintNotes(append(notes, lostSettingsNotes()...))
 	return c.Print(func(out io.Writer) {
-		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n", setup.ConfigName, track.ID, track.Title)
+		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n",
+			config.FileName, track.ID, track.Title)
 		fmt.Fprintf(out, "Next, write the folder for your students:\n  %s\n",
 			suggest.Command("export student assignment.zip"))
 	})
@@ -106,7 +104,7 @@ func lostSettingsNotes() []string {
 	for _, entry := range entries {
 		if last, err := setup.LastConfig(entry.Name(), class.Recall(entry.Name())); err == nil && last.Suites.Hidden.Seed != nil {
 			notes = append(notes, fmt.Sprintf("%s was graded with another seed. If its settings file is lost, get it back with: %s",
-				entry.Name(), setup.RestoreCommand(entry.Name(), setup.ConfigName)))
+				entry.Name(), setup.RestoreCommand(entry.Name(), config.FileName)))
 		}
 	}
 	return notes

@@ -7,11 +7,11 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/internal/lists"
 	"isrgrade/internal/osfile"
 )
 
@@ -61,10 +61,7 @@ func readLastRun(out string, memory *class.Memory, in config.Inputs) (config.Las
 		settings, err = settings.ForTrack(track)
 	}
 	// Drop the paths that do not exist here: another machine may have graded a shard and stored them.
-	settings.AllowRead = slices.DeleteFunc(settings.AllowRead, func(path string) bool {
-		_, err := os.Stat(path)
-		return err != nil
-	})
+	settings.AllowRead = lists.Filter(settings.AllowRead, osfile.Exists)
 	last.Settings = &settings
 	read := config.Recheck(memory.ConfigFile())
 	if in.File != nil && in.File.IsFound() && in.File.File().Digest == read.Digest {
@@ -102,7 +99,7 @@ func SettingsToStore(cfg config.Config, flags []string) ([]byte, error) {
 // run.
 func ReadGrades(path string) (class.Grades, error) {
 	out := path
-	if info, err := os.Stat(path); err == nil && !info.IsDir() {
+	if osfile.IsFile(path) {
 		out = filepath.Dir(path)
 	}
 	if err := class.Recover(out, config.FindTrack); err != nil {

@@ -46,9 +46,6 @@ func NoteHiddenCases(c *console.Console, cfg config.Config) {
 	}
 }
 
-// ConfigName is the instructor's settings file, which init writes.
-const ConfigName = config.FileName
-
 // Sources says where a command finds its settings if --config is not given. With the zero value, it looks only for the
 // grading.yaml of the current folder.
 type Sources struct {
@@ -163,28 +160,17 @@ func readFlags(ctx *cli.Context) map[string]any {
 		case key.Flag == "" || !ctx.IsSet(key.Flag):
 		case key.Flag == "track":
 			flags[key.Flag] = cmp.Or(ctx.String(key.Flag), tracks.Default)
+		case key.Flag == "allow-read":
+			flags[key.Flag] = absolutePaths(ctx.StringSlice(key.Flag))
 		default:
-			flags[key.Flag] = flagValue(ctx, key)
+			flags[key.Flag] = ctx.Value(key.Flag)
 		}
 	}
 	return flags
 }
 
-func flagValue(ctx *cli.Context, key config.Key) any {
-	switch new(config.Config).Field(key).(type) {
-	case *config.Limits:
-		return ctx.Duration(key.Flag)
-	case *string:
-		return ctx.String(key.Flag)
-	case *bool:
-		return ctx.Bool(key.Flag)
-	case *int:
-		return ctx.Int(key.Flag)
-	case *uint64, **uint64:
-		return ctx.Uint64(key.Flag)
-	}
-	var paths []string
-	for _, path := range ctx.StringSlice(key.Flag) {
+func absolutePaths(given []string) (paths []string) {
+	for _, path := range given {
 		if path != "" { // --allow-read "" only clears the paths of the last run
 			paths = append(paths, config.Absolute(path))
 		}
