@@ -10,7 +10,7 @@ import (
 
 // exportsAutograders reports whether the binary under test may be put into an autograder, which runs on linux/amd64.
 var exportsAutograders = sync.OnceValue(func() bool {
-	_, err := export.ReadBinary(binary)
+	_, _, err := export.ReadBinary(binary)
 	return err == nil
 })
 

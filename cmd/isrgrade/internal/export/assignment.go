@@ -107,7 +107,7 @@ func (a Assignment) HasConfigFile() bool { return a.config.SettingsFile() != "" 
 func (a Assignment) Secrets(otherFile string) []string {
 	var paths []string
 	for _, path := range []string{a.config.SettingsFile(), otherFile, a.hiddenDir} {
-		if _, err := os.Stat(path); err == nil {
+		if osfile.Exists(path) {
 			paths = lists.AppendNew(paths, osfile.RealPath(path))
 		}
 	}
@@ -196,7 +196,7 @@ func (a Assignment) copyFiles() (config.Config, []File, error) {
 // Other files of the folder, such as the author's notes, are left out.
 func traceFiles(dir, exportDir string) ([]File, error) {
 	folder, root := os.DirFS(dir), "."
-	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
+	if osfile.IsFile(dir) {
 		folder, root = os.DirFS(filepath.Dir(dir)), filepath.Base(dir)
 	}
 	var files []File

@@ -25,47 +25,41 @@ const (
 		"GOOS=linux GOARCH=amd64 CGO_ENABLED=0 go build ./cmd/isrgrade"
 )
 
-// Binary is an isrgrade executable for linux/amd64.
-type Binary struct {
-	Data []byte
-	// Warnings are reasons why the executable may fail on the grading platform although it passed the
-	// checks.
-	Warnings []string
-}
-
 // ReadBinary reads the named file, or this executable if name is "". It fails unless that is
-// an isrgrade for linux/amd64, which is what the platforms run.
-func ReadBinary(name string) (Binary, error) {
+// an isrgrade for linux/amd64, which is what the platforms run. The warnings are reasons why the executable may fail
+// there although it passed the checks.
+func ReadBinary(name string) (binary File, warnings []string, err error) {
 	subject := "--binary " + name
 	if name == "" {
 		self, err := os.Executable()
 		if err != nil {
-			return Binary{}, fmt.Errorf("find this executable: %w; %s", err, remedy)
+			return File{}, nil, fmt.Errorf("find this executable: %w; %s", err, remedy)
 		}
 		name, subject = self, "this isrgrade"
 	}
 	if info, err := os.Stat(name); err == nil && (!info.Mode().IsRegular() || info.Size() > maxBinarySize) {
-		return Binary{}, fmt.Errorf("%s is not an isrgrade executable; %s", subject, remedy)
+		return File{}, nil, fmt.Errorf("%s is not an isrgrade executable; %s", subject, remedy)
 	}
 	data, err := os.ReadFile(name)
 	if err != nil {
-		return Binary{}, fmt.Errorf("%s cannot be read: %w; %s", subject, err, remedy)
+		return File{}, nil, fmt.Errorf("%s cannot be read: %w; %s", subject, err, remedy)
 	}
 	info, err := buildinfo.Read(bytes.NewReader(data))
 	if err != nil {
-		return Binary{}, fmt.Errorf("%s is not an isrgrade executable; %s", subject, remedy)
+		return File{}, nil, fmt.Errorf("%s is not an isrgrade executable; %s", subject, remedy)
 	}
 	if err := checkBuild(info); err != nil {
-		return Binary{}, fmt.Errorf("%s %w; %s", subject, err, remedy)
+		return File{}, nil, fmt.Errorf("%s %w; %s", subject, err, remedy)
 	}
-	binary := Binary{Data: data}
 	if isDynamic(data) {
-		binary.Warnings = append(binary.Warnings, subject+" needs the C library of the machine it was built on; `make build`, or CGO_ENABLED=0 go build, makes one that runs anywhere")
+		warnings = append(warnings, subject+" needs the C library of the machine it was built on; "+
+			"`make build`, or CGO_ENABLED=0 go build, makes one that runs anywhere")
 	}
 	if running, ok := debug.ReadBuildInfo(); ok && buildSetting(running, "vcs.revision") != buildSetting(info, "vcs.revision") {
-		binary.Warnings = append(binary.Warnings, subject+" was not built from the same commit as this isrgrade; an older one cannot run the exported scripts")
+		warnings = append(warnings, subject+" was not built from the same commit as this isrgrade; "+
+			"an older one cannot run the exported scripts")
 	}
-	return binary, nil
+	return File{Name: BinaryName, Data: data, Mode: 0o755}, warnings, nil
 }
 
 // versionText matches the line that "isrgrade version" prints, which the compiler stores as one constant.

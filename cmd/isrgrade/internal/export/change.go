@@ -2,6 +2,8 @@ package export
 
 import (
 	"archive/zip"
+	"fmt"
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -21,21 +23,36 @@ func (d Destination) changeZip(written []File, removed []string) error {
 			return slices.Contains(removed, name) || slices.ContainsFunc(written, func(file File) bool { return file.Name == name })
 		})
 	}
-	return writeZip(d.Inputs, d.Path, written, kept)
+	data, err := zipFiles(written, kept)
+	if err != nil {
+		return fmt.Errorf("write the export: %w", err)
+	}
+	archive := plainFile(d.Path, data)
+	if slices.ContainsFunc(written, File.IsSecret) {
+		archive.Mode = secretModeAt(d.Path)
+	}
+	if err := os.MkdirAll(filepath.Dir(d.Path), 0o755); err != nil {
+		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(d.Path), err)
+	}
+	return d.Inputs.Replace(d.Path, archive.Data, archive.Mode)
 }
 
-func changeFolder(inputs outfile.Inputs, dir string, written []File, removed []string) error {
+// change writes and removes files of the folder or zip file, either all or none.
+func (d Destination) change(written []File, removed []string) error {
+	if isZip(d.Path) {
+		return d.changeZip(written, removed)
+	}
 	var files []outfile.File
 	for _, file := range written {
 		if file.IsSecret() {
-			file.Mode = secretModeAt(filepath.Join(dir, file.Name))
+			file.Mode = secretModeAt(filepath.Join(d.Path, file.Name))
 		}
 		files = append(files, outfile.File{Name: file.Name, Data: file.Data, Mode: file.Mode})
 	}
 	if slices.ContainsFunc(written, File.IsSecret) {
-		if err := osfile.MakePrivateFolder(dir); err != nil {
-			return usage.Errorf("%s: cannot make the folder: %w", dir, err)
+		if err := osfile.MakePrivateFolder(d.Path); err != nil {
+			return usage.Errorf("%s: cannot make the folder: %w", d.Path, err)
 		}
 	}
-	return inputs.ChangeFolder(dir, files, removed)
+	return d.Inputs.ChangeFolder(d.Path, files, removed)
 }

@@ -5,15 +5,11 @@ package export
 import (
 	"archive/zip"
 	"bytes"
-	"fmt"
 	"io/fs"
 	"os"
-	"path/filepath"
-	"slices"
 	"strings"
 	"time"
 
-	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
@@ -35,10 +31,7 @@ func Write(destination string, files []File) error {
 	if err := CheckNew(destination); err != nil {
 		return err
 	}
-	if isZip(destination) {
-		return writeZip(nil, destination, files, nil)
-	}
-	return changeFolder(nil, destination, files, nil) // nothing is replaced, so no input is at risk
+	return Destination{Path: destination}.change(files, nil) // nothing is replaced, so no input is at risk
 }
 
 func isZip(name string) bool { return strings.HasSuffix(strings.ToLower(name), ".zip") }
@@ -53,22 +46,6 @@ func CheckNew(destination string) error {
 		return usage.Errorf("%s is not empty; give a new folder", destination)
 	}
 	return nil
-}
-
-// writeZip atomically writes a zip with the given files, and with the entries that are kept from an older one.
-func writeZip(inputs outfile.Inputs, name string, files []File, kept []*zip.File) error {
-	data, err := zipFiles(files, kept)
-	if err != nil {
-		return fmt.Errorf("write the export: %w", err)
-	}
-	archive := plainFile(name, data)
-	if slices.ContainsFunc(files, File.IsSecret) {
-		archive.Mode = secretModeAt(name)
-	}
-	if err := os.MkdirAll(filepath.Dir(name), 0o755); err != nil {
-		return usage.Errorf("%s: cannot make the folder: %w", filepath.Dir(name), err)
-	}
-	return inputs.Replace(name, archive.Data, archive.Mode)
 }
 
 func zipFiles(files []File, kept []*zip.File) ([]byte, error) {

@@ -14,14 +14,16 @@ import (
 //go:embed templates
 var templates embed.FS
 
-// templateFiles returns the files in a folder of templates. All but Markdown and YAML are executable.
-func templateFiles(dir string) ([]File, error) {
+// templateFiles returns the files in a folder of templates. All but Markdown and YAML are executable. The
+// arguments in pairs alternate between a placeholder and the value that replaces it.
+func templateFiles(dir string, pairs ...string) ([]File, error) {
 	var files []File
 	err := fs.WalkDir(templates, dir, func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
 			return err
 		}
 		text, err := templates.ReadFile(name)
+		text = []byte(strings.NewReplacer(pairs...).Replace(string(text)))
 		mode := fs.FileMode(0o755)
 		if slices.Contains([]string{".md", ".yml", ".yaml"}, path.Ext(name)) {
 			mode = 0o644
@@ -32,18 +34,7 @@ func templateFiles(dir string) ([]File, error) {
 		files = append(files, File{Name: name, Data: text, Mode: mode})
 		return err
 	})
-	if err != nil {
-		return nil, fmt.Errorf("read the export's files: %w", err)
-	}
-	return files, nil
-}
-
-// fillIn replaces placeholders in the files. The arguments in pairs alternate between a placeholder and
-// its value.
-func fillIn(files []File, pairs ...string) {
-	for i := range files {
-		files[i].Data = []byte(strings.NewReplacer(pairs...).Replace(string(files[i].Data)))
-	}
+	return files, err
 }
 
 func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds()) }
@@ -52,14 +43,14 @@ func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds
 // assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository. They also do if the
 // destination has no such file, and the workflow would otherwise lose its edition.
 func GitHub(a Assignment, d Destination) ([]File, error) {
-	files, err := templateFiles("templates/github")
-	if err != nil {
-		return nil, err
-	}
 	// The workflow always passes --dialect, so that a student cannot choose another format of input and
 	// output.
 	dialectName, settingsFiles := dialectExport(a.Track().Model)
-	fillIn(files, "check --format github", "check --track "+a.Track().ID+" --format github --dialect "+dialectName)
+	command := "check --track " + a.Track().ID + " --format github --dialect " + dialectName
+	files, err := templateFiles("templates/github", "check --format github", command)
+	if err != nil {
+		return nil, err
+	}
 	if a.HasConfigFile() || !d.HasSettingsFile() && !a.config.HasNewestCases() {
 		settingsFiles, err = a.PublicFiles()
 	}
@@ -69,8 +60,8 @@ func GitHub(a Assignment, d Destination) ([]File, error) {
 // Gradescope returns the files of a Gradescope autograder, without the executable.
 // configFiles are those that [Assignment.GradingFiles] returns.
 func Gradescope(configFiles []File, visibility string, deadline time.Duration) ([]File, error) {
-	files, err := templateFiles("templates/gradescope")
-	fillIn(files, "HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))
+	files, err := templateFiles("templates/gradescope",
+		"HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))
 	return append(files, configFiles...), err
 }
 
@@ -79,8 +70,8 @@ func Gradescope(configFiles []File, visibility string, deadline time.Duration) (
 // executable therefore goes into the students' template repository, and the autograder holds its
 // checksum.
 func Classroom50(configFiles []File, binary File, deadline time.Duration) ([]File, error) {
-	files, err := templateFiles("templates/classroom50")
-	fillIn(files, "BINARY_SHA256", fmt.Sprintf("%x", sha256.Sum256(binary.Data)), "DEADLINE_SECONDS", wholeSeconds(deadline))
+	files, err := templateFiles("templates/classroom50",
+		"BINARY_SHA256", fmt.Sprintf("%x", sha256.Sum256(binary.Data)), "DEADLINE_SECONDS", wholeSeconds(deadline))
 	for _, file := range configFiles {
 		file.Name = "autograder/" + file.Name
 		files = append(files, file)

@@ -57,10 +57,6 @@ type recordedCases struct {
 
 const recordSchema = "isrgrade-export/1"
 
-func newRecord() record {
-	return record{Schema: recordSchema, Flags: map[Kind]map[string]string{}, Files: map[string]recordedFile{}}
-}
-
 type recordedFile struct {
 	Owner  Kind   `json:"owner"`
 	SHA256 string `json:"sha256"`
@@ -87,7 +83,8 @@ type Destination struct {
 
 // OpenDestination reads what an earlier export has left at a path.
 func OpenDestination(path string, kind Kind) (Destination, error) {
-	d := Destination{Path: path, Kind: kind, record: newRecord()}
+	d := Destination{Path: path, Kind: kind}
+	d.record = record{Schema: recordSchema, Flags: map[Kind]map[string]string{}, Files: map[string]recordedFile{}}
 	if entries, _ := os.ReadDir(path); len(entries) > 0 && !isZip(path) {
 		d.files = os.DirFS(path)
 	}

@@ -43,8 +43,7 @@ func Site(ctx context.Context, notes io.Writer) ([]File, error) {
 		}
 		all = append(all, track)
 	}
-	style := report.Style()
-	pages, err := site.Files(all, style, program)
+	pages, err := site.Files(all, report.Style(), program)
 	if err != nil {
 		return nil, err
 	}

@@ -74,11 +74,7 @@ func (d Destination) apply(plan Plan, wanted []File, next record) error {
 		list.Mode = SecretMode // it has the names of the hidden cases
 	}
 	written = append(written, list)
-	removed := slices.Concat(plan[Remove], plan[RenameStarter])
-	if isZip(d.Path) {
-		return d.changeZip(written, removed)
-	}
-	return changeFolder(d.Inputs, d.Path, written, removed)
+	return d.change(written, slices.Concat(plan[Remove], plan[RenameStarter]))
 }
 
 // CheckFree returns an error if the destination cannot take the export. Without files, it checks what can be known

@@ -167,9 +167,9 @@ func binaryFlag() cli.Flag {
 
 // platformBinary returns the executable that goes into an export.
 func platformBinary(c *console.Console, ctx *cli.Context) (export.File, error) {
-	binary, err := export.ReadBinary(ctx.String("binary"))
-	for _, warning := range binary.Warnings {
+	binary, warnings, err := export.ReadBinary(ctx.String("binary"))
+	for _, warning := range warnings {
 		fmt.Fprintln(c.Stderr, "note: "+warning)
 	}
-	return export.File{Name: export.BinaryName, Data: binary.Data, Mode: 0o755}, usage.Wrap(err)
+	return binary, usage.Wrap(err)
 }
