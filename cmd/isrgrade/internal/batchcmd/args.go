@@ -9,6 +9,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
 
@@ -50,7 +51,6 @@ func submissionsFolder(c *console.Console, ctx *cli.Context) (string, error) {
 
 // mayBeOutput reports whether a path is new or an output folder, and so is no second folder of submissions.
 func mayBeOutput(path string) bool {
-	_, err := os.Stat(path)
 	_, isOutput := class.OutputFiles(path)
-	return err != nil || isOutput
+	return !osfile.Exists(path) || isOutput
 }

@@ -183,7 +183,7 @@ func batchPlan(
 // instructor's own files, which are skipped when a folder is searched. The caller must call the returned
 // function remove when the submissions are no longer needed.
 func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Class, remove func(), err error) {
-	if info, err := os.Stat(folder); err == nil && !info.IsDir() {
+	if osfile.IsFile(folder) {
 		return class.FindInArchive(folder)
 	}
 	if found, err = class.Find(folder, except); err == nil {

@@ -70,7 +70,7 @@ func matrix(c *console.Console, ctx *cli.Context) error {
 	}
 	var text strings.Builder
 	if writeTable == nil {
-		err = writeReview(&text, ctx, cfg, track, table)
+		err = writeReview(ctx.Context, &text, cfg, track, table)
 	} else {
 		setup.NoteHiddenCases(c, cfg)
 		err = writeTable(&text, table.Table)

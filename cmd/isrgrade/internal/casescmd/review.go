@@ -2,12 +2,11 @@ package casescmd
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"slices"
 	"strings"
-
-	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
@@ -25,7 +24,6 @@ const maxNamed = 3
 // A review is the text format of "cases matrix".
 type review struct {
 	io.Writer
-	ctx   *cli.Context
 	cfg   config.Config
 	track *gen.Exercise
 	table gen.StageTable
@@ -36,16 +34,16 @@ type review struct {
 }
 
 func writeReview(
-	w io.Writer, ctx *cli.Context, cfg config.Config, track *gen.Exercise, table gen.StageTable,
+	ctx context.Context, w io.Writer, cfg config.Config, track *gen.Exercise, table gen.StageTable,
 ) (err error) {
-	r := review{Writer: w, ctx: ctx, cfg: cfg, track: track, table: table}
-	if r.now, err = r.scoringOf(cfg); err != nil {
+	r := review{Writer: w, cfg: cfg, track: track, table: table}
+	if r.now, err = newScoring(ctx, cfg, track); err != nil {
 		return err
 	}
 	plain := cfg
 	plain.Suites = config.Suites{Edition: cfg.Suites.Edition, Hidden: cfg.Suites.Hidden}
-	if r.builtIn, err = r.scoringOf(plain); err != nil { // The weights may leave the built-in cases no points.
-		r.builtIn = r.now
+	if r.builtIn, err = newScoring(ctx, plain, track); err != nil {
+		r.builtIn = r.now // The weights may leave the built-in cases no points.
 	}
 	r.own = slices.DeleteFunc(r.now.visible(), func(c cases.Case) bool {
 		_, isBuiltIn := r.builtIn.points[c.Name]
@@ -56,14 +54,6 @@ func writeReview(
 	r.ownCases()
 	r.summary()
 	return nil
-}
-
-func (r review) scoringOf(cfg config.Config) (scoring, error) {
-	parts, err := cfg.Parts(r.ctx.Context, r.track)
-	if err != nil {
-		return scoring{}, err
-	}
-	return newScoring(r.track, parts)
 }
 
 func (r review) paragraph(format string, args ...any) {

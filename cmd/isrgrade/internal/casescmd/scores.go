@@ -2,11 +2,13 @@ package casescmd
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
@@ -20,7 +22,11 @@ type scoring struct {
 	exposed map[string][]string      // the ids of the mistakes that each case exposes, by its name
 }
 
-func newScoring(track *gen.Exercise, parts []grader.Part) (scoring, error) {
+func newScoring(ctx context.Context, cfg config.Config, track *gen.Exercise) (scoring, error) {
+	parts, err := cfg.Parts(ctx, track)
+	if err != nil {
+		return scoring{}, err
+	}
 	suite, err := grader.NewSuite(track, parts)
 	if err != nil {
 		return scoring{}, fmt.Errorf("divide the points among the cases: %w", err)

@@ -95,10 +95,7 @@ func grade(
 	if problem := program.NothingToRun(settings.program, err); problem != nil && settings.format.forAutograder {
 		return g.WithoutProgram(name, problem), nil
 	}
-	if settings.config.PublicFile() != "" {
-		err = program.WithStarterAdvice(err)
-	}
-	return r, program.WithRemedy(settings.program, err)
+	return r, program.WithRemedy(settings.program, settings.config.PublicFile() != "", err)
 }
 
 // progressLine returns the line on standard error that shows the progress of a check, or nil if the report goes into a pipe.

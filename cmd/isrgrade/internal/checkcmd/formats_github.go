@@ -1,7 +1,6 @@
 package checkcmd
 
 import (
-	"bytes"
 	"crypto/rand"
 	"errors"
 	"fmt"
@@ -37,14 +36,9 @@ func appendReport(name string, r result.Result, write func(io.Writer, result.Res
 	if name == "" {
 		return nil
 	}
-	var text bytes.Buffer
-	if err := write(&text, r); err != nil {
-		return err
-	}
 	file, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
 	if err != nil {
 		return err
 	}
-	_, err = file.Write(text.Bytes())
-	return errors.Join(err, file.Close())
+	return errors.Join(write(file, r), file.Close())
 }

@@ -42,7 +42,7 @@ func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, cha
 	// grading begins.
 	past := historyOf(settings, result.Result{
 		Submission: result.Submission{
-			Track: settings.cases.trackID, Dialect: settings.cases.suite.Model().DialectName(),
+			Track: settings.config.Track, Dialect: settings.cases.suite.Model().DialectName(),
 		},
 	})
 	if hasHistory {

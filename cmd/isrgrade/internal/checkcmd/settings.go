@@ -144,7 +144,7 @@ func (s *checkSettings) chooseClassCases(ctx *cli.Context) (settings config.Sett
 	if settings, err = setup.ClassSettings(ctx.Context, s.config, submissions); err != nil {
 		return settings, err
 	}
-	s.cases = caseSelection{trackID: s.config.Track, whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
+	s.cases = caseSelection{whole: settings.Suite, seed: settings.Seed, notes: settings.Notes}
 	if len(s.config.Overrides) > 0 {
 		s.cases.notes = append(s.cases.notes,
 			"The overrides in "+s.config.SettingsFile()+" are not applied here: this is the score before any override.")

@@ -20,14 +20,13 @@ import (
 
 // caseSelection holds the cases that a check runs, and what the report says about them.
 type caseSelection struct {
-	trackID string
-	suite   *grader.Suite
-	whole   *grader.Suite      // the suite before --case and --stage were applied
-	names   map[string]bool    // the names of all cases in whole, for comparing with the last check
-	seed    uint64             // the seed of the random cases; 0 if there are none
-	exam    *result.ExamResult // the size of the exam; nil without --exam
-	notes   []string           // remarks for the top of the report
-	praise  string             // what to say if all cases pass; "" unless all built-in cases are run
+	suite  *grader.Suite
+	whole  *grader.Suite      // the suite before --case and --stage were applied
+	names  map[string]bool    // the names of all cases in whole, for comparing with the last check
+	seed   uint64             // the seed of the random cases; 0 if there are none
+	exam   *result.ExamResult // the size of the exam; nil without --exam
+	notes  []string           // remarks for the top of the report
+	praise string             // what to say if all cases pass; "" unless all built-in cases are run
 }
 
 // chooseRandomCases gives the random cases of a local check a new seed, unless a flag or a settings file has fixed one.
@@ -52,7 +51,7 @@ func chooseRandomCases(ctx *cli.Context, cfg *config.Config, track *cases.Track)
 // own tests where those apply, narrowed by --case and --stage. The argument course is the folder of the course "Build Kafka"
 // that contains the program, or "" if there is none.
 func selectCases(ctx *cli.Context, cfg config.Config, track *gen.Exercise, course string) (caseSelection, error) {
-	s := caseSelection{trackID: track.ID, seed: cfg.Suites.Random.Seed}
+	s := caseSelection{seed: cfg.Suites.Random.Seed}
 	parts, err := cfg.Parts(ctx.Context, track)
 	if err != nil {
 		return s, err

@@ -93,9 +93,7 @@ func CaseNames(track *cases.Track) (names []string) {
 func CommandNames(parent *cli.Command) []string {
 	var names []string
 	for _, command := range parent.VisibleCommands() {
-		if command.Name != "help" { // the cli package adds a subcommand "help" by itself
-			names = append(names, command.Name)
-		}
+		names = append(names, command.Name)
 	}
 	return names
 }

@@ -57,12 +57,6 @@ func writeCommonNames(out io.Writer, track *cases.Track) {
 	}
 }
 
-// Mistake describes one mistake and explains a short trace that exposes it.
-func Mistake(ctx context.Context, out Output, track *gen.Exercise, mutation reference.Mutation) error {
-	describeMistake(out, *track.Metadata(mutation.Entry), mutation.Variant)
-	return writeExample(ctx, out, track, mutation)
-}
-
 func describeMistake(out io.Writer, mistake reference.Metadata, variant int) {
 	fmt.Fprintf(out, "%s\n%s", bold(mistake.ID), textfmt.Wrapped(mistake.Title, ""))
 	fmt.Fprint(out, textfmt.Wrapped(fmt.Sprintf("%s, stage %s%s", mistake.Topic, mistake.Stage, seenIn(mistake.Seen)), ""))
@@ -109,7 +103,7 @@ func writeExample(ctx context.Context, out Output, track *gen.Exercise, mutation
 	return nil
 }
 
-// MistakeByID describes a mistake, or says that the dialect allows it.
+// MistakeByID describes a mistake and explains a short trace that exposes it, or says that the dialect allows it.
 func MistakeByID(ctx context.Context, out Output, track *gen.Exercise, id string) error {
 	id = strings.TrimSuffix(id, "?") // results.csv marks a likely mistake in this way
 	if rule, found := FindRule(track, id); found {
@@ -124,5 +118,6 @@ func MistakeByID(ctx context.Context, out Output, track *gen.Exercise, id string
 	if err != nil {
 		return err
 	}
-	return Mistake(ctx, out, track, mutations[0])
+	describeMistake(out, *track.Metadata(mutations[0].Entry), mutations[0].Variant)
+	return writeExample(ctx, out, track, mutations[0])
 }

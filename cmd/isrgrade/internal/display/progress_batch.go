@@ -18,7 +18,6 @@ import (
 // BatchProgress shows the progress of a class: a bar on a terminal, occasional lines elsewhere.
 type BatchProgress struct {
 	out           io.Writer
-	terminal      bool
 	bar           *progressbar.ProgressBar
 	toGrade, done int
 	slow          []result.Person // the unfinished submissions that take long, the earliest first
@@ -30,7 +29,7 @@ const submissionsPerLine = 100
 
 // NewBatchProgress returns a BatchProgress that writes to out.
 func NewBatchProgress(out io.Writer) *BatchProgress {
-	return &BatchProgress{out: out, terminal: canRedraw(out)}
+	return &BatchProgress{out: out}
 }
 
 // Callbacks returns the functions through which class.Run reports progress.
@@ -63,7 +62,7 @@ func (p *BatchProgress) start(total, toGrade int) {
 	if toGrade < total {
 		fmt.Fprintf(p.out, "%d of %d are graded already\n", total-toGrade, total)
 	}
-	if p.terminal && toGrade > 0 {
+	if canRedraw(p.out) && toGrade > 0 {
 		p.bar = progressbar.NewOptions(toGrade,
 			progressbar.OptionSetWriter(p.out), progressbar.OptionSetDescription("grading"), progressbar.OptionShowCount(),
 			progressbar.OptionSetPredictTime(true), progressbar.OptionClearOnFinish(), progressbar.OptionSetWidth(15),

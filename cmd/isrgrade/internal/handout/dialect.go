@@ -48,10 +48,7 @@ var traceBlock = regexp.MustCompile("(?s)```trace\n.*?```")
 
 // inDialect rewrites the handout of a track for the track's dialect.
 func inDialect(text string, track *cases.Track) (string, error) {
-	data, err := newTemplateData(track)
-	if err != nil {
-		return "", err
-	}
+	data := newTemplateData(track)
 	text = traceBlock.ReplaceAllStringFunc(text, func(block string) string { return translateTrace(block, data.Dialect) })
 	if data.IsCourse {
 		// The course expects the file main.py. The first replacement pads the shorter name with spaces, to keep the comments

@@ -31,7 +31,7 @@ type optionalLine struct {
 	Min    int64
 }
 
-func newTemplateData(track *cases.Track) (*templateData, error) {
+func newTemplateData(track *cases.Track) *templateData {
 	d := dialect.Of(track.Model)
 	data := &templateData{Dialect: d, Open: track.Open, IsCourse: d.Name() == dialect.Course}
 	for i, line := range track.Grammar.Header {
@@ -42,16 +42,13 @@ func newTemplateData(track *cases.Track) (*templateData, error) {
 	}
 	// The dialect's model keeps only the id of a mistake that it allows, so look up the title in the track's default
 	// dialect.
-	plain, found := tracks.Find(track.ID)
-	if !found {
-		return nil, fmt.Errorf("there is no track %s", track.ID)
-	}
+	plain, _ := tracks.Find(track.ID)
 	for _, choice := range track.Open.Choices {
 		id := track.Metadata(choice.Entry).ID
 		title := plain.Metadata(plain.Find(id)).Title
 		data.Allowed = append(data.Allowed, strings.ToUpper(title[:1])+title[1:])
 	}
-	return data, nil
+	return data
 }
 
 // Name returns the dialect's name with control characters escaped, because a file may give any name.

@@ -75,6 +75,5 @@ func WithFlags(markdown []byte, flags []string) []byte {
 
 // HTML converts the result of [Markdown] to a page that needs no other file.
 func HTML(markdown []byte) ([]byte, error) {
-	style := report.Style()
-	return site.SinglePage(markdown, style)
+	return site.SinglePage(markdown, report.Style())
 }

@@ -59,17 +59,13 @@ func isAtTop(p toolchain.Program) bool {
 	return p.Own || !strings.Contains(p.Name, "/") || strings.HasPrefix(p.Name, "src/")
 }
 
-func isStudentsFolder(folder string) bool {
-	_, err := os.Stat(filepath.Join(folder, config.PublicName))
-	return err == nil
-}
-
 // coursesBelow returns the course folders and students' folders in the current directory, quoted for a shell.
 func coursesBelow() []string {
 	var found []string
 	entries, _ := os.ReadDir(".") // an unreadable folder has nothing to suggest
 	for _, entry := range entries {
-		if course, exists, _ := toolchain.ReadCourse(entry.Name()); exists && !course.IsOther() || isStudentsFolder(entry.Name()) {
+		isStudents := osfile.Exists(filepath.Join(entry.Name(), config.PublicName))
+		if course, exists, _ := toolchain.ReadCourse(entry.Name()); exists && !course.IsOther() || isStudents {
 			found = append(found, textfmt.Visible(suggest.ShellWord(entry.Name())))
 		}
 	}

@@ -2,7 +2,6 @@ package program
 
 import (
 	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -28,18 +27,14 @@ type History string
 // HistoryOf returns the history file for a program, a track and a folder of cases. The way the file name is
 // computed must not change between releases, or users would lose their history.
 func HistoryOf(submission toolchain.Submission, track, casesFolder string) History {
-	folder, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
 	words := slices.Concat([]string{submission.Path, casesFolder}, submission.Args, submission.Command)
 	for i, word := range words {
-		if _, err := os.Stat(word); err == nil {
+		if osfile.Exists(word) {
 			words[i] = config.Absolute(word)
 		}
 	}
 	sum := sha256.Sum256([]byte(strings.Join(append(words, track), "\x00")))
-	return History(filepath.Join(folder, "isrgrade", "checks", hex.EncodeToString(sum[:16])+".json"))
+	return History(config.CacheFile(fmt.Sprintf("checks/%x.json", sum[:16])))
 }
 
 // Load returns which cases passed last time. A missing or damaged file counts as empty.

@@ -5,10 +5,10 @@ package program
 
 import (
 	"errors"
-	"os"
 	"path/filepath"
 	"strings"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain"
 )
 
@@ -30,7 +30,7 @@ func NothingToRun(submission toolchain.Submission, err error) *toolchain.UsageEr
 	if !ok || problem.Machine || submission.Command != nil { // Machine is set if this machine is at fault
 		return nil
 	}
-	if _, err := os.Stat(submission.Path); err != nil {
+	if !osfile.Exists(submission.Path) {
 		return nil
 	}
 	return problem

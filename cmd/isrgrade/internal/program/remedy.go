@@ -46,25 +46,21 @@ func remedyFor(path string) string {
 	}[strings.ToLower(filepath.Ext(path))]
 }
 
-// WithRemedy adds advice to an error about a file that cannot be checked directly.
-func WithRemedy(submission toolchain.Submission, err error) error {
-	var problem *toolchain.UsageError
-	remedy := remedyFor(submission.Path)
-	if !errors.As(err, &problem) || problem.Machine || remedy == "" { // Machine is set if this machine is at fault
-		return err
-	}
-	copied := *problem
-	copied.Remedy = remedy
-	return &copied
-}
-
-// WithStarterAdvice tells a student how to begin, if err says that the students' folder has no program yet.
-func WithStarterAdvice(err error) error {
+// WithRemedy adds advice to an error about a file that cannot be checked directly. In a students' folder that has no
+// program yet, it says how to begin.
+func WithRemedy(submission toolchain.Submission, isStudentsFolder bool, err error) error {
 	problem, ok := errors.AsType[*toolchain.UsageError](err)
-	if !ok || !problem.NoProgram {
+	if !ok {
 		return err
 	}
 	copied := *problem
-	copied.Remedy = "write one, or begin with a starter, as in: " + suggest.Command("starter python -o leader.py")
+	switch remedy := remedyFor(submission.Path); {
+	case remedy != "" && !problem.Machine: // Machine is set if this machine is at fault
+		copied.Remedy = remedy
+	case isStudentsFolder && problem.NoProgram:
+		copied.Remedy = "write one, or begin with a starter, as in: " + suggest.Command("starter python -o leader.py")
+	default:
+		return err
+	}
 	return &copied
 }

@@ -16,16 +16,17 @@ import (
 	"isrgrade/reference"
 )
 
-// explainUsageErrors makes [usageError] handle the flag errors of the commands and their
-// subcommands, and makes them warn of octal numbers.
-func explainUsageErrors(c *console.Console, commands []*cli.Command) {
+// setUpCommands gives the commands and their subcommands what they have in common, such as [usageError] for their flag
+// errors, and the warning of octal numbers.
+func setUpCommands(c *console.Console, commands []*cli.Command) {
 	for _, command := range commands {
+		command.HideHelpCommand = true // in "isrgrade check help", "help" is the program to check
 		command.OnUsageError = func(ctx *cli.Context, err error, _ bool) error { return usageError(c, ctx, err) }
 		command.Before = cli.BeforeFunc(c.Action(warnOfOctal))
 		if command.Action != nil {
 			command.Action = withListing(command.Action)
 		}
-		explainUsageErrors(c, command.Subcommands)
+		setUpCommands(c, command.Subcommands)
 	}
 }
 

@@ -106,13 +106,7 @@ func New(c *console.Console) *cli.App {
 		OnUsageError:         func(ctx *cli.Context, err error, _ bool) error { return usageError(c, ctx, err) },
 		ExitErrHandler:       func(*cli.Context, error) {}, // Run sets the exit status instead
 	}
-	for _, command := range app.Commands {
-		command.HideHelpCommand = true // in "isrgrade check help", "help" is the program to check
-		for _, subcommand := range command.Subcommands {
-			subcommand.HideHelpCommand = true
-		}
-	}
-	explainUsageErrors(c, app.Commands)
+	setUpCommands(c, app.Commands)
 	return app
 }
 

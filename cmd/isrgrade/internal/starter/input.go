@@ -11,16 +11,6 @@ import (
 	"isrgrade/cases/dialect"
 )
 
-// unsupportedError explains why no starter can be generated for a dialect,
-// although the dialect itself is valid.
-type unsupportedError struct{ reason string }
-
-func (e *unsupportedError) Error() string { return e.reason }
-
-func unsupported(format string, args ...any) error {
-	return &unsupportedError{fmt.Sprintf(format, args...)}
-}
-
 // inputSyntax describes how a starter (a skeleton program for students) parses a dialect. It splits each
 // line into words, identifies the kind of line by keywords, and takes the values from fixed positions.
 type inputSyntax struct {
@@ -48,6 +38,7 @@ type lineKind struct {
 // valueMarker stands for a value in lineKind.words. It cannot occur in the text of a dialect.
 const valueMarker = "\x00"
 
+// newInputSyntax returns an error if no simple parser can read the dialect, although the dialect itself is valid.
 func newInputSyntax(d *dialect.Dialect) (inputSyntax, error) {
 	var in inputSyntax
 	var err error
@@ -80,7 +71,8 @@ func delimiters(kinds []dialect.Line) ([]string, error) {
 			before, after := kind.Literals[i], kind.Literals[i+1] // the fixed text around the value
 			adjacent := before[max(0, len(before)-1):] + after[:min(1, len(after))]
 			if strings.ContainsFunc(adjacent, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
-				return nil, unsupported("a letter or digit touches {%s} in %s; put a space or punctuation between them", value.Name, kind.Name)
+				return nil, fmt.Errorf("a letter or digit touches {%s} in %s; put a space or punctuation between them",
+					value.Name, kind.Name)
 			}
 			all += adjacent + value.Separator
 		}
@@ -145,7 +137,8 @@ func (l *lineKind) distinguish(others []*lineKind) error {
 		case len(other.words) > len(l.words), len(other.words) < len(l.words) && !other.List: // the number of words tells other from l
 			l.checkLength = true
 		default:
-			return unsupported("no keyword distinguishes %s from %s; begin each with a word of its own", l.name, other.name)
+			return fmt.Errorf("no keyword distinguishes %s from %s; begin each with a word of its own",
+				l.name, other.name)
 		}
 	}
 	// The generated code must not index past the end of a line. If another kind of line is too short to

@@ -2,8 +2,6 @@ package starter
 
 import (
 	"embed"
-	"errors"
-	"fmt"
 	"io/fs"
 	"path"
 	"slices"
@@ -59,10 +57,8 @@ func (s Source) Read(track string) (name string, text []byte, err error) {
 	if err != nil || len(files) == 0 {
 		return "", nil, usage.Errorf("there is no starter in %s for the track %s yet; choose another language", s.Names[0], track)
 	}
-	if text, err = fs.ReadFile(starters, files[0]); err != nil {
-		return "", nil, fmt.Errorf("read the embedded starter: %w", err)
-	}
-	return path.Base(files[0]), text, nil
+	text, err = starters.ReadFile(files[0])
+	return path.Base(files[0]), text, err
 }
 
 // InDialect is like Read, but adapts the starter to the track's dialect.
@@ -73,9 +69,6 @@ func (s Source) InDialect(track cases.Track) (name string, text []byte, err erro
 		return name, text, err
 	}
 	name, adapted, err := adapt(name, string(text), d)
-	if _, unsupported := errors.AsType[*unsupportedError](err); unsupported {
-		return "", nil, usage.Errorf("there is no starter for the dialect %q: %v", d.Name(), err)
-	}
 	return name, []byte(adapted), err
 }
 

@@ -13,6 +13,7 @@ import (
 	"text/template"
 
 	"isrgrade/cases/dialect"
+	"isrgrade/cmd/isrgrade/internal/usage"
 )
 
 //go:embed templates
@@ -25,17 +26,13 @@ type passage struct{ template, from, to string }
 // endOfFile is a value for passage.to that extends the passage to the end of the starter.
 const endOfFile = "\x00"
 
-// adapt converts the file name and the text of a starter from the handout's dialect to d. It
-// returns an *unsupportedError if no simple parser can read d.
+// adapt converts the file name and the text of a starter from the handout's dialect to d.
 func adapt(name, text string, d *dialect.Dialect) (newName, newText string, err error) {
 	extension := path.Ext(name)
-	lang, known := languages()[extension]
-	if !known {
-		return "", "", fmt.Errorf("%s has no templates for dialects", name)
-	}
+	lang := languages()[extension]
 	in, err := newInputSyntax(d)
 	if err != nil {
-		return "", "", err
+		return "", "", usage.Errorf("there is no starter for the dialect %q: %v", d.Name(), err)
 	}
 	code, err := template.New("").Funcs(template.FuncMap{"quote": lang.quote, "matches": lang.condition}).
 		ParseFS(templates, "templates/"+extension[1:]+".tmpl")

@@ -45,7 +45,7 @@ func Read(c *console.Console, ctx *cli.Context, cfg config.Config, consume func(
 		}
 	}
 	if err != nil {
-		return usage.CannotRead("trace", err)
+		return explainReadError(err)
 	}
 	defer file.Close()
 	return streamTrace(c, cfg, name, file, consume)

@@ -54,12 +54,18 @@ func streamTrace(c *console.Console, cfg config.Config, name string, text io.Rea
 	if errors.As(err, new(*cases.SyntaxError)) && len(start) < sniffLength {
 		err = config.WithTraceAdvice(err, start, &track.Track)
 	}
-	if errors.As(err, new(*os.PathError)) {
-		return usage.CannotRead("trace", err)
-	}
 	if err == nil && stream.dependsOnDefault {
 		line, _ := track.Dialect.DefaultHeader(stream.Config.Absent[0]) // the first header line that the trace omits
 		fmt.Fprintf(c.Stderr, "note: the replies depend on a header line that is absent; `%s` is assumed, Kafka's default\n", track.Dialect.Prose(line))
+	}
+	return explainReadError(err)
+}
+
+// explainReadError turns an error of the file system into a usage error. It returns any other error unchanged.
+func explainReadError(err error) error {
+	if pathErr, ok := errors.AsType[*os.PathError](err); ok {
+		return usage.Errorf("%s: cannot read this trace: %w; give the path of a readable file",
+			pathErr.Path, pathErr.Err)
 	}
 	return err
 }

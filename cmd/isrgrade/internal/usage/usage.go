@@ -48,12 +48,3 @@ func CannotWrite(where string, err error) error {
 	}
 	return Errorf("%s: cannot write: %w", where, err)
 }
-
-// CannotRead returns an error for a failed read of a file. The argument what names the kind of file, such
-// as "trace". If err is an *fs.PathError, the result is a usage [Error].
-func CannotRead(what string, err error) error {
-	if pathErr, ok := errors.AsType[*fs.PathError](err); ok {
-		return Errorf("%s: cannot read this %s: %w; give the path of a readable file", pathErr.Path, what, pathErr.Err)
-	}
-	return fmt.Errorf("read the %s: %w", what, err)
-}
