@@ -1,5 +1,5 @@
-// Package report writes results for people and for other programs. The formats are implemented in its internal
-// packages. It knows no class; the page of a class is in package classpage.
+// Package report writes results for people and for other programs. The text for a terminal and the HTML page are
+// implemented in its internal packages. It knows no class; the page of a class is in package classpage.
 //
 // A format is a function from results to bytes. It does not grade, and reads no clock
 // or file. Every format guarantees that:
@@ -59,6 +59,9 @@ func WriteAfterSearch(w io.Writer, early, final result.Result, options TextOptio
 func WriteDiff(w io.Writer, result result.Result, options TextOptions) error {
 	return terminal.WriteDiff(w, result, options)
 }
+
+// WriteJSON writes a result as indented JSON.
+func WriteJSON(w io.Writer, r result.Result) error { return result.WriteJSON(w, r) }
 
 // FirstFindingOf returns the finding that the report of r lists first, with the trace that shows it. The next check can pass
 // it as the grader's option LastFinding, to learn whether the student has fixed it. FirstFindingOf returns the zero value if

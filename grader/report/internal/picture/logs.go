@@ -30,7 +30,6 @@ const (
 	recordPadding = 14
 	recordGap     = 2
 	logRowHeight  = 58
-	boxHeight     = 24
 	maxRecords    = 24 // only the last records of a longer log are drawn
 )
 

@@ -1,4 +1,4 @@
-package interchange
+package report
 
 import (
 	"encoding/json"
@@ -32,23 +32,23 @@ const (
 // those lines are printed. Printing the token enables commands again, so the token must be unguessable.
 // Text inside the commands that WriteGitHub itself writes is percent-escaped.
 func WriteGitHub(w io.Writer, result result.Result, token string) error {
-	out := &errWriter{w: w}
-	out.text("::stop-commands::" + token + "\n")
+	out := new(strings.Builder)
+	out.WriteString("::stop-commands::" + token + "\n")
 	for _, line := range append(logLines(result), failureLog(result)...) {
-		out.text(plainLine(line) + "\n")
+		out.WriteString(plainLine(line) + "\n")
 	}
-	out.text("::" + token + "::\n")
+	out.WriteString("::" + token + "::\n")
 	for _, command := range errorCommands(result) {
-		out.text(command + "\n")
+		out.WriteString(command + "\n")
 	}
 	total, err := json.Marshal(classroomTotal{result.Score, result.MaxScore})
 	if err != nil {
 		return fmt.Errorf("write the GitHub log: %w", err)
 	}
 	points := "Points " + result.Score.String() + "/" + result.MaxScore.String()
-	out.text(annotation{"notice", "Autograding complete", points}.command() + "\n")
-	out.text(annotation{"notice", "Autograding report", string(total)}.command() + "\n")
-	return out.wrapError("write the GitHub log")
+	out.WriteString(annotation{"notice", "Autograding complete", points}.command() + "\n")
+	out.WriteString(annotation{"notice", "Autograding report", string(total)}.command() + "\n")
+	return writeOutput(w, "the GitHub log", out.String())
 }
 
 // classroomTotal is the JSON in the notice "Autograding report", from which GitHub Classroom reads the

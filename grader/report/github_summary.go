@@ -1,7 +1,8 @@
-package interchange
+package report
 
 import (
 	_ "embed"
+	"fmt"
 	"html/template"
 	"io"
 	"strings"
@@ -32,10 +33,10 @@ var summaryTemplate = sync.OnceValue(func() *template.Template {
 // block has no blank lines, because GitHub would resume parsing Markdown after one.
 func WriteGitHubSummary(w io.Writer, result result.Result) error {
 	var text strings.Builder
-	out := &errWriter{w: w}
-	out.err = summaryTemplate().Execute(&text, newSummary(textfmt.MapStrings(result, summaryLine)))
-	out.text(withoutBlankLines(text.String()))
-	return out.wrapError("write the GitHub summary")
+	if err := summaryTemplate().Execute(&text, newSummary(textfmt.MapStrings(result, summaryLine))); err != nil {
+		return fmt.Errorf("write the GitHub summary: %w", err)
+	}
+	return writeOutput(w, "the GitHub summary", withoutBlankLines(text.String()))
 }
 
 func summaryLine(text string) string { return wording.Clip(textfmt.VisibleLines(text), maxSummaryLine) }

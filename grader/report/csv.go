@@ -1,4 +1,4 @@
-package interchange
+package report
 
 import (
 	"encoding/csv"
@@ -15,13 +15,11 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// WriteCSV writes a gradebook with one row per result and one column per stage. Times are
-// sums over the cases in ms, and memory is the maximum in KiB.
+// WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns an error if a
+// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB.
 func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
 	out := csv.NewWriter(w)
-	if err := out.Write(csvHeader(stages)); err != nil {
-		return fmt.Errorf("write the results as CSV: %w", err)
-	}
+	_ = out.Write(csvHeader(stages)) // out.Error reports write errors below
 	for result, err := range results {
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
@@ -30,8 +28,8 @@ func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, err
 		if err != nil {
 			return err
 		}
-		if err := out.Write(row); err != nil {
-			return fmt.Errorf("write the results as CSV: %w", err)
+		if out.Write(row) != nil {
+			break
 		}
 	}
 	out.Flush()
@@ -60,7 +58,10 @@ func csvRow(stages []string, result result.Result) ([]string, error) {
 	if result.ScoreIfFixed != nil {
 		ifFixed = result.ScoreIfFixed.String()
 	}
-	var mistakes []string
+	var mistakes, behaviors []string
+	for _, behavior := range result.Behavior {
+		behaviors = append(behaviors, behavior.Rule)
+	}
 	shown := findings.Of(result, false /* detailed */).Findings
 	for _, f := range findings.Named(shown) {
 		mistakes = append(mistakes, wording.MistakeID(f.ID, !f.Likely))
@@ -75,7 +76,7 @@ func csvRow(stages []string, result result.Result) ([]string, error) {
 			csvText(result.SHA256), csvText(findings.Note(result)), csvText(result.Late),
 			csvText(strings.Join(result.Members, ";")),
 			// The column "behavior" lists the rules that the program gets wrong in a way that has no name in the catalogue.
-			csvText(strings.Join(wording.BehaviorRules(result.Behavior), ";")),
+			csvText(strings.Join(behaviors, ";")),
 			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override), ifFixed,
 			csvText(headings(result, shown)),
 		},

@@ -1,4 +1,4 @@
-package interchange
+package report
 
 import (
 	"encoding/csv"

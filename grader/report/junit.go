@@ -1,4 +1,4 @@
-package interchange
+package report
 
 import (
 	"encoding/xml"
@@ -17,28 +17,33 @@ import (
 // <failure>, and a failure of the grader itself (a judge error) is an <error>.
 func WriteJUnit(w io.Writer, result result.Result) error {
 	result = textfmt.MapStrings(result, textfmt.VisibleLines)
-	out := &errWriter{w: w}
-	out.text(xml.Header)
-	out.xml(xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
-	return out.wrapError("write JUnit XML")
+	return writeXML(w, xml.Header, xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
 }
 
 // WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
 // an error, WriteClassJUnit returns it and leaves the document unfinished.
 func WriteClassJUnit(w io.Writer, results iter.Seq2[result.Result, error]) error {
-	out := &errWriter{w: w}
-	out.text(xml.Header + "<testsuites name=\"isrgrade\">\n")
+	if err := writeOutput(w, "JUnit XML", xml.Header+"<testsuites name=\"isrgrade\">\n"); err != nil {
+		return err
+	}
 	for result, err := range results {
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
 		}
-		out.xml(submissionSuite(textfmt.MapStrings(result, textfmt.VisibleLines)), "  ")
-		if out.err != nil {
-			break
+		if err := writeXML(w, "", submissionSuite(textfmt.MapStrings(result, textfmt.VisibleLines)), "  "); err != nil {
+			return err
 		}
 	}
-	out.text("</testsuites>\n")
-	return out.wrapError("write JUnit XML")
+	return writeOutput(w, "JUnit XML", "</testsuites>\n")
+}
+
+// writeXML writes head, and then v as XML with the prefix before every line.
+func writeXML(w io.Writer, head string, v any, prefix string) error {
+	text, err := xml.MarshalIndent(v, prefix, "  ")
+	if err != nil {
+		return fmt.Errorf("write JUnit XML: %w", err)
+	}
+	return writeOutput(w, "JUnit XML", head+string(text)+"\n")
 }
 
 type xmlSuites struct {

@@ -1,4 +1,4 @@
-package interchange
+package report
 
 import (
 	"cmp"
@@ -11,7 +11,7 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// A diagnosis is a finding about the rules, in the words that all formats in this package use.
+// A diagnosis is a finding about the rules, in the words that all formats for other programs use.
 type diagnosis struct {
 	findings.Finding
 	rule string // the rule id under which SARIF reports the fault

@@ -1,6 +1,7 @@
-package interchange
+package report
 
 import (
+	"fmt"
 	"io"
 	"strings"
 
@@ -9,28 +10,34 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// WriteTAP writes a result in the Test Anything Protocol, with the given version in the
-// header. Each case is a test with a YAML block for its points and details.
-func WriteTAP(w io.Writer, result result.Result, version int) error {
+// WriteTAP writes a result in version 14 of the Test Anything Protocol. Each case is a test with a YAML block for its
+// points and details.
+func WriteTAP(w io.Writer, result result.Result) error { return writeTAP(w, result, 14) }
+
+// WriteTAP13 is like WriteTAP, but declares version 13, which Perl's test runner "prove" needs before
+// its release 3.48.
+func WriteTAP13(w io.Writer, result result.Result) error { return writeTAP(w, result, 13) }
+
+func writeTAP(w io.Writer, result result.Result, version int) error {
 	result = textfmt.MapStrings(result, textfmt.Visible)
-	out := &errWriter{w: w}
+	out := new(strings.Builder)
 	extra := tapExtraFailures(result)
-	out.printf("TAP version %d\n1..%d\n", version, len(result.Cases)+len(extra))
-	out.printf("# %s: %s of %s points\n", wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
+	fmt.Fprintf(out, "TAP version %d\n1..%d\n", version, len(result.Cases)+len(extra))
+	fmt.Fprintf(out, "# %s: %s of %s points\n", wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
 	for _, d := range diagnoses(result) {
-		out.printf("# %s\n", d.summary)
+		fmt.Fprintf(out, "# %s\n", d.summary)
 	}
 	for _, line := range wording.NonEmpty(editionText(result), wording.ConfinementText(result),
 		wording.HiddenText(result)) {
-		out.text("# " + line + "\n")
+		out.WriteString("# " + line + "\n")
 	}
 	for i, c := range result.Cases {
 		writeTAPCase(out, i+1, result, c)
 	}
 	for i, text := range extra {
-		out.printf("not ok %d - %s\n", len(result.Cases)+1+i, tapText(text))
+		fmt.Fprintf(out, "not ok %d - %s\n", len(result.Cases)+1+i, tapText(text))
 	}
-	return out.wrapError("write TAP")
+	return writeOutput(w, "TAP", out.String())
 }
 
 // tapExtraFailures returns the failures that belong to no single case, such as a failed build. Each is
@@ -47,7 +54,7 @@ func tapExtraFailures(result result.Result) []string {
 	return append(failures, wording.NonEmpty(wording.NotRunText(result))...)
 }
 
-func writeTAPCase(out *errWriter, number int, r result.Result, c result.CaseResult) {
+func writeTAPCase(out *strings.Builder, number int, r result.Result, c result.CaseResult) {
 	state, severity := "ok", ""
 	switch c.Verdict {
 	case result.Accepted:
@@ -56,14 +63,15 @@ func writeTAPCase(out *errWriter, number int, r result.Result, c result.CaseResu
 	default:
 		state, severity = "not ok", "fail"
 	}
-	out.printf("%s %d - %s\n  ---\n  score: %s\n  max_score: %s\n", state, number, tapText(wording.CaseName(c)), c.Score, c.MaxScore)
+	fmt.Fprintf(out, "%s %d - %s\n", state, number, tapText(wording.CaseName(c)))
+	fmt.Fprintf(out, "  ---\n  score: %s\n  max_score: %s\n", c.Score, c.MaxScore)
 	if severity != "" {
-		out.text("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(c)) + "\n")
+		out.WriteString("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(c)) + "\n")
 	}
 	if lines := failureLines(r, c); severity != "" && len(lines) > 0 {
-		out.text("  details: " + yamlText(strings.Join(lines, "\n")) + "\n")
+		out.WriteString("  details: " + yamlText(strings.Join(lines, "\n")) + "\n")
 	}
-	out.text("  ...\n")
+	out.WriteString("  ...\n")
 }
 
 // yamlText returns text as a quoted YAML string. The caller has already replaced control characters, so

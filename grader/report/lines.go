@@ -1,8 +1,10 @@
-package interchange
+package report
 
 import (
 	"cmp"
+	"fmt"
 	"io"
+	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -12,13 +14,13 @@ import (
 // WriteLines writes each problem of the program as "file:line: message", as compilers do. A failure of
 // the grader itself has no source location, so its line starts with "isrgrade:" instead.
 func WriteLines(w io.Writer, result result.Result) error {
-	out := &errWriter{w: w}
 	if result.Error != "" {
-		out.text("isrgrade: the grader failed: " + textfmt.Visible(result.Error) + "\n")
-		return out.wrapError("write the lines")
+		return writeOutput(w, "the lines", "isrgrade: the grader failed: "+textfmt.Visible(result.Error)+"\n")
 	}
+	out := new(strings.Builder)
 	for _, f := range problems(result) {
-		out.printf("%s:%d: %s\n", cmp.Or(textfmt.Visible(f.file), "program"), f.line, wording.Clip(textfmt.Visible(f.message), maxAnnotationText))
+		message := wording.Clip(textfmt.Visible(f.message), maxAnnotationText)
+		fmt.Fprintf(out, "%s:%d: %s\n", cmp.Or(textfmt.Visible(f.file), "program"), f.line, message)
 	}
-	return out.wrapError("write the lines")
+	return writeOutput(w, "the lines", out.String())
 }

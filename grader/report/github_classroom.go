@@ -1,10 +1,11 @@
-package interchange
+package report
 
 import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
 	"io"
+	"strings"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -35,13 +36,13 @@ func WriteGitHubOutputs(w io.Writer, r result.Result) error {
 	if err != nil {
 		return fmt.Errorf("write the outputs for GitHub: %w", err)
 	}
-	out := &errWriter{w: w}
+	out := new(strings.Builder)
 	if r.Verdict != result.JudgeError {
-		out.text("points=" + r.Score.String() + "\n")
-		out.text("max-points=" + r.MaxScore.String() + "\n")
+		out.WriteString("points=" + r.Score.String() + "\n")
+		out.WriteString("max-points=" + r.MaxScore.String() + "\n")
 	}
-	out.text("result=" + base64.StdEncoding.EncodeToString(text) + "\n")
-	return out.wrapError("write the outputs for GitHub")
+	out.WriteString("result=" + base64.StdEncoding.EncodeToString(text) + "\n")
+	return writeOutput(w, "the outputs for GitHub", out.String())
 }
 
 func newClassroomResult(r result.Result) classroomResult {
