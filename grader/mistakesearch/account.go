@@ -68,15 +68,7 @@ const editsOnly, editsAndMistakes = false, true
 // accountMutations returns every variant (Entry.Variants counts them) of every edit. If withMistakes is set, it
 // also returns the mistakes and the equivalent rewrites.
 func (t *Track) accountMutations(withMistakes bool) []Mutation {
-	var all []Mutation
-	for entry, e := range t.Entries {
-		if e.Edit || withMistakes && !e.IsDecoy && !e.IsUnwrittenStage() {
-			for variant := range e.Variants {
-				all = append(all, Mutation{entry, variant})
-			}
-		}
-	}
-	return all
+	return t.Mutations(func(e Entry) bool { return e.Edit || withMistakes && !e.IsDecoy && !e.IsUnwrittenStage() })
 }
 
 func (t *Track) editCount(h Hypothesis) int { return len(h) - len(t.WithoutDecoys(h)) }
@@ -174,7 +166,8 @@ func (s *Search) bestExtensions(base Hypothesis) []Hypothesis {
 // simplest keeps the distinct hypotheses with the fewest faults, those with fewer edits first.
 func (t *Track) simplest(hypotheses []Hypothesis) []Hypothesis {
 	slices.SortFunc(hypotheses, func(a, b Hypothesis) int {
-		return cmp.Or(len(t.Faults(a))-len(t.Faults(b)), t.editCount(a)-t.editCount(b), len(a)-len(b), slices.CompareFunc(a, b, Mutation.compare))
+		return cmp.Or(len(t.Faults(a))-len(t.Faults(b)), t.editCount(a)-t.editCount(b), len(a)-len(b),
+			slices.CompareFunc(a, b, compareMutations))
 	})
 	hypotheses = slices.CompactFunc(hypotheses, slices.Equal)
 	if at := slices.IndexFunc(hypotheses, func(h Hypothesis) bool { return len(t.Faults(h)) > len(t.Faults(hypotheses[0])) }); at >= 0 {
@@ -230,12 +223,7 @@ func (s *Session) exposingTraces(h Hypothesis) []*cases.Trace {
 // and reproduce every run.
 func (s *Search) replacements(h Hypothesis, known []Hypothesis) []Hypothesis {
 	sieve := s.newSieve()
-	var decoys []Mutation
-	for entry, e := range s.Entries {
-		for variant := 0; e.IsDecoy && variant < e.Variants; variant++ {
-			decoys = append(decoys, Mutation{entry, variant})
-		}
-	}
+	decoys := s.Mutations(func(e Entry) bool { return e.IsDecoy })
 	var found []Hypothesis
 	for i, mutation := range h {
 		if s.Entries[mutation.Entry].Edit {

@@ -3,8 +3,8 @@ package mistakesearch
 import "slices"
 
 // Several hypotheses may be exact, that is, reproduce every run so far. This file lists the ones that are
-// similar to a given exact hypothesis, so that experiments can choose among them. The field Set of a scored
-// hypothesis is the hypothesis itself, and a [sieve] is a fast test of whether a hypothesis is exact.
+// similar to a given exact hypothesis, so that experiments can choose among them. A [sieve] is a fast test of
+// whether a hypothesis is exact.
 
 // allExact takes an exact hypothesis, one that reproduces every run, and returns it together with the similar hypotheses
 // that are exact too. The most likely comes first.

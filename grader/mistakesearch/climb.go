@@ -4,7 +4,7 @@ import "slices"
 
 // This file is the main loop of the search: hill climbing, which adds one mutation at a time, and variable
 // neighbourhood search, which tries larger and larger moves (see moves.go) to leave a local minimum.
-// The field Set of a scored hypothesis is the hypothesis itself, and Search.Reach is the search's [Effort].
+// Search.Reach is the search's [Effort].
 
 // Best searches for the hypothesis that best reproduces the runs, and returns it as the only element. If
 // that hypothesis is exact (it reproduces every run), Best returns all the exact hypotheses that it finds,

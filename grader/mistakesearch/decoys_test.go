@@ -25,7 +25,7 @@ func TestEvalNearlyAllDecoysChangeTheOutput(t *testing.T) {
 			}
 			same := 0
 			for variant := range variants {
-				mutated := engine.exercise.NewSimulator(Hypothesis{{entry, variant}}.Mutations()...)
+				mutated := engine.exercise.NewSimulator(Hypothesis{{Entry: entry, Variant: variant}}...)
 				if !faults.Differ(mutated, engine.exercise.NewSimulator(), traces) {
 					same++
 				}

@@ -11,7 +11,7 @@ import (
 // student what a program does in terms of such edits. This file chooses their descriptions.
 
 // describe builds an Account from hypotheses that no experiment could tell apart. The account holds the best of
-// them (Set), its edits that change the output (Edits), and the possible descriptions of each edit (Changes).
+// them (Hypothesis), its edits that change the output (Edits), and the possible descriptions of each edit (Changes).
 func (s *Session) describe(hypotheses []Hypothesis) *Account {
 	best := slices.MinFunc(hypotheses, func(a, b Hypothesis) int {
 		return cmp.Or(s.countDoubtfulMistakes(a, hypotheses)-s.countDoubtfulMistakes(b, hypotheses), s.engine.editCount(a)-s.engine.editCount(b),
@@ -19,7 +19,7 @@ func (s *Session) describe(hypotheses []Hypothesis) *Account {
 	})
 	account := &Account{Hypothesis: best}
 	for i, mutation := range best {
-		if s.engine.Entries[mutation.Entry].Edit && !s.sameOutput(Hypothesis{mutation}, correctProgram()) {
+		if s.engine.Entries[mutation.Entry].Edit && !s.sameOutput(Hypothesis{mutation}, nil) {
 			account.Changes = append(account.Changes, s.equivalents(best, i, hypotheses))
 			account.Edits = append(account.Edits, mutation)
 		}
@@ -38,7 +38,7 @@ func (s *Session) Restate(verdict Verdict) *Account {
 	}
 	// Find the edits that reproduce every run on their own. At least one of them must be described by its effect on the
 	// program's behavior, and not as a change to the code.
-	hypotheses := s.search.newSieve().completions(correctProgram(), s.engine.accountMutations(editsOnly))
+	hypotheses := s.search.newSieve().completions(nil, s.engine.accountMutations(editsOnly))
 	describesEffect := func(h Hypothesis) bool { return s.engine.edit(h[0]).Effect }
 	if !slices.ContainsFunc(hypotheses, describesEffect) {
 		return nil

@@ -26,6 +26,5 @@
 // run. Such a hypothesis is called an account, and experiments test it like any other.
 //
 // Start at [Engine.NewSession]. The package knows no rule of any track, and the same runs always give the
-// same verdict. Some exported fields are older than these terms: Set is a hypothesis, Variant a variant of a
-// mutation and Prior its prior; IsDecoy marks a decoy, and IsRewrite an equivalent rewrite.
+// same verdict.
 package mistakesearch

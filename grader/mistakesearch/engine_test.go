@@ -89,7 +89,7 @@ func TestStoredTracesAreValidAndEachMistakeHasOneThatShowsIt(t *testing.T) {
 				if trace == nil && err == nil && variant > 0 {
 					continue // the bounded models may not show a variant
 				}
-				if trace == nil || !engine.Shows(Hypothesis{{entry, variant}}, trace) {
+				if trace == nil || !engine.Shows(Hypothesis{{Entry: entry, Variant: variant}}, trace) {
 					t.Errorf("%s/%d has no trace that shows it (%v); run `make generate-shortest`", metadata.ID, variant, err)
 				}
 			}

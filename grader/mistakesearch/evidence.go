@@ -13,31 +13,26 @@ import (
 // counts the rest. A run is not counted if the program departs from both predictions at an earlier line.
 type Evidence struct {
 	For, Against, Neither int
-	// SameMistake reports that the alternative is another variant of the candidate.
-	SameMistake bool
 }
 
 // Weigh returns the evidence for mutation i of h. The first element compares h with the same hypothesis
 // without that mutation. The others compare it with each hypothesis that has a similar mistake in the
 // mutation's place.
 func (t *Track) Weigh(h Hypothesis, i int, runs []Run) []Evidence {
-	return t.weigh(h, i, runs, append([]Hypothesis{h.Without(i)}, t.alternativesTo(h, i)...))
+	return t.weigh(h, runs, append([]Hypothesis{h.Without(i)}, t.alternativesTo(h, i)...))
 }
 
 // WeighAgainstOmitting returns the evidence for mutation i of h, compared only with omitting that mutation.
 func (t *Track) WeighAgainstOmitting(h Hypothesis, i int, runs []Run) Evidence {
-	return t.weigh(h, i, runs, []Hypothesis{h.Without(i)})[0]
+	return t.weigh(h, runs, []Hypothesis{h.Without(i)})[0]
 }
 
-func (t *Track) weigh(h Hypothesis, i int, runs []Run, alternatives []Hypothesis) []Evidence {
+func (t *Track) weigh(h Hypothesis, runs []Run, alternatives []Hypothesis) []Evidence {
 	programs := make([]Program, len(alternatives))
 	for k := range alternatives {
 		programs[k] = t.Program(alternatives[k])
 	}
 	evidence := make([]Evidence, len(alternatives))
-	for k := range alternatives {
-		evidence[k].SameMistake = alternatives[k].Has(h[i].Entry)
-	}
 	program := t.Program(h)
 	predictions := make([]prediction, len(runs))
 	for r := range runs {

@@ -65,7 +65,7 @@ func TestCandidateIsWeighedAgainstItsTopicAndOtherConstants(t *testing.T) {
 		t.Errorf("alternatives of adds-one are %v, want keeps-last in its place", got)
 	}
 	evidence := track.Weigh(single(aboveTen), 0, runsOf(track, single(aboveTen), toyTrace(11)))
-	if want := []Evidence{{}, {For: 1, SameMistake: true}, {For: 1}, {For: 1}}; !slices.Equal(evidence, want) {
+	if want := []Evidence{{}, {For: 1}, {For: 1}, {For: 1}}; !slices.Equal(evidence, want) {
 		t.Errorf("a sum of eleven gives %+v, want %+v: it distinguishes the candidate from the alternatives, but not from the correct rule", evidence, want)
 	}
 }

@@ -52,8 +52,7 @@ func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error
 	if cached, found := e.examples.Load(mutation); found {
 		return cached.(Example), nil
 	}
-	mistake := reference.Mutation{Entry: mutation.Entry, Variant: mutation.Variant}
-	shortest, err := ShortestTrace(ctx, e.exercise, mistake)
+	shortest, err := ShortestTrace(ctx, e.exercise, mutation)
 	if err != nil {
 		return Example{}, err
 	}
@@ -71,8 +70,7 @@ func (e *Engine) Example(ctx context.Context, mutation Mutation) (Example, error
 // storedExample is like Example, but returns nil instead of searching for a shortest trace.
 func (e *Engine) storedExample(ctx context.Context, mutation Mutation) (*cases.Trace, error) {
 	if _, cached := e.examples.Load(mutation); !cached {
-		wanted := reference.Mutation{Entry: mutation.Entry, Variant: mutation.Variant}
-		trace, err := stored.Shortest(&e.exercise.Track, wanted)
+		trace, err := stored.Shortest(&e.exercise.Track, mutation)
 		if trace == nil {
 			return nil, err
 		}

@@ -66,7 +66,7 @@ func (t *Track) alternativesTo(h Hypothesis, i int) []Hypothesis {
 			variants += withOtherConstants
 		}
 		for variant := range variants {
-			if mutation := (Mutation{entry, variant}); mutation != tested {
+			if mutation := (Mutation{Entry: entry, Variant: variant}); mutation != tested {
 				alternatives = append(alternatives, rest.With(mutation))
 			}
 		}

@@ -39,7 +39,7 @@ func (t *Track) extensions(h Hypothesis, wanted func(entry int) bool) candidates
 			if !wanted(entry) || !t.Allows(h, entry) {
 				continue
 			}
-			at, _ := slices.BinarySearchFunc(h, Mutation{Entry: entry}, Mutation.compare)
+			at, _ := slices.BinarySearchFunc(h, Mutation{Entry: entry}, compareMutations)
 			longer = slices.Insert(append(longer[:0], h...), at, Mutation{Entry: entry})
 			for longer[at].Variant = range t.Entries[entry].Variants { // each variant
 				if !yield(longer) {

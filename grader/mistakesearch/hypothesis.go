@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/reference"
 )
 
 // Entry is one kind of mutation, that is, one way to change the reference's rules. It is a mistake from the
@@ -46,16 +47,12 @@ func (e *Entry) IsUnwrittenStage() bool { return e.Nameless && !e.IsDecoy && !e.
 
 // Mutation is one change to the rules. Entry is an index into [Track.Entries], and Variant is the number of
 // the entry's variant.
-type Mutation struct{ Entry, Variant int }
+type Mutation = reference.Mutation
 
-func (m Mutation) compare(other Mutation) int {
-	return cmp.Or(m.Entry-other.Entry, m.Variant-other.Variant)
-}
+func compareMutations(a, b Mutation) int { return cmp.Or(a.Entry-b.Entry, a.Variant-b.Variant) }
 
 // Hypothesis is a list of mutations, sorted by entry. The empty Hypothesis is a correct program.
 type Hypothesis []Mutation
-
-func correctProgram() Hypothesis { return nil }
 
 // Track is the diagnosis's view of an exercise.
 type Track struct {
@@ -72,7 +69,7 @@ type Track struct {
 // With returns a copy of h with a mutation added.
 func (h Hypothesis) With(mutation Mutation) Hypothesis {
 	longer := append(make(Hypothesis, 0, len(h)+1), h...)
-	at, _ := slices.BinarySearchFunc(h, mutation, Mutation.compare)
+	at, _ := slices.BinarySearchFunc(h, mutation, compareMutations)
 	return slices.Insert(longer, at, mutation)
 }
 
@@ -137,6 +134,19 @@ func (h Hypothesis) identity() identity {
 // Allows reports whether an entry can be added to h.
 func (t *Track) Allows(h Hypothesis, entry int) bool {
 	return !slices.ContainsFunc(h, func(m Mutation) bool { return m.Entry == entry || !t.Compatible(m.Entry, entry) })
+}
+
+// Mutations returns every variant of the entries for which wanted reports true.
+func (t *Track) Mutations(wanted func(Entry) bool) (all []Mutation) {
+	for entry, e := range t.Entries {
+		if !wanted(e) {
+			continue
+		}
+		for variant := range e.Variants {
+			all = append(all, Mutation{Entry: entry, Variant: variant})
+		}
+	}
+	return all
 }
 
 // HasDecoy reports whether a hypothesis has a decoy.
@@ -213,13 +223,4 @@ func (t *Track) Lines(h Hypothesis, trace *cases.Trace) []string {
 		lines = append(lines, string(AppendText(nil, trace, line)))
 	}
 	return lines
-}
-
-// unwrittenStageRank returns 1 if h has an unwritten stage, and 0 otherwise. It serves to rank such hypotheses as less
-// likely.
-func (t *Track) unwrittenStageRank(h Hypothesis) int {
-	if t.AllStagesBegun(h) {
-		return 0
-	}
-	return 1
 }

@@ -29,7 +29,7 @@ type Isolation struct {
 func (e *Engine) Isolate(fault, whole, others Hypothesis) Isolation {
 	test := Isolation{engine: e, fault: fault}
 	for i, h := range []Hypothesis{nil, fault, whole, others} {
-		test.simulators[i] = e.exercise.NewSimulator(h.Mutations()...)
+		test.simulators[i] = e.exercise.NewSimulator(h...)
 	}
 	return test
 }

@@ -11,8 +11,8 @@ import (
 // the mistakes of the catalogue, followed by the mutations that have no name, such as decoys (wrong rules
 // that are never reported).
 func NewTrack(track *cases.Track) *Track {
-	d := &Track{Program: func(h Hypothesis) Program { return newSimulatedProgram(track.Model, h) }}
-	d.Reuse = func(program Program, h Hypothesis) { program.(*simulatedProgram).reset(track.Model, h) }
+	d := &Track{Program: func(h Hypothesis) Program { return &simulatedProgram{simulator: track.NewSimulator(h...)} }}
+	d.Reuse = func(program Program, h Hypothesis) { track.Remake(program.(*simulatedProgram).simulator, h...) }
 	entries := len(track.Catalogue) + len(track.Nameless)
 	compatible := make([][]bool, entries)
 	for i := range entries {
@@ -52,20 +52,10 @@ func unwrittenStage(track *cases.Track, metadata *reference.Metadata) string {
 // hypothesis applied.
 type simulatedProgram struct {
 	simulator reference.Simulator
-	mutations []reference.Mutation // buffer for reset
 	reply     reference.Reply
 	trace     *cases.Trace
 	step      int // the index of the next command in the trace
 	line      int // the index of the next line in reply
-}
-
-func newSimulatedProgram(model *reference.Model, h Hypothesis) Program {
-	return &simulatedProgram{simulator: model.NewSimulator(h.Mutations()...)}
-}
-
-func (p *simulatedProgram) reset(model *reference.Model, h Hypothesis) {
-	p.mutations = appendMutations(p.mutations[:0], h)
-	model.Remake(p.simulator, p.mutations...) // replaces the simulator's mutations
 }
 
 func (p *simulatedProgram) Begin(trace *cases.Trace) {
@@ -101,16 +91,4 @@ func Differ(a, b Program, trace *cases.Trace) bool {
 // Shows reports whether a hypothesis's output for a trace differs from the reference's.
 func (t *Track) Shows(h Hypothesis, trace *cases.Trace) bool {
 	return Differ(t.Program(h), t.Program(nil), trace)
-}
-
-// Mutations converts a hypothesis to the type that package reference uses.
-func (h Hypothesis) Mutations() []reference.Mutation {
-	return appendMutations(make([]reference.Mutation, 0, len(h)), h)
-}
-
-func appendMutations(mutations []reference.Mutation, h Hypothesis) []reference.Mutation {
-	for _, m := range h {
-		mutations = append(mutations, reference.Mutation{Entry: m.Entry, Variant: m.Variant})
-	}
-	return mutations
 }

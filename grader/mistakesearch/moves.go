@@ -3,8 +3,7 @@ package mistakesearch
 import "slices"
 
 // A move is a strategy for escaping from a local minimum. Given the hypothesis at which hill climbing is
-// stuck, it returns other hypotheses from which to climb again. The field Set of a scored hypothesis is the
-// hypothesis itself.
+// stuck, it returns other hypotheses from which to climb again.
 type move func(stuck *ScoredHypothesis) []ScoredHypothesis
 
 // dropNone and dropOne tell exchangeMove how many mutations to drop from a hypothesis before it adds one.
@@ -114,7 +113,7 @@ func (s *Search) exactPairExtensions(stuck *ScoredHypothesis) []ScoredHypothesis
 // anyPairMove ignores the current hypothesis and looks for an exact one that consists of just
 // two mistakes, so that programs with two mistakes are not missed.
 func (s *Search) anyPairMove(*ScoredHypothesis) []ScoredHypothesis {
-	correct := s.Score(correctProgram())
+	correct := s.Score(nil)
 	return s.exactPairExtensions(&correct)
 }
 

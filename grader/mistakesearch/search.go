@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/cases"
+	"isrgrade/reference"
 )
 
 // Run is what a program printed for a trace.
@@ -25,7 +26,6 @@ type Run struct {
 // ScoredHypothesis is a hypothesis together with its loss, which measures how far the output that it predicts
 // is from the program's output in the runs.
 type ScoredHypothesis struct {
-	// Set is the hypothesis that was scored. The embedded field keeps the earlier name of the type [Hypothesis].
 	Hypothesis
 	// Explained counts the runs that the hypothesis reproduces completely.
 	Explained int
@@ -57,10 +57,10 @@ func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
 	return cmp.Or(
 		compareLoss(&a, &b),
 		t.CountWrittenFaults(a.Hypothesis)-t.CountWrittenFaults(b.Hypothesis),
-		t.unwrittenStageRank(a.Hypothesis)-t.unwrittenStageRank(b.Hypothesis),
+		int(reference.Bit(t.AllStagesBegun(b.Hypothesis))-reference.Bit(t.AllStagesBegun(a.Hypothesis))),
 		t.Prior(b.Hypothesis)-t.Prior(a.Hypothesis),
 		t.countLaterVariants(a.Hypothesis)-t.countLaterVariants(b.Hypothesis),
-		slices.CompareFunc(a.Hypothesis, b.Hypothesis, Mutation.compare),
+		slices.CompareFunc(a.Hypothesis, b.Hypothesis, compareMutations),
 	)
 }
 

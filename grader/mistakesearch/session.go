@@ -38,7 +38,7 @@ func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
 func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err error) {
 	for {
 		best := s.search.Best()
-		s.best = best[0].Hypothesis // Set is the hypothesis itself, without its score
+		s.best = best[0].Hypothesis
 		if !best[0].Exact() || s.engine.HasDecoy(s.best) && s.subject.Spent() {
 			return Verdict{}, false, nil
 		}

@@ -20,7 +20,7 @@ func (s *subject) markDecidingNotes(f *progress) error {
 		if err != nil {
 			return err
 		}
-		mutant := s.exercise.NewSimulator(reference.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Variant})
+		mutant := s.exercise.NewSimulator(s.mutationOf(claim))
 		step := actingStep(c.Trace, claim.Counterexample, mutant)
 		markNote(claim.Counterexample, step)
 		if f.Step != nil && f.Step.Counterexample != nil && f.Step.Counterexample.Trace == claim.Counterexample.Trace {

@@ -116,7 +116,7 @@ func (s *subject) mutants(named mistakesearch.Hypothesis, step *result.Step) []r
 	}
 	var all []reference.Simulator
 	for _, model := range models {
-		all = append(all, s.exercise.NewSimulator(model.Mutations()...))
+		all = append(all, s.exercise.NewSimulator(model...))
 	}
 	return all
 }

@@ -61,11 +61,9 @@ func (x *Exercise) ClosestMistakes(runs []trial.Run) mistakesearch.ScoredHypothe
 func (x *Exercise) Exposes(trace *cases.Trace, mistakes []result.Claim) bool {
 	var hypothesis mistakesearch.Hypothesis
 	for _, claim := range (result.Diagnosis{Mistakes: mistakes}).SimulatedMistakes() {
-		mutation := mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant}
-		hypothesis = append(hypothesis, mutation)
+		hypothesis = append(hypothesis, x.mutationOf(claim))
 	}
-	right := slices.Clone(x.Engine().Lines(nil, trace))
-	return !slices.Equal(right, x.Engine().Lines(hypothesis, trace))
+	return x.Engine().Shows(hypothesis, trace)
 }
 
 // newExperimentCase wraps a trace as an unscored case.

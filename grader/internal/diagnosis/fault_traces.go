@@ -40,8 +40,8 @@ func (s *subject) isolate(named mistakesearch.Hypothesis, mutation mistakesearch
 	return s.Engine().Isolate(mistakesearch.Hypothesis{mutation}, named, others)
 }
 
-func (s *subject) mutationOf(claim result.Claim) mistakesearch.Mutation {
-	return mistakesearch.Mutation{Entry: s.Engine().Find(claim.ID), Variant: claim.Variant}
+func (x *Exercise) mutationOf(claim result.Claim) mistakesearch.Mutation {
+	return mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant}
 }
 
 // claimsWithTraces looks for a trace that shows each of e.Mistakes in the program. It returns the claims, those with a

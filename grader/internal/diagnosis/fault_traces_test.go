@@ -159,7 +159,7 @@ func TestExamplesNeverDeriveFromHiddenCases(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, program := range [][]string{{"no-second-branch", "min-isr-strict"}, gradertest.Exercise().Starter} {
-		mutations := hypothesisOfIDs(suite, program...).Mutations()
+		mutations := hypothesisOfIDs(suite, program...)
 		r := gradeProgram(t, suite, simulatedProgram(suite, mutations...))
 		for _, example := range result.Conceal(r, result.ShowHint).Examples() {
 			if strings.Contains(example.Trace, "777") {

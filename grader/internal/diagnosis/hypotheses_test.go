@@ -20,14 +20,14 @@ var unseen = sync.OnceValue(func() []*cases.Trace { return faults.Unseen(gradert
 
 // sameOutput reports whether two hypotheses produce the same output on the unseen traces.
 func sameOutput(a, b mistakesearch.Hypothesis) bool {
-	return !faults.Differ(gradertest.Exercise().NewSimulator(a.Mutations()...),
-		gradertest.Exercise().NewSimulator(b.Mutations()...), unseen())
+	return !faults.Differ(gradertest.Exercise().NewSimulator(a...),
+		gradertest.Exercise().NewSimulator(b...), unseen())
 }
 
 // gradeHypothesis grades the program of a hypothesis.
 func gradeHypothesis(t testing.TB, suite *testSuite, hypothesis mistakesearch.Hypothesis) result.Result {
 	t.Helper()
-	return gradeProgram(t, suite, simulatedProgram(suite, hypothesis.Mutations()...))
+	return gradeProgram(t, suite, simulatedProgram(suite, hypothesis...))
 }
 
 func simulatedProgram(suite *testSuite, mutations ...reference.Mutation) faults.Runner {

@@ -46,7 +46,7 @@ func (x *Exercise) hides(entry int, named []result.Claim) func(*cases.Trace) boo
 	engine := x.Engine()
 	return func(trace *cases.Trace) bool {
 		return slices.ContainsFunc(named, func(claim result.Claim) bool {
-			made := mistakesearch.Hypothesis{{Entry: engine.Find(claim.ID), Variant: claim.Variant}}
+			made := mistakesearch.Hypothesis{x.mutationOf(claim)}
 			return engine.Compatible(entry, made[0].Entry) && engine.Shows(made, trace) &&
 				!engine.Shows(made.With(mistakesearch.Mutation{Entry: entry}), trace)
 		})

@@ -113,7 +113,7 @@ func gradeFault(t *testing.T, name string, mistakes ...variantOf) result.Result 
 	t.Helper()
 	suite, all := builtInSuite(t), faults.Of(gradertest.Exercise())
 	fault := all[slices.IndexFunc(all, func(f faults.Fault) bool { return f.Name == name })]
-	simulator := fault.Simulator(hypothesisOfVariants(t, suite.engine(), mistakes).Mutations()...)
+	simulator := fault.Simulator(hypothesisOfVariants(t, suite.engine(), mistakes)...)
 	return gradeProgram(t, suite, faults.Runner{Exercise: suite.exercise, Simulator: simulator})
 }
 

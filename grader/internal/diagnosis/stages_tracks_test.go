@@ -45,7 +45,7 @@ func checkNotBegun(t *testing.T, suite *testSuite, written int) {
 			}
 		}
 	}
-	program := simulatedProgram(suite, hypothesis.Mutations()...)
+	program := simulatedProgram(suite, hypothesis...)
 	options := grader.Options{Limits: runner.DefaultLimits()}
 	r, err := suite.grade(t.Context(), program, options)
 	if err != nil {

@@ -101,7 +101,7 @@ func (s *subject) isImitated(e explanation, test gen.MistakeTest) bool {
 	if e.indexOf(test.ID) >= 0 || others == nil {
 		return false
 	}
-	simulator := s.exercise.NewSimulator(others.Mutations()...)
+	simulator := s.exercise.NewSimulator(others...)
 	trigger, _ := test.Test(&s.exercise.Track, func(trace *cases.Trace) []string {
 		return slices.Concat(trace.RepliesOf(simulator)...)
 	})

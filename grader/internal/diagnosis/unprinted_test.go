@@ -22,7 +22,7 @@ func missingReply(t *testing.T, suite *testSuite, mistake mistakesearch.Hypothes
 	}
 	c := trial.NewCase(cases.Case{Trace: example.Trace})
 	trimmed := func(output string) string { return strings.TrimPrefix(output, "\n") }
-	run := simulatedRuns(suite, []trial.Case{c}, trimmed, mistake.Mutations()...)[0]
+	run := simulatedRuns(suite, []trial.Case{c}, trimmed, mistake...)[0]
 	if d := run.Difference(); d.Kind == result.DifferenceMissing {
 		return d.Expected[0]
 	}

@@ -80,7 +80,7 @@ func seenIn(where string) string {
 
 // writeExample explains a trace that exposes the mutation, and shows the wrong reply to its last command.
 func writeExample(ctx context.Context, out Output, track *gen.Exercise, mutation reference.Mutation) error {
-	example, err := mistakesearch.NewEngine(track).Example(ctx, mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
+	example, err := mistakesearch.NewEngine(track).Example(ctx, mutation)
 	if err != nil {
 		return err
 	}

@@ -50,10 +50,7 @@ func randomHypotheses(exercise *gen.Exercise, count int) []mistakesearch.Hypothe
 	random := rand.New(rand.NewPCG(1, 19))
 	hypotheses := make([]mistakesearch.Hypothesis, count)
 	for i := range hypotheses {
-		for _, mutation := range faults.None(exercise).Draw(random, exercise, 1+i%4) { // catalogue mistakes only
-			hypotheses[i] = append(hypotheses[i],
-				mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
-		}
+		hypotheses[i] = faults.None(exercise).Draw(random, exercise, 1+i%4) // catalogue mistakes only
 	}
 	return hypotheses
 }
@@ -142,13 +139,8 @@ func writeRarePool(_ context.Context, exercise *gen.Exercise) error {
 // mistake, and one for each stage that a program may leave unimplemented.
 func singleMutations(track *mistakesearch.Track) []mistakesearch.Hypothesis {
 	var all []mistakesearch.Hypothesis
-	for entry, e := range track.Entries {
-		if isDecoy, isRewrite := e.IsDecoy, e.IsRewrite; isDecoy || isRewrite {
-			continue
-		}
-		for variant := range e.Variants {
-			all = append(all, mistakesearch.Hypothesis{{Entry: entry, Variant: variant}})
-		}
+	for _, mutation := range track.Mutations(func(e mistakesearch.Entry) bool { return !e.IsDecoy && !e.IsRewrite }) {
+		all = append(all, mistakesearch.Hypothesis{mutation})
 	}
 	return all
 }
