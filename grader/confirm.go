@@ -81,10 +81,10 @@ func (g *Grading) doubtfulFailures(runs []trial.Run, isGrade bool) []int {
 		return failures
 	}
 	isEvidence := func(r trial.Run) bool { return !r.Failed() || mayBeMistake(r) }
-	known := g.suite.analyzed.ClosestMistakes(lists.Filter(g.suite.analyzed.UsableRuns(runs), isEvidence))
+	known := g.suite.ClosestMistakes(lists.Filter(g.suite.UsableRuns(runs), isEvidence))
 	return slices.DeleteFunc(failures, func(i int) bool {
 		return i != sample && mayBeMistake(runs[i]) &&
-			slices.Equal(runs[i].Replies, g.suite.engine().Lines(known.Hypothesis, runs[i].Trace))
+			slices.Equal(runs[i].Replies, g.suite.Engine().Lines(known.Hypothesis, runs[i].Trace))
 	})
 }
 

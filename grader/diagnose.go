@@ -50,7 +50,7 @@ func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result)
 	e := diagnosis.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits,
 		g.options.ExperimentRuns, g.options.ExperimentTime)
 	d, err := diagnosis.Diagnose(ctx, diagnosis.Input{
-		Exercise: g.suite.analyzed, Cases: suite.cases, IsSubset: g.suite.isSubset,
+		Exercise: g.suite.Exercise, Cases: suite.cases, IsSubset: g.suite.isSubset,
 		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
 		LastFinding: g.options.LastFinding, Folder: g.program.Folder,
 	})

@@ -1,14 +1,12 @@
 package grader
 
 import (
-	"context"
 	"slices"
 	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/reference"
-	"isrgrade/runner"
 )
 
 // Model returns the rules that the suite grades by, together with its dialect (the format of the input and
@@ -17,14 +15,6 @@ func (s *Suite) Model() *reference.Model { return s.exercise.Model }
 
 // Track returns the track that the suite's cases belong to.
 func (s *Suite) Track() *cases.Track { return &s.exercise.Track }
-
-// Answers reports whether a program prints replies in the suite's dialect, correct or not. It runs only
-// the two cases of [Suite.SmokeTest].
-func (s *Suite) Answers(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
-	options.FailFast = false
-	runs, err := runAll(ctx, runners, program, s.SmokeTest().cases, options, nil)
-	return slices.ContainsFunc(runs, s.printsReply), err
-}
 
 // printsReply reports whether a run printed a reply, even a malformed one.
 func (s *Suite) printsReply(r trial.Run) bool {

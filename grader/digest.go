@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
@@ -67,15 +68,9 @@ func (s *Suite) FirstReleaseDigest() string {
 
 // HasStages reports whether the suite has exactly these stages, each worth the same points.
 func (s *Suite) HasStages(stages []result.StageResult) bool {
-	if len(stages) != len(s.stages) {
-		return false
-	}
-	for i, stage := range s.stages {
-		if stages[i].ID != stage.id || stages[i].MaxScore != stage.maxScore {
-			return false
-		}
-	}
-	return true
+	return slices.EqualFunc(s.stages, stages, func(own stage, other result.StageResult) bool {
+		return own.id == other.ID && own.maxScore == other.MaxScore
+	})
 }
 
 // fingerprint hashes the program's normalized output on all cases. It returns "" if the program

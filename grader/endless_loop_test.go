@@ -43,9 +43,9 @@ func checkScoreIsKept(t rapid.TB, suite *Suite, needs func(string) time.Duration
 		}
 	}
 	program := &timedProgram{Program: gradertest.ProgramOf(isr.CorrectRules()), needs: needs}
-	got, err := suite.Score(context.Background(), []runner.Runner{program}, Program{}, options)
-	if err != nil || got != want {
-		t.Fatalf("got %s points, %v; want %s", got, err, want)
+	got, err := suite.Measure(context.Background(), []runner.Runner{program}, Program{}, options)
+	if err != nil || got.Score != want {
+		t.Fatalf("got %s points, %v; want %s", got.Score, err, want)
 	}
 	return program.used
 }

@@ -18,7 +18,6 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	r.NotRun = len(s.cases) - len(runs)
 	if r.NotRun > 0 {
 		r.NotRunBecause = stopped
-		r.NotRunNames = s.visibleNotRun(runs)
 	}
 	r.NextStage = trial.FirstFailedStage(runs)
 	r.Fingerprint = fingerprint(runs)
@@ -30,8 +29,7 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 	}
 	r.Hints = hints.For(diagnosed, program.Folder)
 	r.Leniencies = leniencies(diagnosed)
-	r.RunRisks = s.analyzed.RunRisks(diagnosed) // what the online course's own tests may reject
-	r.PrintsCRLF = slices.ContainsFunc(runs, func(run trial.Run) bool { return run.CRLF && !run.Hidden })
+	r.RunRisks = s.RunRisks(diagnosed) // what the online course's own tests may reject
 	if options.DiffOnly {
 		keepDiffs(&r, runs)
 	} else {
@@ -47,17 +45,6 @@ func (s *Suite) score(program Program, runs []trial.Run, stopped string, options
 		r.Cases[i].Field = s.exercise.Word(c.Field) // translate the field's name into the dialect
 	}
 	return r
-}
-
-// visibleNotRun returns the names of the visible cases that have no run.
-func (s *Suite) visibleNotRun(runs []trial.Run) (names []string) {
-	for _, c := range s.cases {
-		wasRun := slices.ContainsFunc(runs, func(run trial.Run) bool { return run.Name == c.Name })
-		if !c.Hidden && !wasRun {
-			names = append(names, c.Name)
-		}
-	}
-	return names
 }
 
 // stopReason explains why some cases were not run. Reports print the text after the word "because".
@@ -180,7 +167,7 @@ func (s *Suite) keepEvidence(r *result.Result, runs []trial.Run, all bool) {
 	for i := range runs {
 		hasHint := slices.ContainsFunc(r.Hints, func(hint result.Hint) bool { return hint.IsAbout(r.Cases[i]) })
 		if runs[i].Failed() && (all || hasHint || slices.Contains(first, i)) {
-			r.Cases[i].Evidence = s.analyzed.EvidenceOf(&runs[i])
+			r.Cases[i].Evidence = s.EvidenceOf(&runs[i])
 		}
 	}
 }

@@ -23,14 +23,6 @@ func (s *Suite) SmokeTest() *Suite {
 	return s.Only(func(c cases.Case) bool { return slices.Contains(names, c.Name) })
 }
 
-// Passes reports whether a program passes every case. It stops at the first failure and does not
-// diagnose.
-func (s *Suite) Passes(ctx context.Context, runners []runner.Runner, program Program, options Options) (bool, error) {
-	options.FailFast = true
-	runs, err := runAll(ctx, runners, program, s.cases, options, nil)
-	return err == nil && len(runs) == len(s.cases) && trial.CountFailures(runs) == 0, err
-}
-
 // Visible returns the suite without its hidden cases.
 func (s *Suite) Visible() *Suite {
 	visible := s.Only(func(cases.Case) bool { return true })
@@ -38,15 +30,8 @@ func (s *Suite) Visible() *Suite {
 	return visible
 }
 
-// Score returns a program's points without diagnosing it. If options.HopelessAfter is set, it gives up on a
-// program that times out in that many of its first cases.
-func (s *Suite) Score(ctx context.Context, runners []runner.Runner, program Program, options Options) (result.Points, error) {
-	result, err := s.Measure(ctx, runners, program, options)
-	return result.Score, err
-}
-
-// Measure is like [Suite.Score], but returns a whole result, without a diagnosis. A judge error is
-// returned as an error.
+// Measure returns a program's result without diagnosing it. If options.HopelessAfter is set, it gives up on a
+// program that times out in that many of its first cases. A judge error is returned as an error.
 func (s *Suite) Measure(ctx context.Context, runners []runner.Runner, program Program, options Options) (result.Result, error) {
 	options.FailFast = false
 	runs, err := runAll(ctx, runners, program, s.cases, options, nil)

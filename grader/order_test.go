@@ -150,7 +150,7 @@ func TestSampledWhatGradescopeShowsAtOnceDoesNotDependOnHiddenCases(t *testing.T
 func TestAHiddenCaseHasItsTraceEvenIfNoLineIsWrong(t *testing.T) {
 	suite := pairedSuite(t)
 	run := trial.Run{Case: suite.cases[pairs], Verdict: result.RunTimeError}
-	if got := strings.Join(suite.analyzed.EvidenceOf(&run).Trace, "\n") + "\n"; got != string(run.Input) {
+	if got := strings.Join(suite.EvidenceOf(&run).Trace, "\n") + "\n"; got != string(run.Input) {
 		t.Errorf("the trace is %q, want %q", got, run.Input)
 	}
 }

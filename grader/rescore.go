@@ -43,7 +43,7 @@ func (s *Suite) Rescore(r result.Result) (result.Result, error) {
 
 // recomputeCosts recomputes the points that each mistake costs.
 func (s *Suite) recomputeCosts(claims []result.Claim, failed []*trial.Case) ([]result.Claim, error) {
-	engine := s.engine()
+	engine := s.Engine()
 	claims = slices.Clone(claims)
 	for i := range claims {
 		if claims[i].ByEffect {

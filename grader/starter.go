@@ -11,13 +11,6 @@ import (
 	"isrgrade/runner"
 )
 
-// Screen is a short form of [Suite.Screening]. It reports whether the program prints replies, and whether it may be the
-// starter, the unfinished program that students are given.
-func (s *Suite) Screen(ctx context.Context, runners []runner.Runner, program Program, options Options) (answers, likeStarter bool, err error) {
-	screened, err := s.Screening(ctx, runners, program, options)
-	return screened.Answers, screened.Result.Starter, err
-}
-
 // Screened is the outcome of [Suite.Screening], a quick test of a program on two cases.
 type Screened struct {
 	Answers  bool // the program prints replies, right or wrong

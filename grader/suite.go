@@ -8,7 +8,6 @@ import (
 	"isrgrade/cases/gen"
 	"isrgrade/grader/internal/diagnosis"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -26,12 +25,10 @@ type Suite struct {
 	// edited returns the cases of [Suite.WithEditedCases]. It is nil for other suites, and for a subset.
 	edited func() []cases.Case
 
-	// analyzed is the exercise together with the engine and caches that package diagnosis needs to diagnose its
-	// programs. It is shared with the suites that [Suite.Only] returns.
-	analyzed *diagnosis.Exercise
+	// Exercise has the engine and the caches with which programs are diagnosed. It is shared with the suites that
+	// [Suite.Only] returns.
+	*diagnosis.Exercise
 }
-
-func (s *Suite) engine() *mistakesearch.Engine { return s.analyzed.Engine() }
 
 type stage struct {
 	id, title string
@@ -63,7 +60,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	for i, part := range parts {
 		weights[i] = part.Weight
 	}
-	suite := &Suite{exercise: exercise, analyzed: diagnosis.NewExercise(exercise)}
+	suite := &Suite{exercise: exercise, Exercise: diagnosis.NewExercise(exercise)}
 	pointsOf := map[string]result.Points{}
 	for i, points := range apportion(totalPoints, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points, parts[i].Hidden})
@@ -108,7 +105,7 @@ const ownStageTitle = "cases of your own"
 
 // Only returns a suite of the cases for which keep reports true. Each case keeps its points.
 func (s *Suite) Only(keep func(c cases.Case) bool) *Suite {
-	subset := &Suite{exercise: s.exercise, isSubset: true, analyzed: s.analyzed, outputPenalty: s.outputPenalty}
+	subset := &Suite{exercise: s.exercise, isSubset: true, Exercise: s.Exercise, outputPenalty: s.outputPenalty}
 	stagePoints := map[string]result.Points{}
 	for _, c := range s.cases {
 		if keep(c.Case) {
@@ -140,6 +137,9 @@ func (s *Suite) PointsByCase() map[string]result.Points {
 	}
 	return points
 }
+
+// VisibleCases returns every trace that may be revealed to the student, shortest first.
+func (s *Suite) VisibleCases() ([]trial.Case, error) { return s.Exercise.VisibleCases(s.cases) }
 
 // Len returns the number of cases.
 func (s *Suite) Len() int { return len(s.cases) }

@@ -7,9 +7,9 @@ import (
 
 // A program may have several faults: named mistakes (each a [Claim]), wrong rules without a name (each a
 // [Behavior]), an unwritten stage, a crash. Each has a string key, by which an [Example] or a [Location]
-// refers to it. The key of a named mistake is its id.
+// refers to it. The key of a named mistake or a [Finding] is its id; see also [Rule.Key] and [BehaviorKey].
 
-// The keys (see [Fault.Key]) of the faults that are neither a mistake of the catalogue, a broken rule nor a [Behavior].
+// The keys of the faults that are neither a mistake of the catalogue, a broken rule nor a [Behavior].
 const (
 	FaultStep        = "next-step"   // the program is unfinished; [Diagnosis.Step] is the stage to write next
 	FaultUnexplained = "unexplained" // a wrong answer that no named mistake or Behavior explains
@@ -17,26 +17,8 @@ const (
 	FaultSize        = "size"        // the [Finding] that the program fails beyond some size
 )
 
-// A Fault identifies one fault of a program. Exactly one field is set.
-type Fault struct {
-	Name     string // the id of a named mistake or a [Finding], or one of the constants above
-	Rule     string // the id of a broken rule
-	Behavior int    // the position in [Diagnosis.Behavior], counting from 1
-}
-
-// Key returns the string that identifies the fault in a result's JSON, for example in [Location.Fault].
-func (f Fault) Key() string {
-	switch {
-	case f.Rule != "":
-		return "rule-" + f.Rule
-	case f.Behavior > 0:
-		return "behavior-" + strconv.Itoa(f.Behavior)
-	}
-	return f.Name
-}
-
 // BehaviorKey returns the key of the i'th element of [Diagnosis.Behavior].
-func BehaviorKey(i int) string { return Fault{Behavior: i + 1}.Key() }
+func BehaviorKey(i int) string { return "behavior-" + strconv.Itoa(i+1) }
 
 // Step is what the author of an unfinished program should write next.
 type Step struct {
@@ -50,7 +32,7 @@ type Step struct {
 // Finding is a fault that one of the analyses in package diagnosis has found, and describes in its own words. Reports
 // print all findings alike, so a new analysis needs no code in the reports.
 type Finding struct {
-	ID    string `json:"id"`    // the string that identifies the fault; see [Fault.Key]
+	ID    string `json:"id"`    // the key of the fault
 	Title string `json:"title"` // what the program does, in lower case
 	Text  string `json:"text,omitempty"`
 	// Counterexample is a trace that shows the fault, or nil. The search for the faulty line looks for an edit of the source
@@ -128,41 +110,41 @@ func (r Result) IsExact() bool {
 
 // Example is a trace that shows one fault.
 type Example struct {
-	Fault string // the result of Of.Key()
+	Fault string // the key of the fault
 	*Counterexample
-	Of Fault
 }
 
 // Examples returns the example trace of each fault that has one. No fault and no trace occurs twice. If one mistake or
 // behavior breaks several rules, only the first of those rules is included. The order is not that of a report.
 func (d Diagnosis) Examples() []Example {
 	var all []Example
-	add := func(fault Fault, c *Counterexample) {
-		if c != nil && !slices.ContainsFunc(all, func(e Example) bool { return e.Of == fault || e.Trace == c.Trace }) {
-			all = append(all, Example{fault.Key(), c, fault})
+	add := func(fault string, c *Counterexample) {
+		isSame := func(e Example) bool { return e.Fault == fault || e.Trace == c.Trace }
+		if c != nil && !slices.ContainsFunc(all, isSame) {
+			all = append(all, Example{fault, c})
 		}
 	}
 	if d.Step != nil {
-		add(Fault{Name: FaultStep}, d.Step.Counterexample)
+		add(FaultStep, d.Step.Counterexample)
 	}
 	for _, finding := range d.Findings {
-		add(Fault{Name: finding.ID}, finding.Counterexample)
+		add(finding.ID, finding.Counterexample)
 	}
 	var causes []string
 	for _, rule := range d.BrokenRules() {
 		if !slices.ContainsFunc(rule.Faults, func(key string) bool { return slices.Contains(causes, key) }) {
-			add(Fault{Rule: rule.ID}, rule.Counterexample)
+			add(rule.Key(), rule.Counterexample)
 			causes = append(causes, rule.Faults...)
 		}
 	}
 	for _, claim := range d.Mistakes {
-		add(Fault{Name: claim.ID}, claim.Counterexample)
+		add(claim.ID, claim.Counterexample)
 	}
 	for i, behavior := range d.Behavior {
-		add(Fault{Behavior: i + 1}, behavior.Counterexample)
+		add(BehaviorKey(i), behavior.Counterexample)
 	}
 	if d.Remaining != nil {
-		add(Fault{Name: FaultUnexplained}, d.Remaining.Counterexample)
+		add(FaultUnexplained, d.Remaining.Counterexample)
 	}
 	if d.Counterexample != nil {
 		add(d.counterexampleFault(), d.Counterexample)
@@ -170,20 +152,20 @@ func (d Diagnosis) Examples() []Example {
 	return all
 }
 
-// counterexampleFault returns the fault that d.Counterexample shows.
-func (d Diagnosis) counterexampleFault() Fault {
+// counterexampleFault returns the key of the fault that d.Counterexample shows.
+func (d Diagnosis) counterexampleFault() string {
 	switch c := d.Counterexample; {
 	case c.Mistake != "":
-		return Fault{Name: c.Mistake}
+		return c.Mistake
 	case len(d.Mistakes) > 0 && d.Mistakes[0].IsShown() &&
 		(c.Minimal == Shortest || len(d.Mistakes) == 1 && d.Mistakes[0].Exact()):
-		return Fault{Name: d.Mistakes[0].ID} // earlier releases did not always set c.Mistake
+		return d.Mistakes[0].ID // earlier releases did not always set c.Mistake
 	case len(d.Behavior) == 1:
-		return Fault{Behavior: 1}
+		return BehaviorKey(0)
 	case c.Verdict == RunTimeError:
-		return Fault{Name: FaultCrash}
+		return FaultCrash
 	}
-	return Fault{Name: FaultUnexplained}
+	return FaultUnexplained
 }
 
 // Behavior is one way in which a program departs from the correct rules and for which the catalogue has no

@@ -106,10 +106,9 @@ type Grade struct {
 	// Edited is the outcome of the edited cases, which detect a program that has memorized the answers. It is nil if
 	// none were run. It is for the instructor, and no report for a student shows it.
 	Edited *EditedCases `json:"edited_cases,omitempty"`
-	// NotRun counts the skipped cases, NotRunBecause is the reason, and NotRunNames names the visible ones.
-	NotRun        int      `json:"not_run,omitempty"`
-	NotRunBecause string   `json:"not_run_because,omitempty"`
-	NotRunNames   []string `json:"-"`
+	// NotRun counts the skipped cases, and NotRunBecause is the reason.
+	NotRun        int    `json:"not_run,omitempty"`
+	NotRunBecause string `json:"not_run_because,omitempty"`
 	// IsSelection is set if the user chose to run only some of the cases. NotRun does not count the cases that were not
 	// chosen.
 	IsSelection bool `json:"-"`
@@ -144,8 +143,6 @@ type VisibleFindings struct {
 	// RunRisks lists the reasons, seen in the program's runs, for which the online course's own tests may reject it.
 	// Package submission adds them to Risks if the program is in a course folder.
 	RunRisks []Risk `json:"-"`
-	// PrintsCRLF is set when a visible case had \r\n line ends.
-	PrintsCRLF bool `json:"-"`
 	// DiagnosedVisibleOnly reports that the hints and the diagnosis derive from the visible cases alone.
 	DiagnosedVisibleOnly bool `json:"-"`
 }

@@ -76,8 +76,8 @@ func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 		GradedUpload FolderSettings Duplicates SHA256 SourceSHA256 Language Seed Confinement Command
 		Build Prebuilt Commit Verdict Score MaxScore GradedScore ScoreIfFixed VisibleScoreIfFixed
 		NoGainIfFixed OutputPenalty SoleFault Override PointsSet Reviewed Doubts Stages NextStage
-		Exam HiddenCases Edited NotRun NotRunBecause NotRunNames IsSelection OtherDialect OtherTrack
-		OnlyCase Notes Starter Risks RunRisks Leniencies PrintsCRLF Locations SearchNote
+		Exam HiddenCases Edited NotRun NotRunBecause IsSelection OtherDialect OtherTrack
+		OnlyCase Notes Starter Risks RunRisks Leniencies Locations SearchNote
 		SearchTimedOut LastFindingIsGone DiagnosedVisibleOnly Cases Error`
 	const hinted = ` Flaky Step Mistakes Rules Behavior Findings TooLarge NotBegun PrintsTheSame Likeness Explained
 		Crash FailsWhen Remaining Hints EndedByClock`

@@ -28,8 +28,8 @@ type Residual struct {
 	Counterexample *Counterexample `json:"counterexample,omitempty"`
 }
 
-// Words describes the residual in sentences.
-func (r *Residual) Words() []string {
+// Words describes the residual in a sentence, without its period.
+func (r *Residual) Words() string {
 	where := fmt.Sprintf("%d of the %d unexplained cases", r.Times, r.Cases)
 	switch {
 	case r.Cases == 1:
@@ -41,9 +41,9 @@ func (r *Residual) Words() []string {
 	if r.Times == 1 {
 		always = ""
 	}
-	sentences := []string{fmt.Sprintf("%s is wrong in %s", r.Field, where)}
+	sentence := fmt.Sprintf("%s is wrong in %s", r.Field, where)
 	if r.Direction != "" {
-		sentences[0] += ", " + always + r.Direction
+		sentence += ", " + always + r.Direction
 	}
-	return sentences
+	return sentence
 }

@@ -1,7 +1,6 @@
 package result
 
 import (
-	"strings"
 	"testing"
 )
 
@@ -21,7 +20,7 @@ func TestResidualWords(t *testing.T) {
 		{"one alone", Residual{Cases: 1, Field: "HW", Times: 1, Direction: "too high"},
 			"HW is wrong in one unexplained case, too high"},
 	} {
-		if got := strings.Join(row.is.Words(), "; "); got != row.words {
+		if got := row.is.Words(); got != row.words {
 			t.Errorf("%s:\n%s\nwant\n%s", row.reason, got, row.words)
 		}
 	}

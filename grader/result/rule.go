@@ -30,8 +30,8 @@ const (
 	RuleUntested = "untested" // too few of the program's replies put the rule to the test
 )
 
-// Key returns the string by which other parts of a result refer to this rule when it is broken; see [Fault.Key].
-func (r Rule) Key() string { return Fault{Rule: r.ID}.Key() }
+// Key returns the string by which other parts of a result refer to this rule when it is broken.
+func (r Rule) Key() string { return "rule-" + r.ID }
 
 // BrokenRules returns the broken rules in the order of their stages.
 func (d Diagnosis) BrokenRules() []Rule {

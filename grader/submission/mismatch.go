@@ -148,11 +148,11 @@ func (g Grader) otherDialectOf(ctx context.Context, runners []runner.Runner, pro
 	if err != nil || other.Suite == nil {
 		return usedDialect{}, err
 	}
-	answers, likeStarter, err := cmp.Or(other.Whole, other.Suite).Visible().Screen(ctx, runners, program, options)
-	if err != nil || !answers && !source.usesFieldNamesOf(other.Suite.Model(), g.Suite.Model()) {
+	screened, err := cmp.Or(other.Whole, other.Suite).Visible().Screening(ctx, runners, program, options)
+	if err != nil || !screened.Answers && !source.usesFieldNamesOf(other.Suite.Model(), g.Suite.Model()) {
 		return usedDialect{}, err
 	}
-	return usedDialect{other, likeStarter}, nil
+	return usedDialect{other, screened.Result.Starter}, nil
 }
 
 // dialectFinding is what a result says about a program that uses the alternative dialect (Grader.OtherDialect).

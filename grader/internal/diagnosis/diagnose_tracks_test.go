@@ -3,7 +3,7 @@ package diagnosis_test
 import (
 	"testing"
 
-	"isrgrade/grader"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference"
@@ -32,7 +32,7 @@ func checkNamedWithCertainty(t *testing.T, suite *testSuite, entry int) {
 	if claim := r.Mistakes[0]; claim.Explains != claim.Of || claim.Of == 0 {
 		t.Errorf("explains %d of %d failed cases, want all", claim.Explains, claim.Of)
 	}
-	stored, err := grader.ShortestTrace(t.Context(), suite.exercise, reference.Mutation{Entry: entry})
+	stored, err := mistakesearch.ShortestTrace(t.Context(), suite.exercise, reference.Mutation{Entry: entry})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -34,11 +34,7 @@ func (s *subject) describeResidual(
 			all = append(all, divergence)
 		}
 	}
-	d := residual.Describe(all, fields)
-	if d.Times == 0 {
-		return nil
-	}
-	return &result.Residual{Cases: d.Cases, Field: d.Field, Times: d.Times, Direction: d.Direction, Always: d.Always, After: d.After}
+	return residual.Describe(all, fields)
 }
 
 // divergence returns the first line of a run that differs from what the named mistakes predict.

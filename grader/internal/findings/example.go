@@ -188,13 +188,10 @@ func (e *Example) endsBadly() bool { return e.Verdict() != result.WrongAnswer }
 
 // AllStderr returns all lines of standard error that were kept, of which e.Stderr has only the last.
 func (e *Example) AllStderr() []string {
-	switch {
-	case e.Case != nil:
+	if e.Case != nil {
 		return slices.Concat(e.Case.Evidence.EarlierStderr, e.Case.Evidence.Stderr)
-	case e.Trace != nil:
-		return slices.Concat(e.Trace.EarlierStderr, e.Trace.Stderr)
 	}
-	return e.Stderr
+	return slices.Concat(e.Trace.EarlierStderr, e.Trace.Stderr)
 }
 
 // ExampleOfOnlyCase returns the run of the single case that was selected, or nil.

@@ -41,7 +41,7 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	}
 	f.Example = b.unexplainedExample(len(OfKind(others, Mistake, Behavior)) > 0)
 	if b.Remaining != nil {
-		f.details = NoteLabel.of(strings.Join(b.Remaining.Words(), "; ") + ".")
+		f.details = NoteLabel.of(b.Remaining.Words() + ".")
 	}
 	if b.precedesAll(others) {
 		f.rank = wrongRule

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -163,13 +164,7 @@ func hasCounterpart(lines, other []outputLine) bool {
 }
 
 func countLines(lines []outputLine, matches func(outputLine) bool) int {
-	count := 0
-	for _, line := range lines {
-		if matches(line) {
-			count++
-		}
-	}
-	return count
+	return len(lists.Filter(lines, matches))
 }
 
 // outOfOrder is for outputs whose first lines are in the wrong order. It returns how many lines from the start of each output

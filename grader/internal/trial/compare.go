@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -96,7 +97,7 @@ func (f replyFormat) compare(expected []string, output []byte, strict bool) Comp
 		}
 		normalized, parsed, used := f.normalizeLine(line)
 		result.NormalizedLines[i] = normalized
-		result.addLeniencies(used...)
+		result.Leniencies = lists.AppendNew(result.Leniencies, used...)
 		result.addOrderExamples(i, used)
 		if parsed != nil {
 			result.NormalizedLines[i] = f.model.InDialect(normalized)
@@ -106,7 +107,7 @@ func (f replyFormat) compare(expected []string, output []byte, strict bool) Comp
 		}
 	}
 	if len(output) > 0 && !bytes.HasSuffix(output, []byte("\n")) {
-		result.addLeniencies(NoLastNewline)
+		result.Leniencies = lists.AppendNew(result.Leniencies, NoLastNewline)
 	}
 	if strict {
 		result.FirstDiff = f.firstDifference(expected, result.Lines, result.Lines)
@@ -118,14 +119,6 @@ func (f replyFormat) compare(expected []string, output []byte, strict bool) Comp
 	}
 	result.FirstDiff = f.firstDifference(expected, result.NormalizedLines, result.Lines)
 	return result
-}
-
-func (c *Comparison) addLeniencies(used ...Leniency) {
-	for _, leniency := range used {
-		if !slices.Contains(c.Leniencies, leniency) {
-			c.Leniencies = append(c.Leniencies, leniency)
-		}
-	}
 }
 
 // addOrderExamples records a line as the example for each of the given leniencies that concerns the order of a list

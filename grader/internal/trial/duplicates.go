@@ -1,9 +1,10 @@
 package trial
 
 import (
-	"slices"
+	"cmp"
 	"strings"
 
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -17,17 +18,10 @@ func withoutDuplicates(reply string, parsed *reference.Fitted) (deduplicated, fi
 		if value.Arg == nil || value.Arg.Kind != reference.Brokers {
 			continue
 		}
-		var brokers []string
-		for broker := range strings.SplitSeq(value.Text, ",") {
-			if !slices.Contains(brokers, broker) {
-				brokers = append(brokers, broker)
-			}
-		}
+		brokers := lists.AppendNew(nil, strings.Split(value.Text, ",")...)
 		if unique := strings.Join(brokers, ","); unique != value.Text {
 			deduplicated = strings.Replace(deduplicated, " "+value.Name+"="+value.Text, " "+value.Name+"="+unique, 1)
-			if firstField == "" {
-				firstField = value.Name
-			}
+			firstField = cmp.Or(firstField, value.Name)
 		}
 	}
 	return deduplicated, firstField

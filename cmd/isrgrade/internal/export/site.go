@@ -16,7 +16,6 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/docs"
-	"isrgrade/grader"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/report"
 	"isrgrade/grader/report/site"
@@ -91,7 +90,7 @@ func siteTrack(ctx context.Context, exercise *gen.Exercise) (site.Track, error) 
 
 // siteExample returns a mistake's shortest trace, or nil if there is none.
 func siteExample(ctx context.Context, exercise *gen.Exercise, mutation reference.Mutation) (*site.Example, error) {
-	trace, err := grader.ShortestTrace(ctx, exercise, mutation)
+	trace, err := mistakesearch.ShortestTrace(ctx, exercise, mutation)
 	if err != nil || trace == nil {
 		return nil, err
 	}

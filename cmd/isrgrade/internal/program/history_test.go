@@ -36,11 +36,11 @@ func TestChanges(t *testing.T) {
 				Submission: result.Submission{Build: &result.Build{}},
 			}, "2 cases that passed fail: it no longer builds."},
 		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{
-			Grade: result.Grade{NotRunNames: []string{"b", "c"}},
+			Grade: result.Grade{NotRun: 2},
 			Cases: ran(failed).Cases,
 		}, "1 case that passed fails (a)."},
 		{"the last check had --all", map[string]bool{"a": false, "b": true}, result.Result{
-			Grade: result.Grade{NotRunNames: []string{"b", "c"}},
+			Grade: result.Grade{NotRun: 2},
 			Cases: ran(failed).Cases,
 		}, ""},
 		{"it never compiled", map[string]bool{}, result.Result{

@@ -30,10 +30,6 @@ func StderrTail(stderr []byte, count int) []string {
 	return lines[max(0, len(lines)-count):]
 }
 
-// LastWords begins the hint that quotes a program's standard error. Its value must not change, because
-// package grader exports it.
-const LastWords = "the program's last words on standard error were: "
-
 // quotedError returns the hint that quotes a crashed program's error message, and whether it applies.
 func quotedError(r *trial.Run) (string, bool) {
 	message := errorOf(r)
@@ -43,7 +39,7 @@ func quotedError(r *trial.Run) (string, bool) {
 	if r.Hidden { // a program could leak the hidden input through standard error
 		return "the program ended with an error message on standard error", true
 	}
-	return LastWords + message, true
+	return "the program's last words on standard error were: " + message, true
 }
 
 func errorOf(r *trial.Run) string {

@@ -2,25 +2,16 @@
 package residual
 
 import (
-	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
-
-// Description summarizes what the divergences of several runs have in common. See [Divergence].
-type Description struct {
-	Cases     int    // the number of runs with a divergence
-	Field     string // the output field that is wrong most often
-	Times     int    // the number of runs in which Field is wrong
-	Direction string // "too high", "too low", "too many" or "too few", if that is true of all wrong lines
-	Always    string // another field that has the same value as Field in every first wrong line, if any
-	After     string // the command before the one with the first wrong reply, if all runs agree
-}
 
 // Divergence is the first line of a run's output that differs from what the diagnosed mistakes predict.
 type Divergence struct {
@@ -36,10 +27,10 @@ type Divergence struct {
 // wrongLine holds the predicted and the printed fields of one line.
 type wrongLine struct{ predicted, printed map[string]string }
 
-// Describe summarizes divergences. If fields is not nil, the description is about one of those fields, and
-// its Times is 0 if none of them is wrong.
-func Describe(all []Divergence, fields []string) Description {
-	summary := Description{Cases: len(all)}
+// Describe summarizes what the divergences of several runs have in common. If fields is not nil, the description is
+// about one of those fields. It returns nil if no such field is wrong.
+func Describe(all []Divergence, fields []string) *result.Residual {
+	summary := &result.Residual{Cases: len(all)}
 	count := map[string]int{}
 	for _, d := range all {
 		for _, field := range d.Fields {
@@ -49,7 +40,7 @@ func Describe(all []Divergence, fields []string) Description {
 		}
 	}
 	if summary.Times == 0 {
-		return summary
+		return nil
 	}
 	var lines []wrongLine
 	for _, d := range all {
@@ -76,7 +67,7 @@ func alwaysEqual(all []Divergence, field string) string {
 	return ""
 }
 
-// noCommand is Description.After if the wrong line answers the first command.
+// noCommand is Residual.After if the wrong line answers the first command.
 const noCommand = "nothing"
 
 // commandBefore returns the name of the command that precedes the one with the given index.
@@ -186,7 +177,9 @@ func isQuantity(grammar *reference.Grammar, field string) bool {
 // length.
 func (l wrongLine) direction(field string, quantity bool) string {
 	predicted, printed := l.predicted[field], l.printed[field]
-	predictedNumber, printedNumber, areNumbers := parseNumbers(predicted, printed)
+	predictedNumber, predictedErr := strconv.ParseInt(predicted, 10, 64)
+	printedNumber, printedErr := strconv.ParseInt(printed, 10, 64)
+	areNumbers := predictedErr == nil && printedErr == nil
 	extraElements := strings.Count(printed, ",") - strings.Count(predicted, ",")
 	switch {
 	case quantity && areNumbers && printedNumber > predictedNumber:
@@ -200,12 +193,6 @@ func (l wrongLine) direction(field string, quantity bool) string {
 	default:
 		return ""
 	}
-}
-
-func parseNumbers(a, b string) (first, second int64, ok bool) {
-	_, errA := fmt.Sscanf(a+" ", "%d ", &first)
-	_, errB := fmt.Sscanf(b+" ", "%d ", &second)
-	return first, second, errA == nil && errB == nil && !strings.Contains(a+b, ",")
 }
 
 // commonValue returns the value of the elements if they all have the same one, and "" otherwise.

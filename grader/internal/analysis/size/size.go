@@ -22,6 +22,7 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
+	"isrgrade/reference"
 )
 
 // A Limit is a size beyond which a program fails.
@@ -143,12 +144,7 @@ func (s *Search) Best(all []Limit) Limit {
 }
 
 // terms returns 2 for a limit on the sum of two numbers, and 1 for any other limit.
-func terms(l Limit) int {
-	if isSum(l.Field) {
-		return 2
-	}
-	return 1
-}
+func terms(l Limit) int { return 1 + int(reference.Bit(isSum(l.Field))) }
 
 // numberField returns the name of the field whose value is limited. It returns "" for a limit on a whole quantity or on a count
 // of commands.
