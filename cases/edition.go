@@ -12,9 +12,6 @@ type Edition struct {
 	Files, FairFiles fs.FS
 }
 
-// NewestEdition returns the constant [NewestEdition].
-func (t *Track) NewestEdition() int { return NewestEdition }
-
 // LowestEdition returns the lowest edition that has the same cases as edition n.
 func (t *Track) LowestEdition(n int) int {
 	for n = min(n, len(t.Editions)); n > 1; n-- {

@@ -10,11 +10,7 @@ import (
 func Exercise() gen.Exercise {
 	return gen.Exercise{
 		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers,
-		Search: searchModels(),
-		// The limits of the search for shortest traces, as told to the user.
-		Bounds: "two or three brokers, MIN_ISR 1 or 2, ELR on or off, one or two PRODUCE, lost 0 or 1, " +
-			"and no death, start or election from epoch 3 (with ELR 4) on",
-		Exam: exam(),
+		Search: searchModels(), Exam: exam(),
 	}
 }
 

@@ -24,10 +24,8 @@ type Exercise struct {
 	MaxFollowers int
 	// MaxCommands, if not 0, limits the commands of a random trace whatever Options.Commands says.
 	MaxCommands int
-	// Search lists the models in which to search for shortest traces, preferred ones first. Bounds
-	// describes their limits to the user, in a phrase that can end a sentence.
+	// Search lists the models in which to search for shortest traces, preferred ones first.
 	Search []SearchModel
-	Bounds string
 	// Exam lists the models from which the exam is generated. It is empty if the track has no exam.
 	Exam []ExamModel
 	// Untargeted is a warning that "isrgrade gen" prints about mistakes that the generated cases may miss, or "".

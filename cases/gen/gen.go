@@ -82,10 +82,8 @@ type Result struct {
 	// Unseparated are the pairs of exposed mistakes that no case distinguishes.
 	Unseparated []Pair
 	// Inseparable are the pairs in Unseparated that no trace of the stage can distinguish, as far as a search within the
-	// limits in Exercise.Bounds shows.
+	// models in Exercise.Search shows.
 	Inseparable []Pair
-	// Candidates is the number of traces that were tried.
-	Candidates int
 }
 
 // Pair is two mistakes, in the order in which the catalogue lists them.

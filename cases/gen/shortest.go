@@ -37,18 +37,11 @@ func Shortest(ctx context.Context, exercise *Exercise, mutations ...reference.Mu
 // fields of its state are times, deadlines and ids. The search relies on this to merge equivalent
 // states.
 func ShortestBetween(ctx context.Context, exercise *Exercise, a, b []reference.Mutation) (Found, error) {
-	return ShortestWithin(ctx, exercise, a, b, math.MaxInt)
-}
-
-// ShortestWithin is like ShortestBetween, but once it has visited maxStates states it
-// does not go on to longer traces. If Found.States reaches that limit, a trace may exist although
-// none was found.
-func ShortestWithin(ctx context.Context, exercise *Exercise, a, b []reference.Mutation, maxStates int) (Found, error) {
 	var searches []*search
 	for i := range exercise.Search {
 		searches = append(searches, newSearch(exercise.Model, &exercise.Search[i], a, b, stageLimits{}))
 	}
-	winner, commands, err := runSearches(ctx, searches, maxStates, math.MaxInt)
+	winner, commands, err := runSearches(ctx, searches, math.MaxInt, math.MaxInt)
 	if err != nil {
 		return Found{}, err
 	}

@@ -85,8 +85,7 @@ func resultOf(pool *candidatePool, selected *selection, inseparable map[[2]strin
 	for i, entry := range options.Mistakes {
 		mistakes[i] = exercise.Catalogue[entry]
 	}
-	result := Result{Aim: mistakes, Candidates: len(pool.candidates),
-		Cases: newCases(exercise, options, selected.traces)}
+	result := Result{Aim: mistakes, Cases: newCases(exercise, options, selected.traces)}
 	// Report the mistakes that no trace exposes, and the pairs of mistakes that none tells apart.
 	result.Survivors, result.Unseparated = selected.partition.gaps(mistakes)
 	if options.Variants != nil {

@@ -18,7 +18,7 @@ import (
 // catalogue.
 func exerciseWith(b bounds, changes ...reference.Mistake[isr.Rules]) *gen.Exercise {
 	exercise := Exercise()
-	exercise.Search, exercise.Bounds = b.models(), b.String()
+	exercise.Search = b.models()
 	if len(changes) > 0 {
 		exercise.Model = reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), changes)
 	}
@@ -45,7 +45,7 @@ func TestEvalShortestTracesAreNoLongerThanTheCatalogueSays(t *testing.T) {
 	for entry, mistake := range mistakes.All() {
 		found := shortest(t, entry)
 		if !found.Exists() {
-			t.Errorf("%s: no trace within %s", mistake.ID, defaultBounds())
+			t.Errorf("%s: no trace within %+v", mistake.ID, defaultBounds())
 			continue
 		}
 		length := len(found.Trace.Steps)
@@ -254,28 +254,9 @@ func TestIntegrationEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !found.Exists() || firstDifference(mistakes.Apply(first), mistakes.Apply(second), found) != len(found.Trace.Steps)-1 {
-				t.Errorf("%s and %s: no trace within %s distinguishes them at its last command", first.ID, second.ID, within)
+				t.Errorf("%s and %s: no trace within %+v distinguishes them at its last command", first.ID, second.ID, within)
 			}
 		}
-	}
-}
-
-func TestASearchEndsAtItsLimitOfStates(t *testing.T) {
-	exercise := exerciseWith(defaultBounds())
-	mutations := []reference.Mutation{{Entry: exercise.Find("no-second-branch")}}
-	for states, want := range map[int]bool{1: false, 1_000_000: true} {
-		found, err := gen.ShortestWithin(t.Context(), exercise, nil, mutations, states)
-		if err != nil || found.Exists() != want {
-			t.Errorf("within %d states: found %v, error %v; want %v", states, found.Exists(), err, want)
-		}
-	}
-}
-
-func TestBoundsDescribeTheSearchSpace(t *testing.T) {
-	want := "0, 1 or 2 followers, every MIN_ISR, LAG_MAX 2, any times, a leader's LEO of at most 3; " +
-		"with 0 or 1 followers also all offsets times 2^31"
-	if got := defaultBounds().String(); got != want {
-		t.Errorf("String() = %q, want %q", got, want)
 	}
 }
 

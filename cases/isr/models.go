@@ -2,7 +2,6 @@ package isr
 
 import (
 	"fmt"
-	"strings"
 
 	"isrgrade/cases/gen"
 	"isrgrade/reference"
@@ -11,10 +10,9 @@ import (
 
 // Exercise returns the track with its trace generator and bounded models.
 func Exercise() gen.Exercise {
-	bounds := defaultBounds()
 	return gen.Exercise{
 		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers, Judge: newJudge(),
-		Search: bounds.models(), Bounds: bounds.String(),
+		Search: defaultBounds().models(),
 		Exam: []gen.ExamModel{
 			// With one follower, the exam must expose all faults (wrong values in a program's state).
 			newExamModel(1, 1000),
@@ -46,28 +44,6 @@ const largeUnit = 1 << 31
 // defaultBounds returns bounds within which every mistake in the catalogue can be exposed.
 func defaultBounds() bounds {
 	return bounds{Followers: []int{0, 1, 2}, LagMax: []int64{2}, MaxLEO: 3, OverflowFollowers: []int{0, 1}}
-}
-
-// String describes the bounds to the user, in a phrase that can end a sentence.
-func (b bounds) String() string {
-	text := fmt.Sprintf("%s followers, every MIN_ISR, LAG_MAX %s, any times, a leader's LEO of at most %d",
-		joinWithOr(b.Followers), joinWithOr(b.LagMax), b.MaxLEO)
-	if len(b.OverflowFollowers) > 0 {
-		text += fmt.Sprintf("; with %s followers also all offsets times 2^31", joinWithOr(b.OverflowFollowers))
-	}
-	return text
-}
-
-func joinWithOr[T any](values []T) string {
-	words := make([]string, len(values))
-	for i, value := range values {
-		words[i] = fmt.Sprint(value)
-	}
-	last := len(words) - 1
-	if last < 1 {
-		return strings.Join(words, "")
-	}
-	return strings.Join(words[:last], ", ") + " or " + words[last]
 }
 
 // models returns the models within the bounds, preferred ones first.

@@ -10,14 +10,9 @@ import (
 func Exercise() gen.Exercise {
 	return gen.Exercise{
 		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers,
-		Search: searchModels(), Bounds: searchBounds, Exam: exam(),
+		Search: searchModels(), Exam: exam(),
 	}
 }
-
-// searchBounds describes the limits of the search for shortest traces to the user, in a phrase that
-// can end a sentence. Its "worlds" are the models of searchModels.
-const searchBounds = "LAG_MAX 1, one or two followers, a LEO of at most 3, in five kinds of worlds: one LEADER and the answer OK, " +
-	"with any MIN_ISR; all answers and broker epochs; several LEADERs and leader epochs; two followers; a log with records at the start"
 
 // searchModel is a bounded model: a version of the exercise that is small enough for the search for
 // shortest traces to visit all its states.

@@ -11,8 +11,6 @@ import (
 func Exercise() gen.Exercise {
 	exercise := gen.Exercise{
 		Track: Track(), Write: generateTrace, MaxFollowers: maxFollowers, MaxCommands: maxCommands,
-		// The limits of the bounded models (models.go), as told to the user.
-		Bounds:     "the seven small worlds of the exercise: one or two followers, LAG_MAX 1, a log of at most 2 records",
 		Untargeted: "they are not aimed at the mistakes of the first exercise (isr), and may pass them; use the built-in cases too",
 	}
 	for _, model := range boundedModels() {
@@ -33,10 +31,7 @@ func (m boundedModel) searchModel() gen.SearchModel {
 	return gen.SearchModel{
 		Config: m.header(), Oldest: maxAge,
 		Commands: func(validator reference.Validator, commands []reference.Command) []reference.Command {
-			if v, ok := validator.(*produce.Validator); ok {
-				commands = m.appendCommands(v, commands)
-			}
-			return commands
+			return m.appendCommands(validator.(*produce.Validator), commands)
 		},
 	}
 }
@@ -51,8 +46,7 @@ func (m boundedModel) examModel() gen.ExamModel {
 		Configs: func(int) reference.Config { return m.header() }, // every trace has the same header
 		Intro:   "the world " + m.name, Moves: moves, Waits: m.delays,
 		Allowed: func(validator reference.Validator, move *reference.Command) bool {
-			v, ok := validator.(*produce.Validator)
-			return ok && m.allows(v.State(), move)
+			return m.allows(validator.(*produce.Validator).State(), move)
 		},
 		Anchor: produce.RowLEO, // offsets are relative to the leader's LEO
 		// Every trace begins by appending until the log has Length records.
