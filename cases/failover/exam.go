@@ -31,14 +31,16 @@ func exam() []gen.ExamModel {
 	toGeneric := func(s step) reference.Command { return failover.ToGeneric(s.command) }
 	var models []gen.ExamModel
 	for _, m := range examModels() {
-		generate := func(ctx context.Context) (gen.OwnTour[step], error) {
+		generate := func(ctx context.Context) (gen.TourStats, [][]reference.Command, error) {
 			t, err := m.tour(ctx)
 			if err != nil {
-				return gen.OwnTour[step]{}, err
+				return gen.TourStats{}, nil, err
 			}
-			return t.OwnTour, nil
+			return t.Stats(m.name), t.Commands(toGeneric), nil
 		}
-		models = append(models, gen.CustomModel(m.name, failover.Header(m.config), generate, toGeneric))
+		models = append(models, gen.ExamModel{
+			Name: m.name, Config: failover.Header(m.config), Intro: "the world " + m.name, Tour: generate,
+		})
 	}
 	return models
 }

@@ -1,10 +1,6 @@
 package gen
 
-import (
-	"context"
-
-	"isrgrade/reference"
-)
+import "isrgrade/reference"
 
 // OwnTour holds exam traces that a track generated with its own algorithm instead of the general
 // one in this package. The traces form a tour: together they take the transitions of a bounded
@@ -14,23 +10,6 @@ type OwnTour[C any] struct {
 	Transitions int
 	Untaken     int // transitions that no trace takes
 	Traces      [][]C
-}
-
-// CustomModel returns an [ExamModel] whose traces come from calling the function tour. convert
-// converts one of the track's commands to the representation that all tracks share.
-func CustomModel[C any](
-	name string, config reference.Config, tour func(context.Context) (OwnTour[C], error), convert func(C) reference.Command,
-) ExamModel {
-	return ExamModel{
-		Name: name, Config: config, Intro: "the world " + name,
-		Tour: func(ctx context.Context) (TourStats, [][]reference.Command, error) {
-			result, err := tour(ctx)
-			if err != nil {
-				return TourStats{}, nil, err
-			}
-			return result.Stats(name), result.Commands(convert), nil
-		},
-	}
 }
 
 // Stats returns the tour's statistics.

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"isrgrade/cases/gen"
+	"isrgrade/reference"
 	"isrgrade/reference/kafka" // the track's rules
 )
 
@@ -48,14 +49,16 @@ func examModels() []examModel {
 func exam() []gen.ExamModel {
 	var models []gen.ExamModel
 	for _, m := range examModels() {
-		generate := func(ctx context.Context) (gen.OwnTour[kafka.Command], error) {
+		generate := func(ctx context.Context) (gen.TourStats, [][]reference.Command, error) {
 			t, err := m.tour(ctx)
 			if err != nil {
-				return gen.OwnTour[kafka.Command]{}, err
+				return gen.TourStats{}, nil, err
 			}
-			return t.OwnTour, nil
+			return t.Stats(m.name), t.Commands(kafka.ToGeneric), nil
 		}
-		models = append(models, gen.CustomModel(m.name, *m.config().ToGeneric(), generate, kafka.ToGeneric))
+		models = append(models, gen.ExamModel{
+			Name: m.name, Config: *m.config().ToGeneric(), Intro: "the world " + m.name, Tour: generate,
+		})
 	}
 	return models
 }
