@@ -102,7 +102,7 @@ func operatorElects(s *script) {
 	}
 	s.maybeStatus()
 	if len(outside) == 0 && len(s.deadBrokers()) > 1 {
-		s.start(gen.Pick(s.rand, s.deadBrokers()))
+		s.start(gen.Pick(s.Rand, s.deadBrokers()))
 	}
 	s.electUnclean()
 	s.status()

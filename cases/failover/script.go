@@ -6,25 +6,21 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/reference"
 	"isrgrade/reference/failover" // the track's rules
 )
 
 const maxFollowers = 9
 
 // script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
-// It simulates the correct partition as it goes, so that a scene can choose commands that suit the
+// It follows the state of the correct partition, so that a scene can choose commands that suit the
 // current state.
 type script struct {
-	*gen.Draft          // the trace so far; its methods Below, Between and OneIn make random choices
-	rand       gen.Rand // the draft's source of random choices
-	stage      int      // index of the stage that the trace is for
+	*gen.Draft     // the trace so far; its methods Below, Between and OneIn make random choices
+	stage      int // index of the stage that the trace is for
 	config     failover.Config
-	rules      failover.Rules
-	state      failover.State
-	reply      reference.Reply
-	now        int64 // the time of the next command; it is printed, but no rule uses it
-	produced   int   // the number of records so far
+	state      *failover.State // belongs to the validator, which simulates the correct rules
+	now        int64           // the time of the next command; it is printed, but no rule uses it
+	produced   int             // the number of records so far
 }
 
 // The indices of the stages. A trace uses only the features of its own stage and the earlier ones.
@@ -42,7 +38,7 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Rand, stage: stageELR, rules: failover.CorrectRules()}
+	s := &script{Draft: draft, stage: stageELR}
 	if options.Stage != "" {
 		s.stage = slices.IndexFunc(stages(), func(stage cases.Stage) bool { return strings.EqualFold(stage.ID, options.Stage) })
 	}
@@ -51,10 +47,10 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	s.config = s.newConfig(first, options.Followers)
 	length := s.Between((options.Commands+1)/2, options.Commands)
 	s.Begin(failover.Header(s.config), length)
-	s.state = failover.Begin(&s.config)
+	s.state, _ = failover.StateOf(s.Validator())
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.rand, scenes).play(s)
+		gen.Pick(s.Rand, scenes).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -79,21 +75,19 @@ func (s *script) newConfig(first scene, followers int) failover.Config {
 	// random numbers, and so change the traces that existing seeds produce.
 	ids := []int64{3, 5, 6, 7, 9, 0, 12, 21, 130, 1001}[:max(5, brokers)]
 	if s.OneIn(2) {
-		gen.Shuffle(s.rand, ids)
+		gen.Shuffle(s.Rand, ids)
 	}
 	config.Replicas = ids[:brokers]
 	return config
 }
 
-// add appends a command to the trace and simulates it, provided that the command is valid and the
+// add appends a command to the trace, provided that the command is valid and the
 // trace's stage allows it. It reports whether the command was added.
 func (s *script) add(command failover.Command) bool {
 	command.Time = s.now
 	if !s.allowed(&command) || !s.Add(failover.ToGeneric(command)) {
 		return false
 	}
-	s.reply.Reset()
-	s.rules.Step(&s.config, &s.state, command, &s.reply)
 	s.now += int64(s.Between(1, 4)) * 5 // 5 to 20 ms
 	return true
 }
@@ -188,7 +182,7 @@ func (s *script) brokers(match func(*failover.Broker) bool) []int {
 			indices = append(indices, i)
 		}
 	}
-	gen.Shuffle(s.rand, indices)
+	gen.Shuffle(s.Rand, indices)
 	return indices
 }
 

@@ -47,6 +47,9 @@ func (d *Draft) Begin(config reference.Config, limit int) {
 	}
 }
 
+// Validator returns the input validator that has taken the commands so far. The caller must not modify it.
+func (d *Draft) Validator() reference.Validator { return d.validator }
+
 // IsEarlyStage reports whether the trace is for an early stage, at which a program may still lack some
 // rules.
 func (d *Draft) IsEarlyStage() bool { return len(d.limits.laterRules) > 0 }

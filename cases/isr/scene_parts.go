@@ -62,8 +62,8 @@ func (s *script) randomCommand() {
 // compare offsets, such as the HW or the leader's LEO, because that is where wrong programs differ from correct ones.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.replica(follower)
-	boundary := gen.Pick(s.random, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()})
-	return boundary + gen.Pick(s.random, []int64{0, 0, 0, -1, 1})
+	boundary := gen.Pick(s.Rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()})
+	return boundary + gen.Pick(s.Rand, []int64{0, 0, 0, -1, 1})
 }
 
 // boundaryWait returns a random time to wait, in ms. Usually it takes some follower's lag exactly to LAG_MAX or 1.5 *
@@ -71,11 +71,11 @@ func (s *script) boundaryOffset(follower int) int64 {
 func (s *script) boundaryWait() int64 {
 	for _, follower := range s.atMostOneFollower() {
 		if !s.OneIn(3) {
-			age := gen.Pick(s.random, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2}) // some wrong programs use 1.5 * LAG_MAX
+			age := gen.Pick(s.Rand, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2}) // some wrong programs use 1.5 * LAG_MAX
 			return s.timeUntilLag(follower, age+int64(s.Below(2)))
 		}
 	}
-	return gen.Pick(s.random, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
+	return gen.Pick(s.Rand, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
 }
 
 // dropFromISR lets time pass until the dropped followers lag by more than LAG_MAX, and then sends

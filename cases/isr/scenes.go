@@ -79,7 +79,7 @@ func leaveAndReturn(s *script) {
 	for _, follower := range dropped {
 		s.fetch(follower, s.hw()+int64(s.Between(-1, 1)))
 		s.maybeStatus()
-		s.fetch(follower, gen.Pick(s.random, []int64{s.hw(), s.hw(), s.hw() + 1, s.leo() - 1, s.leo()}))
+		s.fetch(follower, gen.Pick(s.Rand, []int64{s.hw(), s.hw(), s.hw() + 1, s.leo() - 1, s.leo()}))
 		s.maybeStatus()
 	}
 	s.wait(s.boundaryWait())
@@ -142,7 +142,7 @@ func leaderAlone(s *script) {
 		s.maybeStatus()
 	}
 	for _, follower := range s.followers() {
-		s.fetch(follower, gen.Pick(s.random, []int64{before, before, s.leo() - 1, s.leo()}))
+		s.fetch(follower, gen.Pick(s.Rand, []int64{before, before, s.leo() - 1, s.leo()}))
 		s.maybeStatus()
 	}
 	s.append()
@@ -158,7 +158,7 @@ func offsetGoesBack(s *script) {
 	}
 	s.maybeStatus()
 	for _, follower := range all[:min(len(all), s.Between(1, 2))] {
-		s.fetch(follower, gen.Pick(s.random, []int64{0, s.hw() - 1, s.replica(follower).LEO - 1}))
+		s.fetch(follower, gen.Pick(s.Rand, []int64{0, s.hw() - 1, s.replica(follower).LEO - 1}))
 		s.maybeStatus()
 	}
 	s.append()

@@ -9,8 +9,7 @@ import (
 // It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
 // current state.
 type script struct {
-	*gen.Draft          // the trace so far; its methods Below, Between and OneIn make random choices
-	random     gen.Rand // the draft's source of random choices
+	*gen.Draft // the trace so far; its methods Below, Between and OneIn make random choices
 	config     isr.Config
 	sizes      []int64 // the numbers of records that an APPEND may have
 	rules      isr.Rules
@@ -24,16 +23,16 @@ type script struct {
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	all := allScenes()
 	firstScene := all[index%len(all)]
-	s := &script{Draft: draft, random: draft.Rand, rules: isr.CorrectRules()}
+	s := &script{Draft: draft, rules: isr.CorrectRules()}
 	s.config = s.newConfig(options.Followers)
-	size := gen.Pick(s.random, sizeSets())
+	size := gen.Pick(s.Rand, sizeSets())
 	s.sizes = size.sizes(s.config.LagMax)
 	length := s.Between((options.Commands+1)/2, options.Commands)
 	s.Begin(isr.Header(s.config), length)
 	s.state = s.rules.Begin(&s.config)
 	firstScene.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.random, all).play(s)
+		gen.Pick(s.Rand, all).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -44,7 +43,7 @@ func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
 // append sends an APPEND whose number of records is drawn from s.sizes.
 func (s *script) append() {
-	s.add(isr.Command{Kind: isr.Append, Time: s.now, Records: gen.Pick(s.random, s.sizes)})
+	s.add(isr.Command{Kind: isr.Append, Time: s.now, Records: gen.Pick(s.Rand, s.sizes)})
 }
 
 // fetch sends a FETCH by the follower. It first clamps offset to the valid range, from 0 to the leader's LEO.
@@ -75,7 +74,7 @@ func (s *script) followers() []int {
 	for i := isr.Leader + 1; i < len(s.config.Replicas); i++ {
 		all = append(all, i)
 	}
-	gen.Shuffle(s.random, all)
+	gen.Shuffle(s.Rand, all)
 	return all
 }
 

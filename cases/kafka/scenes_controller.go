@@ -67,14 +67,14 @@ func restartBroker(s *script) {
 		return
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
-	health := gen.Pick(s.rand, []kafka.Health{kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown})
+	health := gen.Pick(s.Rand, []kafka.Health{kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown})
 	if !s.OneIn(3) {
 		s.sendBroker(follower, oldEpoch+int64(s.Below(2)), health)
 		s.maybeStatus()
 	}
 	for range s.Between(1, 3) {
-		brokerEpoch := s.state.Metadata[follower].Epoch + gen.Pick(s.rand, []int64{0, 0, -1, 1})
-		offset := gen.Pick(s.rand, []int64{s.state.HW, s.state.LEO, s.state.LEO, s.boundaryOffset(follower)})
+		brokerEpoch := s.state.Metadata[follower].Epoch + gen.Pick(s.Rand, []int64{0, 0, -1, 1})
+		offset := gen.Pick(s.Rand, []int64{s.state.HW, s.state.LEO, s.state.LEO, s.boundaryOffset(follower)})
 		s.fetchAs(follower, brokerEpoch, offset, s.state.Epoch, noLastEpoch)
 		s.maybeStatus()
 	}
@@ -91,7 +91,7 @@ func ineligibleOutsider(s *script) {
 		return
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
-	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.rand, []kafka.Health{kafka.Alive, kafka.Fenced, kafka.ShuttingDown}))
+	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.Rand, []kafka.Health{kafka.Alive, kafka.Fenced, kafka.ShuttingDown}))
 	s.appendWith(acksAll)
 	s.maybeStatus()
 	s.fetch(follower, s.state.HW)
@@ -106,9 +106,9 @@ func leaderWhilePending(s *script) {
 	if s.state.Pending.Kind == kafka.NoChange {
 		s.provokeISRChange()
 	}
-	version := s.state.Version + gen.Pick(s.rand, []int64{1, 1, 1, 0, 2, -1})
-	epoch := s.state.Epoch + gen.Pick(s.rand, []int64{0, 0, 1})
-	isr := gen.Pick(s.rand, []kafka.Set{s.state.ISR, s.randomSubset(s.state.Replicas)})
+	version := s.state.Version + gen.Pick(s.Rand, []int64{1, 1, 1, 0, 2, -1})
+	epoch := s.state.Epoch + gen.Pick(s.Rand, []int64{0, 0, 1})
+	isr := gen.Pick(s.Rand, []kafka.Set{s.state.ISR, s.randomSubset(s.state.Replicas)})
 	s.sendLeader(epoch, version, s.state.Replicas, isr)
 	s.status()
 	if s.OneIn(2) {
@@ -140,15 +140,15 @@ func reelect(s *script) {
 	if s.OneIn(2) {
 		s.wait(s.config.LagMax + int64(s.Below(int(s.config.LagMax)+2)))
 	}
-	isr := gen.Pick(s.rand, []kafka.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
-	s.sendLeader(s.state.Epoch+gen.Pick(s.rand, []int64{0, 1, 1, 2}), s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
+	isr := gen.Pick(s.Rand, []kafka.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
+	s.sendLeader(s.state.Epoch+gen.Pick(s.Rand, []int64{0, 1, 1, 2}), s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
 	s.maybeStatus()
 	if s.OneIn(3) {
 		s.appendWith(acksAll)
 	}
 	s.check()
 	for _, follower := range s.outsiders() {
-		s.fetch(follower, gen.Pick(s.rand, []int64{s.state.HW, s.epochStart(), s.epochStart() - 1, s.state.LEO}))
+		s.fetch(follower, gen.Pick(s.Rand, []int64{s.state.HW, s.epochStart(), s.epochStart() - 1, s.state.LEO}))
 	}
 	s.checkAtLagLimit()
 }
@@ -175,7 +175,7 @@ func fetchWithWrongEpochs(s *script) {
 		if !found {
 			return
 		}
-		epoch := s.state.Epoch + gen.Pick(s.rand, []int64{-1, 1, 0})
+		epoch := s.state.Epoch + gen.Pick(s.Rand, []int64{-1, 1, 0})
 		s.fetchAs(follower, s.state.Metadata[follower].Epoch, s.boundaryOffset(follower), epoch, noLastEpoch)
 	}
 	s.status()
@@ -195,7 +195,7 @@ func divergeLogs(s *script) {
 	}
 	for _, follower := range s.followers() {
 		for range s.Between(1, 3) {
-			offset := gen.Pick(s.rand, []int64{s.epochStart(), s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1})
+			offset := gen.Pick(s.Rand, []int64{s.epochStart(), s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1})
 			lastEpoch := s.state.Epoch - int64(s.Below(4))
 			s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, lastEpoch)
 		}

@@ -11,17 +11,14 @@ import (
 const maxFollowers = 9
 
 // script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
-// It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
+// It follows the state of the correct leader, so that a scene can choose numbers relative to the
 // current state.
 type script struct {
-	*gen.Draft          // the trace so far; its methods Below, Between and OneIn make random choices
-	rand       gen.Rand // the draft's source of random choices
-	stage      int      // index of the stage that the trace is for
+	*gen.Draft     // the trace so far; its methods Below, Between and OneIn make random choices
+	stage      int // index of the stage that the trace is for
 	config     kafka.Config
-	rules      kafka.Rules
-	state      kafka.State
-	reply      kafka.Reply
-	now        int64 // ms
+	state      *kafka.State // belongs to the validator, which simulates the correct rules
+	now        int64        // ms
 }
 
 // The indices of the stages. A trace uses only the features of its own stage and the earlier ones.
@@ -39,7 +36,7 @@ const (
 // generateTrace implements [gen.Exercise.Write]. It generates one random trace and returns its
 // description. The index selects the first scene, so that every scene occurs in some trace.
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
-	s := &script{Draft: draft, rand: draft.Rand, rules: kafka.CorrectRules(), stage: stageEpochs}
+	s := &script{Draft: draft, stage: stageEpochs}
 	if i := slices.IndexFunc(stages(), func(stage cases.Stage) bool { return stage.ID == options.Stage }); i >= 0 {
 		s.stage = i
 	}
@@ -48,13 +45,13 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	s.config = s.newConfig(options.Followers)
 	length := s.Between((options.Commands+1)/2, options.Commands)
 	s.Begin(*s.config.ToGeneric(), length)
-	s.state = s.rules.Begin(&s.config)
+	s.state = kafka.StateOf(s.Validator())
 	// The time of a trace's first command must be greater than LAG_MAX.
 	s.now = s.config.LagMax + 1 + int64(s.Below(1000))
 	s.sendFirstLeader()
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.rand, scenes).play(s)
+		gen.Pick(s.Rand, scenes).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -65,12 +62,12 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 // value is repeated in a list to make it more likely.
 func (s *script) newConfig(followers int) kafka.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.rand, []int{0, 1, 1, 2, 2, 2, 3, 4})
+		followers = gen.Pick(s.Rand, []int{0, 1, 1, 2, 2, 2, 3, 4})
 	}
 	if s.stage < stageFetch {
 		followers = 0
 	}
-	c := kafka.Config{LagMax: gen.Pick(s.rand, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
+	c := kafka.Config{LagMax: gen.Pick(s.Rand, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
 	for range followers + 1 {
 		c.Brokers = append(c.Brokers, kafka.Broker{ID: s.newID(c.Brokers), Epoch: int64(s.Between(1, 99))})
 	}
@@ -87,7 +84,7 @@ func (s *script) newConfig(followers int) kafka.Config {
 // newID draws a broker id that is not taken.
 func (s *script) newID(taken []kafka.Broker) int64 {
 	for {
-		id := int64(s.Between(0, gen.Pick(s.rand, []int{9, 9, 9, 120}))) // usually one digit
+		id := int64(s.Between(0, gen.Pick(s.Rand, []int{9, 9, 9, 120}))) // usually one digit
 		if !slices.ContainsFunc(taken, func(b kafka.Broker) bool { return b.ID == id }) {
 			return id
 		}
@@ -119,15 +116,13 @@ func (s *script) randomSubset(brokers kafka.Set) kafka.Set {
 	return subset
 }
 
-// add appends a command at the current time and simulates it, unless the draft rejects it.
+// add appends a command at the current time, unless the draft rejects it.
 func (s *script) add(command kafka.Command) {
 	command.Time = s.now
 	if command.Kind != kafka.Fetch {
 		command.Last = noLastEpoch
 	}
-	if s.Add(kafka.ToGeneric(command)) {
-		s.rules.Step(&s.config, &s.state, command, &s.reply)
-	}
+	s.Add(kafka.ToGeneric(command))
 }
 
 // epochStart returns the offset at which the current leader epoch began.
@@ -154,7 +149,7 @@ func (s *script) append() {
 const acksAll, acksOne = true, false
 
 func (s *script) appendWith(all bool) {
-	s.add(kafka.Command{Kind: kafka.Append, Records: gen.Pick(s.rand, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= stageAcks})
+	s.add(kafka.Command{Kind: kafka.Append, Records: gen.Pick(s.Rand, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= stageAcks})
 }
 
 // noLastEpoch omits the argument of a FETCH that gives the epoch of the follower's last record.
@@ -188,7 +183,7 @@ func (s *script) randomAnswer() {
 		s.answer(kafka.OK)
 		return
 	}
-	s.answer(gen.Pick(s.rand, []kafka.Answer{
+	s.answer(gen.Pick(s.Rand, []kafka.Answer{
 		kafka.IneligibleReplica, kafka.IneligibleReplica, kafka.OperationNotAttempted, kafka.InvalidUpdateVersion,
 		kafka.FencedLeaderEpoch, kafka.UnknownTopicOrPartition, kafka.UnknownTopicID, kafka.InvalidRequest,
 		kafka.NewLeaderElected, kafka.UnknownServerError, kafka.UnknownServerError,
@@ -213,7 +208,7 @@ func (s *script) outsiders() []int { return s.shuffled(s.state.Replicas.Without(
 
 func (s *script) shuffled(brokers kafka.Set) []int {
 	all := slices.Collect(brokers.Without(leaderOnly).Each())
-	gen.Shuffle(s.rand, all)
+	gen.Shuffle(s.Rand, all)
 	return all
 }
 
@@ -233,5 +228,5 @@ func (s *script) waitForLag(follower int, lag int64) {
 
 // waitForLagLimit waits until the follower's lag is LAG_MAX or, usually, 1 ms more.
 func (s *script) waitForLagLimit(follower int) {
-	s.waitForLag(follower, s.config.LagMax+gen.Pick(s.rand, []int64{0, 1, 1, 1}))
+	s.waitForLag(follower, s.config.LagMax+gen.Pick(s.Rand, []int64{0, 1, 1, 1}))
 }

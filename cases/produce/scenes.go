@@ -30,10 +30,10 @@ func allScenes() []scene {
 }
 
 // pause lets a little time pass, or none.
-func (s *script) pause() { s.wait(gen.Pick(s.random, []int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
+func (s *script) pause() { s.wait(gen.Pick(s.Rand, []int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
 
 func (s *script) randomAcks() produce.Acks {
-	return gen.Pick(s.random, []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll})
+	return gen.Pick(s.Rand, []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll})
 }
 
 // fetchFromEnd lets followers fetch from the end of the log.
@@ -177,7 +177,7 @@ func variedConsumers(s *script) {
 		s.fetchFromEnd(s.followers())
 	}
 	for range s.Between(2, 4) {
-		timeout := gen.Pick(s.random, []int64{0, s.shortDelay, 2 * s.shortDelay, noTimeout, noTimeout})
+		timeout := gen.Pick(s.Rand, []int64{0, s.shortDelay, 2 * s.shortDelay, noTimeout, noTimeout})
 		offset, minRecords := s.state.HW-int64(s.Below(3)), int64(s.Below(4))
 		s.sendConsume(offset, minRecords, timeout)
 		s.pause()
@@ -220,7 +220,7 @@ func resign(s *script) {
 	timeout := s.shortDelay * int64(s.Between(1, 4))
 	s.catchUpAll()
 	s.sendProduce(produce.AcksAll, timeout)
-	s.sendConsume(s.state.HW, minOneRecord, gen.Pick(s.random, []int64{timeout, noTimeout}))
+	s.sendConsume(s.state.HW, minOneRecord, gen.Pick(s.Rand, []int64{timeout, noTimeout}))
 	s.sendProduce(produce.AcksAll, noTimeout)
 	s.pause()
 	if !s.isHalfFull() {
@@ -248,19 +248,19 @@ func (s *script) randomCommand() {
 	case 0:
 		s.append()
 	case 1, 2:
-		s.sendProduce(s.randomAcks(), gen.Pick(s.random, []int64{timeout, noTimeout}))
+		s.sendProduce(s.randomAcks(), gen.Pick(s.Rand, []int64{timeout, noTimeout}))
 	case 3:
-		s.sendConsume(s.state.HW-int64(s.Below(2)), int64(s.Below(4)), gen.Pick(s.random, []int64{timeout, noTimeout}))
+		s.sendConsume(s.state.HW-int64(s.Below(2)), int64(s.Below(4)), gen.Pick(s.Rand, []int64{timeout, noTimeout}))
 	case 4:
 		s.status()
 	default:
-		s.fetch(all[0], gen.Pick(s.random, []int64{s.leo(), s.leo(), s.leo() - 1, s.state.HW, s.state.HW + 1}))
+		s.fetch(all[0], gen.Pick(s.Rand, []int64{s.leo(), s.leo(), s.leo() - 1, s.state.HW, s.state.HW + 1}))
 	}
 }
 
 func randomMix(s *script) {
 	for range s.Between(6, 14) {
-		s.wait(gen.Pick(s.random, []int64{0, 0, 1, s.shortDelay, s.shortDelay, 2 * s.shortDelay, s.config.LagMax / 2, s.config.LagMax + 1}))
+		s.wait(gen.Pick(s.Rand, []int64{0, 0, 1, s.shortDelay, s.shortDelay, 2 * s.shortDelay, s.config.LagMax / 2, s.config.LagMax + 1}))
 		s.randomCommand()
 	}
 }

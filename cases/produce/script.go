@@ -2,7 +2,6 @@ package produce
 
 import (
 	"isrgrade/cases/gen"
-	"isrgrade/reference"
 	"isrgrade/reference/isr"     // for isr.Header: this track's traces have the same header as those of isr
 	"isrgrade/reference/produce" // the track's rules
 )
@@ -14,18 +13,15 @@ const (
 )
 
 // script generates one random trace out of scenes, which are patterns of commands (see scenes.go).
-// It simulates the correct leader as it goes, so that a scene can choose numbers relative to the
+// It follows the state of the correct leader, so that a scene can choose numbers relative to the
 // current state.
 type script struct {
-	*gen.Draft               // the trace so far; its methods Below, Between and OneIn make random choices
-	random          gen.Rand // the draft's source of random choices
+	*gen.Draft      // the trace so far; its methods Below, Between and OneIn make random choices
 	config          produce.Config
-	rules           produce.Rules
-	state           produce.State
-	reply           reference.Reply
-	now             int64   // ms
-	shortDelay      int64   // a short delay in ms, about a tenth of LAG_MAX
-	sizes           []int64 // the numbers of records that a request may have
+	state           *produce.State // belongs to the validator, which simulates the correct rules
+	now             int64          // ms
+	shortDelay      int64          // a short delay in ms, about a tenth of LAG_MAX
+	sizes           []int64        // the numbers of records that a request may have
 	nextID          func() int64
 	timeoutsAllowed bool // whether PRODUCE requests may time out at the trace's stage
 }
@@ -35,21 +31,18 @@ type script struct {
 func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	all := allScenes()
 	firstScene := all[index%len(all)]
-	s := &script{
-		Draft: draft, random: draft.Rand, rules: produce.CorrectRules(),
-		timeoutsAllowed: stageHasTimeouts(options.Stage),
-	}
+	s := &script{Draft: draft, timeoutsAllowed: stageHasTimeouts(options.Stage)}
 	s.config = s.newConfig(options.Followers)
 	s.shortDelay = max(1, s.config.LagMax/10)
-	s.sizes = gen.Pick(s.random, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
+	s.sizes = gen.Pick(s.Rand, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
 	s.nextID = s.newIDSequence()
 	limit := min(options.Commands, maxCommands)
 	length := s.Between((limit+1)/2, limit)
 	s.Begin(isr.Header(s.config), length)
-	s.state = s.rules.Begin(&s.config)
+	s.state = s.Validator().(*produce.Validator).State()
 	firstScene.play(s)
 	for tries := 0; !s.Full() && tries < limit; tries++ {
-		gen.Pick(s.random, all).play(s)
+		gen.Pick(s.Rand, all).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -65,10 +58,10 @@ func stageHasTimeouts(stage string) bool {
 // too.
 func (s *script) newConfig(followers int) produce.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.random, []int{1, 1, 1, 2, 2, 2, 3, 3, 4})
+		followers = gen.Pick(s.Rand, []int{1, 1, 1, 2, 2, 2, 3, 3, 4})
 	}
 	config := produce.Config{
-		LagMax: gen.Pick(s.random, []int64{500, 500, 1000, 100, 20, 10, 3}),
+		LagMax: gen.Pick(s.Rand, []int64{500, 500, 1000, 100, 20, 10, 3}),
 		MinISR: 1 + s.Below(followers+1),
 	}
 	if s.OneIn(3) {
@@ -78,7 +71,7 @@ func (s *script) newConfig(followers int) produce.Config {
 	for i := range followers + 1 {
 		config.Replicas = append(config.Replicas, int64(firstID+i))
 	}
-	gen.Shuffle(s.random, config.Replicas)
+	gen.Shuffle(s.Rand, config.Replicas)
 	return config
 }
 
@@ -103,18 +96,14 @@ func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
 func (s *script) add(command produce.Command) {
 	command.Time = s.now
-	if !s.Add(command.ToGeneric()) {
-		return
-	}
-	s.reply.Reset()
-	s.rules.Step(&s.config, &s.state, command, &s.reply)
+	s.Add(command.ToGeneric())
 }
 
 func (s *script) status() { s.add(produce.Command{Kind: produce.Status}) }
 
 func (s *script) append() {
 	if !s.state.Resigned {
-		s.add(produce.Command{Kind: produce.Append, Records: gen.Pick(s.random, s.sizes)})
+		s.add(produce.Command{Kind: produce.Append, Records: gen.Pick(s.Rand, s.sizes)})
 	}
 }
 
@@ -125,7 +114,7 @@ func (s *script) sendProduce(acks produce.Acks, timeout int64) {
 	if !s.timeoutsAllowed {
 		timeout = noTimeout
 	}
-	s.add(produce.Command{Kind: produce.Produce, ID: s.nextID(), Acks: acks, Records: gen.Pick(s.random, s.sizes), Timeout: timeout})
+	s.add(produce.Command{Kind: produce.Produce, ID: s.nextID(), Acks: acks, Records: gen.Pick(s.Rand, s.sizes), Timeout: timeout})
 }
 
 // sendConsume sends a CONSUME from the valid offset that is nearest to offset.
@@ -148,6 +137,6 @@ func (s *script) followers() []int {
 	for i := produce.Leader + 1; i < len(s.config.Replicas); i++ {
 		all = append(all, i)
 	}
-	gen.Shuffle(s.random, all)
+	gen.Shuffle(s.Rand, all)
 	return all
 }
