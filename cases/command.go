@@ -98,7 +98,7 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 			command.Args[i] = reference.Missing
 			continue
 		}
-		word, rest, ok := takeWord(arg, separatorAfter(verb.Args[i:]), words)
+		word, rest, ok := takeWord(arg, reference.SeparatorAfter(verb.Args[i:]), words)
 		if !ok {
 			r.failCommand(line)
 			return false
@@ -113,15 +113,6 @@ func (r *Reader) readArgs(command *reference.Command, verb *reference.Verb, line
 		return false
 	}
 	return true
-}
-
-// separatorAfter returns the separator between args[0] and args[1] if the two are written as one
-// word, like the "@" in 5@50. Otherwise it returns "".
-func separatorAfter(args []reference.Arg) string {
-	if len(args) > 1 {
-		return args[1].Joint // the separator before args[1]
-	}
-	return ""
 }
 
 // takeWord takes the text of one argument from the front of words, and also returns the remaining

@@ -72,14 +72,12 @@ func (r *Reader) parseScalar(arg *reference.Arg, word []byte) (int64, bool) {
 
 // parseName parses a word of letters and digits, and returns its number in the trace's name table.
 func (r *Reader) parseName(word []byte) (int64, bool) {
-	for _, c := range word {
-		if (c < '0' || c > '9') && (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') {
-			return 0, false
-		}
+	if !reference.IsName(string(word)) {
+		return 0, false
 	}
 	// After an invalid header, the reader goes on only to find further errors, and has no table in which to store the name.
-	if len(word) == 0 || r.config.Names == nil {
-		return 0, len(word) > 0
+	if r.config.Names == nil {
+		return 0, true
 	}
 	return r.config.Names.Add(string(word)), true
 }

@@ -114,7 +114,7 @@ func (a *Arg) fits(text string) bool {
 	case Choice:
 		return slices.Contains(a.Words, text)
 	case Name:
-		return isName(text)
+		return IsName(text)
 	case Names, Brokers:
 		return a.fitsList(text)
 	default:
@@ -127,7 +127,7 @@ func (a *Arg) fitsList(text string) bool {
 		return a.Empty == ""
 	}
 	for element := range strings.SplitSeq(text, ",") {
-		if a.Kind == Brokers && !isNumber(element) || a.Kind == Names && !isName(element) {
+		if a.Kind == Brokers && !isNumber(element) || a.Kind == Names && !IsName(element) {
 			return false
 		}
 	}
@@ -143,7 +143,8 @@ func isNumber(text string) bool {
 	return text != "" && !strings.ContainsFunc(text, func(c rune) bool { return c < '0' || c > '9' })
 }
 
-func isName(text string) bool {
+// IsName reports whether text is a word of letters and digits.
+func IsName(text string) bool {
 	for _, c := range text {
 		if (c < '0' || c > '9') && (c < 'a' || c > 'z') && (c < 'A' || c > 'Z') {
 			return false

@@ -12,7 +12,7 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 			arg := &g.Header[i].Args[k]
 			switch {
 			case arg.Kind == Brokers:
-				text = appendHeaderBrokers(text, c, brokerSeparator(g.Header[i].Args[k:]))
+				text = appendHeaderBrokers(text, c, SeparatorAfter(g.Header[i].Args[k:]))
 			case k > 0 && arg.Joint != "" && g.Header[i].Args[k-1].Kind == Brokers:
 				// This Arg is the epoch that is attached to each broker id, as in 6@60. The case above has already
 				// written it together with the list of brokers.
@@ -27,9 +27,9 @@ func (g *Grammar) AppendHeader(text []byte, c *Config) []byte {
 	return text
 }
 
-// brokerSeparator returns the separator between a broker's id and its epoch in a header line, such as the "@" in 6@60,
-// or "" if the line has no epochs. args[0] is the line's list of brokers.
-func brokerSeparator(args []Arg) string {
+// SeparatorAfter returns the separator between args[0] and args[1] if the two are written as one word, like the "@"
+// between a broker's id and its epoch in 6@60. Otherwise it returns "".
+func SeparatorAfter(args []Arg) string {
 	if len(args) > 1 {
 		return args[1].Joint
 	}

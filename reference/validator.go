@@ -1,5 +1,10 @@
 package reference
 
+import (
+	"fmt"
+	"math"
+)
+
 // Validator is a track's input validator. It follows the commands of a trace to know which
 // may come next: it tracks the length of the log, the open requests, the epochs in use
 // and so on. The code that parses, generates, reduces and searches for traces uses it.
@@ -26,3 +31,25 @@ type Validator interface {
 // Problem describes an invalid part of a trace. Problem.What describes the error, and Problem.Want
 // describes what would be valid.
 type Problem struct{ What, Want string }
+
+// CheckMinISR returns a problem if a header's MIN_ISR exceeds its number of replicas.
+func CheckMinISR(minISR int64, replicas int) *Problem {
+	if minISR <= int64(replicas) {
+		return nil
+	}
+	return &Problem{
+		What: fmt.Sprintf("MIN_ISR is %d but REPLICAS lists only %d", minISR, replicas),
+		Want: "MIN_ISR is from 1 to the number of replicas",
+	}
+}
+
+// CheckGrowth returns a problem if the leader's log end offset would overflow when records are appended.
+func CheckGrowth(leo, records int64) *Problem {
+	if records <= math.MaxInt64-leo {
+		return nil
+	}
+	return &Problem{
+		What: fmt.Sprintf("the leader's LEO %d + %d does not fit a signed 64-bit integer", leo, records),
+		Want: "keep every LEO below 2^63",
+	}
+}

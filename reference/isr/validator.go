@@ -2,7 +2,6 @@ package isr
 
 import (
 	"fmt"
-	"math"
 
 	"isrgrade/reference"
 )
@@ -11,14 +10,8 @@ import (
 // problems that it returns, What describes the error and Want what would be valid.
 func NewValidator() reference.Validator { return &validator{} }
 
-// LEOOf returns the leader's LEO after the commands that the input validator v has taken so far. It returns 0 if v was
-// not created by NewValidator.
-func LEOOf(v reference.Validator) int64 {
-	if concrete, ok := v.(*validator); ok {
-		return concrete.leo
-	}
-	return 0
-}
+// LEOOf returns the leader's LEO after the commands that v has taken so far. v must come from [NewValidator].
+func LEOOf(v reference.Validator) int64 { return v.(*validator).leo }
 
 // validator implements reference.Validator.
 type validator struct {
@@ -28,34 +21,17 @@ type validator struct {
 
 func (v *validator) Begin(config *reference.Config) *reference.Problem {
 	v.config, v.leo = config, 0
-	minISR, replicas := config.Numbers[numberMinISR], len(config.Brokers)
-	if minISR > int64(replicas) {
-		return &reference.Problem{
-			What: fmt.Sprintf("MIN_ISR is %d but REPLICAS lists only %d", minISR, replicas),
-			Want: "MIN_ISR is from 1 to the number of replicas",
-		}
-	}
-	return nil
+	return reference.CheckMinISR(config.Numbers[numberMinISR], len(config.Brokers))
 }
 
 func (v *validator) Check(command *reference.Command) *reference.Problem {
 	switch command.Verb {
 	case verbAppend:
-		return v.checkAppend(command.Args[argRecords])
+		return reference.CheckGrowth(v.leo, command.Args[argRecords])
 	case verbFetch:
 		return v.checkFetch(command)
 	default:
 		return nil
-	}
-}
-
-func (v *validator) checkAppend(records int64) *reference.Problem {
-	if records <= math.MaxInt64-v.leo {
-		return nil
-	}
-	return &reference.Problem{
-		What: fmt.Sprintf("the leader's LEO %d + %d does not fit a signed 64-bit integer", v.leo, records),
-		Want: "keep every LEO below 2^63",
 	}
 }
 

@@ -2,7 +2,6 @@ package kafka
 
 import (
 	"fmt"
-	"math"
 
 	"isrgrade/reference"
 )
@@ -53,7 +52,7 @@ func (v *validator) Check(generic *reference.Command) *reference.Problem {
 	case Register: // the BROKER command
 		return v.checkBroker(command)
 	case Append:
-		return v.checkAppend(command)
+		return reference.CheckGrowth(v.state.LEO, command.Records)
 	case Fetch:
 		return v.checkFetch(command)
 	case Respond: // the ANSWER command
@@ -125,16 +124,6 @@ func (v *validator) checkBroker(command Command) *reference.Problem {
 		}
 	}
 	return nil
-}
-
-func (v *validator) checkAppend(command Command) *reference.Problem {
-	if command.Records <= math.MaxInt64-v.state.LEO {
-		return nil
-	}
-	return &reference.Problem{
-		What: fmt.Sprintf("the leader's LEO %d + %d does not fit a signed 64-bit integer", v.state.LEO, command.Records),
-		Want: "keep every LEO below 2^63",
-	}
 }
 
 func (v *validator) checkFetch(command Command) *reference.Problem {

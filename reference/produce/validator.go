@@ -29,9 +29,6 @@ func (v *Validator) NextID() int64 { return v.nextID }
 // State returns the correct leader's state. The caller must not modify it.
 func (v *Validator) State() *State { return &v.state }
 
-// Config returns the header of the trace that is being validated.
-func (v *Validator) Config() *Config { return &v.config }
-
 // Begin starts a new trace, or returns what is wrong with its header.
 func (v *Validator) Begin(config *reference.Config) *reference.Problem {
 	if problem := isr.NewValidator().Begin(config); problem != nil {
@@ -51,7 +48,7 @@ func (v *Validator) Check(command *reference.Command) *reference.Problem {
 		if v.state.Resigned {
 			return &reference.Problem{What: "APPEND comes after RESIGN", Want: "remove it, because this broker is no longer the leader"}
 		}
-		return v.checkGrowth(typed.Records)
+		return reference.CheckGrowth(v.state.LeaderLEO(), typed.Records)
 	case Fetch:
 		return v.checkFetch(typed)
 	case Produce:
@@ -61,16 +58,6 @@ func (v *Validator) Check(command *reference.Command) *reference.Problem {
 	case Resign:
 		if v.state.Resigned {
 			return &reference.Problem{What: "RESIGN appears twice", Want: "a trace has at most one RESIGN"}
-		}
-	}
-	return nil
-}
-
-func (v *Validator) checkGrowth(records int64) *reference.Problem {
-	if leo := v.state.LeaderLEO(); records > math.MaxInt64-leo {
-		return &reference.Problem{
-			What: fmt.Sprintf("the leader's LEO %d + %d does not fit a signed 64-bit integer", leo, records),
-			Want: "keep every LEO below 2^63",
 		}
 	}
 	return nil
@@ -99,7 +86,7 @@ func (v *Validator) checkProduce(command Command) *reference.Problem {
 	if v.state.Resigned || v.rules.Refuses(&v.config, &v.state, command.Acks) {
 		return nil
 	}
-	return v.checkGrowth(command.Records)
+	return reference.CheckGrowth(v.state.LeaderLEO(), command.Records)
 }
 
 func (v *Validator) checkConsume(command Command) *reference.Problem {
