@@ -8,13 +8,13 @@ type Field struct {
 	Name   string // the name used in replies or in the exercise: "LEO", "lastCaughtUpTime"
 	Broker int    // the broker that the field belongs to: an index in Config.Brokers, or OfPartition
 	Kind   FieldKind
-	// Base is the number of values that the field takes in a bounded model (see [Field]).
+	// Base is the number of values that the field takes in a bounded model (see [Field]). A track that has an
+	// exam of its own (gen.ExamModel.Tour) does not need it.
 	Base int
 	// Capped says what a search for test traces does if the field has a value outside the range that Base sets. If
 	// Capped is set, the search uses the largest value in the range instead; otherwise it skips the state. Fields of
 	// kind FieldAge and FieldDeadline are always capped.
 	Capped bool
-	Shown  bool // whether replies print the field, so that a wrong value is visible at once
 }
 
 // OfPartition is the value of Field.Broker for a field that belongs to the whole partition.
@@ -30,7 +30,6 @@ const (
 	FieldOffset   FieldKind = iota // an offset that is only compared with or set to other offsets
 	FieldAge                       // a past time; only its age matters, and all ages above a bound are equivalent
 	FieldDeadline                  // a future time or Missing; passed deadlines are equivalent, as are distant ones
-	FieldEpoch                     // an epoch; only its distance from the newest epoch matters
 	FieldID                        // an id, or Missing; only its order relative to other ids matters
 	FieldFlag                      // 0 or 1
 	FieldSmall                     // a small integer with Field.Base possible values, all of which count as different

@@ -170,8 +170,14 @@ func (s *State) First(match func(*Broker) bool) int {
 
 // Clone returns a deep copy of s.
 func (s *State) Clone() State {
-	var copied State
-	copied.CopyFrom(s)
+	copied := *s
+	copied.Brokers = slices.Clone(s.Brokers)
+	for i := range copied.Brokers {
+		copied.Brokers[i].Log = slices.Clone(s.Brokers[i].Log)
+	}
+	copied.Waiting = slices.Clone(s.Waiting)
+	copied.Acknowledged = slices.Clone(s.Acknowledged)
+	copied.Lost = slices.Clone(s.Lost)
 	return copied
 }
 
@@ -183,29 +189,6 @@ func (s *State) preview() State {
 	preview := *s
 	preview.Brokers = slices.Clone(s.Brokers)
 	return preview
-}
-
-// CopyFrom overwrites s with a deep copy of the given state, reusing the memory of s.
-func (s *State) CopyFrom(from *State) {
-	brokers, waiting, acknowledged, lost := s.Brokers, s.Waiting, s.Acknowledged, s.Lost
-	*s = *from
-	s.Brokers = copyBrokers(brokers, from.Brokers)
-	s.Waiting = append(waiting[:0], from.Waiting...)
-	s.Acknowledged = append(acknowledged[:0], from.Acknowledged...)
-	s.Lost = append(lost[:0], from.Lost...)
-}
-
-func copyBrokers(to, from []Broker) []Broker {
-	if cap(to) < len(from) {
-		to = make([]Broker, len(from))
-	}
-	to = to[:len(from)]
-	for i := range from {
-		log := to[i].Log
-		to[i] = from[i]
-		to[i].Log = append(log[:0], from[i].Log...)
-	}
-	return to
 }
 
 // Begin returns the state before the first command: the first broker of the REPLICAS header line leads, and every

@@ -1,6 +1,10 @@
 package failover
 
-import "isrgrade/reference"
+import (
+	"slices"
+
+	"isrgrade/reference"
+)
 
 // This file converts a State to and from a row: a flat list of small integers, in which form the searches for test
 // traces store and compare states.
@@ -15,56 +19,12 @@ const (
 	maxEpochs  = 30 // the highest epoch that a record in a log may have, if the state is to be encoded as a row
 )
 
-// An exhaustive search for test traces explores a bounded model: a small version of the track, in which each number of
-// a row takes only a few values. These constants say how many values each kind of number takes.
-const (
-	flagValues    = 2
-	epochValues   = 8
-	offsetValues  = maxRecords + 1
-	recordValues  = maxRecords + 1
-	entryValues   = 1 + epochValues*maxRecords  // a slot of a log is either empty, or holds an epoch and a record
-	requestValues = 1 + offsetValues*maxRecords // a slot of State.Waiting is either empty, or holds an offset and a record
-)
-
-// shown and hidden are the values of the argument isShown of fieldList.add, which reports whether STATUS prints a field.
-const shown, hidden = true, false
-
-type fieldList []reference.Field
-
-// add appends the description of one number of a row. broker is the index of the broker that the number belongs to, or
-// reference.OfPartition, and values is how many different values the number can take.
-func (l *fieldList) add(name string, broker, values int, isShown bool) {
-	*l = append(*l, reference.Field{Name: name, Broker: broker, Kind: reference.FieldSmall, Base: values, Shown: isShown})
-}
-
-func (l *fieldList) addList(name string, broker, values int, isShown bool) {
-	for range maxRecords {
-		l.add(name, broker, values, isShown)
-	}
-}
-
-// fields returns the name and the number of possible values of each number in a row, the flat list of integers that encodes
-// a State.
+// fields describes the numbers in a row. This track has an exam of its own, and the search for shortest traces only
+// needs to know that every value counts as different, so all fields are alike.
 func fields(c *Config) []reference.Field {
-	var l fieldList
-	brokers := len(c.Replicas)
-	l.add("leader", reference.OfPartition, brokers+1, shown)
-	l.add("leader epoch", reference.OfPartition, epochValues, shown)
-	l.add("last leader", reference.OfPartition, brokers+1, shown)
-	l.add("epoch start", reference.OfPartition, offsetValues, hidden)
-	l.addList("waiting", reference.OfPartition, requestValues, hidden)
-	l.addList("acknowledged", reference.OfPartition, recordValues, hidden)
-	l.addList("lost", reference.OfPartition, recordValues, shown)
-	for i := range c.Replicas {
-		l.addList("log", i, entryValues, shown)
-		l.add("HW", i, offsetValues, shown)
-		l.add("known LEO", i, offsetValues+1, hidden)
-		for _, flag := range []string{"up", "in ISR", "eligible"} {
-			l.add(flag, i, flagValues, shown)
-		}
-		l.add("clean", i, flagValues, hidden)
-	}
-	return l
+	start := Begin(c)
+	numbers, _ := row(c, &start, nil)
+	return slices.Repeat([]reference.Field{{Kind: reference.FieldSmall}}, len(numbers))
 }
 
 // rowWriter encodes a State as a row, a flat list of integers. Its field fits becomes false if the state is too large to be

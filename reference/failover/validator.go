@@ -27,13 +27,7 @@ func (v *validator) Begin(config *reference.Config) *reference.Problem {
 	v.config = ReadConfig(config)
 	v.state = Begin(&v.config)
 	v.produced = reference.NumberSet{}
-	if v.config.MinISR > len(v.config.Replicas) {
-		return &reference.Problem{
-			What: fmt.Sprintf("MIN_ISR is %d but REPLICAS lists only %d", v.config.MinISR, len(v.config.Replicas)),
-			Want: "MIN_ISR is from 1 to the number of replicas",
-		}
-	}
-	return nil
+	return reference.CheckMinISR(int64(v.config.MinISR), len(v.config.Replicas))
 }
 
 func (v *validator) Check(command *reference.Command) *reference.Problem {
@@ -129,9 +123,7 @@ func (v *validator) Take(command *reference.Command) {
 // Fields describes the numbers into which Row flattens the validator's state. The last of them is the bit set of the
 // record names used so far, which has one bit for each of maxRecords names.
 func (v *validator) Fields() []reference.Field {
-	return append(fields(&v.config), reference.Field{
-		Name: "produced", Broker: reference.OfPartition, Kind: reference.FieldSmall, Base: 1 << maxRecords,
-	})
+	return append(fields(&v.config), reference.Field{Kind: reference.FieldSmall})
 }
 
 // Row appends the validator's state to numbers as a row, a flat list of integers (see row.go). The row

@@ -22,11 +22,10 @@ const maxBatches = 8
 const RowLEO = 1
 
 // fields describes the numbers in a row, the []int64 into which the searches for test traces flatten a State. The
-// leader's own timestamps are included because some mistakes read them. [reference.Field] explains Base, Capped and
-// Shown.
+// leader's own timestamps are included because some mistakes read them. [reference.Field] explains Base and Capped.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
-		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},
+		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues},
 	}
 	for i := range c.Replicas {
 		all = append(all, replicaFields(i)...)
@@ -52,7 +51,7 @@ func replicaFields(i int) []reference.Field {
 		{Name: "lastFetchLeaderLEO", Broker: i, Kind: reference.FieldOffset, Base: offsetValues, Capped: true},
 		{Name: "lastCaughtUpTime", Broker: i, Kind: reference.FieldAge, Base: ageValues},
 		{Name: "lastFetchTime", Broker: i, Kind: reference.FieldAge, Base: ageValues},
-		{Name: "in ISR", Broker: i, Kind: reference.FieldFlag, Base: 2, Shown: true},
+		{Name: "in ISR", Broker: i, Kind: reference.FieldFlag, Base: 2},
 		{Name: "fetched", Broker: i, Kind: reference.FieldFlag, Base: 1},
 		{Name: "credited", Broker: i, Kind: reference.FieldFlag, Base: 1},
 	}

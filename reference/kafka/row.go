@@ -6,17 +6,6 @@ import "isrgrade/reference"
 // store and compare states. The function fields describes the numbers of a row, in the order in which the function row
 // writes them.
 
-// An exhaustive search for test traces explores a bounded model: a small version of the track, in which each number of
-// a row takes only a few values. These constants say how many values each kind of number takes. They become the Base of
-// a [reference.Field].
-const (
-	offsetValues = 3 // an offset is 0, 1 or 2 records behind the end of the leader's log
-	ageValues    = 4 // the age of a timestamp goes from 0 to just past LAG_MAX, in steps of LAG_MAX/2
-	epochValues  = 2
-	flagValues   = 2
-	enumValues   = 3 // ChangeKind and Health have three values each
-)
-
 // A row holds at most this many elements of State.Epochs (where each leader epoch began) and State.Waiting
 // (the unanswered appends).
 const (
@@ -30,67 +19,31 @@ const (
 const slotUnused, slotUsed = 0, 1
 
 // fields describes each number in a row, which is a State flattened into a []int64. The partition's own values come
-// first, then the slots for State.Epochs and State.Waiting, then the values of each broker.
+// first, then the slots for State.Epochs and State.Waiting, then the values of each broker. This track has an exam of
+// its own, and the search for shortest traces only needs to know which fields are times.
 func fields(c *Config) []reference.Field {
-	leo := offsetField("LEO")
-	// All other offsets are measured from the leader's log end offset, so this field needs only one value.
-	leo.Base = 1
-	partition := []reference.Field{
-		shown(leo), shown(offsetField("HW")), offsetField("start"), epochField("leader epoch"), epochField("VERSION"),
-		enumField("PENDING"), flagField("request"), flagField("request is current"), epochField("request's version"),
+	var all []reference.Field
+	add := func(broker int, kind reference.FieldKind, names ...string) {
+		for _, name := range names {
+			all = append(all, reference.Field{Name: name, Broker: broker, Kind: kind})
+		}
 	}
+	const partition, number = reference.OfPartition, reference.FieldSmall
+	add(partition, number, "LEO", "HW", "start", "leader epoch", "VERSION")
+	add(partition, number, "PENDING", "request", "request is current", "request's version")
 	for range epochSlots {
-		partition = append(partition, flagField("epoch is known"), epochField("known epoch"), offsetField("known epoch's first offset"))
+		add(partition, number, "epoch is known", "known epoch", "known epoch's first offset")
 	}
 	for range waitingSlots {
-		partition = append(partition, flagField("append waits"),
-			offsetField("append's first offset"), offsetField("append's last offset"), flagField("acks all"))
+		add(partition, number, "append waits", "append's first offset", "append's last offset", "acks all")
 	}
-	all := appendFields(nil, reference.OfPartition, partition...)
 	for broker := range c.Brokers {
-		all = appendFields(all, broker,
-			flagField("replica"), shown(flagField("in ISR")), flagField("pending"), flagField("asked for"),
-			enumField("health"), epochField("broker epoch"), flagField("LEO is known"), offsetField("LEO"),
-			ageField("lastCaughtUpTime"), ageField("lastFetchTime"), offsetField("lastFetchLeaderLEO"),
-			flagField("has fetched"), epochField("broker epoch of its fetch"))
+		add(broker, number, "replica", "in ISR", "pending", "asked for")
+		add(broker, number, "health", "broker epoch", "LEO is known", "LEO")
+		add(broker, reference.FieldAge, "lastCaughtUpTime", "lastFetchTime")
+		add(broker, number, "lastFetchLeaderLEO", "has fetched", "broker epoch of its fetch")
 	}
 	return all
-}
-
-// appendFields appends fields to all, and sets the Broker of each to the given one. For fields of the whole partition,
-// broker is reference.OfPartition.
-func appendFields(all []reference.Field, broker int, fields ...reference.Field) []reference.Field {
-	for _, field := range fields {
-		field.Broker = broker
-		all = append(all, field)
-	}
-	return all
-}
-
-// shown marks a field as one that STATUS prints.
-func shown(field reference.Field) reference.Field {
-	field.Shown = true
-	return field
-}
-
-func offsetField(name string) reference.Field {
-	return reference.Field{Name: name, Kind: reference.FieldOffset, Base: offsetValues}
-}
-
-func ageField(name string) reference.Field {
-	return reference.Field{Name: name, Kind: reference.FieldAge, Base: ageValues}
-}
-
-func epochField(name string) reference.Field {
-	return reference.Field{Name: name, Kind: reference.FieldEpoch, Base: epochValues}
-}
-
-func flagField(name string) reference.Field {
-	return reference.Field{Name: name, Kind: reference.FieldFlag, Base: flagValues}
-}
-
-func enumField(name string) reference.Field {
-	return reference.Field{Name: name, Kind: reference.FieldSmall, Base: enumValues}
 }
 
 // row appends the encoding of a state to the given slice. It reports false if the state has more epochs

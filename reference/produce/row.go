@@ -24,13 +24,13 @@ const RowLEO = 2
 const maxWaiting = 2
 
 // fields describes the numbers in a row, the []int64 into which the searches for test traces flatten a State.
-// [reference.Field] explains Base, Capped and Shown. Base is 1 for the fields that only mistakes use, so that the
+// [reference.Field] explains Base and Capped. Base is 1 for the fields that only mistakes use, so that the
 // searches do not vary them.
 func fields(c *Config) []reference.Field {
 	all := []reference.Field{
-		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},
-		{Name: "resigned", Broker: reference.OfPartition, Kind: reference.FieldFlag, Base: 2, Shown: true},
-		{Name: "LEO", Broker: Leader, Kind: reference.FieldOffset, Base: offsetValues, Shown: true},
+		{Name: "HW", Broker: reference.OfPartition, Kind: reference.FieldOffset, Base: offsetValues},
+		{Name: "resigned", Broker: reference.OfPartition, Kind: reference.FieldFlag, Base: 2},
+		{Name: "LEO", Broker: Leader, Kind: reference.FieldOffset, Base: offsetValues},
 	}
 	for i := Leader + 1; i < len(c.Replicas); i++ {
 		all = append(all,
@@ -38,7 +38,7 @@ func fields(c *Config) []reference.Field {
 			reference.Field{Name: "lastFetchLeaderLEO", Broker: i, Kind: reference.FieldOffset, Base: offsetValues, Capped: true},
 			reference.Field{Name: "lastCaughtUpTime", Broker: i, Kind: reference.FieldAge, Base: ageValues},
 			reference.Field{Name: "lastFetchTime", Broker: i, Kind: reference.FieldAge, Base: ageValues},
-			reference.Field{Name: "in ISR", Broker: i, Kind: reference.FieldFlag, Base: 2, Shown: true},
+			reference.Field{Name: "in ISR", Broker: i, Kind: reference.FieldFlag, Base: 2},
 		)
 	}
 	for range maxWaiting {
