@@ -32,10 +32,8 @@ type Machine[C, S, R any] struct {
 
 	// View returns the state for display.
 	View func(c *C, s *S) View
-	// Explain returns the reasoning for a command under the correct rules, one line per
+	// Notes returns the reasoning for a command under the correct rules, one note per
 	// rule that decided something. s is the state before the command; it is not modified.
-	Explain func(c *C, s *S, command *Command) []string
-	// Notes, which is optional, is like Explain, but also says which branch of a rule each line belongs to.
 	Notes func(c *C, s *S, command *Command) []Note
 	// Invariants checks the invariants. It returns an error if the step from before to after violates one.
 	Invariants func(c *C, before, after *S, command *Command) error
@@ -89,7 +87,7 @@ func (p *simulator[C, S, R]) Step(command *Command, reply *Reply) {
 func (p *simulator[C, S, R]) View() View { return p.machine.View(&p.config, &p.state) }
 
 func (p *simulator[C, S, R]) Explain(command *Command) []string {
-	return p.machine.Explain(&p.config, &p.state, command)
+	return LinesOf(p.notes(command))
 }
 
 func (p *simulator[C, S, R]) Clone() Simulator {

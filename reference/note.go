@@ -79,7 +79,7 @@ func LinesOf(notes []Note) (lines []string) {
 	return lines
 }
 
-// NotesOf is like the simulator's method Explain, but returns notes. It returns nil for a track without Machine.Notes.
+// NotesOf is like the simulator's method Explain, but returns notes.
 func NotesOf(s Simulator, command *Command) []Note {
 	if s, hasNotes := s.(interface{ notes(*Command) []Note }); hasNotes {
 		return s.notes(command)
@@ -88,8 +88,5 @@ func NotesOf(s Simulator, command *Command) []Note {
 }
 
 func (p *simulator[C, S, R]) notes(command *Command) []Note {
-	if p.machine.Notes == nil {
-		return nil
-	}
 	return p.machine.Notes(&p.config, &p.state, command)
 }

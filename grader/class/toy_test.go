@@ -72,8 +72,8 @@ func toyMachine() reference.Machine[toyConfig, toyState, toyRules] {
 		View: func(_ *toyConfig, s *toyState) reference.View {
 			return reference.View{Facts: []reference.Fact{{Name: "TOTAL", Value: fmt.Sprint(s.total)}}}
 		},
-		Explain: func(c *toyConfig, s *toyState, _ *reference.Command) []string {
-			return []string{"the total is " + fmt.Sprint(s.total)}
+		Notes: func(c *toyConfig, s *toyState, _ *reference.Command) []reference.Note {
+			return []reference.Note{reference.Notef("the total is %d", s.total)}
 		},
 		Invariants: func(c *toyConfig, before, after *toyState, _ *reference.Command) error {
 			return brokenIf(after.total < before.total && before.total < c.top || after.total > c.top, "the total falls only at TOP, and never exceeds it")

@@ -75,8 +75,10 @@ func reasoningOf(trace *cases.Trace) []string {
 	var lines []string
 	for _, command := range commands {
 		lines = append(lines, command.Text(&config))
-		for _, because := range reference.Explain(&config, &state, command) {
-			lines = append(lines, "  "+because)
+		for _, note := range reference.Notes(&config, &state, command) {
+			for _, because := range note.Lines {
+				lines = append(lines, "  "+because)
+			}
 		}
 		var reply reference.Reply
 		rules.Step(&config, &state, command, &reply)

@@ -7,13 +7,9 @@ import (
 	"isrgrade/reference"
 )
 
-// Explain returns lines of text that tell a student how the correct rules handle a command, including
+// notes returns lines of text that tell a student how the correct rules handle a command, including
 // the values that the rules compare. The state s is the one before the command, and is not modified.
 // The lines have no trailing newline, and fit in 78 columns unless the numbers are long.
-func Explain(c *Config, s *State, command Command) []string {
-	return reference.LinesOf(notes(c, s, command))
-}
-
 func notes(c *Config, s *State, command Command) []reference.Note {
 	rules, after := CorrectRules(), s.preview()
 	var reply reference.Reply

@@ -21,9 +21,6 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Row:    row,
 		SetRow: setRow,
 		View:   view,
-		Explain: func(c *Config, s *State, command *reference.Command) []string {
-			return Explain(c, s, fromGeneric(command))
-		},
 		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
 			return notes(c, s, fromGeneric(command))
 		},

@@ -7,15 +7,10 @@ import (
 	"isrgrade/reference"
 )
 
-// Explain returns an explanation of what a correct leader does for one command. It lists each rule
+// Notes returns an explanation of what a correct leader does for one command. It lists each rule
 // that decided something, with the numbers that the rule compared. s is the state before the
 // command; it is not modified. Lines have no newline and fit in 78 columns unless their numbers are
 // long.
-func Explain(c *Config, s *State, command Command) []string {
-	return reference.LinesOf(Notes(c, s, command))
-}
-
-// Notes is like [Explain], but keeps the kind of each line.
 func Notes(c *Config, s *State, command Command) []reference.Note {
 	var lines []reference.Note
 	rules, state := CorrectRules(), s.Clone()
@@ -140,9 +135,6 @@ func (tr transition) explainWrites() []reference.Note {
 	}
 	return notef("%d in sync < MIN_ISR %d: writes are refused", size, minISR)
 }
-
-// joinNumbers formats numbers as a comma-separated list.
-func joinNumbers(numbers []int64) string { return string(appendIDs(nil, numbers)) }
 
 func notef(format string, values ...any) []reference.Note {
 	return []reference.Note{reference.Notef(format, values...)}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracktest"
+	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
@@ -41,7 +42,7 @@ func TestExplainReasonsAsTheWorkedTraceDoes(t *testing.T) {
 	rules := isr.CorrectRules()
 	state := rules.Begin(&config)
 	for i, command := range commands {
-		tracktest.EqualLines(t, command.Text(&config), isr.Explain(&config, &state, command), want[i])
+		tracktest.EqualLines(t, command.Text(&config), reference.LinesOf(isr.Notes(&config, &state, command)), want[i])
 		rules.Step(&config, &state, command, &isr.Reply{})
 	}
 }
@@ -145,7 +146,7 @@ func reasonsForOtherCommands() []explainTest {
 func TestExplainSaysWhatTheWorkedTraceDoesNotShow(t *testing.T) {
 	config := isr.Config{LagMax: 500, MinISR: 2, Replicas: []int64{5, 6}}
 	for _, test := range slices.Concat(reasonsForFetches(), reasonsForOtherCommands()) {
-		tracktest.EqualLines(t, test.what, isr.Explain(&config, &test.state, test.command), test.want)
+		tracktest.EqualLines(t, test.what, reference.LinesOf(isr.Notes(&config, &test.state, test.command)), test.want)
 	}
 }
 
@@ -155,7 +156,7 @@ func TestExplainDoesNotModifyTheState(t *testing.T) {
 	state := rules.Begin(&config)
 	before := state.Clone()
 	for _, command := range commands {
-		isr.Explain(&config, &state, command)
+		isr.Notes(&config, &state, command)
 	}
 	if !slices.Equal(state.Replicas, before.Replicas) || state.HW != before.HW {
 		t.Errorf("the state became %+v, it was %+v", state, before)

@@ -1,6 +1,10 @@
 package isr
 
-import "strconv"
+import (
+	"fmt"
+	"strconv"
+	"strings"
+)
 
 // String returns the command's keyword.
 func (k Kind) String() string {
@@ -16,27 +20,17 @@ func (k Kind) String() string {
 	}
 }
 
-// AppendText appends the command as a trace writes it, without a line end.
-func (command Command) AppendText(line []byte, c *Config) []byte {
-	line = append(line, "t="...)
-	line = strconv.AppendInt(line, command.Time, 10)
-	line = append(line, ' ')
-	line = append(line, command.Kind.String()...)
+// Text returns the command as a trace writes it, without a line end.
+func (command Command) Text(c *Config) string {
+	text := fmt.Sprintf("t=%d %s", command.Time, command.Kind)
 	switch command.Kind {
 	case Append:
-		line = append(line, ' ')
-		line = strconv.AppendInt(line, command.Records, 10)
+		text += fmt.Sprintf(" %d", command.Records)
 	case Fetch:
-		line = append(line, ' ')
-		line = strconv.AppendInt(line, c.Replicas[command.Follower], 10)
-		line = append(line, " offset "...)
-		line = strconv.AppendInt(line, command.Offset, 10)
+		text += fmt.Sprintf(" %d offset %d", c.Replicas[command.Follower], command.Offset)
 	}
-	return line
+	return text
 }
-
-// Text returns the command as a trace writes it, without a line end.
-func (command Command) Text(c *Config) string { return string(command.AppendText(nil, c)) }
 
 // The two values of the WRITES field, which ends a reply.
 const (
@@ -44,31 +38,20 @@ const (
 	writesNotEnough = "NOT_ENOUGH_REPLICAS"
 )
 
-// AppendText appends the reply as a program must print it, without a line end.
-func (reply *Reply) AppendText(line []byte) []byte {
-	line = append(line, "t="...)
-	line = strconv.AppendInt(line, reply.Time, 10)
-	line = append(line, " LEO="...)
-	line = strconv.AppendInt(line, reply.LEO, 10)
-	line = append(line, " HW="...)
-	line = strconv.AppendInt(line, reply.HW, 10)
-	line = append(line, " ISR="...)
-	line = appendIDs(line, reply.ISR)
-	line = append(line, " WRITES="...)
+// String returns the reply as a program must print it, without a line end.
+func (reply *Reply) String() string {
+	writes := writesNotEnough
 	if reply.WritesAccepted {
-		return append(line, writesOK...)
+		writes = writesOK
 	}
-	return append(line, writesNotEnough...)
+	return fmt.Sprintf("t=%d LEO=%d HW=%d ISR=%s WRITES=%s",
+		reply.Time, reply.LEO, reply.HW, joinNumbers(reply.ISR), writes)
 }
 
-func (reply *Reply) String() string { return string(reply.AppendText(nil)) }
-
-func appendIDs(line []byte, ids []int64) []byte {
-	for i, id := range ids {
-		if i > 0 {
-			line = append(line, ',')
-		}
-		line = strconv.AppendInt(line, id, 10)
+func joinNumbers(numbers []int64) string {
+	texts := make([]string, len(numbers))
+	for i, number := range numbers {
+		texts[i] = strconv.FormatInt(number, 10)
 	}
-	return line
+	return strings.Join(texts, ",")
 }

@@ -20,9 +20,6 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Row:     appendRow,
 		SetRow:  setRow,
 		View:    view,
-		Explain: func(c *Config, s *State, command *reference.Command) []string {
-			return Explain(c, s, FromGeneric(command))
-		},
 		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
 			return Notes(c, s, FromGeneric(command))
 		},

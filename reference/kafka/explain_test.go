@@ -3,6 +3,8 @@ package kafka
 import (
 	"slices"
 	"testing"
+
+	"isrgrade/reference"
 )
 
 func TestExplainSaysWhatEachCommandChanges(t *testing.T) {
@@ -28,7 +30,7 @@ func TestExplainSaysWhatEachCommandChanges(t *testing.T) {
 	rules := CorrectRules()
 	state := rules.Begin(config)
 	for i, step := range steps {
-		if got := Explain(config, &state, step.command); !slices.Contains(got, step.want) {
+		if got := reference.LinesOf(notes(config, &state, step.command)); !slices.Contains(got, step.want) {
 			t.Errorf("command %d: got %q, want the line %q", i+1, got, step.want)
 		}
 		rules.Step(config, &state, step.command, &Reply{})

@@ -9,14 +9,10 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// Explain returns an explanation of what a correct leader does for one command. It includes the
-// lines of isr.Explain about the log, the ISR and the HW, and adds why each request is answered or
+// notes returns an explanation of what a correct leader does for one command. It includes the
+// lines of isr.Notes about the log, the ISR and the HW, and adds why each request is answered or
 // has to wait. s is the state before the command; it is not modified. Lines have no newline and fit
 // in 78 columns unless their numbers are long.
-func Explain(c *Config, s *State, command Command) []string {
-	return reference.LinesOf(notes(c, s, command))
-}
-
 func notes(c *Config, s *State, command Command) []reference.Note {
 	rules, state := CorrectRules(), s.Clone()
 	var reply reference.Reply
@@ -38,7 +34,7 @@ type explainer struct {
 	*execution
 	before       State            // the state before the current action
 	firstNewLine int              // the number of lines in the reply before the current action
-	isrLines     []reference.Note // the lines that isr.Explain returns for the command
+	isrLines     []reference.Note // the lines that isr.Notes returns for the command
 	lines        []reference.Note
 }
 

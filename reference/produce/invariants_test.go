@@ -96,7 +96,7 @@ func TestExplainGivesTheNumbersThatDecide(t *testing.T) {
 			var reply reference.Reply
 			rules.Step(&config, &state, command, &reply)
 		}
-		got := strings.Join(Explain(&config, &state, row.next), "\n")
+		got := strings.Join(reference.LinesOf(notes(&config, &state, row.next)), "\n")
 		for _, part := range row.wantParts {
 			if !strings.Contains(got, part) {
 				t.Errorf("%s: the reasons are\n%s\nwhich do not say %q", row.reason, got, part)

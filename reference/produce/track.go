@@ -21,9 +21,6 @@ func Machine() reference.Machine[Config, State, Rules] {
 		Row:    appendRow,
 		SetRow: setRow,
 		View:   view,
-		Explain: func(c *Config, s *State, command *reference.Command) []string {
-			return Explain(c, s, FromGeneric(command))
-		},
 		Notes: func(c *Config, s *State, command *reference.Command) []reference.Note {
 			return notes(c, s, FromGeneric(command))
 		},

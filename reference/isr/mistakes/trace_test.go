@@ -93,7 +93,7 @@ func output(rules *isr.Rules, t trace) string {
 	var reply isr.Reply
 	for _, command := range t.commands {
 		if rules.Step(&t.config, &state, command, &reply) {
-			lines = append(reply.AppendText(lines), '\n')
+			lines = fmt.Appendln(lines, reply.String())
 		}
 	}
 	return string(lines)
@@ -103,7 +103,7 @@ func (t trace) text() string {
 	var lines []byte
 	lines = fmt.Appendf(lines, "LAG_MAX %d\nMIN_ISR %d\nREPLICAS %v\n", t.config.LagMax, t.config.MinISR, t.config.Replicas)
 	for _, command := range t.commands {
-		lines = append(command.AppendText(lines, &t.config), '\n')
+		lines = fmt.Appendln(lines, command.Text(&t.config))
 	}
 	return string(lines)
 }
