@@ -86,6 +86,29 @@ type Mistake[R any] struct {
 	Altered []func(rules *R)
 }
 
+// Decoy returns a decoy (see Metadata.IsDecoy) whose variants replace the named field of the rules.
+func Decoy[R any](field string, variants ...func(rules *R)) Mistake[R] {
+	metadata := Metadata{Replaces: field, Nameless: true, IsDecoy: true}
+	return Mistake[R]{Metadata: metadata, Apply: variants[0], Variants: variants[1:]}
+}
+
+// WrappingDecoy is like [Decoy], for variants that wrap the current rule (see Metadata.Wraps).
+func WrappingDecoy[R any](field string, variants ...func(rules *R)) Mistake[R] {
+	entry := Decoy(field, variants...)
+	entry.Wraps = true
+	return entry
+}
+
+// VariantPer returns one variant (a function that changes the rules) for each element of options. The variant calls
+// apply with the rules and that element.
+func VariantPer[R, T any](options []T, apply func(rules *R, option T)) []func(rules *R) {
+	variants := make([]func(rules *R), len(options))
+	for i, option := range options {
+		variants[i] = func(rules *R) { apply(rules, option) }
+	}
+	return variants
+}
+
 // Except returns a copy of a list of variants (functions that change the rules), without those at the given indices.
 // The catalogues use it to drop generated decoys that behave like a correct program or a named mistake. Such a decoy
 // would match a program as well as the mistake does, and so keep the diagnosis from naming it.

@@ -13,35 +13,26 @@ import (
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
-// that rule's field in [failover.Rules]. The flags Nameless and IsDecoy together mark the entry as a decoy.
-func decoy(replaces string, variants ...mutation) Mistake {
-	return Mistake{
-		Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true},
-		Apply:    variants[0],
-		Variants: variants[1:],
-	}
-}
-
 func decoys() []Mistake {
 	return slices.Concat([]Mistake{
-		decoy("AcceptsWrites", minSizeVariants(func(r *rules) *sizeRule { return &r.AcceptsWrites })...),
-		decoy("MovesHW", minSizeVariants(func(r *rules) *sizeRule { return &r.MovesHW })...),
-		decoy("Counts", reference.Except(hwMemberVariants(), 2, 5)...),
-		decoy("CopiedEpoch", func(r *rules) {
+		reference.Decoy("AcceptsWrites", minSizeVariants(func(r *rules) *sizeRule { return &r.AcceptsWrites })...),
+		reference.Decoy("MovesHW", minSizeVariants(func(r *rules) *sizeRule { return &r.MovesHW })...),
+		reference.Decoy("Counts", reference.Except(hwMemberVariants(), 2, 5)...),
+		reference.Decoy("CopiedEpoch", func(r *rules) {
 			r.CopiedEpoch = func(_ failover.Entry, current int) int32 { return int32(max(0, current-1)) }
 		}),
-		decoy("KnownAfterFetch", knownLEOVariants()...),
-		decoy("FollowerHW", followerHWVariants()...),
-		decoy("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
-		decoy("LeavesISR", leavingVariants()...),
-		decoy("LeavesOnRestart", func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
+		reference.Decoy("KnownAfterFetch", knownLEOVariants()...),
+		reference.Decoy("FollowerHW", followerHWVariants()...),
+		reference.Decoy("HWOnStart", func(r *rules) { r.HWOnStart = func(hw int) int { return max(0, hw-1) } }),
+		reference.Decoy("LeavesISR", leavingVariants()...),
+		reference.Decoy("LeavesOnRestart",
+			func(r *rules) { r.LeavesOnRestart = func(*failover.Config) bool { return true } },
 			// c.ELR is true if eligible leader replicas are enabled, so this variant is the opposite of the correct
 			// rule.
 			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }),
-		decoy("Joins", reference.Except(joinVariants(), 0, 7, 8)...),
+		reference.Decoy("Joins", reference.Except(joinVariants(), 0, 7, 8)...),
 	}, electionDecoys(), truncationDecoys(), []Mistake{
-		decoy("Steps", reference.Except(stepVariants(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...),
+		reference.Decoy("Steps", reference.Except(stepVariants(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...),
 	})
 }
 
@@ -51,8 +42,8 @@ type sizeRule = func(c *failover.Config, isrSize int) bool
 // minSizeVariants returns wrong rules that compare the size of the ISR with some other minimum than MIN_ISR. The
 // function field returns a pointer to the rule that they replace.
 func minSizeVariants(field func(*rules) *sizeRule) []mutation {
-	var variants []mutation
-	for _, bound := range []func(c *failover.Config) int{
+	type rule = func(c *failover.Config) int
+	return reference.VariantPer([]rule{
 		func(c *failover.Config) int { return c.MinISR - 1 },
 		func(c *failover.Config) int { return c.MinISR + 1 },
 		func(c *failover.Config) int { return min(c.MinISR+1, len(c.Replicas)) },
@@ -61,19 +52,16 @@ func minSizeVariants(field func(*rules) *sizeRule) []mutation {
 		func(c *failover.Config) int { return len(c.Replicas)/2 + 1 },
 		func(c *failover.Config) int { return max(c.MinISR, len(c.Replicas)/2+1) },
 		func(*failover.Config) int { return 2 },
-	} {
-		variants = append(variants, func(r *rules) {
-			*field(r) = func(c *failover.Config, isrSize int) bool { return isrSize >= bound(c) }
-		})
-	}
-	return variants
+	}, func(r *rules, bound rule) {
+		*field(r) = func(c *failover.Config, isrSize int) bool { return isrSize >= bound(c) }
+	})
 }
 
 // hwMemberVariants returns wrong rules for which followers limit the high watermark. In them, b.Known is follower b's
 // log end offset as the leader knows it, and b.Eligible is true if b is outside the ISR but still safe to elect.
 func hwMemberVariants() []mutation {
-	var variants []mutation
-	for _, counts := range []func(b *failover.Broker) bool{
+	type rule = func(b *failover.Broker) bool
+	return reference.VariantPer([]rule{
 		func(b *failover.Broker) bool { return b.Up },
 		func(b *failover.Broker) bool { return b.Up || b.InISR },
 		func(b *failover.Broker) bool { return b.Up && b.InISR },
@@ -81,30 +69,24 @@ func hwMemberVariants() []mutation {
 		func(b *failover.Broker) bool { return b.InISR && b.Known > 0 },
 		func(b *failover.Broker) bool { return b.InISR || b.Eligible },
 		func(*failover.Broker) bool { return false },
-	} {
-		variants = append(variants, func(r *rules) { r.Counts = counts })
-	}
-	return variants
+	}, func(r *rules, counts rule) { r.Counts = counts })
 }
 
 // knownLEOVariants returns wrong rules for the follower's LEO that the leader records at a fetch.
 func knownLEOVariants() []mutation {
-	var variants []mutation
-	for _, known := range []func(offset, leaderLEO int) int{
+	type rule = func(offset, leaderLEO int) int
+	return reference.VariantPer([]rule{
 		func(offset, leaderLEO int) int { return min(offset+1, leaderLEO) },
 		func(offset, leaderLEO int) int { return min(offset+2, leaderLEO) },
 		func(offset, _ int) int { return max(0, offset-1) },
 		func(offset, leaderLEO int) int { return (offset + leaderLEO) / 2 },
 		func(offset, leaderLEO int) int { return min(offset, max(0, leaderLEO-1)) },
-	} {
-		variants = append(variants, func(r *rules) { r.KnownAfterFetch = known })
-	}
-	return variants
+	}, func(r *rules, known rule) { r.KnownAfterFetch = known })
 }
 
 func followerHWVariants() []mutation {
-	var variants []mutation
-	for _, hw := range []func(hw, replyHW, leo int) int{
+	type rule = func(hw, replyHW, leo int) int
+	return reference.VariantPer([]rule{
 		func(_, replyHW, leo int) int { return min(replyHW, max(0, leo-1)) },
 		func(_, replyHW, leo int) int { return max(0, min(replyHW, leo)-1) },
 		func(hw, replyHW, leo int) int { return min(replyHW, leo, hw+1) },
@@ -112,25 +94,19 @@ func followerHWVariants() []mutation {
 		func(hw, _, _ int) int { return hw },
 		func(_, replyHW, leo int) int { return (replyHW + leo) / 2 },
 		func(int, int, int) int { return 0 },
-	} {
-		variants = append(variants, func(r *rules) { r.FollowerHW = hw })
-	}
-	return variants
+	}, func(r *rules, hw rule) { r.FollowerHW = hw })
 }
 
 // leavingVariants returns wrong rules for whether a broker that goes down leaves the ISR.
 func leavingVariants() []mutation {
-	var variants []mutation
-	for _, leaves := range []func(c *failover.Config, s *failover.State) bool{
+	type rule = func(c *failover.Config, s *failover.State) bool
+	return reference.VariantPer([]rule{
 		func(c *failover.Config, s *failover.State) bool { return s.ISRSize() > c.MinISR },
 		func(c *failover.Config, s *failover.State) bool { return c.ELR || s.ISRSize() > c.MinISR },
 		func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 1 },
 		func(_ *failover.Config, s *failover.State) bool { return s.ISRSize() > 2 },
 		func(c *failover.Config, s *failover.State) bool { return 2*(s.ISRSize()-1) > len(c.Replicas) },
-	} {
-		variants = append(variants, func(r *rules) { r.LeavesISR = leaves })
-	}
-	return variants
+	}, func(r *rules, leaves rule) { r.LeavesISR = leaves })
 }
 
 // joinVariants returns wrong rules for when a follower joins the ISR. They differ in the offset that the follower must

@@ -13,23 +13,25 @@ import (
 
 func electionDecoys() []Mistake {
 	return []Mistake{
-		decoy("MemberToLead", electionVariants()...),
-		decoy("NextEpoch", reference.Except(nextEpochVariants(), 0, 1, 12)...),
-		decoy("LeaderHW", func(r *rules) { r.LeaderHW = func(*failover.Broker) int { return 0 } },
+		reference.Decoy("MemberToLead", electionVariants()...),
+		reference.Decoy("NextEpoch", reference.Except(nextEpochVariants(), 0, 1, 12)...),
+		reference.Decoy("LeaderHW", func(r *rules) { r.LeaderHW = func(*failover.Broker) int { return 0 } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return max(0, b.HW-1) } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return min(b.HW+1, b.LEO()) } }),
-		decoy("LostTo", lossVariants()...),
-		decoy("PreferredMayLead", func(r *rules) { r.PreferredMayLead = func(*failover.Broker) bool { return false } }),
-		decoy("UncleanMayLead", func(r *rules) { r.UncleanMayLead = func(*failover.State) bool { return true } },
+		reference.Decoy("LostTo", lossVariants()...),
+		reference.Decoy("PreferredMayLead",
+			func(r *rules) { r.PreferredMayLead = func(*failover.Broker) bool { return false } }),
+		reference.Decoy("UncleanMayLead",
+			func(r *rules) { r.UncleanMayLead = func(*failover.State) bool { return true } },
 			func(r *rules) {
 				r.UncleanMayLead = func(s *failover.State) bool { return !s.HasLeader() && s.ELRSize() == 0 }
 			}),
-		decoy("ISRAfterUnclean", func(r *rules) {
+		reference.Decoy("ISRAfterUnclean", func(r *rules) {
 			r.ISRAfterUnclean = func(b *failover.Broker, _ bool) bool { return b.Up }
 		}),
-		decoy("StaysEligible", eligibilityVariants()...),
+		reference.Decoy("StaysEligible", eligibilityVariants()...),
 		// Unclean decides whether a broker's shutdown counts as unclean, which costs it its place in the ELR.
-		decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
+		reference.Decoy("Unclean", func(r *rules) { r.Unclean = func(bool) bool { return true } },
 			func(r *rules) { r.Unclean = func(clean bool) bool { return clean } }),
 	}
 }
@@ -188,10 +190,10 @@ func eligibilityVariants() []mutation {
 
 func truncationDecoys() []Mistake {
 	return []Mistake{
-		decoy("EndOf", epochEndVariants()...),
-		decoy("Diverges", divergenceVariants()...),
-		decoy("TruncatesTo", truncationVariants()...),
-		decoy("HWAfterCut", func(r *rules) { r.HWAfterCut = func(int, int) int { return 0 } },
+		reference.Decoy("EndOf", epochEndVariants()...),
+		reference.Decoy("Diverges", divergenceVariants()...),
+		reference.Decoy("TruncatesTo", truncationVariants()...),
+		reference.Decoy("HWAfterCut", func(r *rules) { r.HWAfterCut = func(int, int) int { return 0 } },
 			func(r *rules) { r.HWAfterCut = func(_, leo int) int { return leo } },
 			func(r *rules) { r.HWAfterCut = func(hw, leo int) int { return max(0, min(hw, leo-1)) } }),
 	}
@@ -201,22 +203,19 @@ func truncationDecoys() []Mistake {
 // the leader's log. They all find the right epoch, but return a wrong offset for its end.
 func epochEndVariants() []mutation {
 	correctRule := failover.CorrectRules().EndOf
-	var variants []mutation
-	for _, end := range []func(s *failover.State, leader *failover.Broker, end int) int{
+	type rule = func(s *failover.State, leader *failover.Broker, end int) int
+	return reference.VariantPer([]rule{
 		func(_ *failover.State, _ *failover.Broker, end int) int { return max(0, end-1) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end+1, leader.LEO()) },
 		func(_ *failover.State, leader *failover.Broker, end int) int { return min(end, leader.HW) },
 		// s.Start is the offset at which the leader's current epoch began.
 		func(s *failover.State, _ *failover.Broker, end int) int { return min(end, s.Start) },
-	} {
-		variants = append(variants, func(r *rules) {
-			r.EndOf = func(s *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {
-				found := correctRule(s, leader, epoch)
-				return failover.EpochEnd{Epoch: found.Epoch, End: end(s, leader, found.End)}
-			}
-		})
-	}
-	return variants
+	}, func(r *rules, end rule) {
+		r.EndOf = func(s *failover.State, leader *failover.Broker, epoch int32) failover.EpochEnd {
+			found := correctRule(s, leader, epoch)
+			return failover.EpochEnd{Epoch: found.Epoch, End: end(s, leader, found.End)}
+		}
+	})
 }
 
 // divergenceVariants returns wrong rules for detecting that two logs diverge. They tolerate small
@@ -248,8 +247,8 @@ func divergenceVariants() []mutation {
 // truncationVariants returns wrong rules for the offset to which a follower truncates its log.
 func truncationVariants() []mutation {
 	correctRule := failover.CorrectRules().TruncatesTo
-	var variants []mutation
-	for _, truncateTo := range []func(b *failover.Broker, leaderEnd, correct int) int{
+	type rule = func(b *failover.Broker, leaderEnd, correct int) int
+	return reference.VariantPer([]rule{
 		func(_ *failover.Broker, _, correct int) int { return max(0, correct-1) },
 		func(b *failover.Broker, _, correct int) int { return min(correct+1, b.LEO()) },
 		func(b *failover.Broker, _, correct int) int { return max(b.HW, correct) },
@@ -257,14 +256,11 @@ func truncationVariants() []mutation {
 		func(b *failover.Broker, _, correct int) int { return correct + (b.LEO()-correct)/2 },
 		func(_ *failover.Broker, _, correct int) int { return correct / 2 },
 		func(b *failover.Broker, leaderEnd, _ int) int { return max(0, min(leaderEnd, b.LEO()-1)) },
-	} {
-		variants = append(variants, func(r *rules) {
-			r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
-				return truncateTo(b, leaderEnd.End, correctRule(b, leaderEnd))
-			}
-		})
-	}
-	return variants
+	}, func(r *rules, truncateTo rule) {
+		r.TruncatesTo = func(b *failover.Broker, leaderEnd failover.EpochEnd) int {
+			return truncateTo(b, leaderEnd.End, correctRule(b, leaderEnd))
+		}
+	})
 }
 
 // stepVariants returns variants of the rules in which one action of one command is removed or moved.

@@ -1,13 +1,16 @@
 package mistakes
 
-import "isrgrade/reference/isr"
+import (
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
+)
 
 // alteredVariants returns versions of a mistake in which a constant of its rule is changed too, as
 // in a program that makes the mistake and is also off by one. They prevent false diagnoses: a
 // program that matches one of them is not reported as making the mistake. A mutator is a function
 // that changes the rules in place.
 func alteredVariants(m Mistake) []mutator {
-	return variantPer(constantChanges[m.Replaces], func(r *isr.Rules, change mutator) {
+	return reference.VariantPer(constantChanges[m.Replaces], func(r *isr.Rules, change mutator) {
 		m.Apply(r)
 		change(r)
 	})

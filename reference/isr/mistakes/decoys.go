@@ -24,7 +24,7 @@ type catalogueEntry = reference.Mistake[isr.Rules]
 func editDecoys() []catalogueEntry {
 	var entries []catalogueEntry
 	for _, group := range edits.Groups() {
-		entry := replacingDecoy(group.Field, group.Variants)
+		entry := reference.Decoy(group.Field, group.Variants...)
 		entry.Wraps, entry.Describe = group.Wraps, group.Describe
 		entries = append(entries, entry)
 	}
@@ -35,41 +35,27 @@ func editDecoys() []catalogueEntry {
 // has up to two entries: one whose variants replace the rule, and one whose variants wrap it.
 func decoys() []catalogueEntry {
 	return []catalogueEntry{
-		replacingDecoy("CaughtUp", wrongCaughtUpRules()),
-		wrappingDecoy("CaughtUp", conditionalCaughtUpRules()),
-		replacingDecoy("Remember", wrongLastFetchLEOs()),
-		wrappingDecoy("Remember", conditionalLastFetchUpdates()),
-		replacingDecoy("Leaves", slices.Concat(wrongLagLimits(), mixedLagMeasures(), wrongLagClocks(), extraRemovals(), []mutator{removeIfSilent})),
-		wrappingDecoy("Leaves", slices.Concat(conditionalRemovals(), delayedRemovals(), staleCheckTimes())),
-		replacingDecoy("Joins", slices.Concat(wrongJoinThresholds(), extraJoins())),
-		wrappingDecoy("Joins", slices.Concat(conditionalJoins(), joinsAfterSeveralFetches(), joinsAfterCooldown())),
-		replacingDecoy("HighWatermark", slices.Concat(wrongHWStatistics(), hwAtMinISRCopies())),
-		wrappingDecoy("HighWatermark", append(conditionalHWs(), hwOneUpdateLate, hwAtBatchEnd)),
-		replacingDecoy("Advance", wrongAdvances()),
-		replacingDecoy("ReportedHW", wrongReportedHWs()),
-		replacingDecoy("FollowerLEO", wrongFollowerLEOs()),
-		wrappingDecoy("FollowerLEO", slices.Concat(conditionalFollowerLEOs(), ignoredFetches())),
-		replacingDecoy("AcceptsWrites", wrongWriteTests()),
-		replacingDecoy("JudgedISR", staleISRSizes()),
-		replacingDecoy("Grow", wrongLogGrowths()),
+		reference.Decoy("CaughtUp", wrongCaughtUpRules()...),
+		reference.WrappingDecoy("CaughtUp", conditionalCaughtUpRules()...),
+		reference.Decoy("Remember", wrongLastFetchLEOs()...),
+		reference.WrappingDecoy("Remember", conditionalLastFetchUpdates()...),
+		reference.Decoy("Leaves",
+			slices.Concat(wrongLagLimits(), mixedLagMeasures(), wrongLagClocks(), extraRemovals(), []mutator{removeIfSilent})...),
+		reference.WrappingDecoy("Leaves",
+			slices.Concat(conditionalRemovals(), delayedRemovals(), staleCheckTimes())...),
+		reference.Decoy("Joins", slices.Concat(wrongJoinThresholds(), extraJoins())...),
+		reference.WrappingDecoy("Joins",
+			slices.Concat(conditionalJoins(), joinsAfterSeveralFetches(), joinsAfterCooldown())...),
+		reference.Decoy("HighWatermark", slices.Concat(wrongHWStatistics(), hwAtMinISRCopies())...),
+		reference.WrappingDecoy("HighWatermark", append(conditionalHWs(), hwOneUpdateLate, hwAtBatchEnd)...),
+		reference.Decoy("Advance", wrongAdvances()...),
+		reference.Decoy("ReportedHW", wrongReportedHWs()...),
+		reference.Decoy("FollowerLEO", wrongFollowerLEOs()...),
+		reference.WrappingDecoy("FollowerLEO", slices.Concat(conditionalFollowerLEOs(), ignoredFetches())...),
+		reference.Decoy("AcceptsWrites", wrongWriteTests()...),
+		reference.Decoy("JudgedISR", staleISRSizes()...),
+		reference.Decoy("Grow", wrongLogGrowths()...),
 	}
-}
-
-// replacingDecoy returns a decoy whose variants replace the named field of the rules. Nameless means
-// that the entry is never reported, and IsDecoy that it is a decoy.
-func replacingDecoy(field string, variants []mutator) catalogueEntry {
-	return catalogueEntry{
-		Metadata: reference.Metadata{Topic: string(topicOf[field]), Replaces: field, Nameless: true, IsDecoy: true},
-		Apply:    variants[0], Variants: variants[1:],
-	}
-}
-
-// wrappingDecoy returns a decoy whose variants wrap the current rule in the named field. It can be
-// combined with a mistake that replaces that rule.
-func wrappingDecoy(field string, variants []mutator) catalogueEntry {
-	entry := replacingDecoy(field, variants)
-	entry.Wraps = true
-	return entry
 }
 
 // topicOf maps a field of the rules to the topic of its decoys. It omits the field Steps, because a
@@ -80,16 +66,6 @@ var topicOf = map[string]Topic{
 	"HighWatermark": HighWatermarkRule, "Advance": HighWatermarkRule, "ReportedHW": HighWatermarkRule,
 	"FollowerLEO": LogAndOffsets, "Grow": LogAndOffsets,
 	"AcceptsWrites": StartAndMinISR, "JudgedISR": StartAndMinISR, "Start": StartAndMinISR,
-}
-
-// variantPer returns one variant (a function that changes the rules) for each element of options. The variant calls
-// apply with the rules and that element.
-func variantPer[T any](options []T, apply func(r *isr.Rules, option T)) []mutator {
-	variants := make([]mutator, len(options))
-	for i, option := range options {
-		variants[i] = func(r *isr.Rules) { apply(r, option) }
-	}
-	return variants
 }
 
 // threshold computes an offset that a decoy uses in place of the correct one, for example as the offset that follower f

@@ -1,6 +1,9 @@
 package mistakes
 
-import "isrgrade/reference/isr"
+import (
+	"isrgrade/reference"
+	"isrgrade/reference/isr"
+)
 
 // This file holds the decoys for the caught-up rule, which decides whether a fetch updates the follower's
 // lastCaughtUpTime, and for the values that the rule remembers from the previous fetch. In the correct rule, a fetch at
@@ -66,7 +69,7 @@ func conditionalCaughtUpRules() []mutator {
 
 // wrongLastFetchLEOs returns decoys that store another offset than the leader's LEO in lastFetchLeaderLEO.
 func wrongLastFetchLEOs() []mutator {
-	return variantPer(thresholds(), func(r *isr.Rules, wrongOffset threshold) {
+	return reference.VariantPer(thresholds(), func(r *isr.Rules, wrongOffset threshold) {
 		r.Remember = func(s *isr.State, follower int, t, _ int64) {
 			f := &s.Replicas[follower]
 			f.LastFetchLeaderLEO, f.LastFetchTime = wrongOffset(s, f), t
@@ -77,7 +80,7 @@ func wrongLastFetchLEOs() []mutator {
 // conditionalLastFetchUpdates returns decoys that store lastFetchLeaderLEO and lastFetchTime only if
 // a condition holds.
 func conditionalLastFetchUpdates() []mutator {
-	return variantPer(fetchConditions(), func(r *isr.Rules, holds fetchCondition) {
+	return reference.VariantPer(fetchConditions(), func(r *isr.Rules, holds fetchCondition) {
 		remember := r.Remember
 		r.Remember = func(s *isr.State, follower int, t, offset int64) {
 			if holds(s, follower, t, offset) {

@@ -1,6 +1,7 @@
 package mistakes
 
 import (
+	"isrgrade/reference"
 	"isrgrade/reference/internal/steplist"
 	"isrgrade/reference/isr"
 )
@@ -46,7 +47,8 @@ func staleCheckTimes() []mutator {
 	useNotedTime := wrapLeaves(func(leaves condition, c *isr.Config, s *isr.State, i int, _ int64) bool {
 		return leaves(c, s, i, s.Noted)
 	})
-	return variantPer([][]mutator{{atUpdates}, {atStatus}, {atUpdates, atStatus}}, func(r *isr.Rules, notes []mutator) {
+	choices := [][]mutator{{atUpdates}, {atStatus}, {atUpdates, atStatus}}
+	return reference.VariantPer(choices, func(r *isr.Rules, notes []mutator) {
 		for _, note := range notes {
 			note(r)
 		}
@@ -94,7 +96,7 @@ func joinsAfterCooldown() []mutator {
 		}
 		return late
 	})
-	return variantPer([]int64{1, 2}, func(r *isr.Rules, divisor int64) {
+	return reference.VariantPer([]int64{1, 2}, func(r *isr.Rules, divisor int64) {
 		noteRemovalTime(r)
 		joins := r.Joins
 		r.Joins = func(c *isr.Config, s *isr.State, i int, t int64) bool {
@@ -140,7 +142,7 @@ func ignoredFetches() []mutator {
 		func(s *isr.State, _ *isr.Replica, offset int64) bool { return offset < s.HW },
 		func(_ *isr.State, f *isr.Replica, _ int64) bool { return !f.InISR },
 	}
-	return append(variants, variantPer(ignoreIf, ignoreFetches)...)
+	return append(variants, reference.VariantPer(ignoreIf, ignoreFetches)...)
 }
 
 // staleFetchesIgnored ignores a fetch whose offset is below the follower's LEO, except that it

@@ -1,6 +1,7 @@
 package mistakes
 
 import (
+	"isrgrade/reference"
 	"isrgrade/reference/internal/steplist"
 	"isrgrade/reference/isr"
 )
@@ -245,7 +246,7 @@ func onlyIfAnotherStays(leaves condition, c *isr.Config, s *isr.State, i int, t 
 // wrongJoinThresholds returns decoys that vary the offset that a follower must reach to join the
 // ISR.
 func wrongJoinThresholds() []mutator {
-	variants := variantPer(thresholds(), func(r *isr.Rules, minLEO threshold) {
+	variants := reference.VariantPer(thresholds(), func(r *isr.Rules, minLEO threshold) {
 		r.Joins = func(_ *isr.Config, s *isr.State, i int, _ int64) bool {
 			return s.Replicas[i].LEO >= minLEO(s, &s.Replicas[i])
 		}

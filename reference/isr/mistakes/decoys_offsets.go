@@ -3,6 +3,7 @@ package mistakes
 import (
 	"slices"
 
+	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
 
@@ -109,7 +110,7 @@ func wrapWatermark(wrapper func(c *isr.Config, s *isr.State, hw int64) int64) mu
 // wrongAdvances returns decoys that limit how far the HW moves toward its new value, or let it fall.
 func wrongAdvances() []mutator {
 	type rule = func(hw, candidate int64) int64
-	return variantPer([]rule{
+	return reference.VariantPer([]rule{
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+1)) },
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+2)) },
 		func(hw, candidate int64) int64 { return max(hw, min(candidate, hw+5)) },
@@ -136,7 +137,7 @@ func wrongAdvances() []mutator {
 // wrongReportedHWs returns decoys that print a HW that is sometimes off by one.
 func wrongReportedHWs() []mutator {
 	type rule = func(hw int64) int64
-	return variantPer([]rule{
+	return reference.VariantPer([]rule{
 		func(hw int64) int64 { return hw + min(hw, 1) },
 		func(hw int64) int64 { return max(0, hw-1) },
 		func(hw int64) int64 { return max(1, hw) },
@@ -145,8 +146,8 @@ func wrongReportedHWs() []mutator {
 
 // wrongFollowerLEOs returns decoys that clamp or smooth the fetch offset before they store it.
 func wrongFollowerLEOs() []mutator {
-	var variants []mutator
-	for _, leo := range []func(s *isr.State, f *isr.Replica, offset int64) int64{
+	type rule = func(s *isr.State, f *isr.Replica, offset int64) int64
+	return reference.VariantPer([]rule{
 		func(s *isr.State, _ *isr.Replica, offset int64) int64 { return max(offset, s.HW) },
 		func(s *isr.State, _ *isr.Replica, offset int64) int64 { return min(offset, s.HW) },
 		func(s *isr.State, _ *isr.Replica, offset int64) int64 { return max(0, min(offset, s.LeaderLEO()-1)) },
@@ -160,17 +161,14 @@ func wrongFollowerLEOs() []mutator {
 		},
 		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return max(offset, f.LastFetchLeaderLEO) },
 		func(_ *isr.State, f *isr.Replica, offset int64) int64 { return max(offset, f.LEO-1) },
-	} {
-		variants = append(variants, func(r *isr.Rules) {
-			r.FollowerLEO = func(s *isr.State, i int, offset int64) int64 { return leo(s, &s.Replicas[i], offset) }
-		})
-	}
-	return variants
+	}, func(r *isr.Rules, leo rule) {
+		r.FollowerLEO = func(s *isr.State, i int, offset int64) int64 { return leo(s, &s.Replicas[i], offset) }
+	})
 }
 
 // conditionalFollowerLEOs returns decoys that update the follower's LEO only if a condition holds.
 func conditionalFollowerLEOs() []mutator {
-	return variantPer(fetchConditions(), func(r *isr.Rules, holds fetchCondition) {
+	return reference.VariantPer(fetchConditions(), func(r *isr.Rules, holds fetchCondition) {
 		followerLEO := r.FollowerLEO
 		r.FollowerLEO = func(s *isr.State, i int, offset int64) int64 {
 			if holds(s, i, s.Replicas[i].LastFetchTime, offset) {
@@ -184,7 +182,7 @@ func conditionalFollowerLEOs() []mutator {
 // hwAtMinISRCopies returns decoys that set the HW to the largest offset that at least MIN_ISR
 // replicas have reached, counting either ISR members or all replicas.
 func hwAtMinISRCopies() []mutator {
-	return variantPer([]bool{false, true}, func(r *isr.Rules, countAll bool) {
+	return reference.VariantPer([]bool{false, true}, func(r *isr.Rules, countAll bool) {
 		r.HighWatermark = func(c *isr.Config, s *isr.State, _ int64) int64 {
 			leos := sortedLEOs(s, func(_ int, replica *isr.Replica) bool { return countAll || replica.InISR })
 			if len(leos) < c.MinISR {
@@ -198,7 +196,7 @@ func hwAtMinISRCopies() []mutator {
 // wrongWriteTests returns decoys that vary the size of the ISR at which writes are accepted.
 func wrongWriteTests() []mutator {
 	type rule = func(c *isr.Config, size int) bool
-	return variantPer([]rule{
+	return reference.VariantPer([]rule{
 		func(c *isr.Config, size int) bool { return 2*size > len(c.Replicas) },
 		func(c *isr.Config, size int) bool { return 2*size >= len(c.Replicas) },
 		func(c *isr.Config, size int) bool { return size >= min(c.MinISR, 2) },
@@ -216,7 +214,7 @@ func wrongWriteTests() []mutator {
 // wrongLogGrowths returns decoys in which some APPENDs add the wrong number of records.
 func wrongLogGrowths() []mutator {
 	type rule = func(leo, n int64) int64
-	return variantPer([]rule{
+	return reference.VariantPer([]rule{
 		func(leo, n int64) int64 { return leo + min(n, 2) },
 		func(leo, n int64) int64 { return leo + max(n, 2) },
 		func(leo, n int64) int64 { return leo + n - n/4 },

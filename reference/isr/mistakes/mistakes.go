@@ -17,8 +17,7 @@ import (
 )
 
 // Mistake is one entry of the catalogue. The other tracks use the generic Mistake type of package
-// isrgrade/reference, to which [Model] converts this one. This type is kept because its fields are
-// public API.
+// isrgrade/reference, to which [Model] converts this one.
 type Mistake struct {
 	ID string // in kebab-case; an id never changes
 	// Title is a short sentence, which usually begins "the program".
@@ -52,22 +51,8 @@ type Mistake struct {
 	// VariantDoes holds a description of each element of Variants. For an empty string, the text in
 	// the field Does is used.
 	VariantDoes []string
-	// Variant says which variant the field Apply holds: 0 for the main form, or i+1 for Variants[i].
-	// AllVariants sets it.
-	Variant int
 
 	applyOrder int // when several mistakes are combined, Apply applies them in increasing order of this number
-}
-
-// AllVariants returns a copy of the mistake for each of its variants, the main form first.
-func (m Mistake) AllVariants() []Mistake {
-	all := []Mistake{m}
-	for i, apply := range m.Variants {
-		variant := m
-		variant.Apply, variant.Variant = apply, i+1
-		all = append(all, variant)
-	}
-	return all
 }
 
 // Seen estimates how common a mistake is. It counts how often the mistake was found in 54 public implementations and 14

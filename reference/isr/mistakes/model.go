@@ -8,8 +8,7 @@ import (
 )
 
 // Model returns the model of the isr track, which combines the leader's state machine with this
-// catalogue. In the generic form of an entry, Words holds the metadata, Prior the prior, VariantDoes
-// the descriptions of the variants, and Altered versions of the mistake with other constants.
+// catalogue. In the generic form of an entry, Altered holds versions of the mistake with other constants.
 func Model() *reference.Model {
 	all := All()
 	var catalogue []catalogueEntry
@@ -27,6 +26,11 @@ func Model() *reference.Model {
 	// These entries are never reported. Rewrites are other correct ways to write a rule. Decoys are
 	// wrong rules that keep a merely similar mistake from being named.
 	catalogue = slices.Concat(catalogue, unwrittenStages(), rewrites(), editDecoys(), decoys())
+	for i := range catalogue {
+		if entry := &catalogue[i]; entry.IsDecoy {
+			entry.Topic = string(topicOf[entry.Replaces])
+		}
+	}
 	catalogue = append(catalogue, lenientShrink())
 	return reference.NewModel(isr.Grammar(), isr.NewValidator, isr.Machine(), catalogue, stepsField)
 }

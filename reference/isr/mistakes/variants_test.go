@@ -10,16 +10,6 @@ import (
 	"isrgrade/reference/isr/mistakes"
 )
 
-func TestAllVariantsBeginsWithTheMainForm(t *testing.T) {
-	for _, mistake := range mistakes.All() {
-		variants := mistake.AllVariants()
-		if len(variants) != 1+len(mistake.Variants) || variants[0].Variant != 0 || variants[0].ID != mistake.ID {
-			t.Errorf("%s: %d variants, the first of them %s/%d",
-				mistake.ID, len(variants), variants[0].ID, variants[0].Variant)
-		}
-	}
-}
-
 // variantRows holds what each variant prints at its boundary values, worked out by hand from its
 // description.
 var variantRows = []struct {

@@ -11,56 +11,41 @@ import (
 // A mutation changes the correct rules into wrong ones.
 type mutation = func(*kafka.Rules)
 
-// decoy returns a catalogue entry whose variants are wrong versions of one rule. The argument replaces is the name of
-// that rule's field in [kafka.Rules]. The flags Nameless and IsDecoy together mark the entry as a decoy.
-func decoy(replaces string, variants ...mutation) Mistake {
-	return Mistake{
-		Metadata: metadata{Replaces: replaces, Nameless: true, IsDecoy: true},
-		Apply:    variants[0],
-		Variants: variants[1:],
-	}
-}
-
-// wrappingDecoy is like decoy, but for variants that call the existing rule and alter its result, instead of replacing
-// it. Such a decoy can be combined with a mistake that replaces the same rule.
-func wrappingDecoy(wraps string, variants ...mutation) Mistake {
-	entry := decoy(wraps, variants...)
-	entry.Wraps = true
-	return entry
-}
-
 func decoys() []Mistake {
 	return []Mistake{
-		decoy("CaughtUpTime", reference.Except(caughtUpTimeVariants(), 0, 5, 6, 33, 34)...),
-		wrappingDecoy("CaughtUpTime", caughtUpTimeGuards()...),
-		decoy("FetchTime", reference.Except(fetchTimeVariants(), 3)...),
-		decoy("LEOAfter", followerLEOVariants()...),
+		reference.Decoy("CaughtUpTime", reference.Except(caughtUpTimeVariants(), 0, 5, 6, 33, 34)...),
+		reference.WrappingDecoy("CaughtUpTime", caughtUpTimeGuards()...),
+		reference.Decoy("FetchTime", reference.Except(fetchTimeVariants(), 3)...),
+		reference.Decoy("LEOAfter", followerLEOVariants()...),
 		// Believes returns the offset that the leader uses for a fetch.
-		decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...),
-		decoy("IsCaughtUp", reference.Except(isCaughtUpVariants(), 5, 11, 14, 15, 17)...),
+		reference.Decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...),
+		reference.Decoy("IsCaughtUp", reference.Except(isCaughtUpVariants(), 5, 11, 14, 15, 17)...),
 		// Reached decides whether a follower has fetched enough records to join the ISR.
-		decoy("Reached", reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
-		decoy("Eligible", reference.Except(eligibilityVariants(), 2, 16, 17, 18, 19)...),
-		decoy("Leaving", leavingVariants()...),
-		decoy("OutcomeOf", reference.Except(outcomeVariants(), 17, 20, 22)...),
-		decoy("TakeMetadata", reference.Except(metadataUpdateVariants(), 3, 5)...),
+		reference.Decoy("Reached",
+			reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
+		reference.Decoy("Eligible", reference.Except(eligibilityVariants(), 2, 16, 17, 18, 19)...),
+		reference.Decoy("Leaving", leavingVariants()...),
+		reference.Decoy("OutcomeOf", reference.Except(outcomeVariants(), 17, 20, 22)...),
+		reference.Decoy("TakeMetadata", reference.Except(metadataUpdateVariants(), 3, 5)...),
 		// OldLife decides whether a fetch is refused because it was sent before the follower restarted.
-		decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...),
-		decoy("Reset", reference.Except(resetVariants(), 3)...),
-		decoy("Refuses", refusalVariants()...),
-		decoy("Answered", acknowledgementVariants()...),
-		decoy("MinISR", minISRVariants()...),
-		decoy("InSync", reference.Except(inSyncCountVariants(), 1)...),
-		decoy("MaximalISR", maximalISRVariants()...),
-		decoy("WaitsFor", reference.Except(waitsForVariants(), 3, 4)...),
-		decoy("WrongEpoch", reference.Except(epochErrorVariants(), 2, 5, 10)...),
-		decoy("Diverges", divergenceVariants()...),
-		decoy("EpochEnd", epochEndVariants()...),
+		reference.Decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...),
+		reference.Decoy("Reset", reference.Except(resetVariants(), 3)...),
+		reference.Decoy("Refuses", refusalVariants()...),
+		reference.Decoy("Answered", acknowledgementVariants()...),
+		reference.Decoy("MinISR", minISRVariants()...),
+		reference.Decoy("InSync", reference.Except(inSyncCountVariants(), 1)...),
+		reference.Decoy("MaximalISR", maximalISRVariants()...),
+		reference.Decoy("WaitsFor", reference.Except(waitsForVariants(), 3, 4)...),
+		reference.Decoy("WrongEpoch", reference.Except(epochErrorVariants(), 2, 5, 10)...),
+		reference.Decoy("Diverges", divergenceVariants()...),
+		reference.Decoy("EpochEnd", epochEndVariants()...),
 		// Stranger is the error for a fetch by a broker that is not a replica.
-		decoy("Stranger", nonReplicaErrorVariants()...),
-		decoy("ReportedHW", reportedHWVariants()...),
-		decoy("VersionAfter", func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
-		decoy(stepsField, reference.Except(stepVariants(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
+		reference.Decoy("Stranger", nonReplicaErrorVariants()...),
+		reference.Decoy("ReportedHW", reportedHWVariants()...),
+		reference.Decoy("VersionAfter",
+			func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
+		reference.Decoy(stepsField,
+			reference.Except(stepVariants(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
 	}
 }
 
@@ -128,8 +113,8 @@ func caughtUpTimeVariants() []mutation {
 
 // caughtUpTimeGuards returns variants that update lastCaughtUpTime only if some extra condition holds.
 func caughtUpTimeGuards() []mutation {
-	var variants []mutation
-	for _, holds := range []func(s *kafka.State, i int, offset int64) bool{
+	type rule = func(s *kafka.State, i int, offset int64) bool
+	return reference.VariantPer([]rule{
 		func(s *kafka.State, i int, _ int64) bool { return s.ISR.Has(i) },
 		func(s *kafka.State, i int, _ int64) bool { return !s.ISR.Has(i) },
 		func(s *kafka.State, i int, _ int64) bool { return s.Followers[i].LEO != kafka.Unknown },
@@ -138,46 +123,40 @@ func caughtUpTimeGuards() []mutation {
 		// This condition holds while no change of the ISR waits for the controller.
 		func(s *kafka.State, _ int, _ int64) bool { return s.Pending.Kind == kafka.NoChange },
 		func(s *kafka.State, i int, _ int64) bool { return s.Metadata[i].Health == kafka.Alive },
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			credit := r.CaughtUpTime
-			r.CaughtUpTime = func(s *kafka.State, i int, now, offset int64) int64 {
-				if !holds(s, i, offset) {
-					return s.Followers[i].LastCaughtUpTime
-				}
-				return credit(s, i, now, offset)
+	}, func(r *kafka.Rules, holds rule) {
+		credit := r.CaughtUpTime
+		r.CaughtUpTime = func(s *kafka.State, i int, now, offset int64) int64 {
+			if !holds(s, i, offset) {
+				return s.Followers[i].LastCaughtUpTime
 			}
-		})
-	}
-	return variants
+			return credit(s, i, now, offset)
+		}
+	})
 }
 
 // fetchTimeVariants returns wrong rules in which only some of a follower's fetches, or none, update its lastFetchTime.
 func fetchTimeVariants() []mutation {
-	var variants []mutation
-	for _, counts := range []func(s *kafka.State, i int, offset int64) bool{
+	type rule = func(s *kafka.State, i int, offset int64) bool
+	return reference.VariantPer([]rule{
 		func(s *kafka.State, i int, offset int64) bool { return offset > s.Followers[i].LEO },
 		func(s *kafka.State, i int, _ int64) bool { return s.ISR.Has(i) },
 		func(s *kafka.State, i int, _ int64) bool { return s.Followers[i].LEO == kafka.Unknown },
 		func(*kafka.State, int, int64) bool { return false },
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.FetchTime = func(s *kafka.State, i int, now, offset int64) int64 {
-				if counts(s, i, offset) {
-					return now
-				}
-				return s.Followers[i].LastFetchTime
+	}, func(r *kafka.Rules, counts rule) {
+		r.FetchTime = func(s *kafka.State, i int, now, offset int64) int64 {
+			if counts(s, i, offset) {
+				return now
 			}
-		})
-	}
-	return variants
+			return s.Followers[i].LastFetchTime
+		}
+	})
 }
 
 // followerLEOVariants returns wrong rules for the log end offset (LEO) that the leader stores for a follower after a
 // fetch. In each formula, old is the LEO that was stored before, and offset is the offset of the fetch.
 func followerLEOVariants() []mutation {
-	var variants []mutation
-	for _, leo := range []func(s *kafka.State, old, offset int64) int64{
+	type rule = func(s *kafka.State, old, offset int64) int64
+	return reference.VariantPer([]rule{
 		func(s *kafka.State, _, _ int64) int64 { return s.LEO },
 		func(s *kafka.State, _, offset int64) int64 { return min(offset, s.HW) },
 		func(s *kafka.State, _, offset int64) int64 { return max(offset, s.HW) },
@@ -187,12 +166,9 @@ func followerLEOVariants() []mutation {
 		func(_ *kafka.State, old, offset int64) int64 { return min(offset, max(0, old)+2) },
 		func(_ *kafka.State, old, offset int64) int64 { return (max(0, old) + offset) / 2 },
 		func(s *kafka.State, _, offset int64) int64 { return (s.LEO + offset) / 2 },
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.LEOAfter = func(s *kafka.State, i int, offset int64) int64 { return leo(s, s.Followers[i].LEO, offset) }
-		})
-	}
-	return variants
+	}, func(r *kafka.Rules, leo rule) {
+		r.LEOAfter = func(s *kafka.State, i int, offset int64) int64 { return leo(s, s.Followers[i].LEO, offset) }
+	})
 }
 
 func fetchOffsetVariants() []mutation {

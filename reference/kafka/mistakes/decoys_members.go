@@ -1,6 +1,9 @@
 package mistakes
 
-import "isrgrade/reference/kafka"
+import (
+	"isrgrade/reference"
+	"isrgrade/reference/kafka"
+)
 
 // This file defines the decoys for joining and leaving the ISR, for broker metadata and for the controller's answers.
 // The function decoys in decoys.go adds them to the catalogue.
@@ -128,8 +131,8 @@ func outcomeVariants() []mutation {
 // metadataUpdateVariants returns variants in which the BROKER command ignores part of the update, or
 // has side effects.
 func metadataUpdateVariants() []mutation {
-	var variants []mutation
-	for _, apply := range []func(s *kafka.State, i int, update kafka.Broker){
+	type rule = func(s *kafka.State, i int, update kafka.Broker)
+	return reference.VariantPer([]rule{
 		func(s *kafka.State, i int, update kafka.Broker) { s.Metadata[i].Health = update.Health },
 		func(s *kafka.State, i int, update kafka.Broker) { s.Metadata[i].Epoch = update.Epoch },
 		func(*kafka.State, int, kafka.Broker) {},
@@ -155,18 +158,15 @@ func metadataUpdateVariants() []mutation {
 				s.ISR = s.ISR.Without(kafka.SetOf(i))
 			}
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) { r.TakeMetadata = apply })
-	}
-	return variants
+	}, func(r *kafka.Rules, apply rule) { r.TakeMetadata = apply })
 }
 
 // brokerEpochCheckVariants returns wrong versions of the rule OldLife, which refuses a fetch that was sent before the
 // follower restarted. They differ in how they compare the fetch's broker epoch with the one in the metadata, and in how
 // the follower's health affects the decision.
 func brokerEpochCheckVariants() []mutation {
-	var variants []mutation
-	for _, refused := range []func(broker kafka.Broker, epoch int64) bool{
+	type rule = func(broker kafka.Broker, epoch int64) bool
+	return reference.VariantPer([]rule{
 		func(broker kafka.Broker, epoch int64) bool { return epoch < broker.Epoch },
 		func(broker kafka.Broker, epoch int64) bool {
 			return broker.Health == kafka.Alive && epoch < broker.Epoch
@@ -184,20 +184,17 @@ func brokerEpochCheckVariants() []mutation {
 		func(broker kafka.Broker, epoch int64) bool {
 			return broker.Health == kafka.ShuttingDown || broker.Health == kafka.Alive && epoch < broker.Epoch
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.OldLife = func(s *kafka.State, i int, epoch int64) bool { return refused(s.Metadata[i], epoch) }
-		})
-	}
-	return variants
+	}, func(r *kafka.Rules, refused rule) {
+		r.OldLife = func(s *kafka.State, i int, epoch int64) bool { return refused(s.Metadata[i], epoch) }
+	})
 }
 
 // resetVariants returns wrong rules for what the leader still remembers of each follower when a new
 // leader epoch begins.
 func resetVariants() []mutation {
 	correct := kafka.CorrectRules().Reset
-	var variants []mutation
-	for _, adjust := range []func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, now int64){
+	type rule = func(s *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, now int64)
+	return reference.VariantPer([]rule{
 		func(_ *kafka.State, f *kafka.Follower, before kafka.Follower, member bool, _ int64) {
 			if !member {
 				f.LastCaughtUpTime, f.LastFetchTime, f.LastFetchLeaderLEO = before.LastCaughtUpTime, before.LastFetchTime, before.LastFetchLeaderLEO
@@ -223,14 +220,11 @@ func resetVariants() []mutation {
 		func(_ *kafka.State, f *kafka.Follower, _ kafka.Follower, _ bool, _ int64) {
 			f.BrokerEpoch = kafka.Unknown
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.Reset = func(r *kafka.Rules, s *kafka.State, i int, now int64) {
-				before := s.Followers[i]
-				correct(r, s, i, now)
-				adjust(s, &s.Followers[i], before, s.ISR.Has(i), now)
-			}
-		})
-	}
-	return variants
+	}, func(r *kafka.Rules, adjust rule) {
+		r.Reset = func(r *kafka.Rules, s *kafka.State, i int, now int64) {
+			before := s.Followers[i]
+			correct(r, s, i, now)
+			adjust(s, &s.Followers[i], before, s.ISR.Has(i), now)
+		}
+	})
 }

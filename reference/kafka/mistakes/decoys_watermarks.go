@@ -3,6 +3,7 @@ package mistakes
 import (
 	"slices"
 
+	"isrgrade/reference"
 	"isrgrade/reference/internal/steplist"
 	"isrgrade/reference/kafka"
 )
@@ -50,8 +51,8 @@ func refusalVariants() []mutation {
 // acknowledgementVariants returns wrong rules for when an append p is acknowledged. p.First and p.Last are the offsets
 // of the append's first and last records, and p.All is true for acks=all.
 func acknowledgementVariants() []mutation {
-	var variants []mutation
-	for _, answered := range []func(s *kafka.State, p kafka.Produced) bool{
+	type rule = func(s *kafka.State, p kafka.Produced) bool
+	return reference.VariantPer([]rule{
 		func(s *kafka.State, p kafka.Produced) bool { return s.HW > p.Last },
 		func(s *kafka.State, p kafka.Produced) bool { return !p.All || s.HW > p.First },
 		func(s *kafka.State, p kafka.Produced) bool { return !p.All || s.HW >= p.First },
@@ -73,10 +74,7 @@ func acknowledgementVariants() []mutation {
 		func(s *kafka.State, p kafka.Produced) bool {
 			return !p.All || countCopies(s, s.Replicas, p) >= min(2, s.Replicas.Size())
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) { r.Answered = answered })
-	}
-	return variants
+	}, func(r *kafka.Rules, answered rule) { r.Answered = answered })
 }
 
 // countCopies counts the brokers in the given set that have all the records of append p. The leader
@@ -93,8 +91,8 @@ func countCopies(s *kafka.State, brokers kafka.Set, p kafka.Produced) int64 {
 
 // minISRVariants returns wrong formulas for the effective min.insync.replicas.
 func minISRVariants() []mutation {
-	var variants []mutation
-	for _, minimum := range []func(minISR, replicas int64) int64{
+	type rule = func(minISR, replicas int64) int64
+	return reference.VariantPer([]rule{
 		func(minISR, replicas int64) int64 { return min(minISR, replicas-1) },
 		func(minISR, replicas int64) int64 { return min(minISR-1, replicas) },
 		func(minISR, replicas int64) int64 { return min(minISR+1, replicas) },
@@ -102,27 +100,21 @@ func minISRVariants() []mutation {
 		func(minISR, replicas int64) int64 { return min(max(minISR, 2), replicas) },
 		func(_, replicas int64) int64 { return replicas },
 		func(_, replicas int64) int64 { return replicas/2 + 1 },
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.MinISR = func(c *kafka.Config, s *kafka.State) int64 { return minimum(c.MinISR, s.Replicas.Size()) }
-		})
-	}
-	return variants
+	}, func(r *kafka.Rules, minimum rule) {
+		r.MinISR = func(c *kafka.Config, s *kafka.State) int64 { return minimum(c.MinISR, s.Replicas.Size()) }
+	})
 }
 
 // inSyncCountVariants returns wrong rules for which brokers count toward min.insync.replicas.
 func inSyncCountVariants() []mutation {
-	var variants []mutation
-	for _, counts := range []func(s *kafka.State) kafka.Set{
+	type rule = func(s *kafka.State) kafka.Set
+	return reference.VariantPer([]rule{
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(kafka.SetOf(kafka.Leader)) },
 		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(s.Pending.Brokers) },
 		func(s *kafka.State) kafka.Set { return aliveOnly(s, s.ISR) },
 		func(s *kafka.State) kafka.Set { return fetchedOnly(s, s.ISR) },
-	} {
-		variants = append(variants, func(r *kafka.Rules) { r.InSync = func(s *kafka.State) int64 { return counts(s).Size() } })
-	}
-	return variants
+	}, func(r *kafka.Rules, counts rule) { r.InSync = func(s *kafka.State) int64 { return counts(s).Size() } })
 }
 
 // aliveOnly returns the given set without the followers that are fenced or shutting down.
@@ -147,8 +139,8 @@ func filterFollowers(brokers kafka.Set, keep func(i int) bool) kafka.Set {
 // maximalISRVariants returns wrong rules for which brokers limit the high watermark.
 func maximalISRVariants() []mutation {
 	correct := kafka.CorrectRules().MaximalISR
-	var variants []mutation
-	for _, maximal := range []func(s *kafka.State) kafka.Set{
+	type rule = func(s *kafka.State) kafka.Set
+	return reference.VariantPer([]rule{
 		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return kafka.SetOf(kafka.Leader) },
 		func(s *kafka.State) kafka.Set { return aliveOnly(s, correct(s)) },
@@ -156,17 +148,14 @@ func maximalISRVariants() []mutation {
 		func(s *kafka.State) kafka.Set { return fetchedOnly(s, correct(s)) },
 		func(s *kafka.State) kafka.Set { return fetchedOnly(s, s.Replicas) },
 		func(s *kafka.State) kafka.Set { return correct(s).Without(s.Pending.Brokers) },
-	} {
-		variants = append(variants, func(r *kafka.Rules) { r.MaximalISR = maximal })
-	}
-	return variants
+	}, func(r *kafka.Rules, maximal rule) { r.MaximalISR = maximal })
 }
 
 // waitsForVariants returns wrong rules for whether the high watermark waits for follower i, which is
 // outside the ISR.
 func waitsForVariants() []mutation {
-	var variants []mutation
-	for _, waits := range []func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool{
+	type rule = func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool
+	return reference.VariantPer([]rule{
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool { return r.Eligible(s, i) },
 		func(*kafka.Rules, *kafka.Config, *kafka.State, int, int64) bool { return true },
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
@@ -184,10 +173,7 @@ func waitsForVariants() []mutation {
 		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool {
 			return r.IsCaughtUp(c, s, i, now) && s.Metadata[i].Health == kafka.Alive
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) { r.WaitsFor = waits })
-	}
-	return variants
+	}, func(r *kafka.Rules, waits rule) { r.WaitsFor = waits })
 }
 
 // epochErrorVariants returns wrong rules for a fetch whose leader epoch is not the current one. There is
@@ -210,8 +196,8 @@ func epochErrorVariants() []mutation {
 // lastEpoch is the leader epoch of the follower's last record. found holds the greatest epoch in the leader's log that
 // is not above lastEpoch, and the offset at which that epoch ends.
 func divergenceVariants() []mutation {
-	var variants []mutation
-	for _, diverges := range []func(s *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool{
+	type rule = func(s *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool
+	return reference.VariantPer([]rule{
 		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, _ int64) bool { return found.Epoch < lastEpoch },
 		func(_ *kafka.State, found kafka.EpochStart, _, offset int64) bool { return found.Offset < offset },
 		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
@@ -224,22 +210,19 @@ func divergenceVariants() []mutation {
 		func(_ *kafka.State, found kafka.EpochStart, lastEpoch, offset int64) bool {
 			return found.Epoch < lastEpoch || found.Offset != offset
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.Diverges = func(r *kafka.Rules, s *kafka.State, lastEpoch, offset int64) bool {
-				return diverges(s, r.EpochEnd(s, lastEpoch), lastEpoch, offset)
-			}
-		})
-	}
-	return variants
+	}, func(r *kafka.Rules, diverges rule) {
+		r.Diverges = func(r *kafka.Rules, s *kafka.State, lastEpoch, offset int64) bool {
+			return diverges(s, r.EpochEnd(s, lastEpoch), lastEpoch, offset)
+		}
+	})
 }
 
 // epochEndVariants returns wrong versions of the rule EpochEnd, which looks up the epoch of a follower's last record in
 // the leader's log. They all find the right epoch, but return a wrong offset for its end.
 func epochEndVariants() []mutation {
 	correct := kafka.CorrectRules().EpochEnd
-	var variants []mutation
-	for _, end := range []func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart{
+	type rule = func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart
+	return reference.VariantPer([]rule{
 		func(s *kafka.State, found kafka.EpochStart) kafka.EpochStart {
 			if found.Offset < s.LEO {
 				found.Offset = max(0, found.Offset-1)
@@ -263,12 +246,9 @@ func epochEndVariants() []mutation {
 			}
 			return found
 		},
-	} {
-		variants = append(variants, func(r *kafka.Rules) {
-			r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart { return end(s, correct(s, lastEpoch)) }
-		})
-	}
-	return variants
+	}, func(r *kafka.Rules, end rule) {
+		r.EpochEnd = func(s *kafka.State, lastEpoch int64) kafka.EpochStart { return end(s, correct(s, lastEpoch)) }
+	})
 }
 
 func nonReplicaErrorVariants() []mutation {
@@ -281,15 +261,12 @@ func nonReplicaErrorVariants() []mutation {
 }
 
 func reportedHWVariants() []mutation {
-	var variants []mutation
-	for _, hw := range []func(before, after int64) int64{
+	type rule = func(before, after int64) int64
+	return reference.VariantPer([]rule{
 		func(before, _ int64) int64 { return max(0, before-1) },
 		func(before, _ int64) int64 { return before + 1 },
 		func(_, after int64) int64 { return max(0, after-1) },
-	} {
-		variants = append(variants, func(r *kafka.Rules) { r.ReportedHW = hw })
-	}
-	return variants
+	}, func(r *kafka.Rules, hw rule) { r.ReportedHW = hw })
 }
 
 // stepVariants returns variants of the rules in which one command lacks an action or has extra ones.

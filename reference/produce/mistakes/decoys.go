@@ -14,38 +14,26 @@ import (
 // mutator changes a set of rules in place.
 type mutator = func(*produce.Rules)
 
-// replacingDecoy returns a decoy whose variants replace the named field of the rules. In its
-// metadata (Words), Nameless means that it is never reported, and IsDecoy that it is a decoy.
-func replacingDecoy(field string, variants []mutator) Mistake {
-	return Mistake{
-		Metadata: metadata{Replaces: field, Nameless: true, IsDecoy: true}, Apply: variants[0], Variants: variants[1:],
-	}
-}
-
-// wrappingDecoy returns a decoy whose variants wrap the current rule in the named field. It can be
-// combined with a mistake that replaces that rule.
-func wrappingDecoy(field string, variants []mutator) Mistake {
-	entry := replacingDecoy(field, variants)
-	entry.Wraps = true
-	return entry
-}
-
 func decoys() []Mistake {
 	return slices.Concat([]Mistake{
-		wrappingDecoy("Lesson", isrMistakes()), // Lesson holds the rules of the isr track
-		replacingDecoy("Base", wrongBaseOffsets()),
-		replacingDecoy("Need", wrongRequiredOffsets()),
-		replacingDecoy("Refuses", reference.Except(wrongRefusals(), 0, 1, 7)),
-		replacingDecoy("AfterRefusal", []mutator{func(r *produce.Rules) {
+		reference.WrappingDecoy("Lesson", isrMistakes()...), // Lesson holds the rules of the isr track
+		reference.Decoy("Base", wrongBaseOffsets()...),
+		reference.Decoy("Need", wrongRequiredOffsets()...),
+		reference.Decoy("Refuses", reference.Except(wrongRefusals(), 0, 1, 7)...),
+		reference.Decoy("AfterRefusal", func(r *produce.Rules) {
 			r.AfterRefusal = func(s *produce.State, _ int64) { s.Replicas[produce.Leader].LEO++ }
-		}}),
-		replacingDecoy("ErrorAtOnce", reference.Except(wrongImmediateErrors(), 0, 1)),
-		replacingDecoy("Reached", reference.Except(wrongQuorums(), 0, 4, 9, 11, 13, 15, 18, 27, 30, 34)),
-		wrappingDecoy("Reached", reference.Except(extraWaitConditions(), 1, 3, 6, 7, 9, 10, 11, 12, 13)),
-		replacingDecoy("ProducersTurn", reference.Except(wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ProducersTurn }), 0, 2, 12)),
-		replacingDecoy("ConsumersTurn", wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ConsumersTurn })),
-		replacingDecoy("ErrorAtHW", wrongErrorsAtHW()),
-	}, timeDecoys(), consumerDecoys(), []Mistake{replacingDecoy(stepsField, reference.Except(wrongStepOrders(), 2, 11, 12, 13, 17, 18, 23))})
+		}),
+		reference.Decoy("ErrorAtOnce", reference.Except(wrongImmediateErrors(), 0, 1)...),
+		reference.Decoy("Reached", reference.Except(wrongQuorums(), 0, 4, 9, 11, 13, 15, 18, 27, 30, 34)...),
+		reference.WrappingDecoy("Reached", reference.Except(extraWaitConditions(), 1, 3, 6, 7, 9, 10, 11, 12, 13)...),
+		reference.Decoy("ProducersTurn",
+			reference.Except(wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ProducersTurn }), 0, 2, 12)...),
+		reference.Decoy("ConsumersTurn",
+			wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ConsumersTurn })...),
+		reference.Decoy("ErrorAtHW", wrongErrorsAtHW()...),
+	}, timeDecoys(), consumerDecoys(), []Mistake{
+		reference.Decoy(stepsField, reference.Except(wrongStepOrders(), 2, 11, 12, 13, 17, 18, 23)...),
+	})
 }
 
 // isrMistakes returns the isr track's mistakes for use as decoys in this track, and one more decoy that doubles
@@ -61,10 +49,9 @@ func isrMistakes() []mutator {
 		if m.Replaces == "Steps" {
 			continue
 		}
-		for _, variant := range m.AllVariants() {
-			// Variant is the variant's number.
-			if !slices.Contains(omitted, reference.NameOf(variant.ID, variant.Variant)) {
-				variants = append(variants, func(r *produce.Rules) { variant.Apply(&r.Lesson) })
+		for variant, apply := range slices.Insert(m.Variants, 0, m.Apply) {
+			if !slices.Contains(omitted, reference.NameOf(m.ID, variant)) {
+				variants = append(variants, func(r *produce.Rules) { apply(&r.Lesson) })
 			}
 		}
 	}
@@ -77,33 +64,27 @@ func isrMistakes() []mutator {
 
 // wrongBaseOffsets returns decoys that report a wrong OFFSET for a request whose n records were appended at offset leo.
 func wrongBaseOffsets() []mutator {
-	var variants []mutator
-	for _, base := range []func(leo, n int64) int64{
+	type rule = func(leo, n int64) int64
+	return reference.VariantPer([]rule{
 		func(leo, _ int64) int64 { return leo + 1 },
 		func(leo, _ int64) int64 { return leo - 1 },
 		func(leo, n int64) int64 { return leo + n + 1 },
 		func(_, n int64) int64 { return n },
 		func(int64, int64) int64 { return 0 },
-	} {
-		variants = append(variants, func(r *produce.Rules) { r.Base = base })
-	}
-	return variants
+	}, func(r *produce.Rules, base rule) { r.Base = base })
 }
 
 // wrongRequiredOffsets returns decoys that vary the offset that the HW must reach before a waiting producer is answered.
 func wrongRequiredOffsets() []mutator {
-	var variants []mutator
-	for _, need := range []func(leo, n int64) int64{
+	type rule = func(leo, n int64) int64
+	return reference.VariantPer([]rule{
 		func(leo, _ int64) int64 { return leo },
 		func(leo, _ int64) int64 { return leo + 2 },
 		func(leo, n int64) int64 { return leo + (n+1)/2 },
 		func(leo, n int64) int64 { return leo + 2*n },
 		func(leo, n int64) int64 { return leo + n + 2 },
 		func(_, n int64) int64 { return n },
-	} {
-		variants = append(variants, func(r *produce.Rules) { r.Need = need })
-	}
-	return variants
+	}, func(r *produce.Rules, need rule) { r.Need = need })
 }
 
 // sizeBound computes a number that the size of the ISR can be compared with.

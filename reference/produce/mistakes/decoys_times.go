@@ -98,12 +98,19 @@ func timeDecoys() []Mistake {
 		expiryTimes = append(expiryTimes, func(r *produce.Rules) { r.ExpiryTime = func(deadline, _ int64) int64 { return deadline + delay } })
 	}
 	return []Mistake{
-		replacingDecoy("Deadline", deadlines), replacingDecoy("Due", dueTests), replacingDecoy("ExpiryTime", expiryTimes),
-		replacingDecoy("Earlier", wrongExpiryOrders()), replacingDecoy("TimeoutError", reference.Except(wrongTimeoutErrors(), 2, 3, 16, 17)),
-		replacingDecoy("OffsetOnSuccess", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetOnSuccess })),
-		replacingDecoy("OffsetAfterAppend", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAfterAppend })),
-		replacingDecoy("OffsetAtTimeout", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAtTimeout })),
-		replacingDecoy("OffsetAtResign", wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAtResign })),
+		reference.Decoy("Deadline", deadlines...),
+		reference.Decoy("Due", dueTests...),
+		reference.Decoy("ExpiryTime", expiryTimes...),
+		reference.Decoy("Earlier", wrongExpiryOrders()...),
+		reference.Decoy("TimeoutError", reference.Except(wrongTimeoutErrors(), 2, 3, 16, 17)...),
+		reference.Decoy("OffsetOnSuccess",
+			wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetOnSuccess })...),
+		reference.Decoy("OffsetAfterAppend",
+			wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAfterAppend })...),
+		reference.Decoy("OffsetAtTimeout",
+			wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAtTimeout })...),
+		reference.Decoy("OffsetAtResign",
+			wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetAtResign })...),
 	}
 }
 
@@ -121,8 +128,8 @@ func wrongOffsets(field func(*produce.Rules) *offsetRule) []mutator {
 
 // wrongExpiryOrders returns decoys that expire requests in a wrong order of deadline or of arrival.
 func wrongExpiryOrders() []mutator {
-	var variants []mutator
-	for _, earlier := range []func(a, b produce.Timer) bool{
+	type rule = func(a, b produce.Timer) bool
+	return reference.VariantPer([]rule{
 		func(a, b produce.Timer) bool {
 			return a.Deadline < b.Deadline || a.Deadline == b.Deadline && a.Arrival > b.Arrival
 		},
@@ -131,10 +138,7 @@ func wrongExpiryOrders() []mutator {
 		},
 		func(a, b produce.Timer) bool { return a.Deadline > b.Deadline },
 		func(a, b produce.Timer) bool { return a.Arrival > b.Arrival },
-	} {
-		variants = append(variants, func(r *produce.Rules) { r.Earlier = earlier })
-	}
-	return variants
+	}, func(r *produce.Rules, earlier rule) { r.Earlier = earlier })
 }
 
 // wrongTimeoutErrors returns decoys that answer a timeout with another error, always or if the ISR
@@ -205,13 +209,15 @@ func consumerDecoys() []Mistake {
 		})
 	}
 	return []Mistake{
-		replacingDecoy("Readable", readLimits), replacingDecoy("Enough", enough), replacingDecoy("Served", served),
-		replacingDecoy("AtEndOfWait", []mutator{
+		reference.Decoy("Readable", readLimits...),
+		reference.Decoy("Enough", enough...),
+		reference.Decoy("Served", served...),
+		reference.Decoy("AtEndOfWait",
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n > 0 } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return min(n, 1), true } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n == 0 } },
-		}),
-		replacingDecoy("AtResign", reference.Except(mixedResignOutcomes(), 0, 1, 2, 3, 5)),
+		),
+		reference.Decoy("AtResign", reference.Except(mixedResignOutcomes(), 0, 1, 2, 3, 5)...),
 	}
 }
 

@@ -6,7 +6,7 @@ import (
 )
 
 // unwrittenStages returns entries that model programs in which a stage of the exercise is not written yet, such as the
-// starter programs. Each entry's metadata (Words) has the id of its stage, and is marked Nameless so that it is never
+// starter programs. Each entry has the id of its stage, and is marked Nameless so that it is never
 // reported as a mistake. A student may instead begin with a solution of the isr track. Such a program behaves
 // differently where a stage is missing, and some of the named mistakes describe that behaviour.
 func unwrittenStages() []Mistake {
