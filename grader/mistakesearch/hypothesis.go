@@ -224,3 +224,12 @@ func (t *Track) Lines(h Hypothesis, trace *cases.Trace) []string {
 	}
 	return lines
 }
+
+// unwrittenStageRank returns 1 if h has an unwritten stage, and 0 otherwise. It serves to rank such hypotheses as less
+// likely.
+func (t *Track) unwrittenStageRank(h Hypothesis) int {
+	if t.AllStagesBegun(h) {
+		return 0
+	}
+	return 1
+}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"isrgrade/cases"
-	"isrgrade/reference"
 )
 
 // Run is what a program printed for a trace.
@@ -57,7 +56,7 @@ func (t *Track) compareLikelihood(a, b ScoredHypothesis) int {
 	return cmp.Or(
 		compareLoss(&a, &b),
 		t.CountWrittenFaults(a.Hypothesis)-t.CountWrittenFaults(b.Hypothesis),
-		int(reference.Bit(t.AllStagesBegun(b.Hypothesis))-reference.Bit(t.AllStagesBegun(a.Hypothesis))),
+		t.unwrittenStageRank(a.Hypothesis)-t.unwrittenStageRank(b.Hypothesis),
 		t.Prior(b.Hypothesis)-t.Prior(a.Hypothesis),
 		t.countLaterVariants(a.Hypothesis)-t.countLaterVariants(b.Hypothesis),
 		slices.CompareFunc(a.Hypothesis, b.Hypothesis, compareMutations),

@@ -22,7 +22,6 @@ import (
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
-	"isrgrade/reference"
 )
 
 // A Limit is a size beyond which a program fails.
@@ -144,7 +143,12 @@ func (s *Search) Best(all []Limit) Limit {
 }
 
 // terms returns 2 for a limit on the sum of two numbers, and 1 for any other limit.
-func terms(l Limit) int { return 1 + int(reference.Bit(isSum(l.Field))) }
+func terms(l Limit) int {
+	if isSum(l.Field) {
+		return 2
+	}
+	return 1
+}
 
 // numberField returns the name of the field whose value is limited. It returns "" for a limit on a whole quantity or on a count
 // of commands.
