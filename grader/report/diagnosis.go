@@ -24,6 +24,16 @@ type diagnosis struct {
 	title, description string
 }
 
+// explainedCases returns a clause that says how many failed cases a mistake explains, or "" if its counts would
+// mislead. They are 0 for a mistake that is known only by its effect, or if they would reveal hidden cases, and they
+// omit the cases that fail only by faults of output.
+func explainedCases(r result.Result, f findings.Finding) string {
+	if f.Of == 0 || r.Hints.Overlookable() != nil {
+		return ""
+	}
+	return fmt.Sprintf(", explains %d of %s", f.Explains, textfmt.Plural(f.Of, "failed case", "failed cases"))
+}
+
 // diagnoses returns the findings of a result that are about the rules. The formats show the others as failed cases.
 func diagnoses(r result.Result) (all []diagnosis) {
 	for _, f := range findings.List(r) {
@@ -31,11 +41,7 @@ func diagnoses(r result.Result) (all []diagnosis) {
 		switch f.Kind {
 		case findings.Mistake:
 			d.rule, d.description = f.ID, f.Does
-			d.summary = fmt.Sprintf("%s: %s (%s)", certaintyOf(f), f.Title, f.ID)
-			// The counts are 0 if they would reveal hidden cases. They omit the cases that fail only by faults of output.
-			if f.Of > 0 && r.Hints.Overlookable() == nil {
-				d.summary += fmt.Sprintf(", explains %d of %s", f.Explains, textfmt.Plural(f.Of, "failed case", "failed cases"))
-			}
+			d.summary = fmt.Sprintf("%s: %s (%s)%s", certaintyOf(f), f.Title, f.ID, explainedCases(r, f))
 			d.details = joinLines(f.Does, f.Should, f.Advice)
 		case findings.Behavior:
 			d.title = "the rule " + f.ID + " is wrong"

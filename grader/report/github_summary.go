@@ -56,7 +56,7 @@ type gitHubSummary struct {
 
 type gitHubClaim struct {
 	findings.Finding
-	Certainty, ExampleText string
+	Certainty, ExplainedCases, ExampleText string
 }
 
 type gitHubFailure struct{ Name, Title, Text string }
@@ -68,7 +68,8 @@ func newSummary(result result.Result) gitHubSummary {
 	summary.Notes = runNotes(withoutBuild)
 	for _, d := range diagnoses(result) {
 		if d.Kind == findings.Mistake {
-			summary.Claims = append(summary.Claims, gitHubClaim{d.Finding, certaintyOf(d.Finding), d.example})
+			claim := gitHubClaim{d.Finding, certaintyOf(d.Finding), explainedCases(result, d.Finding), d.example}
+			summary.Claims = append(summary.Claims, claim)
 		} else {
 			summary.Behavior = append(summary.Behavior, joinLines(d.summary, d.details))
 		}

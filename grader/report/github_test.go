@@ -28,6 +28,16 @@ func TestGitHubGolden(t *testing.T) {
 	checkGolden(t, "github-summary-compile-error.md", gitHubSummaryOf(t, compileError()))
 }
 
+func TestGitHubCountsNoCasesForAMistakeThatWasNotSimulated(t *testing.T) {
+	r := wrongAnswer()
+	r.Mistakes[0].Explains, r.Mistakes[0].Of = 0, 0
+	for _, text := range []string{gitHubOf(t, r), gitHubSummaryOf(t, r)} {
+		if !strings.Contains(text, "shrink-at-limit") || strings.Contains(text, "explains") {
+			t.Errorf("want the mistake without a count of cases in\n%s", text)
+		}
+	}
+}
+
 func TestGitHubClassroomFindsTheTotal(t *testing.T) {
 	log := gitHubOf(t, wrongAnswer())
 	for _, want := range []string{
