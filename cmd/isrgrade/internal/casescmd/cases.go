@@ -9,7 +9,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -34,11 +33,9 @@ func New(c *console.Console) *cli.Command {
 		Flags: []cli.Flag{
 			cmdflag.Config(), cmdflag.Cases(), cmdflag.Track(), cmdflag.Dialect(), cmdflag.Toggle("input", "print only the input of the case"),
 		},
-		Subcommands: []*cli.Command{matrixCommand(c)},
-		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.CaseNames), map[string]func() []string{
-			"track": tracks.IDs,
-		}),
-		Action: c.Buffered(showCases),
+		Subcommands:  []*cli.Command{matrixCommand(c)},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.CaseNames), nil),
+		Action:       c.Buffered(showCases),
 	}
 }
 

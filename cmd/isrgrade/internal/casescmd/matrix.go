@@ -9,7 +9,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -40,7 +39,6 @@ func matrixCommand(c *console.Console) *cli.Command {
 		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
 			"format": cmdflag.FixedWords("text", "csv", "json"),
 			"stage":  cmdflag.TrackWords(c, cmdflag.StageIDs),
-			"track":  tracks.IDs,
 		}),
 		Action: c.Action(matrix),
 	}

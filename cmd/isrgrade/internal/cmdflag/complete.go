@@ -14,16 +14,18 @@ import (
 )
 
 // Completer returns a function that prints shell completions, one per line. What it prints depends on the last word typed.
-// After a flag that is a key of flagValues, it prints the values of that flag. After any other word that begins with a dash,
-// it prints the flags that match the word. Otherwise it prints the possible positional arguments, which args returns. Both
-// args and flagValues may be nil.
+// After --track, or a flag that is a key of flagValues, it prints the values of that flag. After any other word that
+// begins with a dash, it prints the flags that match the word. Otherwise it prints the possible positional arguments,
+// which args returns. Both args and flagValues may be nil.
 func Completer(c *console.Console, args func() []string, flagValues map[string]func() []string) cli.BashCompleteFunc {
 	return func(ctx *cli.Context) {
 		list, last := args, ""
 		if len(c.Args) > 2 {
 			last = c.Args[len(c.Args)-2] // the very last argument is --generate-bash-completion
 		}
-		if strings.HasPrefix(last, "-") {
+		if last == "--track" {
+			list = tracks.IDs
+		} else if strings.HasPrefix(last, "-") {
 			if list = flagValues[strings.TrimLeft(last, "-")]; list == nil {
 				cli.DefaultCompleteWithFlags(ctx.Command)(ctx)
 			}

@@ -51,7 +51,6 @@ func New(c *console.Console) *cli.Command {
 		},
 		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
 			"mistake": cmdflag.TrackWords(c, cmdflag.MistakeIDs),
-			"track":   tracks.IDs,
 		}),
 		Action: c.Action(run),
 	}

@@ -47,10 +47,8 @@ func New(c *console.Console) *cli.Command {
 			cmdflag.Config(), cmdflag.Track(), cmdflag.Dialect(),
 			cmdflag.Toggle("state", "also print the variables of a right program after each command"),
 		},
-		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, explainableNames), map[string]func() []string{
-			"track": tracks.IDs,
-		}),
-		Action: c.Action(run),
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, explainableNames), nil),
+		Action:       c.Action(run),
 	}
 }
 

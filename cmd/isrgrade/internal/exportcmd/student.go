@@ -5,7 +5,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/export"
@@ -25,7 +24,7 @@ func exportStudentCommand(c *console.Console) *cli.Command {
 			cmdflag.Config(), updateFlag(), cmdflag.Track(), cmdflag.Dialect(),
 			&cli.StringFlag{Name: "language", Usage: "add the starter in this `LANGUAGE`: " + starter.Names()},
 		},
-		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"language": starter.Languages, "track": tracks.IDs}),
+		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"language": starter.Languages}),
 		Action:       c.Action(exportStudent),
 	}
 }

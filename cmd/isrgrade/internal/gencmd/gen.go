@@ -64,7 +64,6 @@ func New(c *console.Console) *cli.Command {
 		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{
 			"stage":    cmdflag.TrackWords(c, cmdflag.StageIDs),
 			"mistakes": cmdflag.TrackWords(c, cmdflag.MistakeIDs),
-			"track":    tracks.IDs,
 		}),
 		Action: c.Action(run),
 	}

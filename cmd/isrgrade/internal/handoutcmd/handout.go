@@ -32,7 +32,7 @@ func New(c *console.Console) *cli.Command {
 			cmdflag.Dialect(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "save it as `FILE`, which must not exist yet"},
 		},
-		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: cmdflag.Completer(c, nil, nil),
 		Action:       c.Action(run),
 	}
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases/dialect"
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -36,7 +35,7 @@ func New(c *console.Console) *cli.Command {
 			"It is written to the current folder, and never overwritten. Give each assignment a folder of its own.\n\n" +
 			"Example: isrgrade init --track produce",
 		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
-		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: cmdflag.Completer(c, nil, nil),
 		Action:       c.Action(run),
 	}
 }

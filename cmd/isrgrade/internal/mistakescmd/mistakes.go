@@ -8,7 +8,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
@@ -27,11 +26,9 @@ func New(c *console.Console) *cli.Command {
 			"make and what is correct, and shows a short trace that exposes it. ID may also be a rule that a " +
 			"report names.\n\n" +
 			"Example: isrgrade mistakes no-second-branch",
-		Flags: []cli.Flag{cmdflag.Config(), cmdflag.Track(), cmdflag.Dialect()},
-		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.MistakeIDs), map[string]func() []string{
-			"track": tracks.IDs,
-		}),
-		Action: c.Buffered(showMistakes),
+		Flags:        []cli.Flag{cmdflag.Config(), cmdflag.Track(), cmdflag.Dialect()},
+		BashComplete: cmdflag.Completer(c, cmdflag.TrackWords(c, cmdflag.MistakeIDs), nil),
+		Action:       c.Buffered(showMistakes),
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cases"
-	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -33,7 +32,7 @@ func New(c *console.Console) *cli.Command {
 			cmdflag.Dialect(),
 			&cli.StringFlag{Name: "output", Aliases: []string{"o"}, Usage: "save it as `FILE`, which must not exist yet"},
 		},
-		BashComplete: cmdflag.Completer(c, starter.Languages, map[string]func() []string{"track": tracks.IDs}),
+		BashComplete: cmdflag.Completer(c, starter.Languages, nil),
 		Action:       c.Action(run),
 	}
 }
