@@ -99,3 +99,26 @@ func TestAMergeRefusesAnIDThatStandsForAnotherSubmission(t *testing.T) {
 		t.Errorf("got %v, but li is another clone in the new folder", err)
 	}
 }
+
+// The roster and the overrides are matched with the ids that were assigned before the run.
+func TestOfTwoNewClonesTheFirstKeepsTheShortID(t *testing.T) {
+	class := newClassroom(t, nil)
+	class.plan.Grading.Options.ScoreOnly = true
+	for _, names := range [][]string{{"hw-ada", "hw-ben"}, {"lab-cy", "lab-dee"}, {"hw-li", "lab-li"}} {
+		if err := os.RemoveAll(class.dir); err != nil {
+			t.Fatal(err)
+		}
+		class.write("zoe.sh", scriptWith()) // without a common submission, it would be another class
+		for _, name := range names {
+			class.addFolder(name, true)
+		}
+		class.run()
+	}
+	ids := map[string]string{}
+	for _, r := range class.results() {
+		ids[r.Program] = r.ID
+	}
+	if ids["hw-li"] != "li" || ids["lab-li"] != "lab-li" {
+		t.Errorf("the clones have the ids %v", ids)
+	}
+}
