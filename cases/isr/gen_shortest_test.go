@@ -254,7 +254,8 @@ func TestIntegrationEveryPairIsSeparatedWithinTheBounds(t *testing.T) {
 				t.Fatal(err)
 			}
 			if !found.Exists() || firstDifference(mistakes.Apply(first), mistakes.Apply(second), found) != len(found.Trace.Steps)-1 {
-				t.Errorf("%s and %s: no trace within %+v distinguishes them at its last command", first.ID, second.ID, within)
+				t.Errorf("%s and %s: no trace within %+v distinguishes them at its last command",
+					first.ID, second.ID, within)
 			}
 		}
 	}

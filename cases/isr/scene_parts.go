@@ -62,7 +62,8 @@ func (s *script) randomCommand() {
 // compare offsets, such as the HW or the leader's LEO, because that is where wrong programs differ from correct ones.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.replica(follower)
-	boundary := gen.Pick(s.Rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()})
+	offsets := []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()}
+	boundary := gen.Pick(s.Rand, offsets)
 	return boundary + gen.Pick(s.Rand, []int64{0, 0, 0, -1, 1})
 }
 
@@ -71,7 +72,8 @@ func (s *script) boundaryOffset(follower int) int64 {
 func (s *script) boundaryWait() int64 {
 	for _, follower := range s.atMostOneFollower() {
 		if !s.OneIn(3) {
-			age := gen.Pick(s.Rand, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2}) // some wrong programs use 1.5 * LAG_MAX
+			// Some wrong programs use 1.5 * LAG_MAX.
+			age := gen.Pick(s.Rand, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2})
 			return s.timeUntilLag(follower, age+int64(s.Below(2)))
 		}
 	}

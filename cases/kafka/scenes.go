@@ -61,7 +61,10 @@ func fetchAtBoundaries(s *script) {
 // compare offsets, such as the HW or the leader's LEO, because that is where wrong programs differ from correct ones.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.state.Followers[follower]
-	boundary := gen.Pick(s.Rand, []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.state.HW, s.state.HW, s.epochStart(), s.state.LEO, s.state.LEO})
+	boundary := gen.Pick(s.Rand, []int64{
+		0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO,
+		s.state.HW, s.state.HW, s.epochStart(), s.state.LEO, s.state.LEO,
+	})
 	return max(0, boundary+gen.Pick(s.Rand, []int64{0, 0, 0, 0, -1, 1}))
 }
 
@@ -219,7 +222,8 @@ func joinISR(s *script) {
 			s.append()
 		}
 		s.fetch(follower, s.state.HW+int64(s.Between(-1, 1)))
-		s.fetch(follower, gen.Pick(s.Rand, []int64{s.state.HW, max(s.state.HW, s.epochStart()), s.epochStart(), s.state.LEO}))
+		offsets := []int64{s.state.HW, max(s.state.HW, s.epochStart()), s.epochStart(), s.state.LEO}
+		s.fetch(follower, gen.Pick(s.Rand, offsets))
 		if s.OneIn(3) {
 			s.wait(s.config.LagMax + 1)
 		}

@@ -91,7 +91,8 @@ func ineligibleOutsider(s *script) {
 		return
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
-	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.Rand, []kafka.Health{kafka.Alive, kafka.Fenced, kafka.ShuttingDown}))
+	states := []kafka.Health{kafka.Alive, kafka.Fenced, kafka.ShuttingDown}
+	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.Rand, states))
 	s.appendWith(acksAll)
 	s.maybeStatus()
 	s.fetch(follower, s.state.HW)
@@ -141,7 +142,8 @@ func reelect(s *script) {
 		s.wait(s.config.LagMax + int64(s.Below(int(s.config.LagMax)+2)))
 	}
 	isr := gen.Pick(s.Rand, []kafka.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
-	s.sendLeader(s.state.Epoch+gen.Pick(s.Rand, []int64{0, 1, 1, 2}), s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
+	epoch := s.state.Epoch + gen.Pick(s.Rand, []int64{0, 1, 1, 2})
+	s.sendLeader(epoch, s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
 	s.maybeStatus()
 	if s.OneIn(3) {
 		s.appendWith(acksAll)
@@ -195,7 +197,8 @@ func divergeLogs(s *script) {
 	}
 	for _, follower := range s.followers() {
 		for range s.Between(1, 3) {
-			offset := gen.Pick(s.Rand, []int64{s.epochStart(), s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1})
+			offsets := []int64{s.epochStart(), s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1}
+			offset := gen.Pick(s.Rand, offsets)
 			lastEpoch := s.state.Epoch - int64(s.Below(4))
 			s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, lastEpoch)
 		}

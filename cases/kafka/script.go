@@ -149,7 +149,8 @@ func (s *script) append() {
 const acksAll, acksOne = true, false
 
 func (s *script) appendWith(all bool) {
-	s.add(kafka.Command{Kind: kafka.Append, Records: gen.Pick(s.Rand, []int64{1, 1, 1, 2, 3}), All: all && s.stage >= stageAcks})
+	records := gen.Pick(s.Rand, []int64{1, 1, 1, 2, 3})
+	s.add(kafka.Command{Kind: kafka.Append, Records: records, All: all && s.stage >= stageAcks})
 }
 
 // noLastEpoch omits the argument of a FETCH that gives the epoch of the follower's last record.

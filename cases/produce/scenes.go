@@ -33,7 +33,8 @@ func allScenes() []scene {
 func (s *script) pause() { s.wait(gen.Pick(s.Rand, []int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
 
 func (s *script) randomAcks() produce.Acks {
-	return gen.Pick(s.Rand, []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll})
+	levels := []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll}
+	return gen.Pick(s.Rand, levels)
 }
 
 // fetchFromEnd lets followers fetch from the end of the log.
@@ -260,7 +261,9 @@ func (s *script) randomCommand() {
 
 func randomMix(s *script) {
 	for range s.Between(6, 14) {
-		s.wait(gen.Pick(s.Rand, []int64{0, 0, 1, s.shortDelay, s.shortDelay, 2 * s.shortDelay, s.config.LagMax / 2, s.config.LagMax + 1}))
+		lagMax := s.config.LagMax
+		delays := []int64{0, 0, 1, s.shortDelay, s.shortDelay, 2 * s.shortDelay, lagMax / 2, lagMax + 1}
+		s.wait(gen.Pick(s.Rand, delays))
 		s.randomCommand()
 	}
 }

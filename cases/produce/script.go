@@ -114,7 +114,9 @@ func (s *script) sendProduce(acks produce.Acks, timeout int64) {
 	if !s.timeoutsAllowed {
 		timeout = noTimeout
 	}
-	s.add(produce.Command{Kind: produce.Produce, ID: s.nextID(), Acks: acks, Records: gen.Pick(s.Rand, s.sizes), Timeout: timeout})
+	s.add(produce.Command{
+		Kind: produce.Produce, ID: s.nextID(), Acks: acks, Records: gen.Pick(s.Rand, s.sizes), Timeout: timeout,
+	})
 }
 
 // sendConsume sends a CONSUME from the valid offset that is nearest to offset.

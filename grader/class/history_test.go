@@ -260,7 +260,8 @@ func (m *historyModel) decide(r *rapid.T, id string, request Request) {
 		wanted.Points != nil && *wanted.Points > 10000 && !request.Bonus ||
 		wanted.Deduct != nil && !m.ungraded[id] && (m.last[id].score == "" || m.last[id].score == string(result.JudgeError))
 	mayRefuse := changes(wanted) && m.ungraded[id] || wanted.Program != "" && (len(m.files[id]) < 2 || m.last[id].files == "")
-	if after, _ := os.ReadFile(filepath.Join(out, "state/facts.json")); errors.As(err, new(*refusal.Error)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
+	after, _ := os.ReadFile(filepath.Join(out, "state/facts.json"))
+	if errors.As(err, new(*refusal.Error)) && (mustRefuse || mayRefuse) && bytes.Equal(before, after) {
 		return
 	}
 	if err != nil || mustRefuse {

@@ -20,7 +20,8 @@ type storedFacts struct {
 	RemovedEarlier decision.Overrides                    `json:"removed"`
 	Given          map[string]storedCommand              `json:"commands"`
 	Merged         map[string]storedCommand              `json:"merged_commands"` // the commands that the shards had at the last merge
-	Filled         []filledSheet                         `json:"filled"`          // the filled sheets, which release 1.6.0 stored instead of rows
+	// Release 1.6.0 stored the filled sheets instead of rows.
+	Filled []filledSheet `json:"filled"`
 }
 
 type storedCommand struct {

@@ -131,8 +131,8 @@ func (m *Merger) checkIDs(class Class) error {
 	for _, theirs := range class[0].Run.Submissions {
 		own := ours[theirs.ID]
 		if own.Stem() != theirs.Stem() && !own.IsAbsent() && own.HasIDFromName() && theirs.HasIDFromName() {
-			return refusal.New("run batch with -o "+m.own.Source.Path+" instead", "the id %q stands for %q, but in %s for %q",
-				own.ID, own.Program, class.name(), theirs.Program)
+			return refusal.New("run batch with -o "+m.own.Source.Path+" instead",
+				"the id %q stands for %q, but in %s for %q", own.ID, own.Program, class.name(), theirs.Program)
 		}
 	}
 	return nil

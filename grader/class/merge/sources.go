@@ -41,12 +41,14 @@ func Open(path, out string, upgrader folder.Upgrader) (*Source, error) {
 		path = filepath.Dir(path)
 	}
 	if osfile.RealPath(path) == osfile.RealPath(out) {
-		return nil, refusal.New("name only the other folders, since the output folder keeps what it has", "%s is also the output folder", path)
+		return nil, refusal.New("name only the other folders, since the output folder keeps what it has",
+			"%s is also the output folder", path)
 	}
 	f := folder.Folder(path)
 	_, err := f.Manifest()
 	if errors.Is(err, fs.ErrNotExist) {
-		return nil, refusal.New("give the folders that `isrgrade batch -o` wrote, one for each shard", "%s is not the output folder of a run", path)
+		return nil, refusal.New("give the folders that `isrgrade batch -o` wrote, one for each shard",
+			"%s is not the output folder of a run", path)
 	}
 	if err != nil {
 		return nil, err
@@ -167,7 +169,8 @@ func checkShards(shards []*Source) error {
 	}
 	for _, shard := range shards {
 		if folder.Folder(shard.Path).Has(folder.Unfinished) {
-			return refusal.New("run the shard again: it continues where it stopped", "the last run in %s is unfinished", shard.Path)
+			return refusal.New("run the shard again: it continues where it stopped",
+				"the last run in %s is unfinished", shard.Path)
 		}
 	}
 	return checkSameTools(shards)
@@ -179,7 +182,8 @@ func checkSameClass(first, shard *Source) error {
 			"%s and %s were graded differently: not the same %s", first.Path, shard.Path, strings.Join(changed, ", "))
 	}
 	if shard.Run.Shard.Count != first.Run.Shard.Count {
-		return refusal.New("give shards with the same N in --shard I/N", "%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
+		return refusal.New("give shards with the same N in --shard I/N",
+			"%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
 	}
 	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
 		return refusal.New("run every shard again with the same settings; changed points grade nothing again",

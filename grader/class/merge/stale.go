@@ -27,8 +27,9 @@ func checkSameFiles(shards []*Source) error {
 	if stale == nil {
 		return nil
 	}
-	return refusal.New("grade all shards from the same folder, with the same roster. If the later run had the right files, run again: "+strings.Join(stale, ", "),
-		"%s and %s, which ran later, saw different %s", stale[0], latest.Path, what)
+	advice := "grade all shards from the same folder, with the same roster. " +
+		"If the later run had the right files, run again: " + strings.Join(stale, ", ")
+	return refusal.New(advice, "%s and %s, which ran later, saw different %s", stale[0], latest.Path, what)
 }
 
 func differenceInFiles(a, b manifest.Run) string {
@@ -60,7 +61,8 @@ func checkSameTools(shards []*Source) error {
 				}
 				first[language] = cmp.Or(first[language], use{tools, shard.Path})
 				if other := first[language]; other.tools != tools {
-					return refusal.New("run the shards again with one version, and without --only", "not the same tools: %s graded %s with %s, and %s with %s",
+					return refusal.New("run the shards again with one version, and without --only",
+						"not the same tools: %s graded %s with %s, and %s with %s",
 						other.shard, language, other.tools, shard.Path, tools)
 				}
 			}

@@ -37,7 +37,8 @@ func (p Part) candidates(renamed bool) []Candidate {
 	programs := toolchain.Programs(p.Path)
 	var candidates []Candidate
 	for _, program := range append(programs, toolchain.Fallbacks(p.Path, programs)...) {
-		candidate := Candidate{Part: p, Upload: p.upload, Submission: toolchain.Submission{Path: p.Path, Program: &program}}
+		submission := toolchain.Submission{Path: p.Path, Program: &program}
+		candidate := Candidate{Part: p, Upload: p.upload, Submission: submission}
 		name := program.Name
 		if withoutTxt(name) != name { // leader.py.txt is listed as leader.py, from the copy without .txt
 			continue

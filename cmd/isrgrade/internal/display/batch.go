@@ -154,7 +154,8 @@ func writeKept(w io.Writer, result class.Report) {
 	if result.Kept == 0 {
 		return
 	}
-	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n", textfmt.Plural(result.Kept, "result", "results"))
+	fmt.Fprintf(w, "kept %s of another build of isrgrade; --regrade grades again and lists old and new scores\n",
+		textfmt.Plural(result.Kept, "result", "results"))
 }
 
 // writeFeedback writes the path of the feedback archive and lists the submissions that were left out of it.

@@ -37,7 +37,8 @@ func OpenRegular(file, name string) (*os.File, fs.FileInfo, error) {
 	}
 	if !info.Mode().IsRegular() {
 		in.Close()
-		return nil, nil, NotRegular.Refuse(name, "hand in a file, a folder or an archive", "%s is neither a file nor a folder", name)
+		return nil, nil, NotRegular.Refuse(name, "hand in a file, a folder or an archive",
+			"%s is neither a file nor a folder", name)
 	}
 	return in, info, nil
 }
