@@ -90,6 +90,17 @@ func TestWhatAnUnchangedFileAddsToTheLastRun(t *testing.T) {
 	}
 }
 
+// The stored copy of a roster lacks the students who have enrolled since.
+func TestTheRosterOfAnUnchangedFileIsReadAgain(t *testing.T) {
+	file := Config{Roster: "class.csv"}
+	for roster, want := range map[string]Origin{"class.csv": FromFile, "of-a-flag.csv": FromLastRun} {
+		last := LastRun{Settings: parsed(t, "track: isr"), HasReadFile: true, Roster: roster}
+		if cfg := Resolve(Inputs{File: &file, Last: last}); cfg.Roster != roster || cfg.Origin("roster") != want {
+			t.Errorf("got %s from %d, want %s from %d", cfg.Roster, cfg.Origin("roster"), roster, want)
+		}
+	}
+}
+
 func TestWhichShowOutlastsItsRun(t *testing.T) {
 	for _, test := range []struct{ key, flag, want string }{
 		{"hint", "full", "hint"}, {"none", "ACTUAL", "none"}, {"full", "", "full"}, {"full", "none", "none"},

@@ -35,3 +35,14 @@ func TestWhichVisibleCasesGiveHiddenOnesAway(t *testing.T) {
 		})
 	}
 }
+
+func TestVisibleCasesAtAnyDepthBelowAFolderForSecretsAreRefused(t *testing.T) {
+	for name, isRefused := range map[string]bool{
+		"hidden/a": true, "Secret/week-3/a": true, "old/hidden/shrink/a": true, "hidden-lag/a": false, "hidden": false,
+	} {
+		err := new(Config).CheckSecrecy([]grader.Part{{Cases: []cases.Case{{Name: name}}}})
+		if (err != nil) != isRefused {
+			t.Errorf("%s: got the error %v", name, err)
+		}
+	}
+}
