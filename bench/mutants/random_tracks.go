@@ -27,9 +27,11 @@ func (g *generator) begin(track string) func(verb string) reference.Command {
 	// produceCommand serves both.
 	leos := []int64{0}
 	return func(verb string) reference.Command {
-		leo, hw := isr.LEOOf(g.validator), int64(0)
+		var leo, hw int64
 		if v, ok := g.validator.(*produce.Validator); ok {
 			leo, hw = v.State().LeaderLEO(), v.State().HW
+		} else {
+			leo = isr.LEOOf(g.validator)
 		}
 		if leo != leos[len(leos)-1] {
 			leos = append(leos, leo)
