@@ -32,17 +32,6 @@ type Validator interface {
 // describes what would be valid.
 type Problem struct{ What, Want string }
 
-// CheckMinISR returns a problem if a header's MIN_ISR exceeds its number of replicas.
-func CheckMinISR(minISR int64, replicas int) *Problem {
-	if minISR <= int64(replicas) {
-		return nil
-	}
-	return &Problem{
-		What: fmt.Sprintf("MIN_ISR is %d but REPLICAS lists only %d", minISR, replicas),
-		Want: "MIN_ISR is from 1 to the number of replicas",
-	}
-}
-
 // CheckGrowth returns a problem if the leader's log end offset would overflow when records are appended.
 func CheckGrowth(leo, records int64) *Problem {
 	if records <= math.MaxInt64-leo {

@@ -27,7 +27,13 @@ func (v *validator) Begin(config *reference.Config) *reference.Problem {
 	v.config = ReadConfig(config)
 	v.state = Begin(&v.config)
 	v.produced = reference.NumberSet{}
-	return reference.CheckMinISR(int64(v.config.MinISR), len(v.config.Replicas))
+	if v.config.MinISR > len(v.config.Replicas) {
+		return &reference.Problem{
+			What: fmt.Sprintf("MIN_ISR is %d but REPLICAS lists only %d", v.config.MinISR, len(v.config.Replicas)),
+			Want: "MIN_ISR is from 1 to the number of replicas",
+		}
+	}
+	return nil
 }
 
 func (v *validator) Check(command *reference.Command) *reference.Problem {

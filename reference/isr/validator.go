@@ -21,7 +21,14 @@ type validator struct {
 
 func (v *validator) Begin(config *reference.Config) *reference.Problem {
 	v.config, v.leo = config, 0
-	return reference.CheckMinISR(config.Numbers[numberMinISR], len(config.Brokers))
+	minISR, replicas := config.Numbers[numberMinISR], len(config.Brokers)
+	if minISR > int64(replicas) {
+		return &reference.Problem{
+			What: fmt.Sprintf("MIN_ISR is %d but REPLICAS lists only %d", minISR, replicas),
+			Want: "MIN_ISR is from 1 to the number of replicas",
+		}
+	}
+	return nil
 }
 
 func (v *validator) Check(command *reference.Command) *reference.Problem {
