@@ -143,8 +143,7 @@ func (r *Reader) validate(command *reference.Command) bool {
 		return true
 	}
 	if problem := r.validator.Check(command); problem != nil {
-		advice := problem.Want
-		r.fail(advice, "%s", problem.What)
+		r.failUnparsed(problem.Want, "%s", problem.What)
 		return false
 	}
 	r.validator.Take(command) // the validator records the command, because the validity of later ones depends on it

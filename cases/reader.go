@@ -36,7 +36,7 @@ type Reader struct {
 	pending    bool // whether r.next holds a command
 	ready      bool // whether r.step holds a command that has not been returned yet
 	stopped    bool // the rest of the file cannot be read
-	// syntaxOnly is set after a line failed to parse. The validator's state is then
+	// syntaxOnly is set after a line was invalid. The validator's state is then
 	// unknown, so later commands are checked for syntax only.
 	syntaxOnly bool
 	problems   Problems

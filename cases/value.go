@@ -53,7 +53,7 @@ func errorSubject(verb *reference.Verb, arg *reference.Arg) string {
 	if arg.Label == "" {
 		return verb.Name + " is given"
 	}
-	return "the " + arg.Label + " is"
+	return "the value of " + arg.Label + " is"
 }
 
 // parseScalar parses an argument that is a choice, a name or a number.

@@ -66,7 +66,7 @@ var malformed = []struct {
 	{"an unknown broker fetches", head + "t=0 FETCH 8 offset 0\n", 4, "broker 8 is not in REPLICAS"},
 	{"a broker id with a leading zero", head + "t=0 FETCH 06 offset 0\n", 4, `"06" is not a broker id`},
 	{"an offset beyond the LEO", head + "t=0 APPEND 4\nt=1 FETCH 6 offset 5\n", 5, `the offset is "5" and the leader's LEO is 4`},
-	{"an offset below 0", head + "t=0 FETCH 6 offset -1\n", 4, `the offset is "-1"`},
+	{"an offset below 0", head + "t=0 FETCH 6 offset -1\n", 4, `the value of offset is "-1"`},
 	{"FETCH without the word offset", head + "t=0 FETCH 6 0\n", 4, "is not a command"},
 	{"FETCH with an offset missing", head + "t=0 FETCH 6 offset\n", 4, "is not a command"},
 	{"STATUS with an argument", head + "t=0 STATUS 6\n", 4, "is not a command"},

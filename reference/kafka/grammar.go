@@ -92,9 +92,10 @@ const (
 
 // verbs describes the syntax of each command. The field Speaks is true for the commands that can print a reply.
 func verbs() []reference.Verb {
+	const leaderExample = "t=0 LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6"
 	broker := []reference.Arg{{Kind: reference.Broker, Want: wantFollower}, {Kind: reference.Epoch, Joint: "@"}}
 	return []reference.Verb{
-		{Name: "LEADER", Speaks: true, Example: "LEADER epoch 1 version 1 replicas 5,6,7 isr 5,6", Args: []reference.Arg{
+		{Name: "LEADER", Speaks: true, Example: leaderExample, Args: []reference.Arg{
 			{
 				Label: "epoch", Kind: reference.Epoch, Min: 1,
 				Want: "leader epochs begin at 1: epoch 0 is reserved for the initial log",
@@ -103,18 +104,21 @@ func verbs() []reference.Verb {
 			{Label: "replicas", Kind: reference.Brokers, Want: wantLeader},
 			{Label: "isr", Kind: reference.Brokers, Want: wantLeader},
 		}},
-		{Name: "BROKER", Example: "BROKER 6@61 ALIVE", Args: append(slices.Clone(broker),
+		{Name: "BROKER", Example: "t=100 BROKER 6@61 ALIVE", Args: append(slices.Clone(broker),
 			reference.Arg{Kind: reference.Choice, Words: healthNames[:]})},
-		{Name: "APPEND", Speaks: true, Example: "APPEND 2 acks all", Args: []reference.Arg{
+		{Name: "APPEND", Speaks: true, Example: "t=100 APPEND 2 acks all", Args: []reference.Arg{
 			{Kind: reference.Count, Min: 1}, {Label: "acks", Kind: reference.Choice, Words: acksNames},
 		}},
-		{Name: "FETCH", Speaks: true, Example: "FETCH 6@60 offset 4 epoch 1 last 1", Args: append(slices.Clone(broker),
+		{Name: "FETCH", Speaks: true, Example: "t=100 FETCH 6@60 offset 4 epoch 1 last 1", Args: append(
+			slices.Clone(broker),
 			reference.Arg{Label: "offset", Kind: reference.Offset},
 			reference.Arg{Label: "epoch", Kind: reference.Epoch},
 			reference.Arg{Label: "last", Kind: reference.Epoch, Optional: true})},
-		{Name: "CHECK", Speaks: true, Example: "CHECK"},
-		{Name: "ANSWER", Speaks: true, Example: "ANSWER OK", Args: []reference.Arg{{Kind: reference.Choice, Words: answerNames[:]}}},
-		{Name: "STATUS", Speaks: true, Example: "STATUS"},
+		{Name: "CHECK", Speaks: true, Example: "t=100 CHECK"},
+		{Name: "ANSWER", Speaks: true, Example: "t=100 ANSWER OK", Args: []reference.Arg{
+			{Kind: reference.Choice, Words: answerNames[:]},
+		}},
+		{Name: "STATUS", Speaks: true, Example: "t=100 STATUS"},
 	}
 }
 
