@@ -10,7 +10,7 @@ import (
 
 func TestWhichSettingsWereDropped(t *testing.T) {
 	type values = map[string]string
-	const cpu = "limits.cpu"
+	const cpu, own, extra, cases = "limits.cpu", "weights.own", "suites.extra", "suites.cases"
 	for _, test := range []struct {
 		name                     string
 		last, now, droppedBefore values
@@ -49,6 +49,18 @@ func TestWhichSettingsWereDropped(t *testing.T) {
 			last: values{cpu: "2s", HiddenSeed: "1"}, now: values{cpu: "2s", HiddenSeed: "2"},
 			droppedBefore: values{HiddenSeed: "2"},
 			want:          "",
+		},
+		{name: "the weight of no cases", last: values{own: "5"}, now: values{own: "100"}, want: ""},
+		{name: "the weight of extra cases", last: values{own: "5", extra: "x"}, now: values{extra: "x"}, want: own},
+		{
+			name: "the weight of cases that replace the built-in ones",
+			last: values{own: "5", cases: "x"}, now: values{own: "100", cases: "x"},
+			want: own,
+		},
+		{
+			name: "the first extra cases",
+			last: values{own: "100", cases: "x"}, now: values{cases: "x", extra: "y"},
+			want: "",
 		},
 		{name: "the first seed", last: values{cpu: "2s"}, now: values{cpu: "2s", HiddenSeed: "1"}, want: ""},
 		{

@@ -61,6 +61,11 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 	if stated.File.Path == last.Config.Path && stated.File.Digest != last.Config.Digest {
 		delete(dropped, result.OutputPenaltyKey)
 	}
+	// The first extra cases change the default weight of the instructor's cases. Without any, it has had no effect.
+	was, now := stated.LastValues, stated.Values
+	if was["suites.extra"] == "" && (now["suites.extra"] != "" || was["suites.cases"] == "") {
+		delete(dropped, "weights.own")
+	}
 	maps.Copy(dropped, last.Dropped)
 	maps.DeleteFunc(dropped, func(path, value string) bool {
 		return stated.Values == nil || stated.Values[path] == value ||

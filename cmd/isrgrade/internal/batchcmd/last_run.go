@@ -10,7 +10,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/export"
 	"isrgrade/cmd/isrgrade/internal/setup"
@@ -159,11 +158,7 @@ func statedSettings(ctx *cli.Context, cfg config.Config, memory *class.Memory) (
 		stated.File = manifest.ConfigFile{}
 	}
 	stated.OtherEdition = otherEdition(cfg, stated.File)
-	// Each of these keys changes the default of another.
-	if slices.Contains(stated.Named, "suites.extra") {
-		stated.Named = append(stated.Named, "weights."+cases.OwnStage)
-	}
-	if slices.Contains(stated.Named, "strict") {
+	if slices.Contains(stated.Named, "strict") { // It changes the default penalty.
 		stated.Named = append(stated.Named, result.OutputPenaltyKey)
 	}
 	cfg = cfg.Lasting()

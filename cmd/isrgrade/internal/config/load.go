@@ -105,6 +105,9 @@ func (c *Config) parse(file yamlfile.File) error {
 	if c.Weights == nil {
 		c.Weights = map[string]weight{}
 	}
+	if c.Weights[cases.OwnStage] == "" { // No number can name the default for extra cases, so null does.
+		delete(c.Weights, cases.OwnStage)
+	}
 	for id, weight := range defaults {
 		// With extra cases, a missing weight for the cases outside the stages selects [averageWeight].
 		if _, given := c.Weights[id]; !given && (id != cases.OwnStage || c.Suites.Extra == "") {
