@@ -168,5 +168,16 @@ func readReports(path string, run manifest.Run) (Grades, error) {
 	return book, nil
 }
 
+// InOtherShards returns the ids of the submissions that have no result here because another shard grades them.
+func (b Grades) InOtherShards() map[string]bool {
+	ids := map[string]bool{}
+	for _, student := range b.Ungraded {
+		if !b.run.Shard.Has(student.ID) {
+			ids[student.ID] = true
+		}
+	}
+	return ids
+}
+
 // HasOverride reports whether the settings file changes a student's grade, which "isrgrade decide" then refuses to do.
 func (b Grades) HasOverride(id string) bool { return b.run.Overrides[id].ChangesGrade() }

@@ -18,6 +18,7 @@ import (
 // have no result, what earlier sheets have shown, and how to look up a student by name.
 func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.Gone = b.Ungraded, b.Gone
+	options.InOtherShards = b.InOtherShards()
 	options.AbsentID = absentIDFunc(b.run.Submissions, Recall(b.out).storedRoster().listed().Missing(b.run.Roster))
 	options.Unseen = b.unseen
 	options.NoProgram = slices.Concat(b.typedNow, b.HandedInNoProgram())

@@ -133,6 +133,9 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 	// An ungraded submission needs no warning from here, because the class's reports already list it.
 	if waiting, found := f.ungraded[at]; found && len(results) == 0 {
 		f.identify(at, waiting.ID)
+		if f.InOtherShards[waiting.ID] {
+			return change, inOtherShard, nil
+		}
 		return change, noCurrentResult, nil
 	}
 	if len(results) == 0 && !f.sheet.list.MustHandIn(student) { // staff are not listed as missing, and get no zero
@@ -284,6 +287,7 @@ const (
 	graderFailed    = "the grader failed, not the program: grade it again"
 	heldBack        = "that score is held back, because it comes from files that were replaced"
 	noCurrentResult = "the submission has no current result; run batch"
+	inOtherShard    = "the submission is in another shard; merge the shards"
 )
 
 // whyNotFilled returns the reason why a student's cell must not be filled, or "" if there is none. One such

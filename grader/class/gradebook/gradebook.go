@@ -155,6 +155,8 @@ type Options struct {
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []students.Student
 	NoProgram []result.Person
+	// InOtherShards has the ids of those in Ungraded whom another shard grades.
+	InOtherShards map[string]bool
 	// Unseen lists the work in the class's folder that the last run did not see. Its authors get no zero, and
 	// [Sheet.Verify] names them.
 	Unseen []Unseen

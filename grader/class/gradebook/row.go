@@ -184,4 +184,6 @@ func (f *filler) absentID(student gradesheet.Student) string {
 func (r *row) cellAfterFilling() string { return cmp.Or(r.written, r.cell) }
 
 // awaitsGrading reports whether the student's submission must be graded again before it has a score.
-func (r *row) awaitsGrading() bool { return r.why == graderFailed || r.why == noCurrentResult }
+func (r *row) awaitsGrading() bool {
+	return r.why == graderFailed || r.why == noCurrentResult || r.why == inOtherShard
+}

@@ -55,14 +55,6 @@ func (s Student) IsAbsent() bool { return s.Program == "" }
 // Person returns the student's id and name.
 func (s Student) Person() result.Person { return result.Person{ID: s.ID, Name: s.Name} }
 
-// People returns the id and name of each student.
-func People(all []Student) (people []result.Person) {
-	for _, student := range all {
-		people = append(people, student.Person())
-	}
-	return people
-}
-
 // Identity returns a copy with only the fields that identify the student, and none that describe the submission.
 func (s Student) Identity() Student {
 	return Student{ID: s.ID, Name: s.Name, Members: s.Members, Email: s.Email, Keys: s.Keys}

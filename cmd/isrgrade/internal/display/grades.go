@@ -10,7 +10,6 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -56,10 +55,9 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Grades, c
 	writeChoice(out, differences, filling.IsMoodle, command)
 	writeMoodleNotes(out, filling, book)
 	index := book.Index()
-	// Pass on all submissions that have no result. If the output folder is that of a shard, its stored list lacks the
-	// submissions of the other shards.
-	if book.Ungraded != nil {
-		index.Notices.Ungraded = students.People(book.Ungraded)
+	if others := len(book.InOtherShards()); others > 0 {
+		fmt.Fprintf(out, "note: the other shards have %s; to include them, run merge and give its output folder\n",
+			textfmt.Plural(others, "submission", "submissions"))
 	}
 	writeRemarks(out, index.Remarks())
 	writeAttention(out, attention.AfterFilling(index), book.Folder())
