@@ -1,7 +1,9 @@
 package class
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/students"
@@ -29,6 +31,9 @@ func (r *Roster) stored() *folder.Roster {
 // with a byte order mark. Errors in it are *RosterError.
 func ReadRoster(file string) (*Roster, error) {
 	text, err := inputfile.Read(file, 64*inputfile.MiB)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("the roster %s does not exist; give the path of the class list or gradebook", file)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read the roster: %w", err)
 	}

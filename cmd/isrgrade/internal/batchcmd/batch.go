@@ -146,7 +146,11 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, err
 	}
-	site, err := cmdflag.SiteOf(cfg.Site)
+	where := "--site"
+	if cfg.Origin("site") == config.FromFile {
+		where = cfg.Where("site")
+	}
+	site, err := cmdflag.SiteOf(where, cfg.Site)
 	if err != nil {
 		return class.Plan{}, err
 	}

@@ -83,7 +83,7 @@ func newCheckSettings(c *console.Console, ctx *cli.Context, program toolchain.Su
 		SpareLine:   ctx.Bool("watch"),
 		FirstHidden: s.asBatch, // show the first hidden case that fails
 	}
-	s.site, err = cmdflag.SiteOf(ctx.String("site"))
+	s.site, err = cmdflag.SiteOf("--site", ctx.String("site"))
 	return s, err
 }
 

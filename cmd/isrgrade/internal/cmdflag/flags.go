@@ -180,13 +180,13 @@ func Site() cli.Flag {
 	return &cli.StringFlag{Name: "site", Usage: "link HTML reports to the playground at `ADDRESS` (see isrgrade export site)"}
 }
 
-// SiteOf validates the URL given with --site and returns that of the site's folder, without a trailing slash.
-// The URL may be that of any page of the site, as a browser shows it.
-func SiteOf(given string) (string, error) {
+// SiteOf validates a URL and returns that of the site's folder, without a trailing slash. The URL may be that of any
+// page of the site, as a browser shows it. The argument where names the flag or the key that has given it.
+func SiteOf(where, given string) (string, error) {
 	address, err := url.Parse(given)
 	if err != nil || given != "" && !slices.Contains([]string{"http", "https", "file"}, address.Scheme) {
-		return "", usage.Errorf("--site is %q; give the whole address of the site, as in "+
-			"https://example.edu/replication", given)
+		return "", usage.Errorf("%s is %q; give the whole address of the site, as in "+
+			"https://example.edu/replication", where, given)
 	}
 	folder, _, _ := strings.Cut(given, "#")
 	folder, _, _ = strings.Cut(folder, "?")

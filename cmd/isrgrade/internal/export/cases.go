@@ -150,6 +150,9 @@ func checkOverwrite(dir string, files []File, numEarlier int, track *cases.Track
 		first, _, _ := strings.Cut(file.Name, "/")
 		written[first], isStage = true, track.StageIndex(first) >= 0
 	}
+	if osfile.IsFile(dir) {
+		return usage.Errorf("--output %s is a file; give a folder", dir)
+	}
 	entries, err := os.ReadDir(dir)
 	if err != nil && !os.IsNotExist(err) {
 		return usage.Errorf("--output %s: cannot read: %w", dir, err)
