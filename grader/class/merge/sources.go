@@ -161,7 +161,8 @@ func checkShards(shards []*Source) error {
 	}
 	for i := range max(1, first.Run.Shard.Count) {
 		if name := (manifest.Shard{Index: i + 1, Count: first.Run.Shard.Count}).String(); seen[name] == "" {
-			return refusal.New("grade it with --shard "+name+", or give its folder as well", "shard %s is missing", name)
+			return refusal.New("grade it with --shard "+name+", or give its folder as well",
+				"shard %s is missing", name)
 		}
 	}
 	if err := cmp.Or(checkSameFiles(shards), checkComplete(shards)); err != nil {

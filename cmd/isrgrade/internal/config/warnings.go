@@ -34,7 +34,8 @@ func Remarks(track *cases.Track, parts []grader.Part) []string {
 	}
 	if links != nil {
 		names := someNames(strings.Split(strings.Join(links, ", "), ", "))
-		notes = append(notes, "Skipped as a symbolic link: "+names+". To use such a case, replace the link with a copy.")
+		const advice = "To use such a case, replace the link with a copy."
+		notes = append(notes, "Skipped as a symbolic link: "+names+". "+advice)
 	}
 	return append(notes, Warnings(track, parts)...)
 }
