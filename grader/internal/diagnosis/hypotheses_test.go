@@ -35,11 +35,8 @@ func simulatedProgram(suite *testSuite, mutations ...reference.Mutation) faults.
 }
 
 // randomHypothesis draws size compatible mistakes.
-func randomHypothesis(random *rand.Rand, suite *testSuite, size int) (hypothesis mistakesearch.Hypothesis) {
-	for _, mutation := range faults.None(suite.exercise).Draw(random, suite.exercise, size) {
-		hypothesis = append(hypothesis, mistakesearch.Mutation{Entry: mutation.Entry, Variant: mutation.Variant})
-	}
-	return hypothesis
+func randomHypothesis(random *rand.Rand, suite *testSuite, size int) mistakesearch.Hypothesis {
+	return faults.None(suite.exercise).Draw(random, suite.exercise, size)
 }
 
 func ids(r result.Result) (all []string) {
