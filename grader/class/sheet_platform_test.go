@@ -40,6 +40,7 @@ type platformModel struct {
 	gradedAt, handedAt map[string]int
 	locked             map[string]bool
 	waiting            map[string]string // programs that were handed in, and not yet downloaded
+	downloaded         []string          // the students whose downloaded program is not yet graded
 	isUnseen           map[string]bool   // no sheet has shown the student's latest submission
 
 	downloads  []download        // an instructor may fill an old one

@@ -34,6 +34,7 @@ func (m *platformModel) plan(r *rapid.T) Plan {
 			name = fmt.Sprintf("%s_%s_assignsubmission_file/leader.sh", platformStudents[id], id)
 		}
 		m.class.write(name, program)
+		m.downloaded = append(m.downloaded, id)
 	}
 	clear(m.waiting)
 	found, err := Find(m.class.dir, nil)
@@ -52,7 +53,20 @@ func (m *platformModel) batch(r *rapid.T, only ...string) {
 	if err != nil {
 		r.Fatal(err)
 	}
+	m.endAcceptances(only...)
 	m.checkList(r, done.Summary.Attention)
+}
+
+// endAcceptances notes that a run has graded the downloaded files of the given students, or else of all. An acceptance
+// lasts until the submission changes, and with Canvas only new files show that.
+func (m *platformModel) endAcceptances(only ...string) {
+	m.downloaded = slices.DeleteFunc(m.downloaded, func(id string) bool {
+		isGraded := len(only) == 0 || slices.Contains(only, id)
+		if isGraded && !m.isMoodle {
+			delete(m.accepted, id)
+		}
+		return isGraded
+	})
 }
 
 func (m *platformModel) merge(r *rapid.T) {
@@ -67,6 +81,7 @@ func (m *platformModel) merge(r *rapid.T) {
 	if err != nil {
 		r.Fatal(err)
 	}
+	m.endAcceptances()
 	m.checkList(r, done.Summary.Attention)
 }
 
