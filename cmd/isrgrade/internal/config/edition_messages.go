@@ -68,6 +68,17 @@ func (c *Config) ChangeOfEdition(exported *Config) []string {
 	return []string{fmt.Sprintf(text, exported.Edition(), c.Edition())}
 }
 
+// EditionKeptByExport returns a note if only the earlier export has chosen its old cases. A first run of batch does not
+// know that export, and so would grade with other cases than the students have.
+func (c *Config) EditionKeptByExport() []string {
+	if c.Origin(editionKey) != FromExport || !c.usesBuiltInCases() || c.HasNewestCases() {
+		return nil
+	}
+	const text = "this export keeps its cases of edition %d, but batch grades a new output folder with edition %d, " +
+		"so students may see other points than they get; to make them agree, %s"
+	return []string{fmt.Sprintf(text, c.Edition(), cases.NewestEdition, c.howToSetEdition(c.Edition()))}
+}
+
 func (c *Config) fileName() string { return textfmt.Visible(filepath.Base(c.file.Name)) }
 
 func (c *Config) describeEdition() string {

@@ -172,6 +172,28 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 	}
 }
 
+func TestAnUpdateThatKeepsOldCasesNamesTheLineForBatch(t *testing.T) {
+	for _, test := range []struct {
+		situation string
+		given     editionInputs
+		want      string
+	}{
+		{"the file lacks the key", editionInputs{file: noKey, exported: second}, `add the line "suites: {edition: 2}"`},
+		{"there is no file", editionInputs{exported: first}, `grading.yaml with the line "suites: {edition: 1}"`},
+		{"the file has the key", editionInputs{file: second, exported: second}, ""},
+		{"the file has own cases", editionInputs{file: "suites: {cases: mine}", exported: second}, ""},
+		{"the cases are the newest", editionInputs{exported: fmt.Sprintf("suites: {edition: %d}", newest)}, ""},
+	} {
+		t.Run(test.situation, func(t *testing.T) {
+			cfg := test.given.resolve(t)
+			got := strings.Join(cfg.EditionKeptByExport(), "\n")
+			if !strings.Contains(got, test.want) || test.want == "" && got != "" {
+				t.Errorf("got %q", got)
+			}
+		})
+	}
+}
+
 func TestWhichEditionAReleaseUsesWithoutSettings(t *testing.T) {
 	for release, want := range map[Release]int{{}: 1, {1, 16}: 1, {1, 17}: 2, {1, 18}: newest, {2, 0}: newest} {
 		if got := DefaultsOf(release, "isr").Edition(); got != want {

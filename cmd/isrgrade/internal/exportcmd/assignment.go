@@ -27,6 +27,7 @@ func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, 
 	}
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
 	assignment.Notes = append(assignment.Notes, cfg.ChangeOfEdition(exported)...)
+	assignment.Notes = append(assignment.Notes, cfg.EditionKeptByExport()...)
 	switch {
 	case exported == nil && !d.Exists():
 		assignment.Notes = append(assignment.Notes, cfg.NewAssignmentAdvice()...)
