@@ -2,7 +2,10 @@ package exportcmd
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -65,6 +68,9 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	if err := cmp.Or(checkTrusted(config.Resolve(in)), checkFileIsMeant(ctx, d, config.Resolve(in))); err != nil {
 		return err
 	}
+	if err := checkLastFileExists(d, in); err != nil {
+		return err
+	}
 	if forgotten := forgottenFlags(d, in); len(forgotten) > 0 {
 		return usage.Errorf("%s was exported with --%s, and this update would lose those settings; give them again, as in: %s",
 			d.Path, strings.Join(forgotten, " and --"), updateCommand(ctx, d, forgotten))
@@ -88,6 +94,21 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	}
 	return usage.Errorf("%s has settings that this update would lose (%s); give the flags or the file that they came from, as in: %s",
 		d.Path, strings.Join(lost, ", "), updateCommand(ctx, d, []string{"config"}))
+}
+
+// checkLastFileExists refuses an update without settings if the file that the export was made with is gone. A command
+// that names that file would fail.
+func checkLastFileExists(d export.Destination, in config.Inputs) error {
+	file := d.LastFlags()["config"]
+	if in.File != nil || file == "" {
+		return nil
+	}
+	if _, err := os.Stat(file); !errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	const text = "%s was exported with the settings in %s, which is not here, so this update would lose them; " +
+		"restore that file, or give its new path with --config"
+	return usage.Errorf(text, d.Path, textfmt.Visible(file))
 }
 
 // forgottenFlags returns the recorded flags that an update needs and lacks.
