@@ -191,6 +191,9 @@ func (f *Finder) firstWorking(ctx context.Context, n Need, candidates []string) 
 			}
 			continue
 		}
+		if n.IsCCompiler {
+			found.Read = append(found.Read, wrappedCompilerPaths(ctx, found.Path)...)
+		}
 		found = found.WithEnvironment()
 		found.Read = fileinfo.MinimalPaths(slices.Concat(found.Read, fileinfo.SafeToExpose(n.ConfigFiles), found.loadedLibraries(ctx)))
 		debuglog.Log(ctx, "tool", "role", n.Role, "path", found.Path, "env", found.Env, "read", found.Read)

@@ -23,6 +23,9 @@ type Need struct {
 	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
 	// is found through tsx.
 	Bundled bool
+	// IsCCompiler is set if the tool is a compiler of C or C++. If it is found as a wrapper script, the script is asked
+	// which compiler it starts.
+	IsCCompiler bool
 	// Alternative is optional advice on what the user can do instead of installing the tool.
 	Alternative string
 

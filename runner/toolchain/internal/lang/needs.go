@@ -65,7 +65,15 @@ func javacNeed() installed.Need {
 }
 
 func ccNeed() installed.Need {
-	return simpleNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang")
+	n := simpleNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang")
+	n.IsCCompiler = true
+	return n
+}
+
+func cxxNeed() installed.Need {
+	n := simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")
+	n.IsCCompiler = true
+	return n
 }
 
 func rustcNeed() installed.Need {

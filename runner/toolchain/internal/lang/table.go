@@ -121,7 +121,7 @@ func nativeLanguages() []Language {
 			Headers:           []string{".h", ".hpp"},
 			Comments:          scan.CComments(),
 			Literals:          scan.C,
-			Needs:             []installed.Need{simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")},
+			Needs:             []installed.Need{cxxNeed()},
 			Build:             "{cxx} {standard} -O2 -pthread -o {program} {sources}",
 			Standards:         cxxStandards(),
 			Diagnostics:       cDiagnostics("{cxx}", "{cxx} {standard} -pthread -o {program} {sources}", sourceedit.CXX()),
