@@ -5,7 +5,7 @@ PREFIX ?= $(HOME)/.local
 PLAYGROUND := internal/playground/playground.wasm.gz
 VERSION = $(shell sed -n 's/^const Version = "\(.*\)"$$/\1/p' cmd/isrgrade/internal/console/console.go)
 COMMIT = $(shell test -e .git && git describe --always --dirty --abbrev=12 --exclude='*' 2>/dev/null)
-GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.15.1)
+GORELEASER ?= $(if $(shell command -v goreleaser),goreleaser,go run github.com/goreleaser/goreleaser/v2@v2.20.7)
 
 # The compiler, the linters and the tests all take less CPU time with this setting, which isrgrade itself uses too.
 export GOGC ?= 400

@@ -1,5 +1,5 @@
 # The image for kubernetes-job.yaml. README.md says how to build it.
-FROM golang:1.26-trixie AS build
+FROM golang:1.27-trixie AS build
 WORKDIR /src
 COPY go.mod go.sum ./
 RUN go mod download

@@ -23,7 +23,7 @@ jobs:
           fetch-depth: 0 # the API check needs the earlier releases
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
       - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin, .NET and Windows' tools with it
       - name: Allow the user namespaces that the sandbox needs
@@ -65,11 +65,11 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - run: .ci/student
         shell: bash
       - run: make test

@@ -26,7 +26,7 @@ jobs:
           fetch-depth: 0 # eval-release builds the earlier releases
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
       - uses: mamba-org/setup-micromamba@v3 # .ci/run installs .NET with it
       - name: Allow the user namespaces that the sandbox needs
@@ -47,7 +47,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.x
+          go-version: 1.27.x
           check-latest: true
       - run: make fuzz FUZZTIME=2m
       - name: Keep the failing input

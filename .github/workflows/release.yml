@@ -23,14 +23,14 @@ jobs:
           persist-credentials: false # only the last step gets the token
       - uses: actions/setup-go@v6
         with:
-          go-version: 1.26.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
+          go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
           cache: false # a release must not depend on what other runs stored
       # Compiling GoReleaser could need a later Go than go.mod names, and setup-go forbids fetching one.
       - uses: goreleaser/goreleaser-action@v7
         with:
           install-only: true
-          version: v2.15.1
+          version: v2.20.7
       - name: Check that the tag is the program's version
         run: grep -Fx "const Version = \"${GITHUB_REF_NAME#v}\"" cmd/isrgrade/internal/console/console.go
       - name: Build the archives and checksums with GoReleaser

@@ -24,7 +24,7 @@ import (
 // build it.
 var ErrNoGo = errors.New("this isrgrade needs Go to build the site's playground")
 
-const remedy = "put Go 1.26 or later on the PATH, or use an isrgrade from `make install` or from a release archive"
+const remedy = "put Go 1.27 or later on the PATH, or use an isrgrade from `make install` or from a release archive"
 
 // Build compiles the embedded sources with the go command on the PATH. The sources import one
 // third-party library. On the machine that built isrgrade, that library is already in the module cache,

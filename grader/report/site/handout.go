@@ -6,11 +6,11 @@ import (
 	"html/template"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 
 	"isrgrade/docs"
 )
@@ -29,18 +29,19 @@ func (w *writer) trackHandout(track *Track) (template.HTML, error) {
 // handout converts a handout, the Markdown description of an exercise, to HTML. Links to other handouts
 // point to their pages on the site, and links to other documents of the repository become plain text.
 func (w *writer) handout(markdown []byte) (template.HTML, error) {
-	converter := goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
-	document := converter.Parser().Parse(text.NewReader(markdown))
-	for _, link := range documentLinks(document) {
-		name, section, _ := strings.Cut(string(link.Destination), "#")
+	document := parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID()).Parse(markdown)
+	for _, link := range documentLinks(document, markdown) {
+		name, section, _ := strings.Cut(link.Destination.Value(markdown), "#")
 		if page := w.pageOf(name); page != "" {
-			link.Destination = []byte(strings.TrimSuffix(page+"#"+section, "#"))
+			target := strings.TrimSuffix(page+"#"+section, "#")
+			link.Destination = text.NewSingleLineValueFromString(target, text.IdentityDecoder)
 		} else {
 			unlink(link)
 		}
 	}
 	var page bytes.Buffer
-	if err := converter.Renderer().Render(&page, markdown, document); err != nil {
+	renderer := html.New(html.WithExtensions(extension.TableHTMLRenderer))
+	if err := renderer.Render(&page, markdown, document); err != nil {
 		return "", fmt.Errorf("render the handout: %w", err)
 	}
 	return template.HTML(page.String()), nil
@@ -77,11 +78,16 @@ func (w *writer) pageOf(document string) string {
 }
 
 // documentLinks returns the links to other documents of the repository.
-func documentLinks(document ast.Node) []*ast.Link {
+func documentLinks(document ast.Node, markdown []byte) []*ast.Link {
 	var links []*ast.Link
 	// Walk fails only if the callback does, and this callback never fails.
 	_ = ast.Walk(document, func(node ast.Node, entering bool) (ast.WalkStatus, error) {
-		if link, is := node.(*ast.Link); is && entering && !bytes.Contains(link.Destination, []byte("://")) && !bytes.HasPrefix(link.Destination, []byte("#")) {
+		link, is := node.(*ast.Link)
+		if !is || !entering {
+			return ast.WalkContinue, nil
+		}
+		target := link.Destination.Value(markdown)
+		if !strings.Contains(target, "://") && !strings.HasPrefix(target, "#") {
 			links = append(links, link)
 		}
 		return ast.WalkContinue, nil
@@ -93,7 +99,7 @@ func documentLinks(document ast.Node) []*ast.Link {
 func unlink(link *ast.Link) {
 	parent := link.Parent()
 	for child := link.FirstChild(); child != nil; child = link.FirstChild() {
-		parent.InsertBefore(parent, link, child)
+		parent.InsertBefore(link, child)
 	}
-	parent.RemoveChild(parent, link)
+	parent.RemoveChild(link)
 }
