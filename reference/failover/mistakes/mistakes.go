@@ -26,10 +26,7 @@ import (
 // log that holds m1 with epoch 0, and "-" stands for an empty list or for no broker.
 type Mistake = reference.Mistake[failover.Rules]
 
-type (
-	metadata = reference.Metadata // the texts of a mistake, and the name of the rule that it replaces
-	rules    = failover.Rules
-)
+type rules = failover.Rules
 
 // The topics under which the catalogue groups its mistakes, in the order of the catalogue.
 const (

@@ -13,7 +13,7 @@ import (
 // becomes leader.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*failover.Rules)) Mistake {
-		return Mistake{Metadata: metadata{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true}, Apply: apply}
+		return Mistake{ID: stage, Stage: stage, Replaces: "Steps", Nameless: true, Apply: apply}
 	}
 	return []Mistake{
 		unwritten("1-copies", appendOnly),

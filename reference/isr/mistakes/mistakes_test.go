@@ -123,7 +123,7 @@ func TestEachEntryReplacesTheOneRuleThatItNames(t *testing.T) {
 	var catalogue []reference.Mistake[isr.Rules]
 	for _, m := range mistakes.All() {
 		catalogue = append(catalogue, reference.Mistake[isr.Rules]{
-			Metadata: reference.Metadata{ID: m.ID, Replaces: m.Replaces}, Variants: m.Variants,
+			ID: m.ID, Replaces: m.Replaces, Variants: m.Variants,
 			Apply: func(r *isr.Rules) {
 				m.Apply(r)
 				r.Steps = withoutExtraSteps(r.Steps)

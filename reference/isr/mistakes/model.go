@@ -14,12 +14,10 @@ func Model() *reference.Model {
 	var catalogue []catalogueEntry
 	for _, m := range all {
 		catalogue = append(catalogue, catalogueEntry{
-			Metadata: reference.Metadata{
-				ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson, Prior: prior(m, all),
-				CommonName: m.CommonName,
-				Does:       m.Does, VariantDoes: m.VariantDoes, Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
-				Replaces: m.Replaces, Wraps: m.Wraps, Parts: m.Parts,
-			},
+			ID: m.ID, Title: m.Title, Topic: string(m.Topic), Stage: m.Stage, Lesson: m.Lesson,
+			Prior: prior(m, all), CommonName: m.CommonName, Does: m.Does, VariantDoes: m.VariantDoes,
+			Tempting: m.Tempting, LessonSays: m.LessonSays, Shows: m.Shows, Hint: m.Hint,
+			Replaces: m.Replaces, Wraps: m.Wraps, Parts: m.Parts,
 			Apply: m.Apply, Variants: m.Variants, Altered: alteredVariants(m),
 		})
 	}
@@ -55,7 +53,7 @@ func prior(m Mistake, all []Mistake) int {
 // has the id of its stage, and is marked Nameless so that it is never reported as a mistake.
 func unwrittenStages() []catalogueEntry {
 	unwritten := func(stage, field string, apply mutator) catalogueEntry {
-		return catalogueEntry{Metadata: reference.Metadata{ID: stage, Stage: stage, Replaces: field, Nameless: true}, Apply: apply}
+		return catalogueEntry{ID: stage, Stage: stage, Replaces: field, Nameless: true, Apply: apply}
 	}
 	return []catalogueEntry{
 		unwritten("1-log", "Grow", func(r *isr.Rules) {

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"isrgrade/reference"
 	"isrgrade/reference/internal/steplist"
 	"isrgrade/reference/isr"
 )
@@ -16,8 +15,8 @@ func rewrites() []catalogueEntry {
 	const wrapping, replacing = true, false
 	rewrite := func(id, field string, wraps bool, apply mutator) catalogueEntry {
 		return catalogueEntry{
-			Metadata: reference.Metadata{ID: id, Replaces: field, Wraps: wraps, Nameless: true, IsRewrite: true},
-			Apply:    apply,
+			ID: id, Replaces: field, Wraps: wraps, Nameless: true, IsRewrite: true,
+			Apply: apply,
 		}
 	}
 	return []catalogueEntry{

@@ -28,9 +28,6 @@ import (
 // record).
 type Mistake = reference.Mistake[kafka.Rules]
 
-// metadata holds the texts of a mistake, and the name of the rule that it replaces.
-type metadata = reference.Metadata
-
 // The topics under which the catalogue groups its mistakes, in the order of the exercise's stages.
 const (
 	topicLog       = "The log"

@@ -16,40 +16,36 @@ func shrinkState() []Mistake {
 
 func unknownLEOIsZero() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "unknown-leo-is-zero", Title: "the program treats an unknown LEO as 0",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program gives LEO 0 to a follower that has never fetched, which equals the leader's LEO " +
-				"while the log is empty.",
-			Tempting: "New variables start at 0, and a follower that has not fetched seems to have no records.",
-			LessonSays: "A follower's LEO is unknown until it fetches (Replica.resetReplicaState). An unknown LEO is " +
-				"smaller than every other LEO, even 0. So a member that never fetches becomes late, even if the " +
-				"log is empty.",
-			Shows: "LEADER 5,6 isr 5,6; +501 CHECK: Kafka prints ALTER_PARTITION VERSION=1 ISR=5; this " +
-				"program prints nothing.",
-			Hint:     "A follower's LEO is unknown until it fetches, and unknown is not equal to 0. Do you set it to 0 at the start?",
-			Replaces: "UnknownLEO",
-		},
-		Apply: func(r *kafka.Rules) { r.UnknownLEO = 0 },
+		ID: "unknown-leo-is-zero", Title: "the program treats an unknown LEO as 0",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does: "The program gives LEO 0 to a follower that has never fetched, which equals the leader's LEO " +
+			"while the log is empty.",
+		Tempting: "New variables start at 0, and a follower that has not fetched seems to have no records.",
+		LessonSays: "A follower's LEO is unknown until it fetches (Replica.resetReplicaState). An unknown LEO is " +
+			"smaller than every other LEO, even 0. So a member that never fetches becomes late, even if the " +
+			"log is empty.",
+		Shows: "LEADER 5,6 isr 5,6; +501 CHECK: Kafka prints ALTER_PARTITION VERSION=1 ISR=5; this " +
+			"program prints nothing.",
+		Hint:     "A follower's LEO is unknown until it fetches, and unknown is not equal to 0. Do you set it to 0 at the start?",
+		Replaces: "UnknownLEO",
+		Apply:    func(r *kafka.Rules) { r.UnknownLEO = 0 },
 	}
 }
 
 func resetMembersNever() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "reset-members-never", Title: "the program sets a member's lastCaughtUpTime to 0 at a new epoch",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program gives ISR members a lastCaughtUpTime of 0 at a new leader epoch, like the other " +
-				"followers.",
-			Tempting: "Times start at 0, and none of the followers has fetched from this leader yet.",
-			LessonSays: "At a new leader epoch, a member's lastCaughtUpTime becomes the time of the LEADER command " +
-				"(Replica.resetReplicaState). So it has LAG_MAX to fetch.",
-			Shows: "LEADER 5,6 isr 5,6; +5 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
-				"VERSION=1 ISR=5.",
-			Hint: "At a new leader epoch, a member's lastCaughtUpTime becomes the time of the LEADER command. Do " +
-				"you set it to 0?",
-			Replaces: "Reset",
-		},
+		ID: "reset-members-never", Title: "the program sets a member's lastCaughtUpTime to 0 at a new epoch",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does: "The program gives ISR members a lastCaughtUpTime of 0 at a new leader epoch, like the other " +
+			"followers.",
+		Tempting: "Times start at 0, and none of the followers has fetched from this leader yet.",
+		LessonSays: "At a new leader epoch, a member's lastCaughtUpTime becomes the time of the LEADER command " +
+			"(Replica.resetReplicaState). So it has LAG_MAX to fetch.",
+		Shows: "LEADER 5,6 isr 5,6; +5 CHECK: Kafka prints nothing; this program prints ALTER_PARTITION " +
+			"VERSION=1 ISR=5.",
+		Hint: "At a new leader epoch, a member's lastCaughtUpTime becomes the time of the LEADER command. Do " +
+			"you set it to 0?",
+		Replaces: "Reset",
 		Apply: func(r *kafka.Rules) {
 			correct := r.Reset
 			r.Reset = func(rules *kafka.Rules, s *kafka.State, follower int, now int64) {
@@ -62,20 +58,18 @@ func resetMembersNever() Mistake {
 
 func isrAtOnce() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "isr-at-once", Title: "the program changes the ISR when it proposes the change",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The program changes its ISR as soon as it sends the request.",
-			Tempting: "In the lesson the leader decides, and there is no controller.",
-			LessonSays: "The leader only proposes a change. The committed ISR stays the same while the change is pending " +
-				"(PendingShrinkIsr, PendingExpandIsr).",
-			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; STATUS: Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=-6 " +
-				"VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=-6 VERSION=1 " +
-				"WRITES=OK.",
-			Hint: "A proposed change is only pending; ANSWER OK makes it the ISR. Do you change the ISR when you " +
-				"print ALTER_PARTITION?",
-			Replaces: "Propose",
-		},
+		ID: "isr-at-once", Title: "the program changes the ISR when it proposes the change",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does:     "The program changes its ISR as soon as it sends the request.",
+		Tempting: "In the lesson the leader decides, and there is no controller.",
+		LessonSays: "The leader only proposes a change. The committed ISR stays the same while the change is pending " +
+			"(PendingShrinkIsr, PendingExpandIsr).",
+		Shows: "LEADER 5,6 isr 5,6; +501 CHECK; STATUS: Kafka prints LEO=0 HW=0 ISR=5,6 PENDING=-6 " +
+			"VERSION=1 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=-6 VERSION=1 " +
+			"WRITES=OK.",
+		Hint: "A proposed change is only pending; ANSWER OK makes it the ISR. Do you change the ISR when you " +
+			"print ALTER_PARTITION?",
+		Replaces: "Propose",
 		Apply: func(r *kafka.Rules) {
 			r.Propose = func(s *kafka.State, change kafka.Change) {
 				s.Pending = change
@@ -91,20 +85,18 @@ func isrAtOnce() Mistake {
 
 func hwOfProposedISR() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "hw-of-proposed-isr", Title: "the program ignores a member for the HW while its removal is pending",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does: "The program takes the smallest LEO of the proposed ISR as the HW, even when that ISR is smaller " +
-				"than the committed one.",
-			Tempting: "For an expansion the proposed ISR counts, so it seems to count for a shrink as well.",
-			LessonSays: "A member counts for the HW while its removal is pending, because the controller may refuse the " +
-				"change (PendingShrinkIsr.maximalIsr).",
-			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; APPEND 1 acks all: Kafka prints nothing; this program " +
-				"prints APPEND 0-0 OK.",
-			Hint: "A member still counts for the HW while its removal is pending. Do you take the smallest LEO of " +
-				"the proposed ISR?",
-			Replaces: "MaximalISR",
-		},
+		ID: "hw-of-proposed-isr", Title: "the program ignores a member for the HW while its removal is pending",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does: "The program takes the smallest LEO of the proposed ISR as the HW, even when that ISR is smaller " +
+			"than the committed one.",
+		Tempting: "For an expansion the proposed ISR counts, so it seems to count for a shrink as well.",
+		LessonSays: "A member counts for the HW while its removal is pending, because the controller may refuse the " +
+			"change (PendingShrinkIsr.maximalIsr).",
+		Shows: "LEADER 5,6 isr 5,6; +501 CHECK; APPEND 1 acks all: Kafka prints nothing; this program " +
+			"prints APPEND 0-0 OK.",
+		Hint: "A member still counts for the HW while its removal is pending. Do you take the smallest LEO of " +
+			"the proposed ISR?",
+		Replaces: "MaximalISR",
 		Apply: func(r *kafka.Rules) {
 			// The rule MaximalISR returns the replicas whose LEOs limit the HW.
 			r.MaximalISR = func(s *kafka.State) kafka.Set {
@@ -119,18 +111,16 @@ func hwOfProposedISR() Mistake {
 
 func hwNotAtAnswer() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "hw-not-at-answer", Title: "the program does not raise the HW at ANSWER OK",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The program changes the ISR at ANSWER OK, but raises the HW only at a later command.",
-			Tempting: "The answer is about the ISR, and the next fetch will raise the HW anyway.",
-			LessonSays: "ANSWER OK changes the ISR and then raises the HW (Partition.handleAlterPartitionUpdate). Waiting " +
-				"appends that are now below the HW are answered.",
-			Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all; +501 CHECK; ANSWER OK: Kafka prints APPEND 0-0 " +
-				"OK; this program prints nothing.",
-			Hint:     "ANSWER OK changes the ISR and then raises the HW. Does your ANSWER leave the HW unchanged?",
-			Replaces: "RaisesAfter",
-		},
+		ID: "hw-not-at-answer", Title: "the program does not raise the HW at ANSWER OK",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does:     "The program changes the ISR at ANSWER OK, but raises the HW only at a later command.",
+		Tempting: "The answer is about the ISR, and the next fetch will raise the HW anyway.",
+		LessonSays: "ANSWER OK changes the ISR and then raises the HW (Partition.handleAlterPartitionUpdate). Waiting " +
+			"appends that are now below the HW are answered.",
+		Shows: "LEADER 5,6 isr 5,6; APPEND 1 acks all; +501 CHECK; ANSWER OK: Kafka prints APPEND 0-0 " +
+			"OK; this program prints nothing.",
+		Hint:     "ANSWER OK changes the ISR and then raises the HW. Does your ANSWER leave the HW unchanged?",
+		Replaces: "RaisesAfter",
 		// The rule RaisesAfter decides whether the leader recomputes the HW after the controller's answer.
 		Apply: func(r *kafka.Rules) { r.RaisesAfter = func(kafka.Outcome) bool { return false } },
 	}
@@ -138,38 +128,34 @@ func hwNotAtAnswer() Mistake {
 
 func versionNotRaised() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "version-not-raised", Title: "the program does not raise the version at ANSWER OK",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The program changes the ISR when the controller agrees, but not the version.",
-			Tempting: "The answer OK carries no number, so there seems to be nothing to update.",
-			LessonSays: "ANSWER OK adds 1 to the version (Partition.handleAlterPartitionUpdate). STATUS and the next " +
-				"request show the new version.",
-			Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER OK; STATUS: Kafka prints LEO=0 HW=0 ISR=5 " +
-				"PENDING=none VERSION=2 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=none " +
-				"VERSION=1 WRITES=OK.",
-			Hint:     "ANSWER OK adds 1 to the version. Do you keep the old version when you take the proposed ISR?",
-			Replaces: "VersionAfter",
-		},
-		Apply: func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version } },
+		ID: "version-not-raised", Title: "the program does not raise the version at ANSWER OK",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does:     "The program changes the ISR when the controller agrees, but not the version.",
+		Tempting: "The answer OK carries no number, so there seems to be nothing to update.",
+		LessonSays: "ANSWER OK adds 1 to the version (Partition.handleAlterPartitionUpdate). STATUS and the next " +
+			"request show the new version.",
+		Shows: "LEADER 5,6 isr 5,6; +501 CHECK; ANSWER OK; STATUS: Kafka prints LEO=0 HW=0 ISR=5 " +
+			"PENDING=none VERSION=2 WRITES=OK; this program prints LEO=0 HW=0 ISR=5 PENDING=none " +
+			"VERSION=1 WRITES=OK.",
+		Hint:     "ANSWER OK adds 1 to the version. Do you keep the old version when you take the proposed ISR?",
+		Replaces: "VersionAfter",
+		Apply:    func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version } },
 	}
 }
 
 func leoNeverBack() Mistake {
 	return Mistake{
-		Metadata: metadata{
-			ID: "leo-never-back", Title: "the program never lowers a follower's LEO at a fetch",
-			Topic: topicShrinking, Stage: "4-shrink",
-			Does:     "The program keeps the greatest offset that a follower ever asked for as its LEO.",
-			Tempting: "Logs only grow, and a smaller offset looks like an old message that comes late.",
-			LessonSays: "A follower's LEO becomes the offset of its fetch, even if that is smaller than before " +
-				"(Replica.updateFetchStateOrThrow). It may have lost records in a restart.",
-			Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks 1; FETCH 6 2; +1 FETCH 6 1; +501 CHECK: Kafka prints " +
-				"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
-			Hint: "A follower's LEO becomes the offset of its fetch, even if that is smaller than before. Do you " +
-				"keep the larger value?",
-			Replaces: "LEOAfter",
-		},
+		ID: "leo-never-back", Title: "the program never lowers a follower's LEO at a fetch",
+		Topic: topicShrinking, Stage: "4-shrink",
+		Does:     "The program keeps the greatest offset that a follower ever asked for as its LEO.",
+		Tempting: "Logs only grow, and a smaller offset looks like an old message that comes late.",
+		LessonSays: "A follower's LEO becomes the offset of its fetch, even if that is smaller than before " +
+			"(Replica.updateFetchStateOrThrow). It may have lost records in a restart.",
+		Shows: "LEADER 5,6 isr 5,6; APPEND 2 acks 1; FETCH 6 2; +1 FETCH 6 1; +501 CHECK: Kafka prints " +
+			"ALTER_PARTITION VERSION=1 ISR=5; this program prints nothing.",
+		Hint: "A follower's LEO becomes the offset of its fetch, even if that is smaller than before. Do you " +
+			"keep the larger value?",
+		Replaces: "LEOAfter",
 		Apply: func(r *kafka.Rules) {
 			r.LEOAfter = func(s *kafka.State, follower int, offset int64) int64 {
 				return max(s.Followers[follower].LEO, offset)

@@ -11,7 +11,7 @@ import (
 // of the named mistakes.
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*kafka.Rules)) Mistake {
-		return Mistake{Metadata: metadata{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true}, Apply: apply}
+		return Mistake{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true, Apply: apply}
 	}
 	return []Mistake{
 		unwritten("2-fetch", leaderAlone),

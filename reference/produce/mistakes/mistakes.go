@@ -20,9 +20,6 @@ import (
 // Mistake is one entry of the catalogue.
 type Mistake = reference.Mistake[produce.Rules]
 
-// metadata is the type of the field Mistake.Metadata, which holds the texts of an entry.
-type metadata = reference.Metadata
-
 // The topics, in the order of the exercise.
 const (
 	answersTopic     = "Answers"

@@ -12,7 +12,7 @@ import (
 func unwrittenStages() []Mistake {
 	unwritten := func(stage string, apply func(*produce.Rules), variants ...func(*produce.Rules)) Mistake {
 		return Mistake{
-			Metadata: metadata{ID: stage, Stage: stage, Replaces: stepsField, Nameless: true},
+			ID: stage, Stage: stage, Replaces: stepsField, Nameless: true,
 			Apply:    apply,
 			Variants: variants,
 		}
