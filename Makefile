@@ -82,7 +82,7 @@ integration-tests: # only the tests that `make test` leaves out or samples, of a
 
 integration-oracle:
 	@if command -v javac >/dev/null && command -v mvn >/dev/null; then $(MAKE) oracle ORACLE=200; \
-	else echo 'Skipped: the comparison with Kafka itself needs a JDK 17 and Maven.'; fi
+	else echo 'Skipped: the comparison with Kafka itself needs JDK 25 and Maven.'; fi
 
 KOTLIN_TESTS := ^TestIntegration(AcceptedSubmissions|CompileErrorIs|HarmlessChanges|ManualCommands|NamesOfFiles)/kt$$|^TestIntegrationSourceFileOfEveryLanguage//kt$$
 integration-kotlin: # only the integration tests of Kotlin programs

@@ -16,7 +16,7 @@ import (
 	"isrgrade/reference/kafka"
 )
 
-var update = flag.Bool("update", false, "ask Kafka again and rewrite testdata; needs a JDK 17 and Maven")
+var update = flag.Bool("update", false, "ask Kafka again and rewrite testdata; needs JDK 25 and Maven")
 
 // The random fixtures.
 const (

@@ -99,7 +99,7 @@ func needKafka(t *testing.T) *kafkaOracle {
 	t.Helper()
 	for _, tool := range []string{"javac", "mvn"} {
 		if _, err := exec.LookPath(tool); err != nil {
-			t.Skipf("NOT COMPARED WITH KAFKA: %s is missing; a JDK 17 and Maven are needed", tool)
+			t.Skipf("NOT COMPARED WITH KAFKA: %s is missing; JDK 25 and Maven are needed", tool)
 		}
 	}
 	realKafka, err := buildOracle(t.Context())
