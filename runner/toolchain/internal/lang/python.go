@@ -87,7 +87,8 @@ func isModuleName(name string) bool {
 // pythonImport matches an import statement. Group 1 is the module after "from", if any, and group 2 is the
 // list after "import".
 var pythonImport = sync.OnceValue(func() *regexp.Regexp {
-	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
+	return regexp.MustCompile(`(?m)(?:^|[;:])[ \t]*(?:lazy[ \t]+)?` +
+		`(?:from[ \t]+([\p{L}\p{N}_.]+)[ \t]+)?import[ \t]+(\([^)]*\)|(?:\\\r?\n|[^\n#;])+)`)
 })
 
 // pythonImports calls add with the files that a Python source may import. It tries every prefix of a dotted name as a

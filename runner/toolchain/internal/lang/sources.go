@@ -112,7 +112,8 @@ func (l Language) IsImportedModule(name string, texts map[string]string) bool {
 // its name after a keyword such as import.
 func IsLoaded(name string, texts map[string]string) bool {
 	module := regexp.QuoteMeta(strings.ToValidUTF8(fileinfo.Stem(name), "\ufffd")) // a pattern must be UTF-8
-	loads := regexp.MustCompile(`(?m)^\s*(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)
+	loads := regexp.MustCompile(`(?m)^\s*(?:lazy\s+)?(?:import|from|require\w*|load)\b[^#\n]*\b` + module + `\b` +
+		`|['"]\.[^'"\n]*/` + module + `(?:\.\w+)?['"]`)
 	for other, text := range texts {
 		if other != name && strings.Contains(text, fileinfo.Stem(name)) && loads.MatchString(text) {
 			return true
