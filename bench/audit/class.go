@@ -18,7 +18,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"isrgrade/grader/result"
-	"isrgrade/internal/testing/systempython"
+	"isrgrade/internal/testing/pythonpath"
 )
 
 // benchmarkClasses grades a class in Python, one in Java and one in mid-work, with the settings of `isrgrade init`, and
@@ -30,7 +30,7 @@ func benchmarkClasses(o options) error {
 		return err
 	}
 	defer os.RemoveAll(temp)
-	if err := systempython.Prefer(filepath.Join(temp, "python")); err != nil {
+	if err := pythonpath.Prefer(filepath.Join(temp, "python")); err != nil {
 		return err
 	}
 	kinds := []string{"py", "java", "midwork"}

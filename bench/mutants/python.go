@@ -12,7 +12,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
-	"isrgrade/internal/testing/systempython"
+	"isrgrade/internal/testing/pythonpath"
 )
 
 // The verdicts that mutants.py gives a mutant. A mutant that does not compile gets a third verdict, "invalid", and is not
@@ -78,7 +78,7 @@ type python struct {
 }
 
 func startPython(root string) (*python, error) {
-	command := exec.Command(systempython.Command(), "-B", filepath.Join(root, "bench/mutants/mutants.py"))
+	command := exec.Command(pythonpath.Command(), "-B", filepath.Join(root, "bench/mutants/mutants.py"))
 	command.Env = append(os.Environ(), "PYTHONHASHSEED=0", "PYTHONPATH="+filepath.Join(root, "grader/internal/analysis/locate/python"))
 	command.Stderr = os.Stderr
 	in, inErr := command.StdinPipe()

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"isrgrade/internal/testing/systempython"
+	"isrgrade/internal/testing/pythonpath"
 )
 
 func TestMain(m *testing.M) {
@@ -15,7 +15,7 @@ func TestMain(m *testing.M) {
 		log.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
-	if err := systempython.Prefer(filepath.Join(dir, "python")); err != nil {
+	if err := pythonpath.Prefer(filepath.Join(dir, "python")); err != nil {
 		log.Fatal(err)
 	}
 	m.Run()

@@ -62,6 +62,9 @@ var packagings = []struct {
 	{"a file of a package", "python3", "isr/cli.py", "", files{
 		"isr/__init__.py": "", "isr/cli.py": "from .core import twice\n" + pyUse, "isr/core.py": pyTwice,
 	}},
+	{"a file of a package, with a lazy import", "python3", "isr/cli.py", "", files{
+		"isr/__init__.py": "", "isr/cli.py": "lazy from .core import twice\n" + pyUse, "isr/core.py": pyTwice,
+	}},
 	{"a module with a name that is not ASCII", "python3", "leader.py", "", files{
 		"leader.py": "from zähler import twice\n" + pyUse, "zähler.py": pyTwice,
 	}},

@@ -21,7 +21,7 @@ import (
 
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/grader/result"
-	"isrgrade/internal/testing/systempython"
+	"isrgrade/internal/testing/pythonpath"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files")
@@ -66,7 +66,7 @@ func runTests(m *testing.M) int {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
-	if err := systempython.Prefer(filepath.Join(dir, "python")); err != nil {
+	if err := pythonpath.Prefer(filepath.Join(dir, "python")); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		return 1
 	}
