@@ -28,6 +28,16 @@ jobs:
         with:
           go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.15"
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3 # .ci/run installs .NET with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
