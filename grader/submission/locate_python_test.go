@@ -136,6 +136,17 @@ func TestIntegrationLocatePythonLeavesFilesAloneWithoutASandbox(t *testing.T) {
 	}
 }
 
+func TestIntegrationLocatePythonEditsTheSyntaxOfPython315(t *testing.T) {
+	tier.Integration(t)
+	const head = "lazy import json\nMERGED = {**part for part in [{1: 2}]}\nFLAT = [*part for part in [[1]]]\n"
+	// The search for a missing conversion also visits the comprehensions of the head.
+	source, line := plant(t, head+readSubmission(t, "isr/accepted/leader.py"), "int(records)", "records")
+	r := locateInSource(t, "handout", source)
+	if !slices.ContainsFunc(editsOf(r), func(l result.Location) bool { return l.Line == line }) {
+		t.Errorf("got %+v and the note %q, want line %d", r.Locations, r.SearchNote, line)
+	}
+}
+
 func TestIntegrationLocatePythonWaitsForASlowLibrary(t *testing.T) {
 	tier.Integration(t)
 	library := writeTempFile(t, "slow.py", "import time\nend = time.process_time() + 0.3\nwhile time.process_time() < end: pass")

@@ -118,7 +118,7 @@ def wrappable(node: ast.AST) -> list[tuple[ast.expr, list[bytes]]]:
         return [(node.value, [*converted, b"list(%s)", b"set(%s)", b"%s()"])]
     if isinstance(node, ast.Call):
         return [(argument, converted) for argument in node.args]
-    if isinstance(node, ast.DictComp):
+    if isinstance(node, ast.DictComp) and node.value:  # {**d for d in ...} has no value
         return [(node.key, converted), (node.value, [b"%s()", b"%s.copy()"])]
     return []
 
