@@ -22,11 +22,13 @@ def run_as_main(argv: "list[str]", code: "CodeType | None" = None) -> None:
     module = ModuleType("__main__")
     vars(module).update(
         __file__=path,
-        __cached__=None,
         __loader__=SourceFileLoader("__main__", path),
         __builtins__=builtins,
-        __annotations__={},
     )
+    if sys.version_info < (3, 14):
+        vars(module)["__annotations__"] = {}
+    if sys.version_info < (3, 15):
+        vars(module)["__cached__"] = None
     sys.modules["__main__"], sys.argv = module, list(argv)
     sys.path[0] = os.path.dirname(os.path.realpath(path) if os.path.islink(path) else path)
     exec(code, vars(module))  # noqa: S102
