@@ -29,7 +29,7 @@ func (w *writer) trackHandout(track *Track) (template.HTML, error) {
 // handout converts a handout, the Markdown description of an exercise, to HTML. Links to other handouts
 // point to their pages on the site, and links to other documents of the repository become plain text.
 func (w *writer) handout(markdown []byte) (template.HTML, error) {
-	document := parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID()).Parse(markdown)
+	document := parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID()).Parse(markdown)
 	for _, link := range documentLinks(document, markdown) {
 		name, section, _ := strings.Cut(link.Destination.Value(markdown), "#")
 		if page := w.pageOf(name); page != "" {
@@ -40,7 +40,7 @@ func (w *writer) handout(markdown []byte) (template.HTML, error) {
 		}
 	}
 	var page bytes.Buffer
-	renderer := html.New(html.WithExtensions(extension.TableHTMLRenderer))
+	renderer := html.New(html.WithExtensions(extension.NewTableHTMLRenderer()))
 	if err := renderer.Render(&page, markdown, document); err != nil {
 		return "", fmt.Errorf("render the handout: %w", err)
 	}
