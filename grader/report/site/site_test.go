@@ -116,7 +116,11 @@ func TestIntegrationTheSiteIsSmall(t *testing.T) {
 	total := 0
 	for _, file := range siteFiles {
 		var packed bytes.Buffer
-		writer := gzip.NewWriter(&packed)
+		// This level comes closest to the gzip of web servers. Go's default level barely compresses base64.
+		writer, err := gzip.NewWriterLevel(&packed, 7)
+		if err != nil {
+			t.Fatal(err)
+		}
 		if _, err := writer.Write(file.Text); err != nil {
 			t.Fatal(err)
 		}
