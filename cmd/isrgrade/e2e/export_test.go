@@ -187,7 +187,7 @@ func TestTheGradescopeAutograderMarksAJudgeErrorsZeroAsAPlaceholder(t *testing.T
 // unpacks the zip there as Gradescope does, and runs the autograder as root.
 const rootScript = `set -eu
 root=$1 zip=$2 program=$3
-for folder in usr bin lib lib64 sbin etc dev; do
+for folder in usr bin lib lib64 sbin etc dev opt; do
 	[ -e /$folder ] || continue
 	if [ -L /$folder ]; then cp -P /$folder $root/$folder; continue; fi
 	mkdir -p $root/$folder && mount --rbind /$folder $root/$folder
