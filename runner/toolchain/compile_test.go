@@ -58,6 +58,25 @@ func TestIntegrationCompileErrorIsQuotedFromTheCompiler(t *testing.T) {
 	}
 }
 
+func TestIntegrationAFeatureOfANewStandardIsNotReportedBesideATypo(t *testing.T) {
+	tier.Integration(t)
+	r := openRunner(t, runner.LevelAuto)
+	for _, test := range []struct{ command, file, source, standard string }{
+		{"g++", "a.cpp", "#include <utility>\nenum E { A };\nint main() { return std::to_underlying(A) + typo; }\n",
+			"-std=gnu++2b"},
+		{"rustc", "a.rs", "fn main() {\nif let Some(n) = Some(1) && n > 0 {}\nlet typo = 1; typo = 2;\n}\n", "2024"},
+	} {
+		t.Run(test.file, func(t *testing.T) {
+			needs(t, test.command)
+			path := filepath.Join(folder(t, map[string]string{test.file: test.source}), test.file)
+			_, failure := compileError(t, r, path, toolchain.Options{})
+			if !slices.Contains(failure.Command, test.standard) || !strings.Contains(string(failure.Output), "typo") {
+				t.Errorf("want the error of %s about typo, got %q:\n%s", test.standard, failure.Command, failure.Output)
+			}
+		})
+	}
+}
+
 func sha256Hex(content string) string {
 	digest := sha256.Sum256([]byte(content))
 	return hex.EncodeToString(digest[:])

@@ -36,3 +36,14 @@ func withoutForgivenErrors(rejections []*CompileError) *CompileError {
 	}
 	return rejections[0]
 }
+
+// errorWithMessage matches the position and the message of an error of gcc, clang or rustc, but none of a linker.
+var errorWithMessage = regexp.MustCompile(`(?m)^\S.*?:\d+:\d+: (?:fatal )?error: .*|^error\b.*\n\s*--> .*`)
+
+// hasOnlySomeErrorsOf reports whether the errors in a compiler's output are a proper subset of those in other.
+func hasOnlySomeErrorsOf(output, other []byte) bool {
+	errs := errorWithMessage.FindAllString(string(output), -1)
+	others := errorWithMessage.FindAllString(string(other), -1)
+	isNew := func(text string) bool { return !slices.Contains(others, text) }
+	return len(errs) < len(others) && !slices.ContainsFunc(errs, isNew)
+}

@@ -31,3 +31,27 @@ func TestAFailedBuildBeginsWithAnErrorThatNoLenientBuildForgives(t *testing.T) {
 		}
 	}
 }
+
+func TestAnotherStandardIsReportedOnlyIfItRemovesErrorsAndAddsNone(t *testing.T) {
+	const (
+		feature = "./a.cpp:4:8: error: 'println' is not a member of 'std'\n"
+		typo    = "./a.cpp:4:30: error: 'x' was not declared in this scope\n"
+		keyword = "./a.cpp:1:1: error: 'concept' does not name a type\n"
+		chain   = "error: let chains are only allowed in Rust 2024 or later\n --> ./a.rs:8:1\n"
+		borrow  = "error[E0596]: cannot borrow `out` as mutable\n --> ./a.rs:4:9\n"
+	)
+	for _, test := range []struct {
+		name, later, first string
+		want               bool
+	}{
+		{"a new function and a typo on one line", typo, feature + typo, true},
+		{"a new function, and a failed link", "a.cpp:(.text+0x5): undefined reference to `f()'\n", feature, true},
+		{"a new edition of Rust", borrow + "error: aborting due to 1 previous error\n", chain + borrow, true},
+		{"the same errors", typo, typo, false},
+		{"an old standard that stops earlier", keyword, feature + typo, false},
+	} {
+		if got := hasOnlySomeErrorsOf([]byte(test.later), []byte(test.first)); got != test.want {
+			t.Errorf("%s: got %v, want %v", test.name, got, test.want)
+		}
+	}
+}

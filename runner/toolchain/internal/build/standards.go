@@ -28,18 +28,24 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 		s.Defaults = []string{""}
 	}
 	// If every standard fails, report the error of the first standard that the compiler supports. For an unsupported
-	// standard, the error is only about the flag.
-	var firstErr, err error
+	// standard, the error is only about the flag. A later standard takes its place if it has only some of those errors,
+	// because the others are then about features that the program may use.
+	var reported, err error
 	for _, standard := range s.Defaults {
 		if built.Output, err = b.Compile(ctx, w, r.WithStandard(standard, noExtraFlags), tools); Rejection(err) == nil {
 			return r.WithStandard(standard, noExtraFlags), err
 		}
 		debuglog.Fallback(ctx, "the standard "+standard, err)
-		if firstErr == nil && b.hasStandard(ctx, r.Language, tools, standard) {
-			firstErr, built.firstRejection = err, Rejection(err).Output
+		isBetter := reported == nil || hasOnlySomeErrorsOf(Rejection(err).Output, Rejection(reported).Output)
+		if !isBetter || !b.hasStandard(ctx, r.Language, tools, standard) {
+			continue
 		}
+		if reported == nil {
+			built.firstRejection = Rejection(err).Output
+		}
+		reported = err
 	}
-	return r, cmp.Or(firstErr, err)
+	return r, cmp.Or(reported, err)
 }
 
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles
