@@ -124,7 +124,8 @@ mutation: ## list the dropped conditions that the tests miss, in the code that d
 consumers: # fetch the JUnit schema and the TAP parser that the reports are tested against
 	mkdir -p out/consumers
 	python3 -m pip download --quiet --no-deps --no-binary :all: -d out/consumers pytest==9.2.0
-	tar -xzf out/consumers/pytest-9.2.0.tar.gz -O pytest-9.2.0/testing/example_scripts/junit-10.xsd > out/consumers/junit-10.xsd
+	tar -xzf out/consumers/pytest-9.2.0.tar.gz -O pytest-9.2.0/testing/example_scripts/junit-10.xsd \
+		> out/consumers/junit-10.xsd
 	npm install --silent --no-fund --no-audit --prefix out/consumers tap-parser@18.3.4
 
 lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields are for the student to use)

@@ -11,7 +11,7 @@ import (
 )
 
 // The stand-in for a compiler writes a program that prints the wrapper's flag, and a file of the installation, as a
-// real program loads the compiler's libraries. The program also shows whether it can read a file next to the installation.
+// real program loads the compiler's libraries. It also tries to read a file next to the installation.
 const wrappedCompiler = `
 flag=$1
 while [ "$1" != -o ]; do shift; done
