@@ -27,7 +27,7 @@ type printedFinding struct {
 var (
 	// labelledLine splits a line of a finding into its label, which may be empty, and its text.
 	labelledLine = regexp.MustCompile(`^  ([a-z ]{8})  (.*)$`)
-	inputLine    = regexp.MustCompile(`^((?:t=\d+ [A-Z_]+|[A-Z_]+ \w+)(?: \S+)*?)(?:  .*)?$`)
+	inputLine    = regexp.MustCompile(`^((?:t=\d+ [A-Z_]+|[A-Z_]+ [\w@]+)(?: \S+)*?)(?:  .*)?$`)
 	// wholeLine matches an expected or actual line. One that is shortened, or stands for no line, does not match.
 	wholeLine    = regexp.MustCompile(`^[^( ][^…]*$`)
 	editSentence = regexp.MustCompile(`^(?:Changing|Moving|Removing|Declaring|Adding) .*?line (\d+)`)
