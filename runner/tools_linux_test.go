@@ -65,6 +65,7 @@ func (tl tool) check(t *testing.T, r Runner, library string) {
 		return filled
 	}
 	command, folders := resolveCommand(t, fill(tl.command))
+	folders = append(folders, gccInstallation()...)
 	spec := Spec{Argv: command, Env: fill(tl.env), Read: append(folders, source), Write: []string{out, library}}
 	o := run(t, r, spec, nil, buildLimits)
 	if o.Ending != Exited || o.ExitCode != 0 {
@@ -72,11 +73,22 @@ func (tl tool) check(t *testing.T, r Runner, library string) {
 	}
 	if tl.result != nil {
 		command, folders = resolveCommand(t, fill(tl.result))
+		folders = append(folders, gccInstallation()...)
 		o = run(t, r, Spec{Argv: command, Read: append(folders, out)}, nil, Limits{})
 	}
 	if string(o.Stdout) != "works\n" || o.ExitCode != 0 {
 		t.Errorf("%v: %v, exit code %d: %s%s", command, o.Ending, o.ExitCode, o.Stdout, o.Stderr)
 	}
+}
+
+// gccInstallation returns the folder of gcc and its libraries, if there is one. A wrapper script may start a gcc
+// outside the system's folders. The file that gcc names is lib/gcc/TARGET/VERSION/libgcc.a in that folder.
+func gccInstallation() []string {
+	library, err := exec.Command("gcc", "-print-libgcc-file-name").Output()
+	if err != nil {
+		return nil
+	}
+	return []string{filepath.Join(strings.TrimSpace(string(library)), "../../../../..")}
 }
 
 // resolveCommand finds the command and the folders that it needs besides the
