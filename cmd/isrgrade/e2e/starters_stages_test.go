@@ -65,7 +65,10 @@ func (d draft) mismatches(r result.Result) []string {
 			continue
 		}
 		want.partly = append(want.partly, stage.LeftOut...)
-		if d.has(visibleWith[stage.ID]) {
+		// A stage that was skipped for later ones looks like one that a mistake disables.
+		isSkipped := stage.ID == r.NextStage && stage.ID[:1] < d.written[len(d.written)-1:]
+		isNamed := slices.ContainsFunc(r.Mistakes, func(c result.Claim) bool { return c.NotBegun == stage.ID })
+		if d.has(visibleWith[stage.ID]) && !(isSkipped && isNamed) {
 			want.notBegun = append(want.notBegun, stage.ID)
 		}
 	}

@@ -23,7 +23,14 @@ func (s *subject) withNextStep(
 ) (explanation, error) {
 	runs = lists.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
-	if !s.begin(ctx, "next stage") || firstFailed < 0 || !s.isUnfinished(e, hasIOError, firstFailed, runs) {
+	if !s.begin(ctx, "next stage") || firstFailed < 0 {
+		return e, nil
+	}
+	stage := s.exercise.Stages[firstFailed]
+	if s.seemsDisabled(e, firstFailed, runs) {
+		e.NotBegun = lists.Filter(e.NotBegun, func(id string) bool { return id != stage.ID })
+	}
+	if !s.isUnfinished(e, hasIOError, firstFailed, runs) {
 		return e, nil
 	}
 	if len(e.NotBegun) == 1 && mostLackTrace(e.Mistakes) {
@@ -35,7 +42,6 @@ func (s *subject) withNextStep(
 		// The stage to write next is not among the chosen cases, and the rule of a later stage would not fix them.
 		return e, nil
 	}
-	stage := s.exercise.Stages[firstFailed]
 	trace, run, err := s.stepTrace(ctx, e, stage.ID, runs)
 	e.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: s.translate(stage.Rule), Counterexample: trace}
 	if run == nil || err != nil {
@@ -56,6 +62,27 @@ func (s *subject) withNextStep(
 		}
 	}
 	return e, nil
+}
+
+// maxDisabledStages is how many stages of a complete program may plausibly have no effect because of small faults.
+const maxDisabledStages = 2
+
+// seemsDisabled reports whether a stage that has no effect is probably written, and disabled by a named mistake. Such a
+// stage prints the same as one that is not begun. But students write the stages in order, so a later stage that works
+// is evidence that they have written this one.
+func (s *subject) seemsDisabled(e explanation, stage int, runs []trial.Run) bool {
+	isOfStage := func(c result.Claim) bool { return c.IsShown() && c.NotBegun == s.exercise.Stages[stage].ID }
+	if len(e.NotBegun) > maxDisabledStages || !slices.ContainsFunc(e.Mistakes, isOfStage) {
+		return false
+	}
+	for _, later := range s.exercise.Stages[stage+1:] {
+		all := lists.Filter(runs, func(r trial.Run) bool { return r.Stage == later.ID })
+		passed := slices.DeleteFunc(slices.Clone(all), trial.IsFailure)
+		if 2*len(passed) > len(all) && s.implementsLaterStage(e.named, stage, passed) {
+			return true
+		}
+	}
+	return false
 }
 
 // A program without a diagnosis counts as unfinished if, from its first failing stage on, it fails more than

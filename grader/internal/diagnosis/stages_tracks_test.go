@@ -1,6 +1,7 @@
 package diagnosis_test
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -133,5 +134,32 @@ func TestFinishedProgramWithAMistakeHasNoStep(t *testing.T) {
 		if step := gradeHypothesis(t, suite, hypothesisOfIDs(suite, ids...)).Step; step != nil {
 			t.Errorf("%v: the step is %s", ids, step.Stage)
 		}
+	}
+}
+
+func TestAStageWithoutEffectIsBegunIfALaterOneWorks(t *testing.T) {
+	for _, row := range []struct {
+		name, track, mistakes string
+		step, notBegun        string
+	}{
+		{"two slips in a whole program", "isr", "no-second-branch min-isr-ignored", "", "7-min-isr"},
+		{"two slips in adjacent stages", "isr", "no-second-branch never-rejoins", "", "5-rejoin"},
+		{"only a stage without new code works", "isr", "never-rejoins min-isr-ignored", "5-rejoin", "5-rejoin 7-min-isr"},
+		{
+			"an easy stage was taken first", "isr", "no-second-branch never-rejoins hw-decreases",
+			"4-caught-up", "4-caught-up 5-rejoin 6-high-watermark",
+		},
+		{"two slips in another track", "produce", "after-append-unknown no-timeout", "", "6-timeout"},
+		{"the student has stopped", "produce", "7-consume 8-resign", "7-consume", "7-consume 8-resign"},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			t.Parallel()
+			suite := suiteOfTrack(t, row.track)
+			r := gradeHypothesis(t, suite, hypothesisOfIDs(suite, strings.Fields(row.mistakes)...))
+			step := cmp.Or(r.Step, &result.Step{}).Stage
+			if notBegun := strings.Join(r.NotBegun, " "); step != row.step || notBegun != row.notBegun {
+				t.Errorf("the step is %q and not begun is %q, want %q and %q", step, notBegun, row.step, row.notBegun)
+			}
+		})
 	}
 }

@@ -84,13 +84,15 @@ func forEachTrack(t *testing.T, test func(*testing.T, *testSuite)) {
 }
 
 // builtInSuite returns the suite of the track isr.
-func builtInSuite(t testing.TB) *testSuite {
+func builtInSuite(t testing.TB) *testSuite { return suiteOfTrack(t, "isr") }
+
+func suiteOfTrack(t testing.TB, id string) *testSuite {
 	t.Helper()
 	suites, err := makeSuites()
 	if err != nil {
 		t.Fatal(err)
 	}
-	return suites[slices.IndexFunc(suites, func(s *testSuite) bool { return s.exercise.ID == "isr" })]
+	return suites[slices.IndexFunc(suites, func(s *testSuite) bool { return s.exercise.ID == id })]
 }
 
 func gradeProgram(t testing.TB, suite *testSuite, program runner.Runner) result.Result {
