@@ -1,7 +1,10 @@
 package main
 
 import (
+	"io/fs"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -106,6 +109,25 @@ func TestImportsKeepTheLayersAndTheRules(t *testing.T) {
 		if !slices.ContainsFunc(packages, func(name string) bool { return matches(r.from, name) }) {
 			t.Errorf("the rule %q applies to no package", r.rule)
 		}
+	}
+}
+
+// The layers keep the runner from importing the rules. This test keeps their words out of its names and patterns.
+func TestTheRunnerKnowsNothingOfKafka(t *testing.T) {
+	term := regexp.MustCompile(`(?i)\b(?:hw|isr|leo)\b|water|follower|replica\b|broker|rejoin`)
+	comment := regexp.MustCompile(`(?m)(?:^|\s)// .*`)
+	err := filepath.WalkDir("../../runner", func(file string, _ fs.DirEntry, err error) error {
+		if err != nil || filepath.Ext(file) != ".go" || strings.Contains(file, "test") {
+			return err
+		}
+		text, err := os.ReadFile(file)
+		if word := term.Find(comment.ReplaceAll(text, nil)); word != nil {
+			t.Errorf("%s has the word %s", file, word)
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"isrgrade/grader/result"
+	"isrgrade/grader/typicaledits"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner/source/sourceedit"
 )
@@ -22,6 +23,9 @@ func TestIntegrationEachKindOfEditRepairsACompletedStarter(t *testing.T) {
 	t.Parallel()
 	syntaxes := map[string]*sourceedit.Syntax{
 		"c": sourceedit.C(), "c++": sourceedit.CXX(), "go": sourceedit.Go(), "java": sourceedit.Java(), "javascript": sourceedit.JavaScript(), "rust": sourceedit.Rust(),
+	}
+	for language, syntax := range syntaxes {
+		syntaxes[language] = typicaledits.AddTo(*syntax)
 	}
 	archive, err := txtar.ParseFile("testdata/edits.txtar")
 	if err != nil {

@@ -17,12 +17,8 @@ const (
 // comparedValue matches the right side of a comparison or of +=, and what follows it, as in `a < b)`.
 const comparedValue = `([^-<>=](?:[<>]=?|===?|\+=) *OPERAND)( *[;){&|?\n])`
 
-// These values of [Rule.Fixes] match the ids of a mistake and of the rule that it breaks.
-const (
-	fallingHW = "hw-decreases|hw-never-falls"
-	earlyJoin = "early-rejoin|no-early-join"
-	lateJoin  = "rejoin-at-leader-leo|joins-at-hw"
-)
+// StraySemicolon matches the semicolon in `if (a);`. Its group is the head of the statement.
+const StraySemicolon = `(\b(?:if|for) *\(BALANCED\)) *;`
 
 // sharedRules returns the edits that are tried in all languages.
 func sharedRules() []Rule {
@@ -46,9 +42,7 @@ func sharedRules() []Rule {
 		{Rank: RankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
 		// `a == b;` becomes `a = b;`.
 		{Rank: RankTypical, Find: `(\n *OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
-		// Remove the semicolon in "if (x);".
-		{Rank: RankTypical, Fixes: fallingHW + "|" + earlyJoin,
-			Find: `(\b(?:if|for) *\(BALANCED\)) *;`, With: []string{"$1"}},
+		{Rank: RankTypical, Find: StraySemicolon, With: []string{"$1"}},
 		// Swap the first two arguments of a call, or the second and the third. `f(a, b)` becomes `f(b, a)`.
 		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n *\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
 		// `f(a, b, c)` becomes `f(a, c, b)`.
@@ -73,7 +67,7 @@ func sharedRules() []Rule {
 		// `a = 0;` becomes `a = 1;`.
 		{Rank: RankUnlikely, Find: `([=:(,\[] *)[02]([nL]*\b[^.])`, With: []string{"${1}1$2"}},
 		// Replace a string literal that is a word in capitals, such as "NOT_LEADER", by another such literal of the source.
-		{Rank: RankUnlikely, Find: `([^#])#{4,}([^#])`, With: []string{"$1<word>$2"}},
+		{Rank: RankUnlikely, Find: `([^#])#{4,}([^#])`, With: []string{"$1<word>$2"}, Fill: withWords},
 		// Add or subtract one after a comparison or a +=. `if (a < b)` becomes `if (a < b + 1)`.
 		{Rank: RankUnlikely, Find: comparedValue, With: []string{"$1 + 1$2", "$1 - 1$2"}},
 	})
@@ -94,58 +88,6 @@ func (s Syntax) elseRules() []Rule {
 		{Rank: RankPossible, Find: `\belse +if\b`, With: []string{"if"}},
 		// `if (a) {} if (b) {}` becomes `if (a) {} else if (b) {}`.
 		{Rank: RankPossible, Find: `(\}\s*|\bif\b[^\n{]*;\s*\n *)if\b`, With: []string{"${1}else if"}},
-	}
-}
-
-// conditionRules returns the edits that add or correct a comparison with the high watermark, or remove a needless one.
-// The edits of an existing condition precede those that add an if, so that a wrong condition is reported on its own
-// line, and not on that of its body.
-func (s Syntax) conditionRules() []Rule {
-	const (
-		assign = `(OPERAND *= *OPERAND;?)`                       // such as `leo = offset;`
-		before = `([\n;{)] *)`                                   // the "; " before a statement
-		after  = `(?:;|( *\n))`                                  // the ";" or the line break after a statement
-		isr    = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?` // such as `p->in_sync[i]`
-		// joins matches code such as `inSync = true` or `isr.add(id)`.
-		joins = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
-		// setsHW matches code such as `this.hw = low`, with a group for each side.
-		setsHW = `(` + owner + watermark + `) *= *([A-Za-z][^;{}\n]*)`
-	)
-	return []Rule{
-		// `offset >= lowest()` becomes `offset >= hw`.
-		{Rank: RankUnlikely, Fixes: earlyJoin + "|" + lateJoin,
-			Find: `(\b` + fetchOffset + ` *[<>]=? *)OPERAND`, With: []string{"${1}<hw>"}},
-		// `if (a) hw = low;` becomes `if (a && low > hw) hw = low;`.
-		s.narrowingRule(fallingHW, setsHW, "$5 > $4"),
-		// `if (a) isr.add(id);` becomes `if (a && offset >= hw) isr.add(id);`.
-		s.narrowingRule(earlyJoin, joins, "<offset> >= <hw>"),
-		// `hw = low;` becomes `if (low > hw) { hw = low; }`.
-		{Rank: RankUnlikely, Fixes: fallingHW, Find: before + setsHW + after,
-			With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
-		// `isr.add(id);` becomes `if (offset >= hw) { isr.add(id); }`.
-		{Rank: RankUnlikely, Fixes: earlyJoin, Find: before + `(` + joins + `)` + after,
-			With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
-		// `if (offset >= leo) isr.add(id);` becomes `if (offset >= hw) isr.add(id);`.
-		{Rank: RankUnlikely, Fixes: lateJoin, Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`,
-			With: []string{">= <hw>$1"}},
-		// Remove an if that guards an assignment with a comparison. This rule comes before the one that changes the
-		// comparison to !=, which would fix the program too, but would suggest a useless condition to the student.
-		// `if (offset > leo) leo = offset;` becomes `leo = offset;`.
-		{Rank: RankUnlikely, Fixes: "leo-never-back", Change: "unwrap",
-			Find: `\bif *\(?OPERAND *[<>]=? *OPERAND\)?\s*(?:\{\s*` + assign + `\s*\}|` + assign + `)`, With: []string{"$1$2"}},
-	}
-}
-
-// narrowingRule returns a rule that adds a test to the condition of an if whose body has a certain statement. The
-// groups of the pattern statement are numbered from 4.
-func (s Syntax) narrowingRule(fixes, statement, test string) Rule {
-	head := `(\bif *\()(BALANCED)(\)\s*(?:\{(?:[^{}]*;)?\s*)?` // such as `if (a) { f(); `
-	if s.HasBareHeads {
-		head = `(\bif +(?:[^{};\n]*; *)?)([^{};]*?)(\s*\{(?:[^{}]*[;\n])?\s*` // such as `if a := f(); a { g(); `
-	}
-	return Rule{
-		Rank: RankUnlikely, Fixes: fixes, Find: head + statement + `)`,
-		With: []string{"$1$2 && " + test + "$3", "$1($2) && " + test + "$3"},
 	}
 }
 

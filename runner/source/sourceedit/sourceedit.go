@@ -25,8 +25,10 @@ type Rule struct {
 	// type arguments are "@". It may use the abbreviations in [expand]. To match the start of a line, use \n; the first
 	// line is preceded by one too.
 	Find string
-	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand]; see also [withNames] and [withWords].
+	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand].
 	With []string
+	// Fill, if not nil, turns each of those into any number of templates, such as one for each name that the program has.
+	Fill func(template string, m Match) []string
 	// Rank says how likely the edit is to help, from [RankTypical] to [RankLastResort].
 	Rank int
 	// Fixes, if not empty, is a regular expression for the ids of the mistakes and rules that this edit typically
@@ -51,11 +53,19 @@ type Rule struct {
 	edit func(File, *statement) []Edit
 }
 
+// A Match is a match of [Rule.Find]. Start and End are positions in both the Source and its masked Code.
+type Match struct {
+	Source, Code string
+	Start, End   int
+}
+
 // Syntax holds what this package needs to know about one programming language.
 type Syntax struct {
 	Literals scan.Literals
 	// Rules lists the language's own edits. Those that all languages share are added to them.
 	Rules []Rule
+	// Quantities lists what the names of variables may suggest. The first that matches a name applies.
+	Quantities []Quantity
 	// Allowlist says which programs can be edited and run without a sandbox.
 	Allowlist Allowlist
 	// Switch selects an edit of a [Schema]. It is unset if the language needs no schema, because it has no compiler. Such a
@@ -75,7 +85,7 @@ type Syntax struct {
 
 // AllRules returns the language's own rules and the shared ones, the likeliest first.
 func (s Syntax) AllRules() []Rule {
-	rules := slices.Concat(s.Rules, s.conditionRules(), sharedRules(), s.elseRules(), statementRules())
+	rules := slices.Concat(s.Rules, sharedRules(), s.elseRules(), statementRules())
 	slices.SortStableFunc(rules, func(a, b Rule) int { return a.Rank - b.Rank })
 	return rules
 }
@@ -96,8 +106,8 @@ type File struct {
 	syntax       Syntax
 	statements   []*statement
 	references   []reference
-	usages       map[string]usage  // by [reference.usageKey]
-	quantities   map[string]string // what each name seems to hold: "time", "offset", "brokers" or ""
+	usages       map[string]usage    // by [reference.usageKey]
+	quantities   map[string]Quantity // what each name seems to hold
 }
 
 // Parse prepares the text of a source file for [File.Edits]. The text must come from [Syntax.Normalize].
@@ -151,10 +161,11 @@ func (f File) patternEdits(ctx context.Context, rule Rule) iter.Seq[Edit] {
 			if before := f.code[:match[0]]; rule.minDepth > 0 && strings.Count(before, "{")-strings.Count(before, "}") < rule.minDepth {
 				continue
 			}
-			var templates []string
-			for _, template := range rule.With {
-				for _, template := range withWords(template, f.source, f.source[match[0]:match[1]]) {
-					templates = append(templates, withNames(template, f.code, match[0])...)
+			templates := rule.With
+			if rule.Fill != nil {
+				templates = nil
+				for _, template := range rule.With {
+					templates = append(templates, rule.Fill(template, Match{f.source, f.code, match[0], match[1]})...)
 				}
 			}
 			for _, template := range templates {

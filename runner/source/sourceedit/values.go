@@ -85,3 +85,16 @@ func isReadFirst(name, code string) bool {
 	match := regexp.MustCompile(before + name + `\b` + after).FindStringSubmatch(code)
 	return match != nil && match[1]+match[2] != ""
 }
+
+// withWords is a [Rule.Fill] for a match that is a string literal with one character on either side. If that literal is a
+// word in capitals, it replaces the placeholder <word> by each such literal of the source.
+func withWords(template string, m Match) (templates []string) {
+	word := regexp.MustCompile(`["'][A-Z_]{2,}["']`) // such as `"NOT_LEADER"`
+	if literal := m.Source[m.Start+1 : m.End-1]; word.FindString(literal) != literal {
+		return nil
+	}
+	for _, other := range slices.Compact(slices.Sorted(slices.Values(word.FindAllString(m.Source, -1)))) {
+		templates = append(templates, strings.ReplaceAll(template, "<word>", other))
+	}
+	return templates
+}

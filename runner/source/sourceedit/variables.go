@@ -2,6 +2,7 @@ package sourceedit
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -54,10 +55,6 @@ var (
 	loopHeadPattern = lazy(`^(?:while *\(BALANCED\)|while\b[^{]*|for\b[^{;]*;[^{;]*;[^{)]*)`)
 	// keywordPattern matches code such as `else`, `int64` or `Math`.
 	keywordPattern = lazy(`^(?:if|else|for|while|in|of|as|range|return|break|continue|new|let|mut|const|var|auto|final|static|u?int\d*|long|bool(?:ean)?|[iu](?:\d+|size)|true|false|null|NULL|nil|undefined|_|[A-Z][a-z]+)$`)
-	// timeName matches code such as `lastCaughtUp`, `fetch_ts` or `seenAt`.
-	timeName = lazy(`(?i:time|now|caught|lag)|(?:^|_)(?:t|ts|at|ms)$|[a-z](?:T|At|Ms)$`)
-	// offsetName matches code such as `leaderLeo` or `highWatermark`.
-	offsetName = lazy(`(?i:leo|off|hw|water|end|low|small)`)
 )
 
 func isKeyword(word string) bool { return keywordPattern().MatchString(word) }
@@ -103,9 +100,9 @@ func (f *File) findReferences() {
 }
 
 // usageOf returns how the program uses the name of a reference. A name that is only copied or passed on is taken for a number if
-// it suggests a time or an offset.
+// it suggests one.
 func (f File) usageOf(r reference) usage {
-	if f.usages[r.usageKey()] == 0 && (f.quantities[r.name] == "time" || f.quantities[r.name] == "offset") {
+	if f.usages[r.usageKey()] == 0 && f.quantities[r.name].IsNumber {
 		return usedAsNumber
 	}
 	return f.usages[r.usageKey()]
@@ -181,25 +178,19 @@ func codeStatement(s *statement) *statement {
 	return s
 }
 
-var memberName = lazy(`(?i:isr|sync|replica|follower|broker|member|^ids$)`) // such as `inSync` or `followers`
-
-func quantityOf(name string) string {
-	switch {
-	case offsetName().MatchString(name):
-		return "offset"
-	case timeName().MatchString(name):
-		return "time"
-	case memberName().MatchString(name):
-		return "brokers"
-	}
-	return ""
+// A Quantity is a kind of value, such as a time. A variable is most easily mistaken for another of the same quantity.
+type Quantity struct {
+	Names                  *regexp.Regexp // matches the names that suggest it
+	IsNumber, IsCollection bool
 }
 
 // findQuantities sets f.quantities. A name that suggests no quantity gets that of a name that it is compared with or assigned to.
 func (f *File) findQuantities() {
-	f.quantities = map[string]string{}
+	f.quantities = map[string]Quantity{}
 	for _, r := range f.references {
-		f.quantities[r.name] = quantityOf(r.name)
+		if at := slices.IndexFunc(f.syntax.Quantities, func(q Quantity) bool { return q.Names.MatchString(r.name) }); at >= 0 {
+			f.quantities[r.name] = f.syntax.Quantities[at]
+		}
 	}
 	for i := 1; i < len(f.references); i++ {
 		left, right := f.references[i-1], f.references[i]
@@ -213,8 +204,8 @@ func (f *File) findQuantities() {
 // rankOf returns how likely it is that old was written in place of other.
 func (f File) rankOf(old, other reference) int {
 	switch {
-	case old.usage == usedAsCollection && f.quantities[other.name] == "brokers":
-	case f.quantities[old.name] == "" || f.quantities[old.name] != f.quantities[other.name]:
+	case old.usage == usedAsCollection && f.quantities[other.name].IsCollection:
+	case f.quantities[old.name].Names == nil || f.quantities[old.name] != f.quantities[other.name]:
 		return RankUnlikely
 	case strings.Count(f.code, old.name) == 1: // a misspelled field in JavaScript
 		return RankLikely

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/typicaledits"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner/source/sourceedit"
 )
@@ -64,7 +65,7 @@ func TestIntegrationTheWayAFileWasSavedChangesNoEdit(t *testing.T) {
 		"classes.java": sourceedit.Java(), "classes.js": sourceedit.JavaScript(), "structs.rs": sourceedit.Rust(),
 	} {
 		t.Run(name, func(t *testing.T) {
-			source := readWithSpaces(t, name)
+			syntax, source := typicaledits.AddTo(*syntax), readWithSpaces(t, name)
 			if syntax.EndsAtNewline {
 				source = strings.ReplaceAll(source, ";\n", "\n")
 			}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/typicaledits"
 	"isrgrade/internal/debuglog"
 	"isrgrade/runner"
 	"isrgrade/runner/driver/warm"
@@ -82,7 +83,7 @@ type textFile struct {
 // readFiles reads and parses the source files that may be edited. It reports false if together they exceed maxTextSource.
 func (t *textSource) readFiles() bool {
 	syntax, names := t.Program.EditableSources()
-	t.syntax = syntax
+	t.syntax = typicaledits.AddTo(*syntax)
 	size := 0
 	for _, name := range names {
 		text := t.files.read(t.Program.Folder, name)
@@ -90,8 +91,8 @@ func (t *textSource) readFiles() bool {
 			return false
 		}
 		if text != "" {
-			t.files[name] = syntax.Normalize(text)
-			t.parsed = append(t.parsed, textFile{name, syntax.Parse(t.files[name])})
+			t.files[name] = t.syntax.Normalize(text)
+			t.parsed = append(t.parsed, textFile{name, t.syntax.Parse(t.files[name])})
 		}
 	}
 	return true
