@@ -2,6 +2,7 @@ package docs_test
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"reflect"
 	"regexp"
@@ -9,7 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/report"
 )
 
 // fill gives a value to everything in v, so that no key is omitted. It stops at the given depth,
@@ -37,16 +39,15 @@ func fill(v reflect.Value, depth int) {
 	}
 }
 
-// fullResult returns the JSON of a result in which everything has a value.
+// fullResult returns the JSON of a result in which everything has a value, with the keys of check and of a class.
 func fullResult(t *testing.T) (top map[string]any) {
-	const depth = 8
-	var r result.Result
-	fill(reflect.ValueOf(&r).Elem(), depth)
-	var text bytes.Buffer
-	if err := result.WriteJSON(&text, r); err != nil {
-		t.Fatal(err)
-	}
-	if err := json.Unmarshal(text.Bytes(), &top); err != nil {
+	const depth = 9
+	var a assessment.Assessment
+	fill(reflect.ValueOf(&a).Elem(), depth)
+	var ofCheck bytes.Buffer
+	err := report.WriteJSONWith(&ofCheck, a.Result, report.Options{Command: new(report.CheckCommand)})
+	ofClass, classErr := json.Marshal(a)
+	if err := cmp.Or(err, classErr, json.Unmarshal(ofCheck.Bytes(), &top), json.Unmarshal(ofClass, &top)); err != nil {
 		t.Fatal(err)
 	}
 	return top

@@ -17,6 +17,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/pythonpath"
 )
@@ -141,12 +142,12 @@ func gradeClass(binary, dir string) (time.Duration, map[string]result.Points, er
 	}
 	cpu := batch.ProcessState.UserTime() + batch.ProcessState.SystemTime()
 	printRow("  "+binary, fmt.Sprintf("%.0f s, and %.0f s of CPU time", time.Since(start).Seconds(), cpu.Seconds()))
-	var class struct{ Results []result.Result }
+	var class struct{ Results []assessment.Assessment }
 	text, err := os.ReadFile(filepath.Join(out, "results.json"))
 	err = cmp.Or(err, json.Unmarshal(text, &class))
 	scores := map[string]result.Points{}
 	for _, r := range class.Results {
-		scores[r.ID] = r.Score
+		scores[r.ID] = r.Score()
 	}
 	return cpu, scores, err
 }

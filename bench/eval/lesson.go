@@ -7,6 +7,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/faults"
@@ -42,7 +43,7 @@ func (ev *evaluator) measureLesson(all []faults.Fault, badOutput bool, random *r
 // Unlike the other parts, it includes the programs that are diagnosed exactly.
 func (ev *evaluator) countLessonNames(row *tally, fault faults.Fault, mistakes []reference.Mutation, r result.Result) {
 	visible := ev.visibleMistakes(fault, mistakes, slices.Concat(ev.graded, ev.unseen))
-	reported := attention.Summarize(r).Mistakes
+	reported := attention.Summarize(assessment.Assessment{Result: r}).Mistakes
 	for entry, mistake := range ev.exercise.Catalogue {
 		if !mistake.Lesson {
 			continue

@@ -73,7 +73,7 @@ func (s *session) syncAbsent(m manifest.Run) (manifest.Run, error) {
 		if s.hasResult(submission.ID) {
 			continue
 		}
-		absent := submission.withIdentity(absentResult(example))
+		absent := submission.assess(absentResult(example.Result))
 		if err := s.journal.Add(submission.ID, s.keys[submission.ID], absent); err != nil {
 			return m, err
 		}

@@ -241,7 +241,7 @@ func (b *batch) recordJob(j job, r result.Result) error {
 		}
 		b.graded++
 		if b.session.plan.Watch.Graded != nil {
-			b.session.plan.Watch.Graded(submission.withIdentity(r))
+			b.session.plan.Watch.Graded(submission.assess(r))
 		}
 	}
 	return nil
@@ -262,13 +262,13 @@ func (b *batch) copyStoredResult(submission Submission, t task) error {
 	}
 	key, stored, err := s.journal.Read(at)
 	if err == nil && key.Weights != t.key.Weights {
-		stored, err = s.plan.Grading.Suite.Rescore(stored)
+		stored.Result, err = s.plan.Grading.Suite.Rescore(stored.Result)
 	}
 	if err != nil {
 		return err
 	}
 	t.key.Versions = key.Versions
-	return b.update.record(submission, t.key, stored)
+	return b.update.record(submission, t.key, stored.Result)
 }
 
 // withChosenPrograms returns the submissions, with [students.Student.Choice] set for each whose program the instructor

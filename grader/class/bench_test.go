@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 )
@@ -23,7 +24,7 @@ func BenchmarkClass(b *testing.B) {
 			}
 			s := newClassroom(b, files)
 			var peak uint64
-			s.plan.Watch.Graded = func(result.Result) { peak = max(peak, liveHeap()) }
+			s.plan.Watch.Graded = func(assessment.Assessment) { peak = max(peak, liveHeap()) }
 			for b.Loop() {
 				s.plan.Regrade = true
 				s.run()

@@ -90,8 +90,8 @@ func TestSampledClutterCostsTheOwnerNothingAndChangesNoOtherRow(t *testing.T) {
 				for id, result := range after {
 					old, isOther := before[id]
 					owner := id == "101" || id == "submission_101"
-					if owner && result.Score != result.MaxScore || !owner && (!isOther || old.Score != result.Score || old.SHA256 != result.SHA256) || len(after) != 3 {
-						t.Fatalf("seed %d: %s, one of %d, has %s points for %q among %q", seed, id, len(after), result.Score, result.GradedFile, slices.Sorted(maps.Keys(files)))
+					if owner && result.Score() != result.MaxScore || !owner && (!isOther || old.Score() != result.Score() || old.SHA256 != result.SHA256) || len(after) != 3 {
+						t.Fatalf("seed %d: %s, one of %d, has %s points for %q among %q", seed, id, len(after), result.Score(), result.GradedFile, slices.Sorted(maps.Keys(files)))
 					}
 				}
 			}
@@ -104,8 +104,8 @@ func TestHiddenCasesDoNotAffectWhichProgramIsGraded(t *testing.T) {
 	// Both pass the visible cases, so the first by name counts, though only the other passes the hidden case.
 	s := newClassroomWith(t, &isrExercise().Track, hiddenSuite(), map[string]string{"jo_8_90_b.sh": scriptWith(), "jo_LATE_8_91_a.sh": script(spyDirective)})
 	s.run()
-	if got := s.results()["8"]; got.GradedFile != "a.sh" || got.Program != "jo_LATE_8_91_a.sh" || got.Late == "" || got.Score == got.MaxScore {
-		t.Errorf("graded %q of %q, late %q, with %s points", got.GradedFile, got.Program, got.Late, got.Score)
+	if got := s.results()["8"]; got.GradedFile != "a.sh" || got.Program != "jo_LATE_8_91_a.sh" || got.Late == "" || got.Score() == got.MaxScore {
+		t.Errorf("graded %q of %q, late %q, with %s points", got.GradedFile, got.Program, got.Late, got.Score())
 	}
 }
 
@@ -156,9 +156,9 @@ func drawCluttered(r *rapid.T, files project, choices []project) cluttered {
 func checkClutter(t *testing.T, seeds int, class func(testing.TB) *classroom, draw func(*rapid.T) cluttered) {
 	forSeeds(t, seeds, draw, func(t *testing.T, e cluttered) {
 		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), mergeFiles(e.clutter, e.files), e.as)
-		if got.Score != want.Score || got.Verdict != want.Verdict || got.Starter || got.Verdict == result.JudgeError {
+		if got.Score() != want.Score() || got.Verdict != want.Verdict || got.Starter || got.Verdict == result.JudgeError {
 			t.Errorf("alone, %s gets %s (%s); as %#v, %s gets %s (%s) %v %s",
-				want.GradedFile, want.Score, want.Verdict, e.as, got.GradedFile, got.Score, got.Verdict, got.Build, got.Error)
+				want.GradedFile, want.Score(), want.Verdict, e.as, got.GradedFile, got.Score(), got.Verdict, got.Build, got.Error)
 		}
 		for _, doubt := range got.Doubts {
 			if strings.Contains(doubt.Text, "app.") || strings.Contains(doubt.Text, "template/") {

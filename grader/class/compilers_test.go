@@ -129,8 +129,8 @@ func TestIntegrationABinaryCountsOnlyIfNoSourceAnswers(t *testing.T) {
 		got := gradeAs(realClass(t), test.files, plainFolder(test.files))
 		listed := slices.ContainsFunc(got.Doubts, func(d result.Doubt) bool { return strings.Contains(d.Text, "not built from source") })
 		isDoubtful := test.counts && len(test.files) > 1 // a lone executable is no doubt
-		if got.Score == 0 || (got.Verdict == result.Accepted) != test.counts || listed != isDoubtful {
-			t.Errorf("%s: %s gets %s, with doubts %+v", why, got.GradedFile, got.Score, got.Doubts)
+		if got.Score() == 0 || (got.Verdict == result.Accepted) != test.counts || listed != isDoubtful {
+			t.Errorf("%s: %s gets %s, with doubts %+v", why, got.GradedFile, got.Score(), got.Doubts)
 		}
 	}
 }

@@ -38,7 +38,7 @@ func (r Request) onlyUndoes() bool { return r.Undo && r.Adjustment == decision.A
 
 // Decided describes what a request has done for one student.
 type Decided struct {
-	Student       result.Person
+	Student       students.Person
 	Before, After *result.Points // the final score before and after the request; nil for no score
 	Was, Does     string         // the earlier and the new decision in words; "" for none
 	// Replaced is "points" if the request has replaced earlier points with a deduction, and "deduction" in the opposite

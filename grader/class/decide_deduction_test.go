@@ -101,7 +101,7 @@ func TestAZeroForMissingWorkIsUndoneWithADeduction(t *testing.T) {
 		t.Errorf("got %v; want a refusal whose first command gives 90", err)
 	}
 	request.Undo = true
-	if class.decide(request); class.results()["ben"].Score != 9000 {
-		t.Errorf("got %s points, want 90", class.results()["ben"].Score)
+	if class.decide(request); class.results()["ben"].Score() != 9000 {
+		t.Errorf("got %s points, want 90", class.results()["ben"].Score())
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
@@ -16,7 +17,7 @@ import (
 )
 
 // sessionWith returns a session whose journal has one result, which is Ada's.
-func sessionWith(t *testing.T, r result.Result) *session {
+func sessionWith(t *testing.T, r assessment.Assessment) *session {
 	results, err := journal.Open(filepath.Join(t.TempDir(), "journal"))
 	if err != nil {
 		t.Fatal(err)
@@ -47,13 +48,13 @@ type requestForAda struct {
 	overridden                bool                 // An override in grading.yaml has points and a note.
 	decided                   *decision.Adjustment // An earlier command has set this.
 	shard                     manifest.Shard
-	stored                    *result.Result
+	stored                    *assessment.Assessment
 }
 
 // advice returns the first words of the advice with which the request is refused, or "".
 func (r requestForAda) advice(t *testing.T) string {
 	t.Helper()
-	s := sessionWith(t, *cmp.Or(r.stored, &result.Result{Grade: result.Grade{MaxScore: 100}}))
+	s := sessionWith(t, *cmp.Or(r.stored, &assessment.Assessment{Grade: result.Grade{MaxScore: 100}}))
 	if r.noScore {
 		s.store.Shown = nil
 	}
@@ -85,10 +86,10 @@ func (r requestForAda) advice(t *testing.T) string {
 
 func TestWhichDecisionsAreRefused(t *testing.T) {
 	points := func(p result.Points) *result.Points { return &p }
-	notBuilt := func(language string) *result.Result {
-		return &result.Result{
-			Submission: result.Submission{Language: language},
-			Grade:      result.Grade{Verdict: result.CompileFailed},
+	notBuilt := func(language string) *assessment.Assessment {
+		return &assessment.Assessment{
+			Language: language,
+			Grade:    result.Grade{Verdict: result.CompileFailed},
 		}
 	}
 	herShard, otherShard := manifest.Shard{Index: 1, Count: 2}, manifest.Shard{Index: 2, Count: 2}

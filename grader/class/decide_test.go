@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
@@ -52,11 +53,11 @@ func TestDecideIsRefusedDuringARun(t *testing.T) {
 	class.run()
 	var err error
 	class.plan.Regrade = true
-	class.plan.Watch.Graded = func(result.Result) {
+	class.plan.Watch.Graded = func(assessment.Assessment) {
 		_, _, err = RecordDecision(class.plan.Out, setPoints("ada", 0), findTrack)
 	}
-	if class.run(); !errors.As(err, new(*folder.BusyError)) || class.results()["ada"].Score != 10000 {
-		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score)
+	if class.run(); !errors.As(err, new(*folder.BusyError)) || class.results()["ada"].Score() != 10000 {
+		t.Errorf("the error is %v, and the score %s", err, class.results()["ada"].Score())
 	}
 }
 
@@ -91,12 +92,12 @@ func TestADecidedRowIsThatOfARunAndFollowsItsStudent(t *testing.T) {
 	class.decide(setPoints("Ben Birch", 5000))
 	decided := class.results()["1002"]
 	class.plan.Regrade = true
-	if class.runWithRoster(); !reflect.DeepEqual(class.results()["1002"], decided) || decided.Score != 5000 {
+	if class.runWithRoster(); !reflect.DeepEqual(class.results()["1002"], decided) || decided.Score() != 5000 {
 		t.Errorf("decide wrote %+v, and a run %+v", decided, class.results()["1002"])
 	}
 	class.write("ben.sh", scriptWith())
 	list := class.runWithRoster().Summary.Attention
-	if results := class.results(); len(results) != 2 || results["ben"].Score != 5000 || !isListed(list, "older than the submission", "ben") {
+	if results := class.results(); len(results) != 2 || results["ben"].Score() != 5000 || !isListed(list, "older than the submission", "ben") {
 		t.Errorf("after the student handed in, the list is %v and the gradebook\n%s", list, class.file(folder.CSVFile))
 	}
 }
@@ -146,7 +147,7 @@ func TestAReplacedUploadCannotBeChosen(t *testing.T) {
 		t.Fatal(err)
 	}
 	err := choose("leader.sh")
-	if class.run(); err != nil || class.results()["103"].Score != 10000 {
-		t.Errorf("without the later upload: got %v and %s points; want 100", err, class.results()["103"].Score)
+	if class.run(); err != nil || class.results()["103"].Score() != 10000 {
+		t.Errorf("without the later upload: got %v and %s points; want 100", err, class.results()["103"].Score())
 	}
 }

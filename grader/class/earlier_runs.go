@@ -4,13 +4,14 @@ import (
 	"fmt"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 )
 
 // warnOfNewPrograms adds a doubt (a warning for the instructor) to r if an earlier run already graded the same program, and
 // the submission has since gained another program that was not chosen. The student may have meant the new program to replace
 // the old one, as when a second download is unpacked over the first.
-func (s *session) warnOfNewPrograms(submission Submission, r *result.Result) error {
+func (s *session) warnOfNewPrograms(submission Submission, r *assessment.Assessment) error {
 	if r.Chosen == "" {
 		return nil
 	}
@@ -25,7 +26,7 @@ func (s *session) warnOfNewPrograms(submission Submission, r *result.Result) err
 		if err != nil {
 			return err
 		}
-		if !isSameProgram(earlier, *r) {
+		if !isSameProgram(earlier.Result, r.Result) {
 			break
 		}
 		first = at.Key.Content
@@ -56,7 +57,7 @@ func isSameProgram(a, b result.Result) bool {
 
 // warnOfLostProgram adds a doubt (a warning for the instructor) to r if a submission has no program, but earned points in an
 // earlier run. Canvas's download has only the student's last attempt, which may be just a written report.
-func (s *session) warnOfLostProgram(submission Submission, r *result.Result) error {
+func (s *session) warnOfLostProgram(submission Submission, r *assessment.Assessment) error {
 	if r.Verdict != result.CompileFailed || r.Language != "" || submission.isAbsent() {
 		return nil
 	}
@@ -65,9 +66,9 @@ func (s *session) warnOfLostProgram(submission Submission, r *result.Result) err
 		if err != nil {
 			return err
 		}
-		if earlier.Score > 0 && at.Key.Content != s.journal.ByID[submission.ID].Key.Content {
-			problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", earlier.Score)
-			advice := "to count it, decide with --points " + earlier.Score.String()
+		if earlier.Result.Score > 0 && at.Key.Content != s.journal.ByID[submission.ID].Key.Content {
+			problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", earlier.Result.Score)
+			advice := "to count it, decide with --points " + earlier.Result.Score.String()
 			r.Doubts = append(r.Doubts, result.NewDoubt(result.DoubtAttempt, problem, advice))
 			break
 		}

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
@@ -16,20 +17,19 @@ import (
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // Grades holds the results that a finished run wrote to its output folder.
 type Grades struct {
-	Results    []result.Result
-	Roster     *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
-	OtherCases []string           // set if the results mix two sets of cases; see [pages.Summary.OtherCases]
+	Results    []assessment.Assessment
+	Roster     *students.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	OtherCases []string             // set if the results mix two sets of cases; see [pages.Summary.OtherCases]
 	// Ungraded are the submissions that have no result because the run graded only a part of the class.
 	Ungraded []students.Student
 	// EditedCSV is [Report.EditedCSV]. The methods that store something in the output folder set it.
 	EditedCSV string
 	// Gone are the submissions that an earlier run graded and that are no longer in the class's folder.
-	Gone    []result.Person
+	Gone    []students.Person
 	Notices attention.Notices
 
 	out   string // the output folder; "" if the results file was copied elsewhere
@@ -38,7 +38,7 @@ type Grades struct {
 
 	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
 	unseen   []gradebook.Unseen
-	typedNow []result.Person
+	typedNow []students.Person
 }
 
 // Index returns the summaries of the results and the notices about the class, in the form that
@@ -65,8 +65,8 @@ func (b *Grades) RecheckConfig(recheck func(manifest.ConfigFile) manifest.Config
 func (b Grades) BatchAdvice() string { return attention.BatchAdvice(b.run.Config) }
 
 // Decisions returns the students who have a decision, each with a note that describes it.
-func (b Grades) Decisions() []result.Person {
-	var all []result.Person
+func (b Grades) Decisions() []students.Person {
+	var all []students.Person
 	for _, id := range decision.IDs(b.store.Combined(b.run.Overrides)) {
 		all = append(all, b.run.Person(id, b.store, b.store.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
 	}
@@ -75,10 +75,10 @@ func (b Grades) Decisions() []result.Person {
 
 // History looks up a student by id, name or email address. It returns the student, and a line of text for each decision
 // about that student, the earliest first. Any error is an *UnknownIDError.
-func (b Grades) History(name string) (result.Person, []string, error) {
+func (b Grades) History(name string) (students.Person, []string, error) {
 	found, err := b.find(name)
 	if err != nil {
-		return result.Person{}, nil, err
+		return students.Person{}, nil, err
 	}
 	student := found.Person()
 	student.Note = b.store.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
@@ -97,11 +97,11 @@ func (b Grades) find(name string) (students.Student, error) {
 
 // HandedInNoProgram returns the students who handed in something, but no program, such as those who only typed text.
 // They are the students in Roster.Missing who have a note; those without a note handed in nothing at all.
-func (b Grades) HandedInNoProgram() []result.Person {
+func (b Grades) HandedInNoProgram() []students.Person {
 	if b.Roster == nil {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(p result.Person) bool { return p.Note == "" })
+	return slices.DeleteFunc(slices.Clone(b.Roster.Missing), func(p students.Person) bool { return p.Note == "" })
 }
 
 // ReadGrades reads an output folder, or the JSONFile in it. It refuses a folder whose last run
@@ -150,7 +150,7 @@ func readReports(path string, run manifest.Run) (Grades, error) {
 	}
 	defer file.Close()
 	var book Grades
-	if book.Results, book.Roster, err = result.ReadClass(file); err != nil {
+	if book.Results, book.Roster, err = assessment.ReadClass(file); err != nil {
 		return Grades{}, fmt.Errorf("%s: %w; give the results.json that isrgrade batch wrote", path, err)
 	}
 	graded := map[string]bool{}
@@ -163,7 +163,7 @@ func readReports(path string, run manifest.Run) (Grades, error) {
 		}
 	}
 	for _, student := range run.Gone {
-		book.Gone = append(book.Gone, result.Person{ID: student.ID, Name: student.Name, Note: "graded earlier, but no longer in the folder of submissions"})
+		book.Gone = append(book.Gone, students.Person{ID: student.ID, Name: student.Name, Note: "graded earlier, but no longer in the folder of submissions"})
 	}
 	return book, nil
 }

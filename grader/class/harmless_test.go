@@ -14,6 +14,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -83,7 +84,7 @@ func checkHarmlessChange(t *testing.T, s *classroom, p sourcetest.Program, way i
 	}
 	got := gradeByRoute(t, s, route, p.Main, files)
 	var text strings.Builder
-	if err := report.WriteText(&text, got, report.TextOptions{}); err != nil {
+	if err := report.WriteText(&text, got.Result, report.TextOptions{}); err != nil {
 		t.Fatal(err)
 	}
 	said := strings.ToUpper(strings.Join(strings.Fields(text.String()), " "))
@@ -93,7 +94,7 @@ func checkHarmlessChange(t *testing.T, s *classroom, p sourcetest.Program, way i
 	}
 }
 
-func gradeByRoute(t *testing.T, s *classroom, route, main string, files project) result.Result {
+func gradeByRoute(t *testing.T, s *classroom, route, main string, files project) assessment.Assessment {
 	as, name := plainFolder(files), ""
 	switch {
 	case strings.HasSuffix(route, "archive"):
@@ -123,5 +124,5 @@ func gradeByRoute(t *testing.T, s *classroom, route, main string, files project)
 	if err != nil {
 		got = result.Result{Grade: result.Grade{Verdict: result.JudgeError}, Error: err.Error()}
 	}
-	return got
+	return assessment.Assessment{Result: got}
 }

@@ -16,6 +16,7 @@ import (
 	"isrgrade/cases/gen"
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
@@ -201,9 +202,9 @@ func (s *classroom) file(name string) string {
 }
 
 // results returns the results of the last run by id.
-func (s *classroom) results() map[string]result.Result {
+func (s *classroom) results() map[string]assessment.Assessment {
 	s.t.Helper()
-	byID := map[string]result.Result{}
+	byID := map[string]assessment.Assessment{}
 	for _, result := range readResults(s.t, s.plan.Out) {
 		byID[result.ID] = result
 	}

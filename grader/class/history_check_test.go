@@ -101,13 +101,13 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 	}
 	effect := m.effectOn(id)
 	res, hasRow := m.class.results()[id]
-	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && res.Score != want {
-		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score, hasRow, want)
+	if want := finalScore(effect, now.score); hasRow != (now.files != "" || effect.Points != nil) || hasRow && res.Score() != want {
+		r.Fatalf("%s has %s points (row: %t); want %s, as in a fresh run", id, res.Score(), hasRow, want)
 	}
 	pending, accepted := now.files != "" && command.Program != m.graded[id], command.order > override.order
 	undecided := !slices.ContainsFunc(newest.seen, func(seen visibleFacts) bool { return seen.files == now.files }) && !pending
 	outdated, failed := newest.order > 0 && !newest.isAbout(now), now.score == string(result.JudgeError) && effect.Points == nil
-	aboveMaximum := res.Score > res.MaxScore && !accepted && !override.Reviewed && command.Points == nil
+	aboveMaximum := res.Score() > res.MaxScore && !accepted && !override.Reviewed && command.Points == nil
 	measured, err := strconv.ParseFloat(now.score, 64)
 	isLow := err == nil && measured < 30
 	for title, rule := range map[string]struct{ must, mustNot bool }{
@@ -115,11 +115,11 @@ func (m *historyModel) checkStudent(r *rapid.T, list attention.Attention, id str
 		"predate":                   {m.inherited[id] && !accepted, accepted && !m.renamed[id] || override.Reviewed || override.order == 0},
 		"were removed":              {m.removed[id], !m.everOverridden[id]},
 		"name one member":           {override.Key == memberKey && !accepted, override.Key != memberKey},
-		"above the maximum":         {aboveMaximum, res.Score <= res.MaxScore || override.Reviewed || command.Points != nil},
+		"above the maximum":         {aboveMaximum, res.Score() <= res.MaxScore || override.Reviewed || command.Points != nil},
 		"wait for the next batch":   {pending && command.Program != res.GradedFile, command.Program == m.graded[id]},
 		"the grader failed":         {failed, !failed},
 		"late work":                 {now.status.Late != "" && undecided, now.status.Late == ""},
-		"scores under 30":           {now.score == "0" && undecided, !isLow && res.Score > 0},
+		"scores under 30":           {now.score == "0" && undecided, !isLow && res.Score() > 0},
 		"drafts":                    {now.status.Draft && undecided, !now.status.Draft},
 		"without a submission":      {now.files == "" && undecided, now.files != ""},
 	} {

@@ -159,7 +159,7 @@ func (m *historyModel) freshScore(id string) string {
 		}
 		alone.plan.Grading.Options.ScoreOnly = true
 		alone.run()
-		m.fresh[key] = scoreText(alone.results()["x"])
+		m.fresh[key] = scoreText(alone.results()["x"].Result)
 	}
 	return m.fresh[key]
 }

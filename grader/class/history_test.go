@@ -17,6 +17,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
@@ -56,7 +57,7 @@ func (m *historyModel) run(r *rapid.T) {
 	if rapid.IntRange(0, 3).Draw(r, "interrupt") == 3 {
 		ctx, cancel := context.WithCancel(r.Context())
 		defer cancel()
-		plan.Watch.Graded = func(result.Result) { cancel() }
+		plan.Watch.Graded = func(assessment.Assessment) { cancel() }
 		done, err := Run(ctx, plan)
 		if err == nil {
 			m.checkBatch(r, done)
@@ -221,8 +222,8 @@ func (m *historyModel) paste(r *rapid.T) {
 		list = m.fill(r)
 	}
 	for id, result := range m.class.results() {
-		if result.Score != before[id].Score {
-			r.Fatalf("pasting changed the score of %s from %s to %s", id, before[id].Score, result.Score)
+		if result.Score() != before[id].Score() {
+			r.Fatalf("pasting changed the score of %s from %s to %s", id, before[id].Score(), result.Score())
 		}
 	}
 	for _, concern := range list {

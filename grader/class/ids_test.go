@@ -6,6 +6,7 @@ import (
 	"os"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -22,7 +23,7 @@ func TestSampledIDsAndDecisionsStayWithTheirSubmissions(t *testing.T) {
 				random := rand.New(rand.NewPCG(tier.SeedFrom(round), 0))
 				class := newClassroom(t, nil)
 				class.plan.Grading.Options.ScoreOnly = true
-				first := map[string]result.Result{}
+				first := map[string]assessment.Assessment{}
 				for run := range 4 {
 					if err := os.RemoveAll(class.dir); err != nil {
 						t.Fatal(err)
@@ -48,19 +49,19 @@ func (s *classroom) addFolder(name string, isClone bool) {
 }
 
 // checkPermanence compares each result with the first one of its name, and sets points for the newcomers.
-func checkPermanence(t *testing.T, class *classroom, first map[string]result.Result) {
+func checkPermanence(t *testing.T, class *classroom, first map[string]assessment.Assessment) {
 	for _, got := range class.results() {
 		want, isKnown := first[got.Program]
 		switch {
 		case got.Program == "": // the submission is gone, and its points remain
-		case isKnown && (got.ID != want.ID || got.Score != want.Score):
-			t.Fatalf("%s is %s with %s points, and was %s with %s", got.Program, got.ID, got.Score, want.ID, want.Score)
+		case isKnown && (got.ID != want.ID || got.Score() != want.Score()):
+			t.Fatalf("%s is %s with %s points, and was %s with %s", got.Program, got.ID, got.Score(), want.ID, want.Score())
 		case !isKnown && got.PointsSet:
 			t.Fatalf("the newcomer %s has the points of %s", got.Program, got.ID)
 		case !isKnown:
-			got.Score = result.Points(1 + len(first))
+			got.Result.Score = result.Points(1 + len(first))
 			first[got.Program] = got
-			request := Request{IDs: []string{got.ID}, Adjustment: decision.Adjustment{Points: &got.Score}}
+			request := Request{IDs: []string{got.ID}, Adjustment: decision.Adjustment{Points: new(got.Score())}}
 			if _, _, err := RecordDecision(class.plan.Out, request, findTrack); err != nil {
 				t.Fatal(err)
 			}

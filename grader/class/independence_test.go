@@ -45,7 +45,7 @@ func reportsOn(s *classroom, done Report, student string) (text string) {
 			continue
 		}
 		text += s.file(folder.PageFolder + "/" + id + ".html")
-		text += fmt.Sprint(result.Score, result.Verdict, result.GradedFile, result.Doubts, result.Hints, result.Notes, result.Build, result.Error)
+		text += fmt.Sprint(result.Score(), result.Verdict, result.GradedFile, result.Doubts, result.Hints, result.Notes, result.Build, result.Error)
 		for _, concern := range done.Summary.Attention {
 			for _, entry := range concern.Entries {
 				if entry.ID == id {

@@ -124,8 +124,8 @@ func TestOtherWeightsAndANewDuplicateRunNothing(t *testing.T) {
 	s.write("twin.sh", scriptWith("never-shrinks"))
 	s.plan.Grading.Suite = heavierSuite()
 	s.run()
-	if found := s.results(); s.runs.Load() != before || found["ada"].Score != found["twin"].Score {
-		t.Errorf("%d runs, scores %v and %v; want no run and the same score", s.runs.Load()-before, found["ada"].Score, found["twin"].Score)
+	if found := s.results(); s.runs.Load() != before || found["ada"].Score() != found["twin"].Score() {
+		t.Errorf("%d runs, scores %v and %v; want no run and the same score", s.runs.Load()-before, found["ada"].Score(), found["twin"].Score())
 	}
 }
 

@@ -145,7 +145,7 @@ func otherFormats(t *testing.T, s *classroom) map[string]string {
 			"html":  func(w io.Writer, r result.Result) error { return report.WriteHTML(w, r, findTrack) },
 		} {
 			var text bytes.Buffer
-			if err := write(&text, graded); err != nil {
+			if err := write(&text, graded.Result); err != nil {
 				t.Fatal(err)
 			}
 			found[id+" as "+name] = text.String()

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"syscall"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/runner"
 )
 
@@ -134,7 +134,7 @@ func (r faultyRunner) Run(ctx context.Context, spec runner.Spec, input []byte, l
 }
 
 // runWith grades the class once on a machine with these outages.
-func (s *classroom) runWith(byStudent []*outage) map[string]result.Result {
+func (s *classroom) runWith(byStudent []*outage) map[string]assessment.Assessment {
 	healthy, state := s.plan.Open, &outages{byStudent: byStudent}
 	defer func() { s.plan.Open = healthy }()
 	s.plan.Open = func(ctx context.Context) (runner.Runner, error) {

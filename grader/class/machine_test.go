@@ -16,6 +16,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -115,15 +116,15 @@ func checkMachineProperty(t *testing.T, seeds, students int, kinds []map[string]
 			about := fmt.Sprintf("seed %d, s%d of kind %d, %v", seed, i, one.kind, one)
 			if got.Verdict == result.JudgeError && one.affected > 0 {
 				checkCauseIsShown(t, s, about, got, one.fault.cause)
-			} else if got.Score != want.Score || got.Verdict != want.Verdict {
-				t.Errorf("%s: stored %s with %s (%s); want %s with %s", about, got.Verdict, got.Score, got.Error, want.Verdict, want.Score)
+			} else if got.Score() != want.Score() || got.Verdict != want.Verdict {
+				t.Errorf("%s: stored %s with %s (%s); want %s with %s", about, got.Verdict, got.Score(), got.Error, want.Verdict, want.Score())
 			}
 		}
 		s.run()
 		after := s.results()
 		for i, one := range outages {
-			if got, want := after[fmt.Sprint("s", i)], healthy[fmt.Sprint("s", one.kind)]; got.Score != want.Score || got.Verdict != want.Verdict {
-				t.Errorf("seed %d, s%d: a healthy run leaves %s with %s; want %s with %s", seed, i, got.Verdict, got.Score, want.Verdict, want.Score)
+			if got, want := after[fmt.Sprint("s", i)], healthy[fmt.Sprint("s", one.kind)]; got.Score() != want.Score() || got.Verdict != want.Verdict {
+				t.Errorf("seed %d, s%d: a healthy run leaves %s with %s; want %s with %s", seed, i, got.Verdict, got.Score(), want.Verdict, want.Score())
 			}
 		}
 	}
@@ -142,7 +143,7 @@ func outageOf(kinds []map[string]string, healthy []*outage) *rapid.Generator[*ou
 	})
 }
 
-func checkCauseIsShown(t *testing.T, s *classroom, about string, r result.Result, cause string) {
+func checkCauseIsShown(t *testing.T, s *classroom, about string, r assessment.Assessment, cause string) {
 	t.Helper()
 	_, row, _ := strings.Cut(s.file(folder.CSVFile), "\n"+r.ID+",")
 	row, _, _ = strings.Cut(row, "\n")

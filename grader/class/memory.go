@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -102,7 +103,7 @@ func (m *Memory) storedRoster() *Roster {
 // folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
 // copies those names into the given submissions. Like Join, it returns the students and submissions that do
 // not pair up, or nil if the last run had no roster.
-func (m *Memory) RestoreNames(submissions []Submission) *result.RosterGaps {
+func (m *Memory) RestoreNames(submissions []Submission) *students.RosterGaps {
 	if m.previous.Roster == nil {
 		return nil
 	}
@@ -122,8 +123,8 @@ func (m *Memory) RestoreNames(submissions []Submission) *result.RosterGaps {
 		}
 	}
 	// Unknown lists submissions that are not in the roster, and Missing students without a submission.
-	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person result.Person) bool { return byID[person.ID] == nil })
-	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person result.Person) bool {
+	gaps.Unknown = slices.DeleteFunc(slices.Clone(gaps.Unknown), func(person students.Person) bool { return byID[person.ID] == nil })
+	gaps.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), func(person students.Person) bool {
 		if submission := byID[person.ID]; submission != nil {
 			submission.Name = cmp.Or(submission.Name, person.Name)
 			return true

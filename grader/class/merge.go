@@ -176,9 +176,9 @@ func (u *update) takeResult(submission Submission, from *merge.Source) error {
 	if before, found := s.journal.ByID[submission.ID]; found && before.KeyDigest == at.KeyDigest {
 		// Equal keys can have different scores after --regrade, for example if a busy node had caused timeouts.
 		_, old, err := s.journal.Read(before)
-		if err != nil || at.IsJudgeError || before.Key == at.Key && old.Score == result.Score && old.Verdict == result.Verdict {
+		if err != nil || at.IsJudgeError || before.Key == at.Key && old.Score() == result.Score() && old.Verdict == result.Verdict {
 			return err
 		}
 	}
-	return u.record(submission, key, result)
+	return u.record(submission, key, result.Result)
 }

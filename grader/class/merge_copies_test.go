@@ -85,10 +85,10 @@ func TestAMergeDoesNotMixSettingsOrBringBackWhatWasRemoved(t *testing.T) {
 	}
 	class.plan.Out, class.plan.Grading.Suite = own, heavierSuite()
 	class.runWithRoster()
-	want := class.results()["ada"].Score
+	want := class.results()["ada"].Score()
 	done, err := Merge([]string{other}, own, "", findTrack)
 	results, list := class.results(), fmt.Sprint(done.Summary.Attention)
-	if err != nil || len(results) != 1 || results["ada"].Score != want || !strings.Contains(list, "without a current result [{cy") || !strings.Contains(list, "Ben Birch (1002)") {
+	if err != nil || len(results) != 1 || results["ada"].Score() != want || !strings.Contains(list, "without a current result [{cy") || !strings.Contains(list, "Ben Birch (1002)") {
 		t.Errorf("the error is %v, the list %s, and the results\n%s", err, list, class.file(folder.CSVFile))
 	}
 }
@@ -105,7 +105,7 @@ func TestADecisionIsStoredEvenIfAReportCannotBeWritten(t *testing.T) {
 	if !errors.As(err, new(*ReportsError)) || !strings.HasPrefix(err.Error(), "the decision is stored") || !strings.Contains(err.Error(), "run: isrgrade decide ") {
 		t.Fatalf("the error is %v", err)
 	}
-	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score != result.Points(8500) {
+	if err := errors.Join(os.RemoveAll(index), Recover(class.plan.Out, findTrack)); err != nil || class.results()["ada"].Score() != result.Points(8500) {
 		t.Errorf("after the remedy (%v), the results are\n%s", err, class.file(folder.CSVFile))
 	}
 }

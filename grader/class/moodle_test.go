@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
@@ -26,9 +27,9 @@ type moodleTerm struct {
 func newMoodleTerm(t rapid.TB, scores map[string]result.Points) *moodleTerm {
 	term := &moodleTerm{t: t}
 	for _, id := range slices.Sorted(maps.Keys(scores)) {
-		graded := result.Result{
-			Submission: result.Submission{ID: id, Program: "Participant_" + id + "_assignsubmission_file"},
-			Grade:      result.Grade{Verdict: result.WrongAnswer, Score: scores[id], MaxScore: 10000},
+		graded := assessment.Assessment{
+			ID: id, Program: "Participant_" + id + "_assignsubmission_file",
+			Grade: result.Grade{Verdict: result.WrongAnswer, Score: scores[id], MaxScore: 10000},
 		}
 		term.book.Results = append(term.book.Results, graded)
 	}
@@ -85,7 +86,7 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 				record.comment, record.modified = "<p>One.</p><p>Two.</p>", m.now
 				m.records[graded.ID] = record
 			} else {
-				graded.Score = rapid.SampledFrom([]result.Points{0, 1582, 7909, 10000}).Draw(r, "score")
+				graded.Result.Score = rapid.SampledFrom([]result.Points{0, 1582, 7909, 10000}).Draw(r, "score")
 			}
 			download := m.download(rapid.SampledFrom(teachers).Draw(r, "teacher"))
 			filling := term.fill(download, gradebook.Options{})
@@ -102,8 +103,8 @@ func TestAnUploadChangesExactlyTheCellsThatFillListed(t *testing.T) {
 				r.Fatalf("differences %+v, late %v, handed in again %v", verified.Differences, verified.Late, term.resubmitted())
 			}
 			for _, graded := range term.book.Results {
-				if grade := m.records[graded.ID].gradebook; grade != graded.Score.String() {
-					r.Fatalf("%s has %s in Moodle, want %s", graded.ID, grade, graded.Score)
+				if grade := m.records[graded.ID].gradebook; grade != graded.Score().String() {
+					r.Fatalf("%s has %s in Moodle, want %s", graded.ID, grade, graded.Score())
 				}
 			}
 		}
@@ -194,7 +195,7 @@ func TestASkippedCorrectionOfAReopenedAttemptNeverVerifies(t *testing.T) {
 	for _, clock := range []string{", 10:", ", 2:"} {
 		term := newMoodleTerm(t, map[string]result.Points{"57": 10000, "61": 7909, "59": 7909, "62": 0})
 		term.fill(recorded(t, "attempts/1-empty"), gradebook.Options{})
-		term.book.Results[0].Score = 9500
+		term.book.Results[0].Result.Score = 9500
 		term.fill(reopened, gradebook.Options{})
 		verified := term.verify(bytes.ReplaceAll(reopened, []byte(", 10:"), []byte(clock)))
 		if verified.Differences[0].ID != "57" {
@@ -206,7 +207,7 @@ func TestASkippedCorrectionOfAReopenedAttemptNeverVerifies(t *testing.T) {
 func TestADeductionForLateWorkIsNamedOnceAlthoughTheCellAgrees(t *testing.T) {
 	for _, fills := range []bool{true, false} {
 		term := newMoodleTerm(t, map[string]result.Points{"46": 9000, "48": 7909, "49": 10000})
-		term.book.Results[0].GradedScore = new(result.Points(10000))
+		term.book.Results[0].Result.Score, term.book.Results[0].FinalScore = 10000, new(result.Points(9000))
 		var got gradebook.Filling
 		if fills {
 			got = term.fill(recorded(t, "penalty/1-empty"), gradebook.Options{})

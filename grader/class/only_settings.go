@@ -33,7 +33,7 @@ func (b *batch) checkUnselectedResults() error {
 		if err != nil {
 			return err
 		}
-		changed = s.settingNames(lists.Filter(s.key.Diff(key), isSetting), stored)
+		changed = s.settingNames(lists.Filter(s.key.Diff(key), isSetting), stored.Result)
 	}
 	if count == 0 {
 		return nil

@@ -8,7 +8,6 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // NamedOverride is an override as the instructor wrote it.
@@ -23,7 +22,7 @@ type NamedOverride struct {
 // submission: one on the roster (gaps.Missing), or one whom the output folder remembers from earlier runs. The roster
 // and gaps may be nil. Errors include the file and line of the override.
 func (m *Memory) ResolveOverrides(
-	named []NamedOverride, submissions []Submission, roster *Roster, gaps *result.RosterGaps,
+	named []NamedOverride, submissions []Submission, roster *Roster, gaps *students.RosterGaps,
 ) (decision.Overrides, error) {
 	state, _ := readState(m.out) // if this fails, Run reports the error later
 	run := manifest.Run{
@@ -113,7 +112,7 @@ func (m *Memory) NoteChanges(current decision.Overrides, submissions []Submissio
 		names[submission.ID] = submission.Name
 	}
 	for _, id := range decision.IDs(m.previous.Overrides, current) {
-		who := result.Person{ID: id, Name: names[id]}.Label()
+		who := students.Person{ID: id, Name: names[id]}.Label()
 		switch override, found := current[id]; {
 		case !found:
 			m.note("override of %s removed; it was: %s", who, m.previous.Overrides[id])

@@ -22,6 +22,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
@@ -148,7 +149,7 @@ func sevenZipOf(items []packed) []byte {
 }
 
 // gradeAs grades the files in an empty class, and returns their result.
-func gradeAs(s *classroom, files project, p packaging) result.Result {
+func gradeAs(s *classroom, files project, p packaging) assessment.Assessment {
 	s.t.Helper()
 	p.handIn(s, files)
 	s.write(places()[p.layout](102, 1, 0, "report.pdf"), "%PDF") // some layouts need two students
@@ -166,7 +167,7 @@ func gradeAs(s *classroom, files project, p packaging) result.Result {
 		}
 	}
 	s.t.Fatalf("no result for %+v", p)
-	return result.Result{}
+	return assessment.Assessment{}
 }
 
 // toyClass returns an empty class with a hidden case, whose programs are simulated.
@@ -212,9 +213,9 @@ func checkPackaging(t *testing.T, seeds int, class func(testing.TB) *classroom, 
 		return example{files, drawPackaging(r, files)}
 	}, func(t *testing.T, e example) {
 		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), e.files, e.as)
-		if got.Score != want.Score || got.Verdict != want.Verdict || got.Verdict == result.JudgeError {
+		if got.Score() != want.Score() || got.Verdict != want.Verdict || got.Verdict == result.JudgeError {
 			t.Errorf("as a folder, %s gets %s (%s); as %+v, %s gets %s (%s) %v %s",
-				want.GradedFile, want.Score, want.Verdict, e.as, got.GradedFile, got.Score, got.Verdict, got.Build, got.Error)
+				want.GradedFile, want.Score(), want.Verdict, e.as, got.GradedFile, got.Score(), got.Verdict, got.Build, got.Error)
 		}
 	})
 }
@@ -242,8 +243,8 @@ func checkRightProgram(t *testing.T, seeds int) {
 		files[drawPlace(r)] = scriptWith()
 		return cluttered{files: files, as: drawPackaging(r, files)}
 	}, func(t *testing.T, e cluttered) {
-		if got := gradeAs(toyClass(t), e.files, e.as); got.Verdict != result.Accepted || got.Score != got.MaxScore {
-			t.Errorf("as %+v, %s gets %s (%s) among %q", e.as, got.GradedFile, got.Score, got.Verdict, e.files)
+		if got := gradeAs(toyClass(t), e.files, e.as); got.Verdict != result.Accepted || got.Score() != got.MaxScore {
+			t.Errorf("as %+v, %s gets %s (%s) among %q", e.as, got.GradedFile, got.Score(), got.Verdict, e.files)
 		}
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
@@ -110,13 +111,13 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 			class.IDs = append(class.IDs, submission.ID)
 		}
 	}
-	class.Result = func(id string) (result.Result, error) {
+	class.Result = func(id string) (assessment.Assessment, error) {
 		result, err := s.measuredResult(submissions[id])
 		// A kept result may be too old to have an edition, or have another number for the same cases.
 		if s.keys[id].Suite == m.Key.Suite {
 			result.Edition = cmp.Or(m.Edition, result.Edition)
 		}
-		result = m.WithoutSeed(result).WithSettingsCompared(m.PublicDigests)
+		result.Result = m.WithoutSeed(result.Result).WithSettingsCompared(m.PublicDigests)
 		return s.adjustmentOf(submissions[id]).Decided(result, decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
@@ -181,9 +182,9 @@ func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[st
 		all[submission.ID] = decision.Facts{}
 		if !submission.isAbsent() {
 			isDraft := m.Roster != nil &&
-				slices.ContainsFunc(m.Roster.Drafts, func(p result.Person) bool { return p.ID == submission.ID })
+				slices.ContainsFunc(m.Roster.Drafts, func(p students.Person) bool { return p.ID == submission.ID })
 			all[submission.ID] = decision.Facts{
-				Files: s.keys[submission.ID].Content, Score: scoreText(measured), Members: memberNames(submission),
+				Files: s.keys[submission.ID].Content, Score: scoreText(measured.Result), Members: memberNames(submission),
 				Status: decision.Status{Late: measured.Late, Draft: isDraft},
 			}
 		}

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
@@ -37,7 +38,7 @@ func (u *update) lastResult(submission Submission, content string) (*storedResul
 	// Another build of isrgrade may have hashed the same files differently.
 	same := key.Content == content ||
 		at.Key.Grader != s.key.Grader && submission.matchesOldDigest(key.Content, result)
-	return &storedResult{key, result, same}, nil
+	return &storedResult{key, result.Result, same}, nil
 }
 
 // recordEarlierScore is called before a submission gets a result with the given key. If the files are unchanged but the
@@ -108,9 +109,9 @@ func (u *update) acceptOwnChanges(m manifest.Run) {
 }
 
 // rescoredStudents returns the submissions whose score differs from the one that they had with other settings.
-func (u *update) rescoredStudents() ([]result.Person, error) {
+func (u *update) rescoredStudents() ([]students.Person, error) {
 	s := u.session
-	var people []result.Person
+	var people []students.Person
 	for _, submission := range s.submissions {
 		earlier, found := u.earlierScores[submission.ID]
 		if !found || !s.isGraded(submission.ID) {
@@ -120,10 +121,10 @@ func (u *update) rescoredStudents() ([]result.Person, error) {
 		if err != nil {
 			return nil, err
 		}
-		before, after := u.finalScores(submission, result.Result{Grade: result.Grade{Score: earlier.Score}}, r)
-		if r.Score != earlier.Score && before != after {
+		before, after := u.finalScores(submission, result.Result{Grade: result.Grade{Score: earlier.Score}}, r.Result)
+		if r.Result.Score != earlier.Score && before != after {
 			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
-			people = append(people, result.Person{ID: submission.ID, Name: submission.Name, Note: note})
+			people = append(people, students.Person{ID: submission.ID, Name: submission.Name, Note: note})
 		}
 	}
 	return people, nil
@@ -133,7 +134,7 @@ func (u *update) rescoredStudents() ([]result.Person, error) {
 func (u *update) finalScores(submission Submission, old, next result.Result) (before, after result.Points) {
 	s := u.session
 	last := s.store.Commands[submission.ID].CombinedWith(s.previous.Overrides[submission.ID])
-	return last.Apply(old).Score, s.adjustmentOf(submission).Apply(next).Score
+	return last.Apply(submission.assess(old)).Score(), s.adjustmentOf(submission).Apply(submission.assess(next)).Score()
 }
 
 // settingNames names the settings in which this run differs from a stored result.

@@ -6,17 +6,17 @@ import (
 	"path/filepath"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/folder"
-	"isrgrade/grader/result"
 )
 
-func readResults(t testing.TB, out string) []result.Result {
+func readResults(t testing.TB, out string) []assessment.Assessment {
 	t.Helper()
 	text, err := os.ReadFile(filepath.Join(out, folder.JSONFile))
 	if err != nil {
 		t.Fatal(err)
 	}
-	results, _, err := result.ReadClass(bytes.NewReader(text))
+	results, _, err := assessment.ReadClass(bytes.NewReader(text))
 	if err != nil {
 		t.Fatal(err)
 	}

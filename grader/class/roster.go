@@ -7,7 +7,6 @@ import (
 
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/osfile"
 )
@@ -62,7 +61,7 @@ func (r *Roster) IsWorksheet() bool { return r != nil && r.list.IsWorksheet() }
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
-func (r *Roster) Join(submissions []Submission) *result.RosterGaps {
+func (r *Roster) Join(submissions []Submission) *students.RosterGaps {
 	joined := toStored(submissions)
 	gaps := r.list.Join(joined)
 	for i, student := range joined {
@@ -74,7 +73,7 @@ func (r *Roster) Join(submissions []Submission) *result.RosterGaps {
 
 // JoinRoster is like [Roster.Join], and adds a note on which columns were read if the roster lacks names or ids. It
 // returns a *RosterError if the roster has no column of ids.
-func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*result.RosterGaps, error) {
+func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*students.RosterGaps, error) {
 	gaps := r.Join(submissions)
 	note, err := r.list.CheckColumns(len(submissions), gaps)
 	if note != "" {
@@ -85,6 +84,6 @@ func (m *Memory) JoinRoster(r *Roster, submissions []Submission) (*result.Roster
 
 // missingSubmissions returns a submission without files for each student in gaps.Missing. The receiver and gaps may be
 // nil.
-func (r *Roster) missingSubmissions(gaps *result.RosterGaps) []Submission {
+func (r *Roster) missingSubmissions(gaps *students.RosterGaps) []Submission {
 	return fromStored(r.listed().Missing(gaps))
 }

@@ -6,11 +6,10 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // joinFiles matches a roster with plain files, and also returns the notes or the error.
-func joinFiles(t *testing.T, text string, files ...string) (*result.RosterGaps, string) {
+func joinFiles(t *testing.T, text string, files ...string) (*students.RosterGaps, string) {
 	t.Helper()
 	roster, err := parseRoster("class.csv", []byte(text))
 	if err != nil {

@@ -55,7 +55,7 @@ func TestARosterIsReadAsPlatformsAndSpreadsheetsWriteIt(t *testing.T) {
 	}
 }
 
-func labels(people []result.Person) []string {
+func labels(people []students.Person) []string {
 	var all []string
 	for _, one := range people {
 		all = append(all, one.Label())
@@ -64,7 +64,7 @@ func labels(people []result.Person) []string {
 }
 
 // hasSeveral reports whether exactly one student has several submissions, with this label and these ids.
-func hasSeveral(gaps *result.RosterGaps, label string, submissions ...string) bool {
+func hasSeveral(gaps *students.RosterGaps, label string, submissions ...string) bool {
 	return len(gaps.Several) == 1 && gaps.Several[0].Label() == label && slices.Equal(gaps.Several[0].Submissions, submissions)
 }
 
@@ -249,8 +249,8 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": scriptWith("hw-decreases"), "alan_2_12_leader.sh": scriptWith("hw-decreases")})
 	s.run()
 	results := s.results()
-	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" || results["1"].Score != results["2"].Score {
-		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points", results["1"].Late, results["1"].Score, results["2"].Late, results["2"].Score)
+	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" || results["1"].Score() != results["2"].Score() {
+		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points", results["1"].Late, results["1"].Score(), results["2"].Late, results["2"].Score())
 	}
 	rows, err := csv.NewReader(strings.NewReader(s.file(folder.CSVFile))).ReadAll()
 	if err != nil {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
@@ -20,11 +21,11 @@ import (
 // Plan describes what to grade, how, and where the results go.
 type Plan struct {
 	Title       string
-	Site        string             // the web site whose playground the student pages link to; "" for none
-	Date        string             // the date of the run, shown on the index page; "" for none
-	Folder      string             // the folder that holds the submissions
-	Submissions []Submission       // all submissions of the class, including those of other shards
-	Roster      *result.RosterGaps // where the roster and the submissions disagree; nil without a roster
+	Site        string               // the web site whose playground the student pages link to; "" for none
+	Date        string               // the date of the run, shown on the index page; "" for none
+	Folder      string               // the folder that holds the submissions
+	Submissions []Submission         // all submissions of the class, including those of other shards
+	Roster      *students.RosterGaps // where the roster and the submissions disagree; nil without a roster
 	Grading     submission.Grader
 	Track       string        // the id of the exercise
 	Tracks      report.Tracks // for drawing traces on the pages
@@ -83,9 +84,9 @@ type Watch struct {
 	Begin func(all, toGrade int)
 	// Graded is called for each submission that is graded now, in the order in
 	// which they finish.
-	Graded func(r result.Result)
+	Graded func(r assessment.Assessment)
 	// Slow is called with the name of a submission, once, if grading it takes long.
-	Slow func(student result.Person)
+	Slow func(student students.Person)
 }
 
 // Change describes a submission that was graded again.

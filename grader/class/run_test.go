@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -81,7 +82,7 @@ func TestAnInterruptedRunResumesWithTheSameReports(t *testing.T) {
 		s.plan.Out, s.plan.Jobs = filepath.Join(t.TempDir(), "out"), 2
 		ctx, cancel := context.WithCancel(context.Background())
 		graded := 0
-		s.plan.Watch.Graded = func(result.Result) {
+		s.plan.Watch.Graded = func(assessment.Assessment) {
 			if graded++; graded > stopAfter {
 				cancel()
 			}
@@ -139,8 +140,8 @@ func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 		t.Fatalf("%d rows; want 21", len(results))
 	}
 	for id, r := range results {
-		if r.ID != id || r.Program != id+".sh" || r.Score != results["s0"].Score || r.Verdict != result.WrongAnswer {
-			t.Errorf("%s has the row %s, %s, %s, %s", id, r.ID, r.Program, r.Score, r.Verdict)
+		if r.ID != id || r.Program != id+".sh" || r.Score() != results["s0"].Score() || r.Verdict != result.WrongAnswer {
+			t.Errorf("%s has the row %s, %s, %s, %s", id, r.ID, r.Program, r.Score(), r.Verdict)
 		}
 	}
 }
@@ -178,9 +179,9 @@ func TestAnotherRosterChangesTheReportsAndGradesNothing(t *testing.T) {
 		t.Error("without a roster, results.json mentions one")
 	}
 	before := s.runs.Load()
-	s.plan.Roster = &result.RosterGaps{Missing: []result.Person{{ID: "9", Name: "Kurt"}}, Unknown: []result.Person{{ID: "alan"}}}
+	s.plan.Roster = &students.RosterGaps{Missing: []students.Person{{ID: "9", Name: "Kurt"}}, Unknown: []students.Person{{ID: "alan"}}}
 	s.run()
-	var written result.Class
+	var written struct{ Roster *students.RosterGaps }
 	if err := json.Unmarshal([]byte(s.file(folder.JSONFile)), &written); err != nil {
 		t.Fatal(err)
 	}

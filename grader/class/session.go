@@ -8,12 +8,12 @@ import (
 	"slices"
 	"time"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/internal/intake"
-	"isrgrade/grader/result"
 )
 
 // A session holds a locked output folder and the class's students during one call of [Run], [Merge] or
@@ -75,12 +75,13 @@ func (s *session) isGraded(id string) bool { return s.journal.IsCurrent(id, s.ke
 
 // measuredResult reads the latest result of a submission from the journal, and adds the student's names and
 // file names.
-func (s *session) measuredResult(submission Submission) (result.Result, error) {
-	_, result, err := s.journal.Read(s.journal.ByID[submission.ID])
-	result = submission.withIdentity(submission.withFileName(result))
-	submission.addUploadNamesToDoubts(&result) // a doubt is a warning for the instructor
-	submission.warnOfReplacedUploads(&result)
-	return result, errors.Join(err, s.warnOfNewPrograms(submission, &result), s.warnOfLostProgram(submission, &result))
+func (s *session) measuredResult(submission Submission) (assessment.Assessment, error) {
+	_, stored, err := s.journal.Read(s.journal.ByID[submission.ID])
+	a := submission.assess(submission.withFileName(stored.Result))
+	submission.addUploadNamesToDoubts(&a)
+	submission.warnOfReplacedUploads(&a)
+	err = errors.Join(err, s.warnOfNewPrograms(submission, &a), s.warnOfLostProgram(submission, &a))
+	return a, err
 }
 
 // adjustmentOf returns the combined effect of the instructor's two kinds of decision about a submission: the
@@ -120,13 +121,13 @@ func exceptionalGroup(onThese, kept []string) []string {
 
 // anyResult returns the first current result of the class. Callers use it for what all results share, such as the maximum
 // score and the list of cases.
-func (s *session) anyResult() (result.Result, error) {
+func (s *session) anyResult() (assessment.Assessment, error) {
 	for _, submission := range s.submissions {
 		if s.hasResult(submission.ID) {
 			return s.measuredResult(submission)
 		}
 	}
-	return result.Result{}, requestError("run batch first", "%s has no result", s.plan.Out)
+	return assessment.Assessment{}, requestError("run batch first", "%s has no result", s.plan.Out)
 }
 
 // newJob returns the job for one submission. If the submission cannot be read, the key has a placeholder

@@ -39,7 +39,7 @@ func verifiedSheet(filling gradebook.Filling) decision.Sheet {
 		return sheet
 	}
 	for id := range filling.Names {
-		isDraft := slices.ContainsFunc(filling.Drafts, func(p result.Person) bool { return p.ID == id })
+		isDraft := slices.ContainsFunc(filling.Drafts, func(p students.Person) bool { return p.ID == id })
 		sheet.Statuses[id] = decision.Status{Late: filling.Late[id], Draft: isDraft}
 	}
 	// The status of a reopened attempt says nothing about the graded one, so what earlier sheets have said stays.

@@ -10,6 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/result"
 )
@@ -175,10 +176,10 @@ func (m *platformModel) checkTwoDeductions(r *rapid.T, book Grades, rows []grade
 	for _, d := range rows {
 		var want result.Points
 		isSure := true
-		at := slices.IndexFunc(book.Results, func(graded result.Result) bool { return graded.ID == d.ID })
+		at := slices.IndexFunc(book.Results, func(graded assessment.Assessment) bool { return graded.ID == d.ID })
 		if deduct := book.store.Commands[d.ID].Adjustment.Deduct; deduct != nil && at >= 0 && m.hasLatePolicy(d.ID) {
 			want = *deduct
-			isSure = d.IsChanged && d.Cell == (book.Results[at].Score-1000).String()
+			isSure = d.IsChanged && d.Cell == (book.Results[at].Score()-1000).String()
 		}
 		if d.LateDeduction != want && (isSure || d.LateDeduction != 0) {
 			r.Fatalf("want a warning of the deduction %s: %+v", want, d)

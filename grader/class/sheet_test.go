@@ -12,6 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
@@ -136,7 +137,7 @@ func (m *platformModel) scores(r *rapid.T) map[string]string {
 	}
 	for _, graded := range book.Results {
 		if scores[graded.ID] = "?"; graded.Verdict != result.JudgeError || graded.PointsSet {
-			scores[graded.ID] = graded.Score.String()
+			scores[graded.ID] = graded.Score().String()
 		}
 	}
 	return scores
@@ -258,7 +259,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 	}
 	differences, scores := slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool { return d.NoRow }), m.scores(r)
 	isSet := func(id string) bool {
-		return slices.ContainsFunc(book.Results, func(r result.Result) bool { return r.ID == id && r.PointsSet })
+		return slices.ContainsFunc(book.Results, func(r assessment.Assessment) bool { return r.ID == id && r.PointsSet })
 	}
 	for id, cell := range file.cells() {
 		at := slices.IndexFunc(differences, func(d gradebook.Difference) bool { return d.ID == id })

@@ -3,6 +3,7 @@ package class
 import (
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
@@ -25,18 +26,17 @@ type Submission struct {
 // PlatformSaysLate is the value of Submission.Late for a submission that the platform marks as late.
 const PlatformSaysLate = "late"
 
-// withIdentity returns r with the fields that describe the submission rather than its grade, such as the student's id
-// and name, the lateness, and which upload was graded.
-func (e Submission) withIdentity(r result.Result) result.Result {
-	r.ID = e.ID
-	r.Name = e.Name
-	r.Members = e.MemberIDs()
+// assess returns the assessment of the submission with the given result, before any decision. Identical submissions
+// share a result, so this adds all that is particular to one, such as the student and which upload was graded.
+func (e Submission) assess(r result.Result) assessment.Assessment {
 	r.Program = e.Program
-	r.Email, r.Keys = e.Email, e.Keys
-	r.Late, r.LeftOut = e.Late, e.LeftOut
-	r.Commit = e.Version.Commit
-	e.recordGradedUpload(&r)
-	return r
+	a := assessment.Assessment{Result: r, Doubts: slices.Clone(r.ChoiceDoubts)}
+	a.Origin = assessment.Origin{
+		ID: e.ID, Name: e.Name, Members: e.MemberIDs(), Email: e.Email, Keys: e.Keys,
+		Late: e.Late, LeftOut: e.LeftOut, Commit: e.Version.Commit,
+	}
+	e.recordGradedUpload(&a)
+	return a
 }
 
 // File is one file, folder or archive of a submission. Its field Path says where it is, and As is the

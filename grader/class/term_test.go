@@ -180,10 +180,10 @@ func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*t
 	each := snapshot{sample.platform.export(), map[string]int{"1": 3, "2": 1, "3": 2}}
 	sample.batch(each, each, false)
 	for i, graded := range sample.open().book.Results {
-		if slices.Contains(sample.earned[:], graded.Score) {
-			t.Fatalf("the score %s does not identify a version", graded.Score)
+		if slices.Contains(sample.earned[:], graded.Score()) {
+			t.Fatalf("the score %s does not identify a version", graded.Score())
 		}
-		sample.earned[i] = graded.Score
+		sample.earned[i] = graded.Score()
 	}
 
 	for name, newPlatform := range platforms {

@@ -200,8 +200,8 @@ func TestAToyClassIsDiagnosedReducedAndDrawn(t *testing.T) {
 	}}).Track // which the catalogue of the suite lacks
 	s.run()
 	results := s.results()
-	if claims := results["two"].Mistakes; len(claims) != 2 || claims[0].ID+claims[1].ID != "adds-onelate-alarm" || results["right"].Score != 10000 {
-		t.Errorf("right has %s, two mistakes are diagnosed as %+v", results["right"].Score, claims)
+	if claims := results["two"].Mistakes; len(claims) != 2 || claims[0].ID+claims[1].ID != "adds-onelate-alarm" || results["right"].Score() != 10000 {
+		t.Errorf("right has %s, two mistakes are diagnosed as %+v", results["right"].Score(), claims)
 	}
 	if c := results["unknown"].Counterexample; c == nil || c.Minimal != result.OneMinimal || c.Commands > 3 {
 		t.Errorf("an unknown mistake is reduced to %+v; want ADD 2, ADD 1, ASK or less", c)

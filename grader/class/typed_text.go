@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/students"
 )
 
 // TextAlone is the note for students who only typed text on the platform's page.
@@ -13,12 +13,12 @@ const TextAlone = "handed in text, no file"
 // TellTyped adds the students who typed text on the platform's page, instead of handing in a file, to
 // gaps.Missing, the list of students without a submission. It uses their names from the roster if there is one.
 // If there are no such students, it returns gaps unchanged, even if gaps is nil.
-func TellTyped(typed []Submission, students *Roster, gaps *result.RosterGaps) *result.RosterGaps {
+func TellTyped(typed []Submission, roster *Roster, gaps *students.RosterGaps) *students.RosterGaps {
 	if len(typed) > 0 && gaps == nil {
-		gaps = &result.RosterGaps{}
+		gaps = &students.RosterGaps{}
 	}
 	for _, submission := range typed {
-		for _, person := range students.listed().AuthorsOf(toStored([]Submission{submission})[0]) {
+		for _, person := range roster.listed().AuthorsOf(toStored([]Submission{submission})[0]) {
 			at := slices.Index(gaps.Missing, person)
 			person.Note = cmp.Or(submission.whyNoProgram, TextAlone)
 			if at < 0 {

@@ -7,10 +7,10 @@ import (
 	"os"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // A batch that is refused, or never started, leaves no trace in the output folder. Before a sheet is filled or
@@ -71,7 +71,7 @@ func (b *Grades) digestIfUnseen(submission Submission) (digest string, isUnseen 
 		return now.key.Content, true
 	}
 	graded := b.store.Shown[submission.ID].Files
-	at := slices.IndexFunc(b.Results, func(r result.Result) bool { return r.ID == submission.ID })
+	at := slices.IndexFunc(b.Results, func(r assessment.Assessment) bool { return r.ID == submission.ID })
 	if at < 0 || graded == "" || now.readErr != nil { // there is nothing to compare
 		return "", false
 	}

@@ -8,7 +8,6 @@ import (
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/intake/downloadname"
-	"isrgrade/grader/result"
 )
 
 // withUnselected returns the plan of a run with Plan.Only, in which every other student keeps the row and the page of
@@ -55,14 +54,14 @@ func (p Plan) withUnselected(last manifest.Run, store decision.Store, results *j
 
 // withKept returns gaps, which may be nil, for a run that keeps a submission of the last one. Its authors are not
 // missing, and it is a draft if it was one then.
-func withKept(gaps, last *result.RosterGaps, submission students.Student) *result.RosterGaps {
+func withKept(gaps, last *students.RosterGaps, submission students.Student) *students.RosterGaps {
 	if gaps == nil {
 		return nil
 	}
 	rest := *gaps
-	isAuthor := func(p result.Person) bool { return slices.Contains(submission.Keys, p.ID) }
+	isAuthor := func(p students.Person) bool { return slices.Contains(submission.Keys, p.ID) }
 	rest.Missing = slices.DeleteFunc(slices.Clone(gaps.Missing), isAuthor)
-	isKept := func(p result.Person) bool { return p.ID == submission.ID }
+	isKept := func(p students.Person) bool { return p.ID == submission.ID }
 	rest.Drafts = slices.DeleteFunc(slices.Clone(gaps.Drafts), isKept)
 	if last != nil && slices.ContainsFunc(last.Drafts, isKept) {
 		rest.Drafts = append(rest.Drafts, submission.Person())

@@ -85,7 +85,7 @@ func (u *update) observeRoster() error {
 // record adds a result to the journal. If it replaces an earlier one, record notes the change.
 func (u *update) record(submission Submission, key journal.Key, r result.Result) error {
 	s := u.session
-	r = submission.withIdentity(r)
+	next := submission.assess(r)
 	if before, found := s.journal.ByID[submission.ID]; found {
 		oldKey, old, err := s.journal.Read(before)
 		if err != nil {
@@ -94,18 +94,18 @@ func (u *update) record(submission Submission, key journal.Key, r result.Result)
 		// If the old or the new result is only the placeholder for a student without a submission, nothing was graded again,
 		// so there is no change to report.
 		if old.Program == "" || submission.isAbsent() {
-			return s.journal.Add(submission.ID, key, r)
+			return s.journal.Add(submission.ID, key, next)
 		}
 		changed := key.Diff(oldKey)
-		finalBefore, finalAfter := u.finalScores(submission, old, r)
+		finalBefore, finalAfter := u.finalScores(submission, old.Result, r)
 		u.changes = append(u.changes, Change{
-			ID: submission.ID, Name: submission.Name, Before: old.Score, After: r.Score,
+			ID: submission.ID, Name: submission.Name, Before: old.Result.Score, After: r.Score,
 			FinalBefore: finalBefore, FinalAfter: finalAfter,
-			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: reasonsOfChange(changed, old, r),
+			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: reasonsOfChange(changed, old.Result, r),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),
 		})
 	}
-	return s.journal.Add(submission.ID, key, r)
+	return s.journal.Add(submission.ID, key, next)
 }
 
 // reasonsOfChange names the parts of a key that have changed. One digest covers the weights and the output penalty, so

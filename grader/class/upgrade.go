@@ -4,13 +4,13 @@ import (
 	"errors"
 	"path/filepath"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/internal/intake/archive"
-	"isrgrade/grader/result"
 )
 
 // This file has the rules of early releases that need the cases, the reports or the submitted files. Package folder
@@ -52,7 +52,7 @@ func reportedFacts(out folder.Folder, state folder.State) (decision.Store, error
 
 // matchesOldDigest reports whether content is the digest that an earlier release would have
 // computed for the submission's files. If so, the submission has not changed since that release graded it.
-func (e Submission) matchesOldDigest(content string, stored result.Result) bool {
+func (e Submission) matchesOldDigest(content string, stored assessment.Assessment) bool {
 	if unnamed, err := intake.DigestWithoutFolderNames(e.Files, e.choice()); err == nil && unnamed == content {
 		return true
 	}

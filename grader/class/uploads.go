@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 
@@ -124,8 +125,8 @@ func (e Submission) singleFileName() string {
 	return intake.SingleFileName(e.Files)
 }
 
-// recordGradedUpload records in a result which of several uploads was graded.
-func (e Submission) recordGradedUpload(r *result.Result) {
+// recordGradedUpload records which of several uploads was graded.
+func (e Submission) recordGradedUpload(r *assessment.Assessment) {
 	if len(e.Files) < 2 {
 		return
 	}
@@ -144,7 +145,7 @@ func (e Submission) recordGradedUpload(r *result.Result) {
 // addUploadNamesToDoubts puts the file names of the student's uploads into the doubts (warnings for the
 // instructor) about earlier attempts. A stored result has only the numbers of the uploads, because
 // identical submissions share it.
-func (e Submission) addUploadNamesToDoubts(r *result.Result) {
+func (e Submission) addUploadNamesToDoubts(r *assessment.Assessment) {
 	for i, doubt := range r.Doubts {
 		isOwn := func(file File) bool { return file.Item == doubt.Program }
 		switch {
@@ -162,9 +163,9 @@ func (e Submission) addUploadNamesToDoubts(r *result.Result) {
 
 // warnOfReplacedUploads warns the instructor if a submission earns nothing, and its latest upload replaced a
 // file that may be a program.
-func (e Submission) warnOfReplacedUploads(r *result.Result) {
+func (e Submission) warnOfReplacedUploads(r *assessment.Assessment) {
 	replaced := slices.DeleteFunc(slices.Clone(e.LeftOut), intake.IsDocument)
-	if len(replaced) > 0 && (r.Score == 0 || r.Starter) && r.Verdict != result.JudgeError {
+	if len(replaced) > 0 && (r.Result.Score == 0 || r.Starter) && r.Verdict != result.JudgeError {
 		lack := "gets no points"
 		if r.Starter { // the program has the same output as the unchanged starter code
 			lack = "shows no work"

@@ -3,6 +3,7 @@ package class
 import (
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
@@ -45,7 +46,7 @@ func TestWhichUploadAResultNames(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}}, Files: twoUploads()}
-			r := result.Result{Submission: result.Submission{GradedUpload: test.gradedUpload}}
+			r := assessment.Assessment{GradedUpload: test.gradedUpload}
 			submission.recordGradedUpload(&r)
 			if got := r.Program; got != test.want {
 				t.Errorf("program: got %q, want %q", got, test.want)
@@ -68,7 +69,7 @@ func TestWhichUploadADoubtNames(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}}, Files: twoUploads()}
-			r := result.Result{Grade: result.Grade{Doubts: []result.Doubt{test.stored}}}
+			r := assessment.Assessment{Doubts: []result.Doubt{test.stored}}
 			submission.addUploadNamesToDoubts(&r)
 			if got := r.Doubts[0].Program; got != test.want {
 				t.Errorf("program: got %q, want %q", got, test.want)
@@ -81,17 +82,17 @@ func TestWhenAReplacedUploadRaisesADoubt(t *testing.T) {
 	for _, test := range []struct {
 		name     string
 		replaced string
-		graded   result.Result
+		graded   assessment.Assessment
 		want     bool
 	}{
-		{"a zero replaced a program", "a.py", result.Result{}, true},
-		{"a zero replaced a report", "a.pdf", result.Result{}, false},
-		{"a working program replaced a program", "a.py", result.Result{Grade: result.Grade{Score: 10}}, false},
-		{"the starter replaced a program", "a.py", result.Result{
+		{"a zero replaced a program", "a.py", assessment.Assessment{}, true},
+		{"a zero replaced a report", "a.pdf", assessment.Assessment{}, false},
+		{"a working program replaced a program", "a.py", assessment.Assessment{Grade: result.Grade{Score: 10}}, false},
+		{"the starter replaced a program", "a.py", assessment.Assessment{
 			Grade:           result.Grade{Score: 10},
 			VisibleFindings: result.VisibleFindings{Starter: true},
 		}, true},
-		{"the grader failed", "a.py", result.Result{Grade: result.Grade{Verdict: result.JudgeError}}, false},
+		{"the grader failed", "a.py", assessment.Assessment{Grade: result.Grade{Verdict: result.JudgeError}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			submission := Submission{Student: students.Student{LeftOut: []string{test.replaced}}, Files: twoUploads()}

@@ -66,7 +66,7 @@ func (b *batch) runWorkers(ctx context.Context, jobs []job) error {
 
 func (b *batch) announceSlow(submission Submission) {
 	if tell := b.session.plan.Watch.Slow; tell != nil {
-		tell(result.Person{ID: submission.ID, Name: submission.Name})
+		tell(submission.Person())
 	}
 }
 

@@ -24,7 +24,7 @@ func withBehavior() result.Result {
 func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 	for name, write := range map[string]func(io.Writer, result.Result) error{
 		"text":    func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
-		"summary": report.WriteGitHubSummary, "TAP": report.WriteTAP, "JUnit": report.WriteJUnit, "SARIF": report.WriteSARIF, "JSON": report.WriteJSON,
+		"summary": withOptions(report.WriteGitHubSummary), "TAP": report.WriteTAP, "JUnit": report.WriteJUnit, "SARIF": report.WriteSARIF, "JSON": report.WriteJSON,
 		"HTML": writeHTML,
 	} {
 		var out bytes.Buffer
@@ -39,7 +39,7 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 
 func TestAClassIsGroupedByBehavior(t *testing.T) {
 	var out bytes.Buffer
-	summaries := []attention.Summary{attention.Summarize(withBehavior()), attention.Summarize(withBehavior())}
+	summaries := []attention.Summary{attention.Summarize(assessed(withBehavior())), attention.Summarize(assessed(withBehavior()))}
 	err := classpage.Write(&out, attention.Index{Summaries: summaries})
 	if groups := strings.Count(out.String(), "<span>behaves as if it forgot"); err != nil || groups != 1 {
 		t.Errorf("two equal programs are in %d groups (%v)", groups, err)

@@ -213,7 +213,7 @@ func submissionsCannotInjectScripts(t *testing.T, b browsertest.Tab) {
 	class := syntheticClass(300) // enough that the hostile rows are loaded lazily
 	for _, text := range append(hostileTexts(), scripts...) {
 		if len(text) < 1000 {
-			class = append(class, attention.Summarize(hostile(text)))
+			class = append(class, attention.Summarize(assessed(hostile(text))))
 		}
 	}
 	addresses := []string{indexPage(t, class)}

@@ -54,7 +54,7 @@ func wideClass() []attention.Summary {
 func wideStudent(t *testing.T) result.Result {
 	t.Helper()
 	r := resultWithMistake(t, "hw-over-all-replicas", workedTrace)
-	r.Name, r.ID = wideNames[0], wideNames[2]
+	r.Program = wideNames[0] + " " + wideNames[2]
 	r.Stages[0].ID, r.Stages[0].Title = "6-high-watermark", "the HW jumps, stays, never goes back"
 	r.Stages[0].Cases, r.Stages[0].NotRun = 11, 4
 	for _, mistake := range mistakes.All()[:6] {
@@ -138,7 +138,7 @@ func withStagesOf(track cases.Track) []attention.Summary {
 
 func pagesFit(t *testing.T, b browsertest.Tab) {
 	right := accepted()
-	right.Name = wideNames[1]
+	right.Program = wideNames[1]
 	pages := map[string]string{
 		"class": indexPage(t, wideClass()), "student": studentPage(t, wideStudent(t)),
 		"right": studentPage(t, right), "compile": studentPage(t, compileError()),
@@ -193,7 +193,7 @@ func gradesNeedNoScrolling(t *testing.T, b browsertest.Tab) {
 	const bottom = `document.querySelector("#submissions tbody tr").getBoundingClientRect().bottom`
 	cause := strings.Repeat("a long cause ", 8)
 	for _, size := range []int{8, 200} {
-		class := slices.Repeat([]attention.Summary{attention.Summarize(accepted())}, size)
+		class := slices.Repeat([]attention.Summary{attention.Summarize(assessed(accepted()))}, size)
 		for i := range class {
 			class[i].ID, class[i].Stages = fmt.Sprint(i), withStagesOf(lesson.Track())[0].Stages
 			s := &class[i]

@@ -9,8 +9,8 @@ import (
 
 func TestOneFaultIsOneTag(t *testing.T) {
 	r := result.Result{
-		Submission: result.Submission{ID: "ada"},
-		Grade:      result.Grade{Verdict: result.WrongAnswer, MaxScore: 100},
+		Program: "leader.py",
+		Grade:   result.Grade{Verdict: result.WrongAnswer, MaxScore: 100},
 		Diagnosis: result.Diagnosis{
 			Behavior: []result.Behavior{
 				{Rule: "shrink", Does: "it skipped the next follower, as when a list is changed"},
@@ -29,7 +29,7 @@ func TestOneFaultIsOneTag(t *testing.T) {
 }
 
 func TestHiddenCasesWithoutPointsAreNotSaidToCount(t *testing.T) {
-	r := result.Result{Submission: result.Submission{ID: "ada"}, Grade: result.Grade{MaxScore: 100, HiddenCases: 3}}
+	r := result.Result{Program: "leader.py", Grade: result.Grade{MaxScore: 100, HiddenCases: 3}}
 	r.Cases = []result.CaseResult{{Hidden: true, MaxScore: 100}, {Hidden: true}, {Hidden: true}}
 	wantParts(t, indexOf(t, r), "1 hidden case is graded and counted; 2 others give no points.")
 }

@@ -169,7 +169,7 @@ func TestTAPIsReadByPerlsHarness(t *testing.T) {
 		t.Skip("no prove to read TAP")
 	}
 	for name, r := range consumerInputs() {
-		text := render(t, func(w *strings.Builder) error { return report.WriteTAP13(w, r) })
+		text := render(t, func(w *strings.Builder) error { return writeTAP13(w, r) })
 		file := filepath.Join(t.TempDir(), "result.tap")
 		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 			t.Fatal(err)

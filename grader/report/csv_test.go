@@ -8,14 +8,14 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/attention"
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 )
 
 var stageIDs = []string{"1-log", "3-shrink", "6-high-watermark"}
 
 func csvOf(t *testing.T, results ...result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteCSV(w, stageIDs, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return pages.WriteCSV(w, stageIDs, sequence(results...)) })
 }
 
 func csvRows(t *testing.T, text string) [][]string {
@@ -56,7 +56,7 @@ func TestCSVNeutralisesFormulas(t *testing.T) {
 		{"an ordinary name stays", "Anne-Marie O'Neil", "Anne-Marie O'Neil"},
 	} {
 		result := accepted()
-		result.Name = row.name
+		result.Program = row.name
 		if got := csvRows(t, csvOf(t, result))[1][1]; got != row.want {
 			t.Errorf("%s: %q is written as %q, want %q", row.why, row.name, got, row.want)
 		}
@@ -73,7 +73,7 @@ func TestCSVMarksLikelyMistakes(t *testing.T) {
 }
 
 func TestCSVRefusesAStageWithoutAColumn(t *testing.T) {
-	err := report.WriteCSV(io.Discard, stageIDs[:2], sequence(accepted()))
+	err := pages.WriteCSV(io.Discard, stageIDs[:2], sequence(accepted()))
 	if err == nil || !strings.Contains(err.Error(), "6-high-watermark") {
 		t.Errorf("the error is %v", err)
 	}
@@ -87,7 +87,7 @@ func TestNoteOfAFailedBuildQuotesTheCause(t *testing.T) {
 	} {
 		result := compileError()
 		result.Build.Output = output
-		if got := attention.Summarize(result).Note; !strings.Contains(got, "does not compile: "+want) {
+		if got := attention.Summarize(assessed(result)).Note; !strings.Contains(got, "does not compile: "+want) {
 			t.Errorf("the note is %q, want the line %q", got, want)
 		}
 	}

@@ -92,8 +92,8 @@ func exampleText(e *findings.Example, effect string) string {
 }
 
 // failureText describes a failed case, followed by the diagnoses of the submission.
-func failureText(result result.Result, c result.CaseResult) string {
-	lines := failureLines(result, c)
+func failureText(result result.Result, c result.CaseResult, options Options) string {
+	lines := failureLines(result, c, options)
 	for _, d := range diagnoses(result) {
 		lines = append(lines, fmt.Sprintf("%-9s %s", d.Kind+":", d.summary))
 		if c.Evidence != nil && d.Kind == findings.Mistake { // only a few cases have evidence
@@ -103,17 +103,15 @@ func failureText(result result.Result, c result.CaseResult) string {
 	return strings.Join(lines, "\n")
 }
 
-func failureLines(result result.Result, c result.CaseResult) []string {
+func failureLines(result result.Result, c result.CaseResult, options Options) []string {
 	lines := wording.NonEmpty(wording.CaseReason(c))
 	difference := wording.DifferenceOfCase(c)
 	if c.Command != "" && difference.Kind != extra {
 		lines = append(lines, "command:  "+c.Command)
 	}
 	lines = append(lines, comparisonLines("", difference)...)
-	// Evidence.Replayed holds the flags with which check runs just this case. A hidden case can be replayed only with
-	// result.Command, the command that graded the program, because a plain check does not have the hidden cases.
-	if c.Evidence != nil && c.Evidence.Replayed != "" && (!c.Hidden || result.Command != nil) {
-		lines = append(lines, "replay:   "+wording.ReplayCommand(result, c.Evidence))
+	if command := wording.ReplayCommand(result, c, options); command != "" {
+		lines = append(lines, "replay:   "+command)
 	}
 	return lines
 }

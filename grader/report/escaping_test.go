@@ -17,8 +17,11 @@ import (
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/classpage"
+	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -30,26 +33,27 @@ var formats = map[string]struct {
 	check func(*testing.T, string)
 }{
 	"text": {writeWholeText, func(*testing.T, string) {}}, // a terminal has no markup other than control characters
-	"json": {report.WriteJSON, checkJSON},
+	"json": {withOptions(report.WriteJSONWith), checkJSON},
 	"class json": {func(w io.Writer, r result.Result) error {
-		return result.WriteClassJSON(w, hostileRoster(r), sequence(r, r))
+		return assessment.WriteClass(w, hostileRoster(r), sequence(r, r))
 	}, checkJSON},
 	"gradescope": {func(w io.Writer, r result.Result) error {
-		return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowFull, Hidden: "hidden"})
+		options := report.GradescopeOptions{Options: optionsOf(r), Show: result.ShowFull, Hidden: "hidden"}
+		return report.WriteGradescope(w, r, options)
 	}, checkJSON},
 	"csv":         {writeHostileCSV, checkCSV},
-	"junit":       {report.WriteJUnit, checkXML},
-	"class junit": {func(w io.Writer, r result.Result) error { return report.WriteClassJUnit(w, sequence(r, r)) }, checkXML},
-	"github":      {func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, token) }, checkLog},
+	"junit":       {withOptions(report.WriteJUnitWith), checkXML},
+	"class junit": {func(w io.Writer, r result.Result) error { return pages.WriteJUnit(w, sequence(r, r)) }, checkXML},
+	"github":      {func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, optionsOf(r), token) }, checkLog},
 	"tap":         {report.WriteTAP, checkTAP},
-	"tap13":       {report.WriteTAP13, checkTAP},
+	"tap13":       {writeTAP13, checkTAP},
 	"classroom50": {func(w io.Writer, r result.Result) error {
 		return report.WriteClassroom50(w, r, report.Classroom50Submission{})
 	}, checkJSON},
 	"line":           {report.WriteLines, checkLines},
 	"sarif":          {report.WriteSARIF, checkJSON},
 	"github outputs": {report.WriteGitHubOutputs, checkOutputs},
-	"github summary": {report.WriteGitHubSummary, checkMarkup("h2 h3 p code pre table thead tbody tr th td strong ul li details summary", "align")},
+	"github summary": {withOptions(report.WriteGitHubSummary), checkMarkup("h2 h3 p code pre table thead tbody tr th td strong ul li details summary", "align")},
 	"html": {writeHTML, checkMarkup(
 		"html head meta title style body header main section article div h1 h2 h3 p span strong em mark code pre ol ul li dl dt dd table thead tbody tr th td details summary bdi svg g rect path circle text",
 		"lang charset http-equiv content name class aria-hidden aria-label role scope tabindex open width height viewbox preserveaspectratio x y dx dy cx cy r rx d transform text-anchor xml:space")},
@@ -113,7 +117,7 @@ func checkOutputs(t *testing.T, text string) {
 }
 
 func writeWholeText(w io.Writer, r result.Result) error {
-	return report.WriteText(w, r, report.TextOptions{Verbose: true})
+	return report.WriteText(w, r, report.TextOptions{Options: optionsOf(r), Verbose: true})
 }
 
 func writeHostileCSV(w io.Writer, r result.Result) error {
@@ -121,22 +125,22 @@ func writeHostileCSV(w io.Writer, r result.Result) error {
 	for _, stage := range r.Stages {
 		stages = append(stages, stage.ID)
 	}
-	return report.WriteCSV(w, stages, sequence(r))
+	return pages.WriteCSV(w, stages, sequence(r))
 }
 
 func writeHostileIndex(w io.Writer, r result.Result) error {
-	summary := attention.Summarize(r)
+	summary := attention.Summarize(assessed(r))
 	return classpage.Write(w, attention.Index{
-		Title: r.Name, Summaries: []attention.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r),
+		Title: r.Program, Summaries: []attention.Summary{summary, summary}, Page: studentPath, Roster: hostileRoster(r),
 	})
 }
 
 // hostileRoster returns roster gaps with the result's id and name in every field.
-func hostileRoster(r result.Result) *result.RosterGaps {
-	person := result.Person{ID: r.ID, Name: r.Name}
-	return &result.RosterGaps{
-		Unknown: []result.Person{person}, Missing: []result.Person{person},
-		Several: []result.PersonSubmissions{{Person: person, Submissions: []string{r.ID, r.Name}}},
+func hostileRoster(r result.Result) *students.RosterGaps {
+	person := assessed(r).Person()
+	return &students.RosterGaps{
+		Unknown: []students.Person{person}, Missing: []students.Person{person},
+		Several: []students.PersonSubmissions{{Person: person, Submissions: []string{person.ID, person.Name}}},
 	}
 }
 

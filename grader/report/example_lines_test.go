@@ -15,18 +15,19 @@ func TestALongInputIsReplayedFromAFile(t *testing.T) {
 	if text := textOf(t, r, report.TextOptions{}); strings.Contains(text, "printf") {
 		t.Errorf("the input is pasted:\n%s", text)
 	}
-	r.SaveInput = func(input string) string {
+	var options report.TextOptions
+	options.SaveInput = func(input string) string {
 		if strings.Count(input, "t=7777") != 40 {
 			t.Errorf("saved %q", input)
 		}
 		return "my cache/1.txt"
 	}
-	text := textOf(t, r, report.TextOptions{})
+	text := textOf(t, r, options)
 	if wantParts(t, text, "python3 leader.py < 'my cache/1.txt'"); strings.Contains(text, "t=7777") {
 		t.Errorf("the input goes on after the wrong reply:\n%s", text)
 	}
-	r.SaveInput = func(string) string { return "~/my cache/1.txt" }
-	wantParts(t, textOf(t, r, report.TextOptions{}), "python3 leader.py < ~/'my cache/1.txt'")
+	options.SaveInput = func(string) string { return "~/my cache/1.txt" }
+	wantParts(t, textOf(t, r, options), "python3 leader.py < ~/'my cache/1.txt'")
 }
 
 func TestTheEndOfALiveReportAddsOnlyTheLineAndTheSummary(t *testing.T) {

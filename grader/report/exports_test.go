@@ -14,8 +14,10 @@ import (
 	"github.com/goccy/go-yaml"
 	"golang.org/x/net/html"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/classpage"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -34,7 +36,7 @@ func edgeCaseResult() result.Result {
 	failed.Line, failed.Expected, failed.Actual = 1, "t=1 HW=1", "=cmd()\n::error::x\nok 99 - mine \u202e"
 	return result.Result{
 		Submission: result.Submission{
-			Schema: result.Schema, ID: "=cmd()", Name: "הילדה \"Bobby\"\n=cmd(),;", Program: "le \"a\",\n=der.py",
+			Schema: result.Schema, Program: "=cmd() הילדה \"Bobby\"\n=cmd(),;.py",
 			Language: "Python", SHA256: "0a",
 		},
 		Grade: result.Grade{
@@ -59,23 +61,23 @@ func edgeCaseResult() result.Result {
 func exports() map[string]func(io.Writer, result.Result) error {
 	return map[string]func(io.Writer, result.Result) error{
 		"json": report.WriteJSON, "junit": report.WriteJUnit, "tap": report.WriteTAP, "sarif": report.WriteSARIF,
-		"github-outputs": report.WriteGitHubOutputs, "github-summary": report.WriteGitHubSummary, "html": writeHTML,
+		"github-outputs": report.WriteGitHubOutputs, "github-summary": withOptions(report.WriteGitHubSummary), "html": writeHTML,
 		"text":        func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
-		"github":      func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, token) },
-		"class-json":  func(w io.Writer, r result.Result) error { return result.WriteClassJSON(w, nil, sequence(r)) },
-		"class-junit": func(w io.Writer, r result.Result) error { return report.WriteClassJUnit(w, sequence(r)) },
+		"github":      func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, optionsOf(r), token) },
+		"class-json":  func(w io.Writer, r result.Result) error { return assessment.WriteClass(w, nil, sequence(r)) },
+		"class-junit": func(w io.Writer, r result.Result) error { return pages.WriteJUnit(w, sequence(r)) },
 		"csv": func(w io.Writer, r result.Result) error {
 			var stages []string
 			for _, stage := range r.Stages {
 				stages = append(stages, stage.ID)
 			}
-			return report.WriteCSV(w, stages, sequence(r))
+			return pages.WriteCSV(w, stages, sequence(r))
 		},
 		"gradescope": func(w io.Writer, r result.Result) error {
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowHint, Hidden: "hidden"})
 		},
 		"index": func(w io.Writer, r result.Result) error {
-			summaries := []attention.Summary{attention.Summarize(r)}
+			summaries := []attention.Summary{attention.Summarize(assessed(r))}
 			return classpage.Write(w, attention.Index{Title: "class", Summaries: summaries})
 		},
 	}

@@ -3,12 +3,16 @@ package report_test
 import (
 	"errors"
 	"flag"
+	"io"
 	"iter"
 	"os"
 	"path/filepath"
+	"reflect"
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
@@ -42,11 +46,41 @@ func render(t *testing.T, write func(w *strings.Builder) error) string {
 	return text.String()
 }
 
+// assessed returns a result as part of a class. Each program of this file has its own student. The name of any other
+// program, which may be hostile, goes into every field.
+func assessed(r result.Result) assessment.Assessment {
+	origin, found := map[string]assessment.Origin{
+		"leader.py": {ID: "s001", Name: "Ada Lovelace"},
+		"leader.go": {ID: "s002", Name: "Grace Hopper"},
+		"leader.c":  {ID: "s003", Name: "Linus"},
+	}[r.Program]
+	a := assessment.Assessment{Result: r, Origin: origin, Doubts: r.ChoiceDoubts}
+	if !found {
+		a.Members, a.Keys, a.LeftOut = []string{""}, []string{""}, []string{""}
+		fill(reflect.ValueOf(&a.Origin).Elem(), r.Program)
+		a.FinalScore, a.DecisionNote = &r.Score, r.Program
+	}
+	return a
+}
+
+// optionsOf returns options with the name of the program, which may be hostile, in each.
+func optionsOf(r result.Result) report.Options {
+	return report.Options{Command: &report.CheckCommand{Args: []string{r.Program}}, Site: r.Program}
+}
+
+func withOptions(write func(io.Writer, result.Result, report.Options) error) func(io.Writer, result.Result) error {
+	return func(w io.Writer, r result.Result) error { return write(w, r, optionsOf(r)) }
+}
+
+func writeTAP13(w io.Writer, r result.Result) error {
+	return report.WriteTAPWith(w, r, optionsOf(r), 13)
+}
+
 // sequence yields results without an error.
-func sequence(results ...result.Result) iter.Seq2[result.Result, error] {
-	return func(yield func(result.Result, error) bool) {
+func sequence(results ...result.Result) iter.Seq2[assessment.Assessment, error] {
+	return func(yield func(assessment.Assessment, error) bool) {
 		for _, result := range results {
-			if !yield(result, nil) {
+			if !yield(assessed(result), nil) {
 				return
 			}
 		}
@@ -56,8 +90,8 @@ func sequence(results ...result.Result) iter.Seq2[result.Result, error] {
 var errBroken = errors.New("the journal ends in the middle")
 
 // brokenSequence yields one result, then an error.
-func brokenSequence(yield func(result.Result, error) bool) {
-	_ = yield(accepted(), nil) && yield(result.Result{}, errBroken)
+func brokenSequence(yield func(assessment.Assessment, error) bool) {
+	_ = yield(assessed(accepted()), nil) && yield(assessment.Assessment{}, errBroken)
 }
 
 // brokenWriter refuses every write.
@@ -87,7 +121,7 @@ func stages(scores ...result.Points) []result.StageResult {
 func accepted() result.Result {
 	result := result.Result{
 		Submission: result.Submission{
-			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout", ID: "s001", Name: "Ada Lovelace",
+			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
 			Program: "leader.py", SHA256: strings.Repeat("a1", 32), Language: "Python", Confinement: "restricted",
 		},
 		Grade: result.Grade{
@@ -136,9 +170,8 @@ func wrongAnswer() result.Result {
 	reached[1].Passed = 1
 	return result.Result{
 		Submission: result.Submission{
-			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout", ID: "s002", Name: "Grace Hopper",
+			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
 			Program: "leader.go", SHA256: strings.Repeat("b2", 32), Language: "Go", Seed: 7, Confinement: "restricted",
-			Command: checkOf("leader.go"),
 		},
 		Grade: result.Grade{
 			Verdict: result.WrongAnswer, Score: 6750, MaxScore: 10000, Stages: reached, HiddenCases: 1,
@@ -197,7 +230,7 @@ func wrongShrinkCase() result.CaseResult {
 func compileError() result.Result {
 	return result.Result{
 		Submission: result.Submission{
-			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout", ID: "s003", Name: "Linus",
+			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
 			Program: "leader.c", SHA256: strings.Repeat("d4", 32), Language: "C",
 			Build: &result.Build{
 				Command: "cc -O2 -o leader leader.c", Reason: "the compiler exited with 1",
@@ -206,10 +239,6 @@ func compileError() result.Result {
 		},
 		Grade: result.Grade{Verdict: result.CompileFailed, MaxScore: 10000, Stages: stages(), HiddenCases: 1},
 	}
-}
-
-func checkOf(program string) *result.CheckCommand {
-	return &result.CheckCommand{Args: []string{program}}
 }
 
 func hintOf(caseName, problem string) result.HintList {

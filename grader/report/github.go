@@ -31,14 +31,14 @@ const (
 // therefore alters both patterns in plain lines, and uses ::stop-commands:: to disable commands while
 // those lines are printed. Printing the token enables commands again, so the token must be unguessable.
 // Text inside the commands that WriteGitHub itself writes is percent-escaped.
-func WriteGitHub(w io.Writer, result result.Result, token string) error {
+func WriteGitHub(w io.Writer, result result.Result, options Options, token string) error {
 	out := new(strings.Builder)
 	out.WriteString("::stop-commands::" + token + "\n")
-	for _, line := range append(logLines(result), failureLog(result)...) {
+	for _, line := range append(logLines(result), failureLog(result, options)...) {
 		out.WriteString(plainLine(line) + "\n")
 	}
 	out.WriteString("::" + token + "::\n")
-	for _, command := range errorCommands(result) {
+	for _, command := range errorCommands(result, options) {
 		out.WriteString(command + "\n")
 	}
 	total, err := json.Marshal(classroomTotal{result.Score, result.MaxScore})
@@ -72,13 +72,13 @@ func (a annotation) commandWith(properties string) string {
 
 // errorCommands returns the workflow commands for at most maxAnnotations annotations. Those that point
 // to a source line come first.
-func errorCommands(result result.Result) []string {
+func errorCommands(result result.Result, options Options) []string {
 	var commands []string
 	for _, f := range locationFindings(withoutAbsoluteFolder(result)) {
 		properties := fmt.Sprintf("file=%s,line=%d,", escapeProperty(path.Clean(f.file)), f.line)
 		commands = append(commands, annotation{f.level(), f.title(), f.message}.commandWith(properties))
 	}
-	for _, a := range annotations(result) {
+	for _, a := range annotations(result, options) {
 		commands = append(commands, a.command())
 	}
 	return commands[:min(len(commands), maxAnnotations)]
@@ -108,7 +108,7 @@ func plainLine(text string) string {
 func disarmCommand(text string) string { return strings.ReplaceAll(text, "##[", "## [") }
 
 func logLines(result result.Result) []string {
-	outcome := fmt.Sprintf("%s: %s, %s of %s points", wording.DisplayName(result), wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
+	outcome := fmt.Sprintf("%s: %s, %s of %s points", result.Program, wording.VerdictText(result.Verdict), result.Score, result.MaxScore)
 	lines := []string{wording.JoinWith(" in the ", outcome, wording.Exercise(result))}
 	for _, stage := range result.Stages {
 		lines = append(lines, fmt.Sprintf("  %-18s %6s of %-6s %d of %s",
@@ -121,11 +121,11 @@ func logLines(result result.Result) []string {
 }
 
 // failureLog shows the first failed case of each stage.
-func failureLog(result result.Result) []string {
+func failureLog(result result.Result, options Options) []string {
 	var lines []string
 	for _, c := range firstFailures(result) {
 		lines = append(lines, "", wording.CaseName(c)+": "+wording.FailureTitle(c))
-		for _, line := range failureLines(result, c) {
+		for _, line := range failureLines(result, c, options) {
 			lines = append(lines, "  "+line)
 		}
 	}
@@ -133,7 +133,7 @@ func failureLog(result result.Result) []string {
 }
 
 // annotations returns the problems without a source line, most important first.
-func annotations(result result.Result) []annotation {
+func annotations(result result.Result, options Options) []annotation {
 	var all []annotation
 	if result.Error != "" {
 		all = append(all, annotation{"error", "The grader failed", result.Error})
@@ -146,7 +146,8 @@ func annotations(result result.Result) []annotation {
 		all = append(all, annotation{"error", d.summary, joinLines(d.details, d.example)})
 	}
 	for _, c := range firstFailures(result) {
-		all = append(all, annotation{"error", wording.CaseName(c) + ": " + wording.FailureTitle(c), strings.Join(failureLines(result, c), "\n")})
+		title := wording.CaseName(c) + ": " + wording.FailureTitle(c)
+		all = append(all, annotation{"error", title, strings.Join(failureLines(result, c, options), "\n")})
 	}
 	return all
 }

@@ -31,9 +31,10 @@ var summaryTemplate = sync.OnceValue(func() *template.Template {
 // WriteGitHubSummary writes the Markdown summary of a GitHub Actions step. To keep a submission from
 // injecting markup, the summary is a single HTML block in which html/template escapes every value. The
 // block has no blank lines, because GitHub would resume parsing Markdown after one.
-func WriteGitHubSummary(w io.Writer, result result.Result) error {
+func WriteGitHubSummary(w io.Writer, result result.Result, options Options) error {
 	var text strings.Builder
-	if err := summaryTemplate().Execute(&text, newSummary(textfmt.MapStrings(result, summaryLine))); err != nil {
+	summary := newSummary(textfmt.MapStrings(result, summaryLine), textfmt.MapStrings(options, summaryLine))
+	if err := summaryTemplate().Execute(&text, summary); err != nil {
 		return fmt.Errorf("write the GitHub summary: %w", err)
 	}
 	return writeOutput(w, "the GitHub summary", withoutBlankLines(text.String()))
@@ -61,8 +62,8 @@ type gitHubClaim struct {
 
 type gitHubFailure struct{ Name, Title, Text string }
 
-func newSummary(result result.Result) gitHubSummary {
-	summary := gitHubSummary{Name: wording.DisplayName(result), Verdict: wording.VerdictText(result.Verdict), Exercise: wording.Exercise(result), Result: result}
+func newSummary(result result.Result, options Options) gitHubSummary {
+	summary := gitHubSummary{Name: result.Program, Verdict: wording.VerdictText(result.Verdict), Exercise: wording.Exercise(result), Result: result}
 	withoutBuild := result
 	withoutBuild.Build = nil // a failed build has its own section in the summary, so keep it out of the notes
 	summary.Notes = runNotes(withoutBuild)
@@ -79,7 +80,7 @@ func newSummary(result result.Result) gitHubSummary {
 	}
 	failed := wording.FailedCases(result)
 	for _, c := range failed[:min(len(failed), maxSummaryFailures)] {
-		text := strings.Join(failureLines(result, c), "\n")
+		text := strings.Join(failureLines(result, c, options), "\n")
 		summary.Failures = append(summary.Failures, gitHubFailure{wording.CaseName(c), wording.FailureTitle(c), text})
 	}
 	summary.MoreFailures = len(failed) - len(summary.Failures)

@@ -14,11 +14,11 @@ import (
 const token = "7c1de8f0a2"
 
 func gitHubOf(t *testing.T, r result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, r, token) })
+	return render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, r, optionsOf(r), token) })
 }
 
 func gitHubSummaryOf(t *testing.T, r result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, r) })
+	return render(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, r, optionsOf(r)) })
 }
 
 func TestGitHubGolden(t *testing.T) {

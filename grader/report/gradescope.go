@@ -24,13 +24,15 @@ import (
 // visible too, that text is about the visible cases alone; see [resultAboveTests]. Students never see what
 // Gradescope's script run_autograder prints.
 func WriteGradescope(w io.Writer, r result.Result, options GradescopeOptions) error {
-	top := textfmt.MapStrings(withoutFolder(resultAboveTests(r, options)), textfmt.VisibleLines)
-	r = textfmt.MapStrings(withoutFolder(result.Conceal(r, options.Show)), textfmt.VisibleLines)
+	withoutFolder := withoutFolderOf(r)
+	shown := func(text string) string { return textfmt.VisibleLines(withoutFolder(text)) }
+	top := textfmt.MapStrings(resultAboveTests(r, options), shown)
+	r, options = textfmt.MapStrings(result.Conceal(r, options.Show), shown), textfmt.MapStrings(options, shown)
 	used := wording.UsageOf(top.Cases)
 	return writeGradescope(w, gradescope{
 		Score: &r.Score, Output: gradescopeOutput(top, r.MaxScore),
 		ExecutionTime: json.Number(seconds(used.WallMS)),
-		Tests:         slices.Concat(gradescopeTests(r, options.Hidden), penaltyTest(r, options.Hidden)),
+		Tests:         slices.Concat(gradescopeTests(r, options), penaltyTest(r, options.Hidden)),
 	})
 }
 
@@ -72,6 +74,7 @@ func WriteGradescopeFault(w io.Writer, fault string) error {
 
 // GradescopeOptions control what students see of hidden cases, and when.
 type GradescopeOptions struct {
+	Options
 	Show result.Show // how much of a hidden case is revealed; see [result.Conceal]
 	// Hidden is Gradescope's visibility setting for hidden cases: hidden,
 	// after_due_date, after_published or visible.
@@ -114,16 +117,16 @@ type gradescopeTest struct {
 
 // gradescopeTests returns one test per case, numbered "2.3" for the third case of the second stage. A
 // stage in which no case was run becomes a single test, and so do the hidden cases that were not run.
-func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
+func gradescopeTests(result result.Result, options GradescopeOptions) []gradescopeTest {
 	tests := []gradescopeTest{}
 	for i, stage := range result.Stages {
 		number := 0
 		for _, c := range result.Cases {
 			if c.Stage == stage.ID {
 				number++
-				test := gradescopeCase(result, c, strconv.Itoa(i+1)+"."+strconv.Itoa(number))
+				test := gradescopeCase(result, c, strconv.Itoa(i+1)+"."+strconv.Itoa(number), options.Options)
 				if c.Hidden {
-					test.Visibility = hidden
+					test.Visibility = options.Hidden
 				}
 				tests = append(tests, test)
 			}
@@ -133,7 +136,7 @@ func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 		if number == 0 || stage.Hidden && stage.NotRun > 0 {
 			test := gradescopeNotRun(result, stage, strconv.Itoa(i+1))
 			if stage.Hidden {
-				test.Visibility = hidden
+				test.Visibility = options.Hidden
 			}
 			tests = append(tests, test)
 		}
@@ -141,14 +144,15 @@ func gradescopeTests(result result.Result, hidden string) []gradescopeTest {
 	return tests
 }
 
-func gradescopeCase(r result.Result, c result.CaseResult, number string) gradescopeTest {
+func gradescopeCase(r result.Result, c result.CaseResult, number string, options Options) gradescopeTest {
 	test := textTest(textfmt.Visible(wording.CaseName(c)), number, c.Stage)
 	test.Score, test.MaxScore = &c.Score, &c.MaxScore
 	if c.Verdict == result.Accepted {
 		return test
 	}
 	test.Status = "failed"
-	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(slices.Concat(failureLines(r, c), hiddenCaseLines(c)), "\n")
+	lines := slices.Concat(failureLines(r, c, options), hiddenCaseLines(c))
+	test.Output = wording.FailureTitle(c) + "\n" + strings.Join(lines, "\n")
 	return test
 }
 
@@ -243,16 +247,6 @@ func smallestTraceText(r result.Result) (text string) {
 	return text
 }
 
-// withoutFolder removes the program's folder from all strings. A path on the platform's
-// machine means nothing to a student.
-func withoutFolder(result result.Result) result.Result {
-	folder := path.Dir(result.Program)
-	if len(folder) <= 1 { // such as "." or "/"
-		return result
-	}
-	return textfmt.MapStrings(result, func(text string) string { return strings.ReplaceAll(text, folder+"/", "") })
-}
-
 // InstructorNotes returns sentences about a result that its student should not see. They are no tests, because Gradescope
 // shows no total to a student who has a hidden test.
 func InstructorNotes(r result.Result) (notes []string) {
@@ -285,4 +279,14 @@ func penaltyTest(r result.Result, hidden string) []gradescopeTest {
 		test.Visibility = hidden
 	}
 	return []gradescopeTest{test}
+}
+
+// withoutFolderOf returns a function that removes the program's folder from a text. A path on the platform's machine
+// means nothing to a student.
+func withoutFolderOf(r result.Result) func(string) string {
+	folder := path.Dir(r.Program)
+	if len(folder) <= 1 { // such as "." or "/"
+		return func(text string) string { return text }
+	}
+	return strings.NewReplacer(folder+"/", "").Replace
 }

@@ -81,7 +81,6 @@ func TestGradescopeOutputTotalsOnlyVisibleCases(t *testing.T) {
 
 func TestGradescopeShowsTheTraceOfAHiddenCaseInsteadOfACommand(t *testing.T) {
 	r := wrongAnswer()
-	r.Command = nil
 	r.Cases[3].Evidence = &result.Evidence{Trace: []string{"LAG_MAX 7654"}, Rest: []string{"t=9 STATUS"}, Replayed: "--case hidden/corner"}
 	for _, show := range result.Shows() {
 		text := gradescopeWith(t, r, show, "after_published")
@@ -151,7 +150,7 @@ func TestGradescopeTotalsMatchTheResult(t *testing.T) {
 		}
 		if document.Score != r.Score || score != r.Score || maxScore != r.MaxScore {
 			t.Errorf("%s has %v of %v; the document says %v, its tests sum to %v of %v",
-				r.ID, r.Score, r.MaxScore, document.Score, score, maxScore)
+				r.Program, r.Score, r.MaxScore, document.Score, score, maxScore)
 		}
 	}
 }
@@ -207,12 +206,14 @@ func TestGradescopeOutputNamesTheNextStage(t *testing.T) {
 // Paths on the grading machine mean nothing to a student.
 func TestGradescopeShowsNoPathOfItsMachine(t *testing.T) {
 	result := compileError()
-	result.Program, result.Command = "/autograder/submission/leader.c", checkOf("/autograder/submission/leader.c")
+	result.Program = "/autograder/submission/leader.c"
 	result.Build.Output = "/autograder/submission/leader.c:3:5: error"
 	result.Hints = hintOf("", "/autograder/submission/leader.c prints a prompt")
 	failed := wrongShrinkCase()
 	result.Cases = append(result.Cases, failed)
-	if text := gradescopeOf(t, result); strings.Contains(text, "/autograder") || !strings.Contains(text, "isrgrade check --case 3-shrink/exactly-lag-max leader.c") {
+	options := report.GradescopeOptions{Options: optionsOf(result), Show: "hint", Hidden: "hidden"}
+	text := render(t, func(w *strings.Builder) error { return report.WriteGradescope(w, result, options) })
+	if strings.Contains(text, "/autograder") || !strings.Contains(text, "isrgrade check --case 3-shrink/exactly-lag-max leader.c") {
 		t.Errorf("the document names the machine's folder, or no way to replay:\n%s", text)
 	}
 }

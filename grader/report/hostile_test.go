@@ -14,7 +14,6 @@ func hostile(text string) result.Result {
 	r.Flaky = &result.Flaky{First: []string{""}, Second: []string{""}}
 	r.Exam = &result.ExamResult{}
 	r.Leniencies, r.Hints = []string{""}, hintOf("", "")
-	r.Members, r.Keys, r.LeftOut = []string{""}, []string{""}, []string{""}
 	r.Locations = []result.Location{{Line: 1}, {Line: 2}}
 	r.Behavior = []result.Behavior{{Causes: []result.Cause{{}}}}
 	r.Error = ""

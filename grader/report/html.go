@@ -16,18 +16,24 @@ type Tracks = html.Tracks
 // failing trace. To draw it, WriteHTML looks up the result's track in tracks and replays the trace by
 // that track's rules.
 func WriteHTML(w io.Writer, r result.Result, tracks Tracks) error {
-	return NewPageWriter(tracks)(w, r, result.Source{})
+	return NewPageWriter(tracks)(w, r, PageOptions{})
 }
 
-// A PageWriter writes a page as [WriteHTML] does, and adds the program's source. It is not safe for concurrent use.
-type PageWriter func(w io.Writer, r result.Result, source result.Source) error
+// PageOptions hold what a page shows besides the result.
+type PageOptions = html.PageOptions
+
+// A Fact is a named value that a report lists, unless the value is empty.
+type Fact = html.Fact
+
+// A PageWriter writes a page as [WriteHTML] does, with options. It is not safe for concurrent use.
+type PageWriter func(w io.Writer, r result.Result, options PageOptions) error
 
 // NewPageWriter returns a function that writes the page of a submission. For many pages it is quicker than
 // [WriteHTML], because it loads each dialect only once.
 func NewPageWriter(tracks Tracks) PageWriter {
 	dialects := &html.Dialects{Tracks: tracks}
-	return func(w io.Writer, r result.Result, source result.Source) error {
-		return html.Write(w, r, dialects, source)
+	return func(w io.Writer, r result.Result, options PageOptions) error {
+		return html.Write(w, r, dialects, options)
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	lesson "isrgrade/cases/isr"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/classpage"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
@@ -20,7 +21,7 @@ func htmlOf(t *testing.T, r result.Result) string {
 func indexOf(t *testing.T, results ...result.Result) string {
 	var class []attention.Summary
 	for _, result := range results {
-		class = append(class, attention.Summarize(result))
+		class = append(class, attention.Summarize(assessed(result)))
 	}
 	return render(t, func(w *strings.Builder) error {
 		return classpage.Write(w, attention.Index{Title: "A class", Summaries: class, Page: studentPath})
@@ -101,7 +102,8 @@ func TestStudentPageDrawsTheFirstFailureWithoutACounterexample(t *testing.T) {
 
 func TestStudentPageHasWhatTheClassTableLeavesOut(t *testing.T) {
 	r := accepted()
-	r.Language, r.GradedFile, r.Late = "Go", "src/leader.go", "2 days"
+	r.Language, r.GradedFile = "Go", "src/leader.go"
+	r.Program = "2 days" // and so the lateness; see assessed
 	r.Cases = []result.CaseResult{
 		{Name: "first", Verdict: result.Accepted, CPUMS: 30, PeakRSSKB: 2048},
 		{Name: "second", Verdict: result.Accepted, CPUMS: 12, PeakRSSKB: 1024},
@@ -200,8 +202,12 @@ func BenchmarkStudentPage(b *testing.B) {
 
 // writeHTML writes a student's page for the lesson's track.
 func writeHTML(w io.Writer, r result.Result) error {
-	return report.WriteHTML(w, r, func(string) (cases.Track, bool) { return lesson.Track(), true })
+	options := pages.PageOptionsOf(assessed(r))
+	options.Options = optionsOf(r)
+	return report.NewPageWriter(lessonTrack)(w, r, options)
 }
+
+func lessonTrack(string) (cases.Track, bool) { return lesson.Track(), true }
 
 // With a site, the counterexample links to its playground with the mistakes enabled. Without one,
 // the page does not mention the playground.
@@ -213,9 +219,10 @@ func TestCounterexampleLeadsIntoThePlayground(t *testing.T) {
 	if text := htmlOf(t, result); strings.Contains(text, "playground") || strings.Contains(text, "play.html") {
 		t.Error("without a site the page mentions a playground")
 	}
-	result.Site = "https://example.edu/replication"
+	options := report.PageOptions{Site: "https://example.edu/replication"}
+	text := render(t, func(w *strings.Builder) error { return report.NewPageWriter(lessonTrack)(w, result, options) })
 	want := `href="https://example.edu/replication/play.html#track=isr&amp;mistakes=hw-over-all-replicas&amp;trace=LAG_MAX`
-	if text := htmlOf(t, result); !strings.Contains(text, want) {
+	if !strings.Contains(text, want) {
 		t.Errorf("the page has no link %s", want)
 	}
 }

@@ -8,16 +8,17 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
 func jsonOf(t *testing.T, r result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteJSON(w, r) })
+	return render(t, func(w *strings.Builder) error { return report.WriteJSONWith(w, r, optionsOf(r)) })
 }
 
 func classJSONOf(t *testing.T, results ...result.Result) string {
-	return render(t, func(w *strings.Builder) error { return result.WriteClassJSON(w, nil, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return assessment.WriteClass(w, nil, sequence(results...)) })
 }
 
 func TestJSONGolden(t *testing.T) {
@@ -33,10 +34,10 @@ func TestJSONReadsBackAsItWasWritten(t *testing.T) {
 			t.Fatal(err)
 		}
 		if again := jsonOf(t, read); again != first {
-			t.Errorf("%s changes when it is read and written again", r.ID)
+			t.Errorf("%s changes when it is read and written again", r.Program)
 		}
 		if read.Score != r.Score || !reflect.DeepEqual(read.Stages, r.Stages) {
-			t.Errorf("%s: read score %v and stages %v", r.ID, read.Score, read.Stages)
+			t.Errorf("%s: read score %v and stages %v", r.Program, read.Score, read.Stages)
 		}
 	}
 }
@@ -44,12 +45,8 @@ func TestJSONReadsBackAsItWasWritten(t *testing.T) {
 func TestClassReadsBackInItsOrder(t *testing.T) {
 	for _, results := range [][]result.Result{{}, {accepted()}, {accepted(), wrongAnswer(), compileError()}} {
 		text := classJSONOf(t, results...)
-		var class result.Class
-		if err := json.Unmarshal([]byte(text), &class); err != nil || class.Schema != result.ClassSchema {
-			t.Fatalf("no class of schema %s: %v", result.ClassSchema, err)
-		}
 		var ids []string
-		read, _, err := result.ReadClass(strings.NewReader(text))
+		read, _, err := assessment.ReadClass(strings.NewReader(text))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -60,10 +57,24 @@ func TestClassReadsBackInItsOrder(t *testing.T) {
 			t.Errorf("wrote %d results, read %v", len(results), ids)
 		}
 		for i, id := range ids {
-			if id != results[i].ID {
-				t.Errorf("result %d is %s, want %s", i, id, results[i].ID)
+			if id != assessed(results[i]).ID {
+				t.Errorf("result %d is %s, want %s", i, id, assessed(results[i]).ID)
 			}
 		}
+	}
+}
+
+func TestADecisionReadsBackWithBothScores(t *testing.T) {
+	a := assessed(wrongAnswer())
+	a.FinalScore, a.DecisionNote = new(result.Points(5000)), "late"
+	text, err := json.Marshal(a)
+	wantParts(t, string(text), `"score":50,"max_score":100,"graded_score":67.5,"override":"late"`)
+	var read assessment.Assessment
+	if err := errors.Join(err, json.Unmarshal(text, &read)); err != nil {
+		t.Fatal(err)
+	}
+	if read.Score() != 5000 || read.Result.Score != 6750 || read.DecisionNote != "late" {
+		t.Errorf("read the score %s, measured as %s, with the note %q", read.Score(), read.Result.Score, read.DecisionNote)
 	}
 }
 
@@ -87,7 +98,7 @@ func TestReadJSONRejectsOtherDocuments(t *testing.T) {
 func TestReadClassRejectsOtherDocuments(t *testing.T) {
 	class := classJSONOf(t, accepted(), compileError())
 	for _, row := range []struct{ why, text string }{
-		{"another schema of the class", strings.Replace(class, result.ClassSchema, "isrgrade-class/2", 1)},
+		{"another schema of the class", strings.Replace(class, assessment.ClassSchema, "isrgrade-class/2", 1)},
 		{"another schema of a result", strings.Replace(class, `"isrgrade/1"`, `"isrgrade/0"`, 1)},
 		{"a result is no class", jsonOf(t, accepted())},
 		{"cut off between results", class[:strings.LastIndex(class, `{`+"\n"+`      "schema"`)]},
@@ -95,7 +106,7 @@ func TestReadClassRejectsOtherDocuments(t *testing.T) {
 		{"empty", ""},
 		{"two documents", class + class},
 	} {
-		if _, _, err := result.ReadClass(strings.NewReader(row.text)); err == nil {
+		if _, _, err := assessment.ReadClass(strings.NewReader(row.text)); err == nil {
 			t.Errorf("%s is read without an error", row.why)
 		}
 	}
@@ -111,7 +122,7 @@ func TestAnotherSchemaIsNamedInTheError(t *testing.T) {
 
 func TestJSONKeepsEveryCharacterAndHidesNone(t *testing.T) {
 	r := accepted()
-	r.Name = "a\x00\u202eb\U000e0041\u0085é</script>"
+	r.Program = "a\x00\u202eb\U000e0041\u0085é</script>"
 	text := jsonOf(t, r)
 	for _, hidden := range []string{"\x00", "\u202e", "\U000e0041", "\u0085", "<", ">"} {
 		if strings.Contains(text, hidden) {
@@ -119,17 +130,17 @@ func TestJSONKeepsEveryCharacterAndHidesNone(t *testing.T) {
 		}
 	}
 	read, err := result.ReadJSON(strings.NewReader(text))
-	if err != nil || read.Name != r.Name {
-		t.Errorf("the name %q comes back as %q (%v)", r.Name, read.Name, err)
+	if err != nil || read.Program != r.Program {
+		t.Errorf("the name %q comes back as %q (%v)", r.Program, read.Program, err)
 	}
 }
 
 func TestJSONShowsBytesThatAreNotUTF8(t *testing.T) {
 	r := accepted()
-	r.Name = "caf\xe9"
+	r.Program = "caf\xe9"
 	read, err := result.ReadJSON(strings.NewReader(jsonOf(t, r)))
-	if err != nil || read.Name != `caf\xe9` {
-		t.Errorf("the name comes back as %q (%v)", read.Name, err)
+	if err != nil || read.Program != `caf\xe9` {
+		t.Errorf("the name comes back as %q (%v)", read.Program, err)
 	}
 }
 

@@ -4,7 +4,7 @@ import (
 	"encoding/xml"
 	"fmt"
 	"io"
-	"iter"
+	"slices"
 	"strconv"
 
 	"isrgrade/grader/internal/findings"
@@ -15,26 +15,31 @@ import (
 
 // WriteJUnit writes a result as JUnit XML, with one test suite per stage. A fault of the program is a
 // <failure>, and a failure of the grader itself (a judge error) is an <error>.
-func WriteJUnit(w io.Writer, result result.Result) error {
-	result = textfmt.MapStrings(result, textfmt.VisibleLines)
-	return writeXML(w, xml.Header, xmlSuites{Name: "isrgrade " + result.Program, Suites: stageSuites(result)}, "")
+func WriteJUnit(w io.Writer, result result.Result) error { return WriteJUnitWith(w, result, Options{}) }
+
+// WriteJUnitWith is like [WriteJUnit], with options.
+func WriteJUnitWith(w io.Writer, r result.Result, options Options) error {
+	r, options = textfmt.MapStrings(r, textfmt.VisibleLines), textfmt.MapStrings(options, textfmt.VisibleLines)
+	return writeXML(w, xml.Header, xmlSuites{Name: "isrgrade " + r.Program, Suites: stageSuites(r, options)}, "")
 }
 
-// WriteClassJUnit streams a class as JUnit XML, with one test suite per submission. If the iterator yields
-// an error, WriteClassJUnit returns it and leaves the document unfinished.
-func WriteClassJUnit(w io.Writer, results iter.Seq2[result.Result, error]) error {
-	if err := writeOutput(w, "JUnit XML", xml.Header+"<testsuites name=\"isrgrade\">\n"); err != nil {
-		return err
-	}
-	for result, err := range results {
-		if err != nil {
-			return fmt.Errorf("read the results: %w", err)
+// SuiteOptions describe the suite that [WriteJUnitSuite] writes.
+type SuiteOptions struct {
+	Name       string
+	Score      result.Points
+	Properties []Fact
+}
+
+// WriteJUnitSuite writes a result as a single <testsuite>, for a document that has one for each of many programs.
+func WriteJUnitSuite(w io.Writer, r result.Result, options SuiteOptions) error {
+	r = textfmt.MapStrings(r, textfmt.VisibleLines)
+	suite := summarySuite(r, textfmt.MapStrings(options, textfmt.VisibleLines))
+	if !wording.IsAbsent(r) {
+		for _, c := range r.Cases {
+			suite.add(junitCase(r, c, Options{}))
 		}
-		if err := writeXML(w, "", submissionSuite(textfmt.MapStrings(result, textfmt.VisibleLines)), "  "); err != nil {
-			return err
-		}
 	}
-	return writeOutput(w, "JUnit XML", "</testsuites>\n")
+	return writeXML(w, "", suite, "  ")
 }
 
 // writeXML writes head, and then v as XML with the prefix before every line.
@@ -98,13 +103,13 @@ type xmlFault struct {
 
 // stageSuites returns a suite for the whole submission (score, diagnosis, build), followed
 // by one per stage.
-func stageSuites(result result.Result) []xmlSuite {
-	suites := []xmlSuite{summarySuite(result.Program, result)}
+func stageSuites(result result.Result, options Options) []xmlSuite {
+	suites := []xmlSuite{summarySuite(result, SuiteOptions{Name: result.Program, Score: result.Score})}
 	for _, stage := range result.Stages {
 		suite := xmlSuite{Name: wording.StageName(stage), Properties: points(stage.Score, stage.MaxScore)}
 		for _, c := range result.Cases {
 			if c.Stage == stage.ID {
-				suite.add(junitCase(result, c))
+				suite.add(junitCase(result, c, options))
 			}
 		}
 		suites = append(suites, suite)
@@ -112,20 +117,9 @@ func stageSuites(result result.Result) []xmlSuite {
 	return suites
 }
 
-func submissionSuite(result result.Result) xmlSuite {
-	suite := summarySuite(submissionName(result), result)
-	if wording.IsAbsent(result) { // no case was run
-		return suite
-	}
-	for _, c := range result.Cases {
-		suite.add(junitCase(result, c))
-	}
-	return suite
-}
-
 // summarySuite returns the suite that describes the submission as a whole.
-func summarySuite(name string, result result.Result) xmlSuite {
-	suite := xmlSuite{Name: name, Properties: properties(result)}
+func summarySuite(result result.Result, options SuiteOptions) xmlSuite {
+	suite := xmlSuite{Name: options.Name, Properties: properties(result, options)}
 	if test := gradingErrorCase(result); test != nil {
 		suite.add(*test)
 	}
@@ -133,14 +127,6 @@ func summarySuite(name string, result result.Result) xmlSuite {
 		suite.add(xmlCase{Class: result.Program, Name: "cases that were not run", Skipped: &xmlSkipped{line}})
 	}
 	return suite
-}
-
-func submissionName(result result.Result) string {
-	name := wording.DisplayName(result)
-	if result.ID != "" && result.ID != name {
-		name += " (" + result.ID + ")"
-	}
-	return name
 }
 
 func (suite *xmlSuite) add(test xmlCase) {
@@ -177,9 +163,10 @@ func gradingErrorCase(r result.Result) *xmlCase {
 	return &test
 }
 
-func junitCase(r result.Result, c result.CaseResult) xmlCase {
+func junitCase(r result.Result, c result.CaseResult, options Options) xmlCase {
 	test := xmlCase{Class: r.Program + "." + c.Stage, Name: wording.CaseName(c), Time: xmlDuration(c.WallMS)}
-	fault := &xmlFault{Type: string(c.Verdict), Message: textfmt.Visible(wording.FailureTitle(c)), Text: failureText(r, c)}
+	fault := &xmlFault{Type: string(c.Verdict), Message: textfmt.Visible(wording.FailureTitle(c))}
+	fault.Text = failureText(r, c, options)
 	switch c.Verdict {
 	case result.Accepted:
 	case result.JudgeError:
@@ -190,17 +177,19 @@ func junitCase(r result.Result, c result.CaseResult) xmlCase {
 	return test
 }
 
-func properties(result result.Result) []xmlProperty {
-	all := points(result.Score, result.MaxScore)
+func properties(result result.Result, options SuiteOptions) []xmlProperty {
+	all := points(options.Score, result.MaxScore)
 	for _, d := range diagnoses(result) {
 		all = append(all, xmlProperty{string(d.Kind), d.summary})
 	}
 	if result.Edition != 0 {
 		all = append(all, xmlProperty{"track", result.Track}, xmlProperty{"edition", strconv.Itoa(result.Edition)})
 	}
-	for _, property := range []xmlProperty{{"hidden_cases", wording.HiddenText(result)}, {"late", result.Late}, {"confinement", result.Confinement}} {
-		if property.Value != "" {
-			all = append(all, property)
+	hidden := Fact{Name: "hidden_cases", Value: wording.HiddenText(result)}
+	confinement := Fact{Name: "confinement", Value: result.Confinement}
+	for _, fact := range slices.Concat([]Fact{hidden}, options.Properties, []Fact{confinement}) {
+		if fact.Value != "" {
+			all = append(all, xmlProperty(fact))
 		}
 	}
 	return all

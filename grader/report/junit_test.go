@@ -5,16 +5,17 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
 )
 
 func junitOf(t *testing.T, r result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteJUnit(w, r) })
+	return render(t, func(w *strings.Builder) error { return report.WriteJUnitWith(w, r, optionsOf(r)) })
 }
 
 func classJUnitOf(t *testing.T, results ...result.Result) string {
-	return render(t, func(w *strings.Builder) error { return report.WriteClassJUnit(w, sequence(results...)) })
+	return render(t, func(w *strings.Builder) error { return pages.WriteJUnit(w, sequence(results...)) })
 }
 
 // junitSuite is what a CI server reads of a suite.
@@ -111,12 +112,7 @@ func TestJUnitCallsAFailedBuildAFailure(t *testing.T) {
 }
 
 func TestJUnitDoesNotSayThatAMissingSubmissionFailedToCompile(t *testing.T) {
-	absent := result.Result{
-		Submission: result.Submission{
-			ID: "ed", Build: &result.Build{Reason: "the points are set by the instructor"},
-		},
-		Grade: result.Grade{Verdict: result.CompileFailed, PointsSet: true},
-	}
+	absent := result.Result{Verdict: result.NoSubmission, Build: &result.Build{Reason: "nothing was handed in"}}
 	absent.Cases = []result.CaseResult{{Name: "1-log/empty-log", Verdict: result.CompileFailed}}
 	if text := classJUnitOf(t, absent); strings.Contains(text, "compile") || !strings.Contains(text, "no submission") {
 		t.Errorf("got\n%s", text)

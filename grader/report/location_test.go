@@ -105,7 +105,7 @@ func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	wantParts(t, render(t, lines), "hw/leader.py:2: Changing line 2 makes every case pass.\nhw/log.py:44: A compiler warning")
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
 	wantParts(t, render(t, lines), "a,b/leader.py:2: Changing line 2 of leader.py")
-	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, "token") }),
+	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, optionsOf(result), "token") }),
 		"\n::warning file=a%2Cb/log.py,line=44,title=Where to look::A compiler")
 }
 
@@ -120,7 +120,7 @@ func TestPageHighlightsLocations(t *testing.T) {
 	source := result.Source{Files: []result.SourceFile{{Name: "other.py", Text: "a\nb\n"}, {Name: "leader.py", Text: "one\r\n<two>\r\nthree"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
 	wantParts(t, render(t, func(w *strings.Builder) error {
-		return report.NewPageWriter(noTracks)(w, withLocations(), source)
+		return report.NewPageWriter(noTracks)(w, withLocations(), report.PageOptions{Source: source})
 	}),
 		"Where it is wrong: leader.py:2", "Where to look: log.py:44", "<code>a\nb\n</code>", "<details><summary>Source: <code><bdi>leader.py",
 		"one\n<mark class=\"located\">&lt;two&gt;\n</mark>three")
@@ -135,7 +135,9 @@ func TestThePageOfAStoredResultQuotesItsLines(t *testing.T) {
 	}
 	source := result.Source{Files: []result.SourceFile{{Name: "leader.py", Text: "one\r\ntwo\r\n"}, {Name: "log.py", Text: "first\n"}}}
 	noTracks := func(string) (cases.Track, bool) { return cases.Track{}, false }
-	page := render(t, func(w *strings.Builder) error { return report.NewPageWriter(noTracks)(w, stored, source) })
+	page := render(t, func(w *strings.Builder) error {
+		return report.NewPageWriter(noTracks)(w, stored, report.PageOptions{Source: source})
+	})
 	wantParts(t, page, "2 | two", "1 | first", "may point to a fault")
 }
 

@@ -1,9 +1,9 @@
 // Package report writes results for people and for other programs. The text for a terminal and the HTML page are
-// implemented in its internal packages. It knows no class; the page of a class is in package classpage.
+// implemented in its internal packages. It knows no class; package pages writes the reports of one.
 //
-// A format is a function from results to bytes. It does not grade, and reads no clock
+// A format is a function from a result and options to bytes. It does not grade, and reads no clock
 // or file. Every format guarantees that:
-//   - The same results produce the same bytes.
+//   - The same arguments produce the same bytes.
 //   - The total is exactly Result.Score.
 //   - Text from a submission (names, output, compiler messages) is escaped and has its control
 //     characters replaced, so that a program cannot make a report run, load or hide anything.
@@ -18,7 +18,14 @@ import (
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/report/internal/terminal"
 	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
 )
+
+// Options tell a report how its reader can try a failure again. Each may be empty.
+type Options = wording.Options
+
+// A CheckCommand is a command line of "isrgrade check".
+type CheckCommand = wording.CheckCommand
 
 // TextOptions control how much WriteText shows.
 type TextOptions = terminal.TextOptions
@@ -61,7 +68,17 @@ func WriteDiff(w io.Writer, result result.Result, options TextOptions) error {
 }
 
 // WriteJSON writes a result as indented JSON.
-func WriteJSON(w io.Writer, r result.Result) error { return result.WriteJSON(w, r) }
+//
+// It escapes invisible characters. It also escapes <, > and &, because results may be pasted into HTML
+// pages. A byte that is not valid UTF-8 is written as text such as \xff.
+func WriteJSON(w io.Writer, r result.Result) error { return WriteJSONWith(w, r, Options{}) }
+
+// WriteJSONWith is like [WriteJSON], with options.
+func WriteJSONWith(w io.Writer, r result.Result, options Options) error {
+	document := result.NewDocument(r)
+	document.CommandLine = options.Command.String()
+	return writeDocument(w, "the result", textfmt.MapStrings(document, textfmt.VisibleBytes))
+}
 
 // FirstFindingOf returns the finding that the report of r lists first, with the trace that shows it. The next check can pass
 // it as the grader's option LastFinding, to learn whether the student has fixed it. FirstFindingOf returns the zero value if

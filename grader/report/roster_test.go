@@ -1,44 +1,40 @@
 package report_test
 
 import (
-	"encoding/json"
 	"reflect"
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/classpage"
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/students"
 )
 
-func rosterGaps() *result.RosterGaps {
-	return &result.RosterGaps{
-		Unknown: []result.Person{{ID: "s009", Name: "Mal Lory"}},
-		Missing: []result.Person{{ID: "s004", Name: "Alan Turing"}, {ID: "s005"}},
-		Several: []result.PersonSubmissions{{Person: result.Person{ID: "7", Name: "Kurt Gödel"}, Submissions: []string{"kurt", "s007"}}},
+func rosterGaps() *students.RosterGaps {
+	return &students.RosterGaps{
+		Unknown: []students.Person{{ID: "s009", Name: "Mal Lory"}},
+		Missing: []students.Person{{ID: "s004", Name: "Alan Turing"}, {ID: "s005"}},
+		Several: []students.PersonSubmissions{{Person: students.Person{ID: "7", Name: "Kurt Gödel"}, Submissions: []string{"kurt", "s007"}}},
 	}
 }
 
 func TestAClassWithARosterReadsBack(t *testing.T) {
 	text := render(t, func(w *strings.Builder) error {
-		return result.WriteClassJSON(w, rosterGaps(), sequence(accepted(), compileError()))
+		return assessment.WriteClass(w, rosterGaps(), sequence(accepted(), compileError()))
 	})
-	var class result.Class
-	if err := json.Unmarshal([]byte(text), &class); err != nil || !reflect.DeepEqual(class.Roster, rosterGaps()) || len(class.Results) != 2 {
-		t.Errorf("the roster reads back as %+v (%v)", class.Roster, err)
-	}
-	results, roster, err := result.ReadClass(strings.NewReader(text))
+	results, roster, err := assessment.ReadClass(strings.NewReader(text))
 	if err != nil || len(results) != 2 || !reflect.DeepEqual(roster, rosterGaps()) {
 		t.Errorf("%d results and the roster %+v are read (%v); want 2, and the written roster",
 			len(results), roster, err)
 	}
-	if _, _, err := result.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")])); err == nil {
+	if _, _, err := assessment.ReadClass(strings.NewReader(text[:strings.Index(text, "missing")])); err == nil {
 		t.Error("a class that is cut off in the roster is read without an error")
 	}
 }
 
 func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
-	text := render(t, func(w *strings.Builder) error { return result.WriteClassJSON(w, &result.RosterGaps{}, sequence()) })
+	text := render(t, func(w *strings.Builder) error { return assessment.WriteClass(w, &students.RosterGaps{}, sequence()) })
 	for _, list := range []string{`"unknown": []`, `"missing": []`, `"several": []`} {
 		if !strings.Contains(text, list) {
 			t.Errorf("the class lacks %s:\n%s", list, text)
@@ -47,7 +43,7 @@ func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
 }
 
 func TestIndexListsRosterMismatches(t *testing.T) {
-	index := attention.Index{Title: "A class", Summaries: []attention.Summary{attention.Summarize(accepted())}}
+	index := attention.Index{Title: "A class", Summaries: []attention.Summary{attention.Summarize(assessed(accepted()))}}
 	page := func() string {
 		return render(t, func(w *strings.Builder) error { return classpage.Write(w, index) })
 	}
@@ -60,7 +56,7 @@ func TestIndexListsRosterMismatches(t *testing.T) {
 			t.Errorf("the page lacks %q", words)
 		}
 	}
-	index.Roster = &result.RosterGaps{}
+	index.Roster = &students.RosterGaps{}
 	if strings.Contains(page(), "without a submission") {
 		t.Error("the page mentions the roster although it has no gaps")
 	}

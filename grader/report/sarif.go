@@ -43,7 +43,7 @@ func withoutAbsoluteFolder(result result.Result) result.Result {
 	if !path.IsAbs(result.Program) {
 		return result
 	}
-	result = withoutFolder(result)
+	result = textfmt.MapStrings(result, withoutFolderOf(result))
 	if len(result.Sources) > 0 { // the program is a folder
 		result.Program = "." // paths in the report are relative to that folder
 	}

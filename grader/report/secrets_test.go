@@ -24,7 +24,7 @@ func withMarkers() result.Result {
 	}
 	r.ScoreIfFixed = new(result.Points(9817))
 	r.Edited = &result.EditedCases{Run: 731731, Failed: 731731}
-	r.Doubts = []result.Doubt{{Kind: result.DoubtAttempt, Text: "DOUBT"}}
+	r.ChoiceDoubts = []result.Doubt{{Kind: result.DoubtAttempt, Text: "DOUBT"}}
 	return r
 }
 

@@ -12,14 +12,12 @@ import (
 
 // WriteTAP writes a result in version 14 of the Test Anything Protocol. Each case is a test with a YAML block for its
 // points and details.
-func WriteTAP(w io.Writer, result result.Result) error { return writeTAP(w, result, 14) }
+func WriteTAP(w io.Writer, result result.Result) error { return WriteTAPWith(w, result, Options{}, 14) }
 
-// WriteTAP13 is like WriteTAP, but declares version 13, which Perl's test runner "prove" needs before
-// its release 3.48.
-func WriteTAP13(w io.Writer, result result.Result) error { return writeTAP(w, result, 13) }
-
-func writeTAP(w io.Writer, result result.Result, version int) error {
-	result = textfmt.MapStrings(result, textfmt.Visible)
+// WriteTAPWith is like [WriteTAP], with options and the version to declare. Perl's test runner "prove" needs version 13
+// before its release 3.48.
+func WriteTAPWith(w io.Writer, result result.Result, options Options, version int) error {
+	result, options = textfmt.MapStrings(result, textfmt.Visible), textfmt.MapStrings(options, textfmt.Visible)
 	out := new(strings.Builder)
 	extra := tapExtraFailures(result)
 	fmt.Fprintf(out, "TAP version %d\n1..%d\n", version, len(result.Cases)+len(extra))
@@ -32,7 +30,7 @@ func writeTAP(w io.Writer, result result.Result, version int) error {
 		out.WriteString("# " + line + "\n")
 	}
 	for i, c := range result.Cases {
-		writeTAPCase(out, i+1, result, c)
+		writeTAPCase(out, i+1, result, c, options)
 	}
 	for i, text := range extra {
 		fmt.Fprintf(out, "not ok %d - %s\n", len(result.Cases)+1+i, tapText(text))
@@ -54,7 +52,7 @@ func tapExtraFailures(result result.Result) []string {
 	return append(failures, wording.NonEmpty(wording.NotRunText(result))...)
 }
 
-func writeTAPCase(out *strings.Builder, number int, r result.Result, c result.CaseResult) {
+func writeTAPCase(out *strings.Builder, number int, r result.Result, c result.CaseResult, options Options) {
 	state, severity := "ok", ""
 	switch c.Verdict {
 	case result.Accepted:
@@ -68,7 +66,7 @@ func writeTAPCase(out *strings.Builder, number int, r result.Result, c result.Ca
 	if severity != "" {
 		out.WriteString("  severity: " + severity + "\n  message: " + yamlText(wording.FailureTitle(c)) + "\n")
 	}
-	if lines := failureLines(r, c); severity != "" && len(lines) > 0 {
+	if lines := failureLines(r, c, options); severity != "" && len(lines) > 0 {
 		out.WriteString("  details: " + yamlText(strings.Join(lines, "\n")) + "\n")
 	}
 	out.WriteString("  ...\n")

@@ -37,6 +37,7 @@ func TestTextGolden(t *testing.T) {
 
 func textOf(t *testing.T, r result.Result, options report.TextOptions) string {
 	t.Helper()
+	options.Command = optionsOf(r).Command
 	return render(t, func(w *strings.Builder) error { return report.WriteText(w, r, options) })
 }
 

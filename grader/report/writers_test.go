@@ -6,31 +6,32 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/report"
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 )
 
 // classWriters are the class formats that are written as a stream.
-var classWriters = map[string]func(io.Writer, iter.Seq2[result.Result, error]) error{
-	"json": func(w io.Writer, results iter.Seq2[result.Result, error]) error {
-		return result.WriteClassJSON(w, nil, results)
+var classWriters = map[string]func(io.Writer, iter.Seq2[assessment.Assessment, error]) error{
+	"json": func(w io.Writer, results iter.Seq2[assessment.Assessment, error]) error {
+		return assessment.WriteClass(w, nil, results)
 	},
-	"junit": report.WriteClassJUnit,
-	"csv": func(w io.Writer, results iter.Seq2[result.Result, error]) error {
-		return report.WriteCSV(w, stageIDs, results)
+	"junit": pages.WriteJUnit,
+	"csv": func(w io.Writer, results iter.Seq2[assessment.Assessment, error]) error {
+		return pages.WriteCSV(w, stageIDs, results)
 	},
 }
 
 func TestClassWritersStreamResults(t *testing.T) {
 	for _, name := range []string{"json", "junit"} {
 		var out strings.Builder
-		results := func(yield func(result.Result, error) bool) {
+		results := func(yield func(assessment.Assessment, error) bool) {
 			for _, result := range []result.Result{accepted(), wrongAnswer(), compileError()} {
-				if !yield(result, nil) {
+				if !yield(assessed(result), nil) {
 					return
 				}
-				if !strings.Contains(out.String(), result.ID) {
-					t.Errorf("%s asks for a further result before it wrote %s", name, result.ID)
+				if !strings.Contains(out.String(), assessed(result).ID) {
+					t.Errorf("%s asks for a further result before it wrote %s", name, assessed(result).ID)
 				}
 			}
 		}

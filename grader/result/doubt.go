@@ -24,10 +24,6 @@ const (
 	DoubtChoice  = "choice"          // several of the student's programs print replies, and score differently
 	DoubtUnused  = "unused"          // a file might have been a program, and was not used
 	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
-	// DoubtOverride means that the facts on which the instructor based an override have changed since it was written.
-	// DoubtReview means the same for an override that only marks the submission as reviewed.
-	DoubtOverride = "outdated-override"
-	DoubtReview   = "outdated-review"
 )
 
 // AlsoThere is the text in [Submission.Chosen] between the name of the graded program and the comma-separated names of

@@ -12,7 +12,11 @@ func TestAFolderWithoutAnOutputPenaltyDoesNotDiffer(t *testing.T) {
 	}
 	for handedIn, want := range map[any]bool{nil: false, 10: false, 5: true} {
 		r := Result{Submission: Submission{FolderSettings: &FolderSettings{Track: "isr", Digests: digest(handedIn)}}}
-		r = document{Result: r}.upgrade()
+		r.Schema = Schema
+		r, err := Document{Result: r}.Upgrade()
+		if err != nil {
+			t.Fatal(err)
+		}
 		if differs := r.WithSettingsCompared(digest(10)).FolderSettings.Differs != nil; differs != want {
 			t.Errorf("the penalty %v differs from 10: %t", handedIn, differs)
 		}

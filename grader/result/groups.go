@@ -4,38 +4,20 @@ package result
 type Submission struct {
 	Schema string `json:"schema"`
 	Grader string `json:"grader,omitempty"` // version of isrgrade
-	ID     string `json:"id,omitempty"`     // the submission's id; set only when grading a class
-	Name   string `json:"name,omitempty"`   // the name of the student or of the group's members
 	Track  string `json:"track"`            // id of the exercise
 	// Edition is that of the built-in cases. It is 0 if other cases have replaced them, or if it is not known.
 	Edition int `json:"edition,omitempty"`
 	// Dialect names the format of the traces and replies: "handout", "course", or that of a dialect
-	// file. DialectFile is the text of that file, and DialectFlag is how the user named it.
+	// file. DialectFile is the text of that file.
 	Dialect     string `json:"dialect"`
 	DialectFile string `json:"dialect_file,omitempty"`
-	DialectFlag string `json:"-"`
 	// Compile and Run are the commands with which the user runs the program by hand, if known.
 	Compile []string `json:"-"`
 	Run     []string `json:"-"`
-	// SaveInput, if not nil, stores the input of an example. It returns the file's path, or "" if it fails. Outside
-	// Windows, the path may begin with ~/ for the home folder.
-	SaveInput func(input string) (path string) `json:"-"`
 	// Sources lists the source files of a program that is a folder, if known. The paths are relative
 	// to the folder, and the main file is first.
 	Sources []string `json:"-"`
-	// Site is the URL of a web site that can play traces, or "". The caller sets it for reports.
-	Site    string `json:"-"`
-	Program string `json:"program"`
-	// Members are the ids of a group's members. It is empty for a single student.
-	Members []string `json:"members,omitempty"`
-	// Email is the student's address on the learning platform. Keys lists the student's ids, logins and
-	// addresses in the roster. Both are set only when grading a class.
-	Email string   `json:"email,omitempty"`
-	Keys  []string `json:"keys,omitempty"`
-	// LeftOut lists older versions of a file that were not graded. It is set only when grading a class.
-	LeftOut []string `json:"left_out,omitempty"`
-	// Late is the learning platform's note on a late submission. It does not affect the points.
-	Late string `json:"late,omitempty"`
+	Program string   `json:"program"`
 	// Chosen explains which file was graded if there were several candidates. It is also the first hint.
 	Chosen string `json:"chosen,omitempty"`
 	// OtherPrograms names the candidates that were not graded.
@@ -47,8 +29,6 @@ type Submission struct {
 	GradedUpload int `json:"graded_upload,omitempty"`
 	// FolderSettings is nil unless an isrgrade.yaml was handed in with the program.
 	FolderSettings *FolderSettings `json:"folder_settings,omitempty"`
-	// Commit is the commit that a cloned repository had checked out. It is set only when grading a class.
-	Commit string `json:"commit,omitempty"`
 	// Prebuilt reports that the graded program was handed in as an executable.
 	Prebuilt bool `json:"prebuilt,omitempty"`
 	// Duplicates has a sentence for each doubt about whether the right files were built, for example because one file
@@ -61,23 +41,18 @@ type Submission struct {
 	Language     string `json:"language,omitempty"`
 	Seed         uint64 `json:"seed"`                  // the seed of the random cases; 0 if there are none
 	Confinement  string `json:"confinement,omitempty"` // the sandbox level that was used
-	// Command grades this program again. It is nil if that command is not known.
-	Command *CheckCommand `json:"-"`
 	// Build is set when the program does not compile.
 	Build *Build `json:"build,omitempty"`
 }
 
-// Grade is the part of a [Result] with the points, the counts and the instructor's fields. Every level of [Show] has
-// it.
+// Grade is the part of a [Result] with the points, the counts and the notes for the instructor. Every level of [Show]
+// has it.
 type Grade struct {
-	// Doubts lists open questions about which file should be graded, for the instructor to decide.
-	Doubts   []Doubt `json:"doubts,omitempty"`
-	Verdict  Verdict `json:"verdict"` // accepted, or the verdict of the first failed case
-	Score    Points  `json:"score"`
-	MaxScore Points  `json:"max_score"`
-	// GradedScore is the score that the program earned before an instructor's override was applied. It is
-	// nil without an override. Score is always the final score.
-	GradedScore *Points `json:"graded_score,omitempty"`
+	// ChoiceDoubts says why another program of the submission should perhaps have been graded.
+	ChoiceDoubts []Doubt `json:"doubts,omitempty"`
+	Verdict      Verdict `json:"verdict"` // accepted, or the verdict of the first failed case
+	Score        Points  `json:"score"`
+	MaxScore     Points  `json:"max_score"`
 	// ScoreIfFixed is the score that the program would get without its faults of output, such as a debug print. It is
 	// a lower bound, because a case whose replies cannot be read still fails. It is nil if no further case would pass.
 	// A report for a student shows it only if the score follows from it.
@@ -89,14 +64,8 @@ type Grade struct {
 	// OutputPenalty is the most that faults of output cost, out of 100 points. It is nil if there is no limit.
 	OutputPenalty *Points `json:"output_penalty,omitempty"`
 	// SoleFault is set if one fault in the rules explains every failed visible case. It too is for the instructor.
-	SoleFault *SoleFault `json:"sole_fault,omitempty"`
-	// Override is the instructor's note on the override, or a short description if there is no note.
-	Override string `json:"override,omitempty"`
-	// PointsSet reports that the override sets the score directly, whatever was measured.
-	PointsSet bool `json:"points_set,omitempty"`
-	// Reviewed reports that the instructor has checked this submission and its measured score.
-	Reviewed bool          `json:"reviewed,omitempty"`
-	Stages   []StageResult `json:"stages"`
+	SoleFault *SoleFault    `json:"sole_fault,omitempty"`
+	Stages    []StageResult `json:"stages"`
 	// NextStage is the first stage with a failed case, or "".
 	NextStage string `json:"next_stage,omitempty"`
 	// Exam is set when the exam was run.

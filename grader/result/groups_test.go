@@ -18,8 +18,6 @@ func nonZero(of reflect.Type) reflect.Value {
 		v.Set(reflect.MakeSlice(of, 1, 1))
 	case reflect.Pointer:
 		v.Set(reflect.New(of.Elem()))
-	case reflect.Func:
-		v.Set(reflect.MakeFunc(of, nil))
 	case reflect.Struct:
 		for i := range of.NumField() {
 			v.Field(i).Set(nonZero(of.Field(i).Type))
@@ -65,17 +63,16 @@ func TestNoFieldOrKeyOccursTwice(t *testing.T) {
 			seen[field.Name], seen[key] = true, true
 		}
 	}
-	visit(reflect.TypeFor[document]())
+	visit(reflect.TypeFor[Document]())
 }
 
 // Every field is set, and the lists of what a student may see are written out here, so that adding a field to a group
 // is not enough to show it.
 func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
-	const public = `Schema Grader ID Name Track Edition Dialect DialectFile DialectFlag Compile Run SaveInput
-		Sources Site Program Members Email Keys LeftOut Late Chosen OtherPrograms GradedFile
-		GradedUpload FolderSettings Duplicates SHA256 SourceSHA256 Language Seed Confinement Command
-		Build Prebuilt Commit Verdict Score MaxScore GradedScore ScoreIfFixed VisibleScoreIfFixed
-		NoGainIfFixed OutputPenalty SoleFault Override PointsSet Reviewed Doubts Stages NextStage
+	const public = `Schema Grader Track Edition Dialect DialectFile Compile Run Sources Program Chosen OtherPrograms
+		GradedFile GradedUpload FolderSettings Duplicates SHA256 SourceSHA256 Language Seed Confinement
+		Build Prebuilt Verdict Score MaxScore ScoreIfFixed VisibleScoreIfFixed
+		NoGainIfFixed OutputPenalty SoleFault ChoiceDoubts Stages NextStage
 		Exam HiddenCases Edited NotRun NotRunBecause IsSelection OtherDialect OtherTrack
 		OnlyCase Notes Starter Risks RunRisks Leniencies Locations SearchNote
 		SearchTimedOut LastFindingIsGone DiagnosedVisibleOnly Cases Error`

@@ -1,5 +1,5 @@
-// Package result defines the outcome of grading a submission and its JSON form. It also removes the details of hidden cases
-// that the flag --show withholds. It runs no program.
+// Package result defines the outcome of grading one program and its JSON form. It also removes the details of hidden
+// cases that the flag --show withholds. It runs no program, and knows no student.
 package result
 
 import "slices"
@@ -7,8 +7,8 @@ import "slices"
 // Schema names the format of a Result.
 const Schema = "isrgrade/1"
 
-// Result is the outcome of grading one submission. It holds everything that a report prints; reports only format it. It is
-// deterministic apart from the time and memory that its cases used.
+// Result is the outcome of grading one program; reports only format it. It is deterministic apart from the time and
+// memory that its cases used.
 //
 // A field's group says what a student may see of it. [Conceal] always shows the first three groups, and may withhold
 // the [Diagnosis]. It has a rule for each field outside the groups, and drops one that has none.
@@ -99,17 +99,6 @@ const (
 	FindingProgram = "find the program"
 	OpeningUpload  = "open what was handed in"
 )
-
-// ClassSchema names the format of a Class.
-const ClassSchema = "isrgrade-class/1"
-
-// Class is the results of many submissions, in the order of their ids.
-type Class struct {
-	Schema  string   `json:"schema"`
-	Results []Result `json:"results"`
-	// Roster lists the mismatches between roster and submissions. It is nil without a roster.
-	Roster *RosterGaps `json:"roster,omitempty"`
-}
 
 // FailedHiddenCase reports whether the program failed a hidden case.
 func (r Result) FailedHiddenCase() bool {

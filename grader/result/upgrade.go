@@ -19,12 +19,15 @@ const (
 // absentDigest is what releases up to 1.18.0 stored for an isrgrade.yaml without the key output-penalty.
 const absentDigest = "a9dc16a7"
 
-// upgrade returns the result that a document describes, whichever release wrote it.
-func (d document) upgrade() Result {
+// Upgrade returns the result that a document describes, whichever release wrote it. It returns a *SchemaError for
+// another schema.
+func (d Document) Upgrade() (Result, error) {
+	if d.Schema != Schema {
+		return Result{}, &SchemaError{Found: d.Schema, Want: Schema}
+	}
 	r := d.Result
 	r.Track = cmp.Or(r.Track, firstTrack)
 	r.Dialect = cmp.Or(r.Dialect, firstDialect)
-	r.Command = parseCheckCommand(d.CommandLine, r.Track)
 	if len(r.Hints) == 0 { // releases up to 1.13.0 stored only the sentences
 		r.Hints = d.parseHints()
 	}
@@ -39,7 +42,7 @@ func (d document) upgrade() Result {
 	}
 	// Releases up to 1.18.0 stored the lines that assign a wrong variable. No report showed them.
 	r.Locations = slices.DeleteFunc(r.Locations, func(l Location) bool { return l.Evidence == "state" })
-	return r
+	return r, nil
 }
 
 // PredatesScoreIfFixed reports whether the result is of a release before 1.14.0, and has a failed case whose output
@@ -51,7 +54,7 @@ func (r Result) PredatesScoreIfFixed() bool {
 	return isOld && (r.Verdict == WrongAnswer || r.Verdict == RunTimeError)
 }
 
-func (d document) parseHints() (hints HintList) {
+func (d Document) parseHints() (hints HintList) {
 	if d.IOError != nil && !slices.Contains(d.HintTexts, d.IOError.Hint) {
 		hints = append(hints, d.parseHint(d.IOError.Hint))
 	}
@@ -64,7 +67,7 @@ func (d document) parseHints() (hints HintList) {
 	return hints
 }
 
-func (d document) parseHint(text string) Hint {
+func (d Document) parseHint(text string) Hint {
 	hint := Hint{Problem: text}
 	for _, c := range d.Cases {
 		// One name may be the beginning of another, so take the longest.

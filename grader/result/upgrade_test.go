@@ -18,13 +18,13 @@ func TestHintsSurviveWithAndWithoutTheirDetails(t *testing.T) {
 	}
 	r := Result{Cases: []CaseResult{{Name: "own/week 1"}, {Name: "own/week 1: start"}}}
 	r.Schema, r.Chosen, r.Hints = Schema, want[0].Problem, want
-	written := forJSON(r)
+	written := NewDocument(r)
 	if written.IOError.Hint != "own/week 1: start: it prints `name: `" || written.QuotedError.Message != "Error: x" {
 		t.Errorf("the derived fields are %+v and %+v", written.IOError, written.QuotedError)
 	}
 	old := written
 	old.Hints = nil
-	for _, stored := range []document{written, old} {
+	for _, stored := range []Document{written, old} {
 		text, err := json.Marshal(stored)
 		if err != nil {
 			t.Fatal(err)
@@ -43,9 +43,8 @@ func TestAnOldResultIsReadInTodaysForm(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := []any{r.Track, r.Dialect, r.OtherPrograms, r.SearchTimedOut, r.Command}
-	command := &CheckCommand{TrackArgs: []string{"--track", "isr"}, Args: []string{"a.py"}}
-	if want := []any{"isr", "handout", []string{"b.py", "c.py"}, true, command}; !reflect.DeepEqual(got, want) {
+	got := []any{r.Track, r.Dialect, r.OtherPrograms, r.SearchTimedOut}
+	if want := []any{"isr", "handout", []string{"b.py", "c.py"}, true}; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

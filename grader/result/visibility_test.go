@@ -42,7 +42,7 @@ func hiddenResult() Result {
 
 func textOf(t *testing.T, result Result) string {
 	t.Helper()
-	text, err := json.Marshal(forJSON(result))
+	text, err := json.Marshal(NewDocument(result))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -74,12 +74,12 @@ func (p *pipeline) hintsOf(r result.Result, found mismatch) result.HintList {
 func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared toolchain.Prepared) result.Result {
 	r = p.withFolderSettings(r, choice.Candidate)
 	if !p.Local { // the submission was handed in, so an instructor will read the result
-		r.GradedFile, r.GradedUpload, r.Doubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
+		r.GradedFile, r.GradedUpload, r.ChoiceDoubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
 		r.Prebuilt = choice.IsPrebuilt()
 	}
 	// If the file that looks like the student's solution passes every case, no other file can do better.
 	if choice.Own && r.Verdict == result.Accepted {
-		r.Doubts = nil
+		r.ChoiceDoubts = nil
 	}
 	r.Notes, r.Duplicates = slices.Concat(r.Notes, p.staged.Notes), prepared.Duplicates
 	if choice.Note != "" {
@@ -87,7 +87,7 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	}
 	for _, text := range prepared.Duplicates {
 		if !p.Local {
-			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtUnused, Text: text})
+			r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtUnused, Text: text})
 		}
 	}
 	switch {
@@ -114,7 +114,7 @@ func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared to
 	r.Chosen = "graded " + graded + result.AlsoThere + strings.Join(r.OtherPrograms, ", ")
 	r.Hints = slices.Concat(result.HintList{{Kind: result.HintChosen, Problem: r.Chosen}}, r.Hints)
 	if scores := choice.ProductScores; len(scores) > 1 && slices.Min(scores) != slices.Max(scores) {
-		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
+		r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtChoice, Text: "its build makes programs that score differently: " + r.Chosen})
 	}
 	return r
 }

@@ -34,11 +34,11 @@ func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, c
 		switch {
 		case err != nil:
 			text := alternative.Name + " could not be scored on the hidden cases, because the grader failed"
-			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtUnused, Program: alternative.Name, Text: text})
+			r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtUnused, Program: alternative.Name, Text: text})
 		case !measured.Starter && measured.Score > score:
 			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, score,
 				alternative.Name, measured.Score)
-			r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtChoice, Program: alternative.Name, Text: text})
+			r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtChoice, Program: alternative.Name, Text: text})
 		}
 	}
 	if score > 0 && !r.Starter {
@@ -48,7 +48,7 @@ func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, c
 	if err != nil {
 		earlier = []result.Doubt{{Kind: result.DoubtUnused, Text: "an earlier attempt could not be tried, because the grader failed"}}
 	}
-	r.Doubts = append(r.Doubts, earlier...)
+	r.ChoiceDoubts = append(r.ChoiceDoubts, earlier...)
 	return r
 }
 

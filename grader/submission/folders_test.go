@@ -167,8 +167,8 @@ func checkTrees(t *testing.T, seeds int) {
 			check, batch := grade(t, folder, true), grade(t, folder, false)
 			if tree.twins != nil && check.Verdict != result.CompileFailed {
 				said := fmt.Sprint(check.Duplicates)
-				if !strings.Contains(said, tree.twins[0]) || !strings.Contains(said, tree.twins[1]) || len(batch.Doubts) == 0 {
-					t.Errorf("check says %s and batch lists %v; want both of %v", said, batch.Doubts, tree.twins)
+				if !strings.Contains(said, tree.twins[0]) || !strings.Contains(said, tree.twins[1]) || len(batch.ChoiceDoubts) == 0 {
+					t.Errorf("check says %s and batch lists %v; want both of %v", said, batch.ChoiceDoubts, tree.twins)
 				}
 			} else if tree.twins == nil && check.Verdict != verdicts[tree.leo] {
 				t.Errorf("check: %s, want %s; %+v", check.Verdict, verdicts[tree.leo], check.Build)
@@ -178,8 +178,8 @@ func checkTrees(t *testing.T, seeds int) {
 			}
 			rivalMayWin := check.Verdict == result.CompileFailed || check.Verdict == result.WrongAnswer && tree.hasRightRival
 			if rivalMayWin && strings.HasSuffix(batch.GradedFile, ".py") && batch.GradedFile != tree.main {
-				if len(batch.Doubts) == 0 || !strings.Contains(check.Chosen, batch.GradedFile) {
-					t.Errorf("batch graded %s and lists %v, and check says %q", batch.GradedFile, batch.Doubts, check.Chosen)
+				if len(batch.ChoiceDoubts) == 0 || !strings.Contains(check.Chosen, batch.GradedFile) {
+					t.Errorf("batch graded %s and lists %v, and check says %q", batch.GradedFile, batch.ChoiceDoubts, check.Chosen)
 				}
 			} else if batch.GradedFile != tree.main || batch.Score != check.Score || batch.Verdict != check.Verdict {
 				t.Errorf("batch: %s, %s for %s; check: %s, %s for %s", batch.Verdict, batch.Score, batch.GradedFile, check.Verdict, check.Score, tree.main)
@@ -196,7 +196,7 @@ func checkTrees(t *testing.T, seeds int) {
 func TestIntegrationAModuleThatReplacesABrokenOneIsListed(t *testing.T) {
 	tier.Integration(t)
 	folder := writeTree(t, map[string]string{"app/main.c": cMain("int leo(void);"), "lib/log.c": cModule(brokenLEO), "lib/log_v2.c": cModule(rightLEO)})
-	doubts := fmt.Sprint(folderGrader(t)(t, folder, false).Doubts)
+	doubts := fmt.Sprint(folderGrader(t)(t, folder, false).ChoiceDoubts)
 	if !strings.Contains(doubts, "lib/log_v2.c was built, and lib/log.c was not") {
 		t.Errorf("the doubts are %s; want one about both modules", doubts)
 	}
@@ -224,7 +224,7 @@ func TestIntegrationAProgramMayMixCAndCPlusPlus(t *testing.T) {
 	} {
 		folder := writeTree(t, files)
 		for _, r := range []result.Result{grade(t, folder, true), grade(t, folder, false), grade(t, filepath.Join(folder, main), true)} {
-			if r.Verdict != result.Accepted || len(r.Doubts)+len(r.Duplicates) > 0 {
+			if r.Verdict != result.Accepted || len(r.ChoiceDoubts)+len(r.Duplicates) > 0 {
 				t.Errorf("%s: %s, with %v; %+v", main, r.Verdict, r.Notes, r.Build)
 			}
 		}

@@ -84,13 +84,13 @@ func TestIntegrationAProjectGetsTheScoreOfWhatCMakeBuilds(t *testing.T) {
 					continue
 				}
 				got := withCMake(t, path, path != folder)
-				if got.Verdict != want || len(got.Doubts) > 0 {
-					t.Errorf("%s: %s with the doubts %v, want %s; %+v", commands, got.Verdict, got.Doubts, want, got.Build)
+				if got.Verdict != want || len(got.ChoiceDoubts) > 0 {
+					t.Errorf("%s: %s with the doubts %v, want %s; %+v", commands, got.Verdict, got.ChoiceDoubts, want, got.Build)
 				}
 			}
 			t.Setenv("PATH", tools)
-			if got := folderGrader(t)(t, folder, false); got.Verdict != want && !strings.Contains(fmt.Sprint(got.Doubts), "CMake is not installed") {
-				t.Errorf("%s: %s without CMake, with the doubts %v", commands, got.Verdict, got.Doubts)
+			if got := folderGrader(t)(t, folder, false); got.Verdict != want && !strings.Contains(fmt.Sprint(got.ChoiceDoubts), "CMake is not installed") {
+				t.Errorf("%s: %s without CMake, with the doubts %v", commands, got.Verdict, got.ChoiceDoubts)
 			}
 		})
 	}
@@ -157,8 +157,8 @@ func TestIntegrationMethodsOfTwoClassesAreNoDuplicates(t *testing.T) {
 		"Log.cpp":       "struct Log { int end(); };\nint Log::end() { return " + rightLEO + "; }\n",
 		"debug/Run.cpp": "struct Run { int end(); };\nint Run::end() { return 0; }\n",
 	}), false)
-	if got.Verdict != result.Accepted || len(got.Doubts) > 0 {
-		t.Errorf("%s, with the doubts %v", got.Verdict, got.Doubts)
+	if got.Verdict != result.Accepted || len(got.ChoiceDoubts) > 0 {
+		t.Errorf("%s, with the doubts %v", got.Verdict, got.ChoiceDoubts)
 	}
 }
 
@@ -167,8 +167,8 @@ func TestIntegrationAChoiceBetweenJavaScriptAndTypeScriptIsListed(t *testing.T) 
 	script := "process.stdout.write(require('util').format(" + replies + ", " + rightLEO + "))\n"
 	check := func(files map[string]string, want string) {
 		maps.Copy(files, map[string]string{"tsconfig.json": "{}"})
-		if got := folderGrader(t)(t, writeTree(t, files), false); !strings.Contains(fmt.Sprint(got.Doubts), want) {
-			t.Errorf("the doubts are %v; want %q", got.Doubts, want)
+		if got := folderGrader(t)(t, writeTree(t, files), false); !strings.Contains(fmt.Sprint(got.ChoiceDoubts), want) {
+			t.Errorf("the doubts are %v; want %q", got.ChoiceDoubts, want)
 		}
 	}
 	needTools(t, "tsx")

@@ -233,8 +233,8 @@ func TestIntegrationAnAssignmentGivesTheSamePointsOnEveryRoute(t *testing.T) {
 				results := a.gradingRoutes()
 				grade := results["graded"].Score
 				for route, r := range results {
-					if passed := a.checkPoints(route, r); !slices.Equal(passed, passedAtHome) || r.Score != grade || len(r.Doubts) > 0 {
-						t.Errorf("%s gives %s points with the doubts %v, and passes %v; want %s points and %v", route, r.Score, r.Doubts, passed, grade, passedAtHome)
+					if passed := a.checkPoints(route, r); !slices.Equal(passed, passedAtHome) || r.Score != grade || len(r.ChoiceDoubts) > 0 {
+						t.Errorf("%s gives %s points with the doubts %v, and passes %v; want %s points and %v", route, r.Score, r.ChoiceDoubts, passed, grade, passedAtHome)
 					}
 				}
 				container := autograder(t, "--config", filepath.Join(a.dir, "grading.yaml"))

@@ -10,21 +10,22 @@ import (
 	"testing"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
 )
 
 // classResults reads the results of a class by id.
-func classResults(t testing.TB, out string) map[string]result.Result {
+func classResults(t testing.TB, out string) map[string]assessment.Assessment {
 	t.Helper()
 	file, err := os.Open(filepath.Join(out, "results.json"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer file.Close()
-	byID := map[string]result.Result{}
-	results, _, err := result.ReadClass(file)
+	byID := map[string]assessment.Assessment{}
+	results, _, err := assessment.ReadClass(file)
 	if err != nil {
 		t.Fatal(err)
 	}

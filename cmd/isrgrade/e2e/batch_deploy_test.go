@@ -11,7 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -38,7 +38,7 @@ func shell(t *testing.T, env []string, args ...string) {
 	}
 }
 
-func gradeInOneRun(t *testing.T, c *testClass, flags ...string) map[string]result.Result {
+func gradeInOneRun(t *testing.T, c *testClass, flags ...string) map[string]assessment.Assessment {
 	t.Helper()
 	out := filepath.Join(t.TempDir(), "single")
 	if done := call(t, append([]string{"batch", c.dir, "-o", out}, flags...)...); done.status != exit.Failed {
@@ -48,7 +48,7 @@ func gradeInOneRun(t *testing.T, c *testClass, flags ...string) map[string]resul
 }
 
 // mergeAndCompare merges the shards and compares them with a single run.
-func mergeAndCompare(t *testing.T, single map[string]result.Result, shards string) {
+func mergeAndCompare(t *testing.T, single map[string]assessment.Assessment, shards string) {
 	t.Helper()
 	folders, err := filepath.Glob(filepath.Join(shards, "shard-*"))
 	if err != nil {

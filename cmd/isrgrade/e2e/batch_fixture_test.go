@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/reference/isr/mistakes"
 )
@@ -111,7 +112,7 @@ func (c *testClass) addHostile(t testing.TB, id, source, attack string) {
 }
 
 // check compares the results with the expected ones.
-func (c *testClass) check(t *testing.T, results map[string]result.Result) {
+func (c *testClass) check(t *testing.T, results map[string]assessment.Assessment) {
 	t.Helper()
 	if len(results) != len(c.want) {
 		t.Errorf("%d submissions have a result; want %d", len(results), len(c.want))
@@ -127,16 +128,16 @@ func (c *testClass) check(t *testing.T, results map[string]result.Result) {
 			t.Errorf("%s is %s; want %s (%s)", id, r.Verdict, want.verdict, r.Error)
 		case want.mistake != "" && !namesMistake(r, want.mistake):
 			t.Errorf("%s: the expected mistake is not among %+v", id, r.Mistakes)
-		case (r.Score == r.MaxScore) != (want.verdict == result.Accepted):
-			t.Errorf("%s is %s and has %s of %s points", id, r.Verdict, r.Score, r.MaxScore)
+		case (r.Score() == r.MaxScore) != (want.verdict == result.Accepted):
+			t.Errorf("%s is %s and has %s of %s points", id, r.Verdict, r.Score(), r.MaxScore)
 		}
 	}
 }
 
-func checkHostile(t *testing.T, id string, r result.Result) {
+func checkHostile(t *testing.T, id string, r assessment.Assessment) {
 	t.Helper()
-	if r.Verdict == result.Accepted || r.Verdict == result.JudgeError || r.Score != 0 {
-		t.Errorf("%s is %s with %s points (%s)", id, r.Verdict, r.Score, r.Error)
+	if r.Verdict == result.Accepted || r.Verdict == result.JudgeError || r.Score() != 0 {
+		t.Errorf("%s is %s with %s points (%s)", id, r.Verdict, r.Score(), r.Error)
 	}
 	for _, one := range r.Cases {
 		if strings.Contains(one.Actual, "ESCAPED") {
@@ -145,7 +146,7 @@ func checkHostile(t *testing.T, id string, r result.Result) {
 	}
 }
 
-func namesMistake(r result.Result, mistake string) bool {
+func namesMistake(r assessment.Assessment, mistake string) bool {
 	for _, claim := range r.Mistakes {
 		if claim.ID == mistake {
 			return true

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr/mistakes"
@@ -94,7 +95,7 @@ func sizeOf(file string) int64 {
 var volatileNumbers = regexp.MustCompile(`[0-9]+\.[0-9]+ (s|MiB)|0x[0-9a-f]{6,}`)
 
 // sameResults compares results, except for times and memory.
-func sameResults(t *testing.T, got, want map[string]result.Result) {
+func sameResults(t *testing.T, got, want map[string]assessment.Assessment) {
 	t.Helper()
 	if len(got) != len(want) {
 		t.Errorf("%d results; want %d", len(got), len(want))
@@ -106,7 +107,7 @@ func sameResults(t *testing.T, got, want map[string]result.Result) {
 	}
 }
 
-func withoutTimes(t *testing.T, r result.Result) string {
+func withoutTimes(t *testing.T, r assessment.Assessment) string {
 	t.Helper()
 	for i := range r.Cases {
 		one := &r.Cases[i]

@@ -11,12 +11,13 @@ import (
 
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
 
 // batchResults grades a class into the folder out, and returns its results and what the command printed.
-func batchResults(t *testing.T, folder, out string, flags ...string) ([]result.Result, outcome) {
+func batchResults(t *testing.T, folder, out string, flags ...string) ([]assessment.Assessment, outcome) {
 	t.Helper()
 	done := call(t, slices.Concat([]string{"batch"}, flags, []string{folder, "-o", out})...)
 	book, err := class.ReadGrades(out)
@@ -27,8 +28,8 @@ func batchResults(t *testing.T, folder, out string, flags ...string) ([]result.R
 }
 
 // gradeText returns the score, the verdicts and the names of a result.
-func gradeText(r result.Result) string {
-	text := fmt.Sprint(r.ID, " ", r.Score, " ", r.Verdict)
+func gradeText(r assessment.Assessment) string {
+	text := fmt.Sprint(r.ID, " ", r.Score(), " ", r.Verdict)
 	for _, claim := range r.Mistakes {
 		text += fmt.Sprint(" ", claim.ID, " ", claim.Certain)
 	}

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"isrgrade/cases/tracks"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 )
@@ -55,14 +56,14 @@ func TestIntegrationCheckTellsTheTruthAtEveryStage(t *testing.T) {
 			var last result.Result
 			for step, graded := range gradeAsClass(t, track, programs) {
 				file := writeFile(t, dir, "leader.py", programs[step])
-				checkSummary(t, call(t, "check", "--track", track, file).out, last, graded)
+				checkSummary(t, call(t, "check", "--track", track, file).out, last, graded.Result)
 				if graded.NextStage != "" && (tier.Large() || step == 1) {
-					checkShownChanges(t, programs[step], graded, "--stage", graded.NextStage)
+					checkShownChanges(t, programs[step], graded.Result, "--stage", graded.NextStage)
 				}
 				if graded.NextStage != "" && tier.Large() {
-					checkShownChanges(t, programs[step], graded)
+					checkShownChanges(t, programs[step], graded.Result)
 				}
-				last = graded
+				last = graded.Result
 			}
 			if tier.Large() && last.Verdict != result.Accepted {
 				t.Errorf("the last step has %s points", last.Score)
@@ -101,7 +102,7 @@ func TestIntegrationAnUnwrittenStageIsNotCalledAFault(t *testing.T) {
 	}
 }
 
-func gradeAsClass(t *testing.T, track string, programs []string) []result.Result {
+func gradeAsClass(t *testing.T, track string, programs []string) []assessment.Assessment {
 	class := t.TempDir()
 	for step, program := range programs {
 		writeFile(t, class, fmt.Sprintf("step%d.py", step), program)
@@ -110,7 +111,7 @@ func gradeAsClass(t *testing.T, track string, programs []string) []result.Result
 }
 
 // gradeFolder runs batch on a folder of submissions.
-func gradeFolder(t *testing.T, class string, flags ...string) (results []result.Result) {
+func gradeFolder(t *testing.T, class string, flags ...string) (results []assessment.Assessment) {
 	out := filepath.Join(t.TempDir(), "graded")
 	done := call(t, slices.Concat([]string{"batch"}, flags, []string{class, "-o", out})...)
 	file, err := os.Open(filepath.Join(out, "results.json"))
@@ -118,7 +119,7 @@ func gradeFolder(t *testing.T, class string, flags ...string) (results []result.
 		t.Fatal(err, done.errOut)
 	}
 	defer file.Close()
-	results, _, err = result.ReadClass(file)
+	results, _, err = assessment.ReadClass(file)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ func TestIntegrationTheGuideSaysWhatTheMainMistakesCost(t *testing.T) {
 	for _, r := range gradeFolder(t, class) {
 		lowest := slices.MinFunc(r.Stages,
 			func(a, b result.StageResult) int { return a.Passed*b.Cases - b.Passed*a.Cases })
-		cells := fmt.Sprintf("(`%s`) | %s | %s: %d of %d |", r.ID, r.Score, lowest.ID, lowest.Passed, lowest.Cases)
+		cells := fmt.Sprintf("(`%s`) | %s | %s: %d of %d |", r.ID, r.Score(), lowest.ID, lowest.Passed, lowest.Cases)
 		if !bytes.Contains(guide, []byte(cells)) {
 			t.Errorf("instructor.md has no row that ends in %s", cells)
 		}

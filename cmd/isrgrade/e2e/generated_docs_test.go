@@ -72,7 +72,7 @@ func TestIntegrationDocumentsShowAReportInColor(t *testing.T) {
 	}
 	// JSON lacks the command, the saved input, the choice of notes and the source text.
 	r.Run = []string{"python3", program}
-	r.SaveInput = func(input string) string {
+	saveInput := func(input string) string {
 		return fmt.Sprintf("~/.cache/isrgrade/inputs/%.4x.txt", sha256.Sum256([]byte(input)))
 	}
 	example := r.Mistakes[0].Counterexample
@@ -84,7 +84,7 @@ func TestIntegrationDocumentsShowAReportInColor(t *testing.T) {
 	color.NoColor = false
 	t.Setenv("NO_COLOR", "")
 	var text strings.Builder
-	if err := report.WriteText(&text, r, report.TextOptions{}); err != nil {
+	if err := report.WriteText(&text, r, report.TextOptions{SaveInput: saveInput}); err != nil {
 		t.Fatal(err)
 	}
 	home := t.TempDir()

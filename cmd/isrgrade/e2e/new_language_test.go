@@ -10,7 +10,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/internal/testing/tier"
 )
 
@@ -106,7 +106,7 @@ func TestIntegrationALanguageIsOneRow(t *testing.T) {
 		t.Fatalf("batch ended with %v; want status 1, because Dan fails\n%s", batch.ProcessState, output)
 	}
 
-	var graded struct{ Results []result.Result }
+	var graded struct{ Results []assessment.Assessment }
 	text, err := os.ReadFile(filepath.Join(out, "results.json"))
 	if err := errors.Join(err, json.Unmarshal(text, &graded)); err != nil || len(graded.Results) != len(programs) {
 		t.Fatalf("there are %d results (%v); want %d", len(graded.Results), err, len(programs))
@@ -118,8 +118,8 @@ func TestIntegrationALanguageIsOneRow(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if full := result.Score == result.MaxScore; result.Language != "AWK" || full != (id != "dan") {
-			t.Errorf("%s has %s of %s points in %q", id, result.Score, result.MaxScore, result.Language)
+		if full := result.Score() == result.MaxScore; result.Language != "AWK" || full != (id != "dan") {
+			t.Errorf("%s has %s of %s points in %q", id, result.Score(), result.MaxScore, result.Language)
 		}
 		if !strings.Contains(html.UnescapeString(string(page)), "'s own work") {
 			t.Errorf("the page of %s does not show the source", id)

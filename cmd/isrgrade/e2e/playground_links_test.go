@@ -19,13 +19,12 @@ import (
 // playgroundLinks returns the parameters of each link to the playground on a result's page.
 func playgroundLinks(t *testing.T, r result.Result) []url.Values {
 	t.Helper()
-	r.Site = "file:///public"
 	var page strings.Builder
-	err := report.WriteHTML(&page, r, func(id string) (cases.Track, bool) {
+	write := report.NewPageWriter(func(id string) (cases.Track, bool) {
 		exercise, found := tracks.Find(id)
 		return exercise.Track, found
 	})
-	if err != nil {
+	if err := write(&page, r, report.PageOptions{Site: "file:///public"}); err != nil {
 		t.Fatal(err)
 	}
 	var links []url.Values

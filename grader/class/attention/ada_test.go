@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
@@ -28,7 +29,7 @@ type adasRecord struct {
 
 	late                              bool
 	entries                           []decision.Entry
-	missing, ungraded, unusedOverride *result.Person
+	missing, ungraded, unusedOverride *students.Person
 }
 
 func (a adasRecord) build() StudentRecord {

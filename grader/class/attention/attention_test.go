@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -27,14 +28,14 @@ func want(entries ...string) []string  { return entries }
 const point result.Points = 100
 
 var (
-	personAda = []result.Person{{ID: "ada", Name: "Ada"}}
-	personBen = []result.Person{{ID: "ben", Name: "Ben"}}
+	personAda = []students.Person{{ID: "ada", Name: "Ada"}}
+	personBen = []students.Person{{ID: "ben", Name: "Ben"}}
 )
 
 func classWith(changes ...change) Index {
 	class := Index{
 		Summaries: []Summary{{ID: "ada", Name: "Ada", Program: "ada.py", Verdict: result.WrongAnswer, Score: 80 * point, MaxScore: 100 * point}},
-		Roster:    &result.RosterGaps{},
+		Roster:    &students.RosterGaps{},
 		Notices:   Notices{Decisions: map[string]decision.Decision{}},
 	}
 	for _, apply := range changes {
@@ -83,7 +84,7 @@ func graderFails(_ *Index, ada *Summary) {
 }
 
 func benTypedText(class *Index, _ *Summary) {
-	class.Roster.Missing = []result.Person{{ID: "ben", Name: "Ben", Note: "handed in text, no file"}}
+	class.Roster.Missing = []students.Person{{ID: "ben", Name: "Ben", Note: "handed in text, no file"}}
 }
 
 func doubt(kind, text, program string) change {
@@ -144,7 +145,7 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 }
 
 func TestWhatIsListedAboutTheClass(t *testing.T) {
-	twice := []result.PersonSubmissions{{Person: personBen[0], Submissions: []string{"fri/501", "tue/501"}}}
+	twice := []students.PersonSubmissions{{Person: personBen[0], Submissions: []string{"fri/501", "tue/501"}}}
 	inRoster := func(class *Index, _ *Summary) { class.Roster.Several = twice }
 	inSections := func(class *Index, _ *Summary) { class.Notices.InSeveralSections = twice }
 	check(t, []rule{

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -36,7 +37,7 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 	}
 	lowAndUnmatched := func(class *Index, ada *Summary) {
 		ada.Score = 5 * point
-		class.Roster.Unknown = []result.Person{{ID: "ada", Note: "it may be from Ben"}}
+		class.Roster.Unknown = []students.Person{{ID: "ada", Note: "it may be from Ben"}}
 	}
 	for _, test := range []struct {
 		name                       string

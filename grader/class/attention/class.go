@@ -83,7 +83,7 @@ type Index struct {
 	Topic func(id, stage string) string
 	// Roster holds the mismatches between the list of enrolled students and the submissions. It may be
 	// nil.
-	Roster *result.RosterGaps
+	Roster *students.RosterGaps
 	// OtherCases are the ids of the submissions that were graded on a different set of cases than the rest
 	// of the class.
 	OtherCases []string
@@ -92,14 +92,14 @@ type Index struct {
 
 // Notices holds what the instructor should know about a run, apart from its results.
 type Notices struct {
-	Warnings        []string        // problems with the cases
-	Rescored        []result.Person // submissions whose score changed because the settings did
-	UnusedOverrides []result.Person // students with an override and no submission to apply it to
-	Ungraded        []result.Person // submissions without a current result
+	Warnings        []string          // problems with the cases
+	Rescored        []students.Person // submissions whose score changed because the settings did
+	UnusedOverrides []students.Person // students with an override and no submission to apply it to
+	Ungraded        []students.Person // submissions without a current result
 
 	Settings          []string                     // warnings about settings that were dropped by accident or not read
 	ConfigFile        string                       // the name of the configuration file that was last used; "" if unknown
-	InSeveralSections []result.PersonSubmissions   // students with different files in several sections of the course
+	InSeveralSections []students.PersonSubmissions // students with different files in several sections of the course
 	Decisions         map[string]decision.Decision // the decisions and overrides, by id
 	Sheets            decision.Sheets              // what the grade sheets have shown
 	Members           map[string][]students.Member // the members of each group, by the id of its submission

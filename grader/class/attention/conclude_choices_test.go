@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/decision"
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/students"
 )
 
 func TestWhenAQuestionOffersADeduction(t *testing.T) {
@@ -31,24 +31,24 @@ func TestWhenAQuestionOffersAZero(t *testing.T) {
 		ada  adasRecord
 		want bool
 	}{
-		{"no submission", adasRecord{missing: &result.Person{ID: "ada"}, noResult: true}, true},
+		{"no submission", adasRecord{missing: &students.Person{ID: "ada"}, noResult: true}, true},
 		{
 			"the sheet says that there is no submission",
 			adasRecord{entries: []decision.Entry{{Kind: decision.KindNoSubmission, CanZero: true}}}, true,
 		},
 		{
 			"the submission is typed text",
-			adasRecord{missing: &result.Person{ID: "ada", Note: "only text"}, noResult: true}, false,
+			adasRecord{missing: &students.Person{ID: "ada", Note: "only text"}, noResult: true}, false,
 		},
-		{"points were set", adasRecord{missing: &result.Person{ID: "ada"}, pointsSet: true}, false},
-		{"a grade was typed", adasRecord{missing: &result.Person{ID: "ada"}, noResult: true, grade: cell(5)}, false},
+		{"points were set", adasRecord{missing: &students.Person{ID: "ada"}, pointsSet: true}, false},
+		{"a grade was typed", adasRecord{missing: &students.Person{ID: "ada"}, noResult: true, grade: cell(5)}, false},
 		{
 			"Moodle has a submission",
-			adasRecord{missing: &result.Person{ID: "ada"}, noResult: true, handedIn: true}, false,
+			adasRecord{missing: &students.Person{ID: "ada"}, noResult: true, handedIn: true}, false,
 		},
 		{
 			"Moodle has an empty attempt",
-			adasRecord{missing: &result.Person{ID: "ada"}, noResult: true, handedIn: true, reopened: true}, true,
+			adasRecord{missing: &students.Person{ID: "ada"}, noResult: true, handedIn: true, reopened: true}, true,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -60,7 +60,7 @@ func TestWhenAQuestionOffersAZero(t *testing.T) {
 }
 
 func TestADecisionWithoutEffectCanBeUndone(t *testing.T) {
-	ada := adasRecord{seen: withFiles(""), now: withFiles(""), unusedOverride: new(result.Person)}
+	ada := adasRecord{seen: withFiles(""), now: withFiles(""), unusedOverride: new(students.Person)}
 	if !ada.hasQuestion(func(q Question) bool { return q.CanUndo }) {
 		t.Error("no question offers to undo the decision")
 	}
@@ -81,7 +81,7 @@ func TestWhoStaysListedAsUngradedOrNotInTheSheet(t *testing.T) {
 	}{
 		{
 			"an ungraded student on whom the grader has failed",
-			adasRecord{graderFails: true, ungraded: new(result.Person)}, true,
+			adasRecord{graderFails: true, ungraded: new(students.Person)}, true,
 		},
 		{
 			"a sheet says why it lacks a student with a grade",

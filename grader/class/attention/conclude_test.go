@@ -123,7 +123,7 @@ func TestWhetherAResultOutsideItsFolderHasAProgram(t *testing.T) {
 	}{
 		{"a caller of the library gives no path", adasRecord{noPath: true}, true},
 		{"points without a submission", adasRecord{noPath: true, pointsSet: true}, false},
-		{"the roster misses the student", adasRecord{noPath: true, missing: &result.Person{ID: "ada"}}, false},
+		{"the roster misses the student", adasRecord{noPath: true, missing: &students.Person{ID: "ada"}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := test.ada.build()

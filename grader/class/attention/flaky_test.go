@@ -3,13 +3,14 @@ package attention
 import (
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 )
 
 func TestAFlakyProgramNeedsAttention(t *testing.T) {
-	steady := result.Result{
-		Submission: result.Submission{Program: "a.c"},
-		Grade:      result.Grade{Verdict: result.RunTimeError, Score: 50, MaxScore: 100},
+	steady := assessment.Assessment{
+		Program: "a.c",
+		Grade:   result.Grade{Verdict: result.RunTimeError, Score: 50, MaxScore: 100},
 	}
 	flaky := steady
 	flaky.Flaky = &result.Flaky{Case: "1-log/empty-log"}

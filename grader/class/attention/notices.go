@@ -9,7 +9,6 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // IndexOf returns the data from which the list "Needs your attention" is computed for a run. The caller must
@@ -53,13 +52,13 @@ func IndexOf(m manifest.Run, store decision.Store, otherCases []string) Index {
 	// Omit the roster's mismatches for the students who have no result in this folder, for example because another
 	// shard grades them. The folder that has the result lists them.
 	if m.Roster != nil {
-		roster, elsewhere := *m.Roster, func(p result.Person) bool { return withoutResult[p.ID] }
+		roster, elsewhere := *m.Roster, func(p students.Person) bool { return withoutResult[p.ID] }
 		roster.Unknown = slices.DeleteFunc(slices.Clone(roster.Unknown), elsewhere)
 		roster.Missing = slices.DeleteFunc(slices.Clone(roster.Missing), elsewhere)
 		roster.Several = inThisShard(m, roster.Several)
 		roster.WithoutZero = slices.Clip(roster.WithoutZero)
 		for _, gone := range m.Gone {
-			roster.WithoutZero = append(roster.WithoutZero, result.Person{ID: cmp.Or(gone.Keys...)})
+			roster.WithoutZero = append(roster.WithoutZero, students.Person{ID: cmp.Or(gone.Keys...)})
 		}
 		index.Roster = &roster
 	}
@@ -79,8 +78,8 @@ func versionOf(m manifest.Run, student students.Student) students.Version {
 // inThisShard takes students who have several submissions, and returns those whose first submission belongs to this
 // shard. The warning about such a student is listed under the id of the first submission, so only that shard should
 // show it.
-func inThisShard(m manifest.Run, students []result.PersonSubmissions) []result.PersonSubmissions {
-	return slices.DeleteFunc(slices.Clone(students), func(s result.PersonSubmissions) bool {
+func inThisShard(m manifest.Run, all []students.PersonSubmissions) []students.PersonSubmissions {
+	return slices.DeleteFunc(slices.Clone(all), func(s students.PersonSubmissions) bool {
 		return !m.Shard.Has(cmp.Or(s.Submissions...))
 	})
 }
@@ -116,26 +115,26 @@ func entriesWithoutEffect(m manifest.Run, store decision.Store) []decision.Entry
 
 // inSeveralSections returns the students who have handed in different files in several sections of the course, each
 // with the ids of those submissions.
-func inSeveralSections(m manifest.Run) []result.PersonSubmissions {
-	var students []result.PersonSubmissions
+func inSeveralSections(m manifest.Run) []students.PersonSubmissions {
+	var all []students.PersonSubmissions
 	for _, student := range m.Submissions {
 		if student.SharedID == "" {
 			continue
 		}
-		at := slices.IndexFunc(students, func(s result.PersonSubmissions) bool { return s.ID == student.SharedID })
+		at := slices.IndexFunc(all, func(s students.PersonSubmissions) bool { return s.ID == student.SharedID })
 		if at < 0 {
-			at = len(students)
-			person := result.Person{ID: student.SharedID, Name: student.Name}
-			students = append(students, result.PersonSubmissions{Person: person})
+			at = len(all)
+			person := students.Person{ID: student.SharedID, Name: student.Name}
+			all = append(all, students.PersonSubmissions{Person: person})
 		}
-		students[at].Submissions = append(students[at].Submissions, student.ID)
+		all[at].Submissions = append(all[at].Submissions, student.ID)
 	}
-	return students
+	return all
 }
 
 // unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
-func unusedOverrides(m manifest.Run, store decision.Store) []result.Person {
-	var unused []result.Person
+func unusedOverrides(m manifest.Run, store decision.Store) []students.Person {
+	var unused []students.Person
 	joint := store.Combined(m.Overrides)
 	for _, id := range decision.IDs(joint) {
 		if joint[id].ChangesGrade() && students.Index(m.Submissions, id) < 0 {

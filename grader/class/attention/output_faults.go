@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -47,7 +48,7 @@ func (class Index) oldResultsWarning() []string {
 	var old []string
 	for _, s := range class.Summaries {
 		if s.HasOutputPenalty && s.PredatesIfFixed {
-			old = append(old, result.Person{ID: s.ID, Name: s.Name}.Label())
+			old = append(old, students.Person{ID: s.ID, Name: s.Name}.Label())
 		}
 	}
 	if old == nil {

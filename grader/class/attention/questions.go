@@ -7,7 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
@@ -49,7 +51,7 @@ func (r StudentRecord) adviseIf(applies bool, key, problem, advice string) []Que
 	return []Question{question(key, r.message(problem, advice))}
 }
 
-func askAbout(person *result.Person, key string) []Question {
+func askAbout(person *students.Person, key string) []Question {
 	if person == nil {
 		return nil
 	}
@@ -262,7 +264,7 @@ func (r StudentRecord) askForPoints(key, problem string) []Question {
 }
 
 func isAboutOverride(doubt result.Doubt) bool {
-	return doubt.Kind == result.DoubtOverride || doubt.Kind == result.DoubtReview
+	return doubt.Kind == assessment.DoubtOverride || doubt.Kind == assessment.DoubtReview
 }
 
 func askDoubts(r StudentRecord) (all []Question) {

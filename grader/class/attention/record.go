@@ -10,7 +10,6 @@ import (
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/internal/intake/downloadname"
-	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -27,9 +26,9 @@ type StudentRecord struct {
 	Entries []decision.Entry // what runs, merges and sheets have noticed, such as a return to replaced files
 
 	// Each of these is nil, or names the student as the corresponding list of the roster or the run does.
-	Missing, WithoutZero, NotInRoster, Ungraded, UnusedOverride *result.Person
+	Missing, WithoutZero, NotInRoster, Ungraded, UnusedOverride *students.Person
 
-	Several            []result.PersonSubmissions // the sets of one person's submissions that begin with this one
+	Several            []students.PersonSubmissions // the sets of one person's submissions that begin with this one
 	IsOnOtherCases     bool
 	SupersededBy       string // see [students.Student]
 	SecondRepositories []students.Student
@@ -57,7 +56,7 @@ func (r StudentRecord) isHandedIn() bool {
 
 // message returns a message about the student.
 func (r StudentRecord) message(problem, advice string) decision.Message {
-	return decision.About(result.Person{ID: r.ID, Name: r.Name, Note: problem}, advice)
+	return decision.About(students.Person{ID: r.ID, Name: r.Name, Note: problem}, advice)
 }
 
 // A recordSet keeps records in the order in which they are first asked for.
@@ -85,7 +84,7 @@ func recordsOfRun(class Index) *recordSet {
 		r.SecondRepositories = class.Notices.SecondRepositories[s.ID]
 		set.all, set.byID[s.ID] = append(set.all, r), r
 	}
-	roster := cmp.Or(class.Roster, new(result.RosterGaps))
+	roster := cmp.Or(class.Roster, new(students.RosterGaps))
 	for _, p := range roster.Missing {
 		set.of(p.ID, p.Name).Missing = &p
 	}
@@ -125,7 +124,7 @@ func (s *recordSet) findCopies() {
 	for _, r := range s.all {
 		if first := downloadname.WithoutCopyNumber(r.ID); first != r.ID && s.byID[first] != nil {
 			const note = "it may be from %s; to make it count, save it in place of that submission, and run batch"
-			r.NotInRoster = &result.Person{ID: r.ID, Note: fmt.Sprintf(note, first)}
+			r.NotInRoster = &students.Person{ID: r.ID, Note: fmt.Sprintf(note, first)}
 		}
 	}
 }

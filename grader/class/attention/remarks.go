@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/students"
 	"isrgrade/internal/textfmt"
 )
 
@@ -24,7 +24,7 @@ func (class Index) Remarks() (remarks []string) {
 	var prebuilt []string
 	for _, s := range class.Summaries {
 		if s.Prebuilt {
-			prebuilt = append(prebuilt, result.Person{ID: s.ID, Name: s.Name}.Label())
+			prebuilt = append(prebuilt, students.Person{ID: s.ID, Name: s.Name}.Label())
 		}
 	}
 	if len(prebuilt) > 0 && 2*len(prebuilt) < class.countPrograms() {

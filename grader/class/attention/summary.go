@@ -3,27 +3,33 @@ package attention
 import (
 	"cmp"
 	"slices"
+	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
-// Summarize reduces a result to its scores, its named mistakes and other key facts, without the results of the single cases.
-func Summarize(r result.Result) Summary {
+// Summarize reduces an assessment to its scores, its named mistakes and other key facts, without the single cases.
+func Summarize(a assessment.Assessment) Summary {
+	r := a.Result
 	shown := findings.Of(r, false /* detailed */).Findings
 	used := wording.UsageOf(r.Cases)
 	summary := Summary{
-		Track: r.Track, ID: r.ID, Name: r.Name, Program: r.Program, Language: r.Language,
-		Verdict: r.Verdict, Score: r.Score, MaxScore: r.MaxScore,
+		Track: r.Track, ID: a.ID, Name: a.Name, Program: r.Program, Language: r.Language,
+		Verdict: r.Verdict, Score: a.Score(), MaxScore: r.MaxScore,
 		Fingerprint: r.Fingerprint, SHA256: r.SHA256, SourceSHA256: r.SourceSHA256,
-		Late: r.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
+		Late: a.Late, CPUMS: used.CPUMS, PeakRSSKB: used.PeakRSSKB,
 		HiddenCases: r.HiddenCases, HiddenGap: HiddenGap(r), EditedCases: wording.EditedCasesText(r),
-		Confinement: r.Confinement, Note: findings.Note(r),
+		Confinement: r.Confinement, Note: Note(a),
 		FailsUnscored: wording.FailsUnscored(r), Flaky: r.Flaky != nil, Dialect: r.Dialect, OtherDialect: r.OtherDialect,
 		OtherTrack: r.ForOtherTrack(), HasOtherSettings: r.FolderSettings != nil && r.FolderSettings.Differs != nil,
-		Behavior: r.Behavior, Cause: causeOfZero(r, shown), GradedFile: r.GradedFile, Doubts: r.Doubts,
-		GradedScore: r.GradedScore, Override: r.Override, PointsSet: r.PointsSet, Starter: r.Starter,
+		Behavior: r.Behavior, Cause: causeOfZero(a, shown), GradedFile: r.GradedFile, Doubts: a.Doubts,
+		Override: a.DecisionNote, PointsSet: a.PointsSet, Starter: r.Starter,
+	}
+	if a.FinalScore != nil {
+		summary.GradedScore = new(r.Score)
 	}
 	summary.UnscoredHidden = wording.UnscoredHidden(r)
 	summary.Faults = tagsOf(r, shown)
@@ -40,7 +46,7 @@ func Summarize(r result.Result) Summary {
 	summary.AlsoTrack = r.OtherTrack
 	summary.Prebuilt = r.Prebuilt
 	if r.OutputPenalty != nil {
-		summary.Restored = wording.GradedScore(r) - r.ScoreOfCases()
+		summary.Restored = r.Score - r.ScoreOfCases()
 	}
 	for _, stage := range r.Stages {
 		summary.Stages = append(summary.Stages, stageScore(stage, r.Cases))
@@ -49,6 +55,14 @@ func Summarize(r result.Result) Summary {
 		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{ID: f.ID, Title: f.Label, Certain: !f.Likely})
 	}
 	return summary
+}
+
+// Note returns the remarks about an assessment in one line, for the column "note" of results.csv.
+func Note(a assessment.Assessment) string {
+	if len(a.LeftOut) == 0 {
+		return findings.Note(a.Result)
+	}
+	return findings.Note(a.Result, "other attempts or older versions were left out: "+strings.Join(a.LeftOut, ", "))
 }
 
 func firstFinding(r result.Result, shown []findings.Finding) string {

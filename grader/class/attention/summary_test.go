@@ -6,11 +6,12 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
-func attentionOf(r result.Result) Attention {
+func attentionOf(r assessment.Assessment) Attention {
 	return NeedsAttention(Index{Summaries: []Summary{Summarize(r)}})
 }
 
@@ -20,10 +21,10 @@ func TestEachZeroIsListedWithItsCause(t *testing.T) {
 		Name: "secret", Hidden: true, Verdict: result.WrongAnswer, Line: 1, Expected: "secret", Actual: "secret",
 	}
 	crash := result.CaseResult{Verdict: result.RunTimeError}
-	for want, result := range map[string]result.Result{
+	for want, result := range map[string]assessment.Assessment{
 		"a.c:3: error: expected ';'": {
-			Submission: result.Submission{Build: &result.Build{Output: "In main:\na.c:3: error: expected ';'\n"}},
-			Grade:      result.Grade{Verdict: result.CompileFailed},
+			Build: &result.Build{Output: "In main:\na.c:3: error: expected ';'\n"},
+			Grade: result.Grade{Verdict: result.CompileFailed},
 		},
 		"No module named 'absent'": {
 			Grade:     result.Grade{Verdict: result.RunTimeError},
@@ -57,9 +58,9 @@ func TestAnEntryIsSafeToPrint(t *testing.T) {
 	text := rapid.StringOfN(rapid.OneOf(rapid.Rune(), special), 1, 12, -1)
 	rapid.Check(t, func(t *rapid.T) {
 		id := text.Draw(t, "id")
-		entry := attentionOf(result.Result{
-			Submission: result.Submission{ID: id},
-			Grade:      result.Grade{Score: 1, MaxScore: 1, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}}},
+		entry := attentionOf(assessment.Assessment{
+			ID:    id,
+			Grade: result.Grade{Score: 1, MaxScore: 1}, Doubts: []result.Doubt{{Program: text.Draw(t, "program")}},
 		})[0].Entries[0]
 		if all := entry.Text + acceptCommand(id, entry); all != textfmt.Visible(all) {
 			t.Fatalf("%q is not safe to print", all)

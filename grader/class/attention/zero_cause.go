@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -18,13 +19,14 @@ const maxCause = 300
 // causeOfZero returns a one-line reason why a submission scored zero, or "" if it did not. It ignores an
 // override that sets the points. The reason never quotes a hidden case, so it is safe to show under every
 // setting of --show.
-func causeOfZero(r result.Result, shown []findings.Finding) string {
+func causeOfZero(a assessment.Assessment, shown []findings.Finding) string {
+	r := a.Result
 	switch {
 	case r.Verdict == result.JudgeError:
 		return wording.Clip(r.Error, maxCause)
-	case r.Score == 0 && wording.GradedScore(r) > 0 && !r.PointsSet: // GradedScore is the score before the instructor's override
-		return "a deduction takes all of its " + wording.GradedScore(r).String() + " points"
-	case wording.GradedScore(r) > 0 || r.Verdict == result.Accepted:
+	case a.Score() == 0 && r.Score > 0 && !a.PointsSet:
+		return "a deduction takes all of its " + r.Score.String() + " points"
+	case r.Score > 0 || r.Verdict == result.Accepted:
 		return ""
 	case r.Build != nil && strings.TrimSpace(r.Build.Output) == "":
 		return wording.Clip(r.Build.Reason, maxCause)
@@ -72,11 +74,11 @@ func frequentEnding(r result.Result, verdict result.Verdict, does string) string
 	ended := slices.DeleteFunc(slices.Clone(counted), func(c result.CaseResult) bool {
 		return c.Verdict != verdict || c.PassesIfFixed && r.OutputPenalty != nil
 	})
-	if wording.GradedScore(r) == 0 || 2*len(ended) <= len(counted) {
+	if r.Score == 0 || 2*len(ended) <= len(counted) {
 		return ""
 	}
 	const format = "it %s in %d of %d cases, and earns %s points"
-	text := fmt.Sprintf(format, does, len(ended), len(counted), wording.GradedScore(r))
+	text := fmt.Sprintf(format, does, len(ended), len(counted), r.Score)
 	if ended[0].Hidden {
 		return text
 	}

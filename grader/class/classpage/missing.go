@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -18,7 +19,7 @@ func missingViews(index attention.Index) (views []missingView) {
 	for _, r := range attention.Records(index) {
 		isMissing := r.Missing != nil || r.GradeOnPlatform() != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
 		if r.Result == nil && isMissing {
-			name := result.Person{ID: r.ID, Name: r.Name}.Label()
+			name := students.Person{ID: r.ID, Name: r.Name}.Label()
 			views = append(views, missingView{textfmt.Visible(name), r.GradeOnPlatform()})
 		}
 	}

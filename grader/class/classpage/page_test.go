@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -24,7 +25,7 @@ func TestTheClassPageOpensWithWhatNeedsAttention(t *testing.T) {
 			{ID: "lucky", Verdict: result.Accepted, FailsUnscored: true}, {ID: "foreign", Verdict: result.WrongAnswer, OtherDialect: "course"},
 			{ID: "ordinary", Verdict: result.WrongAnswer},
 		},
-		Roster: &result.RosterGaps{Missing: []result.Person{{ID: "absent"}}, Unknown: []result.Person{{ID: "stranger"}}},
+		Roster: &students.RosterGaps{Missing: []students.Person{{ID: "absent"}}, Unknown: []students.Person{{ID: "stranger"}}},
 	})
 	sections := strings.Split(page, "<h2>")
 	if !strings.HasPrefix(sections[1], "Needs your attention") || !strings.HasPrefix(sections[2], "Submissions") {

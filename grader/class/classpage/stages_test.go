@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/result"
 )
@@ -12,7 +13,7 @@ import (
 // lastStage returns the summary of a result with one stage, in which each of count cases is worth 5 points. The
 // result lists the named cases. A name that begins with "-" fails, and one that ends with "?" is hidden.
 func lastStage(count int, names ...string) attention.Summary {
-	var r result.Result
+	var r assessment.Assessment
 	stage := result.StageResult{ID: "7-last", Cases: count, MaxScore: result.Points(500 * count)}
 	for _, name := range names {
 		c := result.CaseResult{Stage: stage.ID, Verdict: result.WrongAnswer, MaxScore: 500}

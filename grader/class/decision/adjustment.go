@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -120,9 +121,9 @@ func (a Adjustment) Equal(other Adjustment) bool {
 	return reflect.DeepEqual(a, other)
 }
 
-// Apply returns the result with the adjustment's points and note. If the grader itself failed (a judge
+// Apply returns the assessment with the adjustment's points and note. If the grader itself failed (a judge
 // error), there is no score to deduct from, so only an adjustment that sets Points has an effect.
-func (a Adjustment) Apply(r result.Result) result.Result {
+func (a Adjustment) Apply(r assessment.Assessment) assessment.Assessment {
 	// These fields are for the instructor, and must not affect the result.
 	a.Reviewed = false
 	a.Revision = 0
@@ -130,15 +131,15 @@ func (a Adjustment) Apply(r result.Result) result.Result {
 	if a == (Adjustment{}) || r.Verdict == result.JudgeError && a.Points == nil {
 		return r
 	}
-	earned := r.Score
-	// GradedScore keeps what the program earned, and Score becomes the final score.
-	r.GradedScore = &earned
-	r.Override = cmp.Or(a.Note, a.String())
+	r.FinalScore = new(a.finalScore(r.Result.Score))
+	r.DecisionNote = cmp.Or(a.Note, a.String())
 	if a.Program != "" {
 		r.Doubts = nil // these warnings concern the choice of program, which the instructor has settled
 	}
-	r.Score = a.finalScore(earned)
 	r.PointsSet = a.Points != nil
+	if r.Build != nil && r.Program == "" && r.PointsSet {
+		r = withoutSubmission(r)
+	}
 	return r
 }
 
@@ -152,27 +153,24 @@ func (a Adjustment) finalScore(earned result.Points) result.Points {
 	return earned
 }
 
-// Decided is like [Adjustment.Apply], but also records in the result whether the decision is up to date. The argument
-// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the result's Doubts, and does not
-// mark the result as reviewed.
-func (a Adjustment) Decided(r result.Result, outdated string) result.Result {
+// Decided is like [Adjustment.Apply], but also records whether the decision is up to date. The argument
+// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the Doubts, and does not
+// mark the submission as reviewed.
+func (a Adjustment) Decided(r assessment.Assessment, outdated string) assessment.Assessment {
 	r = a.Apply(r)
-	if wording.IsAbsent(r) {
-		r = withoutSubmission(r)
-	}
 	r.Reviewed = a.Reviewed && outdated == ""
 	switch {
 	case outdated == "":
-	case a.Reviewed && r.GradedScore == nil:
-		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtReview, Text: outdated})
+	case a.Reviewed && r.FinalScore == nil:
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: assessment.DoubtReview, Text: outdated})
 	default:
-		r.Doubts = append(r.Doubts, result.Doubt{Kind: result.DoubtOverride, Text: outdated})
+		r.Doubts = append(r.Doubts, result.Doubt{Kind: assessment.DoubtOverride, Text: outdated})
 	}
 	return r
 }
 
 // withoutSubmission corrects the verdicts of a student who handed in nothing, whose result is stored as a failed build.
-func withoutSubmission(r result.Result) result.Result {
+func withoutSubmission(r assessment.Assessment) assessment.Assessment {
 	r.Verdict = result.NoSubmission
 	r.Cases = slices.Clone(r.Cases)
 	for i := range r.Cases {

@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
@@ -31,8 +32,8 @@ type Message struct {
 }
 
 // About returns a message whose problem is the person's note.
-func About(person result.Person, advice string) Message {
-	student := result.Person{ID: person.ID, Name: person.Name}.Label()
+func About(person students.Person, advice string) Message {
+	student := students.Person{ID: person.ID, Name: person.Name}.Label()
 	return Message{Student: student, Problem: person.Note, Advice: advice}
 }
 

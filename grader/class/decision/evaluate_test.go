@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -150,13 +151,13 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 
 func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 	const resubmitted = "the files have changed"
-	earns80, failed := result.Result{
+	earns80, failed := assessment.Assessment{
 		Grade: result.Grade{Score: 8000},
-	}, result.Result{Grade: result.Grade{Verdict: result.JudgeError}}
+	}, assessment.Assessment{Grade: result.Grade{Verdict: result.JudgeError}}
 	for _, test := range []struct {
 		name     string
 		override Adjustment
-		graded   result.Result
+		graded   assessment.Assessment
 		outdated string
 		want     string
 	}{
@@ -166,20 +167,20 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 		{"a deduction after a judge error", deduct10, failed, "", "0"},
 		{"points after a judge error", give85, failed, "", "85, score set to 85"},
 		{"an accepted score", accept, earns80, "", "80, reviewed"},
-		{"a score was accepted for other files", accept, earns80, resubmitted, "80, " + result.DoubtReview},
+		{"a score was accepted for other files", accept, earns80, resubmitted, "80, " + assessment.DoubtReview},
 		{
 			"a deduction was accepted for other files",
 			Adjustment{Deduct: points("10"), Reviewed: true}, earns80, resubmitted,
-			"70, 10 deducted, " + result.DoubtOverride,
+			"70, 10 deducted, " + assessment.DoubtOverride,
 		},
 		{
 			"the grader fails on new files after a deduction",
-			deduct10, failed, resubmitted, "0, " + result.DoubtOverride,
+			deduct10, failed, resubmitted, "0, " + assessment.DoubtOverride,
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := test.override.Decided(test.graded, test.outdated)
-			parts := []string{r.Score.String(), r.Override}
+			parts := []string{r.Score().String(), r.DecisionNote}
 			if r.Reviewed {
 				parts = append(parts, "reviewed")
 			}

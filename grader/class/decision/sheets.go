@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
@@ -96,17 +97,17 @@ func (s Sheets) Joined(other Sheets) Sheets {
 
 // notInSheetEntries returns a "not in the sheet" entry for each of the given people who has no row in the sheet. It skips a
 // person for whom sheet.Entries already has such an entry with a reason.
-func (sheet Sheet) notInSheetEntries(people []result.Person) []Entry {
-	hasRow, hasReason := map[result.Person]bool{}, map[string]bool{}
+func (sheet Sheet) notInSheetEntries(people []students.Person) []Entry {
+	hasRow, hasReason := map[students.Person]bool{}, map[string]bool{}
 	for _, row := range sheet.Rows {
-		hasRow[result.Person{ID: row.ID, Name: row.Name}] = true
+		hasRow[students.Person{ID: row.ID, Name: row.Name}] = true
 	}
 	for _, entry := range sheet.Entries {
 		hasReason[entry.ID] = hasReason[entry.ID] || entry.Kind == KindNotInSheet && entry.Detail != ""
 	}
 	var entries []Entry
 	for _, person := range people {
-		isInSheet := hasRow[person] || hasRow[result.Person{ID: person.ID}]
+		isInSheet := hasRow[person] || hasRow[students.Person{ID: person.ID}]
 		if len(sheet.Rows) > 0 && !isInSheet && !hasReason[person.ID] {
 			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID}.Saying(About(person, "")))
 		}

@@ -5,7 +5,6 @@ import (
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/result"
 )
 
 func rowsOf(id, name string) uploaded.Rows {
@@ -35,7 +34,7 @@ func TestWhoIsListedAsNotInTheSheet(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			sheet := Sheet{Rows: test.rows, Entries: test.entries}
-			got := sheet.notInSheetEntries([]result.Person{{ID: "ada", Name: "Ada"}}) != nil
+			got := sheet.notInSheetEntries([]students.Person{{ID: "ada", Name: "Ada"}}) != nil
 			if got != test.want {
 				t.Errorf("adds an entry for Ada: got %t, want %t", got, test.want)
 			}

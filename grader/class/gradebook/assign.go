@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // assign finds the sheet's students to whom each submission belongs: one student, or the members of a group. It also
 // notes which students may have handed in something that has no result, so that they get no zero.
-func (f *filler) assign(results []result.Result) {
+func (f *filler) assign(results []assessment.Assessment) {
 	matcher := f.sheet.list.Matcher(allAuthors(results, f.Ungraded))
 	submissions := map[int][]string{} // the ids of each student's submissions, by index in the sheet
 	for _, r := range results {
@@ -29,7 +29,7 @@ func (f *filler) assign(results []result.Result) {
 				whose = matcher.Whose(person, func(at int) []string { return submissions[at] })
 			}
 			f.assignTo(r, person.ID, match, whose)
-			f.exemptFromZero(result.Person{ID: r.ID, Name: r.Name}, person, match, "the unmatched submission")
+			f.exemptFromZero(r.Person(), person, match, "the unmatched submission")
 		}
 	}
 	for _, student := range f.Ungraded { // submissions that have no result yet
@@ -43,7 +43,7 @@ func (f *filler) assign(results []result.Result) {
 	f.assignUnseen(matcher)
 	// These students have no program in the class's folder, but did hand in something, so they must not get a zero.
 	for i, person := range slices.Concat(f.NoProgram, f.Gone) {
-		rows, isExact := f.sheet.list.RowsOfPerson(person)
+		rows, isExact := f.sheet.list.RowsOfPerson(person.ID, person.Name)
 		for _, at := range rows {
 			f.withoutProgram[at] = f.withoutProgram[at] || i < len(f.NoProgram)
 			reason := noZero{why: "may be " + person.Label(), submission: person.ID}
@@ -58,12 +58,12 @@ func (f *filler) assign(results []result.Result) {
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
 func (f *filler) exemptFromZero(
-	owner result.Person, person gradesheet.Submission, match gradesheet.Match, what string,
+	owner students.Person, person gradesheet.Submission, match gradesheet.Match, what string,
 ) {
 	if !f.ZeroMissing && !f.verifies && !f.filling.IsPlain {
 		return
 	}
-	label := result.Person{ID: person.ID, Name: owner.Name}.Label()
+	label := students.Person{ID: person.ID, Name: owner.Name}.Label()
 	person.Name = owner.Name
 	rows, anybody := f.sheet.list.Claimants(person, match)
 	switch {
@@ -78,7 +78,7 @@ func (f *filler) exemptFromZero(
 }
 
 // withIDColumnOf returns the sheet with the column that has the ids of the results, if its heading is unknown.
-func (s Sheet) withIDColumnOf(results []result.Result, ungraded []students.Student) *Sheet {
+func (s Sheet) withIDColumnOf(results []assessment.Assessment, ungraded []students.Student) *Sheet {
 	s.list = s.list.WithIDColumnOf(allAuthors(results, ungraded))
 	return &s
 }
@@ -86,8 +86,8 @@ func (s Sheet) withIDColumnOf(results []result.Result, ungraded []students.Stude
 // assignTo gives the result r to the sheet's students in match, which is the match for the author with the given id. It
 // warns the instructor if no student matched, or if the match is doubtful. The argument whose is from
 // [gradesheet.Matcher.Whose].
-func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, whose string) {
-	person := result.Person{ID: id, Name: r.Name, Note: match.Note}
+func (f *filler) assignTo(r assessment.Assessment, id string, match gradesheet.Match, whose string) {
+	person := students.Person{ID: id, Name: r.Name, Note: match.Note}
 	label := person.Label()
 	switch {
 	case len(match.Students) == 0:
@@ -97,9 +97,9 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, wh
 			entry.Detail = label
 		}
 		f.addEntry(entry, person, whose)
-		if r.Verdict != result.JudgeError || r.GradedScore != nil {
-			student := result.Person{ID: id, Name: r.Name}.Label()
-			d := Difference{Student: student, ID: r.ID, Score: r.Score.String(), Why: "no row of the sheet matches"}
+		if r.HasScore() {
+			student := students.Person{ID: id, Name: r.Name}.Label()
+			d := Difference{Student: student, ID: r.ID, Score: r.Score().String(), Why: "no row of the sheet matches"}
 			d.NoRow, d.Mismatch = true, match.Note
 			f.filling.Differences = append(f.filling.Differences, d)
 		}
@@ -118,7 +118,7 @@ func (f *filler) assignTo(r result.Result, id string, match gradesheet.Match, wh
 			f.filling.Late[r.ID] = student.Late
 		}
 		if student.Draft { // uploaded, but never submitted
-			f.filling.Drafts = append(f.filling.Drafts, result.Person{ID: r.ID, Name: r.Name})
+			f.filling.Drafts = append(f.filling.Drafts, r.Person())
 		}
 	}
 }

@@ -3,9 +3,9 @@ package gradebook
 import (
 	"iter"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 // authors says who handed in a submission, which need not have a result.
@@ -14,7 +14,7 @@ type authors struct {
 	members []string              // the ids of the group's members; none for a single student
 }
 
-func authorsOfResult(r result.Result) authors {
+func authorsOfResult(r assessment.Assessment) authors {
 	whole := gradesheet.Submission{ID: r.ID, Name: r.Name, Email: r.Email, RosterKeys: r.Keys, DownloadName: r.Program}
 	whole.IsFile = r.GradedFile == r.Program
 	return authors{whole, r.Members}
@@ -57,7 +57,7 @@ func (a authors) matches(matcher gradesheet.Matcher) iter.Seq2[gradesheet.Submis
 	}
 }
 
-func allAuthors(results []result.Result, ungraded []students.Student) (class []gradesheet.Submission) {
+func allAuthors(results []assessment.Assessment, ungraded []students.Student) (class []gradesheet.Submission) {
 	for _, r := range results {
 		class = append(class, authorsOfResult(r).people()...)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/internal/table"
 	"isrgrade/grader/result"
@@ -108,10 +109,10 @@ func bestMatches(headers []string, name string) []string {
 
 // checkLanguage refuses a Moodle worksheet whose columns are recognized neither by title nor by
 // position, since its maximum, names and groups could not be checked.
-func (s *Sheet) checkLanguage(results []result.Result) error {
+func (s *Sheet) checkLanguage(results []assessment.Assessment) error {
 	word := s.list.ParticipantPrefix() // "Participant" in the id "Participant 501", or its translation
 	// r.Program is the submission's file name in the platform's download. Moodle's names contain "_assignsubmission_".
-	fromMoodle := slices.ContainsFunc(results, func(r result.Result) bool { return strings.Contains(r.Program, "_assignsubmission_") })
+	fromMoodle := slices.ContainsFunc(results, func(r assessment.Assessment) bool { return strings.Contains(r.Program, "_assignsubmission_") })
 	if !fromMoodle || word == "" || strings.EqualFold(word, "Participant") || s.list.Worksheet.GradeColumn >= 0 {
 		return nil
 	}
@@ -157,8 +158,8 @@ func (s *Sheet) findMaximum(at int) (maximum, error) {
 
 // checkPointsPossible refuses a Canvas assignment whose maximum is 0, as that of a new one is, or empty. Canvas would count
 // every point as extra credit, and no score can be scaled to such a maximum.
-func (s *Sheet) checkPointsPossible(at int, results []result.Result) error {
-	scored := slices.IndexFunc(results, func(r result.Result) bool { return r.MaxScore > 0 })
+func (s *Sheet) checkPointsPossible(at int, results []assessment.Assessment) error {
+	scored := slices.IndexFunc(results, func(r assessment.Assessment) bool { return r.MaxScore > 0 })
 	// Unlike the row "Manual Posting", the row "Points Possible" has a title.
 	index := slices.IndexFunc(s.list.Rows, func(row table.Row) bool { return !s.list.HasID(row) && row.Text(0) != "" })
 	if !s.list.IsCanvas() || scored < 0 || index < 0 {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
@@ -142,7 +143,7 @@ func (f *filler) newDifference(r *row, cell string) (d Difference, agrees bool, 
 		if err != nil {
 			return d, false, err
 		}
-		agrees = agrees && f.grade(cell).Agrees(scored.Score, scored.MaxScore)
+		agrees = agrees && f.grade(cell).Agrees(scored.Score(), scored.MaxScore)
 		scores = append(scores, f.formatPoints(score))
 		d.ID = scored.ID
 	}
@@ -157,8 +158,8 @@ func (f *filler) hasZeroOfLostSubmission(r *row) bool {
 	if f.filling.IsMoodle || len(r.results) > 0 || !cell.IsZero() || !r.person.Base.Has(cell) {
 		return false
 	}
-	return slices.ContainsFunc(f.Gone, func(gone result.Person) bool {
-		rows, _ := f.sheet.list.RowsOfPerson(gone)
+	return slices.ContainsFunc(f.Gone, func(gone students.Person) bool {
+		rows, _ := f.sheet.list.RowsOfPerson(gone.ID, gone.Name)
 		return slices.Contains(rows, r.at)
 	})
 }
@@ -204,7 +205,7 @@ func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
 // agreeingScore returns the value of [Difference.AgreeingScore].
 func (f *filler) agreeingScore(r *row, cell uploaded.Grade) *result.Points {
 	scored := r.scored()
-	if len(scored) != 1 || cell.Points == nil || *cell.Points < 0 || cell.Agrees(scored[0].Score, scored[0].MaxScore) {
+	if len(scored) != 1 || cell.Points == nil || *cell.Points < 0 || cell.Agrees(scored[0].Score(), scored[0].MaxScore) {
 		return nil
 	}
 	if r.Locked { // the cell need not be the platform's grade

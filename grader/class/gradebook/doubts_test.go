@@ -5,8 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/result"
 )
 
 // A term fills sheets one after another, and remembers them as an output folder does.
@@ -15,7 +16,7 @@ type term struct {
 	read  []string
 }
 
-func (m *term) fill(t *testing.T, text string, options Options, results ...result.Result) Filling {
+func (m *term) fill(t *testing.T, text string, options Options, results ...assessment.Assessment) Filling {
 	t.Helper()
 	options.Known, options.ReadBefore = m.known, m.read
 	filling := fillWith(t, text, options, results...)
@@ -49,7 +50,7 @@ func TestResultsGoIntoASecondColumnOnlyIfConfirmed(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			ann, ben, _ := strings.Cut(test.cells, ",")
 			sheet := "ID," + test.first + "," + test.second + "\n5,," + ann + "\n6,," + ben + "\n"
-			results := []result.Result{resultOf("5", 8000), resultOf("6", 7000)}
+			results := []assessment.Assessment{resultOf("5", 8000), resultOf("6", 7000)}
 			m := new(term)
 			m.fill(t, sheet, Options{Column: "Lab"}, results...)
 			got := m.fill(t, sheet, Options{Column: "Exam", Replace: test.replace}, results...)
@@ -136,7 +137,7 @@ func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
 			t.Fatal(err)
 		}
 		ann := resultOf("5", 8000)
-		got, err := sheet.Verify([]result.Result{ann}, Options{Unseen: []Unseen{{studentsOf(ann)[0], "new files"}}})
+		got, err := sheet.Verify([]assessment.Assessment{ann}, Options{Unseen: []Unseen{{studentsOf(ann)[0], "new files"}}})
 		if err != nil || len(got.Differences) != want {
 			t.Errorf("%s: got %+v (%v); want %d differences", cell, got.Differences, err, want)
 		}
@@ -148,14 +149,14 @@ func TestAZeroStaysInARosterUntilWorkArrives(t *testing.T) {
 	ann := resultOf("ann", 8000)
 	for _, test := range []struct {
 		name, sheet string
-		later       []result.Result
+		later       []assessment.Assessment
 		want        string
 	}{
 		{"nothing arrives", roster, nil, "0"},
 		{"the roster has the column", "id,name,score\nann,Ann Ash,\nbo,Bo Birch,\n", nil, "0"},
-		{"a file of nobody arrives", roster, []result.Result{resultOf("x1", 0)}, "0"},
-		{"a file that may be Bo's arrives", roster, []result.Result{resultOf("bo-final", 7000)}, ""},
-		{"Bo's work arrives", roster, []result.Result{resultOf("bo", 7000)}, "70"},
+		{"a file of nobody arrives", roster, []assessment.Assessment{resultOf("x1", 0)}, "0"},
+		{"a file that may be Bo's arrives", roster, []assessment.Assessment{resultOf("bo-final", 7000)}, ""},
+		{"Bo's work arrives", roster, []assessment.Assessment{resultOf("bo", 7000)}, "70"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			m := new(term)
@@ -176,7 +177,7 @@ func TestALostSubmissionOfOneStudentIsNobodyElses(t *testing.T) {
 		{"b17", "Ben Smith", "no zero: may be", "Eve Smith,\n"},
 		{"ben", "Eve Smith", "no zero: may be", "Eve Smith,\n"},
 	} {
-		options := Options{ZeroMissing: true, Gone: []result.Person{{ID: test.id, Name: test.name, Note: "gone"}}}
+		options := Options{ZeroMissing: true, Gone: []students.Person{{ID: test.id, Name: test.name, Note: "gone"}}}
 		got := fillWith(t, roster, options, resultOf("ann", 8000))
 		if !strings.Contains(got.Missing[0], test.ben) || !strings.HasSuffix(string(got.Text), test.eve) {
 			t.Errorf("%v: says %q, and wrote %q", test, got.Missing, got.Text)

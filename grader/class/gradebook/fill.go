@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
@@ -32,7 +33,7 @@ type filler struct {
 	step               result.Points                   // the unit to which Moodle rounds grades; 0 for other sheets
 	known              func(uploaded.Row) uploaded.Row // completes a row with what earlier sheets have shown
 	accepted, replaced map[int]bool                    // the students that Options.Accept and Options.Replace name
-	results            map[int][]result.Result         // the submissions of each student
+	results            map[int][]assessment.Assessment // the submissions of each student
 	ungraded           map[int]students.Student        // the submission of each student who has no current result
 	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
 	noZeroReason       map[int]noZero                  // why each student's zero for no submission might be wrong
@@ -122,14 +123,14 @@ func (f *filler) decide(r *row) error {
 	return nil
 }
 
-func (r *row) label() string { return result.Person{ID: r.DisplayID, Name: r.Name}.Label() }
+func (r *row) label() string { return students.Person{ID: r.DisplayID, Name: r.Name}.Label() }
 
 // changeFor returns the value that the results give a student's cell. If the cell cannot take one, the
 // returned New field is "". The string says why the cell does not get a score.
 func (f *filler) changeFor(r *row) (Change, string, error) {
 	at, student, results := r.at, r.Student, r.results
 	change := Change{Line: student.Row.Line, Student: student.DisplayID, Name: student.Name}
-	person := result.Person{ID: student.DisplayID, Name: student.Name}
+	person := students.Person{ID: student.DisplayID, Name: student.Name}
 	// An ungraded submission needs no warning from here, because the class's reports already list it.
 	if waiting, found := f.ungraded[at]; found && len(results) == 0 {
 		f.identify(at, waiting.ID)
@@ -147,7 +148,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		return change, noSubmission, nil
 	}
 	if f.hasNoFiles(r) && f.isNotDownloaded(at, student) && !r.isAccepted {
-		person.Note = fmt.Sprintf("you set %s points, but the status is %q", results[0].Score, student.Status)
+		person.Note = fmt.Sprintf("you set %s points, but the status is %q", results[0].Score(), student.Status)
 		entry := decision.Entry{Kind: decision.KindNoSubmission, ID: results[0].ID, Stays: true}
 		f.addEntry(entry, person, uploaded.DownloadAgain)
 		person.Note = ""
@@ -181,7 +182,7 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 }
 
 // cellOfMissing lists a student without a submission. It returns "0" if the student gets a zero, and otherwise "".
-func (f *filler) cellOfMissing(r *row, person result.Person) (cell string) {
+func (f *filler) cellOfMissing(r *row, person students.Person) (cell string) {
 	if r.HandedIn {
 		person.Note = fmt.Sprintf("the status is %q", r.Status)
 	}
@@ -209,7 +210,7 @@ func (f *filler) isNotDownloaded(at int, student gradesheet.Student) bool {
 }
 
 // addEntry lists a person, whose note says what the problem is.
-func (f *filler) addEntry(entry decision.Entry, person result.Person, advice string) {
+func (f *filler) addEntry(entry decision.Entry, person students.Person, advice string) {
 	f.filling.Entries = append(f.filling.Entries, entry.Saying(decision.About(person, advice)))
 }
 
@@ -218,8 +219,8 @@ func (f *filler) identify(at int, id string) { f.ids[at] = append(f.ids[at], id)
 
 // preferDecided chooses among the results of a student who has several submissions. If the instructor has set the points of
 // exactly one, it returns only that result. Otherwise it returns them all.
-func (f *filler) preferDecided(results []result.Result, person result.Person) []result.Result {
-	isDecided := func(r result.Result) bool { return r.PointsSet }
+func (f *filler) preferDecided(results []assessment.Assessment, person students.Person) []assessment.Assessment {
+	isDecided := func(r assessment.Assessment) bool { return r.PointsSet }
 	at := slices.IndexFunc(results, isDecided)
 	others := slices.DeleteFunc(slices.Clone(results), isDecided)
 	if at < 0 || len(others) == 0 || len(others) < len(results)-1 {
@@ -230,14 +231,14 @@ func (f *filler) preferDecided(results []result.Result, person result.Person) []
 	if results[at].Program != "" {
 		return results[at : at+1]
 	}
-	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score, results[at].ID, others[0].Score, others[0].ID)
+	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score(), results[at].ID, others[0].Score(), others[0].ID)
 	entry := decision.Entry{Kind: decision.KindMatch, ID: results[at].ID, Detail: person.Note, Displaces: true}
 	f.addEntry(entry, person, "")
 	return results[at : at+1]
 }
 
 // listMissing records a student without a submission.
-func (f *filler) listMissing(r *row, person result.Person, reason noZero) {
+func (f *filler) listMissing(r *row, person students.Person, reason noZero) {
 	at, student, id := r.at, r.Student, f.absentID(r.Student)
 	advice := reason.advice
 	f.identify(at, id)
@@ -268,12 +269,12 @@ func (f *filler) listMissing(r *row, person result.Person, reason noZero) {
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
-func (f *filler) score(result result.Result) (result.Points, error) {
+func (f *filler) score(result assessment.Assessment) (result.Points, error) {
 	switch resultMax := result.MaxScore; {
 	case f.sheetMax.points == 0 || f.sheetMax.points == resultMax:
-		return result.Score, nil
+		return result.Score(), nil
 	case f.Options.Scale && resultMax > 0:
-		return uploaded.Scale(result.Score, resultMax, f.sheetMax.points), nil
+		return uploaded.Scale(result.Score(), resultMax, f.sheetMax.points), nil
 	default:
 		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.sheetMax.points, resultMax),
 			"set the assignment's maximum to match, or convert with --scale"}
@@ -300,7 +301,7 @@ func (f *filler) whyNotFilled(r *row) string {
 			ids = append(ids, submission.ID)
 		}
 		return "several submissions: " + strings.Join(ids, ", ")
-	case results[0].Verdict == result.JudgeError && results[0].GradedScore == nil: // the grader failed, and the instructor set no points
+	case !results[0].HasScore():
 		return graderFailed
 	case f.grade(r.cell).Text != "" && !r.isReplaced:
 		return fmt.Sprintf("the sheet says %q", r.cell)

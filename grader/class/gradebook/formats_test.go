@@ -9,6 +9,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 )
 
@@ -82,7 +83,7 @@ func TestAnUnknownMaximumIsNeverUsedSilently(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			filling, err := sheet.Fill([]result.Result{resultOf("ann", 8000)}, Options{Scale: test.scale})
+			filling, err := sheet.Fill([]assessment.Assessment{resultOf("ann", 8000)}, Options{Scale: test.scale})
 			said := strings.Join(filling.Warnings, "\n")
 			if err != nil {
 				said = err.Error()
@@ -188,7 +189,7 @@ func TestWhichSheetsAreRefused(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			sheet, err := Read("sheet.csv", []byte(test.sheet))
 			if err == nil {
-				_, err = sheet.process([]result.Result{resultOf("5", 8000)}, test.options, test.verifies)
+				_, err = sheet.process([]assessment.Assessment{resultOf("5", 8000)}, test.options, test.verifies)
 			}
 			if (err == nil) != (test.want == "") || !strings.Contains(fmt.Sprint(err), test.want) {
 				t.Errorf("the error is %v; want %q", err, test.want)
@@ -201,7 +202,7 @@ func TestARosterIsFilledAsBatchReadsIt(t *testing.T) {
 	const roster = "Name,Email,NetID,Role\nAnn,a@x.org,aa1,Student\nBo,b@x.org,bb2,Student\nCy,c@x.org,cc3,TA\n"
 	const want = "Name,Email,NetID,Role,score\n" +
 		"Ann,a@x.org,aa1,Student,80\nBo,b@x.org,bb2,Student,0\nCy,c@x.org,cc3,TA,\n"
-	ann := result.Result{Submission: result.Submission{ID: "aa1"}, Grade: result.Grade{Score: 8000, MaxScore: 10000}}
+	ann := assessment.Assessment{ID: "aa1", Grade: result.Grade{Score: 8000, MaxScore: 10000}}
 	if got := fillWith(t, roster, Options{ZeroMissing: true}, ann); string(got.Text) != want {
 		t.Errorf("got %q, want %q", got.Text, want)
 	}

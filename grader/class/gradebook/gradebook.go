@@ -23,6 +23,7 @@ import (
 
 	"golang.org/x/text/encoding"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
@@ -103,7 +104,7 @@ type Filling struct {
 	// HasStatus reports whether the sheet has a status column that marks unsubmitted drafts, as
 	// Moodle's worksheet does.
 	HasStatus bool
-	Drafts    []result.Person // submissions that were uploaded, but never submitted
+	Drafts    []students.Person // submissions that were uploaded, but never submitted
 	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
 	// "2 hours late".
 	Late map[string]string
@@ -154,14 +155,14 @@ type Options struct {
 	// Ungraded lists the submissions that have no result. NoProgram lists the students who handed in
 	// something, but have no program in the class's folder. ZeroMissing gives no zero to either group.
 	Ungraded  []students.Student
-	NoProgram []result.Person
+	NoProgram []students.Person
 	// InOtherShards has the ids of those in Ungraded whom another shard grades.
 	InOtherShards map[string]bool
 	// Unseen lists the work in the class's folder that the last run did not see. Its authors get no zero, and
 	// [Sheet.Verify] names them.
 	Unseen []Unseen
 	// Gone lists the students whose submission was graded earlier, and has left the class's folder. They get no zero either.
-	Gone []result.Person
+	Gone []students.Person
 	// AbsentID returns the id that the class's reports use for a student of the sheet who has no submission. If it is nil, the
 	// student's first id in the sheet is used.
 	AbsentID func(students.Student) string
@@ -183,19 +184,19 @@ type Options struct {
 }
 
 // Fill puts the final scores of results into a column. Errors are *Error.
-func (s *Sheet) Fill(results []result.Result, options Options) (Filling, error) {
+func (s *Sheet) Fill(results []assessment.Assessment, options Options) (Filling, error) {
 	return s.process(results, options, false)
 }
 
 // Verify compares a column with the final scores of results, and changes no cell. The Why of each difference says what
 // to do about it. Errors are *Error.
-func (s *Sheet) Verify(results []result.Result, options Options) (Filling, error) {
+func (s *Sheet) Verify(results []assessment.Assessment, options Options) (Filling, error) {
 	options.Keep, options.ZeroMissing, options.Replace = false, false, nil
 	options.OnlyChanges = false
 	return s.process(results, options, true)
 }
 
-func (s *Sheet) process(results []result.Result, options Options, verifies bool) (Filling, error) {
+func (s *Sheet) process(results []assessment.Assessment, options Options, verifies bool) (Filling, error) {
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
@@ -227,7 +228,7 @@ func (s *Sheet) process(results []result.Result, options Options, verifies bool)
 }
 
 // prepare checks the options against the sheet, and finds the rows of the results and of the students that they name.
-func (f *filler) prepare(results []result.Result) (err error) {
+func (f *filler) prepare(results []assessment.Assessment) (err error) {
 	s := f.sheet
 	f.filling.AllowsOnlyChanges = f.allowsPartial()
 	if f.OnlyChanges && !f.filling.AllowsOnlyChanges {
@@ -263,7 +264,7 @@ func (s *Sheet) needWorksheet() error {
 
 // newFiller returns a filler for the column with the index at.
 func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
-	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]result.Result{},
+	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]assessment.Assessment{},
 		noZeroReason: map[int]noZero{},
 		ids:          map[int][]string{}, ungraded: map[int]students.Student{}, withoutProgram: map[int]bool{}}
 	f.unseen = map[int]string{}

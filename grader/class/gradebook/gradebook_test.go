@@ -13,6 +13,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 )
 
@@ -31,14 +32,14 @@ const (
 		"\"Participant 502\",Hilda,HILDA@example.org,-,-,100.00,\n"
 )
 
-func resultOf(id string, score result.Points) result.Result {
-	return result.Result{
-		Submission: result.Submission{ID: id, Name: "name of " + id},
-		Grade:      result.Grade{Verdict: result.WrongAnswer, Score: score, MaxScore: 10000},
+func resultOf(id string, score result.Points) assessment.Assessment {
+	return assessment.Assessment{
+		ID: id, Name: "name of " + id,
+		Grade: result.Grade{Verdict: result.WrongAnswer, Score: score, MaxScore: 10000},
 	}
 }
 
-func fill(t *testing.T, text, column string, scale bool, results ...result.Result) Filling {
+func fill(t *testing.T, text, column string, scale bool, results ...assessment.Assessment) Filling {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(text))
 	if err != nil {
@@ -68,27 +69,27 @@ func TestOnlyTheCellsOfTheColumnChange(t *testing.T) {
 func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 	for _, test := range []struct {
 		why, sheet string
-		result     result.Result
+		result     assessment.Assessment
 		line       int // of the row that gets the points; 0 for none
 	}{
 		{"the platform's id", canvasSheet, resultOf("501", 100), 3},
 		{"another id of the same student", canvasSheet, resultOf("s501", 100), 3},
 		{"the login", canvasSheet, resultOf("ADA", 100), 3},
-		{"an id before a login: the results of a class that GitHub named", canvasSheet, result.Result{
-			Submission: result.Submission{ID: "emmy", Keys: []string{"emmy", "501"}},
-			Grade:      result.Grade{MaxScore: 10000, Score: 1},
+		{"an id before a login: the results of a class that GitHub named", canvasSheet, assessment.Assessment{
+			ID: "emmy", Keys: []string{"emmy", "501"},
+			Grade: result.Grade{MaxScore: 10000, Score: 1},
 		}, 3},
 		{"Moodle's participant", moodleSheet, resultOf("501", 100), 2},
-		{"the address, in any case", moodleSheet, result.Result{
-			Submission: result.Submission{ID: "x", Email: "hilda@EXAMPLE.org"},
-			Grade:      result.Grade{MaxScore: 10000, Score: 1},
+		{"the address, in any case", moodleSheet, assessment.Assessment{
+			ID: "x", Email: "hilda@EXAMPLE.org",
+			Grade: result.Grade{MaxScore: 10000, Score: 1},
 		}, 3},
-		{"never a name", moodleSheet, result.Result{
-			Submission: result.Submission{ID: "x", Name: "Ada Lovelace"},
-			Grade:      result.Grade{MaxScore: 10000},
+		{"never a name", moodleSheet, assessment.Assessment{
+			ID: "x", Name: "Ada Lovelace",
+			Grade: result.Grade{MaxScore: 10000},
 		}, 0},
 		{"a prefix of an id does not match", canvasSheet, resultOf("50", 100), 0},
-		{"an empty id does not match", canvasSheet, result.Result{Grade: result.Grade{MaxScore: 10000}}, 0},
+		{"an empty id does not match", canvasSheet, assessment.Assessment{Grade: result.Grade{MaxScore: 10000}}, 0},
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
 		switch {
@@ -112,17 +113,17 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 // A judge error must not become a zero, text in a cell must not be overwritten, and Fill must
 // not choose between two submissions.
 func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
-	faulty := result.Result{
-		Submission: result.Submission{ID: "501"},
-		Grade:      result.Grade{Verdict: result.JudgeError, MaxScore: 10000},
+	faulty := assessment.Assessment{
+		ID:    "501",
+		Grade: result.Grade{Verdict: result.JudgeError, MaxScore: 10000},
 	}
 	for _, test := range []struct {
 		why, wantWhy string
-		results      []result.Result
+		results      []assessment.Assessment
 	}{
-		{"a judge error", "grader failed", []result.Result{faulty}},
-		{"two submissions", "s501", []result.Result{resultOf("501", 100), resultOf("s501", 200)}},
-		{"a word in the cell", "EX", []result.Result{resultOf("503", 100)}},
+		{"a judge error", "grader failed", []assessment.Assessment{faulty}},
+		{"two submissions", "s501", []assessment.Assessment{resultOf("501", 100), resultOf("s501", 200)}},
+		{"a word in the cell", "EX", []assessment.Assessment{resultOf("503", 100)}},
 	} {
 		filling := fill(t, canvasSheet, "Replication (123)", false, test.results...)
 		if string(filling.Text) != canvasSheet || len(filling.Unsure) != 1 || !strings.Contains(filling.Unsure[0].Why, test.wantWhy) {
@@ -145,7 +146,7 @@ func isRefusedOrConverted(t *testing.T, ten string) {
 		t.Fatal(err)
 	}
 	var wrong *Error
-	_, err = sheet.Fill([]result.Result{resultOf("501", 8750)}, Options{})
+	_, err = sheet.Fill([]assessment.Assessment{resultOf("501", 8750)}, Options{})
 	if !errors.As(err, &wrong) || !strings.Contains(err.Error(), "--scale") {
 		t.Errorf("the error is %v; want one that names --scale", err)
 	}
@@ -171,7 +172,7 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(test.text))
 		if err == nil {
-			_, err = sheet.Fill([]result.Result{resultOf("7", 100), resultOf("501", 100)}, Options{Column: test.column})
+			_, err = sheet.Fill([]assessment.Assessment{resultOf("7", 100), resultOf("501", 100)}, Options{Column: test.column})
 		}
 		var wrong *Error
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.want) {
@@ -215,7 +216,7 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		word := rapid.StringMatching(`[a-z "=;é\n]{0,5}`)
 		records := [][]string{{"ID", word.Draw(t, "header") + "x", "Grade", "more"}}
 		count := rapid.IntRange(0, 5).Draw(t, "rows")
-		var results []result.Result
+		var results []assessment.Assessment
 		options := Options{Column: "Grade"}
 		for i := range count {
 			options.Replace = append(options.Replace, fmt.Sprint(i+1))
@@ -246,8 +247,8 @@ func TestFillingChangesNothingElseOfAnySheet(t *testing.T) {
 		}
 		for i, one := range results {
 			points, _ := parsePoints(got[i+1][2])
-			if points != one.Score {
-				t.Fatalf("row %d has %q; want %s", i+1, got[i+1][2], one.Score)
+			if points != one.Score() {
+				t.Fatalf("row %d has %q; want %s", i+1, got[i+1][2], one.Score())
 			}
 			got[i+1][2] = want[i+1][2]
 		}

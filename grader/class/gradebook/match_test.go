@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 )
 
@@ -35,9 +36,9 @@ func TestPointsGoToTheRightRows(t *testing.T) {
 		{"Brightspace", "OrgDefinedId,Last Name,First Name,HW Points Grade <Numeric MaxPoints:100>\n#41,Birch,Bo,\n#77,Ash,Ann,\n", "41", "41-62 - Ann Ash - Mar 1, 2026 930 AM", []int{3}},
 	} {
 		t.Run(test.why, func(t *testing.T) {
-			filling := fill(t, test.sheet, "", false, result.Result{
-				Submission: result.Submission{ID: test.id, Program: test.program},
-				Grade:      result.Grade{Score: 1, MaxScore: 10000},
+			filling := fill(t, test.sheet, "", false, assessment.Assessment{
+				ID: test.id, Program: test.program,
+				Grade: result.Grade{Score: 1, MaxScore: 10000},
 			})
 			var lines []int
 			for _, one := range filling.Changes {
@@ -66,8 +67,8 @@ func TestAnUnreadableSheetIsRefusedWithTheCause(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(text))
 		if err == nil {
-			_, err = sheet.Fill([]result.Result{{
-				Submission: result.Submission{ID: "5", Program: "Team A_5_assignsubmission_file"},
+			_, err = sheet.Fill([]assessment.Assessment{{
+				ID: "5", Program: "Team A_5_assignsubmission_file",
 			}}, Options{Column: "Arvosana"})
 		}
 		if err == nil || !strings.Contains(err.Error(), want) {

@@ -7,7 +7,6 @@ import (
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
@@ -76,7 +75,7 @@ func (f *filler) checkAge() error {
 		date = "no date"
 	}
 	what := fmt.Sprintf("this download is older than one that isrgrade has read: the %s of %s has %s here, and %q there",
-		older.Of, result.Person{ID: student.DisplayID, Name: student.Name}.Label(), date, older.Known)
+		older.Of, students.Person{ID: student.DisplayID, Name: student.Name}.Label(), date, older.Known)
 	return &Error{f.sheet.file, student.Row.Line, what,
 		"download the worksheet again, and give the new file, which your browser may save under another name"}
 }

@@ -5,10 +5,12 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
-func fillWith(t *testing.T, text string, options Options, results ...result.Result) Filling {
+func fillWith(t *testing.T, text string, options Options, results ...assessment.Assessment) Filling {
 	t.Helper()
 	sheet, err := Read("sheet.csv", []byte(text))
 	if err != nil {
@@ -21,10 +23,10 @@ func fillWith(t *testing.T, text string, options Options, results ...result.Resu
 	return filling
 }
 
-func fromMoodle(name, id string, score result.Points) result.Result {
-	return result.Result{
-		Submission: result.Submission{ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file"},
-		Grade:      result.Grade{Score: score, MaxScore: 10000},
+func fromMoodle(name, id string, score result.Points) assessment.Assessment {
+	return assessment.Assessment{
+		ID: id, Name: name, Program: name + "_" + id + "_assignsubmission_file",
+		Grade: result.Grade{Score: score, MaxScore: 10000},
 	}
 }
 
@@ -72,11 +74,9 @@ func TestAnExactTitleWinsOverOneInAnotherCase(t *testing.T) {
 }
 
 func TestOverriddenPointsAreFilledAfterAJudgeError(t *testing.T) {
-	one := result.Result{
-		Submission: result.Submission{ID: "7"},
-		Grade: result.Grade{
-			Verdict: result.JudgeError, Score: 8500, MaxScore: 10000, GradedScore: new(result.Points), PointsSet: true,
-		},
+	one := assessment.Assessment{
+		ID:      "7",
+		Verdict: result.JudgeError, MaxScore: 10000, FinalScore: new(result.Points(8500)), PointsSet: true,
 	}
 	if got := string(fillWith(t, "ID,Grade\n7,\n", Options{}, one).Text); got != "ID,Grade\n7,85\n" {
 		t.Errorf("the sheet is %q; want 85", got)
@@ -86,7 +86,7 @@ func TestOverriddenPointsAreFilledAfterAJudgeError(t *testing.T) {
 func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 	const moodle = "Identifier,Full name,Status,Grade,Maximum grade\nParticipant 1,Ann Ash,No submission,,100\nParticipant 2,Bo Birch,No submission,,100\nParticipant 3,Cy Dale,No submission,,100\n"
 	const canvas = "Student,ID,SIS User ID,HW (1)\n\"Ash, Ann\",1,,\n\"Birch, Bo\",2,,\n"
-	type results = []result.Result
+	type results = []assessment.Assessment
 	for _, test := range []struct {
 		why, sheet string
 		results    results
@@ -97,13 +97,13 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"a student who left the course", moodle, results{fromMoodle("Di Elm", "9", 100)}, Options{}, []string{"Ann Ash", "Bo Birch", "Cy Dale"}},
 		{"one student's name and another's id", moodle, results{fromMoodle("Ann Ash", "2", 100)}, Options{}, []string{"Cy Dale"}},
 		{"a file that may belong to any student", moodle, results{{
-			Submission: result.Submission{ID: "homework", Program: "homework.c"},
+			ID: "homework", Program: "homework.c",
 		}}, Options{}, nil},
 		{"a judge error", moodle, results{{
-			Submission: result.Submission{ID: "1"},
-			Grade:      result.Grade{Verdict: result.JudgeError},
+			ID:    "1",
+			Grade: result.Grade{Verdict: result.JudgeError},
 		}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
-		{"typed text", moodle, nil, Options{NoProgram: []result.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
+		{"typed text", moodle, nil, Options{NoProgram: []students.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
 		{
 			"not graded yet", moodle, nil, Options{Ungraded: studentsOf(fromMoodle("Bo Birch", "2", 0))},
 			[]string{"Ann Ash", "Cy Dale"},
@@ -114,8 +114,8 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 		{"a real student of that name", canvas + "\"Student, Test\",3,S3,\n", nil, Options{}, []string{"Ash, Ann", "Birch, Bo", "Student, Test"}},
 		{"numbered ids, but no worksheet", "ID,Name,Grade\nstudent1,Ann Ash,\n", nil, Options{}, []string{"Ann Ash"}},
 		{"a Canvas group", canvas, results{{
-			Submission: result.Submission{ID: "1", Program: "team_a_1_9_a.c"},
-			Grade:      result.Grade{Score: 100},
+			ID: "1", Program: "team_a_1_9_a.c",
+			Grade: result.Grade{Score: 100},
 		}}, Options{}, nil},
 	} {
 		test.options.ZeroMissing = true

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/gradesheet"
-	"isrgrade/grader/result"
 )
 
 // A platform is the origin of a column for points.
@@ -58,8 +58,8 @@ func brightspaceIDs() []string { return []string{"orgdefinedid", "org defined id
 var showsPercentages = regexp.MustCompile(`(?i) Percentage\] ?\|\d+$`)
 
 // checkMaximum makes sure that no score is converted to a maximum that the sheet does not state.
-func (f *filler) checkMaximum(results []result.Result) error {
-	scored := slices.IndexFunc(results, func(r result.Result) bool { return r.MaxScore > 0 })
+func (f *filler) checkMaximum(results []assessment.Assessment) error {
+	scored := slices.IndexFunc(results, func(r assessment.Assessment) bool { return r.MaxScore > 0 })
 	if scored < 0 {
 		return nil
 	}

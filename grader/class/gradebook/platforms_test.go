@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/assessment"
 )
 
 func TestACanvasColumnNeedsItsNumberOnlyIfItsNameIsNotUnique(t *testing.T) {
@@ -16,7 +16,7 @@ func TestACanvasColumnNeedsItsNumberOnlyIfItsNameIsNotUnique(t *testing.T) {
 		"Lab": "Lab (1)", "lab 2": "Lab 2 (2)", "Quiz (4)": "Quiz (4)", "Exam": "Exam",
 		"Quiz": `name one of "Quiz (3)", "Quiz (4)"`, "La": "no column for points",
 	} {
-		filling, err := sheet.Fill([]result.Result{resultOf("7", 100)}, Options{Column: name})
+		filling, err := sheet.Fill([]assessment.Assessment{resultOf("7", 100)}, Options{Column: name})
 		if err == nil && filling.Column != want || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%q selects the column %q (%v); want %s", name, filling.Column, err, want)
 		}
@@ -63,7 +63,7 @@ func TestAGroupIsFoundAfterDatesInAnyLanguage(t *testing.T) {
 }
 
 func TestAStudentInTwoSectionsIsNotFilled(t *testing.T) {
-	in := func(section, id string, one result.Result) result.Result {
+	in := func(section, id string, one assessment.Assessment) assessment.Assessment {
 		one.ID, one.Program = id, section+"/"+one.Program
 		return one
 	}

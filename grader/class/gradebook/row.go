@@ -6,19 +6,19 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
-	"isrgrade/grader/result"
 )
 
 // A row holds what [filler.fill] knows and decides about one student of the sheet.
 type row struct {
 	gradesheet.Student
-	at      int             // the index among the sheet's students
-	results []result.Result // the student's results; see preferDecided
-	person  uploaded.Row    // what earlier sheets have shown of the student, with this sheet's submission status
+	at      int                     // the index among the sheet's students
+	results []assessment.Assessment // the student's results; see preferDecided
+	person  uploaded.Row            // what earlier sheets have shown of the student, with this sheet's submission status
 
 	cell, written string // the cell's text in the downloaded sheet, and its new text ("" if it is not written)
 	why           string // why the cell cannot take a score, or ""
@@ -32,7 +32,7 @@ type row struct {
 func (f *filler) newRow(at int) *row {
 	student := f.sheet.list.Students[at]
 	r := &row{Student: student, at: at, cell: student.Row.Text(f.column), isReplaced: f.replaced[at]}
-	r.results = f.preferDecided(f.results[at], result.Person{ID: student.DisplayID, Name: student.Name})
+	r.results = f.preferDecided(f.results[at], students.Person{ID: student.DisplayID, Name: student.Name})
 	r.person = f.people[at]
 	if len(r.results) > 0 {
 		r.person.ID = r.results[0].ID
@@ -64,7 +64,7 @@ func (f *filler) readPeople() (people uploaded.Rows) {
 func (f *filler) acceptance(r *row) uploaded.Acceptance {
 	a := uploaded.Acceptance{Cell: f.grade(r.cell), Ungraded: f.unseen[r.at]}
 	for _, scored := range r.scored() {
-		a.Scores = append(a.Scores, scored.Score)
+		a.Scores = append(a.Scores, scored.Score())
 		a.Ungraded += f.conclusions[scored.ID].Ungraded
 	}
 	a.Status = fmt.Sprintf("locked %t, handed in %t", r.Locked, r.HandedIn)
@@ -73,13 +73,13 @@ func (f *filler) acceptance(r *row) uploaded.Acceptance {
 
 // hasNoFiles reports whether nothing of the student was graded. The instructor may still have set points.
 func (f *filler) hasNoFiles(r *row) bool {
-	hasFiles := func(graded result.Result) bool { return graded.Program != "" || !graded.PointsSet }
+	hasFiles := func(graded assessment.Assessment) bool { return graded.Program != "" || !graded.PointsSet }
 	return !slices.ContainsFunc(f.results[r.at], hasFiles)
 }
 
 // scored returns the results that have a final score.
-func (r *row) scored() []result.Result {
-	return slices.DeleteFunc(slices.Clone(r.results), func(r result.Result) bool { return r.Verdict == result.JudgeError && r.GradedScore == nil })
+func (r *row) scored() []assessment.Assessment {
+	return slices.DeleteFunc(slices.Clone(r.results), func(r assessment.Assessment) bool { return !r.HasScore() })
 }
 
 // remember adds a student's row, with the given grade, to Filling.Rows, once for each id that the student has in the results.
@@ -110,7 +110,7 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 
 func (r *row) scoreIs(base uploaded.Base) bool {
 	scored := r.scored()
-	return len(scored) == 1 && len(base) > 0 && base[0].Agrees(scored[0].Score, scored[0].MaxScore)
+	return len(scored) == 1 && len(base) > 0 && base[0].Agrees(scored[0].Score(), scored[0].MaxScore)
 }
 
 // rowsNamed returns the indices of the students who are named in the values of --accept or --replace. The flag argument is

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"isrgrade/grader/result"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/internal/textfmt"
 )
 
@@ -24,7 +24,7 @@ func (f *filler) doubtEmptySections(rows []*row) {
 		section := r.Row.Text(column)
 		_, isWaiting := f.ungraded[r.at]
 		switch {
-		case isWaiting || slices.ContainsFunc(r.results, func(graded result.Result) bool { return graded.Program != "" }):
+		case isWaiting || slices.ContainsFunc(r.results, func(graded assessment.Assessment) bool { return graded.Program != "" }):
 			for _, name := range sectionsIn(section) {
 				hasSubmission[name] = true
 			}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
@@ -35,8 +36,8 @@ type situation struct {
 	reopened                                    bool // A new attempt was opened on Friday.
 
 	// These fields are what batch has found out about Ann.
-	result                                         *result.Result  // If set, it replaces her result of 80 points.
-	others, ungradedOthers                         []result.Result // These are her further submissions.
+	result                                         *assessment.Assessment  // If set, it replaces her result of 80 points.
+	others, ungradedOthers                         []assessment.Assessment // These are her further submissions.
 	members                                        []string
 	absent, gone, typedText, ungraded, graderFails bool
 	pointsSet, noPath, late, stale, held           bool
@@ -92,7 +93,7 @@ func (s situation) editRow(ann *gradesheet.Student) {
 	}
 }
 
-func (s situation) results() []result.Result {
+func (s situation) results() []assessment.Assessment {
 	if s.absent {
 		return nil
 	}
@@ -108,12 +109,12 @@ func (s situation) results() []result.Result {
 		r.Program = ""
 	}
 	if s.deducted {
-		r.GradedScore = new(result.Points(9000))
+		r.Result.Score, r.FinalScore = 9000, new(r.Score())
 	}
 	if s.late {
 		r.Late = "late"
 	}
-	return append([]result.Result{r}, s.others...)
+	return append([]assessment.Assessment{r}, s.others...)
 }
 
 func (s situation) options() Options {
@@ -135,10 +136,10 @@ func (s situation) options() Options {
 		o.Replace = []string{"Ann Ash"}
 	}
 	if s.typedText {
-		o.NoProgram = []result.Person{{ID: "5", Name: "Ann Ash"}}
+		o.NoProgram = []students.Person{{ID: "5", Name: "Ann Ash"}}
 	}
 	if s.gone {
-		o.Gone = []result.Person{{ID: "5", Name: "Ann Ash"}}
+		o.Gone = []students.Person{{ID: "5", Name: "Ann Ash"}}
 	}
 	for _, text := range s.readBefore {
 		o.ReadBefore = append(o.ReadBefore, fmt.Sprintf("%.8x", sha256.Sum256([]byte(text))))
@@ -174,12 +175,12 @@ func acceptance(cell string, scores ...result.Points) *uploaded.Acceptance {
 }
 
 // byEmail returns a further submission of Ann's, which is filed under her address.
-func byEmail(score result.Points) []result.Result {
-	return []result.Result{resultOf("ann@x.org", score)}
+func byEmail(score result.Points) []assessment.Assessment {
+	return []assessment.Assessment{resultOf("ann@x.org", score)}
 }
 
 // studentsOf returns the authors of the results.
-func studentsOf(results ...result.Result) (all []students.Student) {
+func studentsOf(results ...assessment.Assessment) (all []students.Student) {
 	for _, r := range results {
 		all = append(all, students.Student{ID: r.ID, Name: r.Name, Email: r.Email, Keys: r.Keys, Program: r.Program})
 	}

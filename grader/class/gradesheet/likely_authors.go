@@ -7,7 +7,6 @@ import (
 
 	"isrgrade/grader/internal/intake/downloadname"
 	"isrgrade/grader/internal/table"
-	"isrgrade/grader/result"
 )
 
 // This file says whose an unmatched submission may be. The instructor decides; isrgrade gives no grade by a guess.
@@ -51,7 +50,7 @@ func (m Matcher) Whose(s Submission, submissionsOf func(int) []string) string {
 	}
 	var labels []string
 	for _, at := range authors[:min(len(authors), maxNamedAuthors)] {
-		labels = append(labels, result.Person{ID: m.usualID(at), Name: m.list.Students[at].Name}.Label())
+		labels = append(labels, Label(m.usualID(at), m.list.Students[at].Name))
 	}
 	if len(authors) > maxNamedAuthors {
 		labels = append(labels, "others")

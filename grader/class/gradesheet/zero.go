@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-
-	"isrgrade/grader/result"
 )
 
 const useEnglish = "download the worksheet with Moodle's language set to English"
@@ -29,18 +27,18 @@ func (l *List) WhyNoZero(student Student) (why, advice string) {
 
 // RowsOfPerson returns the students who may be a person of whom only an id and perhaps a name are known. If exactly one
 // has that id and that name, it is nobody else.
-func (l *List) RowsOfPerson(person result.Person) (rows []int, isExact bool) {
+func (l *List) RowsOfPerson(id, name string) (rows []int, isExact bool) {
 	var exact []int
 	for _, column := range append([]keyColumn{l.participants}, l.columns.keys...) {
-		at, hasID := column.rows[normalizeKey(person.ID)]
-		if hasID && (person.Name == "" || parseName(person.Name).compare(l.Students[at].parsedName) >= nameExtends) {
+		at, hasID := column.rows[normalizeKey(id)]
+		if hasID && (name == "" || parseName(name).compare(l.Students[at].parsedName) >= nameExtends) {
 			exact = append(exact, at)
 		}
 	}
 	if exact = slices.Compact(exact); len(exact) == 1 {
 		return exact, true
 	}
-	return l.PossibleAuthors(Submission{ID: person.ID, Name: person.Name}), false
+	return l.PossibleAuthors(Submission{ID: id, Name: name}), false
 }
 
 // Claimants returns the students who must get no zero because a submission may be theirs, and whether it may be

@@ -4,7 +4,6 @@ package journal
 
 import (
 	"bufio"
-	"bytes"
 	"cmp"
 	"crypto/sha256"
 	"encoding/json"
@@ -15,6 +14,7 @@ import (
 	"path/filepath"
 	"slices"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -47,9 +47,9 @@ type Position struct {
 
 // record is the JSON form of one line of the journal, without the checksum at the end of the line.
 type record struct {
-	ID     string          `json:"id"`
-	Key    Key             `json:"key"`
-	Result json.RawMessage `json:"result"`
+	ID     string                `json:"id"`
+	Key    Key                   `json:"key"`
+	Result assessment.Assessment `json:"result"`
 }
 
 // ErrBusy reports that another run has the journal open.
@@ -234,12 +234,8 @@ func (j *Journal) index(id string, at Position) {
 }
 
 // Add records a result. When it returns, the line is on disk.
-func (j *Journal) Add(id string, key Key, r result.Result) error {
-	var text bytes.Buffer
-	if err := result.WriteJSON(&text, r); err != nil {
-		return fmt.Errorf("record %s: %w", id, err)
-	}
-	line, err := json.Marshal(record{id, key, text.Bytes()}) // Marshal puts the result on one line
+func (j *Journal) Add(id string, key Key, r assessment.Assessment) error {
+	line, err := json.Marshal(record{id, key, r})
 	if err != nil {
 		return fmt.Errorf("record %s: %w", id, err)
 	}
@@ -256,17 +252,16 @@ func (j *Journal) Add(id string, key Key, r result.Result) error {
 }
 
 // Read reads the record at a position.
-func (j *Journal) Read(where Position) (Key, result.Result, error) {
+func (j *Journal) Read(where Position) (Key, assessment.Assessment, error) {
 	line := make([]byte, where.length)
 	if _, err := j.file.ReadAt(line, where.Offset); err != nil {
-		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
+		return Key{}, assessment.Assessment{}, fmt.Errorf("read the journal: %w", err)
 	}
 	var stored record
 	if err := json.Unmarshal(line, &stored); err != nil {
-		return Key{}, result.Result{}, fmt.Errorf("read the journal: %w", err)
+		return Key{}, assessment.Assessment{}, fmt.Errorf("read the journal: %w", err)
 	}
-	result, err := result.ReadJSON(bytes.NewReader(stored.Result))
-	return where.Key, result, err
+	return where.Key, stored.Result, nil
 }
 
 // IsCurrent reports whether a submission has a result with this key that is not a judge error.

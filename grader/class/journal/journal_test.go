@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
@@ -25,12 +26,12 @@ func openTestJournal(t *testing.T, path string) *Journal {
 	return j
 }
 
-func testResult(id string, verdict result.Verdict) result.Result {
-	return result.Result{
-		Submission: result.Submission{Schema: result.Schema, ID: id, Program: id + ".py"},
-		Grade:      result.Grade{Verdict: verdict, Score: 4250, MaxScore: 10000},
-		Diagnosis:  result.Diagnosis{Mistakes: []result.Claim{}},
-		Cases:      []result.CaseResult{},
+func testResult(id string, verdict result.Verdict) assessment.Assessment {
+	return assessment.Assessment{
+		Schema: result.Schema, ID: id, Program: id + ".py",
+		Grade:     result.Grade{Verdict: verdict, Score: 4250, MaxScore: 10000},
+		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{}},
+		Cases:     []result.CaseResult{},
 	}
 }
 
@@ -53,7 +54,7 @@ func TestAJournalReturnsWhatWasRecorded(t *testing.T) {
 	path, _ := journalOf(t)
 	j := openTestJournal(t, path)
 	key, r, err := j.Read(j.ByID["ada"])
-	if err != nil || key != (Key{Content: "1"}) || r.Score != 4250 || r.Verdict != result.Accepted {
+	if err != nil || key != (Key{Content: "1"}) || r.Score() != 4250 || r.Verdict != result.Accepted {
 		t.Errorf("At = %+v, %+v, %v", key, r, err)
 	}
 	if !j.IsCurrent("ada", Key{Content: "1"}) || j.IsCurrent("ada", Key{Content: "2"}) || j.IsCurrent("grace", Key{Content: "1"}) {

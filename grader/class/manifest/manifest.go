@@ -25,17 +25,17 @@ const (
 // Run describes a run. It has enough information to write the reports from the journal (the file
 // of stored results), and to check that several shards (separately graded parts) make up one class.
 type Run struct {
-	Schema      string             `json:"schema"`
-	Title       string             `json:"title"`
-	Site        string             `json:"site,omitempty"`   // the web site that the pages link to
-	Date        string             `json:"date,omitempty"`   // the date of the run
-	Time        time.Time          `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
-	Folder      string             `json:"folder,omitempty"` // the absolute path of the folder of submissions
-	Shard       Shard              `json:"shard"`
-	Show        result.Show        `json:"show"`             // how much the reports reveal of hidden cases
-	Key         journal.Key        `json:"key"`              // digests of the run's settings; Key.Content is empty
-	Submissions []students.Student `json:"entries"`          // all submissions of the class, sorted by id
-	Roster      *result.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	Schema      string               `json:"schema"`
+	Title       string               `json:"title"`
+	Site        string               `json:"site,omitempty"`   // the web site that the pages link to
+	Date        string               `json:"date,omitempty"`   // the date of the run
+	Time        time.Time            `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest
+	Folder      string               `json:"folder,omitempty"` // the absolute path of the folder of submissions
+	Shard       Shard                `json:"shard"`
+	Show        result.Show          `json:"show"`             // how much the reports reveal of hidden cases
+	Key         journal.Key          `json:"key"`              // digests of the run's settings; Key.Content is empty
+	Submissions []students.Student   `json:"entries"`          // all submissions of the class, sorted by id
+	Roster      *students.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
 	// LastingShow takes the place of a Show that holds for only one run; see [Run.Lasting].
 	LastingShow result.Show `json:"-"`
 	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since.
@@ -83,7 +83,7 @@ type Run struct {
 	Config        ConfigFile              `json:"config,omitzero"`
 	Warnings      []string                `json:"warnings,omitempty"`       // problems with the cases
 	EarlierScores map[string]EarlierScore `json:"earlier_scores,omitempty"` // scores before the settings changed, by id
-	Rescored      []result.Person         `json:"rescored,omitempty"`       // students whose score changed with the settings
+	Rescored      []students.Person       `json:"rescored,omitempty"`       // students whose score changed with the settings
 	// Ungraded lists the submissions that have no current result because of --only.
 	Ungraded []string `json:"ungraded,omitempty"`
 }
@@ -137,8 +137,8 @@ func (m Run) Known(store decision.Store, missing []students.Student) []students.
 
 // Person returns the id and name of a student together with the given note, for use in a message. The student need not have a
 // submission.
-func (m Run) Person(id string, store decision.Store, note string) result.Person {
-	person := result.Person{ID: id, Note: note}
+func (m Run) Person(id string, store decision.Store, note string) students.Person {
+	person := students.Person{ID: id, Note: note}
 	known := m.Submissions
 	if students.Index(known, id) < 0 {
 		known = m.Known(store, nil)

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -30,14 +29,14 @@ func (m Run) WithStudent(id string, other Run) Run {
 	if m.Roster == nil {
 		return m
 	}
-	gaps, theirs := *m.Roster, result.RosterGaps{}
+	gaps, theirs := *m.Roster, students.RosterGaps{}
 	if other.Roster != nil {
 		theirs = *other.Roster
 	}
-	hasID := func(p result.Person) bool { return p.ID == id }
-	gaps.Missing = replace(gaps.Missing, theirs.Missing, func(p result.Person) bool { return p.ID == id || slices.Contains(keys, p.ID) })
+	hasID := func(p students.Person) bool { return p.ID == id }
+	gaps.Missing = replace(gaps.Missing, theirs.Missing, func(p students.Person) bool { return p.ID == id || slices.Contains(keys, p.ID) })
 	gaps.Unknown, gaps.Drafts = replace(gaps.Unknown, theirs.Unknown, hasID), replace(gaps.Drafts, theirs.Drafts, hasID)
-	gaps.Several = replace(gaps.Several, theirs.Several, func(s result.PersonSubmissions) bool { return slices.Contains(s.Submissions, id) })
+	gaps.Several = replace(gaps.Several, theirs.Several, func(s students.PersonSubmissions) bool { return slices.Contains(s.Submissions, id) })
 	m.Roster = &gaps
 	return m
 }

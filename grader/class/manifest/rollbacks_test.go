@@ -4,6 +4,7 @@ import (
 	"path/filepath"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/students"
@@ -40,7 +41,7 @@ func adasJournal(t *testing.T, versions ...string) *journal.Journal {
 	}
 	t.Cleanup(func() { results.Close() })
 	for _, files := range versions {
-		if err := results.Add("ada", journal.Key{Content: files}, result.Result{}); err != nil {
+		if err := results.Add("ada", journal.Key{Content: files}, assessment.Assessment{}); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
@@ -72,7 +73,7 @@ func (s twoFolders) theirRun() manifest.Run {
 func runWithAda(version students.Version, hasRoster bool) manifest.Run {
 	run := manifest.Run{Submissions: []students.Student{{ID: "ada", Program: "ada.c", Version: version}}}
 	if hasRoster {
-		run.Roster = new(result.RosterGaps)
+		run.Roster = new(students.RosterGaps)
 	}
 	return run
 }
@@ -85,7 +86,7 @@ func gradedFolder(t *testing.T, run manifest.Run, history string) *Source {
 	}
 	t.Cleanup(func() { results.Close() })
 	for files := range strings.FieldsSeq(history) {
-		key, r := run.Key, result.Result{}
+		key, r := run.Key, assessment.Assessment{}
 		if key.Content = strings.TrimSuffix(files, "!"); key.Content != files {
 			r.Verdict = result.JudgeError
 		}

@@ -4,13 +4,13 @@ import (
 	"errors"
 	"iter"
 
-	"golang.org/x/sync/errgroup"
+	"isrgrade/grader/class/assessment"
 
-	"isrgrade/grader/result"
+	"golang.org/x/sync/errgroup"
 )
 
 // resultSeq yields results one at a time, so that a class's results are never all in memory.
-type resultSeq = iter.Seq2[result.Result, error]
+type resultSeq = iter.Seq2[assessment.Assessment, error]
 
 // errStopped stops the consumers when the results cannot be read.
 var errStopped = errors.New("another report could not be written")
@@ -19,11 +19,11 @@ var errStopped = errors.New("another report could not be written")
 // concurrently.
 func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
 	var group errgroup.Group
-	feeds := make([]chan result.Result, len(consumers))
+	feeds := make([]chan assessment.Assessment, len(consumers))
 	readFailed := make(chan struct{})
 	var readErr error
 	for i, consume := range consumers {
-		feeds[i] = make(chan result.Result)
+		feeds[i] = make(chan assessment.Assessment)
 		group.Go(func() error {
 			err := consume(receive(feeds[i], readFailed))
 			for range feeds[i] { // drain the channel, so that a consumer that returned early does not block the others
@@ -50,8 +50,8 @@ func broadcast(results resultSeq, consumers ...func(resultSeq) error) error {
 }
 
 // receive yields the results from feed, followed by errStopped if readFailed is closed.
-func receive(feed <-chan result.Result, readFailed <-chan struct{}) resultSeq {
-	return func(yield func(result.Result, error) bool) {
+func receive(feed <-chan assessment.Assessment, readFailed <-chan struct{}) resultSeq {
+	return func(yield func(assessment.Assessment, error) bool) {
 		for r := range feed {
 			if !yield(r, nil) {
 				return
@@ -59,7 +59,7 @@ func receive(feed <-chan result.Result, readFailed <-chan struct{}) resultSeq {
 		}
 		select {
 		case <-readFailed:
-			yield(result.Result{}, errStopped)
+			yield(assessment.Assessment{}, errStopped)
 		default:
 		}
 	}

@@ -11,10 +11,10 @@ import (
 	"path"
 	"path/filepath"
 
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/classpage"
 	"isrgrade/grader/class/folder"
-
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/report"
@@ -30,7 +30,7 @@ type Class struct {
 	Index  attention.Index // the input for the class page; Write fills in its Summaries
 	// IDs lists the submissions that have a current result, in order. The functions below take one of these ids.
 	IDs    []string
-	Result func(id string) (result.Result, error)
+	Result func(id string) (assessment.Assessment, error)
 	Source func(id string) result.Source
 	// Inputs returns a string that changes whenever the submission's result or source code changes. Write uses it to skip the
 	// pages that are up to date.
@@ -50,11 +50,11 @@ func Write(class Class, last Record) (Record, error) {
 	// Concealing hidden cases removes a result's fingerprint, a hash of the program's output. The
 	// instructor's index page needs it to point out programs that behave alike.
 	fingerprints := map[string]string{}
-	concealed := func(yield func(result.Result, error) bool) {
+	concealed := func(yield func(assessment.Assessment, error) bool) {
 		for _, id := range class.IDs {
 			r, err := class.Result(id)
 			fingerprints[id] = r.Fingerprint
-			if !yield(result.Conceal(r, class.Run.Show), err) {
+			if !yield(r.Conceal(class.Run.Show), err) {
 				return
 			}
 		}
@@ -71,10 +71,10 @@ func Write(class Class, last Record) (Record, error) {
 	index := class.Index
 	err = broadcast(concealed, // passes each result to all of these writers
 		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error {
-			return result.WriteClassJSON(w, class.Run.Roster, results)
+			return assessment.WriteClass(w, class.Run.Roster, results)
 		}),
-		toFile(folder.JUnitFile, report.WriteClassJUnit),
-		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return report.WriteCSV(w, stages, results) }),
+		toFile(folder.JUnitFile, WriteJUnit),
+		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return WriteCSV(w, stages, results) }),
 		func(results resultSeq) (err error) {
 			index.Summaries, err = w.writePages(results)
 			return err
@@ -169,16 +169,25 @@ func (w writer) writePages(results resultSeq) ([]attention.Summary, error) {
 
 // render writes a student's page. The result's hidden cases are concealed according to the setting for
 // the whole class, so render reloads the result if the page has its own setting.
-func (w writer) render(page io.Writer, r result.Result) error {
+func (w writer) render(page io.Writer, r assessment.Assessment) error {
 	if show, found := w.Run.PageShow[r.ID]; found {
 		full, err := w.Result(r.ID)
 		if err != nil {
 			return err
 		}
-		r = result.Conceal(full, show)
+		r = full.Conceal(show)
 	}
-	r.Site = w.Run.Site // the web site that the page links to
-	return w.page(page, r, w.Source(r.ID))
+	options := PageOptionsOf(r)
+	options.Site, options.Source = w.Run.Site, w.Source(r.ID)
+	return w.page(page, r.Result, options)
+}
+
+// PageOptionsOf returns what a student's page shows of an assessment besides its result.
+func PageOptionsOf(a assessment.Assessment) report.PageOptions {
+	return report.PageOptions{
+		Title: a.DisplayName(), Facts: []report.Fact{{Name: "Submission", Value: a.ID}, {Name: "Late", Value: a.Late}},
+		Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote,
+	}
 }
 
 func writeIfChanged(out, name string, content []byte) error {

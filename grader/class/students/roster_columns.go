@@ -4,14 +4,13 @@ import (
 	"fmt"
 	"strings"
 
-	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
 
 // CheckColumns returns a note on which columns were read, if the roster lacks names or ids, and otherwise "". It takes
 // the number of submissions, and what [Roster.Join] has returned for them. It returns a *RosterError if nothing shows
 // that any column has ids, neither its heading nor its values.
-func (r *Roster) CheckColumns(submissions int, gaps *result.RosterGaps) (string, error) {
+func (r *Roster) CheckColumns(submissions int, gaps *RosterGaps) (string, error) {
 	h := r.list.Headings()
 	if h.FoundByValues == len(h.IDs) && len(gaps.Unknown) == submissions {
 		what := fmt.Sprintf("no column of %q has the ids of the submissions", r.list.Header.Texts())

@@ -7,19 +7,18 @@ import (
 
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/internal/wording"
-	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
 // student has several submissions, all keep their grades and the instructor decides which counts.
-func (r *Roster) Join(submissions []Student) *result.RosterGaps {
+func (r *Roster) Join(submissions []Student) *RosterGaps {
 	r.FindIDColumn(submissions)
 	class := rosterQueries(submissions)
 	matcher := r.list.Matcher(class)
 	var unmatched []gradesheet.Submission // an author of each element of gaps.Unknown
-	gaps := &result.RosterGaps{}
+	gaps := &RosterGaps{}
 	submissionIDs := make([][]string, len(r.list.Students)) // the ids of each student's submissions, by index in the roster
 	for i := range submissions {
 		known, unknown, why := r.fillNames(matcher, &submissions[i])
@@ -31,7 +30,7 @@ func (r *Roster) Join(submissions []Student) *result.RosterGaps {
 			gaps.Drafts = append(gaps.Drafts, submissions[i].Person())
 		}
 		if len(unknown) > 0 {
-			gaps.Unknown = append(gaps.Unknown, result.Person{
+			gaps.Unknown = append(gaps.Unknown, Person{
 				ID: submissions[i].ID, Name: unknownName(submissions[i], unknown), Note: why,
 			})
 			unmatched = append(unmatched, rosterQuery(submissions[i], unknown[0]))
@@ -49,7 +48,7 @@ func (r *Roster) Join(submissions []Student) *result.RosterGaps {
 			}
 		case 1:
 		default:
-			gaps.Several = append(gaps.Several, result.PersonSubmissions{Person: r.person(i), Submissions: ids})
+			gaps.Several = append(gaps.Several, PersonSubmissions{Person: r.person(i), Submissions: ids})
 		}
 	}
 	gaps.WithoutZero = r.withoutZero(matcher, class, submissionIDs)
@@ -71,11 +70,11 @@ func rosterQueries(submissions []Student) (class []gradesheet.Submission) {
 	return class
 }
 
-// withoutZero returns the value of [result.RosterGaps.WithoutZero]. A note gives the reason, if it is the status
+// withoutZero returns the value of [RosterGaps.WithoutZero]. A note gives the reason, if it is the status
 // or a submission.
 func (r *Roster) withoutZero(
 	matcher gradesheet.Matcher, class []gradesheet.Submission, submissionIDs [][]string,
-) (people []result.Person) {
+) (people []Person) {
 	var claimants []int
 	isAnybodys := false
 	mayHave := map[int]string{} // says which unmatched submission may be a student's, by index in the roster
@@ -94,7 +93,7 @@ func (r *Roster) withoutZero(
 		why, _ := r.list.WhyNoZero(student)
 		why = cmp.Or(why, mayHave[at])
 		if submissionIDs[at] == nil && (why != "" || student.Locked || isAnybodys || slices.Contains(claimants, at)) {
-			people = append(people, result.Person{ID: r.person(at).ID, Note: why})
+			people = append(people, Person{ID: r.person(at).ID, Note: why})
 		}
 	}
 	return people
@@ -163,14 +162,14 @@ func unknownName(student Student, unknown []Member) string {
 
 // person describes the student with the given roster index for reports. It falls back on the identifier
 // column, because GitHub Classroom puts the name there and leaves the name column empty.
-func (r *Roster) person(at int) result.Person {
+func (r *Roster) person(at int) Person {
 	student := r.list.Students[at]
-	return result.Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
+	return Person{ID: student.Keys[0], Name: cmp.Or(student.Name, student.Identifier)}
 }
 
 // Missing returns a Student without files for each student in gaps.Missing, which lists those on the
 // roster who handed in nothing. The receiver and gaps may be nil.
-func (r *Roster) Missing(gaps *result.RosterGaps) []Student {
+func (r *Roster) Missing(gaps *RosterGaps) []Student {
 	if gaps == nil {
 		return nil
 	}
@@ -194,8 +193,8 @@ func (r *Roster) Missing(gaps *result.RosterGaps) []Student {
 
 // AuthorsOf returns the students who handed in a submission, with their ids and names from the roster if it
 // lists them. The receiver may be nil.
-func (r *Roster) AuthorsOf(student Student) []result.Person {
-	var people []result.Person
+func (r *Roster) AuthorsOf(student Student) []Person {
+	var people []Person
 	if r != nil {
 		known, _, _ := r.fillNames(r.list.Matcher(nil), &student) // the indices of the authors in the roster
 		for _, at := range known {
@@ -203,7 +202,7 @@ func (r *Roster) AuthorsOf(student Student) []result.Person {
 		}
 	}
 	if len(people) == 0 {
-		return []result.Person{student.Person()}
+		return []Person{student.Person()}
 	}
 	return people
 }

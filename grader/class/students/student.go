@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/internal/intake/downloadname"
-	"isrgrade/grader/result"
 )
 
 // Member is one student of a group. Unknown fields are "".
@@ -53,7 +52,7 @@ func (s Student) MemberIDs() []string {
 func (s Student) IsAbsent() bool { return s.Program == "" }
 
 // Person returns the student's id and name.
-func (s Student) Person() result.Person { return result.Person{ID: s.ID, Name: s.Name} }
+func (s Student) Person() Person { return Person{ID: s.ID, Name: s.Name} }
 
 // Identity returns a copy with only the fields that identify the student, and none that describe the submission.
 func (s Student) Identity() Student {
@@ -103,8 +102,8 @@ func JoinNames(members []Member) string {
 
 // WithDistinctIDs returns gaps, in which each missing student whose id is also that of a submission gets the id from
 // [OtherID]. It does not modify gaps, which may be nil.
-func WithDistinctIDs(gaps *result.RosterGaps, all []Student) *result.RosterGaps {
-	isTaken := func(person result.Person) bool {
+func WithDistinctIDs(gaps *RosterGaps, all []Student) *RosterGaps {
+	isTaken := func(person Person) bool {
 		at := Index(all, person.ID)
 		return at >= 0 && !all[at].IsAbsent()
 	}

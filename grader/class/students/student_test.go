@@ -3,8 +3,6 @@ package students
 import (
 	"slices"
 	"testing"
-
-	"isrgrade/grader/result"
 )
 
 func TestAStudentIsRecognizedInALaterRun(t *testing.T) {
@@ -46,7 +44,7 @@ func TestAMissingStudentNeverSharesAnIDWithASubmission(t *testing.T) {
 		{"An id that a submission has gets a prefix.", Student{ID: "7", Program: "Team A"}, "student-7"},
 		{"The student's own record without a submission is no conflict.", Student{ID: "7"}, "7"},
 	} {
-		gaps := &result.RosterGaps{Missing: []result.Person{{ID: "7"}}}
+		gaps := &RosterGaps{Missing: []Person{{ID: "7"}}}
 		if got := WithDistinctIDs(gaps, []Student{test.other}).Missing[0].ID; got != test.want || gaps.Missing[0].ID != "7" {
 			t.Errorf("%s\ngot %q, and %q in the argument; want %q, and the argument unchanged", test.rule, got, gaps.Missing[0].ID, test.want)
 		}

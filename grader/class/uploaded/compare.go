@@ -20,7 +20,7 @@ type Score struct {
 
 // Compare finds the people whose grade needs to be uploaded. The result different lists those whose remembered grade on the
 // platform is not their final score. The result without lists those who have a score but no remembered grade.
-func (rows Rows) Compare(scores []Score) (different, without []result.Person) {
+func (rows Rows) Compare(scores []Score) (different, without []students.Person) {
 	byID, byPerson := map[string]Score{}, map[string]Rows{}
 	for _, score := range scores {
 		byID[score.ID] = score
@@ -36,7 +36,7 @@ func (rows Rows) Compare(scores []Score) (different, without []result.Person) {
 			continue
 		}
 		row := counting[at]
-		person := result.Person{ID: row.ID, Name: cmp.Or(row.Name, byID[row.ID].Name)}
+		person := students.Person{ID: row.ID, Name: cmp.Or(row.Name, byID[row.ID].Name)}
 		if row.Grade == nil {
 			without = append(without, person)
 		} else {
@@ -71,7 +71,7 @@ func (r Row) agrees(scores map[string]Score) bool {
 }
 
 // withoutRow returns the people who have a score and were in no sheet.
-func (rows Rows) withoutRow(scores []Score) []result.Person {
+func (rows Rows) withoutRow(scores []Score) []students.Person {
 	count, known := map[string]int{}, map[string]bool{}
 	for _, row := range rows {
 		count[row.ID]++
@@ -79,18 +79,18 @@ func (rows Rows) withoutRow(scores []Score) []result.Person {
 			known[name] = true
 		}
 	}
-	var people []result.Person
+	var people []students.Person
 	for _, score := range scores {
 		switch {
 		case score.IsUnknown:
 		case len(score.Members) == 0 && count[score.ID] == 0:
-			people = append(people, result.Person{ID: score.ID, Name: score.Name})
+			people = append(people, students.Person{ID: score.ID, Name: score.Name})
 		// Look for missing members only if the group has fewer rows than members. A group with enough rows is assumed to be
 		// complete, even if the sheet knows its members under other ids.
 		case count[score.ID] < len(score.Members):
 			for _, member := range score.Members {
 				if !known[strings.ToLower(member.ID)] && !known[strings.ToLower(member.Email)] && !known[score.ID+"\n"+member.Name] {
-					people = append(people, result.Person{ID: score.ID, Name: students.JoinNames([]students.Member{member})})
+					people = append(people, students.Person{ID: score.ID, Name: students.JoinNames([]students.Member{member})})
 				}
 			}
 		}

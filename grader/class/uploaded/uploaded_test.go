@@ -63,7 +63,7 @@ func TestWhoseGradeIsNotTheFinalScore(t *testing.T) {
 	}
 }
 
-func namesOf(people []result.Person) string {
+func namesOf(people []students.Person) string {
 	var names []string
 	for _, person := range people {
 		names = append(names, person.Name)

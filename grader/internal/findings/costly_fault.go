@@ -8,11 +8,10 @@ import (
 	"isrgrade/grader/result"
 )
 
-// CostlyFaultOf returns the program's costly fault. It goes by the measured score, whatever the instructor has decided.
+// CostlyFaultOf returns the program's costly fault.
 func CostlyFaultOf(r result.Result) wording.CostlyFault {
 	const costlyPercent = 40
-	score := wording.GradedScore(r)
-	isCostly := func(otherwise result.Points) bool { return 100*(otherwise-score) >= costlyPercent*r.MaxScore }
+	isCostly := func(otherwise result.Points) bool { return 100*(otherwise-r.Score) >= costlyPercent*r.MaxScore }
 	if r.ScoreIfFixed != nil && r.OutputPenalty == nil && isCostly(*r.ScoreIfFixed) {
 		return wording.CostlyFault{Cause: outputFault(r), Evidence: IfFixedText(r), IfFixed: r.ScoreIfFixed}
 	}
@@ -32,7 +31,7 @@ func CostlyFaultOf(r result.Result) wording.CostlyFault {
 		cause = "one wrong line"
 		seen = fmt.Sprintf("a change of %s:%d makes every visible case pass", r.Locations[line].File, r.Locations[line].Line)
 	}
-	return wording.CostlyFault{Cause: cause, Evidence: fmt.Sprintf("%s points, and %s", score, seen)}
+	return wording.CostlyFault{Cause: cause, Evidence: fmt.Sprintf("%s points, and %s", r.Score, seen)}
 }
 
 // IfFixedText gives the score with and without the faults of output, or returns "" if the latter is not known.
@@ -40,7 +39,7 @@ func IfFixedText(r result.Result) string {
 	if r.ScoreIfFixed == nil {
 		return ""
 	}
-	return fmt.Sprintf("%s points, but %s without its faults of output (%s)", wording.GradedScore(r),
+	return fmt.Sprintf("%s points, but %s without its faults of output (%s)", r.Score,
 		wording.ScoreIfFixedText(r), outputFault(r))
 }
 

@@ -10,7 +10,8 @@ import (
 
 // Note returns the remarks about a result, such as a failed build, skipped cases and hints, as one line separated by
 // semicolons. It is used where there is no room for a report, as in the column "note" of the CSV gradebook.
-func Note(result result.Result) string {
+// The caller may add remarks about the files that were handed in.
+func Note(result result.Result, aboutFiles ...string) string {
 	if wording.IsAbsent(result) {
 		return wording.NoSubmission + ": " + result.Build.Reason
 	}
@@ -28,9 +29,7 @@ func Note(result result.Result) string {
 		notes = append(notes, "the answers differ from run to run: "+result.Flaky.Case)
 	}
 	notes = append(notes, wording.NonEmpty(wording.NotRunText(result), wording.WallClockLimitText(result))...)
-	if len(result.LeftOut) > 0 {
-		notes = append(notes, "other attempts or older versions were left out: "+strings.Join(result.LeftOut, ", "))
-	}
+	notes = append(notes, aboutFiles...)
 	notes = append(notes, wording.NonEmpty(result.Chosen)...)
 	for _, f := range List(result) {
 		notes = append(notes, f.notes...)

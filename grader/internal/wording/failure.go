@@ -28,19 +28,17 @@ func FailureTitle(c result.CaseResult) string {
 	return title
 }
 
-// ReplayCommand returns the "isrgrade check" command that runs one failed case again.
-func ReplayCommand(r result.Result, evidence *result.Evidence) string {
-	// The flags that select the case already include the track.
-	args := strings.Join(checkCommand(r).Args, " ")
-	return suggest.Command("check %s %s", suggest.Quoted(evidence.Replayed), suggest.Quoted(args))
-}
-
-// checkCommand returns the command that produced the result, or else one that the student can run.
-func checkCommand(r result.Result) result.CheckCommand {
-	if r.Command != nil {
-		return *r.Command
+// ReplayCommand returns the "isrgrade check" command that runs one failed case again, or "" if there is none. A hidden
+// case needs options.Command, because a plain check on the student's machine does not have it.
+func ReplayCommand(r result.Result, c result.CaseResult, options Options) string {
+	if c.Evidence == nil || c.Evidence.Replayed == "" || c.Hidden && options.Command == nil {
+		return ""
 	}
-	return result.CheckCommand{Args: []string{DialectFlag(r) + programWord(studentsPath(r))}}
+	args := dialectFlag(r) + programWord(studentsPath(r))
+	if options.Command != nil {
+		args = strings.Join(options.Command.Args, " ") // the flags that select the case already include the track
+	}
+	return suggest.Command("check %s %s", suggest.Quoted(c.Evidence.Replayed), suggest.Quoted(args))
 }
 
 // insideArchives returns the part of a path that follows the last archive in it.

@@ -10,21 +10,22 @@ import (
 func TestReplayCommandNamesTheTrackOnce(t *testing.T) {
 	for _, row := range []struct {
 		track            string
-		command          *result.CheckCommand
+		command          *CheckCommand
 		replayed, replay string
 	}{
 		{
-			"isr", &result.CheckCommand{Args: []string{"leader.py"}}, "--case 1-log/a",
+			"isr", &CheckCommand{Args: []string{"leader.py"}}, "--case 1-log/a",
 			"isrgrade check --case 1-log/a leader.py",
 		},
 		{"kafka",
-			&result.CheckCommand{TrackArgs: []string{"--track", "kafka"}, Args: []string{"--strict", "leader.py"}},
+			&CheckCommand{TrackArgs: []string{"--track", "kafka"}, Args: []string{"--strict", "leader.py"}},
 			"--track kafka --case 1-log/a", "isrgrade check --track kafka --case 1-log/a --strict leader.py"},
 		{"kafka", nil, "--track kafka --case 1-log/a",
 			"isrgrade check --track kafka --case 1-log/a leader.py"}, // a page of a class
 	} {
-		r := result.Result{Submission: result.Submission{Track: row.track, Command: row.command, Program: "leader.py"}}
-		if got := ReplayCommand(r, &result.Evidence{Replayed: row.replayed}); got != row.replay {
+		r := result.Result{Track: row.track, Program: "leader.py"}
+		c := result.CaseResult{Evidence: &result.Evidence{Replayed: row.replayed}}
+		if got := ReplayCommand(r, c, Options{Command: row.command}); got != row.replay {
 			t.Errorf("%s, %q: the replay is %q, want %q", row.track, row.command, got, row.replay)
 		}
 	}
@@ -37,7 +38,8 @@ func TestReplayCommandNamesWhatTheStudentHas(t *testing.T) {
 		"Makefile": ".", "code.zip/hw/Cargo.toml": "hw", "my leader.py": "'my leader.py'",
 	} {
 		r := result.Result{Submission: result.Submission{Program: "lovelaceada_12_345_upload", GradedFile: graded}}
-		if got := ReplayCommand(r, &result.Evidence{Replayed: "--case a"}); got != "isrgrade check --case a "+want {
+		c := result.CaseResult{Evidence: &result.Evidence{Replayed: "--case a"}}
+		if got := ReplayCommand(r, c, Options{}); got != "isrgrade check --case a "+want {
 			t.Errorf("%s: got %q, want it to name %s", graded, got, want)
 		}
 	}

@@ -24,14 +24,12 @@ func UsesOtherDialect(result result.Result) bool {
 	return result.Dialect != "" && result.Dialect != reference.Handout
 }
 
-// DialectFlag returns "--dialect NAME " for the result's dialect, or "" if that is the handout's
+// dialectFlag returns "--dialect NAME " for the result's dialect, or "" if that is the handout's
 // dialect.
-func DialectFlag(result result.Result) string {
+func dialectFlag(result result.Result) string {
 	switch {
 	case !UsesOtherDialect(result):
 		return ""
-	case result.DialectFlag != "": // DialectFlag is the flag's value as the user typed it
-		return "--dialect " + suggest.ShellWord(result.DialectFlag) + " "
 	case result.DialectFile != "":
 		return "--dialect " + suggest.ShellWord(result.Dialect+".yaml") + " "
 	default:
@@ -40,12 +38,12 @@ func DialectFlag(result result.Result) string {
 }
 
 // PasteCommand returns a shell command that the student can paste to run the program on input, or "" if there is no useful
-// one. If result.SaveInput saves the input, the command reads that file. Otherwise the input is part of the command, unless
+// one. If options.SaveInput saves the input, the command reads that file. Otherwise the input is part of the command, unless
 // it is too long. If it is unknown how to run the program (result.Run is empty), there is a command only for a short input
 // in a dialect other than the handout's, and it just prints the input.
-func PasteCommand(result result.Result, input []string) string {
+func PasteCommand(result result.Result, input []string, options Options) string {
 	const maxLength = 500
-	if command := fileCommand(result, input); command != "" {
+	if command := fileCommand(result, input, options); command != "" {
 		return command
 	}
 	if command := inlineCommand(result, input); len(command) <= maxLength {
@@ -54,23 +52,23 @@ func PasteCommand(result result.Result, input []string) string {
 	return ""
 }
 
-// SavedInput saves an input with result.SaveInput, and returns the file. It returns "" if there is none to show.
-func SavedInput(result result.Result, input []string) string {
-	if result.SaveInput == nil || len(input) == 0 {
+// SavedInput saves an input with options.SaveInput, and returns the file. It returns "" if there is none to show.
+func SavedInput(input []string, options Options) string {
+	if options.SaveInput == nil || len(input) == 0 {
 		return ""
 	}
-	file := result.SaveInput(strings.Join(input, "\n") + "\n")
+	file := options.SaveInput(strings.Join(input, "\n") + "\n")
 	if textfmt.Visible(file) != file {
 		return ""
 	}
 	return file
 }
 
-func fileCommand(result result.Result, input []string) string {
+func fileCommand(result result.Result, input []string, options Options) string {
 	if len(result.Run) == 0 {
 		return ""
 	}
-	file := SavedInput(result, input)
+	file := SavedInput(input, options)
 	switch {
 	case file == "":
 		return ""

@@ -3,7 +3,6 @@
 package wording
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -56,7 +55,7 @@ func CaseReason(c result.CaseResult) string {
 const NoSubmission = "no submission"
 
 // IsAbsent reports whether r stands for a student who handed in nothing, but to whom the instructor has given points by hand.
-func IsAbsent(r result.Result) bool { return r.Build != nil && r.Program == "" && r.PointsSet }
+func IsAbsent(r result.Result) bool { return r.Verdict == result.NoSubmission }
 
 // CaseName returns the display name of a case. A hidden case may have no name.
 func CaseName(c result.CaseResult) string {
@@ -132,9 +131,6 @@ func WallClockLimitText(result result.Result) string {
 	return "the search for the mistake ran out of time; it may find more on a less busy machine"
 }
 
-// DisplayName returns the submission's name, or else its id or its program.
-func DisplayName(result result.Result) string { return cmp.Or(result.Name, result.ID, result.Program) }
-
 // FailedCases returns the cases that were not accepted, in order.
 func FailedCases(r result.Result) []result.CaseResult {
 	return slices.DeleteFunc(slices.Clone(r.Cases), func(c result.CaseResult) bool { return c.Verdict == result.Accepted })
@@ -156,14 +152,6 @@ func WithNotRun(text string, stage result.StageResult) string {
 		return text
 	}
 	return fmt.Sprintf("%s, %d not run", text, stage.NotRun)
-}
-
-// GradedScore returns the score that the program earned, before any manual override by the instructor.
-func GradedScore(result result.Result) result.Points {
-	if result.GradedScore != nil {
-		return *result.GradedScore
-	}
-	return result.Score
 }
 
 // Usage is the time and memory that a submission's cases used.

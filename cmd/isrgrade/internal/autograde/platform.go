@@ -54,7 +54,7 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 			if r.Verdict != result.JudgeError { // the job's log is where a student reads what failed
 				// The log disables GitHub's workflow commands until this token appears. The token is random, so that a
 				// program cannot print it and then inject commands through its output.
-				if err := report.WriteGitHub(log, result.Conceal(r, show), rand.Text()); err != nil {
+				if err := report.WriteGitHub(log, result.Conceal(r, show), report.Options{}, rand.Text()); err != nil {
 					return err
 				}
 			}

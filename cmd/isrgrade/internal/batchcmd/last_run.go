@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
 	"isrgrade/internal/lists"
@@ -193,9 +194,9 @@ func otherEdition(cfg config.Config, last manifest.ConfigFile) string {
 
 // studentRecords holds the instructor's roster and overrides, matched with the submissions of a class.
 type studentRecords struct {
-	roster    *class.Roster      // nil without a roster
-	unmatched *result.RosterGaps // students without a submission, and submissions without a student
-	overrides decision.Overrides // the instructor's manual changes to grades
+	roster    *class.Roster        // nil without a roster
+	unmatched *students.RosterGaps // students without a submission, and submissions without a student
+	overrides decision.Overrides   // the instructor's manual changes to grades
 }
 
 // matchStudents matches the submissions with the roster and the overrides. It reuses those of the last run, unless a

@@ -29,20 +29,20 @@ type reportFormat struct {
 type reportWriter func(io.Writer, result.Result, report.TextOptions) error
 
 func reportFormats() []reportFormat {
-	noOptions := func(write func(io.Writer, result.Result) error) reportWriter {
-		return func(w io.Writer, r result.Result, _ report.TextOptions) error { return write(w, r) }
+	shared := func(write func(io.Writer, result.Result, report.Options) error) reportWriter {
+		return func(w io.Writer, r result.Result, text report.TextOptions) error { return write(w, r, text.Options) }
 	}
 	return []reportFormat{
 		{name: "text", write: report.WriteText, forTerminal: true},
-		{name: "json", write: noOptions(report.WriteJSON)},
-		{name: "junit", write: noOptions(report.WriteJUnit), runsAll: true},
-		{name: "html", write: noOptions(writeHTML)},
-		{name: "tap", write: noOptions(report.WriteTAP), runsAll: true},
-		{name: "tap13", write: noOptions(report.WriteTAP13), runsAll: true},
-		{name: "line", write: noOptions(writeLines)},
-		{name: "sarif", write: noOptions(writeSARIF), runsAll: true},
-		{name: "github", write: noOptions(writeGitHubStep), forAutograder: true, runsAll: true},
-		{name: "gradescope", write: noOptions(writeGradescope), forAutograder: true, runsAll: true},
+		{name: "json", write: shared(report.WriteJSONWith)},
+		{name: "junit", write: shared(report.WriteJUnitWith), runsAll: true},
+		{name: "html", write: shared(writeHTML)},
+		{name: "tap", write: writeTAP(14), runsAll: true},
+		{name: "tap13", write: writeTAP(13), runsAll: true},
+		{name: "line", write: shared(writeLines)},
+		{name: "sarif", write: shared(writeSARIF), runsAll: true},
+		{name: "github", write: shared(writeGitHubStep), forAutograder: true, runsAll: true},
+		{name: "gradescope", write: shared(writeGradescope), forAutograder: true, runsAll: true},
 	}
 }
 
@@ -63,23 +63,29 @@ func findFormat(name string) (reportFormat, error) {
 	return reportFormat{}, usage.Errorf("--format is %q; give one of %s", name, strings.Join(formatNames(), ", "))
 }
 
-func writeHTML(w io.Writer, r result.Result) error {
-	return report.WriteHTML(w, r, config.FindTrack)
+func writeTAP(version int) reportWriter {
+	return func(w io.Writer, r result.Result, text report.TextOptions) error {
+		return report.WriteTAPWith(w, r, text.Options, version)
+	}
 }
 
-func writeGradescope(w io.Writer, r result.Result) error {
+func writeHTML(w io.Writer, r result.Result, options report.Options) error {
+	return report.NewPageWriter(config.FindTrack)(w, r, report.PageOptions{Options: options})
+}
+
+func writeGradescope(w io.Writer, r result.Result, options report.Options) error {
 	// The option Hidden is the visibility that Gradescope gives to hidden cases. With "hidden", students never see them.
-	return report.WriteGradescope(w, r, report.GradescopeOptions{Show: result.ShowFull, Hidden: "hidden"})
+	return report.WriteGradescope(w, r, report.GradescopeOptions{Options: options, Show: result.ShowFull, Hidden: "hidden"})
 }
 
-func writeLines(w io.Writer, r result.Result) error {
+func writeLines(w io.Writer, r result.Result, _ report.Options) error {
 	// If the program is a folder, the report must still point to a file. List its source files, the likeliest main file
 	// first.
 	r.Sources = toolchain.Sources(r.Program, r.Language, r.Sources)
 	return report.WriteLines(w, r)
 }
 
-func writeSARIF(w io.Writer, r result.Result) error {
+func writeSARIF(w io.Writer, r result.Result, _ report.Options) error {
 	return report.WriteSARIF(w, withRelativePaths(r))
 }
 

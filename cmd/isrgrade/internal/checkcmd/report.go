@@ -33,9 +33,10 @@ import (
 // is saved again.
 func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, changed <-chan struct{}) (result.Result, error) {
 	text := settings.text
+	text.Options = reportOptions(c, ctx, settings)
 	var live *liveReport
 	if settings.format.forTerminal && settings.output == "" {
-		live = &liveReport{out: c.Stdout, options: text, complete: func(r *result.Result) { completeResult(c, ctx, settings, r) }}
+		live = &liveReport{out: c.Stdout, options: text, complete: func(r *result.Result) { completeResult(settings, r) }}
 	}
 	hasHistory := settings.format.forTerminal && !settings.asBatch
 	// Grading may switch to the other dialect or choose another program of a folder, but the last finding is needed before
@@ -52,7 +53,7 @@ func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, cha
 	if gradeErr != nil && len(graded.Cases) == 0 {
 		return graded, gradeErr
 	}
-	completeResult(c, ctx, settings, &graded)
+	completeResult(settings, &graded)
 	if hasHistory {
 		text.Since = sinceLastCheck(settings, graded, gradeErr == nil)
 		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
@@ -85,15 +86,19 @@ func writeReport(c *console.Console, settings checkSettings, r result.Result, te
 	return usage.CannotWrite("--output "+settings.output, settings.file.Write(content.Bytes()))
 }
 
-// completeResult fills in the fields of a result that come from the command line.
-func completeResult(c *console.Console, ctx *cli.Context, settings checkSettings, r *result.Result) {
-	r.Command = new(replayCommand(c, ctx, settings))
-	r.Site = settings.site
-	r.Seed, r.DialectFlag = settings.cases.seed, settings.config.Dialect
+// reportOptions returns the options that all formats share.
+func reportOptions(c *console.Console, ctx *cli.Context, settings checkSettings) report.Options {
+	options := report.Options{Command: new(replayCommand(c, ctx, settings)), Site: settings.site}
 	// A report that is written to a file, or to the log of a CI job, is often read on another machine.
 	if settings.format.forTerminal && settings.output == "" && !isCIJob() {
-		r.SaveInput = saveInput
+		options.SaveInput = saveInput
 	}
+	return options
+}
+
+// completeResult fills in the fields of a result that come from the command line.
+func completeResult(settings checkSettings, r *result.Result) {
+	r.Seed = settings.cases.seed
 	// The report names the main file of a folder, since a name such as "." says nothing.
 	if settings.format.forTerminal {
 		r.Sources = program.Sources(settings.program, *r)
@@ -127,7 +132,7 @@ func saveInput(input string) string {
 
 // replayCommand returns the command line that repeats this check. Reports add --case to it to
 // replay one case.
-func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) result.CheckCommand {
+func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings) report.CheckCommand {
 	words := cmdflag.Given(ctx, "config")
 	for _, name := range []string{"dialect", "cases"} {
 		if value := ctx.String(name); value != "" {
@@ -154,7 +159,7 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 	if ctx.NArg() == 0 {
 		words = append(words, settings.program.Path)
 	}
-	return result.CheckCommand{
+	return report.CheckCommand{
 		TrackArgs: suggest.ShellWords(cmdflag.TrackArgs(settings.config)),
 		Args:      suggest.ShellWords(slices.Concat(words, ctx.Args().Slice())),
 	}

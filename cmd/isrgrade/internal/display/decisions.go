@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -62,7 +63,7 @@ func Decisions(w io.Writer, book class.Grades) {
 
 // History writes the decisions about one student. The argument lines describes the decisions that were made, the earliest
 // first, and student.Note describes the one that is in effect now, as [class.Grades.History] returns them.
-func History(w io.Writer, student result.Person, lines []string) {
+func History(w io.Writer, student students.Person, lines []string) {
 	now := cmp.Or(student.Note, "no decision")
 	student.Note = ""
 	fmt.Fprintln(w, textfmt.Visible(student.Label()))

@@ -10,7 +10,9 @@ import (
 	"github.com/schollz/progressbar/v3"
 
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/textfmt"
 )
@@ -20,7 +22,7 @@ type BatchProgress struct {
 	out           io.Writer
 	bar           *progressbar.ProgressBar
 	toGrade, done int
-	slow          []result.Person // the unfinished submissions that take long, the earliest first
+	slow          []students.Person // the unfinished submissions that take long, the earliest first
 }
 
 // submissionsPerLine is how many submissions are graded between two progress lines when there is no terminal. The log
@@ -70,7 +72,7 @@ func (p *BatchProgress) start(total, toGrade int) {
 	}
 }
 
-func (p *BatchProgress) advance(r result.Result) {
+func (p *BatchProgress) advance(r assessment.Assessment) {
 	p.done++
 	if r.Verdict == result.JudgeError {
 		p.clear()
@@ -81,7 +83,7 @@ func (p *BatchProgress) advance(r result.Result) {
 		fmt.Fprintf(p.out, "note: %s: %s\n", textfmt.Visible(r.ID), textfmt.Visible(r.Chosen))
 	}
 	if p.bar != nil {
-		p.slow = slices.DeleteFunc(p.slow, func(student result.Person) bool { return student.ID == r.ID })
+		p.slow = slices.DeleteFunc(p.slow, func(student students.Person) bool { return student.ID == r.ID })
 		p.describe()
 		_ = p.bar.Add(1) // failing to draw the bar is harmless
 		return
@@ -91,7 +93,7 @@ func (p *BatchProgress) advance(r result.Result) {
 	}
 }
 
-func (p *BatchProgress) noteSlow(student result.Person) {
+func (p *BatchProgress) noteSlow(student students.Person) {
 	if p.bar == nil {
 		fmt.Fprintf(p.out, "still grading %s, which takes long\n", textfmt.Visible(student.Label()))
 		return

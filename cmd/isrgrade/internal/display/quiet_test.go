@@ -6,6 +6,7 @@ import (
 
 	"isrgrade/cases/gen"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
 )
@@ -16,7 +17,7 @@ func TestOnlyALargeClassLogsItsProgress(t *testing.T) {
 		watch := NewBatchProgress(&out).Callbacks()
 		watch.Begin(size, size)
 		for range size {
-			watch.Graded(result.Result{})
+			watch.Graded(assessment.Assessment{})
 		}
 		if out.String() != want {
 			t.Errorf("a class of %d logs %q, want %q", size, out.String(), want)

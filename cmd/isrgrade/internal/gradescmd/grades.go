@@ -17,9 +17,9 @@ import (
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
+	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
-	"isrgrade/grader/result"
 	"isrgrade/internal/inputfile"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -137,7 +137,7 @@ const maxSheetSize = 64 * inputfile.MiB
 
 // A sheetProcess is the method of [gradebook.Sheet] that a subcommand of "grades" applies to a grade sheet: Fill or
 // Verify.
-type sheetProcess func(*gradebook.Sheet, []result.Result, gradebook.Options) (gradebook.Filling, error)
+type sheetProcess func(*gradebook.Sheet, []assessment.Assessment, gradebook.Options) (gradebook.Filling, error)
 
 // processSheet reads the results and the sheet that the flags name, and applies process to them.
 func processSheet(

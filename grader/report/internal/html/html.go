@@ -2,6 +2,7 @@
 package html
 
 import (
+	"cmp"
 	"embed"
 	"html/template"
 	"io"
@@ -23,12 +24,27 @@ var templates = sync.OnceValue(func() *template.Template {
 	return template.Must(parts.ParseFS(pageFiles, "page/*.html"))
 })
 
-// Write writes the page of one result. The submission's source code may be empty.
-func Write(w io.Writer, r result.Result, tracks *Dialects, code result.Source) error {
-	source := Source(code)
-	frame := webpage.NewFrame(textfmt.VisibleLines(wording.DisplayName(r)), "" /* script */)
+// PageOptions hold what a page shows besides the result. Each may be empty.
+type PageOptions struct {
+	wording.Options
+	Title  string // by default the name of the program
+	Facts  []Fact // further facts about the program
+	Commit string
+	Source result.Source
+	// FinalScore is shown in place of the result's score, and DecisionNote says why.
+	FinalScore   *result.Points
+	DecisionNote string
+}
+
+// A Fact is a named value that a report lists, unless the value is empty.
+type Fact struct{ Name, Value string }
+
+// Write writes the page of one result.
+func Write(w io.Writer, r result.Result, tracks *Dialects, options PageOptions) error {
+	source := Source(options.Source)
+	frame := webpage.NewFrame(textfmt.VisibleLines(cmp.Or(options.Title, r.Program)), "" /* script */)
 	r.Locations = source.withSourceLines(r.Locations)
-	page := newStudentPage(frame, r, tracks)
+	page := newStudentPage(frame, r, tracks, textfmt.MapStrings(options, textfmt.VisibleLines))
 	page.Source = source.visible()
 	page.SourceViews = page.Source.views(page.Locations)
 	return webpage.Write(w, templates(), "student.html", page)

@@ -14,9 +14,9 @@ import (
 
 // playgroundURL returns the address that opens a finding's example in the site's playground, or "". A case has none,
 // since it may be hidden. Neither has a dialect, since the playground reads only the handout's format.
-func playgroundURL(r result.Result, finding findings.Finding, tracks *Dialects) template.URL {
+func playgroundURL(site string, r result.Result, finding findings.Finding, tracks *Dialects) template.URL {
 	e := finding.Example
-	if e.Trace == nil || !isSafeURL(r.Site) || wording.UsesOtherDialect(r) {
+	if e.Trace == nil || !isSafeURL(site) || wording.UsesOtherDialect(r) {
 		return ""
 	}
 	track := tracks.of(r)
@@ -35,7 +35,7 @@ func playgroundURL(r result.Result, finding findings.Finding, tracks *Dialects) 
 		run.Verdict = wording.VerdictText(e.Verdict())
 	}
 	// The template would replace a plain string that has the scheme "file".
-	return template.URL(run.Address(r.Site+"/play.html", track))
+	return template.URL(run.Address(site+"/play.html", track))
 }
 
 // mistakeNames returns the mistakes that the report names, each with its variant. The one with the given id is first.

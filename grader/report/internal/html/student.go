@@ -23,24 +23,24 @@ type studentPage struct {
 	webpage.Frame
 	result.Result
 
-	Exercise    string // the track's title; "" for an unknown track
-	VerdictText string
-	Passed      bool
-	Facts       []fact
-	Hidden      string // a sentence on the hidden cases, or ""
-	NotRun      string // a sentence on the skipped cases, or ""
-	Penalty     string // see [wording.PenaltyText]
-	StageBars   []stageBar
-	Summary     findings.Summary
-	Findings    []findingView
-	Remarks     []string
-	Failures    []exampleView
-	Rows        []caseRow
-	Source      Source
-	SourceViews []sourceView
+	FinalScore   *result.Points // see [PageOptions]
+	DecisionNote string
+	Exercise     string // the track's title; "" for an unknown track
+	VerdictText  string
+	Passed       bool
+	Facts        []Fact
+	Hidden       string // a sentence on the hidden cases, or ""
+	NotRun       string // a sentence on the skipped cases, or ""
+	Penalty      string // see [wording.PenaltyText]
+	StageBars    []stageBar
+	Summary      findings.Summary
+	Findings     []findingView
+	Remarks      []string
+	Failures     []exampleView
+	Rows         []caseRow
+	Source       Source
+	SourceViews  []sourceView
 }
-
-type fact struct{ Name, Value string }
 
 // stageBar is the result of a stage, with the data for its progress bar. Percent is the filled part of the bar, from 0 to
 // 100.
@@ -89,25 +89,22 @@ type caseRow struct {
 	Measurements [3]string
 }
 
-func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects) studentPage {
+func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, options PageOptions) studentPage {
 	r := textfmt.MapStrings(raw, textfmt.VisibleLines)
 	page := studentPage{
-		Frame: frame, Result: r,
+		Frame: frame, Result: r, FinalScore: options.FinalScore, DecisionNote: options.DecisionNote,
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
-		Facts: facts(r), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
+		Facts: facts(r, options), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 		Penalty: wording.JoinNonEmpty(wording.PenaltyText(r), wording.UnreadableText(r)),
-	}
-	if wording.IsAbsent(r) {
-		page.VerdictText = wording.NoSubmission
 	}
 	const detailed, noPraise = false, ""
 	report := findings.Of(r, detailed)
 	page.Summary, page.Remarks = findings.Summarize(r, report.Findings, noPraise), report.Remarks
 	page.Summary.Places = append(page.Summary.Places, wording.NonEmpty(findings.LaterPlace(report.Findings))...)
 	for _, finding := range report.Findings {
-		run := newExampleView(r, finding.Example)
+		run := newExampleView(r, finding.Example, options.Options)
 		if run != nil {
-			run.PlaygroundURL = playgroundURL(r, finding, tracks)
+			run.PlaygroundURL = playgroundURL(options.Site, r, finding, tracks)
 		}
 		page.Findings = append(page.Findings, findingView{Finding: finding, Run: run})
 	}
@@ -121,7 +118,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects) st
 	for i, c := range r.Cases {
 		shows := func(f findings.Finding) bool { return f.Example != nil && f.Example.Case == &r.Cases[i] }
 		if c.Verdict != result.Accepted && c.Evidence != nil && !slices.ContainsFunc(report.Findings, shows) {
-			page.Failures = append(page.Failures, *newExampleView(r, findings.ExampleOfCase(&c)))
+			page.Failures = append(page.Failures, *newExampleView(r, findings.ExampleOfCase(&c), options.Options))
 		}
 	}
 	for _, stage := range r.Stages {
@@ -183,19 +180,20 @@ func passedText(stage result.StageResult) string {
 	return wording.WithNotRun(fmt.Sprintf("%d of %d", stage.Passed, stage.Cases), stage)
 }
 
-func facts(result result.Result) []fact {
-	all := []fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}, {"Submission", result.ID}, {"Late", result.Late}}
-	all = append(all, usageFacts(result.Cases)...)
-	all = append(all, fact{"Commit", result.Commit}, fact{"SHA-256", result.SHA256})
+func facts(result result.Result, options PageOptions) []Fact {
+	all := []Fact{{"Program", result.Program}, {"Graded file", result.GradedFile}, {"Language", result.Language}}
+	all = slices.Concat(all, options.Facts, usageFacts(result.Cases))
+	all = append(all, Fact{"Commit", options.Commit}, Fact{"SHA-256", result.SHA256})
 	if result.Seed != 0 {
-		all = append(all, fact{"Seed", strconv.FormatUint(result.Seed, 10)})
+		all = append(all, Fact{"Seed", strconv.FormatUint(result.Seed, 10)})
 	}
-	all = append(all, fact{"Confinement", result.Confinement}, fact{"Grader", result.Grader}, fact{"Check again", result.Command.String()})
-	return slices.DeleteFunc(all, func(f fact) bool { return f.Value == "" })
+	all = append(all, Fact{"Confinement", result.Confinement}, Fact{"Grader", result.Grader})
+	all = append(all, Fact{"Check again", options.Command.String()})
+	return slices.DeleteFunc(all, func(f Fact) bool { return f.Value == "" })
 }
 
 // usageFacts returns the total CPU time and the peak memory of the cases, or nothing if none was measured.
-func usageFacts(all []result.CaseResult) []fact {
+func usageFacts(all []result.CaseResult) []Fact {
 	used := wording.UsageOf(all)
 	if used == (wording.Usage{}) {
 		return nil
@@ -204,17 +202,17 @@ func usageFacts(all []result.CaseResult) []fact {
 	if slices.ContainsFunc(all, isWithheld) {
 		scope = ", without the hidden cases"
 	}
-	return []fact{
+	return []Fact{
 		{"Total CPU time", strconv.FormatInt(used.CPUMS, 10) + " ms" + scope},
 		{"Peak memory", webpage.Megabytes(used.PeakRSSKB) + " MiB" + scope},
 	}
 }
 
-func newExampleView(r result.Result, e *findings.Example) *exampleView {
+func newExampleView(r result.Result, e *findings.Example, options wording.Options) *exampleView {
 	if e == nil {
 		return nil
 	}
-	view := &exampleView{Example: e, Command: wording.PasteCommand(r, e.Input)}
+	view := &exampleView{Example: e, Command: wording.PasteCommand(r, e.Input, options)}
 	view.Heading = cmp.Or(e.Sentence(), fmt.Sprintf("Line %d of the output", e.Line))
 	view.Expected, view.Actual = wording.MarkDifference(e.Difference)
 	for i, line := range e.Input {
@@ -222,11 +220,7 @@ func newExampleView(r result.Result, e *findings.Example) *exampleView {
 	}
 	if e.Case != nil {
 		view.Title = wording.CaseName(*e.Case) + ": " + wording.VerdictText(e.Case.Verdict)
-		// A hidden case can be replayed only with r.Command, the command that graded the program. A plain "isrgrade check" on
-		// the student's machine does not have the hidden cases.
-		if view.Command == "" && e.Case.Evidence.Replayed != "" && (!e.Case.Hidden || r.Command != nil) {
-			view.Command = wording.ReplayCommand(r, e.Case.Evidence)
-		}
+		view.Command = cmp.Or(view.Command, wording.ReplayCommand(r, *e.Case, options))
 		for _, text := range e.Case.Evidence.Diff {
 			view.DiffLines = append(view.DiffLines, newDiffLine(text))
 		}

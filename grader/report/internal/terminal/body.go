@@ -75,6 +75,7 @@ func (p *printer) furtherInputs() {
 		return
 	}
 	short := &printer{result: p.result, width: p.width, detail: details[len(details)-1], isRepeat: true}
+	short.options.Options = p.options.Options
 	short.title("The further findings again, the most important last")
 	for _, finding := range slices.Backward(further) {
 		short.title("%s", textfmt.Visible(finding.Heading()))

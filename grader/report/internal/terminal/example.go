@@ -133,22 +133,22 @@ func (p *printer) withNotes(command string, notes []string, column int) []string
 func (p *printer) howToRun(e *findings.Example) {
 	if e.Case != nil && e.Case.Hidden && p.canReplay(e) {
 		p.replay(e)
-	} else if paste := wording.PasteCommand(p.result, e.Input); paste != "" {
+	} else if paste := wording.PasteCommand(p.result, e.Input, p.options.Options); paste != "" {
 		p.part("try it", textfmt.Visible(paste))
 	} else if p.canReplay(e) {
 		p.replay(e)
-	} else if file := wording.SavedInput(p.result, e.Input); file != "" {
+	} else if file := wording.SavedInput(e.Input, p.options.Options); file != "" {
 		p.part("try it", "Run your program on the input in "+file)
 	}
 }
 
 func (p *printer) canReplay(e *findings.Example) bool {
-	return e.Case != nil && e.Case.Evidence.Replayed != "" && p.result.Command != nil && len(p.result.Cases) > 1
+	return e.Case != nil && e.Case.Evidence.Replayed != "" && p.options.Command != nil && len(p.result.Cases) > 1
 }
 
 // replay writes the command that checks just the case of an example, if there is one.
 func (p *printer) replay(e *findings.Example) {
 	if p.canReplay(e) {
-		p.part("try it", textfmt.Visible(wording.ReplayCommand(p.result, e.Case.Evidence)))
+		p.part("try it", textfmt.Visible(wording.ReplayCommand(p.result, *e.Case, p.options.Options)))
 	}
 }

@@ -22,6 +22,7 @@ import (
 
 // TextOptions control how much a report shows.
 type TextOptions struct {
+	wording.Options
 	// Verbose shows every finding in full, every failed case, whole inputs and line diffs.
 	Verbose bool
 	// FirstHidden makes the report show the first failed hidden case even without Verbose.
@@ -97,6 +98,7 @@ func newPrinter(r result.Result, options TextOptions, rows int) *printer {
 		p.width = max(textfmt.MinWidth, min(options.Columns, textfmt.MaxWidth))
 	}
 	p.result = textfmt.MapStrings(r, textfmt.VisibleLines) // a program's text must not control the terminal
+	p.options.Options = textfmt.MapStrings(options.Options, textfmt.VisibleLines)
 	p.report = findings.Of(p.result, options.Verbose)
 	p.short = p.report.Findings
 	if options.Verbose {

@@ -1,4 +1,6 @@
-package result
+package students
+
+import "isrgrade/grader/class/gradesheet"
 
 // RosterGaps lists the mismatches between a class's submissions and its roster.
 type RosterGaps struct {
@@ -28,10 +30,7 @@ type PersonSubmissions struct {
 
 // Label returns the person's name, id and note for display in a list.
 func (p Person) Label() string {
-	label := p.ID
-	if p.Name != "" {
-		label = p.Name + " (" + p.ID + ")"
-	}
+	label := gradesheet.Label(p.ID, p.Name)
 	if p.Note != "" {
 		label += ": " + p.Note
 	}

@@ -1,14 +1,15 @@
-package report
+package pages
 
 import (
 	"encoding/csv"
 	"fmt"
 	"io"
-	"iter"
 	"slices"
 	"strconv"
 	"strings"
 
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -17,14 +18,14 @@ import (
 
 // WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns an error if a
 // result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB.
-func WriteCSV(w io.Writer, stages []string, results iter.Seq2[result.Result, error]) error {
+func WriteCSV(w io.Writer, stages []string, results resultSeq) error {
 	out := csv.NewWriter(w)
 	_ = out.Write(csvHeader(stages)) // out.Error reports write errors below
-	for result, err := range results {
+	for a, err := range results {
 		if err != nil {
 			return fmt.Errorf("read the results: %w", err)
 		}
-		row, err := csvRow(stages, result)
+		row, err := csvRow(stages, a)
 		if err != nil {
 			return err
 		}
@@ -48,8 +49,9 @@ func csvHeader(stages []string) []string {
 	)
 }
 
-func csvRow(stages []string, result result.Result) ([]string, error) {
-	points, err := stageColumns(stages, result)
+func csvRow(stages []string, a assessment.Assessment) ([]string, error) {
+	result := a.Result
+	points, err := stageColumns(stages, a)
 	if err != nil {
 		return nil, err
 	}
@@ -67,17 +69,17 @@ func csvRow(stages []string, result result.Result) ([]string, error) {
 		mistakes = append(mistakes, wording.MistakeID(f.ID, !f.Likely))
 	}
 	return slices.Concat(
-		csvTexts([]string{result.ID, result.Name, result.Program, result.Language, string(result.Verdict)}),
-		[]string{result.Score.String(), result.MaxScore.String()},
+		csvTexts([]string{a.ID, a.Name, result.Program, result.Language, string(result.Verdict)}),
+		[]string{a.Score().String(), result.MaxScore.String()},
 		points,
 		[]string{
 			csvText(strings.Join(mistakes, ";")), strconv.Itoa(result.HiddenCases), csvText(result.Confinement),
 			strconv.FormatInt(used.CPUMS, 10), strconv.FormatInt(used.WallMS, 10), strconv.FormatInt(used.PeakRSSKB, 10),
-			csvText(result.SHA256), csvText(findings.Note(result)), csvText(result.Late),
-			csvText(strings.Join(result.Members, ";")),
+			csvText(result.SHA256), csvText(attention.Note(a)), csvText(a.Late),
+			csvText(strings.Join(a.Members, ";")),
 			// The column "behavior" lists the rules that the program gets wrong in a way that has no name in the catalogue.
 			csvText(strings.Join(behaviors, ";")),
-			csvText(result.GradedFile), wording.GradedScore(result).String(), csvText(result.Override), ifFixed,
+			csvText(result.GradedFile), result.Score.String(), csvText(a.DecisionNote), ifFixed,
 			csvText(headings(result, shown)),
 		},
 	), nil
@@ -96,13 +98,13 @@ func headings(r result.Result, shown []findings.Finding) string {
 }
 
 // stageColumns returns the points of each stage, or "" for a stage that the result does not have.
-func stageColumns(stages []string, result result.Result) ([]string, error) {
+func stageColumns(stages []string, a assessment.Assessment) ([]string, error) {
 	columns := make([]string, len(stages))
-	for _, stage := range result.Stages {
+	for _, stage := range a.Stages {
 		column := slices.Index(stages, stage.ID)
 		if column < 0 {
 			return nil, fmt.Errorf("write the results as CSV: %s has the stage %q; the columns are %s",
-				wording.DisplayName(result), stage.ID, strings.Join(stages, ", "))
+				a.DisplayName(), stage.ID, strings.Join(stages, ", "))
 		}
 		columns[column] = stage.Score.String()
 	}
