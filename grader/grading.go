@@ -110,6 +110,17 @@ func (r Runs) FirstCrash() (input, stderr []byte) {
 	return nil, nil
 }
 
+// WorstFailure returns the input and the outcome of the first visible case that failed with more than a wrong answer,
+// or else of the first visible case that failed. The input is nil if there is none.
+func (r Runs) WorstFailure() (input []byte, outcome runner.Outcome) {
+	failed := lists.Filter(lists.Filter(r.all, trial.IsVisible), trial.IsFailure)
+	if len(failed) == 0 {
+		return nil, runner.Outcome{}
+	}
+	at := max(0, slices.IndexFunc(failed, func(run trial.Run) bool { return run.Verdict != result.WrongAnswer }))
+	return failed[at].Input, failed[at].Outcome
+}
+
 // TimedOut reports whether the first failure is a timeout.
 func (r Runs) TimedOut() bool {
 	at := slices.IndexFunc(r.all, trial.IsFailure)

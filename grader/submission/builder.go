@@ -42,6 +42,8 @@ type builder struct {
 	// first is the name of the likeliest candidate. To save time, the trial of any other candidate ends at its first timeout.
 	first   string
 	hanging []string // the candidates that reached the time limit without a reply
+	// variants holds the value of [toolchain.Submission.Variant] for each program that does better with one.
+	variants map[*toolchain.Program]string
 }
 
 // choose decides which of the programs in a submission (the candidates) is graded.
@@ -64,6 +66,7 @@ func (b *builder) close() {
 func (b *builder) compile(ctx context.Context, c intake.Candidate) *toolchain.Compiled {
 	if b.latest == nil || b.latestProgram != c.Submission.Program {
 		b.close()
+		c.Submission.Variant = b.variants[c.Submission.Program]
 		compiled, err := b.withBestTool(ctx, toolchain.Compile(ctx, b.runners[0], c.Submission, b.Toolchain))
 		b.latest, b.latestProgram = &compiled, c.Submission.Program
 		b.fallbackErr = cmp.Or(err, b.callScriptIfBetter(ctx, c, compiled))
@@ -95,6 +98,12 @@ func (b *builder) Try(ctx context.Context, c intake.Candidate, score bool) (inta
 	trial, err := intake.Trial{Fails: errors.As(built.err, new(*toolchain.CompileError)), Problem: buildProblem(built.err)}, built.err
 	if err == nil {
 		trial, err = b.screen(ctx, c, built.program, score)
+	}
+	if err == nil && trial.Fails {
+		var switched bool
+		if switched, err = b.switchVariant(ctx, c, nil); switched {
+			return b.Try(ctx, c, score)
+		}
 	}
 	debuglog.Log(ctx, "try a program", "name", path.Join(c.Name, c.Product), "answers", trial.Answers, "score", trial.Score, "error", err)
 	var usage *toolchain.UsageError

@@ -45,7 +45,7 @@ func (p *pipeline) confirm(ctx context.Context, choice intake.Choice, ran execut
 // secondBuilder returns a new builder, for confirming a result. It builds everything again instead of reusing the pipeline's
 // build, which a fault of the machine may have damaged.
 func (p *pipeline) secondBuilder() *builder {
-	return &builder{Grader: p.Grader, runners: p.runners, name: p.name, hanging: p.hanging}
+	return &builder{Grader: p.Grader, runners: p.runners, name: p.name, hanging: p.hanging, variants: p.variants}
 }
 
 // checkSilentPrograms checks that the compilers and interpreters of the candidates that printed no reply work on this machine.

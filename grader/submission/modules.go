@@ -20,7 +20,7 @@ func (p *pipeline) addMissingSources(
 		return false
 	}
 	for _, options := range built.WithMoreSources(p.Toolchain, c.Submission.Path, stderr) {
-		second := builder{Grader: p.Grader, runners: p.runners}
+		second := builder{Grader: p.Grader, runners: p.runners, variants: p.variants}
 		second.Toolchain = options
 		// The build fails if, for example, the sources exceed the limits of a submission.
 		extended := second.build(ctx, c)

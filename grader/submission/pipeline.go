@@ -41,7 +41,11 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 	if ran.err != nil {
 		return unscored(p.stopped(ran, found, built, ran.err))
 	}
-	if p.addMissingSources(ctx, choice.Candidate, built.Prepared, ran.runs) {
+	switched, err := p.switchVariantAfter(ctx, choice.Candidate, ran.runs)
+	if err != nil {
+		return unscored(p.machineFaultResult(built.program, err))
+	}
+	if switched || p.addMissingSources(ctx, choice.Candidate, built.Prepared, ran.runs) {
 		ran.close()
 		p.close()
 		p.progress = nil

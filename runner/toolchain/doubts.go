@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
 	"isrgrade/runner/toolchain/internal/workspace"
@@ -96,12 +98,8 @@ const removeOne = "Remove the one that you do not mean."
 // this machine can run it, because the JavaScript that tsc generated may be out of date. If the student may have meant the
 // file that was not chosen, it also returns a warning (doubt) and advice on what to do.
 func (p *preparer) chooseScript(ctx context.Context, w workspace.Dir, r recipe.Recipe) (chosen recipe.Recipe, doubt, advice string) {
-	runsTypeScript := func() bool {
-		_, err := p.tools.finder.Resolve(ctx, "", "", lang.TypeScript().Needs)
-		return err == nil
-	}
-	if r.TypeScriptRecipe != nil && runsTypeScript() {
-		r.Language, r.Sources = r.TypeScriptRecipe.Language, r.TypeScriptRecipe.Sources
+	if source := r.TypeScriptRecipe; source != nil && p.runsTypeScript(ctx, w, source.SourcePaths(w)[0]) {
+		r.Language, r.Sources = source.Language, source.Sources
 	}
 	other, isNamed := r.OtherScript(w)
 	if other == "" {
@@ -109,12 +107,28 @@ func (p *preparer) chooseScript(ctx context.Context, w workspace.Dir, r recipe.R
 	}
 	doubt = fileinfo.Relative(w.Src, r.SourcePaths(w)[0]) + " was graded, and " + other + " was not, "
 	switch {
-	case lang.TypeScript().MatchesFile(other) && !runsTypeScript():
-		return r, doubt + "because this machine cannot run TypeScript", "Run tsc after each change, or install tsx: npm install -g tsx"
+	case lang.TypeScript().MatchesFile(other) && !p.runsTypeScript(ctx, w, filepath.Join(w.Src, other)):
+		return r, doubt + "because it needs tsx", "Run tsc after each change, or install tsx: npm install -g tsx"
 	case isNamed:
 		return r, doubt + "although package.json names it", removeOne
 	}
 	return r, "", ""
+}
+
+// commonJSName matches the names that tsx provides even in a file with import statements, and Node.js does not.
+var commonJSName = regexp.MustCompile(`\b(?:require|exports|__dirname|__filename)\b`)
+
+// runsTypeScript reports whether this machine has the tools for the TypeScript program in w with the given main file.
+func (p *preparer) runsTypeScript(ctx context.Context, w workspace.Dir, main string) bool {
+	if _, err := p.Finder.Resolve(ctx, "", "", []installed.Need{lang.EsbuildNeed()}); err == nil {
+		return true
+	}
+	l := lang.TypeScript()
+	if commonJSName.MatchString(l.Masked(l.CodeBelow(w.Src))) {
+		return false
+	}
+	_, err := p.Build(ctx, w, recipe.Recipe{Language: l, Sources: []string{fileinfo.Relative(w.ProgramDir, main)}}, "")
+	return err == nil
 }
 
 // addAlternatives warns of C or C++ sources and headers that the build left out, although they could replace a file that it

@@ -13,6 +13,8 @@ import (
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
+	"isrgrade/runner/toolchain/internal/installed"
+	"isrgrade/runner/toolchain/internal/lang"
 )
 
 // installTools creates a folder of executable files. ROOT in them is replaced by its path.
@@ -191,15 +193,12 @@ func TestIntegrationALinkToTsxLeadsToTheSameEsbuildWithoutRunningIt(t *testing.T
 	tier.Integration(t)
 	needs(t, "node", "tsx", "sh")
 	tsx, _ := exec.LookPath("tsx")
-	esbuildIn := func(bin string) toolchain.FoundTool {
-		findings, err := toolchain.NewTools(bin).Survey(t.Context(), toolchain.OpenVersionCache(""))
-		for _, finding := range findings {
-			if finding.Language == "TypeScript" && len(finding.Tools) == 1 {
-				return finding.Tools[0]
-			}
+	esbuildIn := func(bin string) string {
+		found, err := installed.NewFinder(bin).Find(t.Context(), lang.EsbuildNeed(), nil)
+		if err != nil || found.Path == "" {
+			t.Fatalf("no esbuild is found through %s: %v", bin, err)
 		}
-		t.Fatalf("no esbuild is found through %s: %v", bin, err)
-		return toolchain.FoundTool{}
+		return found.Path
 	}
 	wrapped, linked := t.TempDir(), t.TempDir()
 	wrapper := []byte("#!/bin/sh\nexec '" + tsx + "' \"$@\"\n")

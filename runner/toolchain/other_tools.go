@@ -22,6 +22,9 @@ func (p *preparer) compileWithAnyTool(ctx context.Context, submission Submission
 	if !usual.isRefused() {
 		return usual
 	}
+	if usual = p.orAcceptingVariant(ctx, submission, usual); !usual.isRefused() {
+		return usual
+	}
 	for _, tool := range lang.Named(usual.common.Language).OtherTools {
 		debuglog.Fallback(ctx, "the usual tools of "+usual.common.Language, usual.err)
 		other := p.compileWith(ctx, submission, tool)
@@ -41,12 +44,13 @@ func (p *preparer) compileWithAnyTool(ctx context.Context, submission Submission
 	return usual
 }
 
-// isRefused reports whether a tool could not build the program, or is missing or broken. Any other error is a fault of
-// the grader, such as an overloaded machine, and must not leave the program with the points of a worse build.
-func (c Compiled) isRefused() bool {
-	return errors.As(c.err, new(*CompileError)) || errors.As(c.err, new(*UsageError)) ||
-		errors.As(c.err, new(*MachineError))
+// IsRefusal reports whether err says that a tool could not build the program, or is missing or broken. Any other error
+// is a fault of the grader, such as an overloaded machine, and must not leave the program with the points of a worse build.
+func IsRefusal(err error) bool {
+	return errors.As(err, new(*CompileError)) || errors.As(err, new(*UsageError)) || errors.As(err, new(*MachineError))
 }
+
+func (c Compiled) isRefused() bool { return IsRefusal(c.err) }
 
 func (p preparer) compileWith(ctx context.Context, submission Submission, tool lang.OtherTool) Compiled {
 	p.otherTool = &tool

@@ -190,6 +190,7 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 		// Find the reasons why the course "Build Kafka" might reject the program.
 		check := course.Examine(w, r, submission.Path, p.Local)
 		if err = p.buildCopy(ctx, w, r, &c); err == nil {
+			r.Language, _ = r.Language.WithVariant(submission.Variant)
 			check.ConfirmOtherFiles(r, func(main string) bool { return p.buildsAlone(ctx, main, r) })
 		}
 		c.common.InCourse, c.common.Risks, c.common.SHA256 = check.InCourse, check.Risks(c.common.Risks), digest
@@ -222,6 +223,8 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 			c.inputs = nil
 		}
 	}
+	var variant []string
+	r.Language, variant = r.Language.WithVariant(c.submission.Variant)
 	if adapt := r.Language.Adapt; adapt != nil {
 		if r.Language, err = adapt(r.Language, &w, r.Sources[0], r.OriginalDir); err != nil {
 			return err
@@ -235,7 +238,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		return err
 	}
 	encoding := r.EncodingNote(w)
-	notes = slices.Concat(notes, encoding, r.LinkMiscased(w))
+	notes = slices.Concat(notes, variant, encoding, r.LinkMiscased(w))
 	c.common = Prepared{Language: r.Language.Name, Notes: notes, languages: append([]string{r.Language.Name}, r.MakeLanguages...)}
 	if len(r.UnusedSources) > 0 {
 		c.common.Main, c.common.Unused = r.Sources[0], r.UnusedSources
@@ -250,6 +253,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		}
 	}
 	if rejected := build.Rejection(err); rejected != nil {
+		rejected.NeedsVariant = r.Language.NeededVariant(string(rejected.Output), w.Src) != ""
 		rejected.UTF16Source = recipe.UTF16Source(w, rejected.Output)
 		if rejected.UTF16Source == "" && encoding != nil {
 			rejected.Remark = encoding[0]

@@ -40,6 +40,8 @@ type Submission struct {
 	// Program, if not nil, selects which program in the folder to prepare. It must be one of those
 	// that Programs(Path) returns.
 	Program *Program
+	// Variant, if not "", selects another way to build the program. It must be one of [Prepared.Variants].
+	Variant string
 	// Args are passed to the program at Path.
 	Args []string
 	// Command is an explicit command line. Nothing is compiled or copied.

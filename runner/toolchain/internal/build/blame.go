@@ -75,7 +75,13 @@ func withoutGeneratedPaths(output []byte, w workspace.Dir) []byte {
 	if len(bytes.TrimSpace(kept)) == 0 {
 		kept = output
 	}
-	return bytes.ReplaceAll(kept, []byte(w.ProgramDir+string(filepath.Separator)), nil)
+	return withRelativePaths(kept, w)
+}
+
+// withRelativePaths makes the paths and file URLs in a build's output relative to the program's folder.
+func withRelativePaths(output []byte, w workspace.Dir) []byte {
+	address := "file:///" + strings.TrimPrefix(filepath.ToSlash(w.ProgramDir), "/") + "/"
+	return []byte(strings.NewReplacer(address, "", w.ProgramDir+string(filepath.Separator), "").Replace(string(output)))
 }
 
 // FirstError returns the first error in the output of CMake or of a compiler, as one line, or "".

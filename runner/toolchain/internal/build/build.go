@@ -10,12 +10,12 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"runtime"
 	"slices"
 	"strings"
 	"sync"
 	"time"
-	"unicode"
 
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/osfile"
@@ -102,6 +102,9 @@ func (b Builder) Build(
 	return built, nil
 }
 
+// bareVersion matches a version that a tool has printed without its name.
+var bareVersion = regexp.MustCompile(`^v?\d`)
+
 // withCompilerVersion adds the compiler's version to a *CompileError. The compiler runs confined, because
 // it may come from the user's project.
 func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Language, tools map[string]installed.Tool) error {
@@ -122,7 +125,7 @@ func (b Builder) withCompilerVersion(ctx context.Context, err error, l lang.Lang
 		return installed.Tool{ProbeOutput: installed.FirstLine(string(outcome.Stdout) + "\n" + string(outcome.Stderr))}, nil
 	})
 	failed.Version = answer.ProbeOutput
-	if failed.Version != "" && unicode.IsDigit(rune(failed.Version[0])) { // the tool has not printed its name
+	if bareVersion.MatchString(failed.Version) {
 		failed.Version = filepath.Base(compiler.Path) + " " + failed.Version
 	}
 	return err
@@ -231,11 +234,14 @@ func (b Builder) runBuild(
 	}
 	if outcome.Ending != runner.Exited || outcome.ExitCode != 0 {
 		shown := append(Expand(r.Language.Build, shownPlaceholders(r, tools), r.Sources), r.IncludeFlags(".")...)
-		if r.Language.Name == recipe.CMakeName {
+		switch r.Language.Name {
+		case recipe.CMakeName:
 			outcome.Stderr = withoutGeneratedPaths(outcome.Stderr, w)
+		case "TypeScript":
+			outcome.Stderr = withRelativePaths(outcome.Stderr, w)
 		}
 		return nil, &CompileError{Language: r.Language.Name, Command: shown, Output: outcome.Stderr, Outcome: outcome,
-			Limits: limits, code: cCode(w)}
+			Limits: limits, code: lang.Mixed().CodeBelow(w.Src)}
 	}
 	return outcome.Stderr, nil
 }

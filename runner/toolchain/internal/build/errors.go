@@ -9,10 +9,8 @@ import (
 	"isrgrade/runner"
 	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
-	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
-	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
@@ -28,6 +26,8 @@ type CompileError struct {
 	Remark   string        // a further hint, if any
 	// UTF16Source names a source that the tool could not read, because it is in UTF-16.
 	UTF16Source string
+	// NeedsVariant is set if the error is about a feature that only a [lang.Variant] supports.
+	NeedsVariant bool
 
 	code string // of a program in C or C++; see [lang.CodeOf]
 }
@@ -121,16 +121,4 @@ func (e *CompileError) limit() string {
 		return fmt.Sprintf("%d MiB of files", e.Limits.Scratch>>20)
 	}
 	return e.Outcome.Ending.String()
-}
-
-// cCode returns the code of the first sources and headers of C and C++ in a build folder.
-func cCode(w workspace.Dir) string {
-	var code strings.Builder
-	hasHeaders := func(name string) bool { return lang.OfSource(name).HasHeaders() }
-	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, hasHeaders) {
-		if code.Len() < fileinfo.MaxSourceText {
-			code.WriteString(lang.CodeOf(file))
-		}
-	}
-	return code.String()
 }

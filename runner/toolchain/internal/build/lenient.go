@@ -107,7 +107,7 @@ func lenientBuilds(
 			}
 		}
 		// Perl's syntax check loads the modules, which a script may name by their paths from the project's root.
-		if r.Language.BuildLoadsModules && r.StartLevel == 0 {
+		if r.Language.BuildLoadsModules && r.Language.References.LoadsFromWorkDir && r.StartLevel == 0 {
 			for _, level := range r.HigherStartLevels(w) {
 				above := r
 				above.StartLevel = level

@@ -1,7 +1,9 @@
 package lang
 
 import (
+	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"isrgrade/runner/source/scan"
@@ -49,4 +51,18 @@ func CodeOf(file string) string { return OfSource(file).Code(fileinfo.TextOf(fil
 // Masked returns a source in which all comments and literals are hidden; see [scan.Syntax.Mask].
 func (l Language) Masked(source string) string {
 	return scan.Syntax{Comments: l.Comments, Literals: l.Literals}.Mask(source)
+}
+
+// CodeBelow returns the [Language.Code] of the first sources and headers of the language below folder.
+func (l Language) CodeBelow(folder string) string {
+	isSource := func(name string) bool {
+		return l.MatchesFile(name) || slices.Contains(l.References.Extensions, filepath.Ext(name))
+	}
+	var code strings.Builder
+	for _, file := range fileinfo.FilesBelow(folder, fileinfo.Recursive, isSource) {
+		if code.Len() < fileinfo.MaxSourceText {
+			code.WriteString(l.Code(fileinfo.TextOf(file)) + "\n")
+		}
+	}
+	return code.String()
 }

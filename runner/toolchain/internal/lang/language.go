@@ -79,6 +79,8 @@ type Language struct {
 	// OtherTools lists other ways to build the language, in the order in which they are tried if the usual tools are
 	// missing, or fail on a program.
 	OtherTools []OtherTool
+	// Variants lists other ways to build the language, under which a program may behave differently.
+	Variants []Variant
 	// FindProducts is called after the build, and returns the executables or classes that could be run as
 	// {product}. A candidate with a usual name, such as main, comes first. If there are several and
 	// none has such a name, it returns them all together with an error.
@@ -134,6 +136,20 @@ type OtherTool struct {
 	SourceError    string
 	// RejectionRemark is shown if the tool rejects a program, and the usual tools are missing.
 	RejectionRemark string
+}
+
+// A Variant is a way to build a language that is tried if the usual build of a program fails a case. Unlike an
+// [OtherTool], it is kept even if the usual build passes other cases.
+type Variant struct {
+	Name  string
+	Note  string                    // tells the student that the variant was used; may be ""
+	Adapt func(l Language) Language // changes the language's row
+	// MayDiffer, if not nil, reports whether the variant can change the behavior of a program with the given code, which
+	// was built with the flags in standard.
+	MayDiffer func(code, standard string) bool
+	// IsNeeded is set if the variant accepts more programs than the usual tools. It reports whether their error message is
+	// due to that, for the program in folder. The variant's tools must then be installed.
+	IsNeeded func(output, folder string) bool
 }
 
 // Standards describes the versions of a language, such as C++17 and C++20. Defaults, ScriptFlags and

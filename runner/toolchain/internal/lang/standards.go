@@ -2,6 +2,7 @@ package lang
 
 import (
 	"regexp"
+	"slices"
 )
 
 // This file lists the compiler flags that select a version of each language; see [Standards]. Defaults are
@@ -70,4 +71,36 @@ func rustStandards() Standards {
 func (s Standards) MayFailWithNewer(output []byte, file string) bool {
 	code := CodeOf(file)
 	return s.HostedStandardName != "" && (len(output) > 0 || s.NewKeywords != "" && regexp.MustCompile(s.NewKeywords).MatchString(code))
+}
+
+var (
+	// droppedValue matches Rust whose behavior may depend on when a temporary is dropped, which is earlier from 2024 on.
+	droppedValue = regexp.MustCompile(`\b(?:RefCell|Mutex|RwLock|Drop)\b`)
+	// temporaryInLoop matches a loop of C++ over a part of a temporary, which lives through the loop only from C++23 on.
+	temporaryInLoop = regexp.MustCompile(`\bfor\s*\((?:[^;:]|::)*[^;:]:[^:;(){][^;(){]*[({][^;(){}]*` +
+		`(?:[({]|[)}]\s*(?:[.\[]|->))`)
+)
+
+// newerStandard returns the variant for a standard that changes the meaning of code that matches affected. It applies
+// to a program that was built with one of the older flags.
+func newerStandard(name, flags string, affected *regexp.Regexp, older ...string) Variant {
+	return Variant{
+		Name: name,
+		Note: "The program was built as " + name + ", because it gets fewer points in an older version.",
+		Adapt: func(l Language) Language {
+			l.Standards = Standards{Defaults: []string{flags}}
+			return l
+		},
+		MayDiffer: func(code, standard string) bool {
+			return slices.Contains(older, standard) && affected.MatchString(code)
+		},
+	}
+}
+
+func cxxVariants() []Variant {
+	return []Variant{newerStandard("C++23", "-std=gnu++2b", temporaryInLoop, "-std=gnu++20", "-std=c++17")}
+}
+
+func rustVariants() []Variant {
+	return []Variant{newerStandard("Rust 2024", "--edition 2024", droppedValue, "--edition 2021", "")}
 }

@@ -1,64 +1,47 @@
 package lang
 
 import (
-	"cmp"
-	"encoding/json"
-	"fmt"
 	"net/url"
-	"os"
 	"path/filepath"
-	"regexp"
-	"runtime"
 	"strings"
 
 	"isrgrade/runner/source/scan"
-	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
-	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// TypeScript returns the table entry for TypeScript. A program is compiled once, without type
-// checking, by the esbuild that comes with the tool tsx. tsx itself cannot run in the sandbox, because
-// it talks to Node.js over a socket. [Language] explains the placeholders in braces.
+// TypeScript returns the table entry for TypeScript. Node.js runs a program itself, without type checking. For one that
+// needs more, such as an enum, see [tsx].
 func TypeScript() Language {
 	return Language{
 		Name:       "TypeScript",
 		Extensions: []string{".ts", ".mts", ".cts"},
 		Comments:   scan.CComments(),
 		Literals:   scan.JavaScript,
-		Needs:      []installed.Need{nodeNeed(), esbuildNeed()},
-		Build: "{esbuild} {main} --bundle --platform=node --target=es2022 --sourcemap --format=cjs --outfile={out}/program.cjs" +
-			" --banner:js=" + asSourceFile + commonJSNames,
-		Run:        "{node} --enable-source-maps {out}/program.cjs",
-		RunEnv:     []string{"TS_MAIN={main}"},
+		Needs:      []installed.Need{nodeNeed()},
+		Build:      "{node} {main}",
+		BuildEnv:   []string{"NODE_OPTIONS=--import=data:text/javascript," + url.PathEscape(loadOnly)},
+		Run:        "{node} {main}",
 		MainStems:  []string{"index"},
-		ManualRun:  "tsx {main}",
+		ManualRun:  "node {main}",
 		Sample:     "const out: NodeJS.WriteStream = process.stdout;\nprocess.stdin.pipe(out);",
 		CourseID:   "typescript",
 		References: nodeReferences(typeScriptFiles),
-		Adapt:      adaptTypeScript,
-		// A lone file does not say that it is a module, but only a module may have a top-level await.
-		LenientForm: asModule,
+		Variants:   []Variant{tsx()},
+
+		BuildLoadsModules: true,
 	}
 }
 
-// These statements are prepended to the compiled bundle. They make the program see the path of its
-// TypeScript source as its own path, as it would under tsx.
-const (
-	asSourceFile  = "process.argv[1]=process.env.TS_MAIN;"
-	commonJSNames = "__filename=process.argv[1];__dirname=require('path').dirname(__filename);"
-)
-
-func adaptTypeScript(l Language, w *workspace.Dir, main, _ string) (Language, error) {
-	switch filepath.Ext(main) {
-	case ".mts":
-		l = asModule(l)
-	case ".cts": // always CommonJS
-	default:
-		l = withModuleType(l, w.ProgramDir)
-	}
-	return l, defineImportMeta(*w, filepath.Join(w.ProgramDir, main))
-}
+// loadOnly is a module that makes Node.js parse and link the program, and exit before its first statement. The flag
+// --check would not follow the imports.
+const loadOnly = `import { pathToFileURL } from "node:url";
+Error.stackTraceLimit = 0;
+const main = JSON.stringify(pathToFileURL(process.argv[1]));
+const both = 'import "data:text/javascript,process.exit()"; import ' + main;
+await import("data:text/javascript," + encodeURIComponent(both)).catch((error) => {
+  console.error(error.stack);
+  process.exit(1);
+});`
 
 // IsDeclarationFile reports whether a file is named like the declarations of TypeScript, which have no code.
 func IsDeclarationFile(name string) bool {
@@ -67,110 +50,3 @@ func IsDeclarationFile(name string) bool {
 
 // TypeScriptName returns the name of the source from which tsc makes a JavaScript file, such as x.mts for x.mjs.
 func TypeScriptName(name string) string { return strings.TrimSuffix(name, "js") + "ts" }
-
-// withModuleType changes l to build an ES module if the program's package.json asks for one.
-func withModuleType(l Language, folder string) Language {
-	var manifest struct{ Type string }
-	content, err := os.ReadFile(filepath.Join(folder, "package.json"))
-	if err != nil || json.Unmarshal(content, &manifest) != nil || manifest.Type != "module" {
-		return l
-	}
-	return asModule(l)
-}
-
-func asModule(l Language) Language {
-	replacer := strings.NewReplacer("--format=cjs", "--format=esm", ".cjs", ".mjs", commonJSNames, "")
-	l.Build, l.Run, l.LenientForm = replacer.Replace(l.Build), replacer.Replace(l.Run), nil
-	return l
-}
-
-// defineImportMeta rewrites each copied source to use its own definition of import.meta. Otherwise all
-// modules in the bundle would share one import.meta, and a module could not check whether it is the
-// main one.
-func defineImportMeta(w workspace.Dir, main string) error {
-	use := regexp.MustCompile(`\bimport\.meta\b`)
-	for _, file := range fileinfo.FilesBelow(w.Src, fileinfo.Recursive, TypeScript().MatchesFile) {
-		text := fileinfo.TextOf(file)
-		if info, err := os.Lstat(file); err != nil || !info.Mode().IsRegular() || !use.MatchString(text) || fileinfo.IsTruncated(text) {
-			continue
-		}
-		address := url.URL{Scheme: "file", Path: "/" + strings.TrimPrefix(filepath.ToSlash(file), "/")}
-		meta, _ := json.Marshal(map[string]any{"url": address.String(), "filename": file, "dirname": filepath.Dir(file), "main": file == main})
-		text = use.ReplaceAllLiteralString(text, "importMeta$$()") + "\n;function importMeta$$() { return " + string(meta) + " }\n"
-		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-			return fmt.Errorf("changing the copy: %w", err)
-		}
-	}
-	return nil
-}
-
-// esbuildProbe is a script that tsx runs to print the path of its esbuild. The script locates tsx's
-// installation from preflight.cjs, a file of tsx that Node.js is told to preload.
-const esbuildProbe = `const from = require("module").createRequire;
-const own = process.execArgv.find(word => word.endsWith("preflight.cjs"));
-console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.platform + "-" + process.arch + (process.platform == "win32" ? "/esbuild.exe" : "/bin/esbuild")))`
-
-// esbuildNeed describes how to find esbuild: through the tsx with which it is bundled.
-func esbuildNeed() installed.Need {
-	return installed.Need{
-		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},
-		Probe:         installed.Probe{Args: []string{"-e", esbuildProbe}, Parse: installed.ParseToolAndFolders},
-		FindInProject: esbuildOfProject, FindFallback: esbuildOfNpx, FindFromCandidate: esbuildOfLink,
-	}
-}
-
-// esbuildOfLink returns the esbuild of a tsx command that is a link into its package, as npm installs it on Unix. It
-// returns "" for any other command, such as a wrapper, which has to be asked. Asking starts Node.js twice.
-func esbuildOfLink(command string) string {
-	script, err := filepath.EvalSymlinks(command)
-	if err != nil || !strings.HasSuffix(filepath.ToSlash(script), "/node_modules/tsx/dist/cli.mjs") {
-		return ""
-	}
-	return esbuildOf(script)
-}
-
-// esbuildOfProject returns the esbuild of a tsx in the project's node_modules, which is where npx
-// looks first. It returns "" if there is none.
-func esbuildOfProject(folder string) string {
-	for _, name := range []string{"node_modules/tsx", "node_modules/.bin/tsx"} {
-		if root, ok := fileinfo.FindUpward(folder, name); ok {
-			return esbuildOf(filepath.Join(root, name))
-		}
-	}
-	return ""
-}
-
-// esbuildOfNpx returns the esbuild of a tsx that npx has downloaded, or "".
-func esbuildOfNpx() string {
-	home, _ := os.UserHomeDir() // if this fails, the path is relative and the loop below rejects it
-	defaultCache := filepath.Join(home, ".npm")
-	if runtime.GOOS == "windows" {
-		defaultCache = filepath.Join(os.Getenv("LOCALAPPDATA"), "npm-cache")
-	}
-	cache := filepath.Join(cmp.Or(os.Getenv("npm_config_cache"), os.Getenv("NPM_CONFIG_CACHE"), defaultCache), "_npx")
-	for _, name := range fileinfo.NamesIn(cache) {
-		if found := esbuildOf(filepath.Join(cache, name, "node_modules", "tsx")); filepath.IsAbs(found) {
-			return found
-		}
-	}
-	return ""
-}
-
-// esbuildOf returns the esbuild executable of the tsx package at path, or "". It resolves the
-// package's dependencies as Node.js does, but runs nothing.
-func esbuildOf(path string) string {
-	platform := strings.NewReplacer("amd64", "x64", "windows", "win32").Replace(runtime.GOOS + "-" + runtime.GOARCH)
-	binary := "bin/esbuild"
-	if runtime.GOOS == "windows" {
-		binary = "esbuild.exe"
-	}
-	for _, name := range []string{"node_modules/esbuild/package.json", "node_modules/@esbuild/" + platform + "/" + binary} {
-		resolved, err := filepath.EvalSymlinks(path)
-		root, found := fileinfo.FindUpward(resolved, name)
-		if err != nil || !found {
-			return ""
-		}
-		path = filepath.Join(root, name)
-	}
-	return path
-}

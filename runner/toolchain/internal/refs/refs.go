@@ -169,6 +169,11 @@ func (s *Search) addLoaded(dir, name string, l lang.Language) {
 	}
 	s.addModule(l, dir, name)
 	switch {
+	case l.References.UsesNodeModules && strings.HasPrefix(name, "#"):
+		folder, targets := packageImports(dir, name)
+		for _, target := range targets {
+			s.addModule(l, folder, append(l.References.LoadCandidates(target), target)...)
+		}
 	case l.References.UsesNodeModules && !strings.HasPrefix(name, "."):
 		if folder, ok := fileinfo.FindUpward(dir, filepath.Join("node_modules", strings.Split(name, "/")[0])); ok && s.boundary == Anywhere {
 			s.NodeModules = filepath.Join(folder, "node_modules")
