@@ -9,6 +9,7 @@ import (
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/versions"
 )
 
 // Finding reports whether the tools of one language are installed. [Tools.Survey] returns one for each
@@ -19,6 +20,8 @@ type Finding struct {
 	Tools    []FoundTool // in the order of use
 	Missing  string      // what is missing and what to do; empty when Found
 	Note     string      // why this version of the runtime cannot be reused for many runs; usually empty
+	// Older lists those of the Tools that are older than assignments are written for.
+	Older []versions.Release
 }
 
 // FoundTool is a compiler or interpreter: its Name, its real Path, and the first line of its Version.
@@ -35,9 +38,7 @@ func OpenVersionCache(file string) *VersionCache { return installed.OpenVersionC
 // Survey looks for the tools of every language, and for make and CMake. It runs each tool to learn its version,
 // unless the version is already in cache.
 func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, error) {
-	rows := append(lang.All(),
-		lang.Language{Name: recipe.MakefileName, Needs: []installed.Need{lang.MakeNeed()}},
-		lang.Language{Name: recipe.CMakeName, Needs: []installed.Need{lang.CMakeNeed()}})
+	rows := surveyedLanguages()
 	findings := make([]Finding, len(rows))
 	group, ctx := errgroup.WithContext(ctx)
 	// Look for the languages' tools in parallel, because each lookup mostly waits for a tool to run.
@@ -48,6 +49,13 @@ func (t *Tools) Survey(ctx context.Context, cache *VersionCache) ([]Finding, err
 		})
 	}
 	return findings, group.Wait()
+}
+
+// surveyedLanguages returns all languages, and make and CMake as if they were languages.
+func surveyedLanguages() []lang.Language {
+	return append(lang.All(),
+		lang.Language{Name: recipe.MakefileName, Needs: []installed.Need{lang.MakeNeed()}},
+		lang.Language{Name: recipe.CMakeName, Needs: []installed.Need{lang.CMakeNeed()}})
 }
 
 // survey looks for the tools that a language needs. A tool's role is its name in commands, such as "cc".
@@ -82,6 +90,7 @@ func (t *Tools) survey(ctx context.Context, cache *VersionCache, l lang.Language
 			return found, err
 		}
 	}
+	finding.Older = olderReleases(l, finding.Tools)
 	if finding.Found && l.WarmNote != nil {
 		finding.Note = l.WarmNote(finding.Tools[0].Version)
 	}

@@ -7,6 +7,7 @@ import (
 	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
+	"isrgrade/runner/toolchain/versions"
 )
 
 const detailIndent = "      "
@@ -48,6 +49,10 @@ func Language(out io.Writer, finding toolchain.Finding) {
 	fmt.Fprintf(out, "  %-11s %s\n", finding.Language, yesNo(finding.Found))
 	for _, tool := range finding.Tools {
 		fmt.Fprintf(out, "      %-8s %s  %s\n", tool.Name, tool.Path, textfmt.Visible(tool.Version))
+	}
+	for _, older := range finding.Older {
+		text := fmt.Sprintf("%s is older than %s, which assignments are written for", older, versions.Listed(older.Name))
+		fmt.Fprint(out, textfmt.Wrapped(text, detailIndent))
 	}
 	if finding.Note != "" {
 		fmt.Fprint(out, textfmt.Wrapped(finding.Note, detailIndent))

@@ -20,6 +20,8 @@ type Need struct {
 	Version      []string // the arguments that make the tool print its version
 	VersionEnv   []string // the environment in which it prints nothing else, if it is confined
 	ConfigFiles  []string // files and folders that the tool reads outside its installation
+	// Listed is the name in the list of package versions that this tool's version is compared with. It is optional.
+	Listed string
 	// Bundled is set if Candidates names another program that ships with the tool. For example, esbuild
 	// is found through tsx.
 	Bundled bool

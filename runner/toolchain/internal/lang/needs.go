@@ -14,7 +14,7 @@ func simpleNeed(role, install string, candidates ...string) installed.Need {
 func pythonNeed() installed.Need {
 	names, flags := installed.PythonCommands()
 	return installed.Need{
-		Role: "python", Candidates: names, Install: "Python 3", Version: []string{"--version"},
+		Role: "python", Listed: "Python", Candidates: names, Install: "Python 3", Version: []string{"--version"},
 		Probe: installed.Probe{
 			Args: append(flags, "-I", "-c", "import os, site, sys\nassert sys.version_info >= (3,)\n"+
 				"print(sys.executable)\nprint(sys.prefix)\nprint(sys.base_prefix)\n"+
@@ -27,7 +27,8 @@ func pythonNeed() installed.Need {
 
 func nodeNeed() installed.Need {
 	return installed.Need{
-		Role: "node", Candidates: []string{"node", "nodejs"}, Install: "Node.js", Version: []string{"--version"},
+		Role: "node", Listed: "Node.js", Candidates: []string{"node", "nodejs"},
+		Install: "Node.js", Version: []string{"--version"},
 		Probe: installed.Probe{Args: []string{"-p", "process.execPath + '\\nLD_LIBRARY_PATH=' + (process.env.LD_LIBRARY_PATH || '')"}, Parse: installed.ParseToolAndFolders},
 	}
 }
@@ -40,14 +41,15 @@ func rubyNeed() installed.Need {
 
 func goNeed() installed.Need {
 	return installed.Need{
-		Role: "go", Candidates: []string{"go"}, Install: "Go", Version: []string{"version"},
+		Role: "go", Listed: "Go", Candidates: []string{"go"}, Install: "Go", Version: []string{"version"},
 		Probe: installed.Probe{Args: []string{"env", "GOROOT", "GOVERSION"}, Parse: installed.ParseRootOf("go")},
 	}
 }
 
 func javaNeed() installed.Need {
 	return installed.Need{
-		Role: "java", Candidates: []string{"java"}, Install: "a Java development kit (JDK)", Version: []string{"-version"},
+		Role: "java", Listed: "Java", Candidates: []string{"java"},
+		Install: "a Java development kit (JDK)", Version: []string{"-version"},
 		Probe: installed.Probe{
 			// Ask for UTF-8, because on Windows Java would print the path in the native code page. The
 			// property is set under two names, because Java 19 renamed it.
@@ -66,19 +68,19 @@ func javacNeed() installed.Need {
 
 func ccNeed() installed.Need {
 	n := simpleNeed("cc", "a C compiler such as gcc", "gcc", "cc", "clang")
-	n.IsCCompiler = true
+	n.IsCCompiler, n.Listed = true, "GCC"
 	return n
 }
 
 func cxxNeed() installed.Need {
 	n := simpleNeed("cxx", "a C++ compiler such as g++", "g++", "c++", "clang++")
-	n.IsCCompiler = true
+	n.IsCCompiler, n.Listed = true, "GCC"
 	return n
 }
 
 func rustcNeed() installed.Need {
 	return installed.Need{
-		Role: "rustc", Candidates: []string{"rustc"}, Install: "Rust", Version: []string{"--version"},
+		Role: "rustc", Listed: "Rust", Candidates: []string{"rustc"}, Install: "Rust", Version: []string{"--version"},
 		Probe: installed.Probe{Args: []string{"--print", "sysroot"}, Parse: installed.ParseRootOf("rustc")},
 	}
 }
@@ -95,7 +97,11 @@ func CargoNeed() installed.Need {
 func MakeNeed() installed.Need { return simpleNeed("make", "make", "make", "gmake") }
 
 // CMakeNeed describes CMake.
-func CMakeNeed() installed.Need { return simpleNeed("cmake", "CMake", "cmake") }
+func CMakeNeed() installed.Need {
+	n := simpleNeed("cmake", "CMake", "cmake")
+	n.Listed = "CMake"
+	return n
+}
 
 // GeneratorNeeds describes the tools with which CMake can build.
 func GeneratorNeeds() []installed.Need {

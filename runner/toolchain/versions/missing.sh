@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# Usage: missing.sh [FOLDER]
+# Prints each name of versions.txt that PATH does not have in the listed version. With FOLDER, it prints only those that
+# the files in that folder need.
+set -euo pipefail
+folder=${1:-}
+
+# is_needed NAME reports whether FOLDER has a file for it, outside hidden folders.
+is_needed() {
+  local files
+  case $1 in
+    Python) files='\.py' ;;
+    Node.js) files='\.[cm]?[jt]s' ;;
+    Java) files='\.(java|jar|class)' ;;
+    GCC) files='\.(c|cc|cpp|cxx)' ;;
+    CMake) files='/CMakeLists\.txt' ;;
+    Go) files='\.go' ;;
+    Rust) files='\.rs' ;;
+    *) return 1 ;;
+  esac
+  [ -n "$(find "$folder" -mindepth 1 -name '.*' -prune -o -regextype egrep -iregex ".*$files" -print -quit)" ]
+}
+
+# is_installed VERSION COMMAND... reports whether all commands exist, and the first has that version.
+is_installed() {
+  local version=$1 flag=--version command answer
+  shift
+  for command; do
+    command -v "$command" >/dev/null || return 1
+  done
+  [ "$1" != go ] || flag=version
+  # A version manager would obey the files of the current folder, which may be a student's.
+  answer=$(cd / && "$1" "$flag" 2>/dev/null </dev/null) || return 1
+  [[ $answer =~ (^v|\ |go)([0-9]+(\.[0-9]+)*) && ${BASH_REMATCH[2]}. == "$version".* ]]
+}
+
+while IFS=$' \t\r' read -ra row; do
+  [[ ${row[0]:-#} != \#* ]] || continue
+  [ -z "$folder" ] || is_needed "${row[0]}" || continue
+  is_installed "${row[@]:1}" || echo "${row[0]}"
+done <"$(dirname "$0")/versions.txt"

@@ -1,0 +1,83 @@
+// Package versions has the one list of the versions that assignments are written for, and the scripts that install
+// them. The exported autograders, the image and our own CI all run these scripts.
+package versions
+
+import (
+	"embed"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// Files holds the list, versions.txt, and the scripts install.sh and missing.sh, which must be in one folder.
+//
+//go:embed versions.txt install.sh missing.sh
+var Files embed.FS
+
+//go:embed versions.txt
+var list string
+
+// A Release is one version of a language or a build tool.
+type Release struct {
+	Name    string // such as "Node.js"
+	Version string // numbers and dots
+}
+
+func (r Release) String() string { return r.Name + " " + r.Version }
+
+// All returns the list.
+func All() []Release {
+	var all []Release
+	for line := range strings.Lines(list) {
+		if fields := strings.Fields(line); len(fields) > 0 && fields[0] != "#" {
+			all = append(all, Release{fields[0], fields[1]})
+		}
+	}
+	return all
+}
+
+// Text returns the list for a sentence, as in "Python 3.9, Go 1.2 and Rust 1.3".
+func Text() string {
+	var names []string
+	for _, release := range All() {
+		names = append(names, release.String())
+	}
+	last := len(names) - 1
+	return strings.Join(names[:last], ", ") + " and " + names[last]
+}
+
+// Listed returns the release of the list with the given name. It returns the zero value if there is none.
+func Listed(name string) Release {
+	for _, release := range All() {
+		if release.Name == name {
+			return release
+		}
+	}
+	return Release{}
+}
+
+// Parse returns the release of the named tool, given the first line that it prints about its version. It reports false
+// if the line has no version, or is that of Clang, which macOS installs under the names of GCC.
+func Parse(name, line string) (Release, bool) {
+	match := regexp.MustCompile(`(?:^v|[ "]|go)(\d+(?:\.\d+)*)`).FindStringSubmatch(line)
+	if match == nil || strings.Contains(line, "clang") {
+		return Release{}, false
+	}
+	return Release{name, match[1]}, true
+}
+
+// IsOlder reports whether r is older than the listed release of the same name.
+func (r Release) IsOlder() bool { return Compare(r.Version, Listed(r.Name).Version) < 0 }
+
+// Compare compares two versions number by number. The result is negative if a is older.
+func Compare(a, b string) int { return slices.Compare(numbers(a), numbers(b)) }
+
+func numbers(version string) []int {
+	var all []int
+	for part := range strings.SplitSeq(version, ".") {
+		number, _ := strconv.Atoi(part) // Anything else counts as 0.
+		all = append(all, number)
+	}
+	return all
+}
