@@ -17,6 +17,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/goccy/go-yaml"
+
 	"isrgrade/cases"
 	"isrgrade/cases/tracks"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
@@ -192,8 +194,9 @@ func (a randomAssignment) publicRoutes() result.Result {
 	}
 	home := decoded[result.Result](a, a.shell("class/ada", "isrgrade check --json"))
 
-	step := regexp.MustCompile(`run: (.*)`).FindSubmatch(a.read("github/.github/workflows/isrgrade.yml"))
-	a.shell("github", "export GITHUB_OUTPUT=../outputs; "+string(step[1]))
+	const runner = "set -eo pipefail; export GITHUB_OUTPUT=../outputs GITHUB_PATH=../path RUNNER_TEMP=$PWD/..\n"
+	steps := workflowCommands(a, a.read("github/.github/workflows/isrgrade.yml"))
+	a.shell("github", runner+strings.Join(steps, "\n"))
 	if outputs := string(a.read("outputs")); !slices.Contains(strings.Fields(outputs), "points="+home.Score.String()) {
 		a.Errorf("the workflow's outputs are %.60q, want %s points", outputs, home.Score)
 	}
@@ -202,6 +205,20 @@ func (a randomAssignment) publicRoutes() result.Result {
 		a.Errorf("Classroom 50 gives %d hundredths, want %s points", got.Score, home.Score)
 	}
 	return home
+}
+
+// workflowCommands returns the shell commands of the steps of a workflow for GitHub.
+func workflowCommands(t testing.TB, text []byte) (commands []string) {
+	var workflow struct {
+		Jobs map[string]struct{ Steps []struct{ Run string } }
+	}
+	if err := yaml.Unmarshal(text, &workflow); err != nil {
+		t.Fatal(err)
+	}
+	for _, step := range workflow.Jobs["autograding"].Steps {
+		commands = append(commands, step.Run)
+	}
+	return commands
 }
 
 // gradingRoutes grades the student's folder wherever the hidden cases count, and returns the results by route.

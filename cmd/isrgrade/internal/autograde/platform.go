@@ -23,11 +23,17 @@ const (
 	Classroom50Deadline = 12 * time.Minute
 )
 
+// GradescopeLanguages is the folder in which the exported setup.sh installs the languages.
+const GradescopeLanguages = "/opt/isrgrade-languages"
+
 // Platform holds what differs between the grading platforms, Gradescope and Classroom 50.
 type Platform struct {
 	Deadline time.Duration
 	// ShowsHidden reports whether students see at once which hidden cases have failed.
 	ShowsHidden bool
+	// Tools is a folder of compilers and interpreters that comes before those of PATH, or "". It is not left to
+	// run_autograder to set PATH, because an update keeps that script if the instructor has edited it.
+	Tools string
 	// Write writes the result file. A result with the verdict judge_error scores zero.
 	Write func(w io.Writer, r result.Result, show result.Show) error
 }
@@ -47,7 +53,10 @@ func FindPlatform(name, visibility string, log io.Writer) (Platform, error) {
 			writeForInstructor(log, r)
 			return report.WriteGradescope(w, r, report.GradescopeOptions{Show: show, Hidden: visibility})
 		}
-		return Platform{Deadline: GradescopeDeadline, ShowsHidden: visibility == "visible", Write: write}, nil
+		return Platform{
+			Deadline: GradescopeDeadline, ShowsHidden: visibility == "visible",
+			Tools: GradescopeLanguages + "/bin", Write: write,
+		}, nil
 	case "classroom50":
 		submitted, err := classroom50Submission(os.Getenv, time.Now())
 		write := func(w io.Writer, r result.Result, show result.Show) error {

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"os"
 	"slices"
 
 	"github.com/urfave/cli/v2"
@@ -89,6 +90,11 @@ func gradeOnPlatform(
 ) (result.Result, result.Show, error) {
 	deadlineCtx, cancel := context.WithTimeout(ctx.Context, platform.Deadline)
 	defer cancel()
+	if platform.Tools != "" {
+		if err := os.Setenv("PATH", platform.Tools+string(os.PathListSeparator)+os.Getenv("PATH")); err != nil {
+			return result.Result{}, "", err
+		}
+	}
 	// No entries are given, so that one submission cannot choose its dialect.
 	settings, err := setup.ClassSettings(deadlineCtx, cfg, nil)
 	if err != nil {

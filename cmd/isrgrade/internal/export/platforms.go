@@ -9,6 +9,9 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"isrgrade/cmd/isrgrade/internal/autograde"
+	"isrgrade/runner/toolchain/versions"
 )
 
 //go:embed templates
@@ -37,6 +40,21 @@ func templateFiles(dir string, pairs ...string) ([]File, error) {
 	return files, err
 }
 
+// githubLanguages is hidden, so that its scripts are not taken for a student's program.
+const githubLanguages = ".github/languages/"
+
+// languageFiles returns the list of the languages' versions and the scripts that install them, as files in folder. They
+// are apart from the files that instructors edit, so that an update can replace them.
+func languageFiles(folder string) []File {
+	var files []File
+	entries, _ := versions.Files.ReadDir(".") // Embedded files can always be read.
+	for _, entry := range entries {
+		text, _ := versions.Files.ReadFile(entry.Name())
+		files = append(files, plainFile(path.Join(folder, entry.Name()), text))
+	}
+	return files
+}
+
 func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds()) }
 
 // GitHub returns the files of a GitHub Actions workflow, without the executable. With --config, they include the
@@ -54,15 +72,15 @@ func GitHub(a Assignment, d Destination) ([]File, error) {
 	if a.HasConfigFile() || !d.HasSettingsFile() && !a.config.HasNewestCases() {
 		settingsFiles, err = a.PublicFiles()
 	}
-	return append(files, settingsFiles...), err
+	return slices.Concat(files, languageFiles(githubLanguages), settingsFiles), err
 }
 
 // Gradescope returns the files of a Gradescope autograder, without the executable.
 // configFiles are those that [Assignment.GradingFiles] returns.
 func Gradescope(configFiles []File, visibility string, deadline time.Duration) ([]File, error) {
-	files, err := templateFiles("templates/gradescope",
+	files, err := templateFiles("templates/gradescope", "LANGUAGES_FOLDER", autograde.GradescopeLanguages,
 		"HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))
-	return append(files, configFiles...), err
+	return slices.Concat(files, languageFiles("languages"), configFiles), err
 }
 
 // Classroom50 returns the files of a Classroom 50 autograder, in the folders autograder/ and template/.
@@ -72,7 +90,7 @@ func Gradescope(configFiles []File, visibility string, deadline time.Duration) (
 func Classroom50(configFiles []File, binary File, deadline time.Duration) ([]File, error) {
 	files, err := templateFiles("templates/classroom50",
 		"BINARY_SHA256", fmt.Sprintf("%x", sha256.Sum256(binary.Data)), "DEADLINE_SECONDS", wholeSeconds(deadline))
-	for _, file := range configFiles {
+	for _, file := range slices.Concat(languageFiles("languages"), configFiles) {
 		file.Name = "autograder/" + file.Name
 		files = append(files, file)
 	}

@@ -9,6 +9,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/handout"
 	"isrgrade/grader/result"
+	"isrgrade/runner/toolchain/versions"
 )
 
 // StudentFolder describes the folder that an instructor hands out.
@@ -30,6 +31,7 @@ type readmeData struct {
 	Version, Starter string
 	Edition          int // 0 if it has no effect
 	Language         string
+	Languages        string // all that the graders have, with their versions
 	OmitsStarter     bool
 	OutputPenalty    *result.Points           // nil if faults of output can cost all points
 	Stages           []result.StageResult     // the visible parts, with the points that a student's check gives them
@@ -62,7 +64,7 @@ func (s StudentFolder) readme() ([]byte, error) {
 		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
 		Language: s.Language, OmitsStarter: s.OmitsStarter, Edition: s.Public.config.EditionInUse(),
-		OutputPenalty: s.Public.settings.Suite.OutputPenalty(),
+		OutputPenalty: s.Public.settings.Suite.OutputPenalty(), Languages: versions.Text(),
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

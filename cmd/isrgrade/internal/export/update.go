@@ -101,7 +101,7 @@ func (d Destination) CheckFree(files []File, update bool) error {
 		}
 	}
 	if existing != nil {
-		return usage.Errorf("%s has %s already; nothing was written. Remove or rename the existing files, or %s", d.Path, strings.Join(WithCaseFolders(existing), " and "), advice)
+		return usage.Errorf("%s has %s already; nothing was written. Remove or rename the existing files, or %s", d.Path, strings.Join(WithFolders(existing), " and "), advice)
 	}
 	return nil
 }
@@ -118,9 +118,13 @@ func CaseFolder(name string) string {
 	return ""
 }
 
-// WithCaseFolders shortens a list of files for a message, by giving only the folder of the cases.
-func WithCaseFolders(names []string) (short []string) {
+// WithFolders shortens a list of files for a message, by giving only the folders of the cases and of the scripts that
+// install the languages.
+func WithFolders(names []string) (short []string) {
 	for _, name := range names {
+		if strings.HasPrefix(name, githubLanguages) {
+			name = githubLanguages
+		}
 		short = lists.AppendNew(short, cmp.Or(CaseFolder(name), name))
 	}
 	return short

@@ -100,7 +100,7 @@ func writeExport(
 // namesToCommit lists the changed files and every folder of cases. If the settings lie in the same repository, their
 // cases are already in place, but Git may not have them yet.
 func namesToCommit(changed []string, files []export.File) []string {
-	names := export.WithCaseFolders(changed)
+	names := export.WithFolders(changed)
 	for _, file := range files {
 		if folder := export.CaseFolder(file.Name); folder != "" {
 			names = lists.AppendNew(names, folder)

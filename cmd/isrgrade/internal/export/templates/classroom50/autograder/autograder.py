@@ -1,6 +1,7 @@
 """Grades a submission with isrgrade. Classroom 50 runs this in the student's checkout."""
 
 import hashlib
+import os
 import shutil
 import subprocess
 import sys
@@ -27,6 +28,17 @@ def read_executable() -> bytes:
     return data
 
 
+def install_languages(submission: Path, folder: Path) -> None:
+    """Puts the submission's languages on PATH, in the versions of languages/versions.txt."""
+    scripts = Path(__file__).with_name("languages")
+    try:
+        missing = subprocess.check_output(["bash", scripts / "missing.sh", submission], text=True)
+        subprocess.check_call(["bash", scripts / "install.sh", folder, *missing.split()])
+    except subprocess.CalledProcessError:
+        sys.exit("Nothing was graded: the program's language could not be installed. Submit again later.")
+    os.environ["PATH"] = f"{folder / 'bin'}{os.pathsep}{os.environ['PATH']}"
+
+
 def main() -> int:
     # Classroom 50 would publish these if the student had committed them.
     for name in ("result.json", "release-body.md"):
@@ -40,6 +52,7 @@ def main() -> int:
         submission = Path(folder, "submission")
         shutil.copytree(".", submission, symlinks=True,
                         ignore=lambda parent, _: ["isrgrade", ".git"] if parent == "." else [])
+        install_languages(submission, Path(folder, "languages"))
         config = Path(__file__).with_name("grading.yaml")
         return subprocess.call([executable, "autograde", "--platform", "classroom50", "--config", config,
                                 "--deadline", DEADLINE, "--results", "result.json", submission])

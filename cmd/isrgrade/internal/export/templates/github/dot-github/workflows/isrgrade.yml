@@ -7,13 +7,12 @@ jobs:
     name: Autograding Tests
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v6
-      # The runner's default JDK is too old for programs that use recent Java.
-      - uses: actions/setup-java@v5
-        if: hashFiles('**/*.java') != ''
-        with:
-          distribution: temurin
-          java-version: '25'
+      - uses: actions/checkout@v7
+      - name: Install the program's language from conda-forge, unless the runner has the assignment's version
+        run: |
+          bash .github/languages/missing.sh . | xargs bash .github/languages/install.sh "$RUNNER_TEMP/languages"
+          echo "$RUNNER_TEMP/languages/bin" >>"$GITHUB_PATH"
+        shell: bash
       - name: Check the program
         id: isrgrade
         # Change the path if your program is not the repository itself.
