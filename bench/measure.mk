@@ -1,6 +1,7 @@
 # The measurements of docs/development/performance.md. The Makefile includes this file; see `make help-measure`.
 
 EVAL_PARTS := eval-accuracy eval-diagnosis eval-cases eval-mutants eval-programs eval-locate eval-audit eval-release
+EVAL_PARTS += eval-setup
 .PHONY: eval $(EVAL_PARTS) accuracy bench bench-check bench-class bench-peers oracle audit
 
 # SEED chooses the samples, and SCALE multiplies their sizes.
@@ -44,6 +45,9 @@ eval-audit: build ## check each claim in the reports of faulty programs by runni
 
 eval-release: ## the scores of the last two releases
 	$(EVAL) -run '^TestEvalRelease' ./cmd/isrgrade/e2e
+
+eval-setup: build ## the Gradescope export, set up and run in a bare Debian; needs root, debootstrap and micromamba
+	.ci/setup-check $(BIN)
 
 bench: ## ns a command, a suite, a run at each level against plain exec
 	go test -run='^$$' -bench=. -benchmem ./...

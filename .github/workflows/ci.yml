@@ -18,24 +18,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # the API check needs the earlier releases
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
-      - uses: actions/setup-python@v6
-        with:
-          python-version: "3.15"
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
-      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs Kotlin, .NET and Windows' tools with it
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs the other languages with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the part, as root because it installs packages
@@ -44,7 +34,7 @@ jobs:
           # rustc is a proxy, which looks for its toolchain in the home folder.
           sudo env "PATH=$PATH" "RUSTUP_HOME=${RUSTUP_HOME:-$HOME/.rustup}" "CARGO_HOME=${CARGO_HOME:-$HOME/.cargo}" \
             "TEST_LOGS=$RUNNER_TEMP/logs" .ci/run ${{ matrix.part }}
-      - uses: actions/upload-artifact@v6
+      - uses: actions/upload-artifact@v7
         with:
           name: logs-${{ matrix.part }}
           path: ${{ runner.temp }}/logs
@@ -56,8 +46,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/download-artifact@v7
+      - uses: actions/checkout@v7
+      - uses: actions/download-artifact@v8
         with:
           pattern: logs-*
           path: logs
@@ -72,12 +62,12 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.15"
       - run: .ci/student

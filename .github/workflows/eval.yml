@@ -17,28 +17,18 @@ jobs:
           - {parts: eval-accuracy, scale: 60}
           - {parts: eval-mutants, scale: 8}
           - {parts: eval-cases, scale: 20}
-          - {parts: eval-diagnosis eval-programs eval-locate eval-audit eval-release, scale: 1}
+          - {parts: eval-diagnosis eval-programs eval-locate eval-audit eval-release eval-setup, scale: 1}
     runs-on: ubuntu-24.04
     timeout-minutes: 360
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # eval-release builds the earlier releases
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
-      - uses: actions/setup-python@v6
-        with:
-          python-version: "3.15"
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@v6
-        with:
-          node-version: 26
-      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs .NET with it
+      - uses: mamba-org/setup-micromamba@v3 # .ci/run installs the other languages with it
       - name: Allow the user namespaces that the sandbox needs
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Run the parts with a new seed, as root because .ci/run installs packages
@@ -54,15 +44,15 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-go@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.27.x
           check-latest: true
       - run: make fuzz FUZZTIME=2m
       - name: Keep the failing input
         if: failure()
-        uses: actions/upload-artifact@v6
+        uses: actions/upload-artifact@v7
         with:
           name: fuzz-inputs
           path: "**/testdata/fuzz"
@@ -71,5 +61,5 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - run: make image-check

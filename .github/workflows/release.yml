@@ -18,10 +18,10 @@ jobs:
     permissions:
       contents: write # to create the release
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false # only the last step gets the token
-      - uses: actions/setup-go@v6
+      - uses: actions/setup-go@v7
         with:
           go-version: 1.27.x # the newest patch; go.mod names only the oldest Go that can build isrgrade
           check-latest: true
