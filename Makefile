@@ -136,7 +136,7 @@ lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields
 lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
 	gcc -Wall -Wextra -Werror -fsyntax-only runner/source/sourceline/support/debug.c
 	node --check runner/source/sourceline/support/loop.cjs
-	node --check runner/driver/driver.cjs
+	for file in runner/driver/node/*.cjs; do node --check $$file || exit 1; done
 	javac --release 8 -Xlint:all,-options -Werror -d out/.lint-java runner/driver/Driver.java
 	javac --release 11 -Xlint:all,-options -Werror -d out/.lint-java runner/source/sourceline/support/IsrgradeLoop.java
 

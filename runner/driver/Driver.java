@@ -14,8 +14,11 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
@@ -40,8 +43,16 @@ public final class Driver {
     private static final String[] NEEDS_PROCESS = {
         "java/io/FileDescriptor", "/dev/std", "/dev/fd", "/proc/", "inheritedChannel",
         "java/lang/Process", "addShutdownHook", "java/util/logging", "java/io/Console",
-        "java/lang/IO", "setProperty", "setDefault", "ClassLoader", "getResource",
+        "setProperty", "setDefault", "ClassLoader", "getResource", "ofVirtual", "VirtualThread",
+        // The preview of IO in Java 23 and 24 uses the console. The name's length sets it apart from IOException.
+        "\0\12java/io/IO",
+        // The package java.lang is open to the driver, and so to the program, unlike in a fresh process.
+        "etAccessible", "privateLookupIn",
     };
+
+    /** Whether main may be an instance method, lack parameters, or not be public, as it may since Java 25. */
+    private static final boolean HAS_INSTANCE_MAIN =
+            Double.parseDouble(System.getProperty("java.specification.version")) >= 25;
 
     /**
      * The JVM draws the order of Map.of, Set.of and their kin once, at its start. A class that calls
@@ -104,6 +115,59 @@ public final class Driver {
         return names;
     }
 
+    /** Drops the reader that java.lang.IO has made for the input of an earlier run. */
+    private static void resetIO() {
+        try {
+            Field reader = Class.forName("java.lang.IO").getDeclaredField("br");
+            reader.setAccessible(true);
+            reader.set(null, null);
+        } catch (ClassNotFoundException beforeJava25) {
+            return;
+        } catch (ReflectiveOperationException | RuntimeException changed) {
+            giveUp("cannot reset java.lang.IO: " + changed);
+        }
+    }
+
+    /** Returns the method that the java command would call: main(String[]) if it can, and otherwise main(). */
+    private static Method findMain(Class<?> type) throws NoSuchMethodException {
+        for (Class<?>[] parameters : new Class<?>[][] {{String[].class}, {}}) {
+            Method main = findMain(type, parameters);
+            if (main == null || main.getReturnType() != void.class || Modifier.isPrivate(main.getModifiers())) {
+                continue;
+            }
+            boolean isPublicStatic = Modifier.isPublic(main.getModifiers()) && Modifier.isStatic(main.getModifiers());
+            if (HAS_INSTANCE_MAIN || isPublicStatic && parameters.length == 1) {
+                return main;
+            }
+        }
+        throw new NoSuchMethodException("main");
+    }
+
+    /** Returns the method main with these parameters that a class declares or inherits, or null. */
+    private static Method findMain(Class<?> type, Class<?>[] parameters) {
+        for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+            for (Method method : owner.getDeclaredMethods()) {
+                if (method.getName().equals("main") && Arrays.equals(method.getParameterTypes(), parameters)) {
+                    return method;
+                }
+            }
+        }
+        try {
+            return type.getMethod("main", parameters); // a default method of an interface
+        } catch (NoSuchMethodException absent) {
+            return null;
+        }
+    }
+
+    private static Object instantiate(Class<?> type) throws ReflectiveOperationException {
+        Constructor<?> constructor = type.getDeclaredConstructor();
+        if (Modifier.isPrivate(constructor.getModifiers())) {
+            throw new InstantiationException("the constructor is private");
+        }
+        constructor.setAccessible(true);
+        return constructor.newInstance();
+    }
+
     /** Ends the driver, so that this and all later inputs get fresh processes. */
     private static void giveUp(String reason) {
         new PrintStream(new FileOutputStream(FileDescriptor.err), true).println(reason);
@@ -144,6 +208,7 @@ public final class Driver {
             System.setIn(new BufferedInputStream(new ByteArrayInputStream(input)));
             System.setOut(new PrintStream(new BufferedOutputStream(stdout), true));
             System.setErr(new PrintStream(new BufferedOutputStream(stderr), true));
+            resetIO();
             if (SCREENS) {
                 System.setProperty("ISRGRADE_EDIT", Integer.toString(readNumber(System.in)));
                 System.setProperty("ISRGRADE_ITERATIONS", Integer.toString(readNumber(System.in)));
@@ -178,9 +243,12 @@ public final class Driver {
         @Override
         public void run() {
             try {
-                Method main = loadClass(args[2]).getMethod("main", String[].class);
+                Class<?> type = Class.forName(args[2], true, this);
+                Method main = findMain(type);
                 main.setAccessible(true);
-                main.invoke(null, (Object) Arrays.copyOfRange(args, 3, args.length));
+                Object receiver = Modifier.isStatic(main.getModifiers()) ? null : instantiate(type);
+                Object[] arguments = {Arrays.copyOfRange(args, 3, args.length)};
+                main.invoke(receiver, Arrays.copyOf(arguments, main.getParameterCount()));
             } catch (InvocationTargetException wrapped) {
                 crash(wrapped.getCause());
             } catch (ReflectiveOperationException | RuntimeException | Error other) {

@@ -1,6 +1,6 @@
 """Runs one Python program on many inputs, each in a forked child.
 
-Arguments: FOLDERS MAIN [ARG...]
+Arguments: FOLDERS MAIN [ARG...], or FOLDERS -m MODULE [ARG...]
 
 FOLDERS lists, separated by colons, the folders that a child must leave unchanged.
 Standard input is a socket; server.go describes what is said on it.
@@ -26,8 +26,11 @@ MAX_OUTPUT_BYTES = 1 << 20
 PRELOADABLE = (
     "argparse", "bisect", "collections", "collections.abc", "copy", "dataclasses",
     "decimal", "enum", "fileinput", "fractions", "functools", "heapq", "itertools",
-    "json", "logging", "math", "pathlib", "re", "string", "traceback", "typing",
+    "json", "logging", "math", "pathlib", "re", "runpy", "string", "traceback", "typing",
 )  # fmt: skip
+
+# A traceback omits the frames of these modules.
+DRIVER_FILES = ("isrgrade_warm", "isrgrade_launch")
 
 # A process that a child starts could outlive it.
 PROCESS_EVENTS = frozenset(
@@ -57,31 +60,51 @@ def compile_file(path: str) -> CodeType:
         return compile(source.read(), path, "exec", dont_inherit=True)
 
 
+def try_compile(path: str) -> CodeType | None:
+    try:
+        return compile_file(path)
+    except (OSError, SyntaxError, ValueError):
+        return None  # A child reports a broken module itself.
+
+
 def collect_names(code: CodeType, folder: str, names: set[str]) -> None:
     """Adds the global names of code, and of the modules in folder that it names."""
     new = set(code.co_names) - names
     names.update(new)
     for name in new:
-        try:
-            module = compile_file(os.path.join(folder, name + ".py"))
-        except (OSError, SyntaxError, ValueError):
-            continue  # Most names are not modules, and a child reports a broken one itself.
-        collect_names(module, folder, names)
+        if module := try_compile(os.path.join(folder, name + ".py")):
+            collect_names(module, folder, names)
 
 
-def load(path: str) -> CodeType:
+def preload(names: set[str], folders: list[str]) -> None:
+    """Imports the standard modules among names. The program's own modules are in folders."""
+    for name in PRELOADABLE:
+        if name in names:
+            __import__(name)
+    own = {name.partition(".")[0] for folder in folders for name in os.listdir(folder)}
+    if not (own - {"__main__"}).isdisjoint(sys.modules):
+        sys.exit("a file of the program has the name of a module that is loaded")
+
+
+def load_script(path: str) -> CodeType:
     """Compiles the program, and imports the standard modules that it or its modules name."""
     code = compile_file(path)
     folder = os.path.dirname(os.path.realpath(path))
     names: set[str] = set()
     collect_names(code, folder, names)
-    for name in PRELOADABLE:
-        if name in names:
-            __import__(name)
-    own = {name.partition(".")[0] for name in os.listdir(folder)} - {"__main__"}
-    if not own.isdisjoint(sys.modules):
-        sys.exit("a file of the program has the name of a module that is loaded")
+    preload(names, [folder])
     return code
+
+
+def load_package(module: str) -> None:
+    """Imports the standard modules that a program for -m names. It runs none of its code."""
+    folders = os.environ["PYTHONPATH"].split(os.pathsep)
+    names = {"runpy"}
+    for at, _, files in os.walk(os.path.join(folders[0], module.partition(".")[0])):
+        for file in files:
+            if file.endswith(".py") and (code := try_compile(os.path.join(at, file))):
+                names.update(code.co_names)
+    preload(names, folders)
 
 
 def unnamed_file(content: bytes) -> int:
@@ -166,7 +189,7 @@ class Shutdown:
         gc.unfreeze()  # a frozen cache could keep the program's objects from being finalized
 
 
-def run_child(code: CodeType, argv: list[str], shutdown: Shutdown) -> None:
+def run_child(code: CodeType | None, argv: list[str], shutdown: Shutdown) -> None:
     """Runs the program. Python's own shutdown follows: it joins threads and runs atexit."""
     sys.addaudithook(refuse_processes)
     signal.setitimer(signal.ITIMER_PROF, CHILD_CPU_SECONDS)
@@ -179,7 +202,7 @@ def run_child(code: CodeType, argv: list[str], shutdown: Shutdown) -> None:
         raise
     except Exception as error:  # noqa: BLE001
         frames = error.__traceback__
-        while frames and frames.tb_frame.f_code is not code:  # omit the driver's
+        while frames and frames.tb_frame.f_code.co_filename in DRIVER_FILES:
             frames = frames.tb_next
         sys.excepthook(type(error), error.with_traceback(frames), frames)
         shutdown.status = 1
@@ -191,6 +214,10 @@ def run_child(code: CodeType, argv: list[str], shutdown: Shutdown) -> None:
 def main() -> None:
     folders, argv = sys.argv[1].split(":"), sys.argv[2:]
     shutdown = Shutdown()
-    code = load(argv[0])
+    code = None
+    if argv[0] == "-m":
+        load_package(argv[1])
+    else:
+        code = load_script(argv[0])
     if fork_for_each_input(folders):
         run_child(code, argv, shutdown)

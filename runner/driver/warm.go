@@ -23,9 +23,6 @@ var pythonDriver string
 //go:embed Driver.java
 var javaDriver string
 
-//go:embed driver.cjs
-var nodeDriver string
-
 // A WarmStart prepares a server that runs a program many times without restarting the language's
 // runtime. It returns the server's command, or nil if the server cannot run this program. Package
 // runner/driver/warm describes the server's protocol.
@@ -36,12 +33,14 @@ type WarmStart func(Launch, runner.Spec) ServerCommand
 // writable folders that each run of the program must leave unchanged, so that no run sees the files of an earlier one.
 type ServerCommand func(ctx context.Context, host runner.Runner, folders string) (runner.Spec, error)
 
-// PythonWarm is the [WarmStart] for Python scripts. Its server forks a child process for each run, which Windows cannot do.
+// PythonWarm is the [WarmStart] for Python scripts and modules. Its server forks a child process for each run, which
+// Windows cannot do.
 func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 	args, ok := l.PythonArgs()
 	// Forked children inherit the server's hash seed. They behave like fresh processes only if the
 	// environment fixes that seed.
-	if !ok || runtime.GOOS == "windows" || len(l.Flags) > 0 || !slices.Contains(spec.Env, "PYTHONHASHSEED=0") {
+	hasOptions := len(l.Flags) > 0 && !slices.Equal(l.Flags, []string{"-m"})
+	if !ok || runtime.GOOS == "windows" || hasOptions || !slices.Contains(spec.Env, "PYTHONHASHSEED=0") {
 		return nil
 	}
 	return func(_ context.Context, _ runner.Runner, folders string) (runner.Spec, error) {
@@ -49,33 +48,6 @@ func PythonWarm(l Launch, spec runner.Spec) ServerCommand {
 		server.Argv = slices.Concat(Python(l.Interpreter, Module{Name: "isrgrade_warm", Source: pythonDriver}), []string{folders}, args)
 		return server, nil
 	}
-}
-
-// NodeWarm is the [WarmStart] for JavaScript. Its server runs the program in a new JavaScript context for each input.
-// Such a context cannot write files, so the server needs no list of folders to check.
-func NodeWarm(l Launch, spec runner.Spec) ServerCommand {
-	if l.Wrapper != nil || len(l.Flags) > 0 || !slices.Contains([]string{".js", ".cjs"}, filepath.Ext(l.Main)) {
-		return nil
-	}
-	return func(context.Context, runner.Runner, string) (runner.Spec, error) {
-		server := spec
-		server.Argv = l.Argv("--eval", nodeDriver, "--")
-		return server, nil
-	}
-}
-
-// NodeWarmNote returns a note for the user if the given version of Node.js, such as "v18.19.0", is too old for
-// [NodeWarm]. Otherwise it returns "".
-func NodeWarmNote(version string) string {
-	var major, minor int
-	if _, err := fmt.Sscanf(version, "v%d.%d", &major, &minor); err != nil {
-		return ""
-	}
-	// The server, driver.cjs, needs vm.constants.DONT_CONTEXTIFY, which these versions have.
-	if major > 22 || major == 22 && minor >= 8 || major == 20 && minor >= 18 {
-		return ""
-	}
-	return "this Node.js is too old for warm runs, so grading is slower; they need 20.18 or 22.8"
 }
 
 // JavaWarm is the [WarmStart] for Java. Its server gives each run its own class loader. l.Flags must
@@ -87,6 +59,9 @@ func JavaWarm(l Launch, spec runner.Spec) ServerCommand {
 		launch, server := l, spec
 		classPathAt := len(l.Flags) - 1
 		launch.Flags = slices.Insert(slices.Clone(l.Flags), classPathAt, classes, "isrgrade.Driver", folders)
+		// The driver must reset java.lang.IO between runs. Java 8 has no such class, and ignores the option.
+		launch.Flags = slices.Insert(launch.Flags, 0,
+			"-XX:+IgnoreUnrecognizedVMOptions", "--add-opens=java.base/java.lang=ALL-UNNAMED")
 		if l.IsGrade {
 			launch.Flags = slices.Insert(launch.Flags, 0, "-Disrgrade.grade=true")
 		}

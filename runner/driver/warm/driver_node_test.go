@@ -13,8 +13,7 @@ import (
 	"isrgrade/runner/toolchain"
 )
 
-func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
-	tier.Integration(t)
+func needNode(t *testing.T) {
 	version, err := exec.Command("node", "--version").Output()
 	if err != nil {
 		t.Skipf("needs node: %v", err)
@@ -22,6 +21,11 @@ func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 	if note := driver.NodeWarmNote(string(version)); note != "" {
 		t.Skip(note)
 	}
+}
+
+func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
+	tier.Integration(t)
+	needNode(t)
 	const lines = `const rl = require("readline").createInterface({input: process.stdin, output: process.stdout, terminal: false}); `
 	tests := []struct {
 		name, source string
@@ -49,6 +53,9 @@ func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 		{"own instanceof", `class E extends Error {}; console.log([] instanceof Array, new E() instanceof Error, new Error() instanceof E)`, 2},
 		{"replaced console", `const log = console.log; console.log = (x) => log("<", x); console.log(1)`, 2},
 		{"undeclared function", `"use strict"; try { f = () => 1; console.log("assigned") } catch (e) { console.log(e.name) }`, 2},
+		{"copied module", `const fs = require("fs"), copy = {};` +
+			`for (const key of Object.keys(fs)) Object.defineProperty(copy, key, Object.getOwnPropertyDescriptor(fs, key));` +
+			`console.log(copy.readFileSync(0, "utf8"), typeof require("events"))`, 2},
 		{"console.trace", `console.trace("here")`, 0},
 		{"stack", `console.error(new Error("here").stack)`, 0},
 		{"foreign instanceof", `console.log(process.argv instanceof Array)`, 0},
@@ -56,8 +63,8 @@ func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 		{"changed module", `require("fs").readFileSync = () => "x"`, 0},
 		{"changed prototype", `Buffer.prototype.toString = () => "x"`, 0},
 		{"changed emitter", lines + `Object.getPrototypeOf(rl).extra = 1`, 0},
-		{"other module", `try { require("os") } catch (e) {}`, 0},
-		{"other global", `try { new URL("a:b") } catch (e) {}`, 0},
+		{"other module", `try { require("child_process") } catch (e) {}`, 0},
+		{"other global", `try { new AbortController() } catch (e) {}`, 0},
 		{"other member", `process.on("exit", () => console.log(1))`, 0},
 		{"file", `try { require("fs").readFileSync("input.txt") } catch (e) {}`, 0},
 		{"import", `import("fs").catch(() => {})`, 0},
@@ -70,15 +77,74 @@ func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			folder := t.TempDir()
-			writeFile(t, folder, "helper.js", "module.exports = {count: 0, isMain: require.main === module}")
-			writeFile(t, folder, "main.js", test.source)
-			submission := toolchain.Submission{Path: folder}
-			prepared, err := toolchain.Prepare(t.Context(), openRunner(t, runner.LevelAuto), submission, toolchain.Options{Tools: tools})
-			if err != nil {
-				t.Fatal(err)
-			}
-			defer prepared.Close()
+			const helper = "module.exports = {count: 0, isMain: require.main === module}"
+			prepared := prepareFiles(t, tools, "helper.js", helper, "main.js", test.source)
+			compareWithFresh(t, runner.LevelAuto, prepared.Launch, prepared.Spec, test.warm)
+		})
+	}
+}
+
+func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
+	tier.Integration(t)
+	needNode(t)
+	const (
+		lines = `import { createInterface } from "node:readline"; const rl = createInterface({ input: process.stdin }); `
+		echo  = `for await (const line of rl) console.log(line); `
+		fs    = `import * as fs from "fs"; `
+	)
+	tests := []struct {
+		name, main, source string
+		warm               int
+	}{
+		{"meta", "main.mjs", `import { isMain } from "./count.mjs"; import { fileURLToPath } from "url";` +
+			`const { url, filename, dirname, main } = import.meta;` +
+			`console.log(this, url, filename, dirname, main, isMain, fileURLToPath(url) === process.argv[1])`, 2},
+		{"state", "main.mjs", `import { next } from "./count.mjs"; import * as again from "#count";` +
+			`globalThis.n ??= 0; Array.prototype.k = ([].k ?? 0) + 1; console.log(++n, [].k, next(), again.next())`, 2},
+		{"dynamic import", "main.mjs", `const [a, b] = await Promise.all([import("./count.mjs"), import("#count")]);` +
+			`console.log(a === b, a.next(), (await import("node:fs")).readFileSync(0, "utf8"))`, 2},
+		{"module by its syntax", "main.js", `for await (const chunk of process.stdin) console.log(chunk)`, 2},
+		{"readline", "main.mjs", lines + echo, 2},
+		{"once", "main.mjs", lines + `import { once } from "node:events"; rl.on("line", console.log);` +
+			`await once(rl, "close"); console.log(await Array.fromAsync([1]))`, 2},
+		{"question", "main.mjs", `import readline from "node:readline/promises"; import { stdin, stdout } from "process";` +
+			`const rl = readline.createInterface(stdin, stdout); console.log(await rl.question("> ")); rl.close()`, 2},
+		{"consumer", "main.mjs", `import { text } from "node:stream/consumers"; console.log(await text(process.stdin))`, 2},
+		{"stream left early", "main.mjs", `for await (const chunk of process.stdin) break`, 0}, // it formats a stack trace
+		{"descriptor", "main.mjs", fs + `console.log(new TextDecoder().decode(fs.readFileSync(process.stdin.fd)))`, 2},
+		{"by name", "main.mjs", `import process from "node:process"; import { readFile, writeFile } from "fs/promises";` +
+			`process.stdout.write(await readFile("/dev/stdin", "utf8"))`, 2},
+		{"own stream", "main.mjs", fs + `console.log(await fs.createReadStream("/dev/stdin", "utf8").toArray())`, 2},
+		{"createRequire", "main.mjs", `import { createRequire } from "module"; const require = createRequire(import.meta.url);` +
+			`console.log(require.main, require("./old.cjs").one, require("fs").readFileSync(0))`, 2},
+		{"structuredClone", "main.mjs", `const m = structuredClone(new Map([[1, [2n]]]));` +
+			`console.log(m, m instanceof Map, m.get(1) instanceof Array)`, 2},
+		{"assert", "main.mjs", `import assert from "node:assert/strict"; assert(1); assert.equal(1, 1); console.log(1)`, 2},
+		{"order", "main.mjs", `process.nextTick(console.log, 3); Promise.resolve(2).then(console.log); console.log(1);` +
+			`await new Promise((done) => setTimeout(done, 20)); console.log(4)`, 2},
+		{"exit", "main.mjs", lines + `for await (const line of rl) process.exit(3); console.log("never")`, 2},
+		{"endless await", "main.mjs", `await new Promise(() => {})`, 0},
+		{"exception", "main.mjs", `await 1; null.x`, 0},
+		{"failed assertion", "main.mjs", `import assert from "assert"; try { assert.equal(1, 2) } catch {}`, 0},
+		{"no extension", "main.mjs", `await import("./old").catch(() => {})`, 0},
+		{"missing export", "main.mjs", `import { absent } from "./count.mjs"`, 0},
+		{"CommonJS", "main.mjs", `import * as old from "./old.cjs"`, 0},
+		{"other module", "main.mjs", `await import("node:child_process").catch(() => {})`, 0},
+		{"other export", "main.mjs", fs + `try { fs.writeFileSync("state", "") } catch {}`, 0},
+		{"changed class", "main.mjs", `import { EventEmitter } from "events"; EventEmitter.prototype.kept = 1`, 0},
+		{"changed global class", "main.mjs", `URL.kept = 1`, 0},
+		{"changed reader", "main.mjs", `import { createInterface } from "readline/promises";` +
+			`createInterface({ input: process.stdin }).constructor.kept = 1`, 0},
+	}
+	tools := toolchain.NewTools(os.Getenv("PATH"))
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			t.Parallel()
+			prepared := prepareFiles(t, tools, test.main, test.source,
+				"package.json", `{"main": "`+test.main+`", "imports": {"#count": "./count.mjs"}}`,
+				"count.mjs", `let n = 0; export const next = () => ++n, isMain = import.meta.main`,
+				"typed.ts", `export type Pair = number[]; let n = 0; export const first = (p: Pair) => p[0] + n++`,
+				"old.cjs", `exports.one = 1`)
 			compareWithFresh(t, runner.LevelAuto, prepared.Launch, prepared.Spec, test.warm)
 		})
 	}

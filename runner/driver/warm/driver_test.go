@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -27,6 +28,9 @@ func openRunner(t *testing.T, level runner.Level) runner.Runner {
 
 func writeFile(t *testing.T, folder, name, text string) string {
 	path := filepath.Join(folder, name)
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		t.Fatal(err)
+	}
 	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
@@ -133,16 +137,69 @@ func TestIntegrationPythonChildrenBehaveLikeFreshProcesses(t *testing.T) {
 	}
 }
 
+// prepareFiles builds a submission, which is given as pairs of a file's name and its text.
+func prepareFiles(t *testing.T, tools *toolchain.Tools, files ...string) toolchain.Prepared {
+	folder := t.TempDir()
+	for pair := range slices.Chunk(files, 2) {
+		writeFile(t, folder, pair[0], pair[1])
+	}
+	submission, options := toolchain.Submission{Path: folder}, toolchain.Options{Tools: tools}
+	prepared, err := toolchain.Prepare(t.Context(), openRunner(t, runner.LevelAuto), submission, options)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { prepared.Close() })
+	return prepared
+}
+
+func TestIntegrationPythonPackagesBehaveLikeFreshProcesses(t *testing.T) {
+	tier.Integration(t)
+	findPython(t)
+	tests := []struct {
+		name, source string
+		beside       string // a module of the package
+		warm         int
+	}{
+		{"main", "import __main__\nprint(__name__, __package__, __spec__.name, __file__, sorted(vars(__main__)))\n" +
+			"print(sys.argv, sys.path[1:], sys.path[0] == os.getcwd(), app.started_as, input())", "other.py", 2},
+		{"state", "import json\nstate.seen.append(input())\njson.n = getattr(json, 'n', 0) + 1\nprint(state.seen, json.n)",
+			"other.py", 2},
+		{"fileinput", "import fileinput\nprint(list(fileinput.input()))", "other.py", 2},
+		{"exception", "print(input())\nstate.fail()", "other.py", 2},
+		{"broken module", "from . import other", "other.py", 2},
+		{"exit handler", "import atexit\nx = 1\natexit.register(lambda: print(sys.modules['__main__'].x))", "other.py", 2},
+		{"unclosed file", "state.out = open(1, 'w')\nstate.out.write(input())", "other.py", 2},
+		{"file left behind", "print(os.listdir())\nopen('state', 'w')", "other.py", 1},
+		{"process", "os.system('true')", "other.py", 0},
+		{"shadowed module", "import json\nprint(json.one)", "json.py", 0},
+	}
+	tools := toolchain.NewTools(os.Getenv("PATH"))
+	for _, test := range tests {
+		t.Run(test.name, func(t *testing.T) {
+			prepared := prepareFiles(t, tools,
+				"app/__init__.py", "import sys\nprint('package')\nstarted_as = sys.argv[0]",
+				"app/__main__.py", "import os, sys, app\nfrom . import state\n"+test.source,
+				"app/state.py", "seen = []\ndef fail(): 1 / 0",
+				"app/"+test.beside, map[string]string{"other.py": "one = (", "json.py": "one = 1"}[test.beside])
+			if !slices.Contains(prepared.Spec.Argv, "-m") {
+				t.Fatalf("the command is %q", prepared.Spec.Argv)
+			}
+			compareWithFresh(t, runner.LevelAuto, prepared.Launch, prepared.Spec, test.warm)
+		})
+	}
+}
+
 func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 	tier.Integration(t)
 	if _, err := exec.LookPath("javac"); err != nil {
 		t.Skipf("needs javac: %v", err)
 	}
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	tests := []struct {
+	type class struct {
 		name, body string
 		warm       int
-	}{
+	}
+	tests := []class{
 		{"Static", `System.out.println(++count + args[0] + new Scanner(System.in).nextLine());`, 2},
 		{"Unflushed", `System.out.println(1); System.out.write('a'); new PrintWriter(System.out).print(2);`, 2},
 		{"Closed", `System.out.println(1); System.in.close(); System.out.close(); System.out.println(2);`, 2},
@@ -156,18 +213,37 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 		{"SetOf", `Set.of(1, 2);`, 0},
 		{"SetCopy", `Set.copyOf(List.of(1, 2));`, 0},
 		{"ListOf", `Map<Integer, Integer> m = new HashMap<>(); m.keySet().removeAll(List.of(1, 2));`, 2},
+		{"UnreadRest", `IO.println(IO.readln("> ")); IO.print(++count);`, 2},
+		{"UnreadAtFirst", `if (System.in.available() > 4) { IO.println(IO.readln()); IO.println(IO.readln()); }`, 2},
+		{"TwoReaders", `IO.println(IO.readln() + new Scanner(System.in).hasNext());`, 2},
+		{"OwnInput", `IO.println(System.in.read()); System.setIn(new ByteArrayInputStream("a\nb".getBytes()));` +
+			`IO.println(IO.readln());`, 2},
+		{"Reflection", `IO.println(Class.forName("java.lang.IO").getMethod("readln").invoke(null));`, 2},
+		{"Private", `IO.println(IO.class.getDeclaredField("br").trySetAccessible());`, 0},
+		{"Virtual", `Thread.startVirtualThread(() -> IO.println(1));`, 0},
+	}
+	// These are whole classes, which differ in their main methods.
+	const echo = `{ IO.println(getClass().getName() + IO.readln()); }`
+	classes := []class{
+		{"Instance", `{ static int count; int own = ++count; void main() { IO.println(own + IO.readln()); } }`, 2},
+		{"NoParameters", `{ static void main() { IO.println(IO.readln()); } }`, 2},
+		{"Both", `{ public static void main() {} void main(String[] args) ` + echo + ` }`, 2},
+		{"PrivateOverload", `{ private static void main(String[] args) {} void main() ` + echo + ` }`, 2},
+		{"Inherited", `extends Both { static { IO.println("first"); } }`, 2},
+		{"Default", `implements Starts {} interface Starts { default void main() ` + echo + ` }`, 2},
+		{"InstanceCrash", `{ void main() { IO.println(new Object() { public String toString() { return "" + 1 / 0; } }); } }`, 2},
+		{"FieldCrash", `{ int n = Integer.parseInt(IO.readln()); void main() {} }`, 0},
+		{"PrivateConstructor", `{ private PrivateConstructor() {} void main() {} }`, 0},
 	}
 	source := "import java.io.*; import java.util.*; class Main { public static void main(String[] args) {} }\n"
 	for _, test := range tests {
 		source += "class " + test.name + " { static int count; public static void main(String[] args) throws Exception { " + test.body + " } }\n"
 	}
-	submission := toolchain.Submission{Path: writeFile(t, t.TempDir(), "Main.java", source)}
-	prepared, err := toolchain.Prepare(t.Context(), openRunner(t, runner.LevelAuto), submission, toolchain.Options{})
-	if err != nil {
-		t.Fatal(err)
+	for _, test := range classes {
+		source += "class " + test.name + " " + test.body + "\n"
 	}
-	defer prepared.Close()
-	for _, test := range tests {
+	prepared := prepareFiles(t, nil, "Main.java", source)
+	for _, test := range slices.Concat(tests, classes) {
 		t.Run(test.name, func(t *testing.T) {
 			spec, launch := prepared.Spec, prepared.Launch
 			launch.Main, launch.Args, launch.IsGrade = test.name, []string{"--flag"}, true

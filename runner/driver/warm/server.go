@@ -22,7 +22,7 @@ const (
 	maxOutput    = 1 << 20          // the limit in bytes for each of standard output and standard error
 )
 
-// A server is a running driver (driver.py, driver.cjs or Driver.java), which executes the student's program on one
+// A server is a running driver (driver.py, node/driver.cjs or Driver.java), which executes the student's program on one
 // input after another without restarting the interpreter or JVM. Its standard input is a socket.
 //
 // The driver first writes the line "ready". For each run, it reads a line with the size of the input,
