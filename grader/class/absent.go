@@ -29,7 +29,7 @@ func (p Plan) currentStudents() []students.Student {
 
 // withAbsent returns the given submissions, and a placeholder for each student who has no submission but whose
 // points the instructor has set. The points come from an override, or from one of the given "isrgrade decide" commands.
-func (p Plan) withAbsent(given []Submission, commands map[string]decision.Command) []Submission {
+func (p Plan) withAbsent(given []Submission, commands map[string]decision.Record) []Submission {
 	submissions := slices.Clip(given)
 	add := func(submission Submission, points *result.Points) {
 		if points != nil && indexOfID(submissions, submission.ID) < 0 {

@@ -59,7 +59,7 @@ func (r requestForAda) advice(t *testing.T) string {
 		s.store.Shown = nil
 	}
 	if r.decided != nil {
-		s.store.Commands = map[string]decision.Command{"ada": {Adjustment: *r.decided}}
+		s.store.Commands = map[string]decision.Record{"ada": {Adjustment: *r.decided}}
 	}
 	ada := students.Student{ID: "ada", Program: "ada_a.c", SingleFile: "a.c"}
 	if r.absent {
@@ -183,8 +183,8 @@ func TestWhatADecisionSaysOfTheLastOne(t *testing.T) {
 		{"a first decision", decision.Adjustment{}, points, "", ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			old, next := decision.Command{Adjustment: test.old}, decision.Command{Adjustment: test.next}
-			got := describeChange(students.Student{}, old, next, manifest.Run{}, decision.Facts{Score: "100"})
+			old, next := decision.Record{Adjustment: test.old}, decision.Record{Adjustment: test.next}
+			got := effectOf(students.Student{}, old, next, manifest.Run{}, decision.Facts{Score: "100"})
 			if got.Replaced != test.replaced || got.KeptNote != test.note {
 				t.Errorf("got %+v, want Replaced %q and KeptNote %q", got, test.replaced, test.note)
 			}

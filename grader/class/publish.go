@@ -118,7 +118,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 			result.Edition = cmp.Or(m.Edition, result.Edition)
 		}
 		result.Result = m.WithoutSeed(result.Result).WithSettingsCompared(m.PublicDigests)
-		return s.adjustmentOf(submissions[id]).Decided(result, decisions[id].Outdated()), err
+		return s.adjustmentOf(submissions[id]).ApplyAndReview(result, decisions[id].Outdated()), err
 	}
 	// A file that was handed in alone is stored under a neutral name, so restore the name that the student gave it.
 	class.Source = func(id string) result.Source {

@@ -37,7 +37,7 @@ type session struct {
 	keys        map[string]journal.Key // the key that each submission's result must have to be current, by id
 	// inShards holds, by student id, the overrides in the folders that are being merged into this one. It is nil unless this
 	// is a merge.
-	inShards map[string]decision.OverrideWithFacts
+	inShards map[string]decision.Record
 	arrived  decision.Arrivals // when each student's files were downloaded, where that is known
 
 	rescored map[string]string // see [decision.Run.Rescored]

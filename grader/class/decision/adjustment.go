@@ -153,10 +153,9 @@ func (a Adjustment) finalScore(earned result.Points) result.Points {
 	return earned
 }
 
-// Decided is like [Adjustment.Apply], but also records whether the decision is up to date. The argument
-// outdated is the text from [Decision.Outdated]. If it is not "", Decided adds it to the Doubts, and does not
-// mark the submission as reviewed.
-func (a Adjustment) Decided(r assessment.Assessment, outdated string) assessment.Assessment {
+// ApplyAndReview is like [Adjustment.Apply], but also records whether the decision is up to date. The argument outdated
+// is the text from [Decision.Outdated]. If it is not "", it becomes a doubt, and the submission is not reviewed.
+func (a Adjustment) ApplyAndReview(r assessment.Assessment, outdated string) assessment.Assessment {
 	r = a.Apply(r)
 	r.Reviewed = a.Reviewed && outdated == ""
 	switch {

@@ -47,15 +47,15 @@ func (t *team) do(steps string) *team {
 			s.MergeCommands(Source{Name: value, Store: *t.folder(value)}, nil, r.Stamp)
 			continue
 		case "points":
-			r.Set.Points = points(value)
+			r.Adjustment.Points = points(value)
 		case "deduct":
-			r.Set.Deduct = points(value)
+			r.Adjustment.Deduct = points(value)
 		case "program":
-			r.Set.Program = value
+			r.Adjustment.Program = value
 		case "note":
-			r.Set.Note, r.Set.Reviewed, r.ClearsNote = value, true, value == ""
+			r.Adjustment.Note, r.Adjustment.Reviewed, r.ClearsNote = value, true, value == ""
 		case "accept":
-			r.Set.Reviewed = true
+			r.Adjustment.Reviewed = true
 		case "undo":
 			r.Kind = Undone
 		}

@@ -26,7 +26,7 @@ type Facts struct {
 	SheetEntries []string `json:"sheet_entries,omitempty"`
 }
 
-// A Decision is what the instructor has decided about a student, by command or with an override.
+// A Decision is what holds for a student now: the command and the override together, with the facts of this run.
 type Decision struct {
 	Name      string // the student's name; needed only if there is no result
 	Seen, Now Facts  // the facts that the decision was made for, and the facts of this run

@@ -179,7 +179,7 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := test.override.Decided(test.graded, test.outdated)
+			r := test.override.ApplyAndReview(test.graded, test.outdated)
 			parts := []string{r.Score().String(), r.DecisionNote}
 			if r.Reviewed {
 				parts = append(parts, "reviewed")
@@ -196,22 +196,22 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 
 func TestACommandConfirmsOnlyTheOverrideThatItSaw(t *testing.T) {
 	ada := students.Student{ID: "ada"}
-	accepted85 := Command{Student: ada, Adjustment: accept, AcceptedOverride: give85}
+	accepted85 := Record{Student: ada, Adjustment: accept, AcceptedOverride: give85}
 	for _, test := range []struct {
 		name     string
-		command  Command
+		command  Record
 		override Adjustment
 		want     bool
 	}{
 		{"decide --accept", accepted85, give85, true},
-		{"decide --note", Command{Student: ada, Adjustment: note, AcceptedOverride: give85}, give85, false},
+		{"decide --note", Record{Student: ada, Adjustment: note, AcceptedOverride: give85}, give85, false},
 		{"the override is removed", accepted85, Adjustment{}, true},
 		{"the override is edited", accepted85, Adjustment{Points: points("90")}, false},
 		{
 			"the override was edited and changed back",
-			Command{Student: ada, Adjustment: accept, AcceptedOverride: give85, OverrideChanged: true}, give85, false,
+			Record{Student: ada, Adjustment: accept, AcceptedOverride: give85, OverrideChanged: true}, give85, false,
 		},
-		{"the override itself says reviewed", Command{}, Adjustment{Points: points("85"), Reviewed: true}, true},
+		{"the override itself says reviewed", Record{}, Adjustment{Points: points("85"), Reviewed: true}, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			if got := test.command.CombinedWith(test.override).Reviewed; got != test.want {
@@ -222,7 +222,7 @@ func TestACommandConfirmsOnlyTheOverrideThatItSaw(t *testing.T) {
 }
 
 func TestACommandThatWasNeverGivenAcceptsNothing(t *testing.T) {
-	if (Command{}).Accepts(Adjustment{}) {
+	if (Record{}).Accepts(Adjustment{}) {
 		t.Error("a command that was never given accepts")
 	}
 }

@@ -68,6 +68,6 @@ func record(r Record) event {
 func decide(o Adjustment) event {
 	return func(f *adasFolder) {
 		facts := f.CommandFacts("ada", f.now, o, false /* undoes */)
-		record(Record{Kind: Commanded, Set: o, Facts: facts, Pending: o.Program != ""})(f)
+		record(Record{Kind: Commanded, Adjustment: o, Facts: facts, Pending: o.Program != ""})(f)
 	}
 }

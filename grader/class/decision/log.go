@@ -10,17 +10,18 @@ import (
 	"isrgrade/grader/internal/wording"
 )
 
-// A Record is one element of the decision log, which an output folder stores. It describes one event that concerns one student.
-// Records are only appended to the log, and never changed.
+// A Record is one element of the decision log, which an output folder stores. It describes one event that concerns one
+// student. Records are only appended to the log, and never changed. In a [State], a record without a kind and a stamp
+// is the sum of such events.
 type Record struct {
 	Kind    Kind             `json:"kind"`
 	Student students.Student `json:"student"` // only the fields that identify the student are set
-	// Set holds the values that the command or override sets, such as points or a note.
-	Set Adjustment `json:"set,omitzero"`
+	// Adjustment holds the values that the command or override sets, such as points or a note.
+	Adjustment Adjustment `json:"set,omitzero"`
 	// Facts is what the reports showed of the student when the instructor made the decision.
 	Facts Facts `json:"facts,omitzero"`
-	// ClearsNote is set if the command removes the student's note. Set cannot express that, because an empty note there means
-	// that the old note is kept.
+	// ClearsNote is set if the command removes the student's note. Adjustment cannot express that, because an empty
+	// note there means that the old note is kept.
 	ClearsNote bool `json:"clears_note,omitempty"`
 	Stamp
 	File string `json:"file,omitempty"` // for an override, the configuration file that contains it
@@ -29,17 +30,23 @@ type Record struct {
 	// because a student has the platform's id with a submission and the roster's id without one.
 	FormerID string `json:"former_id,omitempty"`
 
-	// The following fields store the fields of the same names in [Command] and [OverrideWithFacts], which explain them.
+	// AcceptedOverride is the override that the student had when the command was given. The command counts as
+	// confirming it, and so settles the warnings about it, until a run finds a different one and sets OverrideChanged.
 	AcceptedOverride Adjustment `json:"covers,omitzero"`
 	OverrideChanged  bool       `json:"superseded,omitempty"`
-	Pending          bool       `json:"pending,omitempty"`
-	FromFirstRun     bool       `json:"inherited,omitempty"`
+	// Pending is set if the command chooses a program that no run has graded yet.
+	Pending bool `json:"pending,omitempty"`
+	// FromFirstRun is set if the configuration file already had the override when the output folder was first graded.
+	// Such an override may be left over from another assignment.
+	FromFirstRun bool `json:"inherited,omitempty"`
+	// removed is the override from [State.Removed] whose warning a command has ended, so that an undo can restore it.
+	removed *Adjustment
 
 	// The following fields are set only in a record of the kind Merged.
 
 	// Copied holds the other folder's records that this log lacked. They are added to the student's history.
 	Copied []Record `json:"copied,omitempty"`
-	// Replaces is set if the merge replaces the student's whole command with Set. If Set is empty, the command is removed.
+	// Replaces is set if the merge replaces the student's whole command with Adjustment, or removes it if that is empty.
 	Replaces bool `json:"replaces,omitempty"`
 	// Conflicts holds all conflicts that the student has after the merge, including those from earlier merges.
 	Conflicts []Conflict `json:"conflicts,omitempty"`
@@ -57,9 +64,9 @@ type Kind string
 
 // These kinds record what an instructor does.
 const (
-	Commanded  Kind = "command"  // "isrgrade decide" has set the values in Record.Set
+	Commanded  Kind = "command"  // "isrgrade decide" has set the values in Record.Adjustment
 	Undone     Kind = "undo"     // "isrgrade decide --undo" has removed the student's whole command
-	Overridden Kind = "override" // the configuration file now has the override in Record.Set; none if that is empty
+	Overridden Kind = "override" // the configuration file now has the override in Record.Adjustment; none if that is empty
 	Merged     Kind = "merged"   // "isrgrade merge" has added the records of another folder
 )
 
@@ -68,16 +75,20 @@ const (
 	Moved         Kind = "moved"          // the id of a student who has a command has changed from Record.FormerID
 	CommandFacts  Kind = "command facts"  // Record.Facts replaces the facts that are stored with the student's command
 	OverrideFacts Kind = "override facts" // Record.Facts replaces the facts that are stored with the student's override
-	// ScoreRestored says that the override in Record.Set, which had changed a score, was removed from the configuration file.
-	// The list "Needs your attention" then warns of the removal. A later record with an empty Set ends that warning.
+	// ScoreRestored says that the override in Record.Adjustment, which had changed a score, was removed from the configuration file.
+	// The list "Needs your attention" then warns of the removal. A later record with an empty one ends that warning.
 	ScoreRestored Kind = "score restored"
 )
 
 // State holds each student's current decisions, history and merge conflicts, which [Fold] computes by replaying the log. Its
 // maps are indexed by student id.
 type State struct {
-	Commands  map[string]Command
-	Overrides map[string]OverrideWithFacts
+	// Commands holds the sum of each student's calls of "isrgrade decide". It has three parts: the points or a
+	// deduction, the program to grade, and the note. A call that sets one part leaves the others as they are.
+	Commands map[string]Record
+	// Overrides holds the overrides of the configuration file, with the facts that the instructor saw when writing
+	// them. A student's command and override must not both change the grade.
+	Overrides map[string]Record
 	// Removed holds the overrides that had changed a score and were then removed from the configuration file. Each stays here
 	// as long as the list "Needs your attention" warns of its removal.
 	Removed Overrides
@@ -88,19 +99,9 @@ type State struct {
 	Conflicts map[string][]Conflict
 }
 
-// OverrideWithFacts is an override from the configuration file, together with the facts that the instructor saw when writing it.
-// Comparing them with the current facts shows whether the override is outdated.
-type OverrideWithFacts struct {
-	Override Adjustment `json:"override"`
-	Facts    Facts      `json:"facts"`
-	// FromFirstRun is set if the configuration file already had the override when the output folder was first graded. Such an
-	// override may be left over from another assignment.
-	FromFirstRun bool `json:"inherited,omitempty"`
-}
-
 // Fold replays the records of a log in order, and returns the resulting state.
 func Fold(log []Record) State {
-	s := State{map[string]Command{}, map[string]OverrideWithFacts{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
+	s := State{map[string]Record{}, map[string]Record{}, Overrides{}, map[string][]Record{}, map[string][]Conflict{}}
 	for _, r := range log {
 		s.apply(r)
 	}
@@ -118,8 +119,8 @@ func (s State) apply(r Record) {
 		s.merge(r)
 	case Overridden, OverrideFacts:
 		delete(s.Overrides, cmp.Or(r.FormerID, id))
-		if r.Set != (Adjustment{}) {
-			s.Overrides[id] = OverrideWithFacts{r.Set, r.Facts, r.FromFirstRun}
+		if r.Adjustment != (Adjustment{}) {
+			s.Overrides[id] = Record{Adjustment: r.Adjustment, Facts: r.Facts, FromFirstRun: r.FromFirstRun}
 		}
 	case Moved:
 		if c, found := s.Commands[r.FormerID]; found && !s.Commands[id].Exists() {
@@ -134,8 +135,8 @@ func (s State) apply(r Record) {
 		}
 	case ScoreRestored:
 		delete(s.Removed, id)
-		if r.Set != (Adjustment{}) {
-			s.Removed[id] = r.Set
+		if r.Adjustment != (Adjustment{}) {
+			s.Removed[id] = r.Adjustment
 		}
 	}
 	if r.FormerID != "" && r.FormerID != id {
@@ -177,12 +178,12 @@ func (s State) merge(r Record) {
 	if r.Replaces {
 		s.undo(r)
 	}
-	if r.Replaces && r.Set != (Adjustment{}) {
+	if r.Replaces && r.Adjustment != (Adjustment{}) {
 		s.command(r)
 	}
 }
 
-// Combined returns, by student id, the combined effect of each student's command and override. See [Command.CombinedWith].
+// Combined returns, by student id, the combined effect of each student's command and override. See [Record.CombinedWith].
 func (s State) Combined(overrides Overrides) Overrides {
 	all := Overrides{}
 	maps.Copy(all, overrides)
@@ -230,25 +231,25 @@ func (r Record) String() string {
 	if !r.Time.IsZero() {
 		when = r.Time.UTC().Format(time.DateTime) + " UTC"
 	}
-	origin, does := "command", Command{Student: r.Student, Adjustment: r.Set}.Describe()
+	origin, does := "command", r.Describe()
 	switch {
 	case r.Kind == Undone:
 		does = "undone"
-	case r.ClearsNote && r.Set == Adjustment{}:
+	case r.ClearsNote && r.Adjustment == Adjustment{}:
 		does = "note removed"
-	case r.Kind == Commanded && r.Set == Adjustment{Note: r.Set.Note}:
+	case r.Kind == Commanded && r.Adjustment == Adjustment{Note: r.Adjustment.Note}:
 		does = "note changed"
 	case r.ClearsNote:
 		does += ", note removed"
-	case r.Set == Adjustment{}:
+	case r.Adjustment == Adjustment{}:
 		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), "removed"
 	case r.Kind == Overridden:
-		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), r.Set.Describe()
+		origin, does = "override in "+cmp.Or(r.File, "the configuration file"), r.Adjustment.Describe()
 	}
 	if r.From != "" {
 		origin += " in " + r.From
 	}
-	line := wording.JoinWith(", ", when, r.User, origin) + ": " + does + r.Set.quotedNote()
+	line := wording.JoinWith(", ", when, r.User, origin) + ": " + does + r.Adjustment.quotedNote()
 	if r.Facts.Score != "" {
 		line += "; the measured score was " + r.Facts.Score
 	}

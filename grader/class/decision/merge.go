@@ -80,7 +80,7 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 	switch {
 	case isBehind:
 		own = other
-		r = own.Record(Merged, Stamp{})
+		r = own.As(Merged, Stamp{})
 		r.Replaces = true
 	case !own.Adjustment.hasSameParts(other.Adjustment):
 		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords()})
@@ -89,7 +89,7 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		// folder showed, so the merged command settles both sets.
 		own.Facts.Entries = lists.AppendNew(slices.Clone(own.Facts.Entries), other.Facts.Entries...)
 		own.Facts.SheetEntries = lists.AppendNew(slices.Clone(own.Facts.SheetEntries), other.Facts.SheetEntries...)
-		r = own.Record(Merged, Stamp{})
+		r = own.As(Merged, Stamp{})
 		r.Replaces = true
 	}
 	r.Copied, r.Conflicts = copied, slices.DeleteFunc(conflicts, func(c Conflict) bool { return c.Does == own.inWords() })
@@ -110,7 +110,7 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, so
 	}
 	for _, r := range history {
 		if hasIdentity(s.History[id], r.Identity()) {
-			base = r.Set
+			base = r.Adjustment
 		}
 	}
 	merged := Record{Kind: Merged, Student: students.Student{ID: id}, Stamp: stamp, Copied: source.copyMissing(history, s.History[id]), Conflicts: s.Conflicts[id]}
@@ -131,7 +131,7 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, so
 // to use. If both change the grade, it restores ownCommand and returns ownOverride, which this folder had before the merge, and
 // records a conflict. Otherwise it returns merged.
 func (s *Store) KeepOneGrade(
-	id string, ownCommand Command, ownOverride, merged Adjustment, source Source, stamp Stamp,
+	id string, ownCommand Record, ownOverride, merged Adjustment, source Source, stamp Stamp,
 ) Adjustment {
 	command := s.Commands[id]
 	if !merged.ChangesGrade() || !command.Adjustment.ChangesGrade() {
@@ -141,7 +141,7 @@ func (s *Store) KeepOneGrade(
 	if ownOverride.ChangesGrade() {
 		conflict.Does = command.inWords()
 	}
-	r := ownCommand.Record(Merged, stamp)
+	r := ownCommand.As(Merged, stamp)
 	r.Student, r.Replaces, r.Conflicts = command.Student, true, append(slices.Clip(s.Conflicts[id]), conflict)
 	s.Add(r)
 	return ownOverride
@@ -151,7 +151,7 @@ func (s *Store) KeepOneGrade(
 // when merging into a new folder. An existing folder notices a removal itself, by comparing with its last run.
 func (s *Store) MergeRemovals(source Source, stamp Stamp) {
 	for _, id := range IDs(source.Store.Removed) {
-		s.Add(Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Set: source.Store.Removed[id], Stamp: stamp})
+		s.Add(Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Adjustment: source.Store.Removed[id], Stamp: stamp})
 	}
 }
 
@@ -178,7 +178,7 @@ func hasIdentity(records []Record, identity string) bool {
 
 // Identity returns a string that identifies a record across output folders. A record and the copy that a merge makes of it have
 // the same identity.
-func (r Record) Identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Set}) }
+func (r Record) Identity() string { return encoded([]any{r.Kind, r.Student.ID, r.Time, r.Adjustment}) }
 
 // hasSameParts reports whether two commands have the same effect on the grade, and the same note.
 func (a Adjustment) hasSameParts(other Adjustment) bool {
@@ -186,8 +186,8 @@ func (a Adjustment) hasSameParts(other Adjustment) bool {
 	return a.Equal(other)
 }
 
-func (c Command) inWords() string {
-	return cmp.Or(c.Describe(), "no decision") + c.Adjustment.quotedNote()
+func (r Record) inWords() string {
+	return cmp.Or(r.Describe(), "no decision") + r.Adjustment.quotedNote()
 }
 
 func (a Adjustment) asOverride() string {

@@ -165,7 +165,7 @@ func logOfOverrides(text string) (store Store, last Adjustment) {
 		value, at, _ := strings.Cut(word, "@")
 		last = overrideOf(value)
 		stamp := Stamp{Time: newTeam().now.AddDate(0, 0, int(*points(at)))}
-		store.Add(Record{Kind: Overridden, Student: students.Student{ID: "ada"}, Set: last, Stamp: stamp})
+		store.Add(Record{Kind: Overridden, Student: students.Student{ID: "ada"}, Adjustment: last, Stamp: stamp})
 	}
 	return store, last
 }

@@ -21,8 +21,8 @@ type Run struct {
 	// Entries is set.
 	Facts    map[string]Facts
 	Ungraded []string
-	FormerID func(id string) string       // returns the id that a student had in the last run
-	InShards map[string]OverrideWithFacts // in a merge, the overrides of the other folders with their facts
+	FormerID func(id string) string // returns the id that a student had in the last run
+	InShards map[string]Record      // in a merge, the overrides of the other folders with their facts
 	// Arrived holds the download times that a merge takes from the folders. Any other student whose files have changed gets the
 	// time in Stamp.
 	Arrived Arrivals
@@ -104,13 +104,13 @@ func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 			continue
 		}
 		formerID, written := run.FormerID(id), s.withInferredFacts(run, id, now)
-		written.Facts = written.Facts.withNewSettings(s.Commands[id].CombinedWith(written.Override), run.Rescored[id], now)
+		written.Facts = written.Facts.withNewSettings(s.Commands[id].CombinedWith(written.Adjustment), run.Rescored[id], now)
 		kept[formerID] = true
-		r := written.record(Overridden, id, run.Stamp)
+		r := written.overrideRecord(Overridden, id, run.Stamp)
 		if r.File = run.File; formerID != id {
 			r.FormerID = formerID
 		}
-		if written.Override.Equal(s.Overrides[formerID].Override) {
+		if written.Adjustment.Equal(s.Overrides[formerID].Adjustment) {
 			r.Kind = OverrideFacts
 		}
 		if formerID != id || encoded(written) != encoded(s.Overrides[id]) {
@@ -131,7 +131,7 @@ func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 	removed := s.removedOverrides(run, current)
 	for _, id := range IDs(s.Removed, removed) {
 		if !removed[id].Equal(s.Removed[id]) {
-			records = append(records, Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Set: removed[id], Stamp: run.Stamp})
+			records = append(records, Record{Kind: ScoreRestored, Student: students.Student{ID: id}, Adjustment: removed[id], Stamp: run.Stamp})
 		}
 	}
 	return records
@@ -140,10 +140,10 @@ func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 // withInferredFacts returns the override that a student has in this run, with the facts that the instructor presumably saw when
 // writing it. An unchanged override keeps its stored facts. A new or edited one normally gets the facts of the last run,
 // because the instructor has not yet seen the reports of this run. The argument now holds the student's facts in this run.
-func (s Store) withInferredFacts(run Run, id string, now Facts) OverrideWithFacts {
+func (s Store) withInferredFacts(run Run, id string, now Facts) Record {
 	override, lastID := run.Overrides[id], run.FormerID(id)
 	old, found := s.Overrides[lastID]
-	if found && old.Override.Equal(override) {
+	if found && old.Adjustment.Equal(override) {
 		old.Facts = old.Facts.WithKnownStatus(now.Status)
 		return old
 	}
@@ -151,39 +151,39 @@ func (s Store) withInferredFacts(run Run, id string, now Facts) OverrideWithFact
 		return run.withFirstRunFacts(id, now)
 	}
 	seen := s.Shown[lastID]
-	isNewDeduction := override.Deduct != nil && !reflect.DeepEqual(override.Deduct, old.Override.Deduct)
+	isNewDeduction := override.Deduct != nil && !reflect.DeepEqual(override.Deduct, old.Adjustment.Deduct)
 	// An override that still chooses the same program is taken to be about the old files, among which that choice was made.
-	keepsChoice := override.Program != "" && override.Program == old.Override.Program
+	keepsChoice := override.Program != "" && override.Program == old.Adjustment.Program
 	switch {
 	case isNewDeduction && !keepsChoice && seen.Files != now.Files && now.Files != "":
 		// A new deduction that arrives together with new files is taken to be for those files. It settles none of their
 		// entries, because the instructor has not seen them yet.
 		seen, seen.Entries = now, nil
-	case override.Program != old.Override.Program:
+	case override.Program != old.Adjustment.Program:
 		seen = seen.WithProgram(now)
 	}
-	fromFirstRun := old.FromFirstRun && override.ChangesGrade() && override.Describe() == old.Override.Describe()
+	fromFirstRun := old.FromFirstRun && override.ChangesGrade() && override.Describe() == old.Adjustment.Describe()
 	seen = s.WithSheet(lastID, seen)
 	// Only an explicit confirmation settles the entry "not in the sheet"; [Store.CommandFacts] explains why.
 	if !override.Reviewed {
 		seen.SheetEntries = withoutKey(seen.SheetEntries, KeyNotInSheet)
 	}
-	return OverrideWithFacts{override, seen.WithKnownStatus(now.Status), fromFirstRun}
+	return Record{Adjustment: override, Facts: seen.WithKnownStatus(now.Status), FromFirstRun: fromFirstRun}
 }
 
 // withFirstRunFacts is [Store.withInferredFacts] for a new output folder, which has no last run. In a merge, the facts are
 // taken from the folder that the override comes from. Otherwise the override is assumed to be about the facts of this run. It
 // then settles the student's entries only if it sets points or is marked as reviewed, because that suggests that the instructor
 // has seen the result elsewhere.
-func (run Run) withFirstRunFacts(id string, now Facts) OverrideWithFacts {
+func (run Run) withFirstRunFacts(id string, now Facts) Record {
 	override := run.Overrides[id]
-	if inShard, found := run.InShards[id]; found && inShard.Override.Equal(override) {
+	if inShard, found := run.InShards[id]; found && inShard.Adjustment.Equal(override) {
 		return inShard
 	}
 	if override.Points == nil && !override.Reviewed {
 		now.Entries = nil
 	}
-	return OverrideWithFacts{override, now, true}
+	return Record{Adjustment: override, Facts: now, FromFirstRun: true}
 }
 
 // removedOverrides returns the overrides to warn about because they had changed a score and are no longer in the configuration
@@ -195,16 +195,16 @@ func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
 	for id, override := range run.Overrides {
 		lastID := run.FormerID(id)
 		successors[lastID] = override
-		if !s.Overrides[lastID].Override.Equal(override) {
+		if !s.Overrides[lastID].Adjustment.Equal(override) {
 			delete(removed, lastID)
 		}
 	}
 	for id, old := range s.Overrides {
 		last := s.Shown[id]
-		changedScore := !reflect.DeepEqual(old.Override.Score(last), Adjustment{}.Score(last)) ||
-			old.Override.Program != "" && current[id].Score != last.Score
+		changedScore := !reflect.DeepEqual(old.Adjustment.Score(last), Adjustment{}.Score(last)) ||
+			old.Adjustment.Program != "" && current[id].Score != last.Score
 		if changedScore && !successors[id].ChangesGrade() {
-			removed[id] = old.Override
+			removed[id] = old.Adjustment
 		}
 	}
 	return removed

@@ -84,16 +84,16 @@ func TestWhatTheHistorySays(t *testing.T) {
 		record Record
 		want   string
 	}{
-		{"a command sets points", Record{Kind: Commanded, Set: give85}, "score set to 85"},
-		{"a command from a copy", Record{Kind: Commanded, Set: give85, From: "copy"}, "score set to 85"},
+		{"a command sets points", Record{Kind: Commanded, Adjustment: give85}, "score set to 85"},
+		{"a command from a copy", Record{Kind: Commanded, Adjustment: give85, From: "copy"}, "score set to 85"},
 		{
 			"a command sets points and removes the note",
-			Record{Kind: Commanded, Set: give85, ClearsNote: true}, "score set to 85, note removed",
+			Record{Kind: Commanded, Adjustment: give85, ClearsNote: true}, "score set to 85, note removed",
 		},
 		{"a command removes the note", Record{Kind: Commanded, ClearsNote: true}, "note removed"},
-		{"a command changes the note", Record{Kind: Commanded, Set: note}, `note changed ("a")`},
-		{"an override with a note", Record{Kind: Overridden, Set: note}, `a note ("a")`},
-		{"an override from a copy", Record{Kind: Overridden, Set: note, From: "copy"}, ""},
+		{"a command changes the note", Record{Kind: Commanded, Adjustment: note}, `note changed ("a")`},
+		{"an override with a note", Record{Kind: Overridden, Adjustment: note}, `a note ("a")`},
+		{"an override from a copy", Record{Kind: Overridden, Adjustment: note, From: "copy"}, ""},
 		{"a removed override", Record{Kind: Overridden}, "removed"},
 		{"an undo with a time", Record{Kind: Undone, Stamp: Stamp{Time: time.Unix(1, 0)}}, "undone"},
 		{"an undo without a time", Record{Kind: Undone}, ""},

@@ -9,7 +9,7 @@ import (
 
 func TestWhichFilesAnOverrideIsFor(t *testing.T) {
 	shardGave85 := func(f *adasFolder) {
-		f.run.InShards = map[string]OverrideWithFacts{"ada": {give85, Facts{Files: "0"}, false}}
+		f.run.InShards = map[string]Record{"ada": {Adjustment: give85, Facts: Facts{Files: "0"}}}
 	}
 	for _, test := range []struct {
 		name    string
@@ -180,7 +180,7 @@ func TestDecisionsFollowADigestThatAnUpgradeChanges(t *testing.T) {
 }
 
 func TestACommandFollowsAStudentToANewID(t *testing.T) {
-	pointsForOldID := record(Record{Kind: Commanded, Student: students.Student{ID: "501"}, Set: give85})
+	pointsForOldID := record(Record{Kind: Commanded, Student: students.Student{ID: "501"}, Adjustment: give85})
 	move := record(Record{Kind: Moved, FormerID: "501"})
 	for _, test := range []struct {
 		name    string

@@ -68,8 +68,8 @@ func (s Store) LostDeduction(id string) *result.Points {
 		if r.Kind == Undone || s.Commands[id].Adjustment.Points == nil {
 			break
 		}
-		if r.Set.Deduct != nil {
-			return r.Set.Deduct
+		if r.Adjustment.Deduct != nil {
+			return r.Adjustment.Deduct
 		}
 	}
 	return nil
@@ -176,7 +176,7 @@ func (s *Store) UpdateDigest(id, digest string, stamp Stamp) {
 	s.Shown[id] = shown
 	if written, found := s.Overrides[id]; found && written.Facts.Files == old {
 		written.Facts.Files = digest
-		s.Add(written.record(OverrideFacts, id, stamp))
+		s.Add(written.overrideRecord(OverrideFacts, id, stamp))
 	}
 	if c, found := s.Commands[id]; found && c.Facts.Files == old {
 		c.Facts.Files = digest
@@ -184,12 +184,13 @@ func (s *Store) UpdateDigest(id, digest string, stamp Stamp) {
 	}
 }
 
-func (w OverrideWithFacts) record(kind Kind, id string, stamp Stamp) Record {
-	return Record{Kind: kind, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun, Stamp: stamp}
+func (r Record) overrideRecord(kind Kind, id string, stamp Stamp) Record {
+	r.Student = students.Student{ID: id}
+	return r.As(kind, stamp)
 }
 
-func (c Command) factsRecord(stamp Stamp) Record {
-	return Record{Kind: CommandFacts, Student: students.Student{ID: c.Student.ID}, Facts: c.Facts, OverrideChanged: c.OverrideChanged, Pending: c.Pending, Stamp: stamp}
+func (r Record) factsRecord(stamp Stamp) Record {
+	return Record{Kind: CommandFacts, Student: students.Student{ID: r.Student.ID}, Facts: r.Facts, OverrideChanged: r.OverrideChanged, Pending: r.Pending, Stamp: stamp}
 }
 
 // encoded returns the JSON encoding of a value. Comparing encodings finds only the differences that would be stored. For

@@ -15,17 +15,23 @@ import (
 // and 1.5.0 had no log. They stored only the current decisions, in Written, RemovedEarlier, Given and Merged.
 type storedFacts struct {
 	decision.Store
-	Records        []storedRecord                        `json:"log"` // decoded instead of Store.Log, which has the same JSON key
-	Written        map[string]decision.OverrideWithFacts `json:"decisions"`
-	RemovedEarlier decision.Overrides                    `json:"removed"`
-	Given          map[string]storedCommand              `json:"commands"`
-	Merged         map[string]storedCommand              `json:"merged_commands"` // the commands that the shards had at the last merge
+	Records        []storedRecord            `json:"log"` // decoded instead of Store.Log, which has the same JSON key
+	Written        map[string]storedOverride `json:"decisions"`
+	RemovedEarlier decision.Overrides        `json:"removed"`
+	Given          map[string]storedCommand  `json:"commands"`
+	Merged         map[string]storedCommand  `json:"merged_commands"` // the commands that the shards had at the last merge
 	// Release 1.6.0 stored the filled sheets instead of rows.
 	Filled []filledSheet `json:"filled"`
 }
 
+type storedOverride struct {
+	Adjustment   decision.Adjustment `json:"override"`
+	Facts        decision.Facts      `json:"facts"`
+	FromFirstRun bool                `json:"inherited"`
+}
+
 type storedCommand struct {
-	decision.OverrideWithFacts
+	storedOverride
 	Student          students.Student     `json:"student"`
 	AcceptedOverride decision.Adjustment  `json:"covers"`
 	Removed          *decision.Adjustment `json:"removed"` // a removed override whose warning the command has ended
@@ -55,12 +61,12 @@ func (f storedFacts) upgraded() decision.Store {
 		log.add(r)
 	}
 	addRemoved := func(id string, removed decision.Adjustment) {
-		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Set: removed})
+		store.Add(decision.Record{Kind: decision.ScoreRestored, Student: students.Student{ID: id}, Adjustment: removed})
 	}
 	addOverrides(&store, f.Written)
 	for _, id := range slices.Sorted(maps.Keys(f.Merged)) {
 		given, merged := f.Given[id], f.Merged[id]
-		if given.Student.ID != "" && given.Override.Equal(merged.Override) {
+		if given.Student.ID != "" && given.Adjustment.Equal(merged.Adjustment) {
 			continue
 		}
 		// The instructor replaced or undid the shard's command in this folder. Record that command followed by an undo, so that
@@ -70,7 +76,7 @@ func (f storedFacts) upgraded() decision.Store {
 	}
 	for _, id := range slices.Sorted(maps.Keys(f.Given)) {
 		given, shard := f.Given[id], ""
-		if merged, found := f.Merged[id]; found && given.Override.Equal(merged.Override) {
+		if merged, found := f.Merged[id]; found && given.Adjustment.Equal(merged.Adjustment) {
 			shard = unknownShard
 		}
 		if given.Removed != nil {
@@ -122,14 +128,14 @@ func withFilledFile(sheets decision.Sheets, file filledSheet) decision.Sheets {
 
 func (c storedCommand) record(shard string) storedRecord {
 	return storedRecord{Shard: shard, Record: decision.Record{
-		Kind: decision.Commanded, Student: c.Student, Set: c.Override, Facts: c.Facts,
+		Kind: decision.Commanded, Student: c.Student, Adjustment: c.Adjustment, Facts: c.Facts,
 		AcceptedOverride: c.AcceptedOverride, OverrideChanged: c.OverrideChanged, Pending: c.Pending,
 	}}
 }
 
-func addOverrides(store *decision.Store, all map[string]decision.OverrideWithFacts) {
+func addOverrides(store *decision.Store, all map[string]storedOverride) {
 	for _, id := range slices.Sorted(maps.Keys(all)) {
 		w := all[id]
-		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Set: w.Override, Facts: w.Facts, FromFirstRun: w.FromFirstRun})
+		store.Add(decision.Record{Kind: decision.Overridden, Student: students.Student{ID: id}, Adjustment: w.Adjustment, Facts: w.Facts, FromFirstRun: w.FromFirstRun})
 	}
 }

@@ -2,7 +2,6 @@ package folder
 
 import (
 	"cmp"
-	"maps"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/manifest"
@@ -53,8 +52,8 @@ func upgradeRun(m storedRun, schemaNumber int) storedRun {
 // upgradeFacts fills in the facts and overrides of a store that was read from a folder of release 1.3.0 or earlier,
 // which had no facts.json. The argument last holds the facts that the caller has computed from the run's results.
 func (m storedRun) upgradeFacts(store, last decision.Store) decision.Store {
-	all := maps.Clone(last.Overrides)
-	for id, w := range all {
+	all := map[string]storedOverride{}
+	for id, w := range last.Overrides {
 		switch basis := m.Bases[id]; {
 		case basis.Absent:
 			w.Facts.Files, w.Facts.Score = "", ""
@@ -63,8 +62,8 @@ func (m storedRun) upgradeFacts(store, last decision.Store) decision.Store {
 		default:
 			w.Facts.Score = cmp.Or(basis.Score, w.Facts.Score)
 		}
-		w.FromFirstRun = false // these releases did not record which overrides the folder's first run had
-		all[id] = w
+		// These releases did not record which overrides the folder's first run had.
+		all[id] = storedOverride{Adjustment: w.Adjustment, Facts: w.Facts}
 	}
 	store.Shown = last.Shown
 	addOverrides(&store, all)

@@ -34,7 +34,7 @@ func (u logUpgrade) add(stored storedRecord) {
 		r.From = "shard " + stored.Shard
 		r = u.merged(r)
 	case r.Kind == decision.Commanded:
-		u.local[id] = local.With(r.Set)
+		u.local[id] = local.With(r.Adjustment)
 	case r.Kind == decision.Undone:
 		delete(u.local, id)
 	case r.Kind == decision.Moved && !u.store.Commands[id].Exists():
@@ -57,20 +57,20 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 		local.Reviewed = c.Adjustment.Reviewed
 		c.Adjustment, conflicts = local, nil
 	case r.Kind == decision.Undone:
-		c, conflicts = decision.Command{Student: r.Student, AcceptedOverride: r.AcceptedOverride}, nil
+		c, conflicts = decision.Record{Student: r.Student, AcceptedOverride: r.AcceptedOverride}, nil
 	default:
-		set, overruled := splitParts(r.Set, local)
+		set, overruled := splitParts(r.Adjustment, local)
 		if overruled.ChangesGrade() {
-			does := decision.Command{Student: r.Student, Adjustment: overruled}.Describe()
+			does := decision.Record{Student: r.Student, Adjustment: overruled}.Describe()
 			conflicts = []decision.Conflict{{Record: r.Identity(), From: r.From, Does: does}}
-		} else if r.Set.SetsScore() && local.SetsScore() || r.Set.Program != "" && local.Program != "" {
+		} else if r.Adjustment.SetsScore() && local.SetsScore() || r.Adjustment.Program != "" && local.Program != "" {
 			// The shard now sets the same value as this folder, which resolves any earlier conflict.
 			conflicts = nil
 		}
 		c = withShardFacts(c, r, set, local, isLocal)
 		c.Adjustment = c.Adjustment.With(set)
 	}
-	merged := c.Record(decision.Merged, r.Stamp)
+	merged := c.As(decision.Merged, r.Stamp)
 	merged.Replaces, merged.Copied, merged.Conflicts = true, []decision.Record{r}, conflicts
 	return merged
 }
@@ -104,15 +104,15 @@ func splitParts(set, local decision.Adjustment) (applied, overruled decision.Adj
 // folder had its own command (isLocal) about the same files and score, the settled entries of both are combined. Otherwise the
 // shard's facts replace those of c, unless the folder's own command changes the grade.
 func withShardFacts(
-	c decision.Command, r decision.Record, applied, local decision.Adjustment, isLocal bool,
-) decision.Command {
+	c decision.Record, r decision.Record, applied, local decision.Adjustment, isLocal bool,
+) decision.Record {
 	switch {
 	case isLocal && c.Facts.Files == r.Facts.Files && c.Facts.Score == r.Facts.Score:
 		c.Facts.Entries = slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Facts.Entries, r.Facts.Entries))))
 		c.Adjustment.Reviewed = c.Adjustment.Reviewed && !applied.ChangesGrade()
 	case !local.ChangesGrade():
 		c.Student, c.Facts, c.AcceptedOverride, c.OverrideChanged, c.Pending = r.Student, r.Facts, r.AcceptedOverride, r.OverrideChanged, r.Pending
-		c.Adjustment.Reviewed = r.Set.Reviewed
+		c.Adjustment.Reviewed = r.Adjustment.Reviewed
 	}
 	return c
 }

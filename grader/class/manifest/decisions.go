@@ -15,11 +15,9 @@ func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
 		override, c := m.Overrides[id], store.Commands[id]
 		inForce := store.Overrides[id]
 		if c.Accepts(override) {
-			inForce = decision.OverrideWithFacts{Override: c.Adjustment, Facts: c.Facts}
-			// The log does not have this override yet, because an override is recorded only once its student has a
-			// result.
-		} else if !inForce.Override.Equal(override) {
-			continue
+			inForce = c
+		} else if !inForce.Adjustment.Equal(override) {
+			continue // the log gets an override only once its student has a result
 		}
 		d := decision.Decision{
 			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(),

@@ -29,7 +29,7 @@ func adasFolder(rollback *Rollback, newest *Seen, decided *decision.Record) (Run
 }
 
 func decidedForAda(set decision.Adjustment, seen decision.Facts) *decision.Record {
-	return &decision.Record{Kind: decision.Commanded, Student: students.Student{ID: "ada"}, Set: set, Facts: seen}
+	return &decision.Record{Kind: decision.Commanded, Student: students.Student{ID: "ada"}, Adjustment: set, Facts: seen}
 }
 
 // adasJournal returns a journal in which the given versions of Ada's files were graded in order.
@@ -184,7 +184,7 @@ func TestAStepBackToNothingIsFoundUnderTheLastID(t *testing.T) {
 			last, store := adasFolder(test.rollback, nil, nil)
 			last.Overrides = decision.Overrides{"ada": points}
 			store.Add(decision.Record{
-				Kind: decision.Overridden, Student: students.Student{ID: "ada"}, Set: points,
+				Kind: decision.Overridden, Student: students.Student{ID: "ada"}, Adjustment: points,
 				Facts: decision.Facts{Files: test.decidedFor},
 			})
 			if _, got := last.RollbackToNothing(change, "ada", store); got != test.want {

@@ -28,9 +28,9 @@ type Target struct {
 type Merger struct {
 	Run      manifest.Run
 	Store    decision.Store
-	Settings *Source                               // the folder from which Run takes its settings, cases and roster
-	InShards map[string]decision.OverrideWithFacts // the other folders' overrides, with the facts that they were written for
-	Arrived  decision.Arrivals                     // when the files that count were downloaded
+	Settings *Source                    // the folder from which Run takes its settings, cases and roster
+	InShards map[string]decision.Record // the other folders' overrides, with the facts that they were written for
+	Arrived  decision.Arrivals          // when the files that count were downloaded
 	// Kept and Taken are lines for the user. Kept describes the settings and submissions for which the target's version was
 	// kept instead of another folder's. Taken describes the decisions that the merge has changed.
 	Kept, Taken []string
@@ -46,7 +46,7 @@ type Merger struct {
 func Into(own Target) *Merger {
 	return &Merger{
 		Run: own.Source.Run, Store: own.Source.Store, Settings: own.Source, own: own,
-		InShards: map[string]decision.OverrideWithFacts{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
+		InShards: map[string]decision.Record{}, Arrived: decision.Arrivals{}, holders: map[string]*Source{},
 		lostByFileTime: map[string]string{},
 	}
 }

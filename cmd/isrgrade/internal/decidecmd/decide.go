@@ -67,11 +67,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	decided, done, err := class.RecordDecision(out, request, config.FindTrack)
+	effects, done, err := class.RecordDecision(out, request, config.FindTrack)
 	if err != nil {
 		return exit.ClassError(err)
 	}
-	return c.Print(func(w io.Writer) { display.Decided(w, out, request.Adjustment.Note, decided, done) })
+	return c.Print(func(w io.Writer) { display.Effects(w, out, request.Adjustment.Note, effects, done) })
 }
 
 // showDecisions prints the history of the named students or, if there are none, the decisions of the whole class.
@@ -103,27 +103,27 @@ func showDecisions(c *console.Console, out string, names []string) error {
 // decideRequest returns the decision that the flags describe.
 func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err error) {
 	request = class.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
-	override := &request.Adjustment
-	override.Reviewed, override.Program, override.Note = ctx.Bool("accept"), ctx.String("program"), strings.Join(strings.Fields(ctx.String("note")), " ")
-	request.ClearNote = ctx.IsSet("note") && override.Note == ""
-	if override.Points, err = pointsFlag(ctx, "points"); err != nil {
+	wanted := &request.Adjustment
+	wanted.Reviewed, wanted.Program, wanted.Note = ctx.Bool("accept"), ctx.String("program"), strings.Join(strings.Fields(ctx.String("note")), " ")
+	request.ClearNote = ctx.IsSet("note") && wanted.Note == ""
+	if wanted.Points, err = pointsFlag(ctx, "points"); err != nil {
 		return request, err
 	}
-	if override.Deduct, err = pointsFlag(ctx, "deduct"); err != nil {
+	if wanted.Deduct, err = pointsFlag(ctx, "deduct"); err != nil {
 		return request, err
 	}
-	changesGrade := override.Points != nil || override.Deduct != nil || override.Program != ""
+	changesGrade := wanted.Points != nil || wanted.Deduct != nil || wanted.Program != ""
 	switch {
-	case ctx.IsSet("program") && (override.Program == "" || len(ids) > 1):
+	case ctx.IsSet("program") && (wanted.Program == "" || len(ids) > 1):
 		err = usage.Errorf("--program takes one file of one student, as in: %s",
 			suggest.Example("decide graded ada --program leader.py"))
-	case request.Undo && override.Note != "" && !override.Reviewed && !changesGrade:
+	case request.Undo && wanted.Note != "" && !wanted.Reviewed && !changesGrade:
 		err = usage.Errorf("--undo leaves no decision for the note; add --accept, --points, --deduct or --program")
-	case !request.Undo && !override.Reviewed && !changesGrade && !ctx.IsSet("note"):
+	case !request.Undo && !wanted.Reviewed && !changesGrade && !ctx.IsSet("note"):
 		err = usage.Errorf("there is nothing to decide; add --accept, --points, --deduct, --program or --undo")
-	case override.Reviewed && changesGrade:
+	case wanted.Reviewed && changesGrade:
 		err = usage.Errorf("--accept keeps the score; leave it out, since any decision settles the entries")
-	case override.Points != nil && override.Deduct != nil:
+	case wanted.Points != nil && wanted.Deduct != nil:
 		err = usage.Errorf("both --points and --deduct are given; give --points to set the score, or --deduct to subtract from it")
 	}
 	return request, err

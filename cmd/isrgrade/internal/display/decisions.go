@@ -72,37 +72,37 @@ func History(w io.Writer, student students.Person, lines []string) {
 	}
 }
 
-// Decided writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
+// Effects writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
 // The argument note is the one that the command has given, or "".
-func Decided(w io.Writer, outDir, note string, all []class.Decided, done class.Report) {
-	for _, decided := range all {
-		notes := []string{cmp.Or(decided.Does, "undone")}
-		if decided.IsGroup {
+func Effects(w io.Writer, outDir, note string, all []class.Effect, done class.Report) {
+	for _, effect := range all {
+		notes := []string{cmp.Or(effect.Does, "undone")}
+		if effect.IsGroup {
 			notes[0] += " for the whole group"
 		}
-		if decided.Replaced != "" {
-			notes = append(notes, "this replaces the "+decided.Replaced)
+		if effect.Replaced != "" {
+			notes = append(notes, "this replaces the "+effect.Replaced)
 		}
-		if decided.Was != "" && decided.Was != decided.Does {
-			notes = append(notes, "it was: "+decided.Was)
+		if effect.Was != "" && effect.Was != effect.Does {
+			notes = append(notes, "it was: "+effect.Was)
 		}
-		if lost := decided.LostDeduction; lost != nil && *lost > 0 {
+		if lost := effect.LostDeduction; lost != nil && *lost > 0 {
 			notes = append(notes, fmt.Sprintf("the earlier deduction of %s does not come back, "+
 				"so give --deduct %[1]s if it still applies", lost))
 		}
-		if decided.Scaled != "" {
-			notes = append(notes, decided.Scaled)
+		if effect.Scaled != "" {
+			notes = append(notes, effect.Scaled)
 		}
-		if decided.Pending {
-			notes = append(notes, "run batch to grade "+cmp.Or(decided.Program, "the program that isrgrade chooses"))
+		if effect.Pending {
+			notes = append(notes, "run batch to grade "+cmp.Or(effect.Program, "the program that isrgrade chooses"))
 		}
-		if decided.KeepsOldFiles {
+		if effect.KeepsOldFiles {
 			notes = append(notes, "the newer submission in Moodle stays ungraded; to grade it, download the submissions again and run batch")
 		}
-		if decided.KeptNote != "" {
-			notes = append(notes, `the student still sees the note "`+decided.KeptNote+`", which --note "" removes`)
+		if effect.KeptNote != "" {
+			notes = append(notes, `the student still sees the note "`+effect.KeptNote+`", which --note "" removes`)
 		}
-		line := fmt.Sprintf("%s: %s -> %s (%s)", decided.Student.Label(), scoreOrNone(decided.Before), scoreOrNone(decided.After), strings.Join(notes, "; "))
+		line := fmt.Sprintf("%s: %s -> %s (%s)", effect.Student.Label(), scoreOrNone(effect.Before), scoreOrNone(effect.After), strings.Join(notes, "; "))
 		fmt.Fprintln(w, textfmt.Visible(line))
 	}
 	if note != "" {

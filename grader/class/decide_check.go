@@ -1,0 +1,144 @@
+package class
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
+	"isrgrade/internal/textfmt"
+)
+
+// checkRequest refuses a request that cannot be carried out for a student.
+func (s *session) checkRequest(request Request, student students.Student, m manifest.Run) error {
+	if err := s.checkEarlierDecision(request, student, m); err != nil || request.onlyUndoes() {
+		return err
+	}
+	wanted := request.Adjustment
+	if err := cmp.Or(checkShard(wanted, student, m), s.checkGradeChange(wanted, student, m)); err != nil {
+		return err
+	}
+	return cmp.Or(s.checkChoice(request, student, m), s.checkMaximum(request))
+}
+
+// checkEarlierDecision refuses to undo a command, or to change its note, if there is none.
+func (s *session) checkEarlierDecision(request Request, student students.Student, m manifest.Run) error {
+	who, override := student.Person().Label(), m.Overrides[student.ID]
+	old, hasCommand := s.store.Commands[student.ID]
+	removeThere := "remove it there, and " + attention.BatchAdvice(m.Config)
+	switch {
+	case request.Undo && !hasCommand && override != decision.Adjustment{}:
+		return requestError(removeThere, "%s has only an override in %s", who, configName(m))
+	case request.Undo && !hasCommand:
+		return requestError("without an ID, isrgrade decide lists the decisions", "%s has no decision to undo", who)
+	case request.onlyChangesNote() && request.ClearNote && override.Note != "" && old.Adjustment.Note == "":
+		return requestError(removeThere, "the note of %s is in %s", who, configName(m))
+	case request.onlyChangesNote() && !hasCommand:
+		const remedy = "add --accept, --points, --deduct or --program"
+		return requestError(remedy, "%s has no decision whose note could change", who)
+	}
+	return nil
+}
+
+// checkShard refuses a decision that belongs in another shard, or in the merged folder.
+func checkShard(wanted decision.Adjustment, student students.Student, m manifest.Run) error {
+	switch {
+	case hasSubmission(student, m) && !m.Shard.Has(student.ID):
+		return requestError("decide there, or in the merged folder", "%s is in another shard", student.Person().Label())
+	case m.Shard.Count > 1 && (wanted.Program != "" || wanted.Points != nil && !hasSubmission(student, m)):
+		const problem = "a shard cannot have other programs or rows than the other shards"
+		return requestError("decide it in the merged folder", problem)
+	}
+	return nil
+}
+
+// checkGradeChange refuses to change a grade that an override has changed, or that does not exist.
+func (s *session) checkGradeChange(wanted decision.Adjustment, student students.Student, m manifest.Run) error {
+	who, override := student.Person().Label(), m.Overrides[student.ID]
+	measured := decision.Adjustment{}.Score(s.store.Shown[student.ID])
+	switch {
+	case !wanted.ChangesGrade():
+		return nil
+	case override.ChangesGrade():
+		return requestError("change it there, or first remove it and "+attention.BatchAdvice(m.Config),
+			"%s already has an override in %s (%s)", who, configName(m), override.Describe())
+	case slices.Contains(m.Ungraded, student.ID):
+		return requestError("run batch first", "%s has no current result", who)
+	case wanted.Deduct != nil && wanted.Program == "" && measured == nil:
+		return requestError("give --points instead", "%s has no score to deduct from", who)
+	}
+	return nil
+}
+
+// checkChoice refuses the choice of a program that cannot be graded.
+func (s *session) checkChoice(request Request, student students.Student, m manifest.Run) error {
+	who, program := student.Person().Label(), request.Adjustment.Program
+	// A program that is named again only to keep it through --undo may have left the submission since.
+	isKept := request.Undo && program == s.store.Commands[student.ID].Adjustment.Program
+	switch {
+	case program == "" || isKept:
+		return nil
+	case !hasSubmission(student, m):
+		return requestError("give --points instead", "%s has no submission", who)
+	case s.isOnlyFileAndNoProgram(student, program):
+		return requestError("if it is source code, give it its language's extension and run batch; "+
+			"otherwise give --points or --accept",
+			"%s: %s is the only file, and is not a program that isrgrade can run", who, program)
+	}
+	return checkProgram(m.Folder, student, program)
+}
+
+func hasSubmission(student students.Student, m manifest.Run) bool {
+	return students.Index(m.Submissions, student.ID) >= 0 && !student.IsAbsent()
+}
+
+func (s *session) checkMaximum(request Request) error {
+	wanted := request.Adjustment
+	if wanted.Points == nil || request.Bonus {
+		return nil
+	}
+	example, err := s.anyResult()
+	if err == nil && *wanted.Points > example.MaxScore {
+		return requestError("add --bonus if you mean that", "%s points are more than the maximum of %s", wanted.Points, example.MaxScore)
+	}
+	return err
+}
+
+// isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no program.
+func (s *session) isOnlyFileAndNoProgram(student students.Student, name string) bool {
+	isOnlyFile := student.SingleFile != "" && (name == student.SingleFile || name == student.Program)
+	r, err := s.measuredResult(submissionOf(student))
+	return err == nil && isOnlyFile && r.Verdict == result.CompileFailed && r.Language == ""
+}
+
+// checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument in is
+// the folder or archive with the class's submissions. If the submission is no longer there, the choice is accepted, and the
+// next run checks it.
+func checkProgram(in string, student students.Student, program string) error {
+	found, remove, _ := findIn(in, nil)
+	defer remove()
+	err := submissionOf(student).checkNotReplaced(program)
+	if at := indexOfID(found.Submissions, student.ID); at >= 0 {
+		submission := found.Submissions[at]
+		submission.Choice = program
+		err = cmp.Or(submission.checkNotReplaced(program), submission.CheckChoice())
+	}
+	if err != nil {
+		return requestError("nothing is decided", "%s: %v", student.Person().Label(), err)
+	}
+	return nil
+}
+
+// requestError is like [refusal.New], but escapes the control characters that a student's names may have.
+func requestError(remedy, format string, args ...any) error {
+	return &refusal.Error{What: textfmt.Visible(fmt.Sprintf(format, args...)), Want: textfmt.Visible(remedy)}
+}
+
+// configName returns the path of the configuration file for use in a message, or a general phrase if the path is
+// unknown.
+func configName(m manifest.Run) string { return cmp.Or(m.Config.Path, "your configuration file") }
