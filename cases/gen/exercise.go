@@ -70,7 +70,7 @@ type ExamModel struct {
 	Anchor int
 	// Opening and Leap are the indices of two moves that append to the log. Each trace repeats
 	// Moves[Opening] until the log has Length records, so that the offsets in all other moves are
-	// valid. Moves[Leap] appends Length records at once; [Shortcut] uses it to begin a shortened
+	// valid. Moves[Leap] appends Length records at once; [ShortenPrefix] uses it to begin a shortened
 	// exam trace. Length is unused if Anchor is NoAnchor.
 	Opening, Leap int
 	Length        int64

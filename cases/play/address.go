@@ -20,8 +20,8 @@ func Address(page, track, trace string, mistakes ...string) string {
 	return page + "#" + fragment + "&trace=" + url.QueryEscape(trace)
 }
 
-// Run is what a report shows of a program's run on a trace.
-type Run struct {
+// A Link holds what a report passes to the playground of a program's run on a trace.
+type Link struct {
 	Input   string
 	Printed []string // the program's output
 	// Step is the position, from 1, of the command with the wrong reply, or 0. Expected and Actual are the lines that
@@ -34,7 +34,7 @@ type Run struct {
 
 // Address returns the URL that opens the run in the playground. It turns on only those of the report's mistakes that
 // together print what the program printed, so that the playground cannot contradict the report.
-func (r Run) Address(page string, track *cases.Track) string {
+func (r Link) Address(page string, track *cases.Track) string {
 	address := Address(page, track.ID, r.Input, r.matchingMistakes(track)...)
 	if r.Step > 0 {
 		address += "&step=" + strconv.Itoa(r.Step)
@@ -49,7 +49,7 @@ const maxCombined = 8
 
 // matchingMistakes returns some of r.Mistakes that together print r.Printed, of which none can be left out. It returns
 // nil if there are no such mistakes.
-func (r Run) matchingMistakes(track *cases.Track) []string {
+func (r Link) matchingMistakes(track *cases.Track) []string {
 	trace, err := track.Parse("trace", []byte(r.Input))
 	if err != nil {
 		return nil

@@ -42,7 +42,7 @@ func TestALinkTurnsOnOnlyMistakesThatPrintTheSame(t *testing.T) {
 			"min-isr-strict shrink-at-limit", "min-isr-strict,shrink-at-limit",
 		},
 	} {
-		run := play.Run{Input: oneFollower + row.commands, Printed: []string{row.printed}}
+		run := play.Link{Input: oneFollower + row.commands, Printed: []string{row.printed}}
 		run.Mistakes = strings.Fields(row.named)
 		_, fragment, _ := strings.Cut(run.Address("play.html", lesson()), "#")
 		got, err := url.ParseQuery(fragment)

@@ -11,7 +11,7 @@ import (
 )
 
 // A model with its own tour has no state graph in which to look for a shorter path.
-func TestIntegrationShortcutLeavesModelsWithTheirOwnTourAlone(t *testing.T) {
+func TestIntegrationShortenPrefixLeavesModelsWithTheirOwnTourAlone(t *testing.T) {
 	tier.Integration(t)
 	tried := 0
 	for _, exercise := range Exercises() {
@@ -24,7 +24,7 @@ func TestIntegrationShortcutLeavesModelsWithTheirOwnTourAlone(t *testing.T) {
 				t.Fatal(err)
 			}
 			trace := cases.NewTrace(exercise.Model, model.Config, traces[0])
-			if short := gen.Shortcut(&exercise, trace, len(trace.Steps)-1); short != nil {
+			if short := gen.ShortenPrefix(&exercise, trace, len(trace.Steps)-1); short != nil {
 				t.Errorf("%s, model %s: got the trace\n%s", exercise.ID, model.Name, short)
 			}
 			tried++

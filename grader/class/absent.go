@@ -56,7 +56,7 @@ func (p Plan) withAbsent(given []Submission, commands map[string]decision.Record
 // [RecordDecision] or [Merge]. A student without a submission has such a placeholder, and thus a row in the reports,
 // exactly while the instructor has set points for that student. syncAbsent records a result for each new placeholder,
 // and returns m with the updated submissions.
-func (s *session) syncAbsent(m manifest.Run) (manifest.Run, error) {
+func (s *session) syncAbsent(m manifest.Manifest) (manifest.Manifest, error) {
 	kept := slices.DeleteFunc(slices.Clone(s.class), func(e Submission) bool {
 		return e.isAbsent() && m.Overrides[e.ID].Points == nil
 	})

@@ -27,11 +27,11 @@ type batch struct {
 	cleanupErrors []error
 	rollbacks     map[string]manifest.Rollback // the submissions that went back to older files, by id
 	seen          map[string]manifest.Seen     // the version of each submission, by id
-	contents      map[string]string            // see [manifest.Run.Contents]
+	contents      map[string]string            // see [manifest.Manifest.Contents]
 	versions      journal.Versions             // of all tools of this machine
 	work          work
-	outdated      []string // see [manifest.Run.Outdated]
-	acceptedTrack string   // see [manifest.Run.AcceptedTrack]
+	outdated      []string // see [manifest.Manifest.Outdated]
+	acceptedTrack string   // see [manifest.Manifest.AcceptedTrack]
 }
 
 // selectedIDs resolves the names in Plan.Only to the ids of submissions. A student can be named in the same ways as for
@@ -41,7 +41,7 @@ func (p Plan) selectedIDs() ([]string, error) {
 		return nil, nil
 	}
 	state, _ := readState(p.Out) // if this fails, the run reports the error when it opens the folder
-	run := manifest.Run{Submissions: toStored(p.Submissions), Roster: p.Roster}
+	run := manifest.Manifest{Submissions: toStored(p.Submissions), Roster: p.Roster}
 	return students.SplitNames(p.Only, func(name string) (string, error) {
 		found, err := findStudents([]string{name}, run, state.Store, p)
 		if err != nil {
@@ -97,7 +97,7 @@ func (b *batch) store() error {
 }
 
 // manifest returns the description of the run, for storing in the output folder.
-func (b *batch) manifest() manifest.Run {
+func (b *batch) manifest() manifest.Manifest {
 	s := b.session
 	show, pageShow := b.showSettings()
 	named := s.plan.Stated.Named
@@ -106,7 +106,7 @@ func (b *batch) manifest() manifest.Run {
 	if s.plan.SettingsKept || s.plan.Stated.KeepsLastRun {
 		named = lists.AppendNew(slices.Clone(s.previous.Named), named...)
 	}
-	return manifest.Run{
+	return manifest.Manifest{
 		Time:     s.stamp.Time,
 		Title:    s.plan.Title,
 		Site:     s.plan.Site,
@@ -291,7 +291,7 @@ func (e Submission) withChoice(store decision.Store) Submission {
 	return chosen
 }
 
-// gradedPrograms returns the value of [manifest.Run.Programs].
+// gradedPrograms returns the value of [manifest.Manifest.Programs].
 func (b *batch) gradedPrograms() map[string]string {
 	programs := b.session.store.Programs()
 	for _, submission := range b.session.class {

@@ -156,7 +156,8 @@ func drawCluttered(r *rapid.T, files project, choices []project) cluttered {
 func checkClutter(t *testing.T, seeds int, class func(testing.TB) *classroom, draw func(*rapid.T) cluttered) {
 	forSeeds(t, seeds, draw, func(t *testing.T, e cluttered) {
 		want, got := gradeAs(class(t), e.files, plainFolder(e.files)), gradeAs(class(t), mergeFiles(e.clutter, e.files), e.as)
-		if got.Score() != want.Score() || got.Verdict != want.Verdict || got.Starter || got.Verdict == result.JudgeError {
+		if got.Score() != want.Score() || got.Verdict != want.Verdict ||
+			got.Starter || got.Verdict == result.JudgeError {
 			t.Errorf("alone, %s gets %s (%s); as %#v, %s gets %s (%s) %v %s",
 				want.GradedFile, want.Score(), want.Verdict, e.as, got.GradedFile, got.Score(), got.Verdict, got.Build, got.Error)
 		}

@@ -57,7 +57,7 @@ type Effect struct {
 // nothing has changed. After a *ReportsError, the decision is stored.
 func RecordDecision(out string, request Request, tracks report.Tracks) ([]Effect, Report, error) {
 	var effects []Effect
-	done, err := edit(out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
+	done, err := edit(out, tracks, func(s *session, m manifest.Manifest) (manifest.Manifest, error) {
 		found, err := findStudents(request.IDs, m, s.store, s.plan)
 		unknown, ok := errors.AsType[*students.UnknownIDError](err)
 		if ok && unknown.Near == nil && s.plan.Students == nil && s.store.Rows == nil {
@@ -85,7 +85,7 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Effect
 
 // findStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan
 // describe that run, and facts holds its stored decisions.
-func findStudents(names []string, m manifest.Run, store decision.Store, plan Plan) ([]students.Student, error) {
+func findStudents(names []string, m manifest.Manifest, store decision.Store, plan Plan) ([]students.Student, error) {
 	known := m.Known(store, toStored(plan.Students.missingSubmissions(m.Roster)))
 	var found []students.Student
 	for _, name := range names {
@@ -113,7 +113,7 @@ func (s *session) hasResultOf(student students.Student, program string) bool {
 // addCommands adds a record of the request to the decision log for each student in found. It returns what changed, and m with
 // a placeholder for each student who now has points but no submission. Each record includes the facts (files, score,
 // warnings) that the reports show of the student once the decision applies.
-func (s *session) addCommands(request Request, found []students.Student, m manifest.Run) ([]Effect, manifest.Run, error) {
+func (s *session) addCommands(request Request, found []students.Student, m manifest.Manifest) ([]Effect, manifest.Manifest, error) {
 	before := s.store.Clone()
 	preview, err := s.preview(request, found, m)
 	if err != nil {
@@ -146,7 +146,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 }
 
 // preview returns the facts that the reports would show of some students after a request. It works on a copy of the session.
-func (s session) preview(request Request, found []students.Student, m manifest.Run) (decision.Store, error) {
+func (s session) preview(request Request, found []students.Student, m manifest.Manifest) (decision.Store, error) {
 	s.store = s.store.Clone()
 	for _, student := range found {
 		s.record(request, student, m, s.store.Commands[student.ID].Facts)
@@ -160,7 +160,7 @@ func (s session) preview(request Request, found []students.Student, m manifest.R
 }
 
 // record adds a request to a student's log. An undo with a new decision is stored as if they were two commands.
-func (s *session) record(request Request, student students.Student, m manifest.Run, facts decision.Facts) {
+func (s *session) record(request Request, student students.Student, m manifest.Manifest, facts decision.Facts) {
 	// Changing only the note must not remove anything from the list "Needs your attention", so the new facts are not recorded.
 	if request.onlyChangesNote() {
 		s.store.Add(s.store.Commands[student.ID].WithNote(request.Adjustment.Note, s.stamp))
@@ -185,7 +185,7 @@ func (s *session) record(request Request, student students.Student, m manifest.R
 }
 
 func effectOf(
-	student students.Student, old, next decision.Record, m manifest.Run, shown decision.Facts,
+	student students.Student, old, next decision.Record, m manifest.Manifest, shown decision.Facts,
 ) Effect {
 	override := m.Overrides[student.ID]
 	effect := Effect{

@@ -15,7 +15,7 @@ import (
 )
 
 // checkRequest refuses a request that cannot be carried out for a student.
-func (s *session) checkRequest(request Request, student students.Student, m manifest.Run) error {
+func (s *session) checkRequest(request Request, student students.Student, m manifest.Manifest) error {
 	if err := s.checkEarlierDecision(request, student, m); err != nil || request.onlyUndoes() {
 		return err
 	}
@@ -27,7 +27,7 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 }
 
 // checkEarlierDecision refuses to undo a command, or to change its note, if there is none.
-func (s *session) checkEarlierDecision(request Request, student students.Student, m manifest.Run) error {
+func (s *session) checkEarlierDecision(request Request, student students.Student, m manifest.Manifest) error {
 	who, override := student.Person().Label(), m.Overrides[student.ID]
 	old, hasCommand := s.store.Commands[student.ID]
 	removeThere := "remove it there, and " + attention.BatchAdvice(m.Config)
@@ -46,7 +46,7 @@ func (s *session) checkEarlierDecision(request Request, student students.Student
 }
 
 // checkShard refuses a decision that belongs in another shard, or in the merged folder.
-func checkShard(wanted decision.Adjustment, student students.Student, m manifest.Run) error {
+func checkShard(wanted decision.Adjustment, student students.Student, m manifest.Manifest) error {
 	switch {
 	case hasSubmission(student, m) && !m.Shard.Has(student.ID):
 		return requestError("decide there, or in the merged folder", "%s is in another shard", student.Person().Label())
@@ -58,7 +58,7 @@ func checkShard(wanted decision.Adjustment, student students.Student, m manifest
 }
 
 // checkGradeChange refuses to change a grade that an override has changed, or that does not exist.
-func (s *session) checkGradeChange(wanted decision.Adjustment, student students.Student, m manifest.Run) error {
+func (s *session) checkGradeChange(wanted decision.Adjustment, student students.Student, m manifest.Manifest) error {
 	who, override := student.Person().Label(), m.Overrides[student.ID]
 	measured := decision.Adjustment{}.Score(s.store.Shown[student.ID])
 	switch {
@@ -76,7 +76,7 @@ func (s *session) checkGradeChange(wanted decision.Adjustment, student students.
 }
 
 // checkChoice refuses the choice of a program that cannot be graded.
-func (s *session) checkChoice(request Request, student students.Student, m manifest.Run) error {
+func (s *session) checkChoice(request Request, student students.Student, m manifest.Manifest) error {
 	who, program := student.Person().Label(), request.Adjustment.Program
 	// A program that is named again only to keep it through --undo may have left the submission since.
 	isKept := request.Undo && program == s.store.Commands[student.ID].Adjustment.Program
@@ -93,7 +93,7 @@ func (s *session) checkChoice(request Request, student students.Student, m manif
 	return checkProgram(m.Folder, student, program)
 }
 
-func hasSubmission(student students.Student, m manifest.Run) bool {
+func hasSubmission(student students.Student, m manifest.Manifest) bool {
 	return students.Index(m.Submissions, student.ID) >= 0 && !student.IsAbsent()
 }
 
@@ -104,21 +104,23 @@ func (s *session) checkMaximum(request Request) error {
 	}
 	example, err := s.anyResult()
 	if err == nil && *wanted.Points > example.MaxScore {
-		return requestError("add --bonus if you mean that", "%s points are more than the maximum of %s", wanted.Points, example.MaxScore)
+		return requestError("add --bonus if you mean that",
+			"%s points are more than the maximum of %s", wanted.Points, example.MaxScore)
 	}
 	return err
 }
 
-// isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no program.
+// isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no
+// program.
 func (s *session) isOnlyFileAndNoProgram(student students.Student, name string) bool {
 	isOnlyFile := student.SingleFile != "" && (name == student.SingleFile || name == student.Program)
 	r, err := s.measuredResult(submissionOf(student))
 	return err == nil && isOnlyFile && r.Verdict == result.CompileFailed && r.Language == ""
 }
 
-// checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument in is
-// the folder or archive with the class's submissions. If the submission is no longer there, the choice is accepted, and the
-// next run checks it.
+// checkProgram checks that the student's submission contains the program that the instructor has chosen. The argument
+// in is the folder or archive with the class's submissions. If the submission is no longer there, the choice is
+// accepted, and the next run checks it.
 func checkProgram(in string, student students.Student, program string) error {
 	found, remove, _ := findIn(in, nil)
 	defer remove()
@@ -141,4 +143,4 @@ func requestError(remedy, format string, args ...any) error {
 
 // configName returns the path of the configuration file for use in a message, or a general phrase if the path is
 // unknown.
-func configName(m manifest.Run) string { return cmp.Or(m.Config.Path, "your configuration file") }
+func configName(m manifest.Manifest) string { return cmp.Or(m.Config.Path, "your configuration file") }

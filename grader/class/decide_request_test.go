@@ -65,7 +65,7 @@ func (r requestForAda) advice(t *testing.T) string {
 	if r.absent {
 		ada.Program = ""
 	}
-	run := manifest.Run{Submissions: []students.Student{ada}, Shard: r.shard}
+	run := manifest.Manifest{Submissions: []students.Student{ada}, Shard: r.shard}
 	if r.ungraded {
 		run.Ungraded = []string{"ada"}
 	}
@@ -184,7 +184,7 @@ func TestWhatADecisionSaysOfTheLastOne(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			old, next := decision.Record{Adjustment: test.old}, decision.Record{Adjustment: test.next}
-			got := effectOf(students.Student{}, old, next, manifest.Run{}, decision.Facts{Score: "100"})
+			got := effectOf(students.Student{}, old, next, manifest.Manifest{}, decision.Facts{Score: "100"})
 			if got.Replaced != test.replaced || got.KeptNote != test.note {
 				t.Errorf("got %+v, want Replaced %q and KeptNote %q", got, test.replaced, test.note)
 			}

@@ -16,8 +16,8 @@ import (
 // PlainLayout is the layout of a folder that no known platform exported.
 const PlainLayout = intake.PlainLayout
 
-// Class describes the submissions that [Find] found in a folder.
-type Class struct {
+// Listing describes the submissions that [Find] found in a folder.
+type Listing struct {
 	Layout      string       // the platform that exported the folder, or PlainLayout if none was recognized
 	Folder      string       // the folder with the submissions: the given one or its only subfolder
 	Submissions []Submission // sorted by ID
@@ -32,7 +32,7 @@ type Class struct {
 }
 
 // Remove deletes the temporary copies that Find made of zipped downloads.
-func (c Class) Remove() {
+func (c Listing) Remove() {
 	if c.remove != nil {
 		c.remove()
 	}
@@ -41,10 +41,11 @@ func (c Class) Remove() {
 // Find lists the submissions in a folder. It skips hidden files, system files, the output
 // folders of runs, and the paths in except (such as a roster or a configuration). If the folder
 // holds only one subfolder with a platform's export, Find lists that. Several exports, as folders
-// or zip files, are the sections (teaching groups) of one class. Call [Class.Remove] when the files are no longer needed.
-func Find(dir string, except []string) (Class, error) {
+// or zip files, are the sections (teaching groups) of one class. Call [Listing.Remove] when the files are no longer
+// needed.
+func Find(dir string, except []string) (Listing, error) {
 	if folder.IsOutput(dir) || folder.HasStateAndReports(dir) {
-		return Class{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", dir)
+		return Listing{}, fmt.Errorf("%s is the output folder of a run; give the folder with the submissions, or move them out if they are in it", dir)
 	}
 	var excluded, outputs []string
 	for _, path := range except {
@@ -59,7 +60,7 @@ func Find(dir string, except []string) (Class, error) {
 		}
 		return slices.Contains(excluded, osfile.RealParentPath(path))
 	})
-	class := Class{
+	class := Listing{
 		Layout: found.Layout, Folder: found.Folder,
 		Submissions: submissionsOf(found.Submissions), Typed: submissionsOf(found.WithoutProgram),
 		Notes: found.Notes, OneFolder: found.OneFolder, remove: found.Remove,
@@ -83,11 +84,11 @@ func IsArchive(file string) bool { return archive.Extension(filepath.Base(file))
 // FindInArchive is like [Find] for a download that is still an archive. It unpacks the submissions into
 // a temporary folder, which the returned remove function deletes. That function is never nil, even
 // after an error.
-func FindInArchive(file string) (found Class, remove func(), err error) {
-	var download intake.Class
+func FindInArchive(file string) (found Listing, remove func(), err error) {
+	var download intake.Listing
 	dir, notes, err := download.Unpack(osfile.RealPath(file))
 	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
-		return Class{}, download.Remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
+		return Listing{}, download.Remove, fmt.Errorf("%s: %s; download it again, or unpack it and give the folder", file, refused.What)
 	}
 	if err == nil {
 		found, err = Find(dir, nil)

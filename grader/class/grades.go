@@ -33,7 +33,7 @@ type Grades struct {
 	Notices attention.Notices
 
 	out   string // the output folder; "" if the results file was copied elsewhere
-	run   manifest.Run
+	run   manifest.Manifest
 	store decision.Store
 
 	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
@@ -143,7 +143,7 @@ func ReadGrades(path string) (Grades, error) {
 
 // readReports reads the results file (JSONFile) at path. From the description of the run that wrote the file, it adds
 // the submissions that have no result, and those that have left the class's folder.
-func readReports(path string, run manifest.Run) (Grades, error) {
+func readReports(path string, run manifest.Manifest) (Grades, error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return Grades{}, err

@@ -73,7 +73,7 @@ func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	if b.out == "" {
 		return nil
 	}
-	done, err := edit(b.out, tracks, func(s *session, m manifest.Run) (manifest.Run, error) {
+	done, err := edit(b.out, tracks, func(s *session, m manifest.Manifest) (manifest.Manifest, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.
 		s.store.Observe(sheet, scores)
 		if b.Notices.Rescored == nil && m.Time.Equal(b.run.Time) {

@@ -55,7 +55,8 @@ func checkPermanence(t *testing.T, class *classroom, first map[string]assessment
 		switch {
 		case got.Program == "": // the submission is gone, and its points remain
 		case isKnown && (got.ID != want.ID || got.Score() != want.Score()):
-			t.Fatalf("%s is %s with %s points, and was %s with %s", got.Program, got.ID, got.Score(), want.ID, want.Score())
+			t.Fatalf("%s is %s with %s points, and was %s with %s",
+				got.Program, got.ID, got.Score(), want.ID, want.Score())
 		case !isKnown && got.PointsSet:
 			t.Fatalf("the newcomer %s has the points of %s", got.Program, got.ID)
 		case !isKnown:

@@ -13,7 +13,7 @@ import (
 // The journal stores each result with a key, which has digests of the submitted files (Content), the cases
 // (Suite), their weights, the options and the build of isrgrade (Grader). The session's key is this run's key.
 
-// outdatedSettings returns the value of [manifest.Run.Outdated].
+// outdatedSettings returns the value of [manifest.Manifest.Outdated].
 func (b *batch) outdatedSettings() []string {
 	s := b.session
 	last, outdated := s.previous.Key, slices.Clone(s.previous.Outdated)

@@ -24,8 +24,8 @@ import (
 type Memory struct {
 	Notes []string // messages for the user about reused settings and changed overrides
 
-	out       string       // the output folder
-	previous  manifest.Run // describes the last run
+	out       string            // the output folder
+	previous  manifest.Manifest // describes the last run
 	roster    folder.Roster
 	rosterErr error // why the stored roster cannot be read
 }

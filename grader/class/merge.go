@@ -59,7 +59,7 @@ func Merge(folders []string, out string, show result.Show, tracks report.Tracks)
 
 // mergeInto opens the output folder of w, and plans how to merge the given classes into it. It writes nothing;
 // [update.commitMerge] does that.
-func mergeInto(w *folder.Writer, classes []merge.Class, tracks report.Tracks) (*update, *merge.Merger, error) {
+func mergeInto(w *folder.Writer, classes []merge.FolderSet, tracks report.Tracks) (*update, *merge.Merger, error) {
 	first := classes[0][0]
 	track, err := first.Journal.Track()
 	if err != nil {

@@ -20,7 +20,7 @@ func placeError(out, what string) error {
 
 // CheckPlace returns a *refusal.Error if using out as the output folder would mix the reports with the
 // submissions in dir.
-func (c Class) CheckPlace(dir, out string) error {
+func (c Listing) CheckPlace(dir, out string) error {
 	path := osfile.RealPath(out)
 	if path == osfile.RealPath(dir) || path == osfile.RealPath(c.Folder) {
 		return placeError(out, "is the folder of the submissions")
@@ -40,7 +40,7 @@ func (c Class) CheckPlace(dir, out string) error {
 }
 
 // submissionAround returns the path of the submission that contains a path, if there is one.
-func (c Class) submissionAround(path string) (string, bool) {
+func (c Listing) submissionAround(path string) (string, bool) {
 	relative, err := filepath.Rel(osfile.RealPath(c.Folder), path)
 	if err != nil || relative == "." || !filepath.IsLocal(relative) {
 		return "", false
@@ -52,7 +52,7 @@ func (c Class) submissionAround(path string) (string, bool) {
 	})
 }
 
-// checkMergePlace is like [Class.CheckPlace], for a merge. The class may have been graded on another machine, so any
+// checkMergePlace is like [Listing.CheckPlace], for a merge. The class may have been graded on another machine, so any
 // folder that holds most of the submissions' paths counts as their folder.
 func checkMergePlace(out string, submissions []students.Student) error {
 	if _, isOutput := OutputFiles(out); isOutput {

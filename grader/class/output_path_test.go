@@ -15,7 +15,7 @@ import (
 // makeOutput makes the output folder of a run that has graded nothing yet.
 func makeOutput(t *testing.T, out string) {
 	t.Helper()
-	if err := folder.Folder(out).Change(func(w *folder.Writer) error { return w.WriteManifest(manifest.Run{}) }); err != nil {
+	if err := folder.Folder(out).Change(func(w *folder.Writer) error { return w.WriteManifest(manifest.Manifest{}) }); err != nil {
 		t.Fatal(err)
 	}
 }

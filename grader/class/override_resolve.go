@@ -25,7 +25,7 @@ func (m *Memory) ResolveOverrides(
 	named []NamedOverride, submissions []Submission, roster *Roster, gaps *students.RosterGaps,
 ) (decision.Overrides, error) {
 	state, _ := readState(m.out) // if this fails, Run reports the error later
-	run := manifest.Run{
+	run := manifest.Manifest{
 		Submissions: toStored(submissions),
 		Gone:        slices.Concat(m.previous.Submissions, m.previous.Gone),
 	}

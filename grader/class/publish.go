@@ -35,7 +35,7 @@ func (e *ReportsError) Unwrap() error { return e.Err }
 
 // publish stores m, the description of the run, and writes the reports and the feedback archive from the session's results and
 // decisions. It skips the reports if they are up to date. Finally it marks the output folder as finished.
-func (s *session) publish(m manifest.Run) (Report, error) {
+func (s *session) publish(m manifest.Manifest) (Report, error) {
 	if err := s.writer.WriteManifest(m); err != nil {
 		return Report{}, err
 	}
@@ -76,31 +76,31 @@ func (s *session) publish(m manifest.Run) (Report, error) {
 // rewriteReports writes the reports, and then stores what they show of each student, since the instructor's next decision will
 // refer to that. The argument last describes the existing reports, so that unchanged pages can be skipped; the result
 // describes the new ones.
-func (s *session) rewriteReports(m manifest.Run, last pages.Record) (_ pages.Record, err error) {
+func (s *session) rewriteReports(m manifest.Manifest, last pages.ReportRecord) (_ pages.ReportRecord, err error) {
 	if s.store, err = s.factsAfter(m, s.submissions); err != nil {
-		return pages.Record{}, err
+		return pages.ReportRecord{}, err
 	}
 	// Clear the stored record of the reports first. If the process were killed while writing pages, the old record would no
 	// longer describe them, and the next run could wrongly skip a page.
-	if err := s.writer.WriteReports(pages.Record{}); err != nil {
-		return pages.Record{}, err
+	if err := s.writer.WriteReports(pages.ReportRecord{}); err != nil {
+		return pages.ReportRecord{}, err
 	}
 	record, err := pages.Write(s.forReports(m), last)
 	if err != nil {
 		// A spreadsheet that has results.csv open can cause this error, and may yet save an edit.
-		_ = s.writer.WriteReports(pages.Record{CSV: pages.CSVDigest(s.plan.Out)}) // The first error says more.
-		return pages.Record{}, err
+		_ = s.writer.WriteReports(pages.ReportRecord{CSV: pages.CSVDigest(s.plan.Out)}) // The first error says more.
+		return pages.ReportRecord{}, err
 	}
 	if err := s.writer.WriteDecisions(s.store); err != nil {
-		return pages.Record{}, err
+		return pages.ReportRecord{}, err
 	}
 	record.Inputs = s.reportInputs(m)
 	return record, s.writer.WriteReports(record)
 }
 
 // forReports returns the input for writing the reports: the class's results, with the instructor's decisions applied.
-func (s *session) forReports(m manifest.Run) pages.Class {
-	class := pages.Class{
+func (s *session) forReports(m manifest.Manifest) pages.Input {
+	class := pages.Input{
 		Out: s.plan.Out, Run: m, Tracks: s.plan.Tracks, Index: attention.IndexOf(m, s.store, s.idsOnOtherCases()),
 	}
 	decisions, submissions := m.Decisions(s.store), map[string]Submission{}
@@ -134,7 +134,7 @@ func (s *session) forReports(m manifest.Run) pages.Class {
 
 // reportInputs hashes everything that the reports depend on: the description of the run, the decision log, what grade sheets
 // have shown, and the current results. The reports are rewritten when this digest changes.
-func (s *session) reportInputs(m manifest.Run) string {
+func (s *session) reportInputs(m manifest.Manifest) string {
 	// A change in these fields alone is no reason to rewrite the reports.
 	m.Schema, m.Date, m.Time, m.Settings, m.Named, m.Feedback = "", "", time.Time{}, nil, nil, ""
 	inputs := []any{pages.Version, m, s.store.Log, s.store.Statuses, s.store.SheetEntries, s.store.Rows}
@@ -154,10 +154,10 @@ func digestOf(values ...any) string {
 // factsAfter returns the decision store as it will be once the reports of the run m are written, that is, with the facts
 // (files, score, warnings) that those reports show of each student. It computes these facts only for the given submissions, so
 // the result is valid only for them.
-func (s *session) factsAfter(m manifest.Run, submissions []Submission) (decision.Store, error) {
+func (s *session) factsAfter(m manifest.Manifest, submissions []Submission) (decision.Store, error) {
 	shown, err := s.currentFacts(m, submissions)
 	formerID := func(id string) string { return s.previous.FormerID(id, m.Submissions) }
-	return s.store.After(decision.Run{
+	return s.store.After(decision.Snapshot{
 		Stamp: s.stamp, Overrides: m.Overrides, File: m.Config.Path, Programs: m.Programs,
 		Facts: shown, Ungraded: m.Ungraded, FormerID: formerID, InShards: s.inShards, Arrived: s.arrived,
 		Rescored: s.rescored,
@@ -167,7 +167,7 @@ func (s *session) factsAfter(m manifest.Run, submissions []Submission) (decision
 // currentFacts returns, by student id, what the reports of the run m show of the given submissions, and of the students who
 // have a decision but no submission. For a submission without a current result, only Facts.Entries is set, which identifies
 // the student's entries on the list "Needs your attention".
-func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[string]decision.Facts, error) {
+func (s *session) currentFacts(m manifest.Manifest, submissions []Submission) (map[string]decision.Facts, error) {
 	all := map[string]decision.Facts{}
 	index := attention.IndexOf(m, s.store, s.idsOnOtherCases())
 	for _, submission := range submissions {
@@ -184,8 +184,8 @@ func (s *session) currentFacts(m manifest.Run, submissions []Submission) (map[st
 			isDraft := m.Roster != nil &&
 				slices.ContainsFunc(m.Roster.Drafts, func(p students.Person) bool { return p.ID == submission.ID })
 			all[submission.ID] = decision.Facts{
-				Files: s.keys[submission.ID].Content, Score: scoreText(measured.Result), Members: memberNames(submission),
-				Status: decision.Status{Late: measured.Late, Draft: isDraft},
+				Files: s.keys[submission.ID].Content, Score: scoreText(measured.Result),
+				Members: memberNames(submission), Status: decision.Status{Late: measured.Late, Draft: isDraft},
 			}
 		}
 	}

@@ -16,7 +16,7 @@ import (
 )
 
 // ofRun returns the plan with the students and the overrides of a stored run.
-func (p Plan) ofRun(m manifest.Run) Plan {
+func (p Plan) ofRun(m manifest.Manifest) Plan {
 	p.Submissions = fromStored(m.Submissions)
 	p.Roster = m.Roster
 	p.Shard = m.Shard
@@ -26,7 +26,7 @@ func (p Plan) ofRun(m manifest.Run) Plan {
 
 // storedSession returns the session of the finished run that m describes. It can write reports, but not grade.
 // The plan needs only what m does not say.
-func storedSession(plan Plan, m manifest.Run, results *journal.Journal, store decision.Store) *session {
+func storedSession(plan Plan, m manifest.Manifest, results *journal.Journal, store decision.Store) *session {
 	s := newSession(plan.ofRun(m), results, m, store)
 	s.key = m.Key
 	for _, submission := range s.submissions {
@@ -39,7 +39,7 @@ func storedSession(plan Plan, m manifest.Run, results *journal.Journal, store de
 
 // reopen returns a session for changing the decisions of a locked output folder, and the description of that folder's last
 // run. It fails if that run is unfinished.
-func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Run, error) {
+func reopen(w *folder.Writer, tracks report.Tracks) (*session, manifest.Manifest, error) {
 	out := string(w.Folder)
 	state, err := finishedState(w)
 	m := state.Run
@@ -79,13 +79,13 @@ func Recover(out string, tracks report.Tracks) error {
 	if !folder.Folder(out).Has(folder.Deciding) {
 		return nil
 	}
-	_, err := edit(out, tracks, func(_ *session, m manifest.Run) (manifest.Run, error) { return m, nil })
+	_, err := edit(out, tracks, func(_ *session, m manifest.Manifest) (manifest.Manifest, error) { return m, nil })
 	return err
 }
 
 // edit locks an output folder, and calls change, which may alter the session's decisions and the description of the last run.
 // It then stores the changes and rewrites the reports.
-func edit(out string, tracks report.Tracks, change func(*session, manifest.Run) (manifest.Run, error)) (done Report, err error) {
+func edit(out string, tracks report.Tracks, change func(*session, manifest.Manifest) (manifest.Manifest, error)) (done Report, err error) {
 	if _, err := folder.Folder(out).Manifest(); errors.Is(err, fs.ErrNotExist) && !folder.Folder(out).Has(folder.Unfinished) {
 		return Report{}, requestError("give the folder that isrgrade batch -o wrote", "%s is not an output folder", out)
 	}

@@ -89,7 +89,7 @@ func isSetting(part journal.Part) bool {
 
 // acceptOwnChanges keeps the reports of the run m from asking about what the instructor has done on purpose. Decisions
 // about late work carry over to the new scores, and a score that only an edited weight has moved needs no confirmation.
-func (u *update) acceptOwnChanges(m manifest.Run) {
+func (u *update) acceptOwnChanges(m manifest.Manifest) {
 	s := u.session
 	if len(m.Dropped) > 0 {
 		return

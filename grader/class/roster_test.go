@@ -250,7 +250,8 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	s.run()
 	results := s.results()
 	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" || results["1"].Score() != results["2"].Score() {
-		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points", results["1"].Late, results["1"].Score(), results["2"].Late, results["2"].Score())
+		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points",
+			results["1"].Late, results["1"].Score(), results["2"].Late, results["2"].Score())
 	}
 	rows, err := csv.NewReader(strings.NewReader(s.file(folder.CSVFile))).ReadAll()
 	if err != nil {

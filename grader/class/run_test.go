@@ -140,7 +140,8 @@ func TestIdenticalSubmissionsAreRunOnceAndEachHasItsRow(t *testing.T) {
 		t.Fatalf("%d rows; want 21", len(results))
 	}
 	for id, r := range results {
-		if r.ID != id || r.Program != id+".sh" || r.Score() != results["s0"].Score() || r.Verdict != result.WrongAnswer {
+		if r.ID != id || r.Program != id+".sh" || r.Score() != results["s0"].Score() ||
+			r.Verdict != result.WrongAnswer {
 			t.Errorf("%s has the row %s, %s, %s, %s", id, r.ID, r.Program, r.Score(), r.Verdict)
 		}
 	}

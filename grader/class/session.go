@@ -25,11 +25,11 @@ import (
 type session struct {
 	plan     Plan // it never changes
 	folder   folder.Folder
-	writer   *folder.Writer   // nil if the session only reads
-	journal  *journal.Journal // the stored results
-	previous manifest.Run     // describes the last run in the output folder
-	store    decision.Store   // the instructor's decisions, and what the last reports showed of each student
-	stamp    decision.Stamp   // the time and user for the records that the session adds to the decision log
+	writer   *folder.Writer    // nil if the session only reads
+	journal  *journal.Journal  // the stored results
+	previous manifest.Manifest // describes the last run in the output folder
+	store    decision.Store    // the instructor's decisions, and what the last reports showed of each student
+	stamp    decision.Stamp    // the time and user for the records that the session adds to the decision log
 
 	class       []Submission           // the submissions of all shards; see [session.setClass]
 	submissions []Submission           // the submissions of the plan's shard
@@ -40,10 +40,10 @@ type session struct {
 	inShards map[string]decision.Record
 	arrived  decision.Arrivals // when each student's files were downloaded, where that is known
 
-	rescored map[string]string // see [decision.Run.Rescored]
+	rescored map[string]string // see [decision.Snapshot.Rescored]
 }
 
-func newSession(plan Plan, results *journal.Journal, previous manifest.Run, store decision.Store) *session {
+func newSession(plan Plan, results *journal.Journal, previous manifest.Manifest, store decision.Store) *session {
 	s := &session{
 		plan: plan, folder: folder.Folder(plan.Out), journal: results, previous: previous, store: store,
 		keys: map[string]journal.Key{}, arrived: decision.Arrivals{},

@@ -259,7 +259,8 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 	}
 	differences, scores := slices.DeleteFunc(verified.Differences, func(d gradebook.Difference) bool { return d.NoRow }), m.scores(r)
 	isSet := func(id string) bool {
-		return slices.ContainsFunc(book.Results, func(r assessment.Assessment) bool { return r.ID == id && r.PointsSet })
+		isSet := func(r assessment.Assessment) bool { return r.ID == id && r.PointsSet }
+		return slices.ContainsFunc(book.Results, isSet)
 	}
 	for id, cell := range file.cells() {
 		at := slices.IndexFunc(differences, func(d gradebook.Difference) bool { return d.ID == id })

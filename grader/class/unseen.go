@@ -47,10 +47,10 @@ func (b *Grades) FindUnseen(except []string) error {
 }
 
 // findIn finds the submissions in a folder or an archive. The function remove is never nil.
-func findIn(path string, except []string) (found Class, remove func(), err error) {
+func findIn(path string, except []string) (found Listing, remove func(), err error) {
 	info, err := os.Stat(path)
 	if err != nil {
-		return Class{}, func() {}, err
+		return Listing{}, func() {}, err
 	}
 	if !info.IsDir() {
 		return FindInArchive(path)

@@ -13,7 +13,7 @@ import (
 // withUnselected returns the plan of a run with Plan.Only, in which every other student keeps the row and the page of
 // the last run. If such a student's files have changed or are gone, the submission of the last run is used instead.
 // A shard cannot do that, because all shards must have the same submissions.
-func (p Plan) withUnselected(last manifest.Run, store decision.Store, results *journal.Journal) (Plan, error) {
+func (p Plan) withUnselected(last manifest.Manifest, store decision.Store, results *journal.Journal) (Plan, error) {
 	isKnown := func(e Submission) bool { return students.Index(last.Submissions, e.ID) >= 0 }
 	if len(p.Only) == 0 || !p.Shard.IsWhole() || !slices.ContainsFunc(p.Submissions, isKnown) {
 		return p, nil

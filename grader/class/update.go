@@ -167,7 +167,7 @@ func (u *update) differsOnlyInChoice(submission Submission, digest string) bool 
 
 // complete fills in m, the description of the run, with what is known only after grading: which scores changed
 // with the settings, and which submissions have no result.
-func (u *update) complete(m manifest.Run) (_ manifest.Run, err error) {
+func (u *update) complete(m manifest.Manifest) (_ manifest.Manifest, err error) {
 	s := u.session
 	u.acceptOwnChanges(m)
 	m.Rescored, err = u.rescoredStudents()
@@ -176,7 +176,7 @@ func (u *update) complete(m manifest.Run) (_ manifest.Run, err error) {
 }
 
 // write stores m, and writes the reports.
-func (u *update) write(m manifest.Run) (Report, error) {
+func (u *update) write(m manifest.Manifest) (Report, error) {
 	s := u.session
 	done, err := s.publish(m)
 	if err != nil {

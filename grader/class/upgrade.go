@@ -34,7 +34,7 @@ func readState(out string) (folder.State, error) {
 	return folder.Folder(out).Load(nil, Plan{}.upgrader())
 }
 
-func unreportedIDs(out folder.Folder, run manifest.Run) (ids []string) {
+func unreportedIDs(out folder.Folder, run manifest.Manifest) (ids []string) {
 	// Without the file, nobody is known to be missing.
 	book, _ := readReports(filepath.Join(string(out), folder.JSONFile), run)
 	for _, ungraded := range book.Ungraded {

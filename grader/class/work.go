@@ -27,7 +27,7 @@ type candidate struct {
 type workSettings struct {
 	key              journal.Key // without Content
 	regrade          bool
-	outdated         []string         // see [manifest.Run.Outdated]
+	outdated         []string         // see [manifest.Manifest.Outdated]
 	tools, lastTools journal.Versions // those of this run and of the last
 }
 

@@ -80,20 +80,20 @@ func TestWhichResultsOfAnotherBuildAreOutdated(t *testing.T) {
 	changed.Grader, changed.Suite = "new", "other cases"
 	for _, test := range []struct {
 		situation   string
-		last        manifest.Run
+		last        manifest.Manifest
 		key         journal.Key
 		changesRuns bool
 		want        bool
 	}{
-		{"only an upgrade", manifest.Run{Key: old}, changed, false, false},
-		{"an upgrade and a change", manifest.Run{Key: old}, now, true, true},
-		{"a second run after the upgrade", manifest.Run{Key: now}, now, true, false},
-		{"a change after the upgrade", manifest.Run{Key: now}, changed, false, true},
+		{"only an upgrade", manifest.Manifest{Key: old}, changed, false, false},
+		{"an upgrade and a change", manifest.Manifest{Key: old}, now, true, true},
+		{"a second run after the upgrade", manifest.Manifest{Key: now}, now, true, false},
+		{"a change after the upgrade", manifest.Manifest{Key: now}, changed, false, true},
 		{
-			"that run was interrupted", manifest.Run{Key: changed, Outdated: []string{old.SettingsID()}}, changed,
+			"that run was interrupted", manifest.Manifest{Key: changed, Outdated: []string{old.SettingsID()}}, changed,
 			false, true,
 		},
-		{"the old release was interrupted after a change", manifest.Run{Key: older}, now, false, true},
+		{"the old release was interrupted after a change", manifest.Manifest{Key: older}, now, false, true},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			test.last.Schema = "any"

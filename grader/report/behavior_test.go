@@ -3,6 +3,7 @@ package report_test
 import (
 	"bytes"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,7 +40,7 @@ func TestBehaviorsAppearWhereMistakesDo(t *testing.T) {
 
 func TestAClassIsGroupedByBehavior(t *testing.T) {
 	var out bytes.Buffer
-	summaries := []attention.Summary{attention.Summarize(assessed(withBehavior())), attention.Summarize(assessed(withBehavior()))}
+	summaries := slices.Repeat([]attention.Summary{attention.Summarize(assessed(withBehavior()))}, 2)
 	err := classpage.Write(&out, attention.Index{Summaries: summaries})
 	if groups := strings.Count(out.String(), "<span>behaves as if it forgot"); err != nil || groups != 1 {
 		t.Errorf("two equal programs are in %d groups (%v)", groups, err)

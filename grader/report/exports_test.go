@@ -61,9 +61,12 @@ func edgeCaseResult() result.Result {
 func exports() map[string]func(io.Writer, result.Result) error {
 	return map[string]func(io.Writer, result.Result) error{
 		"json": report.WriteJSON, "junit": report.WriteJUnit, "tap": report.WriteTAP, "sarif": report.WriteSARIF,
-		"github-outputs": report.WriteGitHubOutputs, "github-summary": withOptions(report.WriteGitHubSummary), "html": writeHTML,
-		"text":        func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
-		"github":      func(w io.Writer, r result.Result) error { return report.WriteGitHub(w, r, optionsOf(r), token) },
+		"github-outputs": report.WriteGitHubOutputs, "github-summary": withOptions(report.WriteGitHubSummary),
+		"html": writeHTML,
+		"text": func(w io.Writer, r result.Result) error { return report.WriteText(w, r, report.TextOptions{}) },
+		"github": func(w io.Writer, r result.Result) error {
+			return report.WriteGitHub(w, r, optionsOf(r), token)
+		},
 		"class-json":  func(w io.Writer, r result.Result) error { return assessment.WriteClass(w, nil, sequence(r)) },
 		"class-junit": func(w io.Writer, r result.Result) error { return pages.WriteJUnit(w, sequence(r)) },
 		"csv": func(w io.Writer, r result.Result) error {

@@ -74,7 +74,8 @@ func TestADecisionReadsBackWithBothScores(t *testing.T) {
 		t.Fatal(err)
 	}
 	if read.Score() != 5000 || read.Result.Score != 6750 || read.DecisionNote != "late" {
-		t.Errorf("read the score %s, measured as %s, with the note %q", read.Score(), read.Result.Score, read.DecisionNote)
+		t.Errorf("read the score %s, measured as %s, with the note %q",
+			read.Score(), read.Result.Score, read.DecisionNote)
 	}
 }
 

@@ -105,7 +105,9 @@ func TestLinesAndAnnotationsPointToLocations(t *testing.T) {
 	wantParts(t, render(t, lines), "hw/leader.py:2: Changing line 2 makes every case pass.\nhw/log.py:44: A compiler warning")
 	result.Program, result.Sources = "a,b", []string{"leader.py", "log.py"}
 	wantParts(t, render(t, lines), "a,b/leader.py:2: Changing line 2 of leader.py")
-	wantParts(t, render(t, func(w *strings.Builder) error { return report.WriteGitHub(w, result, optionsOf(result), "token") }),
+	wantParts(t, render(t, func(w *strings.Builder) error {
+		return report.WriteGitHub(w, result, optionsOf(result), "token")
+	}),
 		"\n::warning file=a%2Cb/log.py,line=44,title=Where to look::A compiler")
 }
 

@@ -43,7 +43,8 @@ func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
 }
 
 func TestIndexListsRosterMismatches(t *testing.T) {
-	index := attention.Index{Title: "A class", Summaries: []attention.Summary{attention.Summarize(assessed(accepted()))}}
+	summary := attention.Summarize(assessed(accepted()))
+	index := attention.Index{Title: "A class", Summaries: []attention.Summary{summary}}
 	page := func() string {
 		return render(t, func(w *strings.Builder) error { return classpage.Write(w, index) })
 	}

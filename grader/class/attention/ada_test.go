@@ -35,7 +35,7 @@ type adasRecord struct {
 func (a adasRecord) build() StudentRecord {
 	row := uploaded.Row{
 		Cell:       uploaded.Cell{Grade: a.grade},
-		Submission: uploaded.Submission{IsNewer: a.newer, IsUndated: a.undated},
+		Submission: uploaded.SubmissionState{IsNewer: a.newer, IsUndated: a.undated},
 		Snapshot:   uploaded.Snapshot{IsHandedIn: a.handedIn, IsReopened: a.reopened},
 	}
 	if a.rowAccepted {

@@ -14,7 +14,7 @@ func TestWhatStopsVerify(t *testing.T) {
 	wentBack := decision.Entry{Kind: decision.KindRollback}
 	reverted := decision.Entry{Kind: decision.KindRollback, IsReverted: true}
 	unused := result.Doubt{Kind: result.DoubtUnused}
-	newerKey := decision.ResubmissionKey(uploaded.Row{Submission: uploaded.Submission{IsNewer: true}})
+	newerKey := decision.ResubmissionKey(uploaded.Row{Submission: uploaded.SubmissionState{IsNewer: true}})
 	for _, test := range []struct {
 		name string
 		ada  adasRecord

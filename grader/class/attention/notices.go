@@ -13,7 +13,7 @@ import (
 
 // IndexOf returns the data from which the list "Needs your attention" is computed for a run. The caller must
 // add the summaries of the results, and the decisions.
-func IndexOf(m manifest.Run, store decision.Store, otherCases []string) Index {
+func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Index {
 	notices := Notices{
 		Warnings: m.Warnings, Rescored: m.Rescored, Settings: SettingsToCheck(m),
 		Entries:           append(entriesWithoutEffect(m, store), rollbackEntries(m)...),
@@ -66,7 +66,7 @@ func IndexOf(m manifest.Run, store decision.Store, otherCases []string) Index {
 }
 
 // versionOf returns the version of a submission. A clone that can no longer be read keeps the later work that it had.
-func versionOf(m manifest.Run, student students.Student) students.Version {
+func versionOf(m manifest.Manifest, student students.Student) students.Version {
 	last := m.Newest[student.ID].Version
 	if student.Version.Unreadable == "" || last.Fetched == nil {
 		return student.Version
@@ -78,7 +78,7 @@ func versionOf(m manifest.Run, student students.Student) students.Version {
 // inThisShard takes students who have several submissions, and returns those whose first submission belongs to this
 // shard. The warning about such a student is listed under the id of the first submission, so only that shard should
 // show it.
-func inThisShard(m manifest.Run, all []students.PersonSubmissions) []students.PersonSubmissions {
+func inThisShard(m manifest.Manifest, all []students.PersonSubmissions) []students.PersonSubmissions {
 	return slices.DeleteFunc(slices.Clone(all), func(s students.PersonSubmissions) bool {
 		return !m.Shard.Has(cmp.Or(s.Submissions...))
 	})
@@ -87,7 +87,7 @@ func inThisShard(m manifest.Run, all []students.PersonSubmissions) []students.Pe
 // entriesWithoutEffect returns the entries of "Needs your attention" for the decisions that currently have no effect:
 // overrides that were removed from the configuration file, decisions that a merge rejected, and commands that choose a
 // program which has not been graded yet or is not in the submission.
-func entriesWithoutEffect(m manifest.Run, store decision.Store) []decision.Entry {
+func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.Entry {
 	var entries []decision.Entry
 	add := func(entry decision.Entry, note string) {
 		message := decision.About(m.Person(entry.ID, store, note), "")
@@ -115,7 +115,7 @@ func entriesWithoutEffect(m manifest.Run, store decision.Store) []decision.Entry
 
 // inSeveralSections returns the students who have handed in different files in several sections of the course, each
 // with the ids of those submissions.
-func inSeveralSections(m manifest.Run) []students.PersonSubmissions {
+func inSeveralSections(m manifest.Manifest) []students.PersonSubmissions {
 	var all []students.PersonSubmissions
 	for _, student := range m.Submissions {
 		if student.SharedID == "" {
@@ -133,7 +133,7 @@ func inSeveralSections(m manifest.Run) []students.PersonSubmissions {
 }
 
 // unusedOverrides returns the students whose decision changes a grade, but who have no result to apply it to.
-func unusedOverrides(m manifest.Run, store decision.Store) []students.Person {
+func unusedOverrides(m manifest.Manifest, store decision.Store) []students.Person {
 	var unused []students.Person
 	joint := store.Combined(m.Overrides)
 	for _, id := range decision.IDs(joint) {

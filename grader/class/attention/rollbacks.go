@@ -7,7 +7,7 @@ import (
 	"isrgrade/grader/class/manifest"
 )
 
-func rollbackEntries(m manifest.Run) []decision.Entry {
+func rollbackEntries(m manifest.Manifest) []decision.Entry {
 	var entries []decision.Entry
 	for _, student := range m.Submissions {
 		r, found := m.Rollbacks[student.ID]

@@ -14,7 +14,7 @@ import (
 
 // SettingsToCheck returns one warning for each change that has dropped settings (see [manifest.DroppedSettings]), and
 // for a configuration file whose current content the run did not use.
-func SettingsToCheck(m manifest.Run) []string {
+func SettingsToCheck(m manifest.Manifest) []string {
 	var texts, names []string
 	file := filepath.Base(cmp.Or(m.Config.Path, "grading.yaml"))
 	groups := map[string][]string{}
@@ -57,7 +57,7 @@ func BatchAdvice(f manifest.ConfigFile) string {
 }
 
 // nameOfDropped returns what a warning calls a dropped setting. Settings with the same name share one warning.
-func nameOfDropped(m manifest.Run, path string) string {
+func nameOfDropped(m manifest.Manifest, path string) string {
 	isHidden := strings.HasPrefix(path, "suites.hidden.")
 	switch {
 	case isHidden && m.HiddenCases == 0:

@@ -9,7 +9,7 @@ import (
 )
 
 func TestOneChangeOfTheSettingsGivesOneWarning(t *testing.T) {
-	for want, run := range map[string]manifest.Run{
+	for want, run := range map[string]manifest.Manifest{
 		"dropped a part of suites.hidden": {HiddenCases: 4, Dropped: map[string]string{"suites.hidden.vary": "true"}},
 		"{random: {count: 2, seed: 5}}": {
 			Dropped: map[string]string{"suites.random.count": "2", "suites.random.seed": "5"},
@@ -28,40 +28,41 @@ func TestAWarningNamesWhatWasDropped(t *testing.T) {
 	type values = map[string]string
 	for _, test := range []struct {
 		name string
-		run  manifest.Run
+		run  manifest.Manifest
 		want string
 	}{
 		{
 			"a changed hidden seed",
-			manifest.Run{Dropped: values{manifest.HiddenSeed: "1"}, Values: values{manifest.HiddenSeed: "2"}},
+			manifest.Manifest{Dropped: values{manifest.HiddenSeed: "1"}, Values: values{manifest.HiddenSeed: "2"}},
 			"^the hidden seed has changed.*SECRET",
 		},
 		{
 			"a dropped hidden seed",
-			manifest.Run{Dropped: values{manifest.HiddenSeed: "1"}}, "dropped hidden cases .*seed: SECRET.*seed: null",
+			manifest.Manifest{Dropped: values{manifest.HiddenSeed: "1"}},
+			"dropped hidden cases .*seed: SECRET.*seed: null",
 		},
 		{
 			"a dropped limit",
-			manifest.Run{Dropped: values{"limits.cpu": "2s"}, Values: values{"limits.cpu": "5s"}},
+			manifest.Manifest{Dropped: values{"limits.cpu": "2s"}, Values: values{"limits.cpu": "5s"}},
 			"dropped limits.cpu ",
 		},
 		{
 			"a dropped seed of random cases",
-			manifest.Run{Dropped: values{"suites.random.seed": "1"}}, "dropped suites.random.seed ",
+			manifest.Manifest{Dropped: values{"suites.random.seed": "1"}}, "dropped suites.random.seed ",
 		},
 		{
 			"two dropped settings",
-			manifest.Run{Dropped: values{"strict": "true", "suites.random.count": "9"}},
+			manifest.Manifest{Dropped: values{"strict": "true", "suites.random.count": "9"}},
 			"dropped strict .*dropped suites.random.count ",
 		},
 		{
 			"an edited grading.yaml",
-			manifest.Run{Config: manifest.ConfigFile{Path: "/a/grading.yaml", Changed: true}},
+			manifest.Manifest{Config: manifest.ConfigFile{Path: "/a/grading.yaml", Changed: true}},
 			"batch in its folder$",
 		},
 		{
 			"another edited file",
-			manifest.Run{Config: manifest.ConfigFile{Path: "/a/b.yaml", Changed: true}},
+			manifest.Manifest{Config: manifest.ConfigFile{Path: "/a/b.yaml", Changed: true}},
 			"batch with --config$",
 		},
 	} {

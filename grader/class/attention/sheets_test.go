@@ -91,7 +91,7 @@ func TestAResubmissionInMoodleIsListed(t *testing.T) {
 	handedIn := func(date string) change {
 		return func(class *Index, _ *Summary) {
 			for i := range class.Notices.Sheets.Rows {
-				class.Notices.Sheets.Rows[i].Submission = uploaded.Submission{Dates: []string{"1 March", date}, IsNewer: true}
+				class.Notices.Sheets.Rows[i].Submission = uploaded.SubmissionState{Dates: []string{"1 March", date}, IsNewer: true}
 			}
 		}
 	}

@@ -15,7 +15,7 @@ var (
 // An adasFolder holds the decisions about one student, and the inputs of the next run.
 type adasFolder struct {
 	Store
-	run Run
+	run Snapshot
 	now Facts
 }
 
@@ -27,7 +27,7 @@ type event func(*adasFolder)
 func folderAfter(history ...event) *adasFolder {
 	f := &adasFolder{
 		Store: Store{}.Clone(),
-		run:   Run{Overrides: Overrides{}, FormerID: func(string) string { return "ada" }},
+		run:   Snapshot{Overrides: Overrides{}, FormerID: func(string) string { return "ada" }},
 		now:   Facts{Files: "1", Score: "0", Entries: []string{KeyZero}},
 	}
 	for _, happen := range history {

@@ -46,7 +46,8 @@ type Record struct {
 
 	// Copied holds the other folder's records that this log lacked. They are added to the student's history.
 	Copied []Record `json:"copied,omitempty"`
-	// Replaces is set if the merge replaces the student's whole command with Adjustment, or removes it if that is empty.
+	// Replaces is set if the merge replaces the student's whole command with Adjustment, or removes it if that is
+	// empty.
 	Replaces bool `json:"replaces,omitempty"`
 	// Conflicts holds all conflicts that the student has after the merge, including those from earlier merges.
 	Conflicts []Conflict `json:"conflicts,omitempty"`
@@ -66,7 +67,7 @@ type Kind string
 const (
 	Commanded  Kind = "command"  // "isrgrade decide" has set the values in Record.Adjustment
 	Undone     Kind = "undo"     // "isrgrade decide --undo" has removed the student's whole command
-	Overridden Kind = "override" // the configuration file now has the override in Record.Adjustment; none if that is empty
+	Overridden Kind = "override" // the configuration file now has Record.Adjustment, which may be empty
 	Merged     Kind = "merged"   // "isrgrade merge" has added the records of another folder
 )
 
@@ -75,8 +76,9 @@ const (
 	Moved         Kind = "moved"          // the id of a student who has a command has changed from Record.FormerID
 	CommandFacts  Kind = "command facts"  // Record.Facts replaces the facts that are stored with the student's command
 	OverrideFacts Kind = "override facts" // Record.Facts replaces the facts that are stored with the student's override
-	// ScoreRestored says that the override in Record.Adjustment, which had changed a score, was removed from the configuration file.
-	// The list "Needs your attention" then warns of the removal. A later record with an empty one ends that warning.
+	// ScoreRestored says that the override in Record.Adjustment, which had changed a score, was removed from the
+	// configuration file. The list "Needs your attention" then warns of the removal. A later record with an empty one
+	// ends that warning.
 	ScoreRestored Kind = "score restored"
 )
 
@@ -183,7 +185,8 @@ func (s State) merge(r Record) {
 	}
 }
 
-// Combined returns, by student id, the combined effect of each student's command and override. See [Record.CombinedWith].
+// Combined returns, by student id, the combined effect of each student's command and override. See
+// [Record.CombinedWith].
 func (s State) Combined(overrides Overrides) Overrides {
 	all := Overrides{}
 	maps.Copy(all, overrides)

@@ -10,9 +10,9 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// A Run is the input of [Store.After]. It describes the class as the new reports show it, at the end of a batch, a merge or a
-// "decide" command.
-type Run struct {
+// A Snapshot is the input of [Store.After]. It describes the class as the new reports show it, at the end of a batch, a
+// merge or a "decide" command.
+type Snapshot struct {
 	Stamp     Stamp
 	Overrides Overrides
 	File      string            // the configuration file that has the overrides
@@ -32,7 +32,7 @@ type Run struct {
 
 // After returns the store that the output folder should hold once the reports of a run are written. That store has the run's
 // facts as Shown, and new log records for each override or command that the run has changed. After does not modify s.
-func (s Store) After(run Run) Store {
+func (s Store) After(run Snapshot) Store {
 	next, current := s.Clone(), maps.Clone(run.Facts)
 	next.Shown = maps.Clone(run.Facts)
 	for _, id := range run.Ungraded {
@@ -51,7 +51,7 @@ func (s Store) After(run Run) Store {
 
 // arrivals returns the new value of s.Arrived after a run, whose facts are in shown. A student whose files differ from those of
 // the last run gets the time of this run, unless run.Arrived has a time for that student.
-func (s Store) arrivals(run Run, shown map[string]Facts) Arrivals {
+func (s Store) arrivals(run Snapshot, shown map[string]Facts) Arrivals {
 	all := Arrivals{}
 	maps.Copy(all, s.Arrived)
 	for _, facts := range []map[string]Facts{s.Shown, shown} {
@@ -69,7 +69,7 @@ func (s Store) arrivals(run Run, shown map[string]Facts) Arrivals {
 // commandRecords returns the records that bring the commands up to date after a run. A command needs a record in three cases:
 // the run has graded the program that the command chose, the student's override has changed since the command was given, or the
 // run has found a status (late or draft) that the instructor had already seen in a grade sheet.
-func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
+func (s Store) commandRecords(run Snapshot, current map[string]Facts) []Record {
 	var records []Record
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
 		c := s.Commands[id]
@@ -94,7 +94,7 @@ func (s Store) commandRecords(run Run, current map[string]Facts) []Record {
 // id need an update. The instructor edits overrides in the configuration file, where isrgrade cannot observe it, so
 // [Store.withInferredFacts] has to infer which facts the instructor saw. If the student has no current result, the override is not
 // recorded until a later run has a result.
-func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
+func (s Store) overrideRecords(run Snapshot, current map[string]Facts) []Record {
 	var records []Record
 	kept := map[string]bool{}
 	for _, id := range IDs(run.Overrides) {
@@ -126,7 +126,7 @@ func (s Store) overrideRecords(run Run, current map[string]Facts) []Record {
 }
 
 // removalRecords returns the records that start or end a warning that an override was removed from the configuration file.
-func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
+func (s Store) removalRecords(run Snapshot, current map[string]Facts) []Record {
 	var records []Record
 	removed := s.removedOverrides(run, current)
 	for _, id := range IDs(s.Removed, removed) {
@@ -140,7 +140,7 @@ func (s Store) removalRecords(run Run, current map[string]Facts) []Record {
 // withInferredFacts returns the override that a student has in this run, with the facts that the instructor presumably saw when
 // writing it. An unchanged override keeps its stored facts. A new or edited one normally gets the facts of the last run,
 // because the instructor has not yet seen the reports of this run. The argument now holds the student's facts in this run.
-func (s Store) withInferredFacts(run Run, id string, now Facts) Record {
+func (s Store) withInferredFacts(run Snapshot, id string, now Facts) Record {
 	override, lastID := run.Overrides[id], run.FormerID(id)
 	old, found := s.Overrides[lastID]
 	if found && old.Adjustment.Equal(override) {
@@ -175,7 +175,7 @@ func (s Store) withInferredFacts(run Run, id string, now Facts) Record {
 // taken from the folder that the override comes from. Otherwise the override is assumed to be about the facts of this run. It
 // then settles the student's entries only if it sets points or is marked as reviewed, because that suggests that the instructor
 // has seen the result elsewhere.
-func (run Run) withFirstRunFacts(id string, now Facts) Record {
+func (run Snapshot) withFirstRunFacts(id string, now Facts) Record {
 	override := run.Overrides[id]
 	if inShard, found := run.InShards[id]; found && inShard.Adjustment.Equal(override) {
 		return inShard
@@ -189,7 +189,7 @@ func (run Run) withFirstRunFacts(id string, now Facts) Record {
 // removedOverrides returns the overrides to warn about because they had changed a score and are no longer in the configuration
 // file. It includes those that were removed before an earlier run. A new or edited override for the same student ends such an
 // earlier warning.
-func (s Store) removedOverrides(run Run, current map[string]Facts) Overrides {
+func (s Store) removedOverrides(run Snapshot, current map[string]Facts) Overrides {
 	removed, successors := Overrides{}, Overrides{}
 	maps.Copy(removed, s.Removed)
 	for id, override := range run.Overrides {

@@ -12,8 +12,8 @@ import (
 )
 
 func TestWhatACommandSettles(t *testing.T) {
-	newer := uploaded.Submission{IsNewer: true}
-	inMoodle := func(id string, work uploaded.Submission) event {
+	newer := uploaded.SubmissionState{IsNewer: true}
+	inMoodle := func(id string, work uploaded.SubmissionState) event {
 		return func(f *adasFolder) { f.Rows = uploaded.Rows{{Student: students.Student{ID: id}, Submission: work}} }
 	}
 	otherSection := func(f *adasFolder) {
@@ -41,7 +41,7 @@ func TestWhatACommandSettles(t *testing.T) {
 		},
 		{"points do not settle newer work", []event{inMoodle("ada", newer), decide(give85)}, "zero"},
 		{"only Ben has newer work", []event{inMoodle("ben", newer), decide(accept)}, "zero"},
-		{"nobody has newer work", []event{inMoodle("ada", uploaded.Submission{}), decide(accept)}, "zero"},
+		{"nobody has newer work", []event{inMoodle("ada", uploaded.SubmissionState{}), decide(accept)}, "zero"},
 		{"Ada is in another section", []event{otherSection, decide(accept)}, "zero+" + string(KindMatch)},
 		{
 			"the missing row is Ada's last open entry",

@@ -27,13 +27,13 @@ const (
 func currentSchema() string { return manifest.SchemaPrefix + strconv.Itoa(manifest.SchemaNumber) }
 
 // WriteManifest stores the description of a run, with the schema of this release.
-func (w *Writer) WriteManifest(m manifest.Run) error { return w.writeRun(storedRun{Run: m}) }
+func (w *Writer) WriteManifest(m manifest.Manifest) error { return w.writeRun(storedRun{Manifest: m}) }
 
 func (w *Writer) writeRun(m storedRun) error {
 	if err := w.Journal.Upgrade(); err != nil { // the schema stands for the journal too
 		return err
 	}
-	m.Run = m.Lasting()
+	m.Manifest = m.Lasting()
 	m.Schema = currentSchema()
 	text, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
@@ -47,9 +47,9 @@ func (w *Writer) writeRun(m storedRun) error {
 
 // Manifest reads the description of the last run in today's form, for a caller that needs only its settings or
 // students; all others use [Folder.Load]. The error is fs.ErrNotExist if there is none.
-func (f Folder) Manifest() (manifest.Run, error) {
+func (f Folder) Manifest() (manifest.Manifest, error) {
 	m, err := f.readRun()
-	return m.Run, err
+	return m.Manifest, err
 }
 
 func (f Folder) readRun() (storedRun, error) {

@@ -29,7 +29,8 @@ func decide(id string) func(*Writer) error {
 	return func(w *Writer) error {
 		store, err := w.decisions()
 		store.Add(decision.Record{
-			Kind: decision.Commanded, Student: students.Student{ID: id}, Adjustment: decision.Adjustment{Reviewed: true},
+			Kind: decision.Commanded, Student: students.Student{ID: id},
+			Adjustment: decision.Adjustment{Reviewed: true},
 		})
 		return errors.Join(err, w.WriteDecisions(store))
 	}

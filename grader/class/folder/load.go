@@ -12,7 +12,7 @@ import (
 
 // State is what an output folder stores, in today's form, whichever release wrote it.
 type State struct {
-	Run     manifest.Run // the zero value if no run has used the folder
+	Run     manifest.Manifest // the zero value if no run has used the folder
 	Store   decision.Store
 	Journal *journal.Journal
 }
@@ -23,7 +23,7 @@ type Upgrader struct {
 	// Cases is the suite that is about to be used, if any.
 	Cases journal.Cases
 	// Unreported returns the ids of the run's submissions that its reports lack.
-	Unreported func(Folder, manifest.Run) []string
+	Unreported func(Folder, manifest.Manifest) []string
 	// Facts returns what the reports of the last run show of each student.
 	Facts func(Folder, State) (decision.Store, error)
 }
@@ -37,14 +37,14 @@ func (f Folder) Load(results *journal.Journal, upgrader Upgrader) (State, error)
 	}
 	// A manifest without Values may not say which submissions --only left ungraded.
 	if err == nil && run.Values == nil && !f.Has(Unfinished) {
-		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run.Run)...)
+		run.Ungraded = lists.AppendNew(run.Ungraded, upgrader.Unreported(f, run.Manifest)...)
 	}
 	if results != nil {
 		results.Recognize(journal.Cases{FirstRelease: run.FirstSuite, Suite: run.Key.Suite, Weights: run.Key.Weights})
 		results.Recognize(upgrader.Cases)
 	}
 
-	state := State{Run: run.Run, Journal: results}
+	state := State{Run: run.Manifest, Journal: results}
 	state.Store, err = f.decisions()
 	if err != nil || state.Store.Shown != nil {
 		return state, err

@@ -11,7 +11,7 @@ import (
 
 // storedRun is the content of run.json, with the fields that only earlier releases wrote.
 type storedRun struct {
-	manifest.Run
+	manifest.Manifest
 	// FirstSuite is the digest of the run's cases, computed as the first release did. Releases up to 1.13.0 stored it,
 	// to recognize that release's results.
 	FirstSuite string `json:"first_suite,omitempty"`
@@ -41,7 +41,7 @@ func upgradeRun(m storedRun, schemaNumber int) storedRun {
 	if m.Config.Path == "" {
 		m.LastingShow = result.ShowHint
 	}
-	m.Run = m.Lasting()
+	m.Manifest = m.Lasting()
 	if m.UnreadConfig != "" {
 		m.Config = manifest.ConfigFile{}
 		m.UnreadConfig = ""

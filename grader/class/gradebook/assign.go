@@ -58,7 +58,7 @@ func (f *filler) assign(results []assessment.Assessment) {
 // exemptFromZero marks every student to whom a submission may belong, so that Options.ZeroMissing does not
 // treat them as having handed in nothing. The argument what names the kind of submission in messages.
 func (f *filler) exemptFromZero(
-	owner students.Person, person gradesheet.Submission, match gradesheet.Match, what string,
+	owner students.Person, person gradesheet.Author, match gradesheet.Match, what string,
 ) {
 	if !f.ZeroMissing && !f.verifies && !f.filling.IsPlain {
 		return

@@ -8,15 +8,15 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// A Doubt is a reason to think that an upload of the filled sheet would lose grades. isrgrade cannot be sure of it, so
-// the user can overrule it by naming, in Options.Replace, each student whose cell would change.
-type Doubt struct {
+// A SheetDoubt is a reason to think that an upload of the filled sheet would lose grades. isrgrade cannot be sure of
+// it, so the user can overrule it by naming, in Options.Replace, each student whose cell would change.
+type SheetDoubt struct {
 	What, Want string // the problem and its remedy
 	Unless     string // the situation in which the doubt is unfounded
 }
 
 // doubt raises a doubt about the given rows, unless the user has named all that are written.
-func (f *filler) doubt(rows []*row, doubt Doubt) {
+func (f *filler) doubt(rows []*row, doubt SheetDoubt) {
 	if ids := unconfirmed(rows); ids != nil {
 		f.filling.Doubts = append(f.filling.Doubts, doubt)
 		f.filling.ToConfirm = lists.AppendNew(f.filling.ToConfirm, ids...)
@@ -35,7 +35,7 @@ func unconfirmed(rows []*row) (ids []string) {
 // doubtAge doubts an export that may be old, since it would lack the grades that were typed after it was made.
 func (f *filler) doubtAge(rows []*row) {
 	if f.filling.MayBeOld {
-		f.doubt(rows, Doubt{
+		f.doubt(rows, SheetDoubt{
 			What:   "this export was read before, and a different one since, so it may lack newer grades",
 			Want:   "export the sheet again, and fill the new file",
 			Unless: "a new export is the same file",
@@ -52,7 +52,7 @@ func (f *filler) doubtColumn(rows []*row) {
 		return
 	}
 	f.filling.ToConfirm = unconfirmed(rows)
-	f.filling.Doubts = append(f.filling.Doubts, Doubt{
+	f.filling.Doubts = append(f.filling.Doubts, SheetDoubt{
 		What:   "these results were filled into the column " + textfmt.QuoteAll(others),
 		Want:   fmt.Sprintf("if %q is another assignment, give its own output folder as --results", f.filling.Column),
 		Unless: "the scores belong in this column, as when the assignment was made anew",

@@ -137,7 +137,8 @@ func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
 			t.Fatal(err)
 		}
 		ann := resultOf("5", 8000)
-		got, err := sheet.Verify([]assessment.Assessment{ann}, Options{Unseen: []Unseen{{studentsOf(ann)[0], "new files"}}})
+		got, err := sheet.Verify([]assessment.Assessment{ann},
+			Options{Unseen: []Unseen{{studentsOf(ann)[0], "new files"}}})
 		if err != nil || len(got.Differences) != want {
 			t.Errorf("%s: got %+v (%v); want %d differences", cell, got.Differences, err, want)
 		}

@@ -11,7 +11,7 @@
 //     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
 //   - A score that is known to come from replaced files is held back.
 //   - A grade that the package did not write is replaced only on request.
-//   - Nothing is written while there is a [Doubt] about the sheet.
+//   - Nothing is written while there is a [SheetDoubt] about the sheet.
 //   - A worksheet whose dates show that it is older than one in Options.Known is refused.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
 //     Differences, the Accepted rows or the Reopened rows.
@@ -76,7 +76,7 @@ type Unsure struct{ Student, Why string }
 type Filling struct {
 	// Doubts are reasons to think that the sheet or the column is the wrong one. If there are any, a fill has no Text.
 	// ToConfirm has the ids that Options.Replace must name in addition, to write their scores all the same.
-	Doubts    []Doubt
+	Doubts    []SheetDoubt
 	ToConfirm []string
 	// IsRoster is set if the sheet is a plain list of students, to which Column was added.
 	IsRoster bool
@@ -175,7 +175,7 @@ type Options struct {
 	// ReadBefore holds the [Filling.Digest] of the earlier sheets, in the order in which they were first read.
 	ReadBefore []string
 	// Accept names the students whose cell is to count as right, although it differs from the results. Replace names those who
-	// get the final score whatever their cell has, and despite any [Doubt]. Each name is looked up in the sheet
+	// get the final score whatever their cell has, and despite any [SheetDoubt]. Each name is looked up in the sheet
 	// first. If that fails and FindID is not nil, FindID is asked for the id of the submission with that name.
 	Accept, Replace []string
 	FindID          func(name string) (string, error)

@@ -172,7 +172,8 @@ func TestASheetThatCannotBeFilledIsOneClearError(t *testing.T) {
 	} {
 		sheet, err := Read("sheet.csv", []byte(test.text))
 		if err == nil {
-			_, err = sheet.Fill([]assessment.Assessment{resultOf("7", 100), resultOf("501", 100)}, Options{Column: test.column})
+			_, err = sheet.Fill([]assessment.Assessment{resultOf("7", 100), resultOf("501", 100)},
+				Options{Column: test.column})
 		}
 		var wrong *Error
 		if !errors.As(err, &wrong) || !strings.Contains(err.Error(), test.want) {

@@ -18,7 +18,7 @@ type row struct {
 	gradesheet.Student
 	at      int                     // the index among the sheet's students
 	results []assessment.Assessment // the student's results; see preferDecided
-	person  uploaded.Row            // what earlier sheets have shown of the student, with this sheet's submission status
+	person  uploaded.Row            // what earlier sheets have shown of the student, with this sheet's status
 
 	cell, written string // the cell's text in the downloaded sheet, and its new text ("" if it is not written)
 	why           string // why the cell cannot take a score, or ""

@@ -40,7 +40,7 @@ func (f *filler) doubtEmptySections(rows []*row) {
 		}
 		const text = "nobody in the section %q has a submission, and %s 0"
 		students := textfmt.Plural(len(zeros[section]), "student would get", "students would get")
-		f.doubt(zeros[section], Doubt{
+		f.doubt(zeros[section], SheetDoubt{
 			What:   fmt.Sprintf(text, section, students),
 			Want:   "if your download lacks that section, grade it too, or omit --zero-missing",
 			Unless: "nobody in that section has handed in anything",

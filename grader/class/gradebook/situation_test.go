@@ -36,7 +36,7 @@ type situation struct {
 	reopened                                    bool // A new attempt was opened on Friday.
 
 	// These fields are what batch has found out about Ann.
-	result                                         *assessment.Assessment  // If set, it replaces her result of 80 points.
+	result                                         *assessment.Assessment  // If set, it replaces her 80 points.
 	others, ungradedOthers                         []assessment.Assessment // These are her further submissions.
 	members                                        []string
 	absent, gone, typedText, ungraded, graderFails bool
@@ -151,7 +151,7 @@ func (s situation) knownRow(keys []string) uploaded.Row {
 	var known uploaded.Row
 	known.Cell = uploaded.Cell{IsRepeated: s.repeated, Accepted: s.accepted, LastAccepted: s.lastAccepted}
 	known.Keys = keys
-	known.Submission = uploaded.Submission{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
+	known.Submission = uploaded.SubmissionState{IsReopened: s.wasReopened, IsNewer: s.newerFiles}
 	for _, cell := range s.base {
 		points, isForeign := strings.CutPrefix(cell, "foreign ")
 		grade := gradeOf(points)

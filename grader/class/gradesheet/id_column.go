@@ -78,7 +78,7 @@ func (l *List) possibleIDs(at int) (ids []string) {
 // WithIDColumnOf returns the list with a further column of ids, if one with an unknown heading has the ids of more
 // submissions than any known one, and of at least half of the class. Otherwise it returns l. A platform's own sheet
 // has no such column, and its grades may equal some ids by chance.
-func (l *List) WithIDColumnOf(class []Submission) *List {
+func (l *List) WithIDColumnOf(class []Author) *List {
 	if l.IsWorksheet() || l.IsCanvas() {
 		return l
 	}

@@ -12,7 +12,7 @@ import (
 // This file says whose an unmatched submission may be. The instructor decides; isrgrade gives no grade by a guess.
 
 // namedIn returns the students whose id, login, address or whole name occurs in the id or name of a submission.
-func (l *List) namedIn(s Submission) []int {
+func (l *List) namedIn(s Author) []int {
 	s = s.withoutSection()
 	id := downloadname.WithoutCopyNumber(s.ID) // that number is nobody's id
 	phrase := func(text string) string { return " " + strings.Join(words(text), " ") + " " }
@@ -29,7 +29,7 @@ func (l *List) namedIn(s Submission) []int {
 
 // LikelyAuthors returns the indices of the students who have most probably handed in an unmatched submission. A part
 // of a name counts only for a file that a person has named, because a platform gives the whole name.
-func (l *List) LikelyAuthors(s Submission) []int {
+func (l *List) LikelyAuthors(s Author) []int {
 	found := l.namedIn(s)
 	if found == nil && s.Name == "" {
 		found = l.PossibleAuthors(s)
@@ -43,7 +43,7 @@ const maxNamedAuthors = 5
 
 // Whose says which students may have handed in an unmatched submission, and how to make it count. It returns "" if
 // there are none. The function submissionsOf returns the ids of the submissions that the student with an index has.
-func (m Matcher) Whose(s Submission, submissionsOf func(int) []string) string {
+func (m Matcher) Whose(s Author, submissionsOf func(int) []string) string {
 	authors := m.list.LikelyAuthors(s)
 	if len(authors) == 0 || s.IsGroupMember {
 		return ""

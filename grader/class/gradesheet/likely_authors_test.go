@@ -10,7 +10,7 @@ func TestAStudentWhoseIDIsInAnUnmatchedNameGetsNoZero(t *testing.T) {
 	if problem != nil {
 		t.Fatal(problem)
 	}
-	if rows, _ := list.Claimants(Submission{ID: "ab12-final"}, Match{}); !slices.Contains(rows, 0) {
+	if rows, _ := list.Claimants(Author{ID: "ab12-final"}, Match{}); !slices.Contains(rows, 0) {
 		t.Errorf("the rows without a zero are %v; want Ada's among them", rows)
 	}
 }

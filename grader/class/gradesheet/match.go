@@ -10,8 +10,8 @@ import (
 	"isrgrade/grader/internal/intake/downloadname"
 )
 
-// Submission is what is known about the author of a submission.
-type Submission struct {
+// An Author is what is known about the author of a submission.
+type Author struct {
 	ID, Name, Email string
 	RosterKeys      []string // further ids and logins, which a roster supplied
 	// DownloadName is the submission's file or folder name in the platform's download. Its pattern shows
@@ -24,7 +24,7 @@ type Submission struct {
 // withoutSection removes the name of a section (a teaching group) from the submission, to get the names that the platform gave
 // it. If the class was downloaded in several sections, DownloadName starts with the section, as in "tue/". An id that occurs
 // in several sections has that prefix too.
-func (s Submission) withoutSection() Submission {
+func (s Author) withoutSection() Author {
 	section, name := path.Split(s.DownloadName)
 	s.ID, s.DownloadName = strings.TrimPrefix(s.ID, section), name
 	return s
@@ -49,7 +49,7 @@ type Matcher struct {
 
 // Matcher returns a [Matcher] for the submissions of a class. It needs all of them in order to learn
 // which column of the list holds most of their ids.
-func (l *List) Matcher(class []Submission) Matcher {
+func (l *List) Matcher(class []Author) Matcher {
 	m := Matcher{l, map[int]int{}, map[string]bool{}, map[string]bool{}}
 	for _, submission := range class {
 		if strings.HasSuffix(submission.DownloadName, "-"+submission.ID) {
@@ -66,7 +66,7 @@ func (l *List) Matcher(class []Submission) Matcher {
 }
 
 // keys returns the submission's distinct ids and addresses, normalized.
-func (s Submission) keys() []string {
+func (s Author) keys() []string {
 	var keys []string
 	for _, key := range append([]string{s.ID, s.Email}, s.RosterKeys...) {
 		if key = normalizeKey(key); key != "" && !slices.Contains(keys, key) {
@@ -78,7 +78,7 @@ func (s Submission) keys() []string {
 
 // Match finds the students to whom a submission belongs. There is no match if the submission's name and
 // id point to different students.
-func (m Matcher) Match(s Submission) Match {
+func (m Matcher) Match(s Author) Match {
 	c, s := m.list.columns, s.withoutSection()
 	if item, ambiguous, ok := downloadname.Moodle(s.DownloadName); ok && !ambiguous {
 		return m.moodle(s, item)
@@ -101,7 +101,7 @@ func (m Matcher) Match(s Submission) Match {
 
 // lookupIn looks up the submission's id in the given columns, which hold the ids of the platform
 // that it came from. If the list has no such column, it searches all id columns.
-func (m Matcher) lookupIn(idColumns []keyColumn, s Submission) Match {
+func (m Matcher) lookupIn(idColumns []keyColumn, s Author) Match {
 	if len(idColumns) == 0 {
 		return m.lookupAnywhere(s)
 	}
@@ -111,7 +111,7 @@ func (m Matcher) lookupIn(idColumns []keyColumn, s Submission) Match {
 // lookupAnywhere looks up the submission in all id columns. A numeric id that came from a roster may
 // belong to a numbering that this list does not use, and so match another student by coincidence. In that case
 // the name must agree as well, unless a non-numeric id, such as a login, also matches.
-func (m Matcher) lookupAnywhere(s Submission) Match {
+func (m Matcher) lookupAnywhere(s Author) Match {
 	match := m.lookup(m.list.columns.keys, s.keys())
 	if len(match.Students) == 0 || len(s.RosterKeys) == 0 || len(words(s.Name)) < 2 { // no roster ids, or no full name
 		return match
@@ -198,7 +198,7 @@ func (m Matcher) rejectIfNameFitsOther(match Match, name string) Match {
 
 // PossibleAuthors returns the indices of all students to whom an unmatched submission may belong: those who
 // share an id (in any column), a group, or a similar name with it.
-func (l *List) PossibleAuthors(s Submission) []int {
+func (l *List) PossibleAuthors(s Author) []int {
 	s = s.withoutSection()
 	keys, names := s.keys(), []string{s.Name}
 	if item, _, ok := downloadname.Moodle(s.DownloadName); ok {
@@ -251,7 +251,7 @@ func (l *List) studentsWhere(fits func(Student) bool) []int {
 
 // moodle matches a submission from Moodle to a participant or a group. Moodle numbers participants and
 // groups independently, so only the name shows which of the two a number refers to.
-func (m Matcher) moodle(s Submission, item downloadname.Item) Match {
+func (m Matcher) moodle(s Author, item downloadname.Item) Match {
 	var idColumns []keyColumn
 	if m.list.participantPrefix != "" {
 		idColumns = []keyColumn{m.list.participants} // the list is Moodle's worksheet, with ids like "Participant 501"
@@ -278,7 +278,7 @@ func (m Matcher) moodle(s Submission, item downloadname.Item) Match {
 
 // brightspace matches a submission from Brightspace. It falls back on the full name, because the number
 // in a download is internal to Brightspace and does not appear in the exported grade sheet.
-func (m Matcher) brightspace(s Submission, name string) Match {
+func (m Matcher) brightspace(s Author, name string) Match {
 	match := m.rejectIfNameDiffers(m.lookupAnywhere(s), name)
 	if len(match.Students) > 0 {
 		return match
@@ -295,7 +295,7 @@ func (m Matcher) brightspace(s Submission, name string) Match {
 
 // canvas matches a submission from Canvas by the user id in its file name. The items argument lists the
 // possible interpretations of that name. A group's file has the group's name and the id of one member.
-func (m Matcher) canvas(s Submission, items []downloadname.Item) Match {
+func (m Matcher) canvas(s Author, items []downloadname.Item) Match {
 	var idColumns []keyColumn
 	if c := m.list.columns; c.hasCanvasIDs() {
 		idColumns = c.keysTitled("id")

@@ -18,9 +18,9 @@ func read(t interface{ Fatalf(string, ...any) }, text string) *List {
 }
 
 // download returns one submission per platform, named as that platform would name it.
-func download(id, first, last string) map[string]Submission {
+func download(id, first, last string) map[string]Author {
 	name := first + " " + last
-	return map[string]Submission{
+	return map[string]Author{
 		"Moodle":     {ID: id, Name: name, DownloadName: name + "_" + id + "_assignsubmission_file"},
 		"Canvas":     {ID: id, DownloadName: strings.ToLower(last+first) + "_" + id + "_900_leader.c"},
 		"Sakai":      {ID: id, Name: last + ", " + first, DownloadName: last + ", " + first + "(" + id + ")"},
@@ -49,7 +49,7 @@ func TestANameMustAgreeWithTheRowOfAMoodleNumber(t *testing.T) {
 		{"Anna Иванова", "Anna Петрова", false},
 	} {
 		list := read(t, fmt.Sprintf("id,name\n12,%q\n", test.row))
-		match := list.Matcher(nil).Match(Submission{ID: "12", DownloadName: test.folder + "_12_assignsubmission_file"})
+		match := list.Matcher(nil).Match(Author{ID: "12", DownloadName: test.folder + "_12_assignsubmission_file"})
 		if got := len(match.Students) == 1; got != test.want || !got && match.Note == "" {
 			t.Errorf("%q and %q: %+v; want a match: %t, or a reason", test.folder, test.row, match, test.want)
 		}
@@ -101,7 +101,7 @@ func TestSubmissionMatchesItsAuthorOrNobody(t *testing.T) {
 			want = []int{author}
 		}
 		for platform, submission := range download(fmt.Sprint(100+idOwner), class[author][0], class[author][1]) {
-			if match := list.Matcher([]Submission{submission}).Match(submission); !slices.Equal(match.Students, want) {
+			if match := list.Matcher([]Author{submission}).Match(submission); !slices.Equal(match.Students, want) {
 				t.Fatalf("%s: %+v goes to %+v; want %v", platform, submission, match, want)
 			}
 			if possible := list.PossibleAuthors(submission); !slices.Contains(possible, author) || !slices.Contains(possible, idOwner) {
@@ -119,7 +119,7 @@ func FuzzList(f *testing.F) {
 		if problem != nil {
 			return
 		}
-		submission := Submission{ID: "5", DownloadName: program}
+		submission := Author{ID: "5", DownloadName: program}
 		for _, at := range append(list.Matcher(nil).Match(submission).Students, list.PossibleAuthors(submission)...) {
 			if at >= len(list.Students) {
 				t.Fatalf("student %d of %d", at, len(list.Students))

@@ -8,7 +8,7 @@ import (
 // userName returns the id under which to look up a submission that no platform has named. Its own id is permanent, and
 // so may be shorter or longer than the user name: hw-jan-li gets "li" while all user names begin with "jan-", and a
 // later hw-li then gets "hw-li". The longest name that the list knows is the right one.
-func (m Matcher) userName(s Submission) string {
+func (m Matcher) userName(s Author) string {
 	name := s.DownloadName
 	if s.IsGroupMember || s.ID != name && !strings.HasSuffix(name, "-"+s.ID) {
 		return s.ID

@@ -38,12 +38,12 @@ func (l *List) RowsOfPerson(id, name string) (rows []int, isExact bool) {
 	if exact = slices.Compact(exact); len(exact) == 1 {
 		return exact, true
 	}
-	return l.PossibleAuthors(Submission{ID: id, Name: name}), false
+	return l.PossibleAuthors(Author{ID: id, Name: name}), false
 }
 
 // Claimants returns the students who must get no zero because a submission may be theirs, and whether it may be
 // anybody's.
-func (l *List) Claimants(s Submission, match Match) (rows []int, anybody bool) {
+func (l *List) Claimants(s Author, match Match) (rows []int, anybody bool) {
 	rows = match.Students
 	if len(rows) == 0 {
 		rows = l.PossibleAuthors(s)

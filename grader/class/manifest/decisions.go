@@ -9,7 +9,7 @@ import (
 )
 
 // Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
-func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
+func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 	all, inSheets := map[string]decision.Decision{}, store.Rows.Students()
 	for id, joint := range store.Combined(m.Overrides) {
 		override, c := m.Overrides[id], store.Commands[id]
@@ -51,7 +51,7 @@ func (m Run) Decisions(store decision.Store) map[string]decision.Decision {
 // IsPending reports whether the program that is chosen for a student differs from the choice that this run graded, so
 // that another run is needed. An empty program means that isrgrade chooses. IsPending returns false for a student
 // without a submission.
-func (m Run) IsPending(id, program string) bool {
+func (m Manifest) IsPending(id, program string) bool {
 	return program != m.Programs[id] &&
 		slices.ContainsFunc(m.Submissions, func(s students.Student) bool { return s.ID == id && !s.IsAbsent() })
 }

@@ -70,7 +70,7 @@ func TestWhichSettingsWereDropped(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			last := Run{Values: test.last, Dropped: test.droppedBefore}
+			last := Manifest{Values: test.last, Dropped: test.droppedBefore}
 			now := Stated{Values: test.now, Named: []string{cmp.Or(test.named, "suites")}}
 			got := strings.Join(slices.Sorted(maps.Keys(DroppedSettings(last, now))), " ")
 			if got != test.want {
@@ -101,8 +101,8 @@ func TestWhatIsAnEditOfTheWeights(t *testing.T) {
 		{name: "a new setting that is no weight", lastFile: "a.yaml", file: "a.yaml", now: strict, want: false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			last := Run{Config: ConfigFile{Path: test.lastFile}, Values: test.last}
-			now := Run{Config: ConfigFile{Path: test.file}, Values: test.now, Dropped: test.dropped}
+			last := Manifest{Config: ConfigFile{Path: test.lastFile}, Values: test.last}
+			now := Manifest{Config: ConfigFile{Path: test.file}, Values: test.now, Dropped: test.dropped}
 			now.Named = []string{"weights.1-log", "strict"}
 			if got := now.EditsWeights(last); got != test.want {
 				t.Errorf("edits the weights: got %t, want %t", got, test.want)

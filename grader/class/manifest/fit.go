@@ -28,7 +28,7 @@ func (e *OtherTrackError) Error() string {
 // describes the folder's last run, and submissions holds those of the new run, from the folder in. The two count as the
 // same class if they share at least one submission id, whatever their paths. CheckClass returns the submissions that were
 // graded earlier and are not in the new run, or an *refusal.Error.
-func (m Run) CheckClass(
+func (m Manifest) CheckClass(
 	out, in string, graded *journal.Journal, submissions []students.Student,
 ) (gone []students.Student, err error) {
 	inClass := map[string]bool{}
@@ -56,8 +56,8 @@ func (m Run) CheckClass(
 	return gone, nil
 }
 
-// MergeGone combines several values of [Run.Gone] into one list. It omits duplicates, and the students who are among
-// the submissions again.
+// MergeGone combines several values of [Manifest.Gone] into one list. It omits duplicates, and the students who are
+// among the submissions again.
 func MergeGone(submissions []students.Student, lists ...[]students.Student) []students.Student {
 	skip := map[string]bool{}
 	for _, student := range submissions {

@@ -14,17 +14,17 @@ import (
 	"isrgrade/grader/result"
 )
 
-// Run.Schema, the version of an output folder's format, consists of SchemaPrefix and a number. Every release refuses a folder
-// whose number is higher than its own SchemaNumber. Raise SchemaNumber whenever an older release would lose something that this
-// one stores.
+// Manifest.Schema, the version of an output folder's format, consists of SchemaPrefix and a number. Every release
+// refuses a folder whose number is higher than its own SchemaNumber. Raise SchemaNumber whenever an older release would
+// lose something that this one stores.
 const (
 	SchemaPrefix = "isrgrade-run/"
 	SchemaNumber = 14
 )
 
-// Run describes a run. It has enough information to write the reports from the journal (the file
+// Manifest describes a run. It has enough information to write the reports from the journal (the file
 // of stored results), and to check that several shards (separately graded parts) make up one class.
-type Run struct {
+type Manifest struct {
 	Schema      string               `json:"schema"`
 	Title       string               `json:"title"`
 	Site        string               `json:"site,omitempty"`   // the web site that the pages link to
@@ -36,7 +36,7 @@ type Run struct {
 	Key         journal.Key          `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Submissions []students.Student   `json:"entries"`          // all submissions of the class, sorted by id
 	Roster      *students.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
-	// LastingShow takes the place of a Show that holds for only one run; see [Run.Lasting].
+	// LastingShow takes the place of a Show that holds for only one run; see [Manifest.Lasting].
 	LastingShow result.Show `json:"-"`
 	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since.
 	// They are graded again even if another build of isrgrade has stored them.
@@ -90,7 +90,7 @@ type Run struct {
 
 // Lasting returns the run as it is stored. That lacks the flags that revealed hidden cases, so that no later command
 // writes them into a page.
-func (m Run) Lasting() Run {
+func (m Manifest) Lasting() Manifest {
 	if m.Show.RevealsInput() {
 		m.Show = cmp.Or(m.LastingShow, m.Show)
 	}
@@ -113,7 +113,7 @@ type EarlierScore struct {
 //
 // The run stores only the id and name of a student without a submission. A caller that has the roster can pass these students
 // as missing, with their logins and email addresses. Otherwise missing is nil.
-func (m Run) Known(store decision.Store, missing []students.Student) []students.Student {
+func (m Manifest) Known(store decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
 	inSheets := store.Rows.Students()
 	for _, student := range m.Submissions {
@@ -137,7 +137,7 @@ func (m Run) Known(store decision.Store, missing []students.Student) []students.
 
 // Person returns the id and name of a student together with the given note, for use in a message. The student need not have a
 // submission.
-func (m Run) Person(id string, store decision.Store, note string) students.Person {
+func (m Manifest) Person(id string, store decision.Store, note string) students.Person {
 	person := students.Person{ID: id, Note: note}
 	known := m.Submissions
 	if students.Index(known, id) < 0 {
@@ -154,7 +154,7 @@ func (m Run) Person(id string, store decision.Store, note string) students.Perso
 
 // OverrideID returns the id under which the run stored the override of a submission's author. It
 // is one of the roster's ids (student.Keys) instead of student.ID if the author had no submission then.
-func (m Run) OverrideID(student students.Student) string {
+func (m Manifest) OverrideID(student students.Student) string {
 	if _, found := m.Overrides[student.ID]; found {
 		return student.ID
 	}
@@ -169,7 +169,7 @@ func (m Run) OverrideID(student students.Student) string {
 
 // FormerID translates a student's id in a later run to the id that the student had in the run m. The argument
 // submissions holds those of the later run. If it finds no other id, FormerID returns id.
-func (m Run) FormerID(id string, submissions []students.Student) string {
+func (m Manifest) FormerID(id string, submissions []students.Student) string {
 	if at := students.Index(submissions, id); at >= 0 && !submissions[at].IsAbsent() {
 		return m.OverrideID(submissions[at])
 	}

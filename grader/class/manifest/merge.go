@@ -11,7 +11,7 @@ import (
 // WithStudent returns m with one student's data replaced by that of the other run: the submission, the chosen program, and the
 // mismatches with the roster. If the other run has no submission of that student, neither does the result. The caller must sort
 // Submissions afterwards.
-func (m Run) WithStudent(id string, other Run) Run {
+func (m Manifest) WithStudent(id string, other Manifest) Manifest {
 	// keys collects the student's ids in the roster. Roster.Missing lists a student who has no submission under one of them.
 	var keys []string
 	for _, submissions := range [][]students.Student{m.Submissions, other.Submissions} {

@@ -13,7 +13,7 @@ func TestAStudentBringsTheChosenProgramOfTheOtherRun(t *testing.T) {
 		"no choice there":  {programs{"ada": "a.py", "ben": "c.py"}, nil, programs{"ben": "c.py"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := Run{Programs: row.ours}.WithStudent("ada", Run{Programs: row.theirs}).Programs
+			got := Manifest{Programs: row.ours}.WithStudent("ada", Manifest{Programs: row.theirs}).Programs
 			if !maps.Equal(got, row.want) {
 				t.Errorf("got %v, want %v", got, row.want)
 			}

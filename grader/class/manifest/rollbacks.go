@@ -21,7 +21,7 @@ type Rollback struct {
 	Time  time.Time `json:"time"`  // the time of the run that found the rollback
 	// Reverted is set if a merge has undone the rollback, by taking the newer files from another folder.
 	Reverted bool `json:"reverted,omitempty"`
-	// ByFileTime is set if a merge had replaced the files only because of their times; see [Run.LostByFileTime].
+	// ByFileTime is set if a merge had replaced the files only because of their times; see [Manifest.LostByFileTime].
 	ByFileTime bool `json:"by_file_time,omitempty"`
 }
 
@@ -32,18 +32,19 @@ func (r Rollback) Entry(id string) decision.Entry {
 
 // HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
 // reverted by a merge nor accepted by a decision.
-func (m Run) HasOpenRollback(id string, store decision.Store) bool {
+func (m Manifest) HasOpenRollback(id string, store decision.Store) bool {
 	_, found := m.Rollbacks[id]
 	return found && m.isRollbackOpenDespite(id, m.Decisions(store)[id])
 }
 
-// isRollbackOpenDespite is like [Run.HasOpenRollback], but is given the student's decision.
-func (m Run) isRollbackOpenDespite(id string, decided decision.Decision) bool {
+// isRollbackOpenDespite is like [Manifest.HasOpenRollback], but is given the student's decision.
+func (m Manifest) isRollbackOpenDespite(id string, decided decision.Decision) bool {
 	r, found := m.Rollbacks[id]
 	return found && !r.Reverted && !slices.Contains(decided.Evaluate().Settled, r.Entry(id).Key())
 }
 
-// A FileChange describes how the files of a submission have changed from one run to the next. It is the input of [Run.RollbackAfter].
+// A FileChange describes how the files of a submission have changed from one run to the next. It is the input of
+// [Manifest.RollbackAfter].
 type FileChange struct {
 	ID       string
 	From, To string // the digests of the files that were last graded, and of the current files
@@ -57,7 +58,7 @@ type FileChange struct {
 // RollbackAfter returns the rollback to record for a submission in the run that follows m, and whether there is one. A rollback
 // from m is carried over as long as the files stay the same. Otherwise there is a rollback if the version or the journal shows
 // that the current files are older than those that they replace.
-func (m Run) RollbackAfter(change FileChange, store decision.Store, results *journal.Journal) (Rollback, bool) {
+func (m Manifest) RollbackAfter(change FileChange, store decision.Store, results *journal.Journal) (Rollback, bool) {
 	last, found := m.Rollbacks[change.ID]
 	newest := m.Newest[change.ID]
 	order, isOrdered := change.Version.Compare(newest.Version)
@@ -89,10 +90,10 @@ func (m Run) RollbackAfter(change FileChange, store decision.Store, results *jou
 	return next, results.Precedes(change.ID, change.To, next.Newer)
 }
 
-// RollbackToNothing is like [Run.RollbackAfter] for a student who now has points, but no submission. There is a
+// RollbackToNothing is like [Manifest.RollbackAfter] for a student who now has points, but no submission. There is a
 // rollback if the student has lost files that were newer than those points. The student had the id lastID in
-// the run m; see [Run.FormerID].
-func (m Run) RollbackToNothing(change FileChange, lastID string, store decision.Store) (Rollback, bool) {
+// the run m; see [Manifest.FormerID].
+func (m Manifest) RollbackToNothing(change FileChange, lastID string, store decision.Store) (Rollback, bool) {
 	if last := m.Rollbacks[change.ID]; last.Files == change.To {
 		return last, true
 	}
@@ -126,7 +127,7 @@ func (s Seen) Later(next Seen) Seen {
 	return next
 }
 
-// JoinNewest combines several values of [Run.Newest].
+// JoinNewest combines several values of [Manifest.Newest].
 func JoinNewest(all ...map[string]Seen) map[string]Seen {
 	joined := map[string]Seen{}
 	for _, newest := range all {

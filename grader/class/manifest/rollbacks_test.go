@@ -13,8 +13,8 @@ import (
 
 // adasFolder returns the last run and the decisions of a folder that has shown Ada's files v3.
 // Each argument may be nil.
-func adasFolder(rollback *Rollback, newest *Seen, decided *decision.Record) (Run, decision.Store) {
-	last := Run{Rollbacks: map[string]Rollback{}, Newest: map[string]Seen{}}
+func adasFolder(rollback *Rollback, newest *Seen, decided *decision.Record) (Manifest, decision.Store) {
+	last := Manifest{Rollbacks: map[string]Rollback{}, Newest: map[string]Seen{}}
 	if rollback != nil {
 		last.Rollbacks["ada"] = *rollback
 	}
@@ -29,7 +29,9 @@ func adasFolder(rollback *Rollback, newest *Seen, decided *decision.Record) (Run
 }
 
 func decidedForAda(set decision.Adjustment, seen decision.Facts) *decision.Record {
-	return &decision.Record{Kind: decision.Commanded, Student: students.Student{ID: "ada"}, Adjustment: set, Facts: seen}
+	return &decision.Record{
+		Kind: decision.Commanded, Student: students.Student{ID: "ada"}, Adjustment: set, Facts: seen,
+	}
 }
 
 // adasJournal returns a journal in which the given versions of Ada's files were graded in order.

@@ -16,7 +16,7 @@ func resultWithCases(names string) result.Result {
 }
 
 func TestAnOldResultLosesTheHiddenSeed(t *testing.T) {
-	for seed, run := range map[string]Run{
+	for seed, run := range map[string]Manifest{
 		"the same": {Values: map[string]string{HiddenSeed: "77"}},
 		"another":  {Values: map[string]string{HiddenSeed: "78"}},
 		"dropped":  {Dropped: map[string]string{HiddenSeed: "77"}},
@@ -35,7 +35,7 @@ func TestTheInstructorsFilesKeepTheirNames(t *testing.T) {
 		"hidden/seed-77-01 hidden/generated-01": "77",
 		"seed-4-01 hidden/seed-4-01":            "77",
 	} {
-		run := Run{Values: map[string]string{HiddenSeed: seed}}
+		run := Manifest{Values: map[string]string{HiddenSeed: seed}}
 		checkNames(t, run.WithoutSeed(resultWithCases(names)), names)
 	}
 }

@@ -13,8 +13,8 @@ import (
 // path in grading.yaml, such as "suites.hidden.seed".
 type Stated struct {
 	Values map[string]string // the settings of this run, as YAML; a setting without a value is absent
-	// LastValues holds the settings of the last run, decoded from Run.Settings. [DroppedSettings] needs them for a
-	// folder of release 1.3.0, which has no Run.Values.
+	// LastValues holds the settings of the last run, decoded from Manifest.Settings. [DroppedSettings] needs them for a
+	// folder of release 1.3.0, which has no Manifest.Values.
 	LastValues map[string]string
 	Named      []string   // the settings, or groups of settings, that a flag or the configuration file sets explicitly
 	File       ConfigFile // the last configuration file that was given
@@ -47,7 +47,7 @@ type ConfigFile struct {
 //
 // A changed hidden seed is included even if the new seed is explicit. The usual cause is that grading.yaml was lost and
 // "isrgrade init" wrote a new one, and the old seed is then stored nowhere else.
-func DroppedSettings(last Run, stated Stated) map[string]string {
+func DroppedSettings(last Manifest, stated Stated) map[string]string {
 	dropped := map[string]string{}
 	if last.Values != nil {
 		stated.LastValues = last.Values
@@ -81,7 +81,7 @@ func DroppedSettings(last Run, stated Stated) map[string]string {
 // EditsWeights reports whether the instructor has edited a weight or the output penalty in the configuration file of
 // the last run, and no setting is dropped. Another file does not count, because it may have been
 // given by mistake.
-func (m Run) EditsWeights(last Run) bool {
+func (m Manifest) EditsWeights(last Manifest) bool {
 	if len(m.Dropped) > 0 || last.Config.Path != "" && last.Config.Path != m.Config.Path {
 		return false
 	}

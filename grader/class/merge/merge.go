@@ -26,7 +26,7 @@ type Target struct {
 // A Merger accumulates the outcome of a merge. It starts with the state of the target folder, and [Merger.Add] merges other
 // folders into that state. Its maps are indexed by student id.
 type Merger struct {
-	Run      manifest.Run
+	Run      manifest.Manifest
 	Store    decision.Store
 	Settings *Source                    // the folder from which Run takes its settings, cases and roster
 	InShards map[string]decision.Record // the other folders' overrides, with the facts that they were written for
@@ -39,7 +39,7 @@ type Merger struct {
 	holders map[string]*Source // the folder whose result counts for each student; no key means the target
 	added   []*Source
 
-	lostByFileTime map[string]string // see [manifest.Run.LostByFileTime]
+	lostByFileTime map[string]string // see [manifest.Manifest.LostByFileTime]
 }
 
 // Into returns a Merger that starts with the state of the target folder.
@@ -52,7 +52,7 @@ func Into(own Target) *Merger {
 }
 
 // Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
-func (m *Merger) Add(class Class) error {
+func (m *Merger) Add(class FolderSet) error {
 	theirs, ours := class.run(), m.Run
 	if err := m.checkIDs(class); err != nil {
 		return err
@@ -90,7 +90,7 @@ func (m *Merger) allStudents() []students.Student {
 
 // addDecisions merges the decision logs of the folders in class into m.Facts, and returns the merged overrides. The argument
 // ours is m.Run as it was before class was added.
-func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides {
+func (m *Merger) addDecisions(class FolderSet, ours manifest.Manifest) decision.Overrides {
 	present, isNew := m.Store.Rows.WithKeys(m.allStudents()), len(m.Store.Shown) == 0
 	m.Store.UpdateIDs(present, m.own.Stamp)
 	before := m.Store.Clone()
@@ -126,7 +126,7 @@ func (m *Merger) addDecisions(class Class, ours manifest.Run) decision.Overrides
 }
 
 // checkIDs refuses folders in which an id stands for another submission. New folders do not know the permanent ids.
-func (m *Merger) checkIDs(class Class) error {
+func (m *Merger) checkIDs(class FolderSet) error {
 	ours := byID(slices.Concat(m.Run.Gone, m.Run.Submissions))
 	for _, theirs := range class[0].Run.Submissions {
 		own := ours[theirs.ID]

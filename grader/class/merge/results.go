@@ -55,7 +55,7 @@ func (m *Merger) HolderOf(id string) *Source { return cmp.Or(m.holders[id], m.ow
 // addResults decides, for each student, whether the current result or that of class counts; theirs is the manifest of class.
 // m.Run becomes the manifest of the side that was graded last. Each student whose result is taken from the other side is then
 // copied into m.Run from that side's manifest.
-func (m *Merger) addResults(class Class, theirs manifest.Run) {
+func (m *Merger) addResults(class FolderSet, theirs manifest.Manifest) {
 	ours, name := m.Run, class.name()
 	theyAreLater := !ours.Time.After(theirs.Time) || m.own.Interrupted && m.Settings == m.own.Source
 	if ours.Roster != nil && theirs.Roster == nil && ours.Key == theirs.Key && reflect.DeepEqual(ours.Values, theirs.Values) {

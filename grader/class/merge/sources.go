@@ -29,8 +29,8 @@ import (
 // A Source is an opened output folder: a shard, or a whole class.
 type Source struct {
 	Path    string
-	Run     manifest.Run     // the manifest of the folder's last run
-	Journal *journal.Journal // the folder's stored results
+	Run     manifest.Manifest // the manifest of the folder's last run
+	Journal *journal.Journal  // the folder's stored results
 	Store   decision.Store
 }
 
@@ -80,18 +80,19 @@ func (f *Source) decisions() decision.Source {
 	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Store}
 }
 
-// A Class is a set of output folders that together hold one whole class: either all of its shards, or a single folder.
-type Class []*Source
+// A FolderSet is a set of output folders that together hold one whole class: either all of its shards, or a single
+// folder.
+type FolderSet []*Source
 
 // Group sorts the folders to merge into classes, and checks that they fit together. If any folder is a shard, all folders must
-// be the shards of one class, and Group returns one Class. Otherwise each folder holds the whole class, and becomes its own
-// Class.
-func Group(sources []*Source) ([]Class, error) {
+// be the shards of one class, and Group returns one FolderSet. Otherwise each folder holds the whole class, and becomes
+// its own FolderSet.
+func Group(sources []*Source) ([]FolderSet, error) {
 	first := sources[0]
 	if slices.ContainsFunc(sources, func(f *Source) bool { return !f.Run.Shard.IsWhole() }) {
-		return []Class{sources}, checkShards(sources)
+		return []FolderSet{sources}, checkShards(sources)
 	}
-	var classes []Class
+	var classes []FolderSet
 	for _, f := range sources {
 		ourTrack, ourErr := first.Journal.Track()
 		theirTrack, theirErr := f.Journal.Track()
@@ -103,12 +104,12 @@ func Group(sources []*Source) ([]Class, error) {
 				"give copies of one output folder; to add late work, put it with the other submissions, and run batch",
 				"%s and %s have no submission in common, or hold different exercises", first.Path, f.Path)
 		}
-		classes = append(classes, Class{f})
+		classes = append(classes, FolderSet{f})
 	}
 	return classes, nil
 }
 
-func (c Class) name() string {
+func (c FolderSet) name() string {
 	if len(c) > 1 {
 		return "the shards"
 	}
@@ -116,16 +117,16 @@ func (c Class) name() string {
 }
 
 // Time returns when the last of the folders' runs began.
-func (c Class) Time() time.Time { return c.run().Time }
+func (c FolderSet) Time() time.Time { return c.run().Time }
 
 // holderOf returns the shard to which a student belongs.
-func (c Class) holderOf(id string) *Source {
+func (c FolderSet) holderOf(id string) *Source {
 	return c[slices.IndexFunc(c, func(f *Source) bool { return f.Run.Shard.Has(id) })]
 }
 
 // run combines the manifests of the shards into one manifest for the whole class. It starts from the first shard's, because
 // they differ only in their date and time, PageShow, Gone, Rollbacks and Newest.
-func (c Class) run() manifest.Run {
+func (c FolderSet) run() manifest.Manifest {
 	whole := c[0].Run
 	whole.Submissions = slices.Clone(whole.Submissions)
 	whole.PageShow = map[string]result.Show{}

@@ -32,7 +32,7 @@ func checkSameFiles(shards []*Source) error {
 	return refusal.New(advice, "%s and %s, which ran later, saw different %s", stale[0], latest.Path, what)
 }
 
-func differenceInFiles(a, b manifest.Run) string {
+func differenceInFiles(a, b manifest.Manifest) string {
 	if !reflect.DeepEqual(a.Submissions, b.Submissions) || !reflect.DeepEqual(a.Roster, b.Roster) {
 		return "submissions or rosters"
 	}

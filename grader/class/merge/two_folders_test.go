@@ -31,7 +31,7 @@ type twoFolders struct {
 	settled                                 bool // A step back has been dealt with.
 }
 
-func (s twoFolders) ourRun() manifest.Run {
+func (s twoFolders) ourRun() manifest.Manifest {
 	run := runWithAda(students.Version{Upload: s.ourUpload}, s.ourRoster)
 	run.Time = time.Unix(0, 0)
 	if s.weAreLater {
@@ -43,7 +43,7 @@ func (s twoFolders) ourRun() manifest.Run {
 	return run
 }
 
-func (s twoFolders) theirRun() manifest.Run {
+func (s twoFolders) theirRun() manifest.Manifest {
 	run := runWithAda(students.Version{Upload: s.theirUpload, IsPinned: s.pinned}, s.theirRoster)
 	run.Time = time.Unix(1, 0)
 	if s.otherCases {
@@ -70,15 +70,15 @@ func (s twoFolders) theirRun() manifest.Run {
 	return run
 }
 
-func runWithAda(version students.Version, hasRoster bool) manifest.Run {
-	run := manifest.Run{Submissions: []students.Student{{ID: "ada", Program: "ada.c", Version: version}}}
+func runWithAda(version students.Version, hasRoster bool) manifest.Manifest {
+	run := manifest.Manifest{Submissions: []students.Student{{ID: "ada", Program: "ada.c", Version: version}}}
 	if hasRoster {
 		run.Roster = new(students.RosterGaps)
 	}
 	return run
 }
 
-func gradedFolder(t *testing.T, run manifest.Run, history string) *Source {
+func gradedFolder(t *testing.T, run manifest.Manifest, history string) *Source {
 	t.Helper()
 	results, err := journal.Open(filepath.Join(t.TempDir(), "journal"))
 	if err != nil {
@@ -103,6 +103,6 @@ func (s twoFolders) merge(t *testing.T) (*Merger, *Source) {
 	ours, theirs := gradedFolder(t, s.ourRun(), s.ours), gradedFolder(t, s.theirRun(), s.theirs)
 	m := &Merger{Run: ours.Run, Settings: ours, Arrived: decision.Arrivals{}, holders: map[string]*Source{}}
 	m.own = Target{Source: ours, Interrupted: s.weWereInterrupted}
-	m.addResults(Class{theirs}, theirs.Run)
+	m.addResults(FolderSet{theirs}, theirs.Run)
 	return m, theirs
 }

@@ -22,7 +22,7 @@ func CSVDigest(out string) string {
 }
 
 // hasEditedCSV reports whether results.csv has changed since it was written.
-func (r Record) hasEditedCSV(out string) bool {
+func (r ReportRecord) hasEditedCSV(out string) bool {
 	info, err := os.Lstat(filepath.Join(out, folder.CSVFile))
 	if err != nil || !info.Mode().IsRegular() {
 		return false
@@ -39,7 +39,7 @@ func (r Record) hasEditedCSV(out string) bool {
 
 // KeepEditedCSV gives a results.csv that has changed since it was written a name that no file has, and returns its new
 // path. It returns "" if there is no such file.
-func (r Record) KeepEditedCSV(out string) (string, error) {
+func (r ReportRecord) KeepEditedCSV(out string) (string, error) {
 	if !r.hasEditedCSV(out) {
 		return "", nil
 	}

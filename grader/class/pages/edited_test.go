@@ -20,7 +20,7 @@ func TestWithoutADigestAnEditOfTheSameSizeIsKnownByItsTime(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		record := Record{Files: map[string]int64{folder.CSVFile: 2}}
+		record := ReportRecord{Files: map[string]int64{folder.CSVFile: 2}}
 		if got := record.hasEditedCSV(out); got != want {
 			t.Errorf("results.csv is %v younger than the class page; edited: %t", later, got)
 		}

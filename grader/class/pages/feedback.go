@@ -83,7 +83,7 @@ func FeedbackName(p Platform, id, program string) string {
 
 // WriteFeedback replaces folder.FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
 // left out because they have no grade, or because [FeedbackName] has no name for them.
-func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id string) bool) (omitted []string, err error) {
+func WriteFeedback(out string, p Platform, run manifest.Manifest, isGraded func(id string) bool) (omitted []string, err error) {
 	if p == "" {
 		return nil, nil
 	}
@@ -109,7 +109,7 @@ func WriteFeedback(out string, p Platform, run manifest.Run, isGraded func(id st
 
 // RememberedFeedback returns the platform for which the run in the output folder out wrote feedback, or "". Releases up to
 // 1.9.0 did not store the platform in the manifest, so for their folders it is inferred from the names in folder.FeedbackFile.
-func RememberedFeedback(out string, run manifest.Run) Platform {
+func RememberedFeedback(out string, run manifest.Manifest) Platform {
 	if run.Feedback != "" {
 		return Platform(run.Feedback)
 	}

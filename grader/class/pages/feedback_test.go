@@ -14,7 +14,7 @@ import (
 
 func TestTheFeedbackArchiveAlwaysHasTheCurrentPage(t *testing.T) {
 	out := t.TempDir()
-	run := manifest.Run{Submissions: []students.Student{{ID: "5", Program: "Ann Ash_5_assignsubmission_file"}}}
+	run := manifest.Manifest{Submissions: []students.Student{{ID: "5", Program: "Ann Ash_5_assignsubmission_file"}}}
 	if err := folder.Folder(out).MakePageFolder(); err != nil {
 		t.Fatal(err)
 	}

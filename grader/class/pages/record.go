@@ -8,8 +8,8 @@ import (
 	"isrgrade/grader/class/folder"
 )
 
-// A Record describes the inputs from which the reports were made, so that a later run can skip unchanged reports.
-type Record struct {
+// A ReportRecord describes the inputs from which the reports were made, so that a later run can skip unchanged reports.
+type ReportRecord struct {
 	Inputs  string            `json:"of"`              // a digest of everything the reports depend on
 	Pages   map[string]string `json:"pages,omitempty"` // a digest of the inputs of each student's page, by id
 	Files   map[string]int64  `json:"files"`           // the size of each report in bytes, by path in the output folder
@@ -19,9 +19,9 @@ type Record struct {
 }
 
 // LastRecord returns the record of the current reports. If it cannot be read, the zero value has them rewritten.
-func LastRecord(out folder.Folder) (record Record) {
+func LastRecord(out folder.Folder) (record ReportRecord) {
 	if out.ReadReports(&record) != nil {
-		return Record{}
+		return ReportRecord{}
 	}
 	return record
 }
@@ -32,7 +32,7 @@ func LastRecord(out folder.Folder) (record Record) {
 const Version = "17"
 
 // IsCurrent reports whether all the reports exist in out, and were made from inputs with the given digest.
-func (r Record) IsCurrent(out, inputs string) bool {
+func (r ReportRecord) IsCurrent(out, inputs string) bool {
 	for name := range r.Files {
 		if !r.hasFile(out, name) {
 			return false
@@ -41,7 +41,7 @@ func (r Record) IsCurrent(out, inputs string) bool {
 	return r.Inputs == inputs
 }
 
-func (r Record) hasFile(out, name string) bool {
+func (r ReportRecord) hasFile(out, name string) bool {
 	info, err := os.Stat(filepath.Join(out, name))
 	return err == nil && info.Size() == r.Files[name]
 }

@@ -22,10 +22,10 @@ import (
 	"isrgrade/internal/osfile"
 )
 
-// A Class is what the reports are made from.
-type Class struct {
+// An Input is what the reports are made from.
+type Input struct {
 	Out    string
-	Run    manifest.Run
+	Run    manifest.Manifest
 	Tracks report.Tracks
 	Index  attention.Index // the input for the class page; Write fills in its Summaries
 	// IDs lists the submissions that have a current result, in order. The functions below take one of these ids.
@@ -38,13 +38,13 @@ type Class struct {
 }
 
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
-// the reports that are already in the folder. The caller must set Inputs in the returned Record.
-func Write(class Class, last Record) (Record, error) {
+// the reports that are already in the folder. The caller must set Inputs in the returned ReportRecord.
+func Write(class Input, last ReportRecord) (ReportRecord, error) {
 	if err := folder.Folder(class.Out).MakePageFolder(); err != nil {
-		return Record{}, fmt.Errorf("make the folder for the pages: %w", err)
+		return ReportRecord{}, fmt.Errorf("make the folder for the pages: %w", err)
 	}
 	w := writer{
-		Class: class, last: last, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks),
+		Input: class, last: last, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks),
 		digests: map[string]string{},
 	}
 	// Concealing hidden cases removes a result's fingerprint, a hash of the program's output. The
@@ -61,7 +61,7 @@ func Write(class Class, last Record) (Record, error) {
 	}
 	stages, err := stageIDs(concealed)
 	if err != nil {
-		return Record{}, err
+		return ReportRecord{}, err
 	}
 	toFile := func(name string, write func(io.Writer, resultSeq) error) func(resultSeq) error {
 		return func(results resultSeq) error {
@@ -81,19 +81,19 @@ func Write(class Class, last Record) (Record, error) {
 		},
 	)
 	if err != nil {
-		return Record{}, err
+		return ReportRecord{}, err
 	}
 	if err := removeOldPages(filepath.Join(class.Out, folder.PageFolder), w.names, index.Summaries); err != nil {
-		return Record{}, err
+		return ReportRecord{}, err
 	}
 	for i, summary := range index.Summaries {
 		index.Summaries[i].Fingerprint = fingerprints[summary.ID]
 	}
 	if err := w.writeClassPage(index); err != nil {
-		return Record{}, err
+		return ReportRecord{}, err
 	}
 	sizes, err := fileSizes(class.Out)
-	return Record{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
+	return ReportRecord{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
 }
 
 func (w writer) writeClassPage(index attention.Index) error {
@@ -136,8 +136,8 @@ func replaceFile(out, name string, write func(io.Writer) error) error {
 
 // A writer writes the students' pages.
 type writer struct {
-	Class
-	last    Record
+	Input
+	last    ReportRecord
 	names   map[string]string // file names, by id
 	page    report.PageWriter
 	digests map[string]string // the digest of each page's inputs, by id

@@ -17,7 +17,7 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 	r.FindIDColumn(submissions)
 	class := rosterQueries(submissions)
 	matcher := r.list.Matcher(class)
-	var unmatched []gradesheet.Submission // an author of each element of gaps.Unknown
+	var unmatched []gradesheet.Author // an author of each element of gaps.Unknown
 	gaps := &RosterGaps{}
 	submissionIDs := make([][]string, len(r.list.Students)) // the ids of each student's submissions, by index in the roster
 	for i := range submissions {
@@ -61,7 +61,7 @@ func (r *Roster) FindIDColumn(submissions []Student) {
 }
 
 // rosterQueries returns a query for each author of the submissions.
-func rosterQueries(submissions []Student) (class []gradesheet.Submission) {
+func rosterQueries(submissions []Student) (class []gradesheet.Author) {
 	for _, student := range submissions {
 		for _, author := range authors(student) {
 			class = append(class, rosterQuery(student, author))
@@ -73,7 +73,7 @@ func rosterQueries(submissions []Student) (class []gradesheet.Submission) {
 // withoutZero returns the value of [RosterGaps.WithoutZero]. A note gives the reason, if it is the status
 // or a submission.
 func (r *Roster) withoutZero(
-	matcher gradesheet.Matcher, class []gradesheet.Submission, submissionIDs [][]string,
+	matcher gradesheet.Matcher, class []gradesheet.Author, submissionIDs [][]string,
 ) (people []Person) {
 	var claimants []int
 	isAnybodys := false
@@ -109,8 +109,8 @@ func lateText(cell string) string {
 }
 
 // rosterQuery returns what is needed to look up one author of the submission in the roster.
-func rosterQuery(e Student, author Member) gradesheet.Submission {
-	return gradesheet.Submission{
+func rosterQuery(e Student, author Member) gradesheet.Author {
+	return gradesheet.Author{
 		ID: author.ID, Name: author.Name, Email: author.Email, DownloadName: e.Program,
 		IsGroupMember: len(e.Members) > 0, IsFile: e.SingleFile != "",
 	}

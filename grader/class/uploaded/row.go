@@ -22,9 +22,9 @@ import (
 // an ID, and a person with two submissions has two rows.
 type Row struct {
 	students.Student
-	Cell                  // in the column that was used last
-	Submission Submission `json:"submission,omitzero"`
-	Snapshot   Snapshot   `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
+	Cell                       // in the column that was used last
+	Submission SubmissionState `json:"submission,omitzero"`
+	Snapshot   Snapshot        `json:"snapshot,omitzero"` // from the last worksheet; releases up to 1.11.0 stored none
 	// HasRosterZero is set once "grades fill" has written 0 for a missing submission into a plain roster.
 	HasRosterZero bool `json:"roster_zero,omitempty"`
 	// Export is the digest of the newest sheet without dates that had this person. Releases up to 1.18.0 stored none.

@@ -12,8 +12,8 @@ const NoDate = "-"
 
 const undated = -1
 
-// A Submission is what Moodle's worksheets have said about a person's submission.
-type Submission struct {
+// A SubmissionState is what Moodle's worksheets have said about a person's submission.
+type SubmissionState struct {
 	Dates    []string `json:"dates,omitempty"`     // the "last modified" dates as the sheets wrote them, newest last
 	Language string   `json:"language,omitempty"`  // the title of the date column, which identifies the language
 	FollowUp bool     `json:"follow_up,omitempty"` // whether Moodle says that the person handed in after being graded
@@ -39,7 +39,7 @@ type Submission struct {
 }
 
 // Date returns the newest date, or "" if no sheet had one.
-func (s Submission) Date() string {
+func (s SubmissionState) Date() string {
 	if len(s.Dates) == 0 {
 		return ""
 	}
@@ -47,12 +47,12 @@ func (s Submission) Date() string {
 }
 
 // Version returns a string that distinguishes this submission from the person's earlier and later ones.
-func (s Submission) Version() string {
+func (s SubmissionState) Version() string {
 	return fmt.Sprintf("%d, %s", s.Changes, cmp.Or(s.Date(), NoDate))
 }
 
 // next returns s updated with seen, which is the submission as a new sheet shows it.
-func (s Submission) next(seen Submission) Submission {
+func (s SubmissionState) next(seen SubmissionState) SubmissionState {
 	wasDated := isDate(s.Date())
 	isFirst := len(s.Dates) == 0
 	changed := seen.FollowUp && !s.FollowUp
@@ -101,7 +101,7 @@ func (rows Rows) WithNewFiles(digests func(id string) (last, now string)) Rows {
 
 // withFiles returns s after a run has graded other files. A download does not say when they were handed in. Files that
 // were never graded are taken to belong to the newest date, or to the next one if that already has its files.
-func (s Submission) withFiles(last, now string) Submission {
+func (s SubmissionState) withFiles(last, now string) SubmissionState {
 	files := map[string]int{}
 	maps.Copy(files, s.Files)
 	switch {
@@ -140,7 +140,7 @@ func (rows Rows) WithDownload() Rows {
 	return rows
 }
 
-// Confirmed returns the rows after a run has followed all sheets; see [Submission.IsUnconfirmed].
+// Confirmed returns the rows after a run has followed all sheets; see [SubmissionState.IsUnconfirmed].
 func (rows Rows) Confirmed() Rows {
 	rows = slices.Clone(rows)
 	for i := range rows {
@@ -156,7 +156,7 @@ func (rows Rows) HasNewer(id string) bool {
 }
 
 // Problem explains that the graded files are out of date, and what to do about it.
-func (s Submission) Problem() (problem, advice string) {
+func (s SubmissionState) Problem() (problem, advice string) {
 	what := "handed in again on " + s.Date()
 	switch s.Date() {
 	case "":

@@ -12,7 +12,7 @@ import (
 func after(history string) (rows Rows) {
 	files := ""
 	for step := range strings.FieldsSeq(history) {
-		var seen Submission
+		var seen SubmissionState
 		switch step {
 		case "A", "B", "C", "_":
 			last := files
@@ -25,7 +25,7 @@ func after(history string) (rows Rows) {
 		case "reopen":
 			seen.IsReopened = true
 		case "German":
-			seen = Submission{Dates: []string{"9. März 2026, 21:07"}, Language: "Zuletzt geändert"}
+			seen = SubmissionState{Dates: []string{"9. März 2026, 21:07"}, Language: "Zuletzt geändert"}
 		case "-":
 			seen.Dates = []string{NoDate}
 		case "?":

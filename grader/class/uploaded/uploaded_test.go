@@ -105,7 +105,7 @@ func TestWhenASubmissionIsNewerThanItsFiles(t *testing.T) {
 			seen := row("ada", "1", 0)
 			date, isFollowUp := strings.CutSuffix(event, "+")
 			language, date := path.Split(strings.Replace(date, ":", "/", 1))
-			seen.Submission = Submission{Dates: strings.Fields(date), Language: language, FollowUp: isFollowUp}
+			seen.Submission = SubmissionState{Dates: strings.Fields(date), Language: language, FollowUp: isFollowUp}
 			rows = rows.With(Rows{seen})
 		}
 		if got := rows[0].Submission.IsNewer; got != want {

@@ -17,10 +17,10 @@ const (
 	maxDownloadItems    = 1_000_000
 )
 
-// Unpack unpacks the download of a whole class into a temporary folder, which [Class.Remove] deletes. It leaves out links and
-// other unsafe items, and returns a note that names them. It does not refuse the archive because of them, so that one
-// submission cannot prevent the others from being graded.
-func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
+// Unpack unpacks the download of a whole class into a temporary folder, which [Listing.Remove] deletes. It leaves out
+// links and other unsafe items, and returns a note that names them. It does not refuse the archive because of them, so
+// that one submission cannot prevent the others from being graded.
+func (c *Listing) Unpack(file string) (folder string, notes []string, err error) {
 	scratch, err := toolchain.NewTempFolder("", "class")
 	if err != nil {
 		return "", nil, err
@@ -51,7 +51,7 @@ func (c *Class) Unpack(file string) (folder string, notes []string, err error) {
 }
 
 // Remove deletes the unpacked copies of downloads.
-func (c Class) Remove() {
+func (c Listing) Remove() {
 	for _, remove := range c.removals {
 		_ = remove() // if this fails, the next build of a program removes the leftover folder
 	}

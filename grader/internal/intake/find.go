@@ -8,8 +8,8 @@ import (
 	"strings"
 )
 
-// Class describes the submissions that [Find] found in a folder.
-type Class struct {
+// Listing describes the submissions that [Find] found in a folder.
+type Listing struct {
 	Layout         string       // the platform that exported the folder, or PlainLayout if none was recognized
 	Folder         string       // the folder with the submissions: the given one or its only subfolder
 	Submissions    []Submission // sorted by ID
@@ -27,11 +27,11 @@ type SkipFunc func(path string, isFolder bool) bool
 
 // Find lists the submissions in a folder, without hidden files and system files. If the folder
 // holds only one folder with a platform's export or with sections, the submissions are those in there.
-// The caller must call [Class.Remove].
-func Find(folder string, skip SkipFunc) (Class, error) {
+// The caller must call [Listing.Remove].
+func Find(folder string, skip SkipFunc) (Listing, error) {
 	items, err := listFolder(folder, skip)
 	if err != nil {
-		return Class{}, err
+		return Listing{}, err
 	}
 	if len(items) != 1 || !items[0].isDir {
 		return readClass(folder, items, skip)
@@ -54,7 +54,7 @@ func Find(folder string, skip SkipFunc) (Class, error) {
 
 // readClass reads the items of a folder as one download from a platform, or as the downloads of several sections (teaching
 // groups). In the second case, up to half of the items may be ordinary submissions that lie beside the downloads.
-func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
+func readClass(folder string, items []dirItem, skip SkipFunc) (Listing, error) {
 	class, err := readLayout(folder, items)
 	maxStrays := len(items) / 2 // with more items that are not downloads, the folder is probably a plain class
 	// Downloads of course sections with names like CS_101_2026_tue are easily mistaken for Canvas files. Read such a folder
@@ -71,15 +71,15 @@ func readClass(folder string, items []dirItem, skip SkipFunc) (Class, error) {
 }
 
 // readLayout recognizes which platform exported the items, and groups them into submissions.
-func readLayout(folder string, items []dirItem) (Class, error) {
+func readLayout(folder string, items []dirItem) (Listing, error) {
 	for _, layout := range layouts() {
 		result, err := layout.read(folder, items)
 		if err != nil || result.recognized {
-			return Class{Layout: layout.name, Folder: folder, Submissions: sortWithUniqueIDs(result.submissions), WithoutProgram: sortWithUniqueIDs(result.withoutProgram), Notes: result.notes}, err
+			return Listing{Layout: layout.name, Folder: folder, Submissions: sortWithUniqueIDs(result.submissions), WithoutProgram: sortWithUniqueIDs(result.withoutProgram), Notes: result.notes}, err
 		}
 	}
 	submissions := sortWithUniqueIDs(withIDsFromNames(plainSubmissions(folder, items)))
-	return Class{Layout: PlainLayout, Folder: folder, Submissions: submissions}, nil
+	return Listing{Layout: PlainLayout, Folder: folder, Submissions: submissions}, nil
 }
 
 type dirItem struct {

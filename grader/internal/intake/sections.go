@@ -19,16 +19,16 @@ import (
 // section is a folder or zip file in the class's folder that holds a platform's download for one teaching group.
 type section struct {
 	dirItem
-	download Class  // the download's submissions; its Layout is "" if there is no download, or it is still zipped
-	zip      string // the path of a packed download
-	err      error  // why the download cannot be read
+	download Listing // the download's submissions; its Layout is "" if there is no download, or it is still zipped
+	zip      string  // the path of a packed download
+	err      error   // why the download cannot be read
 }
 
 // readSections reads a folder whose items are the downloads of several sections, zipped or not, as one class. It accepts at
 // most maxStrays other items beside the downloads. Without that limit, one student in a plain class could hand in something
-// that looks like a download, and have it read as a section. If the items are not sections, the returned Class has an empty
-// Layout.
-func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) (Class, error) {
+// that looks like a download, and have it read as a section. If the items are not sections, the returned Listing has an
+// empty Layout.
+func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) (Listing, error) {
 	var sections []section
 	var strays []dirItem
 	for _, item := range items {
@@ -38,15 +38,15 @@ func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) 
 			sections = append(sections, found)
 		case item.isDir && isEmptyFolder(file), !item.isDir && IsDocument(item.name): // ignore empty folders, and documents such as a grade sheet
 		case len(strays) == maxStrays:
-			return Class{}, nil
+			return Listing{}, nil
 		default:
 			strays = append(strays, item)
 		}
 	}
 	if len(sections) < max(1, len(strays)) {
-		return Class{}, nil
+		return Listing{}, nil
 	}
-	class := Class{Folder: folder}
+	class := Listing{Folder: folder}
 	for _, item := range sections {
 		if item.zip != "" {
 			item = class.unpack(item, skip)
@@ -54,7 +54,7 @@ func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) 
 		switch {
 		case item.err != nil:
 			class.Remove()
-			return Class{}, item.err
+			return Listing{}, item.err
 		case item.download.Layout == "":
 			strays = append(strays, item.dirItem)
 		default:
@@ -65,7 +65,7 @@ func readSections(folder string, items []dirItem, maxStrays int, skip SkipFunc) 
 	// least as many as the students in the sections, or if the sections are more likely single students.
 	if ids := class.separateSharedIDs(); len(class.Sections) < len(strays) || ids <= len(strays) || class.areLikelyStudents(ids) {
 		class.Remove()
-		return Class{}, nil
+		return Listing{}, nil
 	}
 	all := layoutResult{submissions: class.Submissions, notes: class.Notes}.withStrays(class.Layout, folder, strays)
 	class.Submissions, class.WithoutProgram, class.Notes = sortWithUniqueIDs(all.submissions), sortWithUniqueIDs(class.WithoutProgram), all.notes
@@ -101,7 +101,7 @@ func findDownload(file string, item dirItem, skip SkipFunc) section {
 
 // holdsStudentClones reports whether what looks like a GitHub Classroom download is only one student's Git
 // repositories. In a real download, their names are the assignment's name followed by the id, not the id alone.
-func holdsStudentClones(class Class) bool {
+func holdsStudentClones(class Listing) bool {
 	return class.Layout == classroomLayout && !slices.ContainsFunc(class.Submissions, func(student Submission) bool { return student.ID != student.DownloadName })
 }
 
@@ -134,7 +134,7 @@ func isPackedDownload(file string) bool {
 }
 
 // unpack unpacks the zipped download of one course section into a temporary folder, and finds the submissions in it.
-func (c *Class) unpack(packed section, skip SkipFunc) section {
+func (c *Listing) unpack(packed section, skip SkipFunc) section {
 	folder, notes, err := c.Unpack(packed.zip)
 	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
 		// A refused archive is graded as a single submission, whose report then says why it was refused.
@@ -149,7 +149,7 @@ func (c *Class) unpack(packed section, skip SkipFunc) section {
 
 // addSection adds the students of one section's download to the class. It prefixes the names of their uploads with the name of
 // the section, as in "tue/NAME".
-func (c *Class) addSection(name string, download Class) {
+func (c *Listing) addSection(name string, download Listing) {
 	c.Sections = append(c.Sections, name)
 	if !strings.Contains(c.Layout, download.Layout) {
 		c.Layout = strings.TrimPrefix(c.Layout+", "+download.Layout, ", ")
@@ -170,14 +170,14 @@ func (c *Class) addSection(name string, download Class) {
 // areLikelyStudents reports whether the folders that were read as sections are more likely the folders of single students. The
 // argument ids is the number of distinct student ids found in them. For example, if each student's folder holds
 // hw_1_2_leader.c, each looks like a download from Canvas, but all of them yield the same id.
-func (c Class) areLikelyStudents(ids int) bool {
+func (c Listing) areLikelyStudents(ids int) bool {
 	return (c.Layout == canvasLayout || c.Layout == classroomLayout) && 2*ids <= max(2, len(c.Submissions))
 }
 
 // separateSharedIDs handles student ids that occur in several sections. If the student has the same files in each, one
 // submission is kept. If the files differ, all are graded, under ids such as "tue/501", because only the instructor knows
 // which submission counts. separateSharedIDs returns the number of distinct ids.
-func (c *Class) separateSharedIDs() int {
+func (c *Listing) separateSharedIDs() int {
 	byID := map[string][]Submission{}
 	c.Submissions = slices.DeleteFunc(c.Submissions, func(student Submission) bool {
 		if slices.ContainsFunc(byID[student.ID], student.sameAs) {

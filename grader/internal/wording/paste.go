@@ -38,9 +38,9 @@ func dialectFlag(result result.Result) string {
 }
 
 // PasteCommand returns a shell command that the student can paste to run the program on input, or "" if there is no useful
-// one. If options.SaveInput saves the input, the command reads that file. Otherwise the input is part of the command, unless
-// it is too long. If it is unknown how to run the program (result.Run is empty), there is a command only for a short input
-// in a dialect other than the handout's, and it just prints the input.
+// one. If options.SaveInput saves the input, the command reads that file. Otherwise the input is part of the command,
+// unless it is too long. If it is unknown how to run the program (result.Run is empty), there is a command only for a
+// short input in a dialect other than the handout's, and it just prints the input.
 func PasteCommand(result result.Result, input []string, options Options) string {
 	const maxLength = 500
 	if command := fileCommand(result, input, options); command != "" {

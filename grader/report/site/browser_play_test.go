@@ -63,7 +63,7 @@ func (p playTab) expectText(id, want string) {
 
 func showsTheReport(t *testing.T, b browsertest.Tab, dir string) {
 	const printed = "t=900 LEO=0 HW=0 ISR=5,6,7 WRITES=OK"
-	run := play.Run{
+	run := play.Link{
 		Input: twoFollowers + "t=900 STATUS\n", Printed: []string{printed}, Mistakes: []string{"lenient-shrink"},
 		Step: 1, Expected: []string{"t=900 LEO=0 HW=0 ISR=5 WRITES=OK"}, Actual: []string{printed},
 	}

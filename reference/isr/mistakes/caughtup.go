@@ -26,7 +26,7 @@ func noSecondBranch() Mistake {
 	return Mistake{
 		ID: "no-second-branch", Title: "the second branch of the caught-up rule has no effect",
 		CommonName: "the missing second caught-up branch",
-		Topic:      CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: Seen{Implementations: 10, Notes: 0},
+		Topic:      CaughtUpRule, Stage: "4-caught-up", Lesson: true, Seen: 10,
 		Does: "The program counts a follower as caught up only when it asks for the very end of the leader's " +
 			"log. Several faults have that effect, such as: the second branch is missing; lastFetchLeaderLEO " +
 			"is overwritten before it is tested; lastFetchTime is never stored.",
@@ -157,7 +157,7 @@ func anyProgressCounts() Mistake {
 func anyFetchCounts() Mistake {
 	return Mistake{
 		ID: "any-fetch-counts", Title: "the program measures lag from the last fetch",
-		Topic: CaughtUpRule, Stage: "3-shrink", Seen: Seen{Implementations: 23, Notes: 6},
+		Topic: CaughtUpRule, Stage: "3-shrink", Seen: 23,
 		Does: "The program measures lag from the follower's last fetch, whatever offset it asked for: STATUS uses lastFetchTime, or every FETCH sets lastCaughtUpTime.",
 		Tempting: `A follower that still talks to the leader is alive, and "last seen" is how heartbeats work ` +
 			`everywhere else.`,
@@ -204,7 +204,7 @@ func previousLEOOnlyWhenCaughtUp() Mistake {
 func sharedFetchState() Mistake {
 	return Mistake{
 		ID: "shared-fetch-state", Title: "the program uses the previous fetch of another follower",
-		Topic: CaughtUpRule, Stage: "4-caught-up", Seen: Seen{Implementations: 1, Notes: 0},
+		Topic: CaughtUpRule, Stage: "4-caught-up", Seen: 1,
 		Does: "The program has one lastFetchLeaderLEO and one lastFetchTime for the whole partition, so it " +
 			"judges each follower by whoever fetched last.",
 		Tempting: "The rule reads as if there were one follower, and with one follower a single pair of " +

@@ -31,7 +31,7 @@ func highWatermark() []Mistake {
 func hwOverAllReplicas() Mistake {
 	return Mistake{
 		ID: "hw-over-all-replicas", Title: "the program makes the HW wait for all replicas",
-		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: Seen{Implementations: 2, Notes: 1},
+		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: 2,
 		Does: "The program takes the smallest LEO of the whole replica list, in the ISR or not, as the high " +
 			"watermark.",
 		Tempting: `"Everybody has it" is the plainest idea of safe, and as long as nobody has left it is the ` +
@@ -52,7 +52,7 @@ func hwOverAllReplicas() Mistake {
 func hwDecreases() Mistake {
 	return Mistake{
 		ID: "hw-decreases", Title: "the program moves the HW backwards",
-		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: Seen{Implementations: 11, Notes: 2},
+		Topic: HighWatermarkRule, Stage: "6-high-watermark", Lesson: true, Seen: 11,
 		Does:       "The program sets the high watermark to the current minimum, even when that is lower than before.",
 		Tempting:   "Assigning the minimum takes one line, and it nearly always gives the right HW.",
 		LessonSays: "The HW never decreases, because consumers may already have read the records below it.",
@@ -71,7 +71,7 @@ func hwDecreases() Mistake {
 func hwIsLeaderLEO() Mistake {
 	return Mistake{
 		ID: "hw-is-leader-leo", Title: "the program prints the leader's LEO as the HW",
-		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 0},
+		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: 4,
 		Does:     "The program sets the high watermark to the leader's LEO, whatever the followers have.",
 		Tempting: "The leader has the records, so they seem to be there.",
 		LessonSays: "All members of the ISR must have the records below the HW, so it follows their smallest LEO, " +
@@ -91,7 +91,7 @@ func hwIsLeaderLEO() Mistake {
 func hwWithoutLeader() Mistake {
 	return Mistake{
 		ID: "hw-without-leader", Title: "the program does not count the leader's own LEO for the HW",
-		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 3, Notes: 0},
+		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: 3,
 		Does: "The program takes the minimum over the followers only. When the leader is alone in the ISR, the " +
 			"program does not move the high watermark.",
 		Tempting: "Followers are never ahead of the leader, so leaving it out changes nothing, until no " +
@@ -116,7 +116,7 @@ func hwWithoutLeader() Mistake {
 func hwOfMajority() Mistake {
 	return Mistake{
 		ID: "hw-of-majority", Title: "the program raises the HW as far as a majority has reached",
-		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 2, Notes: 0},
+		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: 2,
 		Does:     "The program sets the high watermark to the offset that more than half of the replicas have reached.",
 		Tempting: "Raft and other quorum protocols commit that way, and it is well known.",
 		LessonSays: "The HW waits for all members of the ISR, and not for a majority. A slow follower holds it back " +

@@ -7,7 +7,7 @@ import "isrgrade/reference/isr"
 func hwOffByOne() Mistake {
 	return Mistake{
 		ID: "hw-off-by-one", Title: "the program prints the last committed offset as the HW",
-		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 5, Notes: 1},
+		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: 5,
 		Does: "The program prints the offset of the last committed record: one less than the high " +
 			"watermark.",
 		Tempting: "Record 3 is the last one that is safe, so 3 is a natural thing to print.",
@@ -33,7 +33,7 @@ func hwOffByOne() Mistake {
 func hwSkipsNeverFetched() Mistake {
 	return Mistake{
 		ID: "hw-skips-unseen", Title: "the program lets the HW pass followers that never fetched",
-		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 2},
+		Topic: HighWatermarkRule, Stage: "2-fetch", Seen: 4,
 		Does: "The program leaves followers that have not fetched yet out of the minimum, so its high watermark " +
 			"runs ahead of them.",
 		Tempting:   "Nothing is known about them, or the map has no entry, and the loop goes over what it knows.",
@@ -66,7 +66,7 @@ func hwSkipsNeverFetched() Mistake {
 func hwFrozenBelowMinISR() Mistake {
 	return Mistake{
 		ID: "hw-frozen-below-min-isr", Title: "the program stops the HW while the ISR is too small",
-		Topic: HighWatermarkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 5, Notes: 0},
+		Topic: HighWatermarkRule, Stage: "7-min-isr", Seen: 5,
 		Does: "The program does not move the high watermark while the ISR is smaller than min.insync.replicas.",
 		Tempting: "You are right about Kafka: today's broker does hold it back then, so that nothing counts as " +
 			"committed on too few copies.",

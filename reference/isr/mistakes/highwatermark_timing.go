@@ -11,7 +11,7 @@ import (
 func hwNotOnShrink() Mistake {
 	return Mistake{
 		ID: "hw-not-on-shrink", Title: "the program does not raise the HW when the ISR shrinks",
-		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 6, Notes: 0},
+		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: 6,
 		Does:     "The program does not recompute the high watermark after the ISR shrinks.",
 		Tempting: "Nobody's log moved, so why should the HW?",
 		LessonSays: "The HW can rise when a slow follower leaves. So STATUS first removes late followers, then " +
@@ -34,7 +34,7 @@ func hwNotOnShrink() Mistake {
 func hwNotOnAppend() Mistake {
 	return Mistake{
 		ID: "hw-not-on-append", Title: "the program does not raise the HW at APPEND",
-		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 4, Notes: 0},
+		Topic: HighWatermarkRule, Stage: "6-high-watermark", Seen: 4,
 		Does: "The program grows the log at APPEND but does not raise the high watermark, not even when the " +
 			"leader is alone in the ISR.",
 		Tempting: "No follower has the new records yet, so it seems that APPEND cannot move the HW.",

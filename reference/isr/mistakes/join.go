@@ -26,7 +26,7 @@ func earlyRejoin() Mistake {
 	return Mistake{
 		ID: "early-rejoin", Title: "the program lets a follower rejoin below the HW",
 		CommonName: "early rejoin",
-		Topic:      JoinRule, Stage: "5-rejoin", Lesson: true, Seen: Seen{Implementations: 14, Notes: 5},
+		Topic:      JoinRule, Stage: "5-rejoin", Lesson: true, Seen: 14,
 		Does:     "The program brings a follower back into the ISR although its LEO is below the high watermark.",
 		Tempting: "It is back and asking for records: why keep it waiting outside?",
 		LessonSays: "A follower rejoins only if its LEO has reached the HW, because every member of the ISR must " +
@@ -47,7 +47,7 @@ func earlyRejoin() Mistake {
 func rejoinAtLeaderLEO() Mistake {
 	return Mistake{
 		ID: "rejoin-at-leader-leo", Title: "the program lets a follower rejoin only at the leader's LEO",
-		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 12, Notes: 2},
+		Topic: JoinRule, Stage: "5-rejoin", Seen: 12,
 		Does: "The program keeps a follower out of the ISR until it reaches the leader's LEO, even when it has " +
 			"reached the high watermark.",
 		Tempting: "Back in sync sounds like back at the end of the log, and it is the safest test one can think " +
@@ -89,7 +89,7 @@ func rejoinAboveHW() Mistake {
 func neverRejoins() Mistake {
 	return Mistake{
 		ID: "never-rejoins", Title: "the program never lets a follower rejoin",
-		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 5, Notes: 0},
+		Topic: JoinRule, Stage: "5-rejoin", Seen: 5,
 		Does: "The program never brings back a follower that left the ISR.",
 		Tempting: "Shrinking is the exciting half. The way back is two lines further down in the lesson and is " +
 			"easily missed.",
@@ -109,7 +109,7 @@ func neverRejoins() Mistake {
 func rejoinInCheck() Mistake {
 	return Mistake{
 		ID: "rejoin-in-check", Title: "the program lets followers rejoin at STATUS, not at FETCH",
-		Topic: JoinRule, Stage: "5-rejoin", Seen: Seen{Implementations: 9, Notes: 0},
+		Topic: JoinRule, Stage: "5-rejoin", Seen: 9,
 		Does: "The program lets followers rejoin at STATUS instead of at FETCH. Its check first adds all that " +
 			"have reached the high watermark, then removes the late ones.",
 		Tempting: "Shrinking lives in the check, so expanding seems to belong beside it: one place for all " +

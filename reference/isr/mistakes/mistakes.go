@@ -29,7 +29,9 @@ type Mistake struct {
 	Lesson bool
 	// CommonName is what people call a classic mistake. It is "" for all others.
 	CommonName string
-	Seen       Seen
+	// Seen counts the public implementations with this mistake, of 54 that a model read and labelled. It is not
+	// evidence, and no output shows it. The diagnosis uses it to rank hypotheses that match an output equally well.
+	Seen int
 
 	Does       string // a description of the mistake, which begins "The program"
 	Tempting   string // why the mistake looks right to a student
@@ -54,12 +56,6 @@ type Mistake struct {
 
 	applyOrder int // when several mistakes are combined, Apply applies them in increasing order of this number
 }
-
-// Seen estimates how common a mistake is. It counts how often the mistake was found in 54 public implementations and 14
-// teaching notes, which a model read and labelled. The counts are not evidence, and no output shows them. The
-// diagnosis uses the field Implementations to rank hypotheses that match a program's output equally well. The field
-// Notes is unused.
-type Seen struct{ Implementations, Notes int }
 
 // Topic is the part of the exercise that a mistake belongs to.
 type Topic string

@@ -20,80 +20,80 @@ var topicsInOrder = []mistakes.Topic{
 // wantEntry holds the stable attributes of an entry. They come from the list of known mistakes,
 // not from the catalogue under test.
 type wantEntry struct {
-	topic                  mistakes.Topic
-	id                     string
-	lesson                 bool
-	implementations, notes int
+	topic  mistakes.Topic
+	id     string
+	lesson bool
+	seen   int
 }
 
 var catalogue = []wantEntry{
-	{mistakes.CaughtUpRule, "no-second-branch", true, 10, 0},
-	{mistakes.CaughtUpRule, "second-branch-now", false, 0, 0},
-	{mistakes.CaughtUpRule, "second-branch-strict", false, 0, 0},
-	{mistakes.CaughtUpRule, "second-branch-against-hw", false, 0, 0},
-	{mistakes.CaughtUpRule, "any-progress-counts", false, 0, 0},
-	{mistakes.CaughtUpRule, "any-fetch-counts", false, 23, 6},
-	{mistakes.CaughtUpRule, "previous-leo-only-when-caught-up", false, 0, 0},
-	{mistakes.CaughtUpRule, "shared-fetch-state", false, 1, 0},
-	{mistakes.CaughtUpRule, "clock-starts-at-first-fetch", false, 0, 0},
-	{mistakes.CaughtUpRule, "caught-up-at-hw", false, 0, 0},
+	{mistakes.CaughtUpRule, "no-second-branch", true, 10},
+	{mistakes.CaughtUpRule, "second-branch-now", false, 0},
+	{mistakes.CaughtUpRule, "second-branch-strict", false, 0},
+	{mistakes.CaughtUpRule, "second-branch-against-hw", false, 0},
+	{mistakes.CaughtUpRule, "any-progress-counts", false, 0},
+	{mistakes.CaughtUpRule, "any-fetch-counts", false, 23},
+	{mistakes.CaughtUpRule, "previous-leo-only-when-caught-up", false, 0},
+	{mistakes.CaughtUpRule, "shared-fetch-state", false, 1},
+	{mistakes.CaughtUpRule, "clock-starts-at-first-fetch", false, 0},
+	{mistakes.CaughtUpRule, "caught-up-at-hw", false, 0},
 
-	{mistakes.ShrinkRule, "shrink-at-limit", true, 5, 1},
-	{mistakes.ShrinkRule, "equality-to-stay", true, 0, 0},
-	{mistakes.ShrinkRule, "lag-in-records", false, 20, 7},
-	{mistakes.ShrinkRule, "never-shrinks", false, 5, 0},
-	{mistakes.ShrinkRule, "equal-leo-exempt", false, 3, 0},
-	{mistakes.ShrinkRule, "never-fetched-exempt", false, 0, 0},
-	{mistakes.ShrinkRule, "never-fetched-out", false, 11, 2},
-	{mistakes.ShrinkRule, "check-on-every-command", false, 7, 2},
-	{mistakes.ShrinkRule, "leader-removable", false, 6, 0},
-	{mistakes.ShrinkRule, "keeps-min-isr", false, 1, 0},
-	{mistakes.ShrinkRule, "expels-below-hw", false, 2, 0},
-	{mistakes.ShrinkRule, "late-by-half-more", false, 0, 0},
-	{mistakes.ShrinkRule, "check-at-fetch-only", false, 5, 0},
-	{mistakes.ShrinkRule, "lag-in-whole-seconds", false, 0, 0},
-	{mistakes.ShrinkRule, "lag-in-time-and-records", false, 0, 0},
-	{mistakes.ShrinkRule, "lag-by-record-age", false, 1, 0},
-	{mistakes.ShrinkRule, "never-caught-up-exempt", false, 0, 0},
+	{mistakes.ShrinkRule, "shrink-at-limit", true, 5},
+	{mistakes.ShrinkRule, "equality-to-stay", true, 0},
+	{mistakes.ShrinkRule, "lag-in-records", false, 20},
+	{mistakes.ShrinkRule, "never-shrinks", false, 5},
+	{mistakes.ShrinkRule, "equal-leo-exempt", false, 3},
+	{mistakes.ShrinkRule, "never-fetched-exempt", false, 0},
+	{mistakes.ShrinkRule, "never-fetched-out", false, 11},
+	{mistakes.ShrinkRule, "check-on-every-command", false, 7},
+	{mistakes.ShrinkRule, "leader-removable", false, 6},
+	{mistakes.ShrinkRule, "keeps-min-isr", false, 1},
+	{mistakes.ShrinkRule, "expels-below-hw", false, 2},
+	{mistakes.ShrinkRule, "late-by-half-more", false, 0},
+	{mistakes.ShrinkRule, "check-at-fetch-only", false, 5},
+	{mistakes.ShrinkRule, "lag-in-whole-seconds", false, 0},
+	{mistakes.ShrinkRule, "lag-in-time-and-records", false, 0},
+	{mistakes.ShrinkRule, "lag-by-record-age", false, 1},
+	{mistakes.ShrinkRule, "never-caught-up-exempt", false, 0},
 
-	{mistakes.JoinRule, "early-rejoin", true, 14, 5},
-	{mistakes.JoinRule, "rejoin-at-leader-leo", false, 12, 2},
-	{mistakes.JoinRule, "rejoin-above-hw", false, 0, 0},
-	{mistakes.JoinRule, "never-rejoins", false, 5, 0},
-	{mistakes.JoinRule, "rejoin-in-check", false, 9, 0},
-	{mistakes.JoinRule, "rejoin-only-if-recent", false, 0, 0},
-	{mistakes.JoinRule, "rejoin-resets-clock", false, 0, 0},
-	{mistakes.JoinRule, "rejoin-by-old-leo", false, 0, 0},
-	{mistakes.JoinRule, "rejoin-readmits-all", false, 0, 0},
+	{mistakes.JoinRule, "early-rejoin", true, 14},
+	{mistakes.JoinRule, "rejoin-at-leader-leo", false, 12},
+	{mistakes.JoinRule, "rejoin-above-hw", false, 0},
+	{mistakes.JoinRule, "never-rejoins", false, 5},
+	{mistakes.JoinRule, "rejoin-in-check", false, 9},
+	{mistakes.JoinRule, "rejoin-only-if-recent", false, 0},
+	{mistakes.JoinRule, "rejoin-resets-clock", false, 0},
+	{mistakes.JoinRule, "rejoin-by-old-leo", false, 0},
+	{mistakes.JoinRule, "rejoin-readmits-all", false, 0},
 
-	{mistakes.HighWatermarkRule, "hw-over-all-replicas", true, 2, 1},
-	{mistakes.HighWatermarkRule, "hw-decreases", true, 11, 2},
-	{mistakes.HighWatermarkRule, "hw-is-leader-leo", false, 4, 0},
-	{mistakes.HighWatermarkRule, "hw-without-leader", false, 3, 0},
-	{mistakes.HighWatermarkRule, "hw-of-majority", false, 2, 0},
-	{mistakes.HighWatermarkRule, "hw-not-on-shrink", false, 6, 0},
-	{mistakes.HighWatermarkRule, "hw-not-on-append", false, 4, 0},
-	{mistakes.HighWatermarkRule, "hw-not-on-fetch", false, 0, 0},
-	{mistakes.HighWatermarkRule, "hw-only-at-status", false, 0, 0},
-	{mistakes.HighWatermarkRule, "hw-off-by-one", false, 5, 1},
-	{mistakes.HighWatermarkRule, "hw-skips-unseen", false, 4, 2},
-	{mistakes.HighWatermarkRule, "hw-frozen-below-min-isr", false, 5, 0},
-	{mistakes.HighWatermarkRule, "hw-waits-for-joiners", false, 0, 0},
-	{mistakes.HighWatermarkRule, "hw-only-at-fetch", false, 0, 0},
+	{mistakes.HighWatermarkRule, "hw-over-all-replicas", true, 2},
+	{mistakes.HighWatermarkRule, "hw-decreases", true, 11},
+	{mistakes.HighWatermarkRule, "hw-is-leader-leo", false, 4},
+	{mistakes.HighWatermarkRule, "hw-without-leader", false, 3},
+	{mistakes.HighWatermarkRule, "hw-of-majority", false, 2},
+	{mistakes.HighWatermarkRule, "hw-not-on-shrink", false, 6},
+	{mistakes.HighWatermarkRule, "hw-not-on-append", false, 4},
+	{mistakes.HighWatermarkRule, "hw-not-on-fetch", false, 0},
+	{mistakes.HighWatermarkRule, "hw-only-at-status", false, 0},
+	{mistakes.HighWatermarkRule, "hw-off-by-one", false, 5},
+	{mistakes.HighWatermarkRule, "hw-skips-unseen", false, 4},
+	{mistakes.HighWatermarkRule, "hw-frozen-below-min-isr", false, 5},
+	{mistakes.HighWatermarkRule, "hw-waits-for-joiners", false, 0},
+	{mistakes.HighWatermarkRule, "hw-only-at-fetch", false, 0},
 
-	{mistakes.LogAndOffsets, "append-sets-leo", false, 0, 0},
-	{mistakes.LogAndOffsets, "append-adds-one", false, 0, 0},
-	{mistakes.LogAndOffsets, "offset-is-last-held", false, 5, 1},
-	{mistakes.LogAndOffsets, "offset-less-one", false, 0, 0},
-	{mistakes.LogAndOffsets, "follower-leo-never-back", false, 5, 0},
-	{mistakes.LogAndOffsets, "sent-is-received", false, 4, 1},
-	{mistakes.LogAndOffsets, "offsets-in-32-bits", false, 0, 0},
+	{mistakes.LogAndOffsets, "append-sets-leo", false, 0},
+	{mistakes.LogAndOffsets, "append-adds-one", false, 0},
+	{mistakes.LogAndOffsets, "offset-is-last-held", false, 5},
+	{mistakes.LogAndOffsets, "offset-less-one", false, 0},
+	{mistakes.LogAndOffsets, "follower-leo-never-back", false, 5},
+	{mistakes.LogAndOffsets, "sent-is-received", false, 4},
+	{mistakes.LogAndOffsets, "offsets-in-32-bits", false, 0},
 
-	{mistakes.StartAndMinISR, "isr-starts-with-leader", false, 3, 0},
-	{mistakes.StartAndMinISR, "min-isr-strict", false, 0, 0},
-	{mistakes.StartAndMinISR, "min-isr-ignored", false, 4, 0},
-	{mistakes.StartAndMinISR, "min-isr-is-everyone", false, 0, 0},
-	{mistakes.StartAndMinISR, "member-at-first-fetch", false, 0, 0},
+	{mistakes.StartAndMinISR, "isr-starts-with-leader", false, 3},
+	{mistakes.StartAndMinISR, "min-isr-strict", false, 0},
+	{mistakes.StartAndMinISR, "min-isr-ignored", false, 4},
+	{mistakes.StartAndMinISR, "min-isr-is-everyone", false, 0},
+	{mistakes.StartAndMinISR, "member-at-first-fetch", false, 0},
 }
 
 func TestTheCatalogueIsTheListOfKnownMistakesInItsOrder(t *testing.T) {
@@ -102,7 +102,7 @@ func TestTheCatalogueIsTheListOfKnownMistakesInItsOrder(t *testing.T) {
 		t.Fatalf("%d entries, want %d; a new mistake needs a row in this file's catalogue", len(all), len(catalogue))
 	}
 	for i, m := range all {
-		got := wantEntry{m.Topic, m.ID, m.Lesson, m.Seen.Implementations, m.Seen.Notes}
+		got := wantEntry{m.Topic, m.ID, m.Lesson, m.Seen}
 		if got != catalogue[i] {
 			t.Errorf("entry %d is %+v, want %+v", i+1, got, catalogue[i])
 		}

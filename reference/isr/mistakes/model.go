@@ -38,12 +38,12 @@ func Model() *reference.Model {
 // rarest of them.
 func prior(m Mistake, all []Mistake) int {
 	if len(m.Parts) == 0 {
-		return m.Seen.Implementations
+		return m.Seen
 	}
 	var priors []int
 	for _, part := range all {
 		if slices.Contains(m.Parts, part.ID) {
-			priors = append(priors, part.Seen.Implementations)
+			priors = append(priors, part.Seen)
 		}
 	}
 	return slices.Min(priors)

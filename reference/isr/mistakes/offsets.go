@@ -57,7 +57,7 @@ func appendAddsOne() Mistake {
 func offsetIsLastHeld() Mistake {
 	return Mistake{
 		ID: "offset-is-last-held", Title: "the program counts a follower's LEO as one too high",
-		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 5, Notes: 1},
+		Topic: LogAndOffsets, Stage: "2-fetch", Seen: 5,
 		Does:     "The program treats the fetch offset as the follower's last record, so it stores a LEO that is one too high.",
 		Tempting: "Offsets count from 0 and one gets used to adding one somewhere.",
 		LessonSays: "A follower's LEO is the offset that it fetches. If it fetches offset 7, it already has the " +
@@ -99,7 +99,7 @@ func offsetLessOne() Mistake {
 func followerLEONeverBack() Mistake {
 	return Mistake{
 		ID: "follower-leo-never-back", Title: "the program never lowers a follower's LEO",
-		Topic: LogAndOffsets, Stage: "6-high-watermark", Seen: Seen{Implementations: 5, Notes: 0},
+		Topic: LogAndOffsets, Stage: "6-high-watermark", Seen: 5,
 		Does:     "The program keeps the largest offset that a follower ever asked for as its LEO.",
 		Tempting: "Logs only grow, and the HW never goes back, so it seems that a follower's LEO cannot go back either.",
 		LessonSays: "A follower's LEO is the offset of its latest fetch, even if that is lower than before: it may " +
@@ -131,7 +131,7 @@ func keepLargestOffset(r *isr.Rules) {
 func sentIsReceived() Mistake {
 	return Mistake{
 		ID: "sent-is-received", Title: "the program gives a follower the leader's LEO at every fetch",
-		Topic: LogAndOffsets, Stage: "2-fetch", Seen: Seen{Implementations: 4, Notes: 1},
+		Topic: LogAndOffsets, Stage: "2-fetch", Seen: 4,
 		Does:     "The program assumes after a fetch that the follower has every record that the leader has.",
 		Tempting: "The leader has just answered with those records, so they must have arrived.",
 		LessonSays: "The leader learns what a follower has only from its next fetch, so the follower's LEO is the " +

@@ -34,7 +34,7 @@ func shrinkAtLimit() Mistake {
 	return Mistake{
 		ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
 		CommonName: "strict shrink",
-		Topic:      ShrinkRule, Stage: "3-shrink", Lesson: true, Seen: Seen{Implementations: 5, Notes: 1},
+		Topic:      ShrinkRule, Stage: "3-shrink", Lesson: true, Seen: 5,
 		Does: "The program removes a follower whose lastCaughtUpTime is exactly LAG_MAX ms ago.",
 		Tempting: `"Max 500" often reads as "500 is already too much", and > and >= differ in this one ` +
 			`millisecond only.`,
@@ -88,7 +88,7 @@ func equalityToStay() Mistake {
 func lagInRecords() Mistake {
 	return Mistake{
 		ID: "lag-in-records", Title: "the program counts lag in records",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 20, Notes: 7},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 20,
 		Does: "The program compares how many records a follower is behind with LAG_MAX, a number of milliseconds.",
 		Tempting: "Lag as a count of records is easy to see, older Kafka had such a setting, and many articles " +
 			"still explain it that way.",
@@ -120,7 +120,7 @@ func lagInRecords() Mistake {
 func neverShrinks() Mistake {
 	return Mistake{
 		ID: "never-shrinks", Title: "the program never removes a follower",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 5, Notes: 0},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 5,
 		Does: "The program prints at STATUS, but never removes anybody from the ISR.",
 		Tempting: "The periodic check has no command of its own, so it is easy to leave for later; the first " +
 			"traces look right without it.",
@@ -141,7 +141,7 @@ func neverShrinks() Mistake {
 func equalLEOExempt() Mistake {
 	return Mistake{
 		ID: "equal-leo-exempt", Title: "the program never removes a follower at the leader's LEO",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 3, Notes: 0},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 3,
 		Does: "The program never removes a follower that has everything the leader has, however long ago it " +
 			"fetched.",
 		Tempting: "You are right about Kafka: today's broker makes this exception, since such a follower misses " +
@@ -185,7 +185,7 @@ func neverFetchedExempt() Mistake {
 func neverFetchedOut() Mistake {
 	return Mistake{
 		ID: "never-fetched-out", Title: "the program removes a follower that has not fetched yet",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 11, Notes: 2},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 11,
 		Does: "The program removes, at the first check, every follower that has not fetched yet, even when " +
 			"LAG_MAX has not passed.",
 		Tempting: `A follower that never fetched has no records, and "never caught up" sounds infinitely late.`,
@@ -207,7 +207,7 @@ func neverFetchedOut() Mistake {
 func checkOnEveryCommand() Mistake {
 	return Mistake{
 		ID: "check-on-every-command", Title: "the program removes late followers at any command",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 7, Notes: 2},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 7,
 		Does:     "The program also checks for late followers before each APPEND and FETCH.",
 		Tempting: "Every command brings a new time, so checking each time looks careful.",
 		LessonSays: "In this exercise, only STATUS removes followers. Between two checks, a late follower stays, " +
@@ -232,7 +232,7 @@ func checkOnEveryCommand() Mistake {
 func leaderRemovable() Mistake {
 	return Mistake{
 		ID: "leader-removable", Title: "the program can remove the leader from the ISR",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 6, Notes: 0},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 6,
 		Does: "The program checks the leader like a follower. The leader never fetches from itself, so after " +
 			"LAG_MAX the program removes it from its own ISR.",
 		Tempting:   "One loop over all replicas is the shortest code, and the leader is a replica.",
@@ -295,7 +295,7 @@ func leaderCheckedToo(r *isr.Rules) {
 func keepsMinISR() Mistake {
 	return Mistake{
 		ID: "keeps-min-isr", Title: "the program never shrinks the ISR below MIN_ISR",
-		Topic: ShrinkRule, Stage: "7-min-isr", Seen: Seen{Implementations: 1, Notes: 0},
+		Topic: ShrinkRule, Stage: "7-min-isr", Seen: 1,
 		Does:     "The program stops removing followers once the ISR is down to min.insync.replicas.",
 		Tempting: `"The smallest ISR size" sounds like a floor that the leader must defend.`,
 		LessonSays: "min.insync.replicas only decides whether writes are accepted. A late follower leaves even if " +
@@ -330,7 +330,7 @@ func keepsMinISR() Mistake {
 func expelsBelowHW() Mistake {
 	return Mistake{
 		ID: "expels-below-hw", Title: "the program removes a member that is below the HW",
-		Topic: ShrinkRule, Stage: "6-high-watermark", Seen: Seen{Implementations: 2, Notes: 0},
+		Topic: ShrinkRule, Stage: "6-high-watermark", Seen: 2,
 		Does: "The program also removes a member whose LEO is below the high watermark, though that member is " +
 			"not late.",
 		Tempting: "The HW covers records that this member no longer has, so it seems wrong to keep it.",

@@ -12,7 +12,7 @@ import (
 func checkAtFetchOnly() Mistake {
 	return Mistake{
 		ID: "check-at-fetch-only", Title: "the program removes late followers at FETCH and not at STATUS",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 5, Notes: 0},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 5,
 		Does: "The program looks for late followers at the end of each FETCH. At STATUS it only prints, so it " +
 			"removes nobody until some follower fetches.",
 		Tempting: "A fetch is where the leader learns about its followers, so it seems the moment to judge them.",
@@ -123,7 +123,7 @@ func recordsBehind(s *isr.State, replica int) int64 {
 func lagByRecordAge() Mistake {
 	return Mistake{
 		ID: "lag-by-record-age", Title: "the program measures lag by the oldest missing record",
-		Topic: ShrinkRule, Stage: "3-shrink", Seen: Seen{Implementations: 1, Notes: 0},
+		Topic: ShrinkRule, Stage: "3-shrink", Seen: 1,
 		Does: "The program asks how long ago the record at the follower's offset was appended. It never treats " +
 			"a follower that lacks nothing as late.",
 		Tempting: "How long the follower has been missing something sounds like the very definition of lag.",

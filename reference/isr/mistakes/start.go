@@ -20,7 +20,7 @@ func startAndMinISR() []Mistake {
 func isrStartsWithLeader() Mistake {
 	return Mistake{
 		ID: "isr-starts-with-leader", Title: "the program starts with only the leader in the ISR",
-		Topic: StartAndMinISR, Stage: "1-log", Seen: Seen{Implementations: 3, Notes: 0},
+		Topic: StartAndMinISR, Stage: "1-log", Seen: 3,
 		Does: "The program puts only the leader in the ISR at the start, and keeps each follower out until it " +
 			"joins by a fetch.",
 		Tempting: "Nobody has shown up yet, so an empty list looks honest.",
@@ -69,7 +69,7 @@ func minISRStrict() Mistake {
 func minISRIgnored() Mistake {
 	return Mistake{
 		ID: "min-isr-ignored", Title: "the program accepts writes even if the ISR is too small",
-		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: Seen{Implementations: 4, Notes: 0},
+		Topic: StartAndMinISR, Stage: "7-min-isr", Seen: 4,
 		Does:     "The program accepts writes even when the ISR has fewer than min.insync.replicas members.",
 		Tempting: "The header line is read and set aside, and most traces never shrink that far.",
 		LessonSays: "Writes are refused while the ISR has fewer than min.insync.replicas members. Replicas outside " +

@@ -125,7 +125,7 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 // batchPlan returns the plan for grading the submissions that were found in folder. It prints what was
 // found, and any notes on the settings.
 func batchPlan(
-	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Class,
+	c *console.Console, ctx *cli.Context, cfg config.Config, memory *class.Memory, folder string, found class.Listing,
 ) (class.Plan, error) {
 	memory.AssignIDs(found.Submissions) // the overrides may use them
 	students, err := matchStudents(cfg, memory, found)
@@ -186,7 +186,7 @@ func batchPlan(
 // findSubmissions finds the submissions in a folder or an archive. The argument except lists the
 // instructor's own files, which are skipped when a folder is searched. The caller must call the returned
 // function remove when the submissions are no longer needed.
-func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Class, remove func(), err error) {
+func findSubmissions(ctx *cli.Context, folder string, except []string) (found class.Listing, remove func(), err error) {
 	if osfile.IsFile(folder) {
 		return class.FindInArchive(folder)
 	}
@@ -196,7 +196,7 @@ func findSubmissions(ctx *cli.Context, folder string, except []string) (found cl
 	return found, found.Remove, err
 }
 
-func checkNotEmpty(folder string, found class.Class) error {
+func checkNotEmpty(folder string, found class.Listing) error {
 	switch {
 	case len(found.Submissions) > 0:
 		return nil

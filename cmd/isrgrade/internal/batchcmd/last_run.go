@@ -141,7 +141,7 @@ func changesRuns(
 }
 
 // feedbackPlatform returns the platform that --feedback names or, without that flag, that of the last run.
-func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Class) pages.Platform {
+func feedbackPlatform(ctx *cli.Context, memory *class.Memory, found class.Listing) pages.Platform {
 	if ctx.IsSet("feedback") {
 		return pages.Platform(strings.ToLower(ctx.String("feedback")))
 	}
@@ -201,7 +201,7 @@ type studentRecords struct {
 
 // matchStudents matches the submissions with the roster and the overrides. It reuses those of the last run, unless a
 // flag or a new settings file replaces them. The flag --roster "" discards that roster.
-func matchStudents(cfg config.Config, memory *class.Memory, found class.Class) (s studentRecords, err error) {
+func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing) (s studentRecords, err error) {
 	if cfg.Origin("roster") == config.FromLastRun {
 		cfg.Roster = "" // selects the stored copy
 	}

@@ -75,7 +75,8 @@ func writeHTML(w io.Writer, r result.Result, options report.Options) error {
 
 func writeGradescope(w io.Writer, r result.Result, options report.Options) error {
 	// The option Hidden is the visibility that Gradescope gives to hidden cases. With "hidden", students never see them.
-	return report.WriteGradescope(w, r, report.GradescopeOptions{Options: options, Show: result.ShowFull, Hidden: "hidden"})
+	all := report.GradescopeOptions{Options: options, Show: result.ShowFull, Hidden: "hidden"}
+	return report.WriteGradescope(w, r, all)
 }
 
 func writeLines(w io.Writer, r result.Result, _ report.Options) error {

@@ -20,7 +20,7 @@ import (
 )
 
 // Submissions writes how many submissions were found in the folder of a class, and what was skipped.
-func Submissions(w io.Writer, folder string, found class.Class) {
+func Submissions(w io.Writer, folder string, found class.Listing) {
 	for _, output := range found.Outputs { // Outputs are output folders of "isrgrade batch" among the submissions
 		fmt.Fprintf(w, "skipped %s: it is the output of an earlier run\n", textfmt.Visible(output))
 	}

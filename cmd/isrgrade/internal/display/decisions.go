@@ -72,8 +72,8 @@ func History(w io.Writer, student students.Person, lines []string) {
 	}
 }
 
-// Effects writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the decision.
-// The argument note is the one that the command has given, or "".
+// Effects writes what "isrgrade decide" has done: for each student, the old and the new score, with remarks on the
+// decision. The argument note is the one that the command has given, or "".
 func Effects(w io.Writer, outDir, note string, all []class.Effect, done class.Report) {
 	for _, effect := range all {
 		notes := []string{cmp.Or(effect.Does, "undone")}

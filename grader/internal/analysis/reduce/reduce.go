@@ -36,7 +36,7 @@ func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.
 	if err := r.cutAfterDifference(ctx); err != nil {
 		return r.best, false, err
 	}
-	if err := r.takeShortcut(ctx); err != nil {
+	if err := r.shortenPrefix(ctx); err != nil {
 		return r.best, false, err
 	}
 	for {
@@ -139,20 +139,20 @@ func (r *Reducer) cutAfterDifference(ctx context.Context) error {
 	return err
 }
 
-// minShortcutCommands is the fewest commands that a trace must have for takeShortcut to be tried. takeShortcut
+// minPrefixCommands is the fewest commands that a trace must have for shortenPrefix to be tried. shortenPrefix
 // explores all the states of a bounded model, which takes too long to be worthwhile for a shorter trace.
-const minShortcutCommands = 40
+const minPrefixCommands = 40
 
-// takeShortcut replaces the beginning of a long trace from the exam with a short sequence of commands that
+// shortenPrefix replaces the beginning of a long trace from the exam with a short sequence of commands that
 // reaches the same state. It first replaces all but the last command, then all but the last 2, 4 and so on,
 // and keeps the first result on which the program still fails.
-func (r *Reducer) takeShortcut(ctx context.Context) error {
+func (r *Reducer) shortenPrefix(ctx context.Context) error {
 	long := r.best.Trace
-	if len(long.Steps) < minShortcutCommands {
+	if len(long.Steps) < minPrefixCommands {
 		return nil
 	}
 	for kept := 1; kept < len(long.Steps); kept *= 2 {
-		taken, err := r.try(ctx, gen.Shortcut(r.Exercise, long, len(long.Steps)-kept))
+		taken, err := r.try(ctx, gen.ShortenPrefix(r.Exercise, long, len(long.Steps)-kept))
 		if taken || err != nil {
 			return err
 		}

@@ -35,7 +35,7 @@ func nextLandmark(floor, value int64) int64 {
 func (r *Reducer) lowerCounts(ctx context.Context) (bool, error) {
 	before := len(r.best.Trace.Steps)
 	for verb := range r.Exercise.Grammar.Verbs {
-		if !r.Sizes || len(r.best.Trace.Steps) < minShortcutCommands {
+		if !r.Sizes || len(r.best.Trace.Steps) < minPrefixCommands {
 			break
 		}
 		if _, err := r.lower(ctx, countOf(verb)); err != nil {

@@ -23,7 +23,7 @@ func playgroundURL(site string, r result.Result, finding findings.Finding, track
 	if track == nil {
 		return ""
 	}
-	run := play.Run{Input: e.InputText(), Printed: e.Trace.Actual, Mistakes: mistakeNames(r, finding.ID)}
+	run := play.Link{Input: e.InputText(), Printed: e.Trace.Actual, Mistakes: mistakeNames(r, finding.ID)}
 	if e.Wrong >= 0 {
 		headerLines := len(e.Input) - e.Trace.Commands
 		run.Step = e.Wrong - headerLines + 1

@@ -8,13 +8,13 @@ import (
 	"isrgrade/reference"
 )
 
-// Shortcut shortens an exam trace, which may have tens of thousands of commands before the one at
+// ShortenPrefix shortens an exam trace, which may have tens of thousands of commands before the one at
 // which a program fails. It replaces the prefix trace.Steps[:from] by a shortest path through the
 // exam's state graph that brings the correct program to an equivalent state. The remaining commands
 // are kept, with their times and offsets shifted to match. If a program's failure depends only on
-// that state, the program fails on both traces. Shortcut returns nil if the trace is not from the
+// that state, the program fails on both traces. ShortenPrefix returns nil if the trace is not from the
 // exam, or if its model generates its traces itself (ExamModel.Tour) and thus has no such graph.
-func Shortcut(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
+func ShortenPrefix(exercise *Exercise, trace *cases.Trace, from int) *cases.Trace {
 	if from < 1 || from >= len(trace.Steps) {
 		return nil
 	}

@@ -9,23 +9,23 @@ import (
 	"isrgrade/reference/isr"
 )
 
-// After a shortcut, the replies have the same ISR size and the same distance between HW and LEO as
+// After the shorter prefix, the replies have the same ISR size and the same distance between HW and LEO as
 // after the original prefix.
-func TestIntegrationAShortcutLeadsToAnEquivalentState(t *testing.T) {
+func TestIntegrationAShorterPrefixLeadsToAnEquivalentState(t *testing.T) {
 	tier.Integration(t)
 	const tail = 12
 	exercise := Exercise()
 	for _, tc := range newExam(t).Cases {
 		for from := 50; from+tail < len(tc.Trace.Steps) && from < 2_000; from += 997 {
 			long := cases.NewTrace(tc.Trace.Model, tc.Trace.Config, tc.Trace.Commands()[:from+tail])
-			short := gen.Shortcut(&exercise, long, from)
+			short := gen.ShortenPrefix(&exercise, long, from)
 			if short == nil {
-				t.Fatalf("%s, %d: no shortcut", tc.Name, from)
+				t.Fatalf("%s, %d: no shorter prefix", tc.Name, from)
 			}
 			if len(short.Steps) > 30+tail {
-				t.Errorf("%s, %d: the shortcut takes %d commands", tc.Name, from, len(short.Steps))
+				t.Errorf("%s, %d: the shorter prefix takes %d commands", tc.Name, from, len(short.Steps))
 			}
-			if _, err := exercise.Parse("shortcut", short.Input()); err != nil {
+			if _, err := exercise.Parse("shortened", short.Input()); err != nil {
 				t.Fatal(err)
 			}
 			checkSameTail(t, long, short, tail)
@@ -37,11 +37,11 @@ func checkSameTail(t *testing.T, long, short *cases.Trace, tail int) {
 	t.Helper()
 	a, b := tailReplies(long, tail), tailReplies(short, tail)
 	if len(a) != len(b) {
-		t.Fatalf("%d replies after the shortcut, %d after the original prefix", len(b), len(a))
+		t.Fatalf("%d replies after the shorter prefix, %d after the original prefix", len(b), len(a))
 	}
 	for i := range a {
 		if a[i].LEO-a[i].HW != b[i].LEO-b[i].HW || len(a[i].ISR) != len(b[i].ISR) {
-			t.Errorf("reply %d is %s after the shortcut, %s after the original prefix", i, &b[i], &a[i])
+			t.Errorf("reply %d is %s after the shorter prefix, %s after the original prefix", i, &b[i], &a[i])
 		}
 	}
 }
@@ -58,12 +58,12 @@ func tailReplies(trace *cases.Trace, tail int) []isr.Reply {
 	return rightReplies(trace)[before:]
 }
 
-func TestShortcutIsNilForATraceOutsideTheExam(t *testing.T) {
+func TestShortenPrefixIsNilForATraceOutsideTheExam(t *testing.T) {
 	exercise := Exercise()
 	trace := cases.NewTrace(exercise.Model, isr.Header(isr.Config{LagMax: 500, MinISR: 1, Replicas: []int64{5, 6}}), isr.AllToGeneric([]isr.Command{
 		{Kind: isr.Append, Records: 1}, {Kind: isr.Status},
 	}))
-	if short := gen.Shortcut(&exercise, trace, 1); short != nil {
+	if short := gen.ShortenPrefix(&exercise, trace, 1); short != nil {
 		t.Errorf("got\n%s", short)
 	}
 }
