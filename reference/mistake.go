@@ -1,7 +1,5 @@
 package reference
 
-import "slices"
-
 // Metadata holds the texts and other metadata of one entry in a track's catalogue of mistakes.
 type Metadata struct {
 	ID string // in kebab-case; an id never changes
@@ -86,7 +84,9 @@ type Mistake[R any] struct {
 	Altered []func(rules *R)
 }
 
-// Decoy returns a decoy (see Metadata.IsDecoy) whose variants replace the named field of the rules.
+// Decoy returns a decoy (see Metadata.IsDecoy) whose variants replace the named field of the rules. Leave out a variant
+// that prints the same as a correct program, or as one or two named mistakes. It would match a program as well as they
+// do, and so keep the diagnosis from naming them.
 func Decoy[R any](field string, variants ...func(rules *R)) Mistake[R] {
 	metadata := Metadata{Replaces: field, Nameless: true, IsDecoy: true}
 	return Mistake[R]{Metadata: metadata, Apply: variants[0], Variants: variants[1:]}
@@ -107,19 +107,6 @@ func VariantPer[R, T any](options []T, apply func(rules *R, option T)) []func(ru
 		variants[i] = func(rules *R) { apply(rules, option) }
 	}
 	return variants
-}
-
-// Except returns a copy of a list of variants (functions that change the rules), without those at the given indices.
-// The catalogues use it to drop generated decoys that behave like a correct program or a named mistake. Such a decoy
-// would match a program as well as the mistake does, and so keep the diagnosis from naming it.
-func Except[R any](variants []func(rules *R), indices ...int) []func(rules *R) {
-	var kept []func(rules *R)
-	for i, variant := range variants {
-		if !slices.Contains(indices, i) {
-			kept = append(kept, variant)
-		}
-	}
-	return kept
 }
 
 // DescribeVariant describes what a program does if it has the given variant of the mistake. Variant 0 is the main form,

@@ -17,7 +17,7 @@ func decoys() []Mistake {
 	return slices.Concat([]Mistake{
 		reference.Decoy("AcceptsWrites", minSizeVariants(func(r *rules) *sizeRule { return &r.AcceptsWrites })...),
 		reference.Decoy("MovesHW", minSizeVariants(func(r *rules) *sizeRule { return &r.MovesHW })...),
-		reference.Decoy("Counts", reference.Except(hwMemberVariants(), 2, 5)...),
+		reference.Decoy("Counts", hwMemberVariants()...),
 		reference.Decoy("CopiedEpoch", func(r *rules) {
 			r.CopiedEpoch = func(_ failover.Entry, current int) int32 { return int32(max(0, current-1)) }
 		}),
@@ -30,9 +30,9 @@ func decoys() []Mistake {
 			// c.ELR is true if eligible leader replicas are enabled, so this variant is the opposite of the correct
 			// rule.
 			func(r *rules) { r.LeavesOnRestart = func(c *failover.Config) bool { return !c.ELR } }),
-		reference.Decoy("Joins", reference.Except(joinVariants(), 0, 7, 8)...),
+		reference.Decoy("Joins", joinVariants()...),
 	}, electionDecoys(), truncationDecoys(), []Mistake{
-		reference.Decoy("Steps", reference.Except(stepVariants(), 1, 3, 8, 9, 10, 13, 15, 19, 21, 23, 27)...),
+		reference.Decoy("Steps", stepVariants()...),
 	})
 }
 
@@ -58,16 +58,14 @@ func minSizeVariants(field func(*rules) *sizeRule) []mutation {
 }
 
 // hwMemberVariants returns wrong rules for which followers limit the high watermark. In them, b.Known is follower b's
-// log end offset as the leader knows it, and b.Eligible is true if b is outside the ISR but still safe to elect.
+// log end offset as the leader knows it.
 func hwMemberVariants() []mutation {
 	type rule = func(b *failover.Broker) bool
 	return reference.VariantPer([]rule{
 		func(b *failover.Broker) bool { return b.Up },
 		func(b *failover.Broker) bool { return b.Up || b.InISR },
-		func(b *failover.Broker) bool { return b.Up && b.InISR },
 		func(b *failover.Broker) bool { return b.InISR && b.Known != failover.Unknown },
 		func(b *failover.Broker) bool { return b.InISR && b.Known > 0 },
-		func(b *failover.Broker) bool { return b.InISR || b.Eligible },
 		func(*failover.Broker) bool { return false },
 	}, func(r *rules, counts rule) { r.Counts = counts })
 }
@@ -113,20 +111,15 @@ func leavingVariants() []mutation {
 // reach, and in whether the follower must also reach s.Start, the offset at which the leader's epoch began.
 func joinVariants() []mutation {
 	var variants []mutation
-	for i, required := range []func(s *failover.State) int{
-		func(s *failover.State) int { return s.Brokers[s.Leader].HW },
+	for _, required := range []func(s *failover.State) int{
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW + 1 },
 		func(s *failover.State) int { return s.Brokers[s.Leader].HW - 1 },
 		func(s *failover.State) int { return s.Brokers[s.Leader].LEO() - 1 },
-		func(s *failover.State) int { return s.Brokers[s.Leader].LEO() },
 		func(s *failover.State) int { return s.Brokers[s.Leader].LEO() / 2 },
 		func(*failover.State) int { return 1 },
 		func(*failover.State) int { return 0 },
 	} {
 		for _, needsEpochStart := range []bool{true, false} {
-			if i == 0 && needsEpochStart {
-				continue // this combination is the correct rule
-			}
 			variants = append(variants, func(r *rules) {
 				r.Joins = func(s *failover.State, offset int) bool {
 					return offset >= required(s) && (!needsEpochStart || offset >= s.Start)

@@ -14,7 +14,7 @@ import (
 func electionDecoys() []Mistake {
 	return []Mistake{
 		reference.Decoy("MemberToLead", electionVariants()...),
-		reference.Decoy("NextEpoch", reference.Except(nextEpochVariants(), 0, 1, 12)...),
+		reference.Decoy("NextEpoch", nextEpochVariants()...),
 		reference.Decoy("LeaderHW", func(r *rules) { r.LeaderHW = func(*failover.Broker) int { return 0 } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return max(0, b.HW-1) } },
 			func(r *rules) { r.LeaderHW = func(b *failover.Broker) int { return min(b.HW+1, b.LEO()) } }),
@@ -77,11 +77,13 @@ func distanceFromOldLeader(s *failover.State, i int) int {
 func nextEpochVariants() []mutation {
 	var variants []mutation
 	const choices = 3 // add 0, 1 or 2
+	correct := [...]int{1, 1, 0}
+	never, onlyForNewLeader, always := [...]int{0, 0, 0}, [...]int{1, 0, 0}, [...]int{1, 1, 1}
 	for n := range choices * choices * choices {
 		// The digits of n in base 3 are the increments for NewLeader, NoLeader and ISRChanged.
-		increments := []int{n % choices, n / choices % choices, n / (choices * choices)}
-		if slices.Equal(increments, []int{1, 1, 0}) {
-			continue // this combination is the correct rule
+		increments := [...]int{n % choices, n / choices % choices, n / (choices * choices)}
+		if increments == correct || increments == never || increments == onlyForNewLeader || increments == always {
+			continue
 		}
 		variants = append(variants, func(r *rules) {
 			r.NextEpoch = func(epoch int, change failover.Change) int { return epoch + increments[change-failover.NewLeader] }
@@ -265,25 +267,29 @@ func truncationVariants() []mutation {
 
 // stepVariants returns variants of the rules in which one action of one command is removed or moved.
 func stepVariants() []mutation {
-	var variants []mutation
-	for _, stepsOf := range []func(*failover.Steps) *[]failover.Action{
-		func(s *failover.Steps) *[]failover.Action { return &s.Produce }, func(s *failover.Steps) *[]failover.Action { return &s.Fetch },
-		func(s *failover.Steps) *[]failover.Action { return &s.Down }, func(s *failover.Steps) *[]failover.Action { return &s.Up },
-		func(s *failover.Steps) *[]failover.Action { return &s.Restart }, func(s *failover.Steps) *[]failover.Action { return &s.Lead },
-	} {
-		for _, action := range []failover.Action{
-			failover.RaiseHW, failover.TellHW, failover.JoinISR, failover.LeaveISR, failover.LoseTail, failover.DropRequests,
-			failover.UpdateLost, failover.ElectIfVacant, failover.ForfeitEligibility,
-		} {
-			correctRule := failover.CorrectRules().Steps
-			if !slices.Contains(*stepsOf(&correctRule), action) {
-				continue
-			}
-			variants = append(variants,
-				func(r *rules) { steps := stepsOf(&r.Steps); *steps = steplist.Without(*steps, action) },
-				func(r *rules) { steps := stepsOf(&r.Steps); *steps = append(steplist.Without(*steps, action), action) })
-		}
+	type edit = steplist.Edit[failover.Action]
+	no := steplist.Removing[failover.Action]
+	last := func(action failover.Action) edit {
+		return func(s []failover.Action) []failover.Action { return append(steplist.Without(s, action), action) }
 	}
+	noRaise := no(failover.RaiseHW)
+	variants := slices.Concat(
+		reference.VariantPer([]edit{noRaise},
+			func(r *rules, e edit) { r.Steps.Produce = e(r.Steps.Produce) }),
+		reference.VariantPer(
+			[]edit{noRaise, no(failover.TellHW), last(failover.TellHW), no(failover.JoinISR), last(failover.JoinISR)},
+			func(r *rules, e edit) { r.Steps.Fetch = e(r.Steps.Fetch) }),
+		reference.VariantPer([]edit{last(failover.LeaveISR), no(failover.LoseTail)},
+			func(r *rules, e edit) { r.Steps.Down = e(r.Steps.Down) }),
+		reference.VariantPer(
+			[]edit{no(failover.ElectIfVacant), no(failover.ForfeitEligibility), last(failover.ForfeitEligibility)},
+			func(r *rules, e edit) { r.Steps.Up = e(r.Steps.Up) }),
+		reference.VariantPer([]edit{noRaise, no(failover.LoseTail)},
+			func(r *rules, e edit) { r.Steps.Restart = e(r.Steps.Restart) }),
+		reference.VariantPer(
+			[]edit{noRaise, no(failover.DropRequests), last(failover.DropRequests), no(failover.UpdateLost)},
+			func(r *rules, e edit) { r.Steps.Lead = e(r.Steps.Lead) }),
+	)
 	return append(variants,
 		func(r *rules) {
 			r.Steps.Fetch = steplist.InsertAfter(steplist.Without(r.Steps.Fetch, failover.JoinISR), failover.RaiseHW, failover.JoinISR)

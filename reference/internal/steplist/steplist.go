@@ -37,6 +37,14 @@ func InsertAfter[S comparable](steps []S, mark S, added ...S) []S {
 	return Replace(steps, mark, Prepend(added, mark)...)
 }
 
+// An Edit returns a changed copy of a list of steps.
+type Edit[S any] func(steps []S) []S
+
+// Removing returns an edit that removes a step.
+func Removing[S comparable](step S) Edit[S] {
+	return func(steps []S) []S { return Without(steps, step) }
+}
+
 // MoveBefore moves step to directly before the first occurrence of mark.
 func MoveBefore[S comparable](steps []S, step, mark S) []S {
 	if !slices.Contains(steps, step) || !slices.Contains(steps, mark) {

@@ -1,6 +1,8 @@
 package mistakes
 
 import (
+	"slices"
+
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"
 )
@@ -13,30 +15,29 @@ type mutation = func(*kafka.Rules)
 
 func decoys() []Mistake {
 	return []Mistake{
-		reference.Decoy("CaughtUpTime", reference.Except(caughtUpTimeVariants(), 0, 5, 6, 33, 34)...),
+		reference.Decoy("CaughtUpTime", caughtUpTimeVariants()...),
 		reference.WrappingDecoy("CaughtUpTime", caughtUpTimeGuards()...),
-		reference.Decoy("FetchTime", reference.Except(fetchTimeVariants(), 3)...),
+		reference.Decoy("FetchTime", fetchTimeVariants()...),
 		reference.Decoy("LEOAfter", followerLEOVariants()...),
 		// Believes returns the offset that the leader uses for a fetch.
-		reference.Decoy("Believes", reference.Except(fetchOffsetVariants(), 2)...),
-		reference.Decoy("IsCaughtUp", reference.Except(isCaughtUpVariants(), 5, 11, 14, 15, 17)...),
+		reference.Decoy("Believes", fetchOffsetVariants()...),
+		reference.Decoy("IsCaughtUp", isCaughtUpVariants()...),
 		// Reached decides whether a follower has fetched enough records to join the ISR.
-		reference.Decoy("Reached",
-			reference.Except(joinOffsetVariants(), 0, 1, 2, 11, 12, 19, 21, 23, 24, 29, 30, 31)...),
-		reference.Decoy("Eligible", reference.Except(eligibilityVariants(), 2, 16, 17, 18, 19)...),
+		reference.Decoy("Reached", joinOffsetVariants()...),
+		reference.Decoy("Eligible", eligibilityVariants()...),
 		reference.Decoy("Leaving", leavingVariants()...),
-		reference.Decoy("OutcomeOf", reference.Except(outcomeVariants(), 17, 20, 22)...),
-		reference.Decoy("TakeMetadata", reference.Except(metadataUpdateVariants(), 3, 5)...),
+		reference.Decoy("OutcomeOf", outcomeVariants()...),
+		reference.Decoy("TakeMetadata", metadataUpdateVariants()...),
 		// OldLife decides whether a fetch is refused because it was sent before the follower restarted.
-		reference.Decoy("OldLife", reference.Except(brokerEpochCheckVariants(), 0, 4)...),
-		reference.Decoy("Reset", reference.Except(resetVariants(), 3)...),
+		reference.Decoy("OldLife", brokerEpochCheckVariants()...),
+		reference.Decoy("Reset", resetVariants()...),
 		reference.Decoy("Refuses", refusalVariants()...),
 		reference.Decoy("Answered", acknowledgementVariants()...),
 		reference.Decoy("MinISR", minISRVariants()...),
-		reference.Decoy("InSync", reference.Except(inSyncCountVariants(), 1)...),
+		reference.Decoy("InSync", inSyncCountVariants()...),
 		reference.Decoy("MaximalISR", maximalISRVariants()...),
-		reference.Decoy("WaitsFor", reference.Except(waitsForVariants(), 3, 4)...),
-		reference.Decoy("WrongEpoch", reference.Except(epochErrorVariants(), 2, 5, 10)...),
+		reference.Decoy("WaitsFor", waitsForVariants()...),
+		reference.Decoy("WrongEpoch", epochErrorVariants()...),
 		reference.Decoy("Diverges", divergenceVariants()...),
 		reference.Decoy("EpochEnd", epochEndVariants()...),
 		// Stranger is the error for a fetch by a broker that is not a replica.
@@ -44,43 +45,48 @@ func decoys() []Mistake {
 		reference.Decoy("ReportedHW", reportedHWVariants()...),
 		reference.Decoy("VersionAfter",
 			func(r *kafka.Rules) { r.VersionAfter = func(version int64) int64 { return version + 2 } }),
-		reference.Decoy(stepsField,
-			reference.Except(stepVariants(), 0, 2, 10, 12, 13, 18, 22, 23, 24, 25, 26, 28, 31)...),
+		reference.Decoy(stepsField, stepVariants()...),
 	}
 }
 
-// A threshold returns an offset that follower f must reach under a decoy, for example to count as caught up or to join
-// the ISR.
-type threshold func(s *kafka.State, f *kafka.Follower) int64
+// A threshold is an offset that a follower must reach under a decoy, for example to count as caught up or to join the
+// ISR. It lies shift records above one of the plain offsets.
+type threshold struct {
+	base  plainOffset
+	shift int64
+}
 
-// These constants are the indices of the first six elements in the slice that thresholds returns. Each is named after
-// the offset that its threshold computes.
+type plainOffset int
+
 const (
-	atPreviousLeaderLEO = iota // the leader's log end offset (LEO) at the follower's previous fetch
-	atHW
-	atOwnLEO
-	atLeaderLEO
-	atEpochStart // the offset at which the leader epoch began
-	atHalfLeaderLEO
+	previousLeaderLEO plainOffset = iota // the leader's log end offset (LEO) at the follower's previous fetch
+	highWatermark
+	ownLEO
+	leaderLEO
+	epochStart // the offset at which the leader epoch began
+	halfLeaderLEO
 )
 
-// thresholds returns the offsets with which the decoys compare a follower's progress. The first six are plain values,
-// such as the HW. The rest are the first four of these again, each shifted by -2, -1 and +1 records.
-func thresholds() []threshold {
-	all := []threshold{
-		atPreviousLeaderLEO: func(_ *kafka.State, f *kafka.Follower) int64 { return f.LastFetchLeaderLEO },
-		atHW:                func(s *kafka.State, _ *kafka.Follower) int64 { return s.HW },
-		atOwnLEO:            func(_ *kafka.State, f *kafka.Follower) int64 { return f.LEO },
-		atLeaderLEO:         func(s *kafka.State, _ *kafka.Follower) int64 { return s.LEO },
-		atEpochStart:        func(s *kafka.State, _ *kafka.Follower) int64 { return s.Start },
-		atHalfLeaderLEO:     func(s *kafka.State, _ *kafka.Follower) int64 { return s.LEO / 2 },
+// isReachedBy reports whether an offset of follower f is at least the threshold.
+func (t threshold) isReachedBy(offset int64, s *kafka.State, f *kafka.Follower) bool {
+	bases := [...]int64{
+		previousLeaderLEO: f.LastFetchLeaderLEO, highWatermark: s.HW, ownLEO: f.LEO,
+		leaderLEO: s.LEO, epochStart: s.Start, halfLeaderLEO: s.LEO / 2,
 	}
-	for _, base := range all[:atLeaderLEO+1] {
-		for _, shift := range []int64{-2, -1, 1} {
-			all = append(all, func(s *kafka.State, f *kafka.Follower) int64 { return base(s, f) + shift })
-		}
+	return offset >= bases[t.base]+t.shift
+}
+
+// thresholdsExcept returns the plain offsets, and then four of them shifted by -2, -1 and +1 records. It leaves out the
+// unwanted ones.
+func thresholdsExcept(unwanted ...threshold) []threshold {
+	var all []threshold
+	for base := range halfLeaderLEO + 1 {
+		all = append(all, threshold{base, 0})
 	}
-	return all
+	for _, base := range []plainOffset{previousLeaderLEO, highWatermark, ownLEO, leaderLEO} {
+		all = append(all, threshold{base, -2}, threshold{base, -1}, threshold{base, +1})
+	}
+	return slices.DeleteFunc(all, func(t threshold) bool { return slices.Contains(unwanted, t) })
 }
 
 // caughtUpTimeVariants returns wrong rules for lastCaughtUpTime. In the correct rule, a follower that is behind the
@@ -88,18 +94,16 @@ func thresholds() []threshold {
 // ended then. The variants require a different offset, or use the time of the current fetch, or both.
 func caughtUpTimeVariants() []mutation {
 	var variants []mutation
-	for kind, required := range thresholds() {
+	unwanted := []threshold{{previousLeaderLEO, 0}, {leaderLEO, 0}, {leaderLEO, +1}}
+	for _, required := range thresholdsExcept(unwanted...) {
 		for _, creditNow := range []bool{false, true} {
-			if kind == atPreviousLeaderLEO && !creditNow {
-				continue // this combination is the correct rule
-			}
 			variants = append(variants, func(r *kafka.Rules) {
 				r.CaughtUpTime = func(s *kafka.State, i int, now, offset int64) int64 {
 					f := &s.Followers[i]
 					switch {
-					case offset >= s.LEO || creditNow && offset >= required(s, f):
+					case offset >= s.LEO || creditNow && required.isReachedBy(offset, s, f):
 						return max(f.LastCaughtUpTime, now)
-					case offset >= required(s, f):
+					case required.isReachedBy(offset, s, f):
 						return max(f.LastCaughtUpTime, f.LastFetchTime)
 					default:
 						return f.LastCaughtUpTime
@@ -134,14 +138,13 @@ func caughtUpTimeGuards() []mutation {
 	})
 }
 
-// fetchTimeVariants returns wrong rules in which only some of a follower's fetches, or none, update its lastFetchTime.
+// fetchTimeVariants returns wrong rules in which only some of a follower's fetches update its lastFetchTime.
 func fetchTimeVariants() []mutation {
 	type rule = func(s *kafka.State, i int, offset int64) bool
 	return reference.VariantPer([]rule{
 		func(s *kafka.State, i int, offset int64) bool { return offset > s.Followers[i].LEO },
 		func(s *kafka.State, i int, _ int64) bool { return s.ISR.Has(i) },
 		func(s *kafka.State, i int, _ int64) bool { return s.Followers[i].LEO == kafka.Unknown },
-		func(*kafka.State, int, int64) bool { return false },
 	}, func(r *kafka.Rules, counts rule) {
 		r.FetchTime = func(s *kafka.State, i int, now, offset int64) int64 {
 			if counts(s, i, offset) {
@@ -177,9 +180,6 @@ func fetchOffsetVariants() []mutation {
 			r.Believes = func(_ *kafka.State, offset int64) int64 { return max(0, offset-1) }
 		},
 		func(r *kafka.Rules) { r.Believes = func(_ *kafka.State, offset int64) int64 { return offset + 1 } },
-		func(r *kafka.Rules) {
-			r.Believes = func(s *kafka.State, offset int64) int64 { return min(offset, s.LEO+1) }
-		},
 	}
 }
 
@@ -187,8 +187,8 @@ func fetchOffsetVariants() []mutation {
 // that the follower must reach and in the time limit.
 func isCaughtUpVariants() []mutation {
 	var variants []mutation
-	limits := []func(lagMax int64) int64{
-		func(lagMax int64) int64 { return lagMax }, func(lagMax int64) int64 { return lagMax / 2 },
+	wrongLimits := []func(lagMax int64) int64{
+		func(lagMax int64) int64 { return lagMax / 2 },
 		func(lagMax int64) int64 { return lagMax + lagMax/2 }, func(lagMax int64) int64 { return 2 * lagMax },
 		func(lagMax int64) int64 { return lagMax + 1 },
 	}
@@ -197,17 +197,22 @@ func isCaughtUpVariants() []mutation {
 			r.IsCaughtUp = func(c *kafka.Config, s *kafka.State, i int, now int64) bool { return rule(c, s, &s.Followers[i], now) }
 		})
 	}
-	for _, limit := range limits {
-		for kind, required := range thresholds() {
-			if kind == atPreviousLeaderLEO || kind == atOwnLEO || kind == atLeaderLEO {
-				// These three thresholds are used only in their shifted forms. The rules further down compare with the
-				// leader's exact LEO.
-				continue
-			}
+	// The rules that compare with the leader's exact LEO are added apart from these.
+	unwanted := []threshold{{previousLeaderLEO, 0}, {ownLEO, 0}, {leaderLEO, 0}}
+	addThresholds := func(limit func(lagMax int64) int64, alsoUnwanted ...threshold) {
+		for _, required := range thresholdsExcept(slices.Concat(unwanted, alsoUnwanted)...) {
 			add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
-				return f.LEO >= required(s, f) || now-f.LastCaughtUpTime <= limit(c.LagMax)
+				return required.isReachedBy(f.LEO, s, f) || now-f.LastCaughtUpTime <= limit(c.LagMax)
 			})
 		}
+	}
+	rightLimit := func(lagMax int64) int64 { return lagMax }
+	addThresholds(rightLimit, threshold{previousLeaderLEO, +1}, threshold{ownLEO, +1}, threshold{leaderLEO, +1})
+	add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
+		return f.LEO == s.LEO && now-f.LastCaughtUpTime <= c.LagMax
+	})
+	for _, limit := range wrongLimits {
+		addThresholds(limit)
 		add(func(c *kafka.Config, _ *kafka.State, f *kafka.Follower, now int64) bool {
 			return now-f.LastCaughtUpTime <= limit(c.LagMax)
 		})
@@ -218,7 +223,7 @@ func isCaughtUpVariants() []mutation {
 			return f.LEO == s.LEO || now-f.LastFetchTime <= limit(c.LagMax)
 		})
 	}
-	for _, limit := range limits[1:] { // limits[0] would give the correct rule
+	for _, limit := range wrongLimits {
 		add(func(c *kafka.Config, s *kafka.State, f *kafka.Follower, now int64) bool {
 			return f.LEO == s.LEO || now-f.LastCaughtUpTime <= limit(c.LagMax)
 		})

@@ -1,6 +1,8 @@
 package mistakes
 
 import (
+	"slices"
+
 	"isrgrade/reference"
 	"isrgrade/reference/kafka"
 )
@@ -13,25 +15,23 @@ import (
 // also reach s.Start, the offset at which the leader epoch began.
 func joinOffsetVariants() []mutation {
 	var variants []mutation
-	for kind, required := range thresholds() {
-		if kind == atPreviousLeaderLEO || kind == atOwnLEO {
-			continue
-		}
+	for _, required := range thresholdsExcept(
+		threshold{previousLeaderLEO, 0}, threshold{highWatermark, 0}, threshold{ownLEO, 0}, threshold{leaderLEO, 0},
+		threshold{previousLeaderLEO, +1}, threshold{ownLEO, +1}, threshold{leaderLEO, +1},
+	) {
 		for _, needsEpochStart := range []bool{false, true} {
-			if kind == atHW && needsEpochStart {
-				continue // this combination is the correct rule
+			if required.base == ownLEO && !needsEpochStart {
+				continue // every follower would join
 			}
 			variants = append(variants, func(r *kafka.Rules) {
 				r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool {
 					f := &s.Followers[i]
-					return f.LEO >= required(s, f) && (!needsEpochStart || f.LEO >= s.Start)
+					return required.isReachedBy(f.LEO, s, f) && (!needsEpochStart || f.LEO >= s.Start)
 				}
 			})
 		}
 	}
 	return append(variants, func(r *kafka.Rules) {
-		r.Reached = func(*kafka.Config, *kafka.State, int, int64) bool { return false }
-	}, func(r *kafka.Rules) {
 		r.Reached = func(_ *kafka.Config, s *kafka.State, i int, _ int64) bool {
 			for member := range s.ISR.Without(kafka.SetOf(kafka.Leader)).Each() {
 				if s.Followers[i].LEO < s.Followers[member].LEO {
@@ -46,28 +46,24 @@ func joinOffsetVariants() []mutation {
 // eligibilityVariants returns wrong rules for which health and which broker epoch allow a follower to
 // join the ISR.
 func eligibilityVariants() []mutation {
-	var variants []mutation
-	for _, healthOK := range []func(h kafka.Health) bool{
-		func(h kafka.Health) bool { return h == kafka.Alive },
-		func(h kafka.Health) bool { return h != kafka.Fenced },
-		func(h kafka.Health) bool { return h != kafka.ShuttingDown },
-		func(kafka.Health) bool { return true },
-		func(kafka.Health) bool { return false },
-	} {
-		for _, epochOK := range []func(current, fetched int64) bool{
-			func(current, fetched int64) bool { return fetched >= current },
-			func(current, fetched int64) bool { return fetched != kafka.Unknown && fetched <= current },
-			func(_, fetched int64) bool { return fetched != kafka.Unknown },
-			func(_, _ int64) bool { return true },
-		} {
-			variants = append(variants, func(r *kafka.Rules) {
-				r.Eligible = func(s *kafka.State, i int) bool {
-					return healthOK(s.Metadata[i].Health) && epochOK(s.Metadata[i].Epoch, s.Followers[i].BrokerEpoch)
-				}
-			})
-		}
+	type epochTest = func(current, fetched int64) bool
+	notOlder := func(current, fetched int64) bool { return fetched >= current }
+	notNewer := func(current, fetched int64) bool { return fetched != kafka.Unknown && fetched <= current }
+	known := func(_, fetched int64) bool { return fetched != kafka.Unknown }
+	anyEpoch := func(_, _ int64) bool { return true }
+	combine := func(healthOK func(kafka.Health) bool, epochTests ...epochTest) []mutation {
+		return reference.VariantPer(epochTests, func(r *kafka.Rules, epochOK epochTest) {
+			r.Eligible = func(s *kafka.State, i int) bool {
+				return healthOK(s.Metadata[i].Health) && epochOK(s.Metadata[i].Epoch, s.Followers[i].BrokerEpoch)
+			}
+		})
 	}
-	return variants
+	return slices.Concat(
+		combine(func(h kafka.Health) bool { return h == kafka.Alive }, notOlder, notNewer, anyEpoch),
+		combine(func(h kafka.Health) bool { return h != kafka.Fenced }, notOlder, notNewer, known, anyEpoch),
+		combine(func(h kafka.Health) bool { return h != kafka.ShuttingDown }, notOlder, notNewer, known, anyEpoch),
+		combine(func(kafka.Health) bool { return true }, notOlder, notNewer, known, anyEpoch),
+	)
 }
 
 // leavingVariants returns wrong rules for which followers CHECK removes from the ISR, given the set late of the members
@@ -108,10 +104,14 @@ func leavingVariants() []mutation {
 // changes the effect of one answer, or gives all errors the same effect.
 func outcomeVariants() []mutation {
 	correct := kafka.CorrectRules().OutcomeOf
+	unwanted := map[kafka.Outcome][]kafka.Answer{
+		kafka.Undo: {kafka.UnknownServerError},
+		kafka.Stay: {kafka.IneligibleReplica, kafka.UnknownServerError},
+	}
 	var variants []mutation
 	for _, outcome := range []kafka.Outcome{kafka.Commit, kafka.Undo, kafka.Stay, kafka.Retry} {
 		for answer := kafka.OK; answer <= kafka.UnknownServerError; answer++ {
-			if outcome == correct(answer) {
+			if outcome == correct(answer) || slices.Contains(unwanted[outcome], answer) {
 				continue
 			}
 			variants = append(variants, func(r *kafka.Rules) { r.OutcomeOf = withOutcome(correct, outcome, answer) })
@@ -138,20 +138,9 @@ func metadataUpdateVariants() []mutation {
 		func(*kafka.State, int, kafka.Broker) {},
 		func(s *kafka.State, i int, update kafka.Broker) {
 			if update.Epoch > s.Metadata[i].Epoch {
-				s.Followers[i].LEO, s.Followers[i].BrokerEpoch = kafka.Unknown, kafka.Unknown
-			}
-			s.Metadata[i] = update
-		},
-		func(s *kafka.State, i int, update kafka.Broker) {
-			if update.Epoch > s.Metadata[i].Epoch {
 				s.Followers[i].LastCaughtUpTime = 0
 			}
 			s.Metadata[i] = update
-		},
-		func(s *kafka.State, i int, update kafka.Broker) {
-			if s.Metadata[i] = update; update.Health != kafka.Alive {
-				s.ISR = s.ISR.Without(kafka.SetOf(i))
-			}
 		},
 		func(s *kafka.State, i int, update kafka.Broker) {
 			if s.Metadata[i] = update; update.Health == kafka.ShuttingDown {
@@ -167,7 +156,6 @@ func metadataUpdateVariants() []mutation {
 func brokerEpochCheckVariants() []mutation {
 	type rule = func(broker kafka.Broker, epoch int64) bool
 	return reference.VariantPer([]rule{
-		func(broker kafka.Broker, epoch int64) bool { return epoch < broker.Epoch },
 		func(broker kafka.Broker, epoch int64) bool {
 			return broker.Health == kafka.Alive && epoch < broker.Epoch
 		},
@@ -175,9 +163,6 @@ func brokerEpochCheckVariants() []mutation {
 			return broker.Health == kafka.Fenced && epoch < broker.Epoch
 		},
 		func(broker kafka.Broker, epoch int64) bool { return epoch > broker.Epoch },
-		func(broker kafka.Broker, epoch int64) bool {
-			return broker.Health != kafka.Fenced && epoch <= broker.Epoch-2
-		},
 		func(broker kafka.Broker, epoch int64) bool {
 			return broker.Health != kafka.Alive || epoch < broker.Epoch
 		},
@@ -206,7 +191,6 @@ func resetVariants() []mutation {
 			}
 		},
 		func(_ *kafka.State, f *kafka.Follower, _ kafka.Follower, _ bool, now int64) { f.LastFetchTime = now },
-		func(_ *kafka.State, f *kafka.Follower, _ kafka.Follower, _ bool, _ int64) { f.LastFetchTime = 0 },
 		func(s *kafka.State, f *kafka.Follower, _ kafka.Follower, member bool, _ int64) {
 			if member {
 				f.LEO = s.HW

@@ -110,7 +110,6 @@ func inSyncCountVariants() []mutation {
 	type rule = func(s *kafka.State) kafka.Set
 	return reference.VariantPer([]rule{
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(kafka.SetOf(kafka.Leader)) },
-		func(s *kafka.State) kafka.Set { return s.Replicas },
 		func(s *kafka.State) kafka.Set { return s.ISR.Without(s.Pending.Brokers) },
 		func(s *kafka.State) kafka.Set { return aliveOnly(s, s.ISR) },
 		func(s *kafka.State) kafka.Set { return fetchedOnly(s, s.ISR) },
@@ -161,12 +160,6 @@ func waitsForVariants() []mutation {
 		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
 			return r.Eligible(s, i) && s.Followers[i].LEO >= s.HW
 		},
-		func(r *kafka.Rules, _ *kafka.Config, s *kafka.State, i int, _ int64) bool {
-			return r.Eligible(s, i) && s.Followers[i].LEO >= s.LEO
-		},
-		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool {
-			return r.Eligible(s, i) && now-s.Followers[i].LastCaughtUpTime <= c.LagMax
-		},
 		func(r *kafka.Rules, c *kafka.Config, s *kafka.State, i int, now int64) bool {
 			return r.Eligible(s, i) && now-s.Followers[i].LastFetchTime <= c.LagMax
 		},
@@ -180,13 +173,17 @@ func waitsForVariants() []mutation {
 // a variant for each pair of errors: one for an older epoch and one for a newer epoch.
 func epochErrorVariants() []mutation {
 	errors := []kafka.FetchError{kafka.Served, kafka.FencedEpoch, kafka.UnknownEpoch, kafka.NotLeaderOrFollower, kafka.OutOfRange}
+	unwanted := map[kafka.FetchError][]kafka.FetchError{ // the errors for a newer epoch, by that for an older one
+		kafka.Served:       {kafka.UnknownEpoch},
+		kafka.FencedEpoch:  {kafka.UnknownEpoch, kafka.Served},
+		kafka.UnknownEpoch: {kafka.FencedEpoch},
+	}
 	var variants []mutation
 	for _, older := range errors {
 		for _, newer := range errors {
-			if older == kafka.FencedEpoch && newer == kafka.UnknownEpoch {
-				continue // this combination is the correct rule
+			if !slices.Contains(unwanted[older], newer) {
+				variants = append(variants, epochErrors(older, newer))
 			}
-			variants = append(variants, epochErrors(older, newer))
 		}
 	}
 	return variants
@@ -271,33 +268,26 @@ func reportedHWVariants() []mutation {
 
 // stepVariants returns variants of the rules in which one command lacks an action or has extra ones.
 func stepVariants() []mutation {
-	lists := []func(*kafka.Steps) *[]kafka.Action{
-		func(s *kafka.Steps) *[]kafka.Action { return &s.Lead }, func(s *kafka.Steps) *[]kafka.Action { return &s.Register },
-		func(s *kafka.Steps) *[]kafka.Action { return &s.Append }, func(s *kafka.Steps) *[]kafka.Action { return &s.Fetch },
-		func(s *kafka.Steps) *[]kafka.Action { return &s.Check }, func(s *kafka.Steps) *[]kafka.Action { return &s.Respond },
-		func(s *kafka.Steps) *[]kafka.Action { return &s.Status },
-	}
-	var variants []mutation
-	correct := kafka.CorrectRules().Steps
-	for _, stepsOf := range lists {
-		for _, removed := range []kafka.Action{kafka.RaiseHW, kafka.RaiseHWIfMoved, kafka.AnswerAppends} {
-			if !slices.Contains(*stepsOf(&correct), removed) {
-				continue
-			}
-			variants = append(variants, func(r *kafka.Rules) {
-				steps := stepsOf(&r.Steps)
-				*steps = steplist.Without(*steps, removed)
-			})
-		}
-		for _, added := range [][]kafka.Action{{kafka.RaiseHW, kafka.AnswerAppends}, {kafka.ProposeShrink}} {
-			variants = append(variants, func(r *kafka.Rules) {
-				steps := stepsOf(&r.Steps)
-				*steps = slices.Concat(*steps, added)
-			}, func(r *kafka.Rules) {
-				steps := stepsOf(&r.Steps)
-				*steps = slices.Concat(added, *steps)
-			})
-		}
-	}
-	return variants
+	type steps = []kafka.Action
+	type edit = steplist.Edit[kafka.Action]
+	noAnswers := steplist.Removing(kafka.AnswerAppends)
+	raiseLast := func(s steps) steps { return steplist.Append(s, kafka.RaiseHW, kafka.AnswerAppends) }
+	raiseFirst := func(s steps) steps { return steplist.Prepend(s, kafka.RaiseHW, kafka.AnswerAppends) }
+	shrinkLast := func(s steps) steps { return steplist.Append(s, kafka.ProposeShrink) }
+	shrinkFirst := func(s steps) steps { return steplist.Prepend(s, kafka.ProposeShrink) }
+	return slices.Concat(
+		reference.VariantPer([]edit{noAnswers, raiseFirst, shrinkLast, shrinkFirst},
+			func(r *kafka.Rules, e edit) { r.Steps.Lead = e(r.Steps.Lead) }),
+		reference.VariantPer([]edit{raiseLast, raiseFirst, shrinkLast, shrinkFirst},
+			func(r *kafka.Rules, e edit) { r.Steps.Register = e(r.Steps.Register) }),
+		reference.VariantPer([]edit{noAnswers, shrinkLast, shrinkFirst},
+			func(r *kafka.Rules, e edit) { r.Steps.Append = e(r.Steps.Append) }),
+		reference.VariantPer(
+			[]edit{steplist.Removing(kafka.RaiseHWIfMoved), noAnswers, raiseFirst, shrinkLast, shrinkFirst},
+			func(r *kafka.Rules, e edit) { r.Steps.Fetch = e(r.Steps.Fetch) }),
+		reference.VariantPer([]edit{noAnswers, raiseFirst, shrinkLast},
+			func(r *kafka.Rules, e edit) { r.Steps.Respond = e(r.Steps.Respond) }),
+		reference.VariantPer([]edit{raiseLast, raiseFirst, shrinkLast, shrinkFirst},
+			func(r *kafka.Rules, e edit) { r.Steps.Status = e(r.Steps.Status) }),
+	)
 }

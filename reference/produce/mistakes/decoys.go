@@ -19,21 +19,18 @@ func decoys() []Mistake {
 		reference.WrappingDecoy("Lesson", isrMistakes()...), // Lesson holds the rules of the isr track
 		reference.Decoy("Base", wrongBaseOffsets()...),
 		reference.Decoy("Need", wrongRequiredOffsets()...),
-		reference.Decoy("Refuses", reference.Except(wrongRefusals(), 0, 1, 7)...),
+		reference.Decoy("Refuses", wrongRefusals()...),
 		reference.Decoy("AfterRefusal", func(r *produce.Rules) {
 			r.AfterRefusal = func(s *produce.State, _ int64) { s.Replicas[produce.Leader].LEO++ }
 		}),
-		reference.Decoy("ErrorAtOnce", reference.Except(wrongImmediateErrors(), 0, 1)...),
-		reference.Decoy("Reached", reference.Except(wrongQuorums(), 0, 4, 9, 11, 13, 15, 18, 27, 30, 34)...),
-		reference.WrappingDecoy("Reached", reference.Except(extraWaitConditions(), 1, 3, 6, 7, 9, 10, 11, 12, 13)...),
-		reference.Decoy("ProducersTurn",
-			reference.Except(wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ProducersTurn }),
-				0, 2, 12)...),
-		reference.Decoy("ConsumersTurn",
-			wrongAnswerOrders(func(r *produce.Rules) *orderRule { return &r.ConsumersTurn })...),
+		reference.Decoy("ErrorAtOnce", wrongImmediateErrors()...),
+		reference.Decoy("Reached", wrongQuorums()...),
+		reference.WrappingDecoy("Reached", extraWaitConditions()...),
+		reference.Decoy("ProducersTurn", wrongProducerOrders()...),
+		reference.Decoy("ConsumersTurn", wrongConsumerOrders()...),
 		reference.Decoy("ErrorAtHW", wrongErrorsAtHW()...),
 	}, timeDecoys(), consumerDecoys(), []Mistake{
-		reference.Decoy(stepsField, reference.Except(wrongStepOrders(), 2, 11, 12, 13, 17, 18, 23)...),
+		reference.Decoy(stepsField, wrongStepOrders()...),
 	})
 }
 
@@ -88,35 +85,47 @@ func wrongRequiredOffsets() []mutator {
 	}, func(r *produce.Rules, need rule) { r.Need = need })
 }
 
-// sizeBound computes a number that the size of the ISR can be compared with.
-type sizeBound func(c *produce.Config) int
+// A sizeBound is a number that decoys compare the size of the ISR with.
+type sizeBound int
 
-// sizeBounds holds the numbers that decoys compare the size of the ISR with. The first is the correct one, MIN_ISR.
-var sizeBounds = []sizeBound{
-	func(c *produce.Config) int { return c.MinISR },
-	func(c *produce.Config) int { return c.MinISR - 1 },
-	func(c *produce.Config) int { return c.MinISR + 1 },
-	func(c *produce.Config) int { return len(c.Replicas) },
-	func(c *produce.Config) int { return len(c.Replicas) - 1 },
-	func(c *produce.Config) int { return len(c.Replicas)/2 + 1 },
-	func(c *produce.Config) int { return min(c.MinISR+1, len(c.Replicas)) },
-	func(c *produce.Config) int { return max(c.MinISR, len(c.Replicas)/2+1) },
-	func(*produce.Config) int { return 2 },
-	func(c *produce.Config) int { return max(c.MinISR, 2) },
+const (
+	atMinISR sizeBound = iota // the correct one
+	belowMinISR
+	aboveMinISR
+	allReplicas
+	allButOneReplica
+	majority
+	aboveMinISRIfPossible
+	minISRAndMajority
+	two
+	minISRAndTwo
+	numSizeBounds
+)
+
+// exceeds reports whether the ISR is smaller than the bound.
+func (b sizeBound) exceeds(c *produce.Config, s *produce.State) bool {
+	n := len(c.Replicas)
+	values := [numSizeBounds]int{
+		atMinISR: c.MinISR, belowMinISR: c.MinISR - 1, aboveMinISR: c.MinISR + 1,
+		allReplicas: n, allButOneReplica: n - 1, majority: n/2 + 1,
+		aboveMinISRIfPossible: min(c.MinISR+1, n), minISRAndMajority: max(c.MinISR, n/2+1),
+		two: 2, minISRAndTwo: max(c.MinISR, 2),
+	}
+	return s.ISRSize() < values[b]
 }
 
 // wrongRefusals returns decoys that vary which requests are refused, and below which size of the
 // ISR.
 func wrongRefusals() []mutator {
 	var variants []mutator
-	for i, bound := range sizeBounds {
+	for bound := range numSizeBounds {
 		for _, minAcks := range []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll} {
-			if i == 0 && minAcks == produce.AcksAll {
-				continue // this combination is the correct rule, not a decoy
+			if bound == atMinISR || bound == aboveMinISR && minAcks == produce.AcksAll {
+				continue
 			}
 			variants = append(variants, func(r *produce.Rules) {
 				r.Refuses = func(c *produce.Config, s *produce.State, acks produce.Acks) bool {
-					return acks >= minAcks && s.ISRSize() < bound(c)
+					return acks >= minAcks && bound.exceeds(c, s)
 				}
 			})
 		}
@@ -130,7 +139,7 @@ var errorsAfterAppend = []produce.Error{produce.NotEnoughReplicasAfterAppend, pr
 // an error if the ISR is smaller than some bound.
 func wrongImmediateErrors() []mutator {
 	var variants []mutator
-	for _, bound := range sizeBounds[1:] {
+	for bound := aboveMinISR; bound < numSizeBounds; bound++ {
 		for _, err := range errorsAfterAppend {
 			variants = append(variants, func(r *produce.Rules) { r.ErrorAtOnce = errorBelow(bound, err) })
 		}
@@ -139,14 +148,14 @@ func wrongImmediateErrors() []mutator {
 }
 
 // wrongErrorsAtHW returns decoys that give a request that has waited for the HW an error if the ISR is smaller than
-// some bound. They combine each of sizeBounds with each of three errors. Two combinations with the correct bound,
-// sizeBounds[0], are skipped: NOT_ENOUGH_REPLICAS_AFTER_APPEND is the correct rule, and NOT_ENOUGH_REPLICAS is the
-// mistake after-append-before-name.
+// some bound. They combine each bound with each of three errors. Two combinations with the correct bound are skipped:
+// NOT_ENOUGH_REPLICAS_AFTER_APPEND is the correct rule, and NOT_ENOUGH_REPLICAS is the mistake
+// after-append-before-name.
 func wrongErrorsAtHW() []mutator {
 	var variants []mutator
-	for i, bound := range sizeBounds {
+	for bound := range numSizeBounds {
 		for _, err := range append(slices.Clone(errorsAfterAppend), produce.RequestTimedOut) {
-			if i > 0 || err == produce.RequestTimedOut {
+			if bound != atMinISR || err == produce.RequestTimedOut {
 				variants = append(variants, func(r *produce.Rules) { r.ErrorAtHW = errorBelow(bound, err) })
 			}
 		}
@@ -157,7 +166,7 @@ func wrongErrorsAtHW() []mutator {
 // errorBelow returns a rule that returns err if the ISR is smaller than bound.
 func errorBelow(bound sizeBound, err produce.Error) func(*produce.Config, *produce.State) produce.Error {
 	return func(c *produce.Config, s *produce.State) produce.Error {
-		if s.ISRSize() < bound(c) {
+		if bound.exceeds(c, s) {
 			return err
 		}
 		return produce.None
@@ -167,35 +176,39 @@ func errorBelow(bound sizeBound, err produce.Error) func(*produce.Config, *produ
 // wrongQuorums returns decoys that vary which replicas must have a producer's records before it is
 // answered, and how many of them. The records end at the offset p.Need.
 func wrongQuorums() []mutator {
-	var variants []mutator
-	for _, isVoter := range []func(s *produce.State, i int) bool{
-		func(s *produce.State, i int) bool { return s.Replicas[i].InISR },
-		func(*produce.State, int) bool { return true },
-		func(s *produce.State, i int) bool { return i != produce.Leader && s.Replicas[i].InISR },
-		func(_ *produce.State, i int) bool { return i != produce.Leader },
-	} {
-		for _, enough := range []func(c *produce.Config, have, total int) bool{
-			func(_ *produce.Config, have, total int) bool { return have >= total },
-			func(_ *produce.Config, have, total int) bool { return have >= total-1 },
-			func(_ *produce.Config, have, total int) bool { return 2*have > total },
-			func(_ *produce.Config, have, total int) bool { return 2*have >= total },
-			func(_ *produce.Config, have, total int) bool { return have >= min(1, total) },
-			func(_ *produce.Config, have, total int) bool { return have >= min(2, total) },
-			func(c *produce.Config, have, _ int) bool { return have >= c.MinISR },
-			func(c *produce.Config, have, _ int) bool { return have >= c.MinISR-1 },
-			func(c *produce.Config, have, total int) bool { return have >= min(c.MinISR+1, total) },
-		} {
-			variants = append(variants, func(r *produce.Rules) {
-				r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
-					total := countReplicas(s, func(i int) bool { return isVoter(s, i) })
-					have := countReplicas(s, func(i int) bool { return isVoter(s, i) && s.Replicas[i].LEO >= p.Need })
-					return enough(c, have, total)
-				}
-			})
-		}
-	}
+	allButOne := func(_ *produce.Config, have, total int) bool { return have >= total-1 }
+	most := func(_ *produce.Config, have, total int) bool { return 2*have > total }
+	half := func(_ *produce.Config, have, total int) bool { return 2*have >= total }
+	anyOne := func(_ *produce.Config, have, total int) bool { return have >= min(1, total) }
+	anyTwo := func(_ *produce.Config, have, total int) bool { return have >= min(2, total) }
+	atMin := func(c *produce.Config, have, _ int) bool { return have >= c.MinISR }
+	belowMin := func(c *produce.Config, have, _ int) bool { return have >= c.MinISR-1 }
+	aboveMin := func(c *produce.Config, have, total int) bool { return have >= min(c.MinISR+1, total) }
 	const firstFollower, lastReplica = 1, -1
-	return append(variants, waitForOneReplica(firstFollower), waitForOneReplica(lastReplica))
+	return slices.Concat(
+		quorumsOf(func(s *produce.State, i int) bool { return s.Replicas[i].InISR },
+			allButOne, most, half, anyTwo, atMin, belowMin, aboveMin),
+		quorumsOf(func(*produce.State, int) bool { return true },
+			allButOne, half, anyTwo, belowMin, aboveMin),
+		quorumsOf(func(s *produce.State, i int) bool { return i != produce.Leader && s.Replicas[i].InISR },
+			allButOne, most, half, anyOne, anyTwo, atMin, belowMin, aboveMin),
+		quorumsOf(func(_ *produce.State, i int) bool { return i != produce.Leader },
+			allButOne, most, anyOne, anyTwo, atMin, aboveMin),
+		[]mutator{waitForOneReplica(firstFollower), waitForOneReplica(lastReplica)},
+	)
+}
+
+// A quorum reports whether enough of the voters have a producer's records.
+type quorum = func(c *produce.Config, have, total int) bool
+
+func quorumsOf(isVoter func(s *produce.State, i int) bool, quorums ...quorum) []mutator {
+	return reference.VariantPer(quorums, func(r *produce.Rules, enough quorum) {
+		r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
+			total := countReplicas(s, func(i int) bool { return isVoter(s, i) })
+			have := countReplicas(s, func(i int) bool { return isVoter(s, i) && s.Replicas[i].LEO >= p.Need })
+			return enough(c, have, total)
+		}
+	})
 }
 
 // waitForOneReplica returns a decoy that answers a producer as soon as one particular replica has

@@ -14,55 +14,54 @@ import (
 // extraWaitConditions returns decoys that combine Rules.Reached, which decides whether a producer
 // can stop waiting, with another condition, using either && or ||.
 func extraWaitConditions() []mutator {
-	var variants []mutator
-	for _, holds := range []func(c *produce.Config, s *produce.State, p *produce.Producer) bool{
-		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() > 1 },
-		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() == 1 },
-		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool {
-			return s.ISRSize() == len(c.Replicas)
-		},
-		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() >= c.MinISR },
-		func(c *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.ISRSize() < c.MinISR },
-		func(_ *produce.Config, s *produce.State, _ *produce.Producer) bool { return s.HW == s.LeaderLEO() },
-		func(_ *produce.Config, s *produce.State, p *produce.Producer) bool { return s.HW > p.Base }, // the HW has passed the first record
-	} {
-		for _, useAnd := range []bool{true, false} {
-			variants = append(variants, func(r *produce.Rules) {
-				reached := r.Reached
-				r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
-					if useAnd {
-						return reached(c, s, p) && holds(c, s, p)
-					}
-					return reached(c, s, p) || holds(c, s, p)
-				}
-			})
+	type rule = func(c *produce.Config, isrSize int, reached bool) bool
+	return reference.VariantPer([]rule{
+		func(_ *produce.Config, isrSize int, reached bool) bool { return reached && isrSize > 1 },
+		func(_ *produce.Config, isrSize int, reached bool) bool { return reached && isrSize == 1 },
+		func(c *produce.Config, isrSize int, reached bool) bool { return reached && isrSize == len(c.Replicas) },
+		func(c *produce.Config, isrSize int, reached bool) bool { return reached || isrSize == len(c.Replicas) },
+		func(c *produce.Config, isrSize int, reached bool) bool { return reached && isrSize < c.MinISR },
+	}, func(r *produce.Rules, combined rule) {
+		reached := r.Reached
+		r.Reached = func(c *produce.Config, s *produce.State, p *produce.Producer) bool {
+			return combined(c, s.ISRSize(), reached(c, s, p))
 		}
-	}
-	return variants
+	})
 }
 
-// wrongAnswerOrders returns decoys that answer only the first or last few of the requests that are
-// ready, in either order, and one that answers all of them in reverse. field selects the rule to
-// replace: ProducersTurn or ConsumersTurn.
-func wrongAnswerOrders(field func(*produce.Rules) *orderRule) []mutator {
-	correct := produce.CorrectRules().ProducersTurn
-	var rules []orderRule
-	for _, limit := range []int{1, 2, 3} {
-		first := func(order []int, ready []bool) []int {
-			order = correct(order, ready)
-			return order[:min(limit, len(order))]
-		}
-		last := func(order []int, ready []bool) []int {
-			order = correct(order, ready)
-			return order[max(0, len(order)-limit):]
-		}
+func wrongProducerOrders() []mutator {
+	rules := append([]orderRule{lastReady(1), reversed(lastReady(1))}, partialOrders(2, 3)...)
+	return reference.VariantPer(rules, func(r *produce.Rules, rule orderRule) { r.ProducersTurn = rule })
+}
+
+func wrongConsumerOrders() []mutator {
+	rules := append(partialOrders(1, 2, 3), reversed(produce.CorrectRules().ProducersTurn))
+	return reference.VariantPer(rules, func(r *produce.Rules, rule orderRule) { r.ConsumersTurn = rule })
+}
+
+// partialOrders returns rules that answer only the first or last few of the requests that are ready, in either order.
+func partialOrders(limits ...int) (rules []orderRule) {
+	for _, limit := range limits {
+		first, last := firstReady(limit), lastReady(limit)
 		rules = append(rules, first, last, reversed(first), reversed(last))
 	}
-	var variants []mutator
-	for _, rule := range append(rules, reversed(correct)) {
-		variants = append(variants, func(r *produce.Rules) { *field(r) = rule })
+	return rules
+}
+
+func firstReady(limit int) orderRule {
+	correct := produce.CorrectRules().ProducersTurn
+	return func(order []int, ready []bool) []int {
+		order = correct(order, ready)
+		return order[:min(limit, len(order))]
 	}
-	return variants
+}
+
+func lastReady(limit int) orderRule {
+	correct := produce.CorrectRules().ProducersTurn
+	return func(order []int, ready []bool) []int {
+		order = correct(order, ready)
+		return order[max(0, len(order)-limit):]
+	}
 }
 
 // timeDecoys returns the decoys for deadlines, and for the error and the offset in an answer.
@@ -102,7 +101,7 @@ func timeDecoys() []Mistake {
 		reference.Decoy("Due", dueTests...),
 		reference.Decoy("ExpiryTime", expiryTimes...),
 		reference.Decoy("Earlier", wrongExpiryOrders()...),
-		reference.Decoy("TimeoutError", reference.Except(wrongTimeoutErrors(), 2, 3, 16, 17)...),
+		reference.Decoy("TimeoutError", wrongTimeoutErrors()...),
 		reference.Decoy("OffsetOnSuccess",
 			wrongOffsets(func(r *produce.Rules) *offsetRule { return &r.OffsetOnSuccess })...),
 		reference.Decoy("OffsetAfterAppend",
@@ -145,11 +144,14 @@ func wrongExpiryOrders() []mutator {
 // is small.
 func wrongTimeoutErrors() []mutator {
 	var variants []mutator
-	for _, bound := range sizeBounds {
+	for bound := range numSizeBounds {
+		if bound == belowMinISR || bound == two {
+			continue
+		}
 		for _, err := range errorsAfterAppend {
 			variants = append(variants, func(r *produce.Rules) {
 				r.TimeoutError = func(c *produce.Config, s *produce.State, _ *produce.Producer) produce.Error {
-					if s.ISRSize() < bound(c) {
+					if bound.exceeds(c, s) {
 						return err
 					}
 					return produce.RequestTimedOut
@@ -217,20 +219,21 @@ func consumerDecoys() []Mistake {
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return min(n, 1), true } },
 			func(r *produce.Rules) { r.AtEndOfWait = func(n int64) (int64, bool) { return n, n == 0 } },
 		),
-		reference.Decoy("AtResign", reference.Except(mixedResignOutcomes(), 0, 1, 2, 3, 5)...),
+		reference.Decoy("AtResign", mixedResignOutcomes()...),
 	}
 }
 
 // mixedResignOutcomes returns decoys that treat waiting consumers and waiting producers differently
 // at RESIGN.
 func mixedResignOutcomes() []mutator {
-	outcomes := []produce.ResignOutcome{
-		{Error: produce.NotLeaderOrFollower}, {Error: produce.None}, {Error: produce.RequestTimedOut}, {Silent: true}, {Waits: true},
-	}
+	correct := produce.ResignOutcome{Error: produce.NotLeaderOrFollower}
+	served := produce.ResignOutcome{Error: produce.None}
+	timedOut := produce.ResignOutcome{Error: produce.RequestTimedOut}
+	wrong := []produce.ResignOutcome{served, timedOut, {Silent: true}, {Waits: true}}
 	var variants []mutator
-	for i, forConsumers := range outcomes {
-		for k, forProducers := range outcomes {
-			if i == k {
+	for _, forConsumers := range wrong {
+		for _, forProducers := range append([]produce.ResignOutcome{correct}, wrong...) {
+			if forConsumers == forProducers || forConsumers == served && forProducers == timedOut {
 				continue
 			}
 			variants = append(variants, func(r *produce.Rules) {
@@ -248,37 +251,30 @@ func mixedResignOutcomes() []mutator {
 
 // wrongStepOrders returns decoys that remove, add or move a step of one command.
 func wrongStepOrders() []mutator {
-	lists := []func(*produce.Steps) *[]produce.Action{
-		func(s *produce.Steps) *[]produce.Action { return &s.Append },
-		func(s *produce.Steps) *[]produce.Action { return &s.Fetch },
-		func(s *produce.Steps) *[]produce.Action { return &s.Status },
-		func(s *produce.Steps) *[]produce.Action { return &s.Produce },
-		func(s *produce.Steps) *[]produce.Action { return &s.Consume },
+	type steps = []produce.Action
+	type edit = steplist.Edit[produce.Action]
+	noRaise := steplist.Removing(produce.RaiseHW)
+	noConsumers, noProducers := steplist.Removing(produce.WakeConsumers), steplist.Removing(produce.WakeProducers)
+	shrinkFirst := func(s steps) steps { return steplist.Prepend(s, produce.ShrinkISR) }
+	checkFirst := func(s steps) steps {
+		rest := steplist.Without(s, produce.ShrinkISR)
+		return steplist.Prepend(rest, produce.ShrinkISR, produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers)
 	}
-	var variants []mutator
-	correct := produce.CorrectRules().Steps
-	for _, list := range lists {
-		for _, action := range []produce.Action{produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers} {
-			if slices.Contains(*list(&correct), action) {
-				variants = append(variants, func(r *produce.Rules) { steps := list(&r.Steps); *steps = steplist.Without(*steps, action) })
-			}
-		}
-		for _, raiseAndWake := range []bool{false, true} {
-			variants = append(variants, func(r *produce.Rules) {
-				steps := list(&r.Steps)
-				*steps = steplist.Prepend(*steps, produce.ShrinkISR)
-				if raiseAndWake {
-					*steps = steplist.Prepend(steplist.Without(*steps, produce.ShrinkISR), produce.ShrinkISR, produce.RaiseHW, produce.WakeConsumers, produce.WakeProducers)
-				}
-			})
-		}
-	}
+	variants := slices.Concat(
+		reference.VariantPer([]edit{noRaise, noConsumers, shrinkFirst, checkFirst},
+			func(r *produce.Rules, e edit) { r.Steps.Append = e(r.Steps.Append) }),
+		reference.VariantPer([]edit{noRaise, noConsumers, noProducers, shrinkFirst, checkFirst},
+			func(r *produce.Rules, e edit) { r.Steps.Fetch = e(r.Steps.Fetch) }),
+		reference.VariantPer([]edit{noRaise, checkFirst},
+			func(r *produce.Rules, e edit) { r.Steps.Status = e(r.Steps.Status) }),
+		reference.VariantPer([]edit{noRaise, noConsumers, checkFirst},
+			func(r *produce.Rules, e edit) { r.Steps.Produce = e(r.Steps.Produce) }),
+		reference.VariantPer([]edit{shrinkFirst, checkFirst},
+			func(r *produce.Rules, e edit) { r.Steps.Consume = e(r.Steps.Consume) }),
+	)
 	return append(variants,
 		func(r *produce.Rules) {
 			r.Steps.Fetch = moveBeforeOrDrop(r.Steps.Fetch, produce.RaiseHW, produce.RecordFetch)
-		},
-		func(r *produce.Rules) {
-			r.Steps.Fetch = moveBeforeOrDrop(r.Steps.Fetch, produce.RaiseHW, produce.JoinFetcher)
 		},
 		func(r *produce.Rules) {
 			r.Steps.Fetch = moveBeforeOrDrop(r.Steps.Fetch, produce.RecordFetch, produce.CreditCaughtUp)
