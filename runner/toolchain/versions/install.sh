@@ -44,7 +44,7 @@ install_go() (
   unset GOROOT
   export PATH=$scratch/go/bin:$PATH GOPATH=$scratch/gopath GOMODCACHE=$scratch/modules GOCACHE=$scratch/cache
   export GOTOOLCHAIN=auto GOFLAGS=-modcacherw
-  echo 'module toolchain' >go.mod
+  echo 'module setup' >go.mod
   go get "go@$1" || fail "cannot fetch Go $1"
   release=go$(awk '$1 == "go" { print $2 }' go.mod)
   goroot=$(GOTOOLCHAIN=$release go env GOROOT)
