@@ -110,5 +110,6 @@ func (p *pipeline) failedBuild(ctx context.Context, choice intake.Choice, built 
 	if err := p.checkSilentPrograms(ctx); err != nil {
 		return p.machineFaultResult(built.program, err)
 	}
-	return p.withAlternativeDoubts(ctx, p.withChoice(r, choice, built.Prepared), choice), ctx.Err()
+	r = p.withOlderTools(ctx, p.withChoice(r, choice, built.Prepared), built.Prepared)
+	return p.withAlternativeDoubts(ctx, r, choice), ctx.Err()
 }

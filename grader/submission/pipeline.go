@@ -73,7 +73,7 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		known := lead{found.mismatch.isForOther, found.diagnosis.Tolerance, found.diagnosis.PassedWithTolerance}
 		found.located, err = ran.grader.locate(ctx, p.runners, built.Prepared, p.assemble(found), known)
 	}
-	result := p.withAlternativeDoubts(ctx, p.assemble(found), choice)
+	result := p.withAlternativeDoubts(ctx, p.withOlderTools(ctx, p.assemble(found), built.Prepared), choice)
 	if err != nil && ctx.Err() == nil {
 		result.Error = err.Error()
 	}

@@ -28,6 +28,14 @@ func causeOfZero(a assessment.Assessment, shown []findings.Finding) string {
 		return "a deduction takes all of its " + r.Score.String() + " points"
 	case r.Score > 0 || r.Verdict == result.Accepted:
 		return ""
+	}
+	// The notes are clipped apart, so that a long cause leaves room for them. One may be about an older tool.
+	return wording.JoinNonEmpty(causeOfFailure(r, shown), wording.Clip(wording.JoinNonEmpty(r.Notes...), maxCause))
+}
+
+// causeOfFailure says in one line why a program does not build, or fails its cases.
+func causeOfFailure(r result.Result, shown []findings.Finding) string {
+	switch {
 	case r.Build != nil && strings.TrimSpace(r.Build.Output) == "":
 		return wording.Clip(r.Build.Reason, maxCause)
 	case r.Build != nil:
@@ -42,7 +50,7 @@ func causeOfZero(a assessment.Assessment, shown []findings.Finding) string {
 	if len(shown) > 0 {
 		cause = cmp.Or(shown[0].Cause, shown[0].Brief()+"; "+cause)
 	}
-	return wording.Clip(wording.JoinNonEmpty(append([]string{cause}, r.Notes...)...), maxCause)
+	return wording.Clip(cause, maxCause)
 }
 
 // caseCause says in one line how a case failed.
