@@ -23,6 +23,29 @@ import (
 // settled, the result gets a doubt, a sentence in Prepared.Duplicates that warns that the wrong files may have been
 // graded.
 
+// directOrByCMake builds a program by calling direct, by CMake, or both; see [preparer.withCMake]. CMake comes first for
+// a project with C++ modules, since it knows the order in which they must be compiled.
+func (p *preparer) directOrByCMake(
+	ctx context.Context, submission Submission, main, root string, direct func() Compiled,
+) Compiled {
+	project, found := recipe.CMakeProject(main, root)
+	if !found || !recipe.HasModules(project) {
+		return p.withCMake(ctx, submission, main, root, direct())
+	}
+	first := p.buildByCMake(ctx, submission, cmp.Or(root, project), project, main)
+	if errors.Is(first.err, recipe.ErrNotInProject) {
+		return direct()
+	}
+	if !first.isRefused() {
+		return first
+	}
+	// The main file may not need the modules.
+	if second := direct(); !second.isRefused() {
+		return p.withCMake(ctx, submission, main, root, second)
+	}
+	return first
+}
+
 // withCMake decides whether a C or C++ program in a CMake project must be built again, this time by CMake, and returns the
 // build to use. The argument first is the direct build, in which isrgrade called the compiler itself. CMake is tried if
 // that build failed, if another file could replace one that it used, or if the project may define macros. If CMake is
@@ -60,6 +83,8 @@ func (p *preparer) withCMake(ctx context.Context, submission Submission, main, r
 	case problem == nil && usage == nil, hasBetterErrors:
 		_ = first.Close() // if this fails, a later build removes the leftover files
 		return second
+	case usage != nil && usage.Machine && recipe.NeedsNinja(project):
+		reason = "CMake or Ninja is not installed"
 	case usage != nil && usage.Machine:
 		reason = "CMake is not installed"
 	}

@@ -10,11 +10,13 @@ import (
 	"slices"
 
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner"
 	"isrgrade/runner/internal/tempfolder"
 	"isrgrade/runner/toolchain/internal/build"
 	"isrgrade/runner/toolchain/internal/course"
 	"isrgrade/runner/toolchain/internal/failure"
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/programs"
 	"isrgrade/runner/toolchain/internal/recipe"
@@ -101,14 +103,16 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		return Compiled{err: failure.Unreadable(submission.Path, err)}
 	}
 	if !info.IsDir() {
-		compiled := p.compileFile(ctx, submission, absolute)
 		// When a student's single file is graded, the files around it, such as CMakeLists.txt, are not part of the
 		// submission.
 		if !p.Local {
-			return compiled
+			return p.compileFile(ctx, submission, absolute)
 		}
-		compiled.common.Notes = append(compiled.common.Notes, outdatedNote(absolute)...)
-		return p.withCMake(ctx, submission, absolute, "", compiled)
+		return p.directOrByCMake(ctx, submission, absolute, "", func() Compiled {
+			compiled := p.compileFile(ctx, submission, absolute)
+			compiled.common.Notes = append(compiled.common.Notes, outdatedNote(absolute)...)
+			return compiled
+		})
 	}
 	copyTo := func(w *workspace.Dir) (recipe.Recipe, string, error) {
 		r, digest, err := recipe.CopyFolder(w, submission.Path)
@@ -130,15 +134,18 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		}
 		copyTo = func(w *workspace.Dir) (recipe.Recipe, string, error) { return course.Copy(*w, courseFolder) }
 	}
-	compiled := p.copyAndBuild(ctx, submission, copyTo)
-	if submission.Program != nil {
-		compiled = p.rebuild(ctx, submission, compiled)
-	}
-	compiled.recordUnusedSources(submission.Path)
-	if submission.Program == nil || submission.Program.Prebuilt {
+	direct := func() Compiled {
+		compiled := p.copyAndBuild(ctx, submission, copyTo)
+		if submission.Program != nil {
+			compiled = p.rebuild(ctx, submission, compiled)
+		}
+		compiled.recordUnusedSources(submission.Path)
 		return compiled
 	}
-	return p.withCMake(ctx, submission, filepath.Join(absolute, submission.Program.Name), absolute, compiled)
+	if submission.Program == nil || submission.Program.Prebuilt {
+		return direct()
+	}
+	return p.directOrByCMake(ctx, submission, filepath.Join(absolute, submission.Program.Name), absolute, direct)
 }
 
 // compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),
@@ -223,6 +230,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 			c.inputs = nil
 		}
 	}
+	r = p.withStatedStandard(w, r, c.submission.Path)
 	var variant []string
 	r.Language, variant = r.Language.WithVariant(c.submission.Variant)
 	if adapt := r.Language.Adapt; adapt != nil {
@@ -268,6 +276,18 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 	c.common.addAlternatives(r.Alternatives(w))
 	c.products, err = c.build.findProducts()
 	return err
+}
+
+// withStatedStandard makes r try first the standard that its project names. The project of the user's own file is not
+// in the copy w, so it is looked for around the submission's path.
+func (p *preparer) withStatedStandard(w workspace.Dir, r recipe.Recipe, path string) recipe.Recipe {
+	switch {
+	case len(r.Sources) == 0:
+		return r
+	case p.Local && fileinfo.IsFile(path):
+		return r.WithStatedStandard(osfile.AbsPath(path), "")
+	}
+	return r.WithStatedStandard(r.SourcePaths(w)[0], w.Src)
 }
 
 // build compiles the program in the build folder w. It stores in prepared the compiler's output, and the reasons

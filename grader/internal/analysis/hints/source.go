@@ -104,11 +104,22 @@ const newReader = `^[^/*\n]*\bnew\s+[\w.]*(?:Scanner|InputStreamReader)\s*\(\s*S
 // read one line, as in new Scanner(System.in).nextLine().
 var severalReaders = regexp.MustCompile(`(?m)` + newReader + `(?:(?s:.*)` + newReader + `|\s*\)\s*\.nextLine\()`)
 
+var (
+	ownReader = regexp.MustCompile(`(?m)` + newReader)
+	// readln matches a call of IO.readln, which has a reader of its own on System.in.
+	readln = regexp.MustCompile(`(?m)^(?:[^/*\n]*(?:\bIO\s*(?:\.|::)\s*|[^\w./*\n]))?readln\b`)
+	// ownReadln matches the declaration of a program's own method of that name.
+	ownReadln = regexp.MustCompile(`\bString\s+readln\s*\(`)
+)
+
 // opensSecondReader detects a Java program that finds its input used up by an earlier Scanner. Such a program works when the
 // lines are typed one by one.
 func (s source) opensSecondReader(r *trial.Run) (string, bool) {
 	if _, ranOut := readsPastTheEnd(r); !ranOut && !isSilent(r) {
 		return "", false
+	}
+	if s.contains(readln, ".java") && s.contains(ownReader, ".java") && !s.contains(ownReadln, ".java") {
+		return "the program reads System.in with both IO.readln and a Scanner or reader", true
 	}
 	return "the program creates more than one Scanner or reader on System.in", s.contains(severalReaders, ".java")
 }

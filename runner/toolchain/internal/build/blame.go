@@ -65,8 +65,10 @@ func IsInMainOrItsModule(e *CompileError, blamed []string, main string) bool {
 	return !clash.Match(e.Output) && (len(blamed) == 0 || slices.ContainsFunc(blamed, isNamed))
 }
 
-// generatedLine matches what CMake's own Makefiles print about their progress and their failure.
-var generatedLine = regexp.MustCompile(`(?m)^(?:\[ *\d+%\] |\S*make\S*: \*\*\* |-- ).*\n`)
+// generatedLine matches what CMake's own Makefiles and Ninja print about their progress and their failure. Ninja
+// prints the failed command on the line after FAILED.
+var generatedLine = regexp.MustCompile(
+	`(?m)^(?:\[ *\d+%\] |\S*make\S*: \*\*\* |-- |\[\d+/\d+\] |ninja: build stopped|FAILED: .*\n).*\n`)
 
 // withoutGeneratedPaths removes the status lines of CMake and make from a build's output, unless nothing else would remain.
 // It also makes the paths in the output relative to the program's folder.
@@ -86,5 +88,7 @@ func withRelativePaths(output []byte, w workspace.Dir) []byte {
 
 // FirstError returns the first error in the output of CMake or of a compiler, as one line, or "".
 func FirstError(e *CompileError) string {
-	return failure.OneLine(regexp.MustCompile(`CMake Error.*\s+.*|.*(?:\berror\b|undefined reference).*`).Find(e.Output))
+	// CMake wraps its message over indented lines.
+	first := regexp.MustCompile(`CMake Error.*\s+.*(?:\n +\S.*)*|.*(?:\berror\b|undefined reference).*`)
+	return failure.OneLine(first.Find(e.Output))
 }

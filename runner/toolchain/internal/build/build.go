@@ -53,6 +53,7 @@ type Result struct {
 	Rejection []byte
 	// firstRejection is the output of the first build, if that failed. Another standard may have accepted the program.
 	firstRejection []byte
+	hasFeature     bool // the program was compiled with the flags of a [lang.Feature]
 }
 
 // Build compiles the program that r describes in the build folder w, if its language has a build command. The argument

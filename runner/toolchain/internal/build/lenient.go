@@ -30,7 +30,7 @@ func (b Builder) compileLeniently(
 		return r, err
 	}
 	usual, usualErr := b.compileInAnyStandard(ctx, w, r, tools, built)
-	if Rejection(usualErr) == nil {
+	if Rejection(usualErr) == nil || built.hasFeature {
 		return usual, usualErr
 	}
 	if err := restore(); err != nil {
@@ -138,8 +138,9 @@ var (
 	goRelease = regexp.MustCompile(`(?m)^go(\d+\.\d+)`)
 )
 
-// useInstalledGo makes the copy of a go.mod ask for the installed version of Go, and reports whether that is a change.
-func useInstalledGo(w workspace.Dir, compiler installed.Tool) (bool, error) {
+// useInstalledGo makes the copy of a go.mod, or of a workspace and its modules, ask for the installed version of Go. It
+// reports whether that is a change.
+func useInstalledGo(w workspace.Dir, compiler installed.Tool) (changed bool, err error) {
 	release := goRelease.FindStringSubmatch(compiler.ProbeOutput)
 	if release == nil {
 		return false, nil
@@ -151,16 +152,25 @@ func useInstalledGo(w workspace.Dir, compiler installed.Tool) (bool, error) {
 	}
 	defer root.Close()
 	module, _ := fileinfo.FindUpward(w.ProgramDir, "go.mod")
-	name := fileinfo.Relative(w.Src, filepath.Join(module, "go.mod"))
-	if info, err := root.Lstat(name); err != nil || !info.Mode().IsRegular() {
-		return false, nil
+	files := []string{filepath.Join(module, "go.mod")}
+	if folder, found := lang.GoWorkspace(w); found {
+		isManifest := func(name string) bool { return name == "go.mod" || name == "go.work" }
+		files = fileinfo.FilesBelow(folder, fileinfo.Recursive, isManifest)
 	}
-	old := fileinfo.TextOf(filepath.Join(w.Src, name))
-	text := goLine.ReplaceAllString(old, "go "+release[1])
-	if text == old {
-		return false, nil
+	for _, file := range files {
+		name := fileinfo.Relative(w.Src, file)
+		if info, err := root.Lstat(name); err != nil || !info.Mode().IsRegular() {
+			continue
+		}
+		old := fileinfo.TextOf(file)
+		if text := goLine.ReplaceAllString(old, "go "+release[1]); text != old {
+			if err := root.WriteFile(name, []byte(text), 0o644); err != nil {
+				return false, err
+			}
+			changed = true
+		}
 	}
-	return true, root.WriteFile(name, []byte(text), 0o644)
+	return changed, nil
 }
 
 // wrapCompiler returns a PATH on which a language's compilers get further flags. A Makefile need not use CC or CFLAGS,

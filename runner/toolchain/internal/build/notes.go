@@ -20,7 +20,7 @@ var (
 		`transform|for_each)\b`)
 	unknownLimits      = regexp.MustCompile(`error: .*\bnumeric_limits\b`)
 	repeatedDefinition = regexp.MustCompile(`(?:multiple definition of |duplicate symbol:? )\W{0,3}_?(\w{1,40})`)
-	goVersionError     = regexp.MustCompile(`go\.mod requires go >=|check go\.mod\)`)
+	goVersionError     = regexp.MustCompile(`go\.(?:mod|work) requires go >=|check go\.mod\)`)
 	firstError         = regexp.MustCompile(`(?m)^(?:\./)?(.{1,80}?:\d+):\d+: error: (.{1,120}?)(?: \[-W.*)?\r?$`)
 )
 

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
 	"isrgrade/internal/debuglog"
+	"isrgrade/internal/lists"
 	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
@@ -27,6 +29,14 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 	if len(s.Defaults) == 0 {
 		s.Defaults = []string{""}
 	}
+	if s.Stated != "" {
+		s.Defaults = append([]string{s.Stated}, lists.Filter(s.Defaults, func(d string) bool { return d != s.Stated })...)
+	}
+	if at := slices.IndexFunc(s.Features, func(f lang.Feature) bool { return f.IsStated }); at >= 0 {
+		if with, err := b.compileWithFeature(ctx, w, r, tools, built, s.Features[at], ""); built.hasFeature {
+			return with, err
+		}
+	}
 	// If every standard fails, report the error of the first standard that the compiler supports. For an unsupported
 	// standard, the error is only about the flag. A later standard takes its place if it has only some of those errors,
 	// because the others are then about features that the program may use.
@@ -36,6 +46,13 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 			return r.WithStandard(standard, noExtraFlags), err
 		}
 		debuglog.Fallback(ctx, "the standard "+standard, err)
+		isUsed := func(f lang.Feature) bool { return f.Symptom.Match(Rejection(err).Output) }
+		if at := slices.IndexFunc(s.Features, isUsed); at >= 0 {
+			if with, err := b.compileWithFeature(ctx, w, r, tools, built, s.Features[at], standard); built.hasFeature {
+				return with, err
+			}
+			s.Features = nil
+		}
 		isBetter := reported == nil || hasOnlySomeErrorsOf(Rejection(err).Output, Rejection(reported).Output)
 		if !isBetter || !b.hasStandard(ctx, r.Language, tools, standard) {
 			continue
@@ -46,6 +63,36 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 		reported = err
 	}
 	return r, cmp.Or(reported, err)
+}
+
+// unknownFlag matches the error of gcc, clang or javac about a flag that it does not know.
+var unknownFlag = regexp.MustCompile(
+	`(?m)^\S+ (?:error: )?(?:unrecognized command.line option|unknown argument|unsupported option|invalid (?:value|flag))`)
+
+// compileWithFeature builds r with the flags of a feature, after the given standard has lacked it. It sets
+// built.hasFeature unless the compiler does not know the flags.
+func (b Builder) compileWithFeature(
+	ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, built *Result,
+	feature lang.Feature, standard string,
+) (recipe.Recipe, error) {
+	var reported error
+	for _, flags := range feature.Flags(standard, tools) {
+		with := r.WithStandard(flags, noExtraFlags)
+		output, err := b.Compile(ctx, w, with, tools)
+		rejected := Rejection(err)
+		if rejected == nil {
+			built.Output, built.firstRejection, built.hasFeature = output, nil, true
+			return with.AfterBuildWith(feature), err
+		}
+		debuglog.Fallback(ctx, "the standard "+flags, err)
+		if unknownFlag.Match(rejected.Output) {
+			continue
+		}
+		if reported == nil || hasOnlySomeErrorsOf(rejected.Output, Rejection(reported).Output) {
+			reported, built.hasFeature = err, true
+		}
+	}
+	return r, reported
 }
 
 // compileForCourse builds a program from a folder of the course "Build Kafka". The course compiles

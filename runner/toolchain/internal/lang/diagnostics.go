@@ -90,7 +90,7 @@ func javaDiagnostics() Diagnostics {
 		QuickBuildReplacements: []string{" -d ", " -nowarn -Xmaxerrs 9999 -XDstringConcat=inline -d "},
 		ParseStack:             sourceline.JavaStack,
 		FindLoop:               sourceline.JavaLoop,
-		WarningBuild:           javac + " -J-Duser.language=en -Xprefer:source -Xlint -d {out} {sources}",
+		WarningBuild:           javac + " -J-Duser.language=en -Xprefer:source -Xlint {standard} -d {out} {sources}",
 		Warnings:               sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
 	}
 }

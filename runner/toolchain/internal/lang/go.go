@@ -3,10 +3,13 @@ package lang
 import (
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 
+	"isrgrade/internal/osfile"
 	"isrgrade/runner/toolchain/internal/fileinfo"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 // GoBuildEnv returns an environment that keeps the go command from using the network or the user's own
@@ -34,10 +37,46 @@ func goFileName(name string, _ []byte) string {
 	return "main.go"
 }
 
+// goModuleFiles lists the files of the module in root and, if it is in a workspace, those of the workspace.
 func goModuleFiles(root string) []string {
-	return fileinfo.FilesBelow(root, fileinfo.Recursive, func(name string) bool {
-		return strings.HasSuffix(name, ".go") || name == "go.mod" || name == "go.sum" || name == "modules.txt"
-	})
+	isPart := func(name string) bool {
+		manifests := []string{"go.mod", "go.sum", "go.work", "go.work.sum", "modules.txt"}
+		return strings.HasSuffix(name, ".go") || slices.Contains(manifests, name)
+	}
+	files := fileinfo.FilesBelow(root, fileinfo.Recursive, isPart)
+	folder, found := fileinfo.FindUpward(root, "go.work")
+	if !found || fileinfo.IsTooBroadToExpose(folder) {
+		return files
+	}
+	files = append(files, filepath.Join(folder, "go.work"))
+	for _, used := range firstGroups(usedModule, fileinfo.TextOf(filepath.Join(folder, "go.work"))) {
+		if module := filepath.Join(folder, used); fileinfo.IsFile(filepath.Join(module, "go.mod")) {
+			files = append(files, fileinfo.FilesBelow(module, fileinfo.Recursive, isPart)...)
+		}
+	}
+	return files
+}
+
+// usedModule captures a folder in go.work, after the word use or on a line of its own.
+const usedModule = `(?m)^\s*(?:use[\s(]+)?"?([\p{L}\p{N}_./\\-]+)"?[\s)]*(?://.*)?$`
+
+// GoWorkspace returns the folder of the copy whose go.work applies to the program.
+func GoWorkspace(w workspace.Dir) (string, bool) {
+	folder, found := fileinfo.FindUpward(w.ProgramDir, "go.work")
+	return folder, found && osfile.Within(folder, w.Src)
+}
+
+// inWorkspace makes the go command use the submission's go.work. If that fails, as when it lists a module that was not
+// handed in, the program's module is built alone.
+func inWorkspace(l Language, w *workspace.Dir, _, _ string) (Language, error) {
+	if _, found := GoWorkspace(*w); !found || slices.Contains(l.BuildEnv, "GO111MODULE=off") {
+		return l, nil
+	}
+	alone := l
+	// The go command then finds go.work by itself, also in a copy of the build folder.
+	l.BuildEnv = slices.DeleteFunc(slices.Clone(l.BuildEnv), func(setting string) bool { return setting == "GOWORK=off" })
+	l.LenientForm = func(Language) Language { return alone }
+	return l, nil
 }
 
 // importsOwnModule reports whether a Go file uses a package of the module in folder.

@@ -42,10 +42,49 @@ var javaPublicType = sync.OnceValue(func() *regexp.Regexp {
 // top-level type. Students may not know this rule, because "java FILE" does not enforce it.
 func javaFileName(name string, source []byte) string {
 	plain := scan.Syntax{Comments: scan.CComments(), Literals: scan.Java}.Mask(string(source))
-	for _, match := range javaPublicType().FindAllStringSubmatchIndex(plain, -1) {
-		before := plain[:match[0]]
-		if strings.Count(before, "{") == strings.Count(before, "}") { // at the top level
-			return plain[match[2]:match[3]] + ".java"
+	if topLevelMatch(javaMainMethod, plain) != nil {
+		return compactFileName(name, plain)
+	}
+	if match := topLevelMatch(javaPublicType(), plain); match != nil {
+		return plain[match[2]:match[3]] + ".java"
+	}
+	return name
+}
+
+var (
+	javaMainMethod = regexp.MustCompile(`\bvoid\s+main\s*\(`)
+	javaIdentifier = regexp.MustCompile(`^[\p{L}_$][\p{L}\p{N}_$]*$`)
+)
+
+// javaReserved lists the words that cannot name a class.
+const javaReserved = `_ abstract assert boolean break byte case catch char class const continue default do double else
+	enum extends false final finally float for goto if implements import instanceof int interface long native new null
+	package permits private protected public record return sealed short static strictfp super switch synchronized this
+	throw throws transient true try var void volatile while yield`
+
+// topLevelMatch returns the indexes of the first match of pattern outside all braces of Java code, or nil.
+func topLevelMatch(pattern *regexp.Regexp, code string) []int {
+	depth, end := 0, 0
+	for _, match := range pattern.FindAllStringSubmatchIndex(code, -1) {
+		between := code[end:match[0]]
+		depth, end = depth+strings.Count(between, "{")-strings.Count(between, "}"), match[0]
+		if depth == 0 {
+			return match
+		}
+	}
+	return nil
+}
+
+// compactFileName returns a file name for a compact source, which has its main method outside any class. Its implicit
+// class is named after the file, so that name must be an identifier, and not that of a type which the code uses.
+func compactFileName(name, code string) string {
+	for _, stem := range []string{fileinfo.Stem(name), "Main", "MainProgram"} {
+		if !javaIdentifier.MatchString(stem) || slices.Contains(strings.Fields(javaReserved), stem) {
+			continue
+		}
+		declaration := regexp.MustCompile(`\b(?:class|interface|enum|record)\s+` + regexp.QuoteMeta(stem) + `\b`)
+		if isType := stem != strings.ToLower(stem) && Mentions(code, stem); !isType && !declaration.MatchString(code) {
+			return stem + ".java"
 		}
 	}
 	return name

@@ -3,6 +3,8 @@
 package lang
 
 import (
+	"regexp"
+
 	"isrgrade/runner/driver"
 	"isrgrade/runner/source/scan"
 	"isrgrade/runner/source/sourceedit"
@@ -157,6 +159,10 @@ type Variant struct {
 type Standards struct {
 	// Defaults lists the standards to try, in order, for a program that is not in a course folder.
 	Defaults []string
+	// Stated is the standard that the program's project names, or "". It is tried before Defaults.
+	Stated string
+	// Features lists the parts of the language that need flags of their own.
+	Features []Feature
 	// Lenient lists the flags to try if all others fail. They accept what an older or a newer compiler accepts by default,
 	// so that the points do not depend on the compiler's version.
 	Lenient []string
@@ -183,6 +189,20 @@ type Standards struct {
 	// StandardProbeArgs holds arguments that test whether the compiler supports a standard: given the standard's
 	// flags and then these arguments, the compiler succeeds only if it does.
 	StandardProbeArgs string
+}
+
+// A Feature is a part of a language that the compiler accepts only on request, such as a preview feature of Java.
+type Feature struct {
+	// Symptom matches the compiler's output for a program that uses the feature without its flags.
+	Symptom *regexp.Regexp
+	// Flags returns the values of {standard} to try, in order, after the given standard has shown the symptom.
+	Flags func(standard string, tools map[string]installed.Tool) []string
+	// Adapt, if not nil, changes the language's row after a successful build.
+	Adapt func(l Language) Language
+	// FirstBuildFlag is the one of the flags, if any, that later builds of the same copy can do without.
+	FirstBuildFlag string
+	// IsStated is set if the program's project turns the feature on.
+	IsStated bool
 }
 
 // Diagnostics describes the optional techniques that a language offers for finding the line at which a

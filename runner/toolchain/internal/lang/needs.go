@@ -103,7 +103,10 @@ func CMakeNeed() installed.Need {
 	return n
 }
 
+// NinjaNeed describes Ninja.
+func NinjaNeed() installed.Need { return simpleNeed("ninja", "Ninja", "ninja") }
+
 // GeneratorNeeds describes the tools with which CMake can build.
 func GeneratorNeeds() []installed.Need {
-	return []installed.Need{MakeNeed(), simpleNeed("ninja", "Ninja", "ninja"), simpleNeed("mingw32-make", "MinGW", "mingw32-make")}
+	return []installed.Need{MakeNeed(), NinjaNeed(), simpleNeed("mingw32-make", "MinGW", "mingw32-make")}
 }

@@ -3,6 +3,9 @@ package lang
 import (
 	"regexp"
 	"slices"
+	"strings"
+
+	"isrgrade/runner/toolchain/internal/installed"
 )
 
 // This file lists the compiler flags that select a version of each language; see [Standards]. Defaults are
@@ -45,7 +48,8 @@ func cxxStandards() Standards {
 		" -include memory -include optional -include stdexcept -include string -include tuple -include utility"
 	return Standards{
 		Lenient:     []string{"-std=gnu++2a" + small, "-std=gnu++2b" + small + large},
-		Defaults:    []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17"},
+		Defaults:    []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17", cxx26},
+		Features:    cxxFeatures(),
 		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
 		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
 		CompatWarnings: "-Wc++2a-compat", CheckOnlyFlag: "-fsyntax-only", StandardProbeArgs: "-fsyntax-only -x c++ -",
@@ -54,6 +58,59 @@ func cxxStandards() Standards {
 			`span|ranges|views|numbers|expected|identity|format|print|println|lerp|midpoint|barrier|latch)\b`,
 	}
 }
+
+const cxx26 = "-std=gnu++26"
+
+var (
+	// These match the lines that a compiler quotes in its errors.
+	importOfStd = regexp.MustCompile(`\bimport\s+std\s*[;.]`)
+	reflection  = regexp.MustCompile(`\^\^ ?[\w:]|\bstd::meta\b`)
+	// previewAdvice matches the flag that javac advises in every locale.
+	previewAdvice = regexp.MustCompile(`--enable-preview`)
+)
+
+// cxxFeatures returns the features of C++ that GCC turns on by flags, from version 16 on.
+func cxxFeatures() []Feature {
+	const compileStd = "--compile-std-module" // takes seconds, and leaves its result in gcm.cache
+	const modules = " -fmodules " + compileStd
+	return []Feature{
+		{
+			Symptom: importOfStd, FirstBuildFlag: compileStd,
+			Flags: func(standard string, _ map[string]installed.Tool) []string {
+				if standard == cxx26 {
+					return []string{cxx26 + modules}
+				}
+				return []string{"-std=gnu++23" + modules, cxx26 + " -freflection" + modules}
+			},
+		},
+		{
+			Symptom: reflection,
+			Flags:   func(string, map[string]installed.Tool) []string { return []string{cxx26 + " -freflection"} },
+		},
+	}
+}
+
+func javaStandards() Standards {
+	preview := Feature{
+		Symptom: previewAdvice,
+		Flags: func(_ string, tools map[string]installed.Tool) []string {
+			// javac has previews only for its own release, which must be named.
+			release := javaRelease.FindStringSubmatch(tools["java"].ProbeOutput)
+			if release == nil {
+				return nil
+			}
+			return []string{"--source " + release[1] + " --enable-preview"}
+		},
+		Adapt: func(l Language) Language {
+			l.Run = strings.Replace(l.Run, " ", " --enable-preview ", 1)
+			l.ManualRun = strings.Replace(l.ManualRun, " ", " --enable-preview ", 1)
+			return l
+		},
+	}
+	return Standards{Features: []Feature{preview}}
+}
+
+var javaRelease = regexp.MustCompile(`\bjava\.specification\.version = (\d\d+)`)
 
 func rustStandards() Standards {
 	return Standards{

@@ -78,6 +78,12 @@ func ByCMake(root, project, main, version string) CopyFunc {
 			FindProducts: func(w workspace.Dir) ([]string, error) { return cmakeProducts(w, main) },
 		}, []lang.Language{lang.Named("C"), lang.Named("C++")})
 		r.OptionalTools = append(r.OptionalTools, lang.GeneratorNeeds()...)
+		if NeedsNinja(project) {
+			r.Language.Needs = append(r.Language.Needs, lang.NinjaNeed())
+			r.Language.Build += " -G Ninja"
+			// Ninja would start a compiler on each core, and all of them share the memory limit.
+			r.Language.BuildEnv = append(r.Language.BuildEnv, "CMAKE_BUILD_PARALLEL_LEVEL=1")
+		}
 		r.NextBuild = func(w workspace.Dir) (string, error) { return cmakeBuild(w, main) }
 		return r, workspace.HashFolder(items), err
 	}

@@ -18,6 +18,9 @@ import (
 var (
 	projectCommand = regexp.MustCompile(`(?im)^\W*project\s*\(`)
 	definition     = regexp.MustCompile(`(?i:add_definitions|compile_definitions|configure_file)|[\s"(;]-D\s*\w`)
+	moduleSet      = regexp.MustCompile(`\bCXX_MODULES\b`)
+	moduleSetting  = regexp.MustCompile(`CXX_MODULES\b|CXX_MODULE_STD\b|CXX_SCAN_FOR_MODULES\s+"?(?i:on|true|yes|1)\b`)
+	includeFolders = regexp.MustCompile(`(?i)include_directories\s*\(`)
 	releaseBuild   = regexp.MustCompile(`(?i)set\s*\(\s*CMAKE_BUILD_TYPE\s+"?(?:Rel|Min)`)
 )
 
@@ -63,6 +66,18 @@ func anyCMakeFileHas(project string, pattern *regexp.Regexp) bool {
 // SetsDefinitions reports whether a CMake project may define macros or generate a header. Compiling its sources without
 // CMake may then give a different program.
 func SetsDefinitions(project string) bool { return anyCMakeFileHas(project, definition) }
+
+// HasModules reports whether a CMake project has C++ modules of its own.
+func HasModules(project string) bool { return anyCMakeFileHas(project, moduleSet) }
+
+// NeedsNinja reports whether a CMake project uses C++ modules, which CMake cannot build with make.
+func NeedsNinja(project string) bool { return anyCMakeFileHas(project, moduleSetting) }
+
+// hasIncludeFolders reports whether a source is in a CMake project, at or below root, that names folders of headers.
+func hasIncludeFolders(source, root string) bool {
+	project, found := CMakeProject(source, root)
+	return found && anyCMakeFileHas(project, includeFolders)
+}
 
 // MayNeedNDEBUG reports whether a CMake project may behave differently if it is compiled without the macro NDEBUG. That is
 // the case if it may select a release build, which defines NDEBUG, and a source mentions NDEBUG or assert.

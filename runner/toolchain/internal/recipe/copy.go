@@ -24,7 +24,8 @@ func CopyFolder(w *workspace.Dir, path string) (Recipe, string, error) {
 		return Recipe{}, "", err
 	}
 	r, err := Recognize(w, path)
-	if r.OriginalDir = path; r.IsListedByCMake {
+	r.OriginalDir = path
+	if r.IsListedByCMake || len(r.Sources) > 0 && hasIncludeFolders(r.SourcePaths(*w)[0], w.Src) {
 		r = r.WithHeaders(w)
 	}
 	return r, workspace.HashFolder(items), err
