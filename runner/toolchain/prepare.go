@@ -139,6 +139,10 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		if submission.Program != nil {
 			compiled = p.rebuild(ctx, submission, compiled)
 		}
+		if main, found := mainInWorkspace(absolute); found && p.Local && build.Rejection(compiled.err) != nil {
+			file := Submission{Path: filepath.Join(submission.Path, main), Args: submission.Args}
+			return p.compileFile(ctx, file, filepath.Join(absolute, main))
+		}
 		compiled.recordUnusedSources(submission.Path)
 		return compiled
 	}
@@ -146,6 +150,23 @@ func (p *preparer) compilePath(ctx context.Context, submission Submission) Compi
 		return direct()
 	}
 	return p.directOrByCMake(ctx, submission, filepath.Join(absolute, submission.Program.Name), absolute, direct)
+}
+
+// mainInWorkspace returns the main file of a folder that is only a part of a Go workspace. Naming that file makes the
+// build copy the workspace's other modules too.
+func mainInWorkspace(folder string) (main string, found bool) {
+	root, found := fileinfo.FindUpward(folder, "go.work")
+	if !found || root == folder {
+		return "", false
+	}
+	names, l := fileinfo.NamesIn(folder), lang.Named("Go")
+	at := slices.IndexFunc(names, func(name string) bool {
+		return l.MatchesFile(name) && l.HasMain(fileinfo.TextOf(filepath.Join(folder, name)))
+	})
+	if at < 0 {
+		return "", false
+	}
+	return names[at], true
 }
 
 // compileFile compiles a submission that is a single file. If the file is the user's own (Options.Local),

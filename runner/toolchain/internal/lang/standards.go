@@ -64,7 +64,7 @@ const cxx26 = "-std=gnu++26"
 var (
 	// These match the lines that a compiler quotes in its errors.
 	importOfStd = regexp.MustCompile(`\bimport\s+std\s*[;.]`)
-	reflection  = regexp.MustCompile(`\^\^ ?[\w:]|\bstd::meta\b`)
+	reflection  = regexp.MustCompile(`(?m)^[^/"\n]*(?:\^\^ ?[\w:]|\bstd::meta\b)`)
 	// previewAdvice matches the flag that javac advises in every locale.
 	previewAdvice = regexp.MustCompile(`--enable-preview`)
 )
