@@ -51,6 +51,7 @@ func TestANewerStandardIsTriedOnlyIfItCanChangeTheProgram(t *testing.T) {
 		want                     bool
 	}{
 		{"Rust", "--edition 2021", "let seen = RefCell::new(0);", true},
+		{"Rust", "--edition 2021", "if let Some(line) = stdin().lines().next() {", true},
 		{"Rust", "--edition 2024", "let seen = RefCell::new(0);", false},
 		{"Rust", "--edition 2021", "let seen = Vec::new();", false},
 		{"C++", "-std=gnu++20", "for (const std::string& w : Line(s).words()) {", true},
