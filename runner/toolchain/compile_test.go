@@ -64,6 +64,8 @@ func TestIntegrationAFeatureOfANewStandardIsNotReportedBesideATypo(t *testing.T)
 	for _, test := range []struct{ command, file, source, standard string }{
 		{"g++", "a.cpp", "#include <utility>\nenum E { A };\nint main() { return std::to_underlying(A) + typo; }\n",
 			"-std=gnu++2b"},
+		{"g++", "b.cpp", "#include <inplace_vector>\nstd::inplace_vector<int, 1> v;\nint main() { v.typo(); }\n",
+			"-std=gnu++26"},
 		{"rustc", "a.rs", "fn main() {\nif let Some(n) = Some(1) && n > 0 {}\nlet typo = 1; typo = 2;\n}\n", "2024"},
 	} {
 		t.Run(test.file, func(t *testing.T) {
@@ -74,6 +76,26 @@ func TestIntegrationAFeatureOfANewStandardIsNotReportedBesideATypo(t *testing.T)
 				t.Errorf("want the error of %s about typo, got %q:\n%s", test.standard, failure.Command, failure.Output)
 			}
 		})
+	}
+}
+
+func TestIntegrationATypoInAGoWorkspaceIsReportedAsSuch(t *testing.T) {
+	tier.Integration(t)
+	needs(t, "go")
+	r := openRunner(t, runner.LevelAuto)
+	for name, work := range map[string]string{"with another module": "use ./lib", "with a lost module": "use ../lost"} {
+		sources := files{
+			"go.work": "go 1.22\nuse .\n" + work + "\n", "go.mod": "module app\ngo 1.22\n",
+			"main.go":    "package main\nimport _ \"example.com/lib\"\nfunc main() {}\n",
+			"lib/go.mod": "module example.com/lib\ngo 1.22\n", "lib/lib.go": "package lib\nvar n = typo\n",
+		}
+		if work == "use ../lost" {
+			sources["main.go"] = "package main\nfunc main() { typo() }\n"
+		}
+		_, failure := compileError(t, r, folder(t, sources), toolchain.Options{})
+		if !strings.Contains(string(failure.Output), "undefined: typo") {
+			t.Errorf("%s: want the error about typo, got:\n%s", name, failure.Output)
+		}
 	}
 }
 

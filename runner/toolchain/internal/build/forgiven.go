@@ -47,3 +47,10 @@ func hasOnlySomeErrorsOf(output, other []byte) bool {
 	isNew := func(text string) bool { return !slices.Contains(others, text) }
 	return len(errs) < len(others) && !slices.ContainsFunc(errs, isNew)
 }
+
+// getsFurtherThan reports whether a compiler's output has fewer errors than other, and lacks the first of those.
+func getsFurtherThan(output, other []byte) bool {
+	errs := errorWithMessage.FindAllString(string(output), -1)
+	others := errorWithMessage.FindAllString(string(other), -1)
+	return len(errs) < len(others) && !slices.Contains(errs, others[0])
+}

@@ -41,7 +41,7 @@ func (b Builder) compileLeniently(
 		return usual, usualErr
 	}
 	rejections := []*CompileError{Rejection(usualErr)}
-	for way, err := range lenientBuilds(w, r, tools) {
+	for way, err := range lenientBuilds(w, r, tools, rejections[0]) {
 		if err != nil {
 			return r, err
 		}
@@ -85,9 +85,9 @@ func keepCopy(w workspace.Dir, r recipe.Recipe) (restore func() error, err error
 }
 
 // lenientBuilds yields the ways to build r that another compiler would accept. Each is prepared in w just before it is
-// yielded.
+// yielded. The argument usual is the error of the usual build.
 func lenientBuilds(
-	w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool,
+	w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool, usual *CompileError,
 ) iter.Seq2[lenientBuild, error] {
 	return func(yield func(lenientBuild, error) bool) {
 		changed, err := useInstalledGo(w, tools["go"])
@@ -95,6 +95,10 @@ func lenientBuilds(
 			return
 		}
 		standards := r.Language.Standards
+		if standards.Newest != "" && slices.Contains(usual.Command, standards.Newest) {
+			standards.Strict = slices.Concat(standards.Lenient, standards.Strict)
+			standards.Lenient = []string{standards.NewestLenient}
+		}
 		for _, flags := range slices.Concat(standards.Lenient, standards.Strict) {
 			if !yield(lenientBuild{r.WithStandard(flags, noExtraFlags), slices.Contains(standards.Strict, flags)}, nil) {
 				return
@@ -102,7 +106,9 @@ func lenientBuilds(
 		}
 		if form := r.Language.LenientForm; form != nil {
 			other := r
-			if other.Language = form(r.Language); !yield(lenientBuild{Recipe: other}, nil) {
+			other.Language = form(r.Language)
+			// A Go module lacks the rest of its workspace, so its errors count only if the workspace could not be read.
+			if !yield(lenientBuild{other, r.Language.Name == "Go" && locatedError.Match(usual.Output)}, nil) {
 				return
 			}
 		}

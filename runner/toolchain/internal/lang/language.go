@@ -166,6 +166,8 @@ type Standards struct {
 	// Lenient lists the flags to try if all others fail. They accept what an older or a newer compiler accepts by default,
 	// so that the points do not depend on the compiler's version.
 	Lenient []string
+	// Newest is the last of Defaults, if the flags in Lenient do not cover it. NewestLenient then does.
+	Newest, NewestLenient string
 	// Strict lists the flags to try last. With them, the system's headers declare fewer names that are not standard, so
 	// a program may use those for its own.
 	Strict []string

@@ -47,8 +47,9 @@ func cxxStandards() Standards {
 	const large = " -include algorithm -include array -include functional -include iterator -include limits" +
 		" -include memory -include optional -include stdexcept -include string -include tuple -include utility"
 	return Standards{
-		Lenient:     []string{"-std=gnu++2a" + small, "-std=gnu++2b" + small + large},
-		Defaults:    []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17", cxx26},
+		Lenient:  []string{"-std=gnu++2a" + small, "-std=gnu++2b" + small + large},
+		Defaults: []string{"-std=gnu++20", "-std=gnu++2b", "-std=gnu++17", cxx26},
+		Newest:   cxx26, NewestLenient: cxx26 + small + large,
 		Features:    cxxFeatures(),
 		ScriptFlags: "-std=c++17", HostedFlags: []string{"-std=gnu++2b", "-std=gnu++2a"}, HostedStandardName: "C++23",
 		ScriptNote:     "run_tests.sh cannot build it as C++17; the hosted grader uses C++23.",
