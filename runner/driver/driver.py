@@ -8,13 +8,14 @@ Standard input is a socket; server.go describes what is said on it.
 
 from __future__ import annotations
 
+import _io
 import atexit
 import gc
 import os
 import signal
 import sys
 import time
-from types import CodeType
+from types import CodeType, GeneratorType
 
 from isrgrade_launch import run_as_main
 
@@ -22,12 +23,19 @@ from isrgrade_launch import run_as_main
 CHILD_CPU_SECONDS = 0.5
 MAX_OUTPUT_BYTES = 1 << 20
 
-# Importing these has no side effects, and often takes longer than the program runs.
+# Importing these has no side effects, and often takes longer than the program runs. Some are
+# here because other modules import them on first use, as printing a traceback does.
 PRELOADABLE = (
-    "argparse", "bisect", "collections", "collections.abc", "copy", "dataclasses",
-    "decimal", "enum", "fileinput", "fractions", "functools", "heapq", "itertools",
-    "json", "logging", "math", "pathlib", "re", "runpy", "string", "traceback", "typing",
+    "_colorize", "annotationlib", "argparse", "ast", "bisect", "collections", "collections.abc",
+    "contextlib", "copy", "dataclasses", "decimal", "difflib", "enum", "fileinput", "fractions",
+    "functools", "heapq", "inspect", "io", "itertools", "json", "linecache", "logging", "math",
+    "operator", "pathlib", "re", "runpy", "string", "string.templatelib", "textwrap", "tokenize",
+    "traceback", "typing", "unicodedata", "warnings",
 )  # fmt: skip
+
+# A file with a flag for each of them, which the children set. The number is high, so that the
+# program's own files get the descriptors that they would in a fresh process.
+FLAGS_DESCRIPTOR = 63
 
 # A traceback omits the frames of these modules.
 DRIVER_FILES = ("isrgrade_warm", "isrgrade_launch")
@@ -60,51 +68,41 @@ def compile_file(path: str) -> CodeType:
         return compile(source.read(), path, "exec", dont_inherit=True)
 
 
-def try_compile(path: str) -> CodeType | None:
-    try:
-        return compile_file(path)
-    except (OSError, SyntaxError, ValueError):
-        return None  # A child reports a broken module itself.
+class Preloader:
+    """Imports into the server the standard modules that its children have needed."""
 
+    def __init__(self, folders: list[str]) -> None:
+        """The program's own modules are in folders."""
+        self.own = {name.partition(".")[0] for folder in folders for name in os.listdir(folder)}
+        self.own.discard("__main__")
+        self.loaded = b""  # the flags at the latest load
+        flags = unnamed_file(bytes(len(PRELOADABLE)))
+        os.dup2(flags, FLAGS_DESCRIPTOR, inheritable=False)
+        os.close(flags)
 
-def collect_names(code: CodeType, folder: str, names: set[str]) -> None:
-    """Adds the global names of code, and of the modules in folder that it names."""
-    new = set(code.co_names) - names
-    names.update(new)
-    for name in new:
-        if module := try_compile(os.path.join(folder, name + ".py")):
-            collect_names(module, folder, names)
+    def note(self, name: object) -> None:
+        """Records, in a child, that it imports a module."""
+        if name not in PRELOADABLE:
+            return
+        try:
+            os.pwrite(FLAGS_DESCRIPTOR, b"\1", PRELOADABLE.index(name))
+        except OSError:
+            return  # The program has closed it.
 
-
-def preload(names: set[str], folders: list[str]) -> None:
-    """Imports the standard modules among names. The program's own modules are in folders."""
-    for name in PRELOADABLE:
-        if name in names:
-            __import__(name)
-    own = {name.partition(".")[0] for folder in folders for name in os.listdir(folder)}
-    if not (own - {"__main__"}).isdisjoint(sys.modules):
-        sys.exit("a file of the program has the name of a module that is loaded")
-
-
-def load_script(path: str) -> CodeType:
-    """Compiles the program, and imports the standard modules that it or its modules name."""
-    code = compile_file(path)
-    folder = os.path.dirname(os.path.realpath(path))
-    names: set[str] = set()
-    collect_names(code, folder, names)
-    preload(names, [folder])
-    return code
-
-
-def load_package(module: str) -> None:
-    """Imports the standard modules that a program for -m names. It runs none of its code."""
-    folders = os.environ["PYTHONPATH"].split(os.pathsep)
-    names = {"runpy"}
-    for at, _, files in os.walk(os.path.join(folders[0], module.partition(".")[0])):
-        for file in files:
-            if file.endswith(".py") and (code := try_compile(os.path.join(at, file))):
-                names.update(code.co_names)
-    preload(names, folders)
+    def load(self) -> None:
+        flags = os.pread(FLAGS_DESCRIPTOR, len(PRELOADABLE), 0)
+        if flags == self.loaded:
+            return
+        self.loaded = flags
+        for name, wanted in zip(PRELOADABLE, flags):
+            if wanted and name.partition(".")[0] not in self.own:
+                try:
+                    __import__(name)
+                except ImportError:
+                    continue  # This Python is older than the module.
+        if not self.own.isdisjoint(sys.modules):
+            sys.exit("a file of the program has the name of a module that is loaded")
+        gc.freeze()  # or each child's collector would copy all of the parent's memory
 
 
 def unnamed_file(content: bytes) -> int:
@@ -136,12 +134,12 @@ def report(child: int, started: float, streams: list[int]) -> None:
     send(b"%d %d %d %d %d %d\n" % numbers + stdout + stderr)
 
 
-def fork_for_each_input(folders: list[str]) -> bool:
+def fork_for_each_input(folders: list[str], preloader: Preloader) -> bool:
     """Returns True in each child, with its descriptors in place, and at last False."""
     clean = listing(folders)
-    gc.freeze()  # or each child's collector would copy all of the parent's memory
     send(b"ready\n")
     while (given := receive()) is not None:
+        preloader.load()
         streams = [unnamed_file(given), unnamed_file(b""), unnamed_file(b"")]
         started = time.monotonic()
         child = os.fork()
@@ -158,7 +156,9 @@ def fork_for_each_input(folders: list[str]) -> bool:
     return False
 
 
-def refuse_processes(event: str, args: tuple[object, ...]) -> None:
+def watch_child(preloader: Preloader, event: str, args: tuple[object, ...]) -> None:
+    if event == "import":
+        preloader.note(args[0])
     # The start methods spawn and forkserver of multiprocessing raise no event of their own.
     if event in PROCESS_EVENTS or (event == "import" and args[0] == "_multiprocessing"):
         os.kill(os.getpid(), signal.SIGKILL)
@@ -173,6 +173,20 @@ def flush_streams() -> bool:
     return True
 
 
+def needs_finalizer(value: object) -> bool:
+    """Reports whether the __del__ of a value could have a visible effect."""
+    kind = type(value)
+    if isinstance(value, GeneratorType):
+        return value.gi_frame is not None and value.gi_code.co_name != "<genexpr>"
+    if isinstance(value, _io._IOBase) and kind in (_io.TextIOWrapper, _io.BufferedReader, _io.FileIO):
+        try:
+            return bool(value.writable())
+        except ValueError:  # It is closed or detached.
+            return False
+    # FileInput only closes the file that it reads, which is checked separately.
+    return (kind.__module__, kind.__name__) != ("fileinput", "FileInput")
+
+
 class Shutdown:
     """Spares a child the teardown of the parent's modules, which copies most of its memory."""
 
@@ -182,8 +196,10 @@ class Shutdown:
 
     def exit_early(self) -> None:
         """Exits unless the teardown has a finalizer to run, such as that of an open file."""
-        types = set(map(type, gc.get_objects()))  # without the parent's, which are frozen
-        plain = sys.stdout is sys.__stdout__ and not any(hasattr(t, "__del__") for t in types)
+        values = gc.get_objects()  # without the parent's, which are frozen
+        types = {kind for kind in set(map(type, values)) if hasattr(kind, "__del__")}
+        pending = types and any(needs_finalizer(value) for value in values if type(value) in types)
+        plain = sys.stdout is sys.__stdout__ and not pending
         if self.status is not None and plain and flush_streams():
             os._exit(self.status)
         gc.unfreeze()  # a frozen cache could keep the program's objects from being finalized
@@ -191,7 +207,6 @@ class Shutdown:
 
 def run_child(code: CodeType | None, argv: list[str], shutdown: Shutdown) -> None:
     """Runs the program. Python's own shutdown follows: it joins threads and runs atexit."""
-    sys.addaudithook(refuse_processes)
     signal.setitimer(signal.ITIMER_PROF, CHILD_CPU_SECONDS)
     try:
         run_as_main(argv, code)
@@ -214,10 +229,11 @@ def run_child(code: CodeType | None, argv: list[str], shutdown: Shutdown) -> Non
 def main() -> None:
     folders, argv = sys.argv[1].split(":"), sys.argv[2:]
     shutdown = Shutdown()
-    code = None
     if argv[0] == "-m":
-        load_package(argv[1])
+        code, preloader = None, Preloader(os.environ["PYTHONPATH"].split(os.pathsep))
     else:
-        code = load_script(argv[0])
-    if fork_for_each_input(folders):
-        run_child(code, argv, shutdown)
+        code, preloader = compile_file(argv[0]), Preloader([os.path.dirname(os.path.realpath(argv[0]))])
+    if not fork_for_each_input(folders, preloader):
+        os._exit(0)  # The server has nothing to finalize.
+    sys.addaudithook(lambda event, args: watch_child(preloader, event, args))
+    run_child(code, argv, shutdown)

@@ -118,7 +118,12 @@ func TestIntegrationPythonChildrenBehaveLikeFreshProcesses(t *testing.T) {
 		{"thread", "import threading\nthreading.Timer(0.01, lambda: print(input())).start()", "", 2},
 		{"annotations", "import dataclasses\n@dataclasses.dataclass\nclass A:\n  x: int\nprint(dataclasses.fields(A)[0].type)", "", 2},
 		{"module state", "import helper, json\njson.n = getattr(json, 'n', 0) + helper.one\nprint(json.n)", "helper.py", 2},
-		{"shadowed module", "import json\nprint(json.one)", "json.py", 0},
+		{"shadowed module", "import json\nprint(json.one)", "json.py", 2},
+		{"shadowed module of the driver", "import signal\nprint(signal.one)", "signal.py", 0},
+		{"shadowed module of a module", "import copy\nprint(input())", "weakref.py", 1},
+		{"unfinished generator", "def f():\n  try: yield\n  finally: print('end')\ng = f()\nnext(g)", "", 2},
+		{"generator in an expression", "def f():\n  try: yield\n  finally: print('end')\ng = (x for x in f())\nnext(g)", "", 2},
+		{"unclosed input", "import fileinput\nfile = open(0)\nprint(next(fileinput.input()))", "", 2},
 		{"file left behind", "import os\nprint(os.listdir())\nopen('state', 'w')", "", 1},
 		{"process", "import os\nos.system('true')", "", 0},
 		{"spawned pool", "import multiprocessing as m\nif __name__ == '__main__': m.get_context('spawn').Pool(1).close()", "", 0},
@@ -171,7 +176,7 @@ func TestIntegrationPythonPackagesBehaveLikeFreshProcesses(t *testing.T) {
 		{"unclosed file", "state.out = open(1, 'w')\nstate.out.write(input())", "other.py", 2},
 		{"file left behind", "print(os.listdir())\nopen('state', 'w')", "other.py", 1},
 		{"process", "os.system('true')", "other.py", 0},
-		{"shadowed module", "import json\nprint(json.one)", "json.py", 0},
+		{"shadowed module", "import json\nprint(json.one)", "json.py", 2},
 	}
 	tools := toolchain.NewTools(os.Getenv("PATH"))
 	for _, test := range tests {
