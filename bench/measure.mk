@@ -60,10 +60,12 @@ bench-check: build ## wall time and lines of check on PROGRAMS wrong programs, a
 	go run ./bench/audit -isrgrade $(BIN) -base '$(BASE)' -seed $(SEED) -sample $(PROGRAMS) speed
 
 ROUNDS ?= 3
-bench-peers: build ## CPU time against check50 and problemtools on the same cases
-	python3 -m venv out/.peers
-	out/.peers/bin/pip install --quiet -r bench/peers/requirements.txt
-	PATH="$(CURDIR)/out/.peers/bin:$$PATH" out/.peers/bin/python bench/peers/peers.py $(BIN) . $(ROUNDS)
+# check50 does not work with Python 3.15. The graded programs still run with the Python of PATH.
+PEERS := $(CURDIR)/out/.peers-3.13
+bench-peers: build ## CPU time against check50 and problemtools on the same cases; needs micromamba
+	test -d $(PEERS) || micromamba create --yes --quiet --prefix $(PEERS) --channel conda-forge python=3.13 pip
+	$(PEERS)/bin/python -m pip install --quiet -r bench/peers/requirements.txt
+	$(PEERS)/bin/python -B bench/peers/peers.py $(BIN) . $(ROUNDS)
 
 ORACLE ?= 2000
 oracle: ## replay ORACLE fresh traces (default 2000) on Kafka's own classes; needs JDK 25 and Maven

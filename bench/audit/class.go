@@ -22,8 +22,9 @@ import (
 	"isrgrade/internal/testing/pythonpath"
 )
 
-// benchmarkClasses grades a class in Python, one in Java and one in mid-work, with the settings of `isrgrade init`, and
-// prints the times. If o.base is set, it grades the same classes with that build too, and requires the same scores.
+// benchmarkClasses grades a class in Python, one in Java, one in mid-work and one of the set modern, with the settings
+// of `isrgrade init`, and prints the times. If o.base is set, it grades the same classes with that build too, and
+// requires the same scores.
 // The classes stay in out/, for profiling.
 func benchmarkClasses(o options) error {
 	temp, err := os.MkdirTemp("", "isrgrade-audit")
@@ -34,7 +35,7 @@ func benchmarkClasses(o options) error {
 	if err := pythonpath.Prefer(filepath.Join(temp, "python")); err != nil {
 		return err
 	}
-	kinds := []string{"py", "java", "midwork"}
+	kinds := []string{"py", "java", "midwork", "modern"}
 	if o.set != "" {
 		kinds = []string{o.set}
 	}
@@ -87,13 +88,25 @@ func examplePrograms(extension string) (right, wrong []sources, err error) {
 	return byVerdict[true], byVerdict[false], nil
 }
 
-// programsOfClass returns the programs with an extension, or else the set midwork with as many right programs in the
-// same languages.
+// programsOfClass returns the programs of the class with the given name, which is a set or a file's extension.
 func programsOfClass(kind string) (right, wrong []sources, err error) {
-	if kind != "midwork" {
-		return examplePrograms("." + kind)
+	switch kind {
+	case "midwork":
+		return midworkPrograms()
+	case "modern":
+		all, err := loadPrograms(kind)
+		byVerdict := map[bool][]sources{}
+		for _, p := range all {
+			byVerdict[p.isCorrect()] = append(byVerdict[p.isCorrect()], p.files)
+		}
+		return byVerdict[true], byVerdict[false], err
 	}
-	all, err := loadPrograms(kind)
+	return examplePrograms("." + kind)
+}
+
+// midworkPrograms returns the set midwork, and as many right programs in the same languages.
+func midworkPrograms() (right, wrong []sources, err error) {
+	all, err := loadPrograms("midwork")
 	for _, p := range slices.DeleteFunc(all, program.isCorrect) {
 		accepted, _, err := examplePrograms(path.Ext(slices.Min(slices.Collect(maps.Keys(p.files)))))
 		if err != nil {
@@ -113,7 +126,7 @@ func writeClass(dir, kind string, o options) error {
 		return err
 	}
 	if right == nil || wrong == nil {
-		return fmt.Errorf("there is no class %q; give py, java or midwork", kind)
+		return fmt.Errorf("there is no class %q; give py, java, midwork or modern", kind)
 	}
 	fmt.Printf("%d submissions from %d right and %d wrong programs in %s\n", size, len(right), len(wrong), kind)
 	rand.New(rand.NewPCG(o.seed, 0)).Shuffle(len(wrong), reflect.Swapper(wrong))

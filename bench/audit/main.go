@@ -13,7 +13,7 @@
 //
 // The command "speed" compares the wall time and the lines of whole reports with those of the build that -base names.
 //
-// The command "class" measures `isrgrade batch` on a class in Python and one in Java. -sample sets their size.
+// The command "class" measures `isrgrade batch` on four classes; see benchmarkClasses. -sample sets their size.
 //
 // A set is a folder in programs/. The programs are model-written and model-labelled, not students' work. They
 // were written without reading the code that they measure. The exception is the set "narrow", which was written together with the
@@ -44,7 +44,8 @@ func main() {
 	var o options
 	flag.StringVar(&o.binary, "isrgrade", "bin/isrgrade", "the program to audit")
 	flag.StringVar(&o.set, "set", "", "use only this set of programs: early, midwork, far or heldout, for claims "+
-		"also narrow or regression, and for locations also languages, tracks or tuning; for class, py, java or midwork")
+		"also narrow or regression, and for locations also languages, tracks or tuning; "+
+		"for class, py, java, midwork or modern")
 	flag.StringVar(&o.base, "base", "", "for class and speed: another build of isrgrade to compare with")
 	flag.IntVar(&o.edition, "edition", cases.NewestEdition,
 		"for class: the edition of the cases, which -base must have")

@@ -1,14 +1,15 @@
 """Compares what isrgrade costs with two other graders, on the same cases.
 
-usage: peers.py ISRGRADE REPOSITORY ROUNDS
+usage: peers.py ISRGRADE REPOSITORY ROUNDS [FORM...]
 
-Runs, one after the other and ROUNDS times, each on a right C, Python, JavaScript and Java
-program: a bare loop that compiles once and runs every built-in case (the floor),
-`isrgrade check`, check50 and problemtools' verifyproblem, which must stand on PATH.
+Runs, one after the other and ROUNDS times, each on a right program in every form of
+forms.py: a bare loop that compiles once and runs every built-in case (the floor),
+`isrgrade check`, check50 and problemtools' verifyproblem, which must be installed for
+the Python that runs this script. The programs themselves run with the tools of PATH.
 Every one of them must accept the program. What is measured is the CPU time of each
 command with all that it starts; printed are the medians of its ratios to the floor,
 so that neither the machine nor what else runs on it matters much. Then isrgrade and
-check50 grade a class in each language, in which half of the programs are wrong, with the
+check50 grade a class in each form, in which half of the programs are wrong, with the
 hidden cases that `isrgrade init` sets up.
 """
 
@@ -16,15 +17,15 @@ import json
 import os
 import pathlib
 import re
-import shutil
 import statistics
 import subprocess
 import sys
 import tempfile
 
-PROGRAMS = {"C": "leader.c", "Python": "leader.py", "JavaScript": "leader.js", "Java": "Leader.java"}
-COMPILE = {"C": ["gcc", "-O2", "-pthread", "-o", "leader", "leader.c", "-lm"], "Python": None, "JavaScript": None, "Java": ["javac", "Leader.java"]}
-RUN = {"C": ["./leader"], "Python": [sys.executable, "leader.py"], "JavaScript": ["node", "leader.js"], "Java": ["java", "Leader"]}
+from forms import Form, all_forms
+
+CHECK50 = str(pathlib.Path(sys.executable).with_name("check50"))
+VERIFYPROBLEM = str(pathlib.Path(sys.executable).with_name("verifyproblem"))
 
 
 def read_cases(repository):
@@ -51,36 +52,37 @@ def cpu_of(command, folder, exit_code=0, **options):
     return usage.ru_utime + usage.ru_stime, said
 
 
-def floor(language, folder, cases):
+def floor(form, folder, cases):
     """The least that any grader does: compile, run each case. What comparing costs is not counted."""
-    used = cpu_of(COMPILE[language], folder)[0] if COMPILE[language] else 0
+    used = cpu_of(form.compile, folder)[0] if form.compile else 0
     for number, (name, _, expected) in enumerate(cases):
         with open(folder / f"inputs/{number:02}.in") as given:
-            cpu, said = cpu_of(RUN[language], folder, stdin=given)
+            cpu, said = cpu_of(form.run, folder, stdin=given)
         if said != expected:
             sys.exit(f"{name}: not the right answer")
         used += cpu
     return used
 
 
-def check50_package(language, folder, cases):
+def check50_package(form, folder, cases):
     package = folder / "checks"
     package.mkdir()
-    source = PROGRAMS[language]
+    source = min(form.files)
     lines = ["import check50", "", "@check50.check()", "def ready():", '    "the program is there"', f'    check50.exists("{source}")']
-    if COMPILE[language]:
-        lines.append(f"    check50.run({' '.join(COMPILE[language])!r}).exit(0)")
+    if form.compile:
+        lines.append(f"    check50.run({' '.join(form.compile)!r}).exit(0)")
     # A terminal, which check50 gives a program for its input, has no end of input that every language takes.
     for number, (name, given, expected) in enumerate(cases):
         (package / f"{number:02}.in").write_text(given)
         lines += ["", "@check50.check(ready)", f"def case{number}():", f"    {name!r}", f'    check50.include("{number:02}.in")',
-                  f"    check50.run({' '.join(RUN[language]) + f' < {number:02}.in'!r}).stdout({expected!r}, regex=False).exit(0)"]
+                  f"    check50.run({' '.join(form.run) + f' < {number:02}.in'!r}).stdout({expected!r}, regex=False).exit(0)"]
     (package / "__init__.py").write_text("\n".join(lines) + "\n")
-    (package / ".cs50.yaml").write_text(f'check50:\n  files:\n    - !exclude "*"\n    - !require {source}\n')
+    required = "".join(f"    - !require {name}\n" for name in form.files)
+    (package / ".cs50.yaml").write_text(f'check50:\n  files:\n    - !exclude "*"\n{required}')
     return package
 
 
-def problem_package(language, folder, program, cases):
+def problem_package(form, folder, cases):
     package = folder / "leaderproblem"
     for name in ("data/secret", "submissions/accepted", "problem_statement"):
         (package / name).mkdir(parents=True)
@@ -89,64 +91,57 @@ def problem_package(language, folder, program, cases):
         (package / f"data/secret/{number:02}.ans").write_text(expected)
     (package / "problem.yaml").write_text("name: Leader\nvalidation: default\nlimits:\n  time_multiplier: 5\n")
     (package / "problem_statement/problem.en.tex").write_text("\\problemname{Leader}\n")
-    shutil.copy(program, package / "submissions/accepted")
+    write_files(package / "submissions/accepted", form.files)
     return package
 
 
-def measure(isrgrade, repository, rounds):
+def write_files(folder: pathlib.Path, files: dict[str, str]) -> None:
+    for name, text in files.items():
+        (folder / name).parent.mkdir(parents=True, exist_ok=True)
+        (folder / name).write_text(text)
+
+
+def measure(isrgrade, repository, rounds, forms):
     cases = read_cases(repository)
     print(f"{len(cases)} cases; CPU time against compiling once and running each case, median of {rounds} rounds")
-    for language, source in PROGRAMS.items():
-        program = repository / "submissions/isr/accepted" / source
+    for form in forms:
         with tempfile.TemporaryDirectory() as name:
             folder = pathlib.Path(name)
-            shutil.copy(program, folder)
+            # The floor leaves its products in folder, so the graders get a copy without them.
+            write_files(folder, form.files)
+            write_files(folder / "student", form.files)
             (folder / "inputs").mkdir()
             for number, (_, given, _) in enumerate(cases):
                 (folder / f"inputs/{number:02}.in").write_text(given)
-            checks, package = check50_package(language, folder, cases), problem_package(language, folder, program, cases)
+            checks = check50_package(form, folder, cases)
             commands = {
-                "isrgrade": [isrgrade, "check", "--jobs", "1", "--format", "json", source],
-                "check50": ["check50", "--dev", "-o", "json", "--", str(checks)],
+                "isrgrade": [isrgrade, "check", "--jobs", "1", "--format", "json", "."],
+                "check50": [CHECK50, "--dev", "-o", "json", "--", str(checks)],
             }
-            if language == "C":  # it runs Python by PyPy alone
-                commands["problemtools"] = ["verifyproblem", str(package), "-p", "submissions"]
+            if form.name == "C":  # it runs Python by PyPy alone
+                package = problem_package(form, folder, cases)
+                commands["problemtools"] = [VERIFYPROBLEM, str(package), "-p", "submissions"]
             ratios = {name: [] for name in commands}
             for _ in range(rounds):
-                least = floor(language, folder, cases)
+                least = floor(form, folder, cases)
                 for name, command in commands.items():
-                    used, said = cpu_of(command, folder)
+                    used, said = cpu_of(command, folder / "student")
                     must_accept(name, said, len(cases))
                     ratios[name].append(used / least)
         for name, found in ratios.items():
-            print(f"  {language:8} {name:14} {statistics.median(found):5.1f} times   ({min(found):.1f} to {max(found):.1f})")
+            spread = f"{min(found):.2f} to {max(found):.2f}"
+            print(f"  {form.name:16} {name:14} {statistics.median(found):5.2f} times   ({spread})")
 
 
 HIDDEN_SEED = "20260131"
 CLASS_SIZE = 6
-# Each edit turns a right program into one with a mistake of the catalogue, or with a slip that has no name.
-EDITS: dict[str, list[tuple[str, str]]] = {
-    "C": [("> lag_max", ">= lag_max"), ("size >= min_isr", "size > min_isr"), ("> lag_max", "> lag_max + 1")],
-    "Python": [("> self.lag_max", ">= self.lag_max"), (">= self.min_isr", "> self.min_isr"), ("> self.lag_max", "> self.lag_max + 1")],
-    "JavaScript": [("<= lagMax", "< lagMax"), (">= Number(minIsr)", "> Number(minIsr)"), ("<= lagMax", "<= lagMax + 1n")],
-    "Java": [("> partition.lagMax", ">= partition.lagMax"), (">= minIsr", "> minIsr"), ("> partition.lagMax", "> partition.lagMax + 1")],
-}
 
 
-def write_class(language: str, folder: pathlib.Path, repository: pathlib.Path) -> None:
+def write_class(form: Form, folder: pathlib.Path) -> None:
     """Writes submissions that all differ, so that none shares a result. Every second one is wrong."""
-    source = PROGRAMS[language]
-    right = (repository / "submissions/isr/accepted" / source).read_text()
     for number in range(CLASS_SIZE):
-        text = right
-        if number % 2 == 1:
-            old, new = EDITS[language][number // 2]
-            if old not in right:
-                sys.exit(f"{source} no longer has {old!r}")
-            text = right.replace(old, new, 1)
-        student = folder / f"student{number}"
-        student.mkdir(parents=True)
-        (student / source).write_text(f"{text}\n{'#' if language == 'Python' else '//'} {number}\n")
+        files = form.with_fault(number // 2) if number % 2 == 1 else form.files
+        write_files(folder / f"student{number}", {name: text + "\n" * number for name, text in files.items()})
 
 
 def write_settings(isrgrade: str, folder: pathlib.Path) -> None:
@@ -168,29 +163,29 @@ def batch_cpu(binary: str, folder: pathlib.Path) -> float:
 def check50_cpu(checks: pathlib.Path, folder: pathlib.Path) -> float:
     total = 0.0
     for number in range(CLASS_SIZE):
-        used, said = cpu_of(["check50", "--dev", "-o", "json", "--", str(checks)], folder / f"class/student{number}", exit_code=number % 2)
+        used, said = cpu_of([CHECK50, "--dev", "-o", "json", "--", str(checks)], folder / f"class/student{number}", exit_code=number % 2)
         if all(check["passed"] for check in json.loads(said)["results"]) != (number % 2 == 0):
             sys.exit(f"check50 misjudged student{number}:\n{said}")
         total += used
     return total
 
 
-def measure_class(isrgrade: str, repository: pathlib.Path, rounds: int) -> None:
+def measure_class(isrgrade: str, repository: pathlib.Path, rounds: int, forms: list[Form]) -> None:
     print(f"a class of {CLASS_SIZE} with hidden cases; CPU seconds for each submission, median of {rounds} rounds")
-    for language in PROGRAMS:
+    for form in forms:
         with tempfile.TemporaryDirectory() as name:
             folder = pathlib.Path(name)
-            write_class(language, folder / "class", repository)
+            write_class(form, folder / "class")
             write_settings(isrgrade, folder)
             cpu_of([isrgrade, "gen", "--vary", "--seed", HIDDEN_SEED, "--pairs", "-o", "hidden"], folder)
             hidden = [(file.stem, file.read_text(), file.with_suffix(".out").read_text()) for file in sorted(folder.glob("hidden/*.in"))]
-            checks = check50_package(language, folder, read_cases(repository) + hidden)
+            checks = check50_package(form, folder, read_cases(repository) + hidden)
             used: dict[str, list[float]] = {"isrgrade": [], "check50": []}
             for _ in range(rounds):
                 used["isrgrade"].append(batch_cpu(isrgrade, folder))
                 used["check50"].append(check50_cpu(checks, folder))
         for grader, seconds in used.items():
-            print(f"  {language:8} {grader:14} {statistics.median(seconds) / CLASS_SIZE:6.2f} s")
+            print(f"  {form.name:16} {grader:14} {statistics.median(seconds) / CLASS_SIZE:6.2f} s")
 
 
 def must_accept(name, said, count):
@@ -208,6 +203,8 @@ def must_accept(name, said, count):
 if __name__ == "__main__":
     # Node would read these certificates at every start, but only for the other graders: isrgrade does not pass the variable on.
     os.environ.pop("NODE_EXTRA_CA_CERTS", None)
-    arguments = os.path.abspath(sys.argv[1]), pathlib.Path(sys.argv[2]).resolve(), int(sys.argv[3])
+    root = pathlib.Path(sys.argv[2]).resolve()
+    known = {form.name: form for form in all_forms(root)}
+    arguments = os.path.abspath(sys.argv[1]), root, int(sys.argv[3]), [known[name] for name in sys.argv[4:] or known]
     measure(*arguments)
     measure_class(*arguments)
