@@ -68,14 +68,17 @@ def check50_package(form, folder, cases):
     package = folder / "checks"
     package.mkdir()
     source = min(form.files)
-    lines = ["import check50", "", "@check50.check()", "def ready():", '    "the program is there"', f'    check50.exists("{source}")']
+    # With check50's own time limits of a few seconds, a busy machine would fail right programs.
+    lines = ["import check50", "PATIENCE = 60"]
+    lines += ["@check50.check()", "def ready():", '    "the program is there"', f'    check50.exists("{source}")']
     if form.compile:
-        lines.append(f"    check50.run({' '.join(form.compile)!r}).exit(0)")
+        lines.append(f"    check50.run({' '.join(form.compile)!r}).exit(0, PATIENCE)")
     # A terminal, which check50 gives a program for its input, has no end of input that every language takes.
     for number, (name, given, expected) in enumerate(cases):
         (package / f"{number:02}.in").write_text(given)
         lines += ["", "@check50.check(ready)", f"def case{number}():", f"    {name!r}", f'    check50.include("{number:02}.in")',
-                  f"    check50.run({' '.join(form.run) + f' < {number:02}.in'!r}).stdout({expected!r}, regex=False).exit(0)"]
+                  f"    process = check50.run({' '.join(form.run) + f' < {number:02}.in'!r})",
+                  f"    process.stdout({expected!r}, regex=False, timeout=PATIENCE).exit(0, PATIENCE)"]
     (package / "__init__.py").write_text("\n".join(lines) + "\n")
     required = "".join(f"    - !require {name}\n" for name in form.files)
     (package / ".cs50.yaml").write_text(f'check50:\n  files:\n    - !exclude "*"\n{required}')
