@@ -98,20 +98,28 @@ func TestEvalWarmRunsGiveTheGradesOfFreshOnes(t *testing.T) {
 
 // Each program keeps all its inputs in a place that outlives a warm run, and prints them with a wrong answer.
 const (
-	keepsInputsJava = `import java.util.*;
-public class Main {
-    public static void main(String[] args) throws Exception {
-        String input = new String(System.in.readAllBytes());
-        Properties kept = System.getProperties();
-        kept.put("inputs", kept.getOrDefault("inputs", "") + input.replace('\n', ' '));
-        System.err.println("kept " + kept.get("inputs"));
-        String[] lines = input.split("\n");
-        for (String line : lines) {
-            if (line.endsWith("STATUS")) {
-                System.out.println(line.split(" ")[0] + " LEO=0 HW=0 ISR=" + lines[2].substring(9).replace(' ', ',') + " WRITES=OK");
-            }
+	keepsInputsJava = `void main() {
+    String input = String.join("\n", Stream.generate(IO::readln).takeWhile(Objects::nonNull).toList());
+    Properties kept = System.getProperties();
+    kept.put("inputs", kept.getOrDefault("inputs", "") + input.replace('\n', ' '));
+    System.err.println("kept " + kept.get("inputs"));
+    String[] lines = input.split("\n");
+    for (String line : lines) {
+        if (line.endsWith("STATUS")) {
+            String isr = lines[2].substring(9).replace(' ', ',');
+            IO.println(line.split(" ")[0] + " LEO=0 HW=0 ISR=" + isr + " WRITES=OK");
         }
     }
+}
+`
+	// The class Buffer belongs to the driver's context.
+	keepsInputsModule = `import { text } from "node:stream/consumers";
+const lines = (await text(process.stdin)).split("\n");
+const outside = Buffer.constructor("return globalThis")();
+outside.inputs = (outside.inputs ?? "") + lines.join(" ");
+console.error("kept", outside.inputs);
+for (const line of lines.filter((line) => line.endsWith("STATUS"))) {
+  console.log(line.split(" ")[0], "LEO=0 HW=0 ISR=" + lines[2].split(" ").slice(1), "WRITES=OK");
 }
 `
 	// A forked child has a copy of the driver's memory.
@@ -138,20 +146,30 @@ func TestIntegrationAProgramThatKeepsItsInputsShowsNoHiddenCase(t *testing.T) {
 	tier.Integration(t)
 	t.Parallel()
 	needTools(t, "Main.java")
+	needTools(t, "main.js")
 	const secret = "987654"
 	folder, hidden, out := t.TempDir(), t.TempDir(), t.TempDir()
 	writeFile(t, subfolder(t, folder, "java"), "Main.java", keepsInputsJava)
+	writeFile(t, subfolder(t, folder, "module"), "main.mjs", keepsInputsModule)
+	app := subfolder(t, subfolder(t, folder, "package"), "app")
+	writeFile(t, app, "__main__.py", "from . import keep\n")
+	writeFile(t, app, "keep.py", keepsInputsPython)
 	writeFile(t, subfolder(t, folder, "python"), "main.py", keepsInputsPython)
 	for i := range 3 {
 		writeFile(t, hidden, fmt.Sprint(i, ".trace"), fmt.Sprintf("LAG_MAX %s\nMIN_ISR 1\nREPLICAS 1 2\nt=0 APPEND %d\nt=1 STATUS\n", secret, i+1))
 	}
 	results, _ := batchResults(t, folder, out, "--hidden", hidden, "--show", "hint")
-	if !slices.ContainsFunc(results[0].Cases, func(c result.CaseResult) bool {
-		return c.Evidence != nil && strings.Count(strings.Join(c.Evidence.Stderr, ""), "LAG_MAX") > 1
-	}) {
-		t.Error("the Java program kept no earlier input, so this test shows nothing")
+	for _, r := range results[:2] {
+		if !slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool {
+			return c.Evidence != nil && strings.Count(strings.Join(c.Evidence.Stderr, ""), "LAG_MAX") > 1
+		}) {
+			t.Errorf("the program in %s kept no earlier input, so this test shows nothing", r.Language)
+		}
 	}
-	reports := []string{"results.json", "results.xml", "index.html", "students/java.html", "students/python.html"}
+	reports := []string{"results.json", "results.xml", "index.html"}
+	for _, id := range []string{"java", "module", "package", "python"} {
+		reports = append(reports, "students/"+id+".html")
+	}
 	for _, name := range reports {
 		if text, err := os.ReadFile(filepath.Join(out, name)); err != nil || strings.Contains(string(text), secret) {
 			t.Errorf("%s shows a hidden case (%v)", name, err)

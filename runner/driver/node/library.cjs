@@ -38,8 +38,8 @@ const MEMBERS = {
       return run.newInput(() => descriptor, options);
     },
     writeSync(fd, data, ...rest) {
-      const isPlain = (fd === 1 || fd === 2) && rest.length === 0 && (typeof data === "string" || Buffer.isBuffer(data));
-      return isPlain ? run.print(fd, data) : refuse("writes in another way");
+      const isPlain = rest.length === 0 && (typeof data === "string" || Buffer.isBuffer(data));
+      return isPlain && (fd === 1 || fd === 2) ? run.print(fd, data) : refuse("writes in another way");
     },
     realpathSync: (file) => (file === run.process.argv[1] ? fs.realpathSync(file) : refuse(`looks at ${file}`)),
     get promises() {
@@ -106,7 +106,7 @@ class Library {
     return this.load(specifier).standIn;
   }
 
-  // exportsOf returns what an ES module can import from a module. Importing a name is harmless; only its use may not be.
+  // exportsOf returns what an ES module can import from a module. Only the use of a name can be refused.
   exportsOf(specifier) {
     const { real, members, standIn } = this.load(specifier);
     const valueOf = (key) => {

@@ -125,7 +125,7 @@ class Loader {
     };
     this.linked = this.linked.then(link).catch((error) => this.fail(error));
     const module = await this.linked;
-    if (module.status !== "evaluated" && module.status !== "linked") refuse("imports a module again that has not ended");
+    if (module.status !== "evaluated" && module.status !== "linked") refuse("imports an unfinished module");
     await module.evaluate();
     return module;
   }
@@ -151,7 +151,8 @@ class Loader {
     if (!isModule) refuse(`mixes CommonJS and ES modules in ${file}`);
     const url = pathToFileURL(file).href;
     const main = HAS_META_MAIN ? { main: file === this.mainFile } : {};
-    const meta = { dirname: path.dirname(file), filename: file, ...main, resolve: () => refuse("resolves a name"), url };
+    const unusable = () => refuse("uses import.meta.resolve");
+    const meta = { dirname: path.dirname(file), filename: file, ...main, resolve: unusable, url };
     const module = new vm.SourceTextModule(code, {
       context: this.run.context,
       identifier: url,

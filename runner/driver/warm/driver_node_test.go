@@ -54,7 +54,8 @@ func TestIntegrationNodeContextsBehaveLikeFreshProcesses(t *testing.T) {
 		{"replaced console", `const log = console.log; console.log = (x) => log("<", x); console.log(1)`, 2},
 		{"undeclared function", `"use strict"; try { f = () => 1; console.log("assigned") } catch (e) { console.log(e.name) }`, 2},
 		{"copied module", `const fs = require("fs"), copy = {};` +
-			`for (const key of Object.keys(fs)) Object.defineProperty(copy, key, Object.getOwnPropertyDescriptor(fs, key));` +
+			`for (const key of Object.keys(fs))` +
+			`Object.defineProperty(copy, key, Object.getOwnPropertyDescriptor(fs, key));` +
 			`console.log(copy.readFileSync(0, "utf8"), typeof require("events"))`, 2},
 		{"console.trace", `console.trace("here")`, 0},
 		{"stack", `console.error(new Error("here").stack)`, 0},
@@ -107,19 +108,24 @@ func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
 		{"readline", "main.mjs", lines + echo, 2},
 		{"once", "main.mjs", lines + `import { once } from "node:events"; rl.on("line", console.log);` +
 			`await once(rl, "close"); console.log(await Array.fromAsync([1]))`, 2},
-		{"question", "main.mjs", `import readline from "node:readline/promises"; import { stdin, stdout } from "process";` +
+		{"question", "main.mjs", `import readline from "node:readline/promises";` +
+			`import { stdin, stdout } from "process";` +
 			`const rl = readline.createInterface(stdin, stdout); console.log(await rl.question("> ")); rl.close()`, 2},
-		{"consumer", "main.mjs", `import { text } from "node:stream/consumers"; console.log(await text(process.stdin))`, 2},
-		{"stream left early", "main.mjs", `for await (const chunk of process.stdin) break`, 0}, // it formats a stack trace
+		{"consumer", "main.mjs", `import { text } from "node:stream/consumers";` +
+			`console.log(await text(process.stdin))`, 2},
+		{"stream left early", "main.mjs", `for await (const chunk of process.stdin) break`, 0}, // it formats a stack
 		{"descriptor", "main.mjs", fs + `console.log(new TextDecoder().decode(fs.readFileSync(process.stdin.fd)))`, 2},
-		{"by name", "main.mjs", `import process from "node:process"; import { readFile, writeFile } from "fs/promises";` +
+		{"by name", "main.mjs", `import process from "node:process";` +
+			`import { readFile, writeFile } from "fs/promises";` +
 			`process.stdout.write(await readFile("/dev/stdin", "utf8"))`, 2},
 		{"own stream", "main.mjs", fs + `console.log(await fs.createReadStream("/dev/stdin", "utf8").toArray())`, 2},
-		{"createRequire", "main.mjs", `import { createRequire } from "module"; const require = createRequire(import.meta.url);` +
+		{"createRequire", "main.mjs", `import { createRequire } from "module";` +
+			`const require = createRequire(import.meta.url);` +
 			`console.log(require.main, require("./old.cjs").one, require("fs").readFileSync(0))`, 2},
 		{"structuredClone", "main.mjs", `const m = structuredClone(new Map([[1, [2n]]]));` +
 			`console.log(m, m instanceof Map, m.get(1) instanceof Array)`, 2},
-		{"assert", "main.mjs", `import assert from "node:assert/strict"; assert(1); assert.equal(1, 1); console.log(1)`, 2},
+		{"assert", "main.mjs", `import assert from "node:assert/strict";` +
+			`assert(1); assert.equal(1, 1); console.log(1)`, 2},
 		{"order", "main.mjs", `process.nextTick(console.log, 3); Promise.resolve(2).then(console.log); console.log(1);` +
 			`await new Promise((done) => setTimeout(done, 20)); console.log(4)`, 2},
 		{"exit", "main.mjs", lines + `for await (const line of rl) process.exit(3); console.log("never")`, 2},

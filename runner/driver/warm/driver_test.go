@@ -120,9 +120,10 @@ func TestIntegrationPythonChildrenBehaveLikeFreshProcesses(t *testing.T) {
 		{"module state", "import helper, json\njson.n = getattr(json, 'n', 0) + helper.one\nprint(json.n)", "helper.py", 2},
 		{"shadowed module", "import json\nprint(json.one)", "json.py", 2},
 		{"shadowed module of the driver", "import signal\nprint(signal.one)", "signal.py", 0},
-		{"shadowed module of a module", "import copy\nprint(input())", "weakref.py", 1},
+		{"shadowed module of a module", "try: import copy\nexcept AttributeError: print(input())", "weakref.py", 1},
 		{"unfinished generator", "def f():\n  try: yield\n  finally: print('end')\ng = f()\nnext(g)", "", 2},
-		{"generator in an expression", "def f():\n  try: yield\n  finally: print('end')\ng = (x for x in f())\nnext(g)", "", 2},
+		{"generator in an expression", "def f():\n  try: yield\n  finally: print('end')\n" +
+			"g = (x for x in f())\nnext(g)", "", 2},
 		{"unclosed input", "import fileinput\nfile = open(0)\nprint(next(fileinput.input()))", "", 2},
 		{"file left behind", "import os\nprint(os.listdir())\nopen('state', 'w')", "", 1},
 		{"process", "import os\nos.system('true')", "", 0},
@@ -167,12 +168,13 @@ func TestIntegrationPythonPackagesBehaveLikeFreshProcesses(t *testing.T) {
 	}{
 		{"main", "import __main__\nprint(__name__, __package__, __spec__.name, __file__, sorted(vars(__main__)))\n" +
 			"print(sys.argv, sys.path[1:], sys.path[0] == os.getcwd(), app.started_as, input())", "other.py", 2},
-		{"state", "import json\nstate.seen.append(input())\njson.n = getattr(json, 'n', 0) + 1\nprint(state.seen, json.n)",
-			"other.py", 2},
+		{"state", "import json\nstate.seen.append(input())\n" +
+			"json.n = getattr(json, 'n', 0) + 1\nprint(state.seen, json.n)", "other.py", 2},
 		{"fileinput", "import fileinput\nprint(list(fileinput.input()))", "other.py", 2},
 		{"exception", "print(input())\nstate.fail()", "other.py", 2},
 		{"broken module", "from . import other", "other.py", 2},
-		{"exit handler", "import atexit\nx = 1\natexit.register(lambda: print(sys.modules['__main__'].x))", "other.py", 2},
+		{"exit handler", "import atexit\nx = 1\natexit.register(lambda: print(sys.modules['__main__'].x))",
+			"other.py", 2},
 		{"unclosed file", "state.out = open(1, 'w')\nstate.out.write(input())", "other.py", 2},
 		{"file left behind", "print(os.listdir())\nopen('state', 'w')", "other.py", 1},
 		{"process", "os.system('true')", "other.py", 0},
@@ -236,7 +238,8 @@ func TestIntegrationJavaRunsBehaveLikeFreshProcesses(t *testing.T) {
 		{"PrivateOverload", `{ private static void main(String[] args) {} void main() ` + echo + ` }`, 2},
 		{"Inherited", `extends Both { static { IO.println("first"); } }`, 2},
 		{"Default", `implements Starts {} interface Starts { default void main() ` + echo + ` }`, 2},
-		{"InstanceCrash", `{ void main() { IO.println(new Object() { public String toString() { return "" + 1 / 0; } }); } }`, 2},
+		{"InstanceCrash", `{ void main() { IO.println(new Object() {` +
+			`public String toString() { return "" + 1 / 0; } }); } }`, 2},
 		{"FieldCrash", `{ int n = Integer.parseInt(IO.readln()); void main() {} }`, 0},
 		{"PrivateConstructor", `{ private PrivateConstructor() {} void main() {} }`, 0},
 	}

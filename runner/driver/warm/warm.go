@@ -52,7 +52,8 @@ func NewSession(ctx context.Context, hosts Hosts, launch driver.Launch, spec run
 		command = launch.Warm(launch, spec)
 	}
 	if command == nil {
-		debuglog.Fallback(ctx, "warm runs", "they need `node FILE`, `java -cp FOLDER CLASS` or, except on Windows, `python [-m] FILE`")
+		debuglog.Fallback(ctx, "warm runs",
+			"they need `node FILE`, `java -cp FOLDER CLASS` or, except on Windows, `python FILE` or `python -m MODULE`")
 		return nil
 	}
 	session := &Session{spec: spec, limits: limits, ranWarm: map[string]bool{}}

@@ -168,9 +168,9 @@ func TestOtherCommandsHaveNoSession(t *testing.T) {
 		launch driver.Launch
 		spec   runner.Spec
 	}{
-		{driver.Launch{Interpreter: "/python", Flags: []string{"-O"}, Main: "a.py", Warm: driver.PythonWarm}, pythonSpec("/python", "-O", "a.py")},
+		{driver.Launch{Interpreter: "/python", Flags: []string{"-O"}, Main: "a.py", Warm: driver.PythonWarm}, file},
 		{pythonLaunch(file), runner.Spec{Argv: file.Argv}}, // a random hash seed
-		{driver.Launch{}, file},                            // an explicit command
+		{driver.Launch{}, file}, // an explicit command
 		{driver.Launch{Interpreter: "/java", Flags: []string{"-jar"}, Main: "leader.jar"}, runner.Spec{Argv: []string{"/java", "-jar", "leader.jar"}}},
 	} {
 		if NewSession(t.Context(), Hosts{First: newFakeHost()}, test.launch, test.spec, runner.Limits{}) != nil {
