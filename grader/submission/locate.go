@@ -44,8 +44,11 @@ func (g Grader) locate(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) (located, error) {
 	failedUnscored := r.Verdict == result.Accepted && r.Counterexample != nil
-	if !g.Locate || prepared.Folder == "" || r.Verdict == result.JudgeError || !failedVisibleCase(r) && !failedUnscored {
+	if !g.Locate || r.Verdict == result.JudgeError || !failedVisibleCase(r) && !failedUnscored {
 		return located{}, nil
+	}
+	if prepared.Folder == "" {
+		return located{note: locate.NotTried("a command has no source. Check the source file instead.")}, nil
 	}
 	if g.Options.Tell != nil {
 		g.Options.Tell("looking for the line") // report progress
@@ -64,7 +67,14 @@ func (g Grader) locate(
 		case <-budget.Done():
 		}
 	}()
-	search := g.findLines(budget, runners, prepared, r, known)
+	var search locate.Findings
+	if direct, ok := g.directBuild(budget, runners[0], prepared, r); ok {
+		defer direct.Close()
+		search = g.findLines(budget, runners, direct, r, known)
+		moveLocations(search.Locations, direct, prepared)
+	} else {
+		search = g.findLines(budget, runners, prepared, r, known)
+	}
 	found := located{locations: bestLocations(search.Locations, g.ShowFix), note: search.Note}
 	if search.OutOfTime || budget.Err() != nil {
 		debuglog.Fallback(ctx, "locate", "out of time")

@@ -23,12 +23,12 @@ import (
 func (g Grader) editLocations(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) locate.Findings {
-	if syntax, _ := prepared.EditableSources(); syntax == nil && !prepared.HasEditSearch() {
-		return locate.Findings{}
-	}
 	goal, ok := g.editGoal(ctx, r, known)
 	if !ok {
 		return locate.Findings{}
+	}
+	if reason := whyNotEditable(prepared); reason != "" {
+		return locate.Findings{Note: locate.NotTried(reason)}
 	}
 	if overlookable := r.Hints.Overlookable(); overlookable != nil && known.tolerance.IsZero() {
 		goal.OutputFault = overlookable[0].Kind
@@ -42,6 +42,17 @@ func (g Grader) editLocations(
 	search := locate.TextSearch{Program: prepared, Goal: goal}
 	search.Hosts = warm.Hosts{Open: g.Options.OpenWarm, Max: len(runners), Level: runners[0].Confinement().Level}
 	return search.Search(ctx, runners)
+}
+
+// whyNotEditable says why the search cannot edit a program, or returns "" if it can.
+func whyNotEditable(prepared toolchain.Prepared) string {
+	switch syntax, _ := prepared.EditableSources(); {
+	case syntax != nil || prepared.HasEditSearch():
+		return ""
+	case prepared.BuildTool() != "":
+		return "the sources do not give the same program without " + prepared.BuildTool() + "."
+	}
+	return "this kind of program is not supported."
 }
 
 // faultIDsOf returns the ids of a finding's mistake and rules, by which the search tries the typical fixes first. If a

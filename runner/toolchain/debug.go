@@ -18,9 +18,9 @@ import (
 
 // diagnostics returns the techniques that the program's language offers for finding the line of a fault, such as reading
 // stack traces. A project that is built by its own tool, such as Cargo, gets only the techniques that need no
-// recompilation. Such a project is recognized by the missing ParseStack in the Language of its recipe.
+// recompilation. Its [Prepared.DirectBuild] has the others.
 func (p Prepared) diagnostics() lang.Diagnostics {
-	if p.build != nil && p.build.recipe.Language.Diagnostics.ParseStack != nil {
+	if p.build != nil && p.BuildTool() == "" {
 		return p.build.recipe.Language.Diagnostics
 	}
 	d := lang.Named(p.Language).Diagnostics

@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/internal/lists"
 	"isrgrade/runner"
 	"isrgrade/runner/driver"
 	"isrgrade/runner/source/sourceedit"
@@ -27,21 +28,26 @@ import (
 
 // EditableSources returns what the search for a faulty line needs: the syntax of the program's language, which has the
 // patterns for small edits, and the source files to edit, relative to p.Folder and with the main file first. The syntax is
-// nil if the language has no such patterns, or if the program has a build tool of its own, such as make.
+// nil if the language has no such patterns, or if the program has a [Prepared.BuildTool].
 func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 	syntax := p.diagnostics().EditSyntax
 	if syntax == nil {
 		return nil, nil
 	}
 	r := p.build.recipe
-	isSource := func(name string) bool {
-		return slices.Contains(r.Language.Extensions, path.Ext(name)) || lang.IsHeader(name)
-	}
-	files := slices.DeleteFunc(slices.Clone(r.Sources), func(name string) bool { return !isSource(name) })
-	// Add the headers and imported files. A folder that cannot be read has nothing to edit.
+	isSource := func(name string) bool { return r.Language.MatchesFile(name) || lang.IsHeader(name) }
+	files := lists.Filter(r.Sources, isSource)
+	// Add the headers and imported files. An import may be too indirect to be seen, so a file that seems unused is
+	// left out only if its name agrees. A folder that cannot be read has nothing to edit.
+	used, _ := p.UsedSources()
 	_ = fs.WalkDir(os.DirFS(p.Folder), ".", func(name string, _ fs.DirEntry, _ error) error {
-		if isSource(name) && !slices.Contains(files, name) && !slices.Contains(r.UnusedSources, name) {
-			files = append(files, name)
+		if base := path.Base(name); base == "node_modules" || base == "vendor" {
+			return fs.SkipDir
+		}
+		_, isUsed := used[name]
+		isSpare := slices.Contains(r.UnusedSources, name) || !isUsed && fileinfo.IsTestBackupOrOutput(name)
+		if isSource(name) && !isSpare {
+			files = lists.AppendNew(files, name)
 		}
 		return nil
 	})
@@ -62,6 +68,9 @@ func (p Prepared) UsedSources() (map[string]string, bool) {
 	// because the caller's safety check rejects every import that is not on its allowlist.
 	if fileinfo.IsFolder(files[0]) {
 		files = fileinfo.FilesBelow(files[0], !fileinfo.Recursive, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
+	}
+	if r.Library.Source != "" {
+		files = append(files, filepath.Join(w.ProgramDir, r.Library.Source))
 	}
 	headers, _ := refs.Headers(w.Src, r.SourcePaths(w))
 	for _, file := range files {

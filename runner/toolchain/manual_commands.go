@@ -14,16 +14,27 @@ import (
 )
 
 // ShellCommands are the commands that a user would type in the current directory to build and run a
-// program. The arguments are untrusted and not quoted.
+// program. Their words are not quoted.
 type ShellCommands struct {
-	Build []string // empty when there is nothing to build
+	Build []string // empty when there is nothing to build; the word && separates two commands
 	Run   []string // empty when the commands are not known
 }
 
-// manualCommands returns the commands that a user would type to build and run the original files of a
-// program, rather than their copies in the build folder w. It fills in the placeholders of the language's
-// ManualBuild and ManualRun; see [lang.Language].
-func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []string) ShellCommands {
+// manualCommands returns the commands that a user would type to build and run the original files of a program, rather
+// than their copies in the build folder. The argument spec runs the copy.
+func (b *buildState) manualCommands(spec runner.Spec) ShellCommands {
+	commands := b.projectCommands(spec)
+	if commands.Run == nil && !b.callsScript {
+		commands = fileCommands(b.dir, b.recipe, spec)
+	}
+	if commands.Run != nil {
+		commands.Run = slices.Concat(commands.Run, b.args)
+	}
+	return commands
+}
+
+// fileCommands fills in the placeholders of the language's ManualBuild and ManualRun; see [lang.Language].
+func fileCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec) ShellCommands {
 	l := r.Language
 	if l.ManualRun == "" || len(r.Sources) == 0 {
 		return ShellCommands{}
@@ -32,7 +43,7 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 	var sources []string
 	for _, source := range r.Sources {
 		original := filepath.Join(folder, source)
-		// There is no such original file if the source is a Go package, or if its copy was renamed for the compiler.
+		// There is no such original file if its copy was renamed for the compiler.
 		if !fileinfo.IsFile(original) {
 			return ShellCommands{}
 		}
@@ -52,7 +63,6 @@ func manualCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec, args []s
 	if l.ManualRun == "{./main}" {
 		commands.Run = withInterpreter(commands.Run[0])
 	}
-	commands.Run = slices.Concat(commands.Run, args)
 	return commands
 }
 

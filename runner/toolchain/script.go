@@ -27,7 +27,7 @@ func (c Compiled) TryScript(helps func() bool) error {
 	if !helps() {
 		return os.WriteFile(main, plain, 0o644)
 	}
-	r.Language.ManualRun = "" // The original file does nothing when it is run.
+	c.build.callsScript = true
 	return nil
 }
 

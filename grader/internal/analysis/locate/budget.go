@@ -27,9 +27,13 @@ const (
 	maxLateCost = 600
 	startCost   = 20
 
-	tooLargeNote = "Small edits were not tried: the program is larger than 64 KiB."
+	notTried     = "Small edits were not tried: "
+	tooLargeNote = notTried + "the program is larger than 64 KiB."
 	failedNote   = "The search for the line failed. Run with --debug to see why."
 )
+
+// NotTried returns the note that tells the user why no edit was tried.
+func NotTried(reason string) string { return notTried + reason }
 
 // isLate reports whether edits belong to the part of the search that rarely finds a line: the later rounds, and pairs.
 func isLate(round int, base []edit) bool { return round >= wideRounds || base != nil }

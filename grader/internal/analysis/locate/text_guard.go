@@ -20,7 +20,8 @@ func (t *textSource) useAllowlist() (note string) {
 	guard := t.syntax.Guard()
 	if use, found := guard.FirstUse(used); found {
 		word := trial.Shortened(strings.ReplaceAll(use.Word, `"`, "'"))
-		return fmt.Sprintf("Small edits were not tried: without a sandbox, %q on line %d of %s may be unsafe.", word, use.Line, use.File) + allowEditsAdvice
+		reason := fmt.Sprintf("without a sandbox, %q on line %d of %s may be unsafe.", word, use.Line, use.File)
+		return notTried + reason + allowEditsAdvice
 	}
 	t.isAllowed = func(files map[string]string) bool {
 		edited := maps.Clone(used)

@@ -153,6 +153,9 @@ func (b Builder) Compile(
 			return nil, err
 		}
 	}
+	if r.Library.Name != "" && r.Language.CompilerRole() == "rustc" {
+		return b.compileWithLibrary(ctx, w, r, tools)
+	}
 	if r.Language.Name == "C++" && strings.Contains(r.Language.Build, "{sources}") && slices.ContainsFunc(r.Sources, lang.Named("C").MatchesFile) {
 		return b.compileMixed(ctx, w, r, tools)
 	}

@@ -84,6 +84,7 @@ func ByCMake(root, project, main, version string) CopyFunc {
 			// Ninja would start a compiler on each core, and all of them share the memory limit.
 			r.Language.BuildEnv = append(r.Language.BuildEnv, "CMAKE_BUILD_PARALLEL_LEVEL=1")
 		}
+		r.OriginalDir = fileinfo.RelativeToWorkDir(root)
 		r.NextBuild = func(w workspace.Dir) (string, error) { return cmakeBuild(w, main) }
 		return r, workspace.HashFolder(items), err
 	}

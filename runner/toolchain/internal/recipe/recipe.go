@@ -37,6 +37,8 @@ type Recipe struct {
 	Standard           string               // the flags for the language version with which the program was built
 	IncludeFolders     []refs.IncludeFolder // relative to workspace.Dir.ProgramDir
 	HiddenFlags        []string             // extra compiler flags that error messages do not show
+	// Library is the library of a Cargo package, if rustc builds that without Cargo.
+	Library Crate
 	// StartLevel is the number of folders between a script's own and the one in which it is meant to be started.
 	StartLevel int
 	// NextBuild is set for a build in two steps, such as CMake's, in which Language.Build only configures the project. It
