@@ -1,6 +1,7 @@
 package wording
 
 import (
+	"slices"
 	"strings"
 
 	"isrgrade/grader/result"
@@ -100,4 +101,10 @@ func inlineCommand(result result.Result, input []string) string {
 	return JoinWith(" && ", shellLine(result.Compile), command+" | "+shellLine(result.Run))
 }
 
-func shellLine(words []string) string { return joinQuoted(words, suggest.ShellWord, " ") }
+// shellLine joins words into a command line. The word && separates two commands.
+func shellLine(words []string) string {
+	if at := slices.Index(words, "&&"); at >= 0 {
+		return shellLine(words[:at]) + " && " + shellLine(words[at+1:])
+	}
+	return joinQuoted(words, suggest.ShellWord, " ")
+}
