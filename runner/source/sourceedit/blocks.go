@@ -45,8 +45,9 @@ var (
 	bodyNextPattern = lazy(`(?:\b(?:if|for|while) *\(BALANCED\)|\belse)$`)
 	// typeHeadPattern matches code such as `class Leader`, `new Comparator()` or `match command`.
 	typeHeadPattern = lazy(`\b(?:match\s[^=]|record \w+ *[(@])|\bnew [\w.@, ]+\(BALANCED\)$|\b(?:class|struct|interface|impl|enum)\b[^()]*$`)
-	// codeHeadPattern matches code such as `void f() const`, `x =>` or `for i in ids`.
-	codeHeadPattern = lazy(`(?:\)(?:\s*(?:const|noexcept|override|mutable|(?:throws|->)[^=]*))*|[-=]>|\||\b(?:else|try|do|finally|loop))$|\b(?:if|for|while|switch|fn|func)\b`)
+	// codeHeadPattern matches code such as `void f() const`, `f(): void`, `x =>` or `for i in ids`.
+	codeHeadPattern = lazy(`(?:\)(?:\s*(?:const|noexcept|override|mutable|(?:throws|->)[^=]*))*|\): *\w[^=(]*|` +
+		`[-=]>|\||\b(?:else|try|do|finally|loop))$|\b(?:if|for|while|switch|fn|func)\b`)
 	// goLiteralPattern matches code such as `[]int` or `map[int]*follower`.
 	goLiteralPattern = lazy(`\][\w.*]+$`)
 )

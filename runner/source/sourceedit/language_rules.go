@@ -8,7 +8,9 @@ import "isrgrade/runner/source/scan"
 // shadowing returns the rule that fixes an accidentally shadowed variable, by turning a declaration such as "int hw =
 // 0" into an assignment. The argument is a pattern for the type or keyword that precedes the variable's name.
 func shadowing(declaration string) Rule {
-	return Rule{Find: `(\n +|[{;:] +)` + declaration + ` +(\w+ *=[^=])`, With: []string{"$1$2"}, Shadows: true}
+	// In TypeScript, a type may follow the name.
+	find := `(\n +|[{;:] +)` + declaration + ` +(\w+)(?:: *\w+)?( *=[^=])`
+	return Rule{Find: find, With: []string{"$1$2$3"}, Shadows: true}
 }
 
 // missingBreak returns the rule that fixes an accidental fall-through in a switch, by adding a break before the next
@@ -22,10 +24,10 @@ func missingBreak() Rule {
 // widerLimit returns the rule that replaces the largest 32-bit integer with a larger value, the text in with. The rule
 // matches that integer as a decimal or hexadecimal literal, or as the pattern names, such as INT_MAX.
 func widerLimit(names, with string) Rule {
-	return Rule{Find: `\b(?:2147483647|0x7[fF]{7}|` + names + `)\b`, With: []string{with}, Widens: true}
+	return Rule{Find: `\b(?:2[_']?147[_']?483[_']?647|0x7[fF]{7}|` + names + `)\b`, With: []string{with}, Widens: true}
 }
 
-// JavaScript returns the edits and the allowlist of JavaScript.
+// JavaScript returns the edits and the allowlist of JavaScript and TypeScript.
 func JavaScript() *Syntax {
 	return &Syntax{
 		Allowlist:     javaScriptAllowlist(),
@@ -42,16 +44,22 @@ func JavaScript() *Syntax {
 			{Find: `(\b(?:min|max|push)\()([A-Za-z_\[])`, With: []string{"$1...$2"}},
 			// `min(leo, ends)` becomes `min(leo, ...ends)`.
 			{Find: `(\b(?:min|max)\(ARGUMENT, *)([A-Za-z_\[])`, With: []string{"$1...$2"}},
-			{Find: `\.sort\(\)`, With: []string{".sort((a, b) => (a > b) - (a < b))"}}, // a comparator must not return a BigInt
-			{Find: `\.map\(parseInt\)`, With: []string{".map(Number)", ".map(BigInt)"}},
+			// A comparator must not return a BigInt.
+			{Find: `(\.(?:sort|toSorted))\(\)`, With: []string{"$1((a, b) => (a > b) - (a < b))"}},
+			{Find: `\.map\((?:Number\.)?parseInt\)`, With: []string{".map(Number)", ".map(BigInt)"}},
 			// `isr.length` becomes `isr.size`.
 			{Find: `(\.(?:length|size))\b`, With: []string{".size", ".length"}, Rank: 2},
 			// `isr.splice(i)` becomes `isr.splice(i, 1)`.
-			{Find: `(\.splice\(ARGUMENT)\)`, With: []string{"$1, 1)"}},
+			{Find: `(\.(?:splice|toSpliced)\(ARGUMENT)\)`, With: []string{"$1, 1)"}},
 			// `if (isr.indexOf(id))` becomes `if (isr.indexOf(id) >= 0)`.
-			{Find: `(\.indexOf\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},
+			{Find: `(\.(?:indexOf|find(?:Last)?Index)\(BALANCED\))( *[)&|?])`, With: []string{"$1 >= 0$2"}},
 			// `isr.filter(f)` becomes `isr = isr.filter(f)`.
-			{Find: `(\n *)([\w.]+)(\.(?:filter|concat|map)\()`, With: []string{"$1$2 = $2$3"}},
+			{Find: `(\n *)([\w.]+)(\.(?:filter|concat|map|with|to[A-Z]\w+ed|union|difference|intersection)\()`,
+				With: []string{"$1$2 = $2$3"}},
+			// Assign always, or under another condition. `a ??= b` becomes `a = b`.
+			{Find: `(?:&&|\|\||\?\?)=`, With: []string{"=", "&&=", "||="}, Rank: 1},
+			// `all.getOrInsert(id, n);` becomes `all.set(id, n);`.
+			{Find: `(\n *[\w.]+)\.getOrInsert\(`, With: []string{"$1.set("}, Rank: 1},
 			// Drop a cast to 32 bits: `n | 0` becomes `n`.
 			{Find: ` *(?:\| *0|>>>? *0)\b|~~`, With: []string{""}},
 			// `2 ** 31 - 1` becomes `Infinity`.
@@ -71,7 +79,8 @@ func JavaScript() *Syntax {
 			// Skip the leader: `for (id of ids)` becomes `for (id of ids.slice(1))`.
 			{Find: `(\bof +[\w.]+)\)`, With: []string{"$1.slice(1))"}, Rank: 2},
 			// Convert strings to numbers, first where a line is read. `n = words[2];` becomes `n = Number(words[2]);`.
-			{Find: `([=(,:] *)(\w+\[\d\])( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}},
+			{Find: `([=(,:] *)(\w+(?:\[\d\]|\.at\(-?\d\))!?)( *[;,)\n])`,
+				With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}},
 			// `n = words[i];` becomes `n = Number(words[i]);`.
 			{Find: `([=(,:] *)(\w+\[\w+\])( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}, Rank: 1},
 			// `words.slice(1)` becomes `words.slice(1).map(Number)`.
@@ -79,7 +88,7 @@ func JavaScript() *Syntax {
 			// `f(id)` becomes `f(Number(id))`.
 			{Find: `([^=!<>]= *|[(,] *)([A-Za-z_][\w.]*)( *[;,)\n])`, With: []string{"${1}Number($2)$3", "${1}BigInt($2)$3"}, Rank: 3},
 			// `parseInt(word)` becomes `BigInt(word)`.
-			{Find: `\b(?:Number|parseInt)\(`, With: []string{"BigInt("}, Rank: 1},
+			{Find: `\b(?:Number|(?:Number\.)?parseInt)\(`, With: []string{"BigInt("}, Rank: 1},
 			// A BigInt cannot be added to a Number: `if (a < b)` becomes `if (a < b + 1n)`.
 			{Find: comparedValue, With: []string{"$1 + 1n$2", "$1 - 1n$2"}, Rank: 3},
 			// Copy an object instead of sharing it. `a = b;` becomes `a = structuredClone(b);`.
@@ -108,6 +117,10 @@ func Java() *Syntax {
 		// Copy a list before iterating over it or assigning it, instead of sharing it.
 		// `isr = ids;` becomes `isr = new java.util.ArrayList<>(ids);`.
 		{Find: `(\bfor *\([^:;\n]+: *|= *)([a-z][\w.]*(?:\(\))?)([);])`, With: []string{"${1}new java.util.ArrayList<>($2)$3"}, Rank: 3},
+		// Assign always. `all.putIfAbsent(id, n)` becomes `all.put(id, n)`.
+		{Find: `\.putIfAbsent\(`, With: []string{".put("}, Rank: 1},
+		// A record takes the place of a pair. `new Fetch(a, b, c)` becomes `new Fetch(a, c, b)`.
+		{Find: `\bnew +[A-Z]\w*\(ARGUMENT(?:,ARGUMENT)+\)`, With: []string{""}, Fill: withSwappedArguments, Rank: 2},
 		// Iterate in a fixed order: `HashSet<>` becomes `java.util.TreeSet<>`.
 		{Find: `\bHash(Set|Map)@@`, With: []string{"java.util.LinkedHash$1<>", "java.util.Tree$1<>"}, Rank: 1},
 		// Use wider types.
@@ -120,8 +133,8 @@ func Java() *Syntax {
 		{Find: `\bInteger\.parseInt`, With: []string{"Long.parseLong"}, Widens: true},
 		// `int a = Integer.parseInt` becomes `long a = Long.parseLong`.
 		{Find: `\bint( +\w+ *= *)Integer\.parseInt`, With: []string{"long${1}Long.parseLong"}, Widens: true},
-		// `int a;` becomes `long a;`.
-		{Find: `\bint( +\w+ *[=;,)])`, With: []string{"long$1"}, Widens: true, Rank: 1},
+		// `int a;` becomes `long a;`, and `var a = 0;` becomes `long a = 0;`.
+		{Find: `\bint( +\w+ *[=;,)])|\bvar( +\w+ *= *-?\d+ *;)`, With: []string{"long$1$2"}, Widens: true, Rank: 1},
 	}}
 }
 
@@ -142,6 +155,10 @@ func Go() *Syntax {
 		{Find: `\bfor +([a-z]\w*), *(\w+) *:= *range +(OPERAND) *\{`, Rank: 1, With: []string{"for $1 := range $3 { $2 := &$3[$1];"}},
 		// `for id := range ids` becomes `for _, id := range ids`.
 		{Find: `\bfor +(\w+ *:= *range\b)`, With: []string{"for _, $1"}, Rank: 1},
+		// `slices.Min(ends)` becomes `slices.Max(ends)`.
+		{Find: `\.(?:Min|Max)((?:Func)?\()`, With: []string{".Min$1", ".Max$1"}, Rank: 1},
+		// `slices.DeleteFunc(isr, f)` becomes `isr = slices.DeleteFunc(isr, f)`.
+		{Find: `(\n *)(slices\.(?:Delete|Insert|Compact)\w*\(([\w.]+))`, With: []string{"$1$3 = $2"}},
 		// Use wider types. `uint32` becomes `int64`.
 		{Find: `\b(?:u?int(?:8|16|32)|uint(?:64)?|float32)\b`, With: []string{"int64", "int"}, Rank: 1},
 		// `1<<31 - 1` becomes `9223372036854775807`.
@@ -167,8 +184,9 @@ func C() *Syntax {
 		widerLimit(`U?INT(?:32)?_MAX`, "9223372036854775807"),
 		// `atoi(word)` becomes `atoll(word)`.
 		{Find: `\b(a|s)toi\(`, With: []string{"${1}toll("}, Widens: true},
-		// `int n;` becomes `long long n;`.
-		{Find: `\b(?:unsigned +)?(?:int|unsigned|u?int32_t)( +\w+ *[=;,)\[]|[@)])`, With: []string{"long long$1"}, Widens: true, Rank: 1},
+		// `int n;` becomes `long long n;`, and `auto n = 0;` becomes `long long n = 0;`.
+		{Find: `\b(?:unsigned +)?(?:int|unsigned|u?int32_t)( +\w+ *[=;,)\[]|[@)])|\bauto( +\w+ *= *-?\d+ *;)`,
+			With: []string{"long long$1$2"}, Widens: true, Rank: 1},
 	}}
 }
 
@@ -177,10 +195,12 @@ func CXX() *Syntax {
 	syntax := C()
 	syntax.Rules = append([]Rule{
 		// Declare a reference instead of a copy. `for (auto f : all)` becomes `for (auto& f : all)`.
-		{Find: `((?:\n +|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *OPERAND;))`,
+		{Find: `((?:\n +|\bfor *\( *)(?:auto|[A-Z]\w*)) +((?:\w+|\[[\w, ]+\]) *(?::|= *\*?OPERAND;))`,
 			With: []string{"$1& $2"}},
 		// `numeric_limits<int>` becomes `numeric_limits<long long>`.
 		{Find: `\bnumeric_limits@int@`, With: []string{"numeric_limits<long long>"}, Widens: true},
+		// Assign always. `all.try_emplace(id, n);` becomes `all.insert_or_assign(id, n);`.
+		{Find: `\.(?:try_)?emplace(\(ARGUMENT,ARGUMENT\);)`, With: []string{".insert_or_assign$1"}, Rank: 1},
 		// Pass by reference. `void f(State s)` becomes `void f(State& s)`.
 		{Find: `([(,] *(?:[A-Z]\w*|[\w:]+@[^\n()]*@)) +(\w+ *[,)])`, With: []string{"$1& $2"}},
 		// `void f(long hw)` becomes `void f(long& hw)`.
@@ -201,8 +221,10 @@ func Rust() *Syntax {
 		{Find: `\blet +mut +(\w+ *= *)\*?([\w.]+)(?:\.get(?:_mut)?\((BALANCED)\)(?:\.\w+\(\))+|\[(&\w+)\](?:\.clone\(\))?);`, With: []string{"let $1$2.get_mut($3$4).unwrap();"}},
 		// `for mut f in all.clone()` becomes `for f in all.iter_mut()`.
 		{Find: `\bfor +mut +(\w+ +in +[\w.]+?)(?:\.(?:clone|iter|cloned|copied)\(\))+`, With: []string{"for $1.iter_mut()"}},
-		// Filter all elements instead of stopping at the first mismatch.
-		{Find: `\.(?:take_while|skip_while)\(`, With: []string{".filter("}},
+		// Assign always. `last.get_or_insert(n);` becomes `last = Some(n);`.
+		{Find: `\.get_or_insert(\(BALANCED\);)`, With: []string{" = Some$1"}, Rank: 1},
+		// `all.entry(id).or_insert(n);` becomes `all.insert(id, n);`.
+		{Find: `\.entry\((ARGUMENT)\)\s*\.or_insert\((BALANCED\);)`, With: []string{".insert($1, $2"}, Rank: 1},
 		// Exclude or include the end of a range. `0..=n` becomes `0..n`.
 		{Find: `\.\.=`, With: []string{".."}, Rank: 1},
 		// `0..n` becomes `0..=n`.

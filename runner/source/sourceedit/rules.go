@@ -33,22 +33,27 @@ func sharedRules() []Rule {
 		{Rank: RankPossible, Find: `\bcontinue\b`, With: []string{"break"}},
 		{Rank: RankUnlikely, Find: `\b(?:continue|break)\b`, With: []string{"return"}},
 		// Exchange min and max. `min(a, b)` becomes `max(a, b)`.
-		{Rank: RankLikely, Find: `(\b|_)min(\(|_element|@)`, With: []string{"${1}max$2"}},
+		{Rank: RankLikely, Find: `(\b|_)min(\(|_element|_by|@)`, With: []string{"${1}max$2"}},
 		// `max_element(a, b)` becomes `min_element(a, b)`.
-		{Rank: RankLikely, Find: `(\b|_)max(\(|_element|@)`, With: []string{"${1}min$2"}},
+		{Rank: RankLikely, Find: `(\b|_)max(\(|_element|_by|@)`, With: []string{"${1}min$2"}},
 		// `reduce(Math::min)` becomes `reduce(Math::max)`.
 		{Rank: RankLikely, Find: `::(?:min|max)\)`, With: []string{"::min)", "::max)"}},
+		// Filter all elements instead of stopping at the first mismatch. `take_while(f)` becomes `filter(f)`.
+		{Rank: RankTypical, Find: `\b(?:take|skip|drop)(?:_w|W)hile\(`, With: []string{"filter("}},
+		// Change a comparison of times. `!a.isBefore(b)` becomes `a.isAfter(b)`, as >= becomes >.
+		{Rank: RankLikely, Find: `([ (])!?(OPERAND\.(?:is)?)(?:Before|After)\(`,
+			With: []string{"$1${2}After(", "$1${2}Before(", "$1!${2}After(", "$1!${2}Before("}},
 		// Change = to == in a condition, and == to = in a statement. `if (a = b)` becomes `if (a == b)`.
 		{Rank: RankTypical, Find: `(\b(?:if|while) *\((?:[^\n;{]*(?:&&|\|\|))? *OPERAND *)=([^=>])`, With: []string{"$1==$2"}},
 		// `a == b;` becomes `a = b;`.
 		{Rank: RankTypical, Find: `(\n *OPERAND *)==([^=\n]*;)`, With: []string{"$1=$2"}},
 		{Rank: RankTypical, Find: StraySemicolon, With: []string{"$1"}},
-		// Swap the first two arguments of a call, or the second and the third. `f(a, b)` becomes `f(b, a)`.
+		// Swap two arguments of a call that are neighbors. `f(a, b)` becomes `f(b, a)`.
 		{Rank: RankUnlikely, Find: `([^;{}\n]*[=.(] *\w+\(|\n *\w+\()(ARGUMENT), *(ARGUMENT)([,)])`, With: []string{"$1$3, $2$4"}},
 		// `f(a, b, c)` becomes `f(a, c, b)`.
-		{Rank: RankUnlikely, Find: `(\w\(ARGUMENT, *)(OPERAND\??), *(OPERAND\??)([,)])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankUnlikely, Find: `(, *)(OPERAND\??), *(OPERAND\??)((?:,ARGUMENT)*\))`, With: []string{"$1$3, $2$4"}},
 		// The same for a pair: `p = (a, b)` becomes `p = (b, a)`.
-		{Rank: RankPossible, Find: `(= *[(\[{])(OPERAND), *(OPERAND)([)\]}])`, With: []string{"$1$3, $2$4"}},
+		{Rank: RankPossible, Find: `(= *(?:Some\()?[(\[{])(OPERAND), *(OPERAND)([)\]}])`, With: []string{"$1$3, $2$4"}},
 		// Let a comparison only set a flag, or only clear it. `late = a > b;` becomes `late = late || (a > b);`.
 		{Rank: RankPossible, Find: `([\n;{)] *)(OPERAND) = ([^\n;{}?=]*[^-=\n][<>][^\n;{}?]*)([;\n])`, With: []string{"$1$2 = $2 || ($3)$4", "$1$2 = $2 && ($3)$4"}},
 		// Exchange true and false.
@@ -57,11 +62,14 @@ func sharedRules() []Rule {
 		// Remove a "+ 1" or "- 1". `n - 1;` becomes `n;`.
 		{Rank: RankLikely, Find: `([\w)\]]) *[-+] *1[nL]*\b([^.])`, With: []string{"$1$2"}},
 		// Count the leader, or do not count it. `isr.size() < n` becomes `isr.size() + 1 < n`.
-		{Rank: RankPossible, Find: `(\.(?:size|length|len|count)(?:\(\))?|\blen\(OPERAND\))( *[<>])`, With: []string{"$1 + 1$2", "$1 - 1$2"}},
+		{Rank: RankPossible, Find: `(\.(?:size|length|len|count)(?:\(\))?|\b(?:len|s?size)\(OPERAND\))( *[<>])`,
+			With: []string{"$1 + 1$2", "$1 - 1$2"}},
 		// Shift the start of a loop or a slice by one. `for (i = 0;` becomes `for (i = 1;`.
-		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)[02](;|\.\.|\)|:)`, With: []string{"${1}1$2"}},
+		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip|drop)\(|\[)[02](;|\.\.|\)|:)`,
+			With: []string{"${1}1$2"}},
 		// `ids[1:]` becomes `ids[0:]`.
-		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip)\(|\[)1(;|\.\.|\)|:)`, With: []string{"${1}0$2", "${1}2$2"}},
+		{Rank: RankPossible, Find: `(\bfor\b[^\n;]*(?:=|\bin) *|(?:slice|skip|drop)\(|\[)1(;|\.\.|\)|:)`,
+			With: []string{"${1}0$2", "${1}2$2"}},
 		// Replace a small constant. `a = -1;` becomes `a = 0;`.
 		{Rank: RankUnlikely, Find: `([=:(,\[] *)(?:-?1|2)([nL]*\b[^.])`, With: []string{"${1}0$2"}},
 		// `a = 0;` becomes `a = 1;`.
@@ -95,7 +103,7 @@ func operatorRules() []Rule {
 	// operator returns a rule that replaces the binary operator old, a regular expression, with each operator in
 	// others. The pattern includes the characters on both sides, so that < does not match a part of << or <=.
 	operator := func(rank int, old string, others ...string) Rule {
-		rule := Rule{Rank: rank, Find: `([\w)\]#]\s*)` + old + `(\s*[\w(#*]|\s+[-!&])`}
+		rule := Rule{Rank: rank, Find: `([\w)\]#](?:! )?\s*)` + old + `(\s*[\w(#*]|\s+[-!&])`}
 		for _, text := range others {
 			rule.With = append(rule.With, "${1}"+text+"${2}")
 		}
@@ -129,8 +137,8 @@ func operatorRules() []Rule {
 		// `if (a)` becomes `if (!a)`.
 		{Rank: RankUnlikely, Find: `(\bif *\(? *|&& *)(OPERAND *[){&|])`, With: []string{"$1!$2"}},
 		// Remove the right or the left operand of && or ||. `if (a && b)` becomes `if (a)`.
-		{Rank: RankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?( *[)&|{;?])`, With: []string{"$1"}},
+		{Rank: RankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?(\s*[)&|{;?])`, With: []string{"$1"}},
 		// `if (a && b)` becomes `if (b)`.
-		{Rank: RankPossible, Find: `(\bif *\(|\bif +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
+		{Rank: RankPossible, Find: `(\bif *\(|\bif +|\bcase +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
 	}
 }

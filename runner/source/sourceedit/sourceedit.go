@@ -21,8 +21,9 @@ import (
 // A Rule describes one kind of edit.
 type Rule struct {
 	// Find is a regular expression for the code to edit. It is matched against a masked copy of the source, in which
-	// each tab and each byte of a comment is a space, each byte of a string literal is "#", and the angle brackets of
-	// type arguments are "@". It may use the abbreviations in [expand]. To match the start of a line, use \n; the first
+	// each tab and each byte of a comment is a space, each byte of a string literal is "#", the angle brackets of
+	// type arguments are "@", and the "#" of a private name in JavaScript is "_".
+	// It may use the abbreviations in [expand]. To match the start of a line, use \n; the first
 	// line is preceded by one too.
 	Find string
 	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand].
@@ -127,7 +128,7 @@ func expand(pattern string) string {
 	const balanced = `(?:[^()]|\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\))*` // such as `a, f(b, (c))`
 	return strings.NewReplacer(
 		"BALANCED", balanced,
-		"OPERAND", `\w+(?:(?:\.|->|::)\w+|\(`+balanced+`\)|\[[^\]\n]*\])*`, // such as `p->all[i].size()`
+		"OPERAND", `\w+(?:(?:[?!]?\.|->|::)\w+|\(`+balanced+`\)|\[[^\]\n]*\])*`, // such as `p->all[i].size()`
 		"ARGUMENT", `(?:[^(){},\n]|\{[^{}\n]*\}|\(`+balanced+`\))+`, // such as `a + f(b, c)`
 	).Replace(pattern)
 }
@@ -232,6 +233,12 @@ func inScope(before, declared string) bool {
 // difference returns the edit that replaces f.source[from:to] with text. It trims the prefix and the suffix that the
 // old and the new text have in common, so that the edit covers only what changes.
 func (f File) difference(from, to int, text string) Edit {
+	text = maskedPrivateName.ReplaceAllStringFunc(text, func(name string) string {
+		if private := ".#" + name[len("._"):]; strings.Contains(f.source, private) {
+			return private
+		}
+		return name
+	})
 	for from < to && text != "" && f.source[from] == text[0] {
 		from, text = from+1, text[1:]
 	}
@@ -246,8 +253,22 @@ func (f File) difference(from, to int, text string) Edit {
 // its position, so a match in the copy is also a range of the source.
 func (s Syntax) mask(source string) string {
 	code := s.hide(strings.ReplaceAll(source, "\t", " "))
+	if s.Literals == scan.JavaScript {
+		code = maskPrivateNames(code, source)
+	}
 	code = directive.ReplaceAllStringFunc(code, func(line string) string { return strings.Repeat(" ", len(line)) })
 	return typeArguments.ReplaceAllStringFunc(code, strings.NewReplacer("<", "@", ">", "@").Replace)
+}
+
+// maskPrivateNames turns each name such as #leo into _leo, so that the patterns see a word and no string.
+func maskPrivateNames(code, source string) string {
+	masked := []byte(code)
+	for _, at := range privateName.FindAllStringIndex(code, -1) {
+		if source[at[0]] == '#' {
+			masked[at[0]] = '_'
+		}
+	}
+	return string(masked)
 }
 
 // hide returns the source with its comments and literals masked; see [scan.Syntax.Mask].
@@ -259,4 +280,7 @@ var (
 	// directive matches code such as `#include <set>` or `import java.util.*;`.
 	directive     = regexp.MustCompile(`(?m)^ *(?:# *(?:include|pragma|!?\[)|#!|(?:import|package|using|use) )[^\r\n]*`)
 	typeArguments = regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`) // such as `List<Long>`
+
+	privateName       = regexp.MustCompile(`#[A-Za-z_]`)
+	maskedPrivateName = regexp.MustCompile(`\._\w+`)
 )

@@ -98,3 +98,20 @@ func withWords(template string, m Match) (templates []string) {
 	}
 	return templates
 }
+
+// withSwappedArguments is a [Rule.Fill] for a match that is a call. It returns the call with each two neighbors among its
+// arguments exchanged.
+func withSwappedArguments(_ string, m Match) (templates []string) {
+	open := m.Start + strings.IndexByte(m.Code[m.Start:], '(') + 1
+	var arguments []span
+	for _, at := range argumentPattern().FindAllStringIndex(m.Code[open:m.End-1], -1) {
+		text := strings.TrimLeft(m.Code[open+at[0]:open+at[1]], " ")
+		arguments = append(arguments, span{open + at[1] - len(text), open + at[1]})
+	}
+	for i := 1; i < len(arguments); i++ {
+		a, b, source := arguments[i-1], arguments[i], m.Source
+		swapped := source[b.start:b.end] + source[a.end:b.start] + source[a.start:a.end]
+		templates = append(templates, strings.ReplaceAll(source[m.Start:a.start]+swapped+source[b.end:m.End], "$", "$$"))
+	}
+	return templates
+}

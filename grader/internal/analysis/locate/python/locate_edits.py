@@ -34,6 +34,9 @@ METHODS = [
     [b"add", b"append", b"extend", b"update", b"union", b"discard", b"remove", b"pop"],
     [b"keys", b"values", b"items"],
 ]
+# These return a changed copy of their first argument or their object.
+COPYING_FUNCTIONS = (b"replace", b"copy.replace", b"dataclasses.replace", b"sorted")
+COPYING_METHODS = ("_replace", "union", "difference", "intersection")
 JOINS = rb"(?i)(isr|sync).*(\.(add|append)\(|=\s*True)"
 WORD = rb"""(["'])\w+\1"""
 KEY = rb"(?<=\[)" + WORD + rb"(?=\])"
@@ -178,11 +181,38 @@ class Editor:
         """Adds the edits of tests, ahead of those that could have the same effect on another line."""
         first, second, third, last = self.rounds()
         return [
-            first,
+            itertools.chain(first, self.lost_results(), self.case_moves()),
             itertools.chain(self.removals(), self.needless_tests(), second),
             itertools.chain(self.join_tests(), third),
             last,
         ]
+
+    def lost_results(self) -> Iterator[Edit]:
+        """Assigns the copy that a call returns, or assigns always in place of setdefault."""
+        for node in ast.walk(self.tree):
+            if not isinstance(node, ast.Expr) or not isinstance(node.value, ast.Call):
+                continue
+            function, args = node.value.func, list(map(self.text, node.value.args))
+            if self.text(function) in COPYING_FUNCTIONS and args:
+                yield from self.replace(node, [args[0] + b" = " + self.text(node)])
+            elif isinstance(function, ast.Attribute):
+                owner = self.text(function.value)
+                if function.attr in COPYING_METHODS:
+                    yield from self.replace(node, [owner + b" = " + self.text(node)])
+                if function.attr == "setdefault" and len(args) == 2:
+                    yield from self.replace(node, [b"%s[%s] = %s" % (owner, *args)])
+
+    def case_moves(self) -> Iterator[Edit]:
+        """Moves a case of a match statement above the one before it, if that has a guard."""
+        for node in ast.walk(self.tree):
+            cases = getattr(node, "cases", [])  # Python 3.9 has no ast.Match
+            for first, second in zip(cases, cases[1:]):
+                above, line = first.pattern.lineno, second.pattern.lineno
+                if first.guard and above in self.executed:
+                    start, middle = self.starts[above - 1], self.starts[line - 1]
+                    end = self.starts[second.body[-1].end_lineno]
+                    text = self.source[middle:end] + self.source[start:middle]
+                    yield Edit(self.path, line, start, end, text, "move", f"move above line {above}")
 
     def needless_tests(self) -> Iterator[Edit]:
         """Replaces an if with one of its branches."""
