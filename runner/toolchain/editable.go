@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"isrgrade/internal/lists"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner"
 	"isrgrade/runner/driver"
 	"isrgrade/runner/source/sourceedit"
@@ -51,7 +52,40 @@ func (p Prepared) EditableSources() (*sourceedit.Syntax, []string) {
 		}
 		return nil
 	})
+	if r.Language.Name == "Go" {
+		_, packages := p.goSources()
+		syntax = syntax.WithGoPackages(packages)
+	}
 	return syntax, files
+}
+
+// goSources returns the files of a Go program, and the import paths of those packages of its module that it uses. The
+// packages of other modules need not be read, because the allowlist refuses their import.
+func (p Prepared) goSources() (files, packages []string) {
+	inPackage := func(folder string) []string {
+		return fileinfo.FilesBelow(folder, !fileinfo.Recursive, func(name string) bool {
+			return !strings.HasSuffix(name, "_test.go")
+		})
+	}
+	if files = p.build.recipe.SourcePaths(p.build.dir); fileinfo.IsFolder(files[0]) { // the main package
+		files = inPackage(files[0])
+	}
+	root, found := p.build.recipe.Language.ModuleAbove(p.Folder)
+	if !found || !osfile.Within(root, p.Root) {
+		return files, nil
+	}
+	for i := 0; i < len(files); i++ {
+		for _, imported := range lang.ModulePackages(root, fileinfo.TextOf(files[i])) {
+			folder := strings.TrimPrefix(imported, lang.ModulePath(root)+"/")
+			if slices.Contains(packages, imported) || !filepath.IsLocal(folder) {
+				continue
+			}
+			if sources := inPackage(filepath.Join(root, folder)); sources != nil {
+				files, packages = append(files, sources...), append(packages, imported)
+			}
+		}
+	}
+	return files, packages
 }
 
 // UsedSources returns the text of every source that is or may be a part of the program, by its name relative to p.Folder.
@@ -64,10 +98,8 @@ func (p Prepared) UsedSources() (map[string]string, bool) {
 	if len(files) == 0 { // a build tool, such as make, chooses the sources
 		return nil, true
 	}
-	// For a Go module, the recipe names the folder of the main package. The module's other packages need not be read,
-	// because the caller's safety check rejects every import that is not on its allowlist.
-	if fileinfo.IsFolder(files[0]) {
-		files = fileinfo.FilesBelow(files[0], !fileinfo.Recursive, func(name string) bool { return !strings.HasSuffix(name, "_test.go") })
+	if r.Language.Name == "Go" {
+		files, _ = p.goSources()
 	}
 	if r.Library.Source != "" {
 		files = append(files, filepath.Join(w.ProgramDir, r.Library.Source))
@@ -142,16 +174,25 @@ func (c *Copy) Build(ctx context.Context, r runner.Runner, files map[string]stri
 		}
 	}
 	b := c.buildState
+	if quick {
+		b.recipe.Language = b.quickLanguage()
+	}
 	if b.preparer.Runner = r; b.recipe.Language.Build == "" {
 		return nil
-	}
-	if quick {
-		b.recipe.Language.Build = strings.NewReplacer(b.recipe.Language.Diagnostics.QuickBuildReplacements...).Replace(b.recipe.Language.Build)
-		b.recipe.Language.BuildEnv = slices.Concat(b.recipe.Language.BuildEnv, b.recipe.Language.Diagnostics.QuickBuildEnv)
 	}
 	_, err = b.preparer.Compile(ctx, b.dir, b.recipe, b.tools)
 	return err
 }
+
+func (b buildState) quickLanguage() lang.Language {
+	l := b.recipe.Language
+	l.Build = strings.NewReplacer(l.Diagnostics.QuickBuildReplacements...).Replace(l.Build)
+	l.BuildEnv = slices.Concat(l.BuildEnv, l.Diagnostics.QuickBuildEnv)
+	return l
+}
+
+// RunsCompiler reports whether a quick [Copy.Build] uses its runner.
+func (c *Copy) RunsCompiler() bool { return c.quickLanguage().Build != "" }
 
 // WithVariable returns c.Spec with one more environment variable, which keeps its value until the next call. A command that
 // differs from the last one needs a new sandbox, which takes far longer than a run. So on Linux a shell reads the value from a file.

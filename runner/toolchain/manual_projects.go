@@ -28,8 +28,12 @@ func (b *buildState) projectCommands(spec runner.Spec) ShellCommands {
 		}
 		compile, _ := b.recipe.NextBuild(b.dir) // it has succeeded for this build
 		_, targets, _ := strings.Cut(compile, "{out}")
-		words := []string{"cmake", "-S", folder, "-B", out, "&&", "cmake", "--build", out}
-		return ShellCommands{Build: append(words, strings.Fields(targets)...), Run: []string{built}}
+		_, generator, _ := strings.Cut(b.recipe.Language.Build, "{out}")
+		words := slices.Concat(
+			[]string{"cmake", "-S", folder, "-B", out}, strings.Fields(generator),
+			[]string{"&&", "cmake", "--build", out}, strings.Fields(targets),
+		)
+		return ShellCommands{Build: words, Run: []string{built}}
 	case tool == toolCargo:
 		run := []string{"cargo", "run", "-q", "--release", "--bin", fileinfo.Stem(filepath.ToSlash(product))}
 		if folder != "." {

@@ -10,7 +10,8 @@ import (
 
 const (
 	// javaPrinter matches the classes whose constructors open a file if their first argument is a string.
-	javaPrinter = `(?:PrintWriter|PrintStream|Formatter)`
+	javaPrinter    = `(?:PrintWriter|PrintStream|Formatter)`
+	javaBaseImport = `\bimport\s+module\s+java\.base\s*;`
 	// javaStream matches the types that such a constructor only wraps. Those that open a file are guarded themselves.
 	javaStream = `(?:java\.io\.)?(?:\w*OutputStream|\w*Writer|PrintStream|StringBuilder|StringBuffer)`
 )
@@ -100,15 +101,16 @@ func throughFirstBlock(code string) string {
 }
 
 var (
-	javaMain      = regexp.MustCompile(`\bmain\s*\(`)
-	javaClassName = regexp.MustCompile(`(?:^|[^\w.])([A-Z]\w*)`)
+	javaMain        = regexp.MustCompile(`\bmain\s*\(`)
+	importsJavaBase = lazy(javaBaseImport)
+	javaClassName   = regexp.MustCompile(`(?:^|[^\w.])([A-Z]\w*)`)
 )
 
-// javaBaseClasses finds the classes of allowlists/java-base.txt in a compact source file, which is one whose main method is
-// in no class.
+// javaBaseClasses finds the classes of allowlists/java-base.txt in a file that imports the whole module java.base. A
+// compact source file, which is one whose main method is in no class, does that without saying so.
 func javaBaseClasses(code string) []span {
 	isTopLevel := func(at []int) bool { return strings.Count(code[:at[0]], "{") == strings.Count(code[:at[0]], "}") }
-	if !slices.ContainsFunc(javaMain.FindAllStringIndex(code, -1), isTopLevel) {
+	if !slices.ContainsFunc(javaMain.FindAllStringIndex(code, -1), isTopLevel) && !importsJavaBase().MatchString(code) {
 		return nil
 	}
 	classes := listed("java-base")

@@ -1,6 +1,8 @@
 package sourceedit
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -19,7 +21,7 @@ func javaScriptAllowlist() Allowlist {
 	const endOfValue = `\s*(?:[;\r\n]|,\s*\w+\s*=)`
 	var (
 		fs      = quoted(`(?:node:)?fs`)
-		ownFile = `\.\.?/(?:\.\./)*[\w/-]+(?:\.[cm]?js|\.json)?`
+		ownFile = `\.\.?/(?:\.\./)*[\w/-]+(?:\.[cm]?[jt]s|\.json)?`
 		// For example, "node:readline" or "../lib/isr.js".
 		module = quoted(oneOf(`(?:node:)?LIST(javascript-modules) ` + ownFile))
 		stdin  = oneOf(`0 process\.stdin\.fd ` + quoted(`/dev/stdin`))
@@ -56,13 +58,14 @@ func javaScriptAllowlist() Allowlist {
 			`\b(?:(?:fs|` + required(fs) + `)\s*\.\s*)?` + fsCall, // such as `fs.readFileSync(0,`
 			// For example, `process.stdin` or `require.main === module`.
 			`\bprocess\.` + ioMember + `\b`, `\bmodule\.exports\b`, `\brequire\.main\s*===?\s*module\b`,
+			`\bimport\.meta\.main\b`,
 			// For example, `{ stdin } = process;` or `import { EOL } from "os"`.
 			ioNames + `\s*=\s*(?:process|` + required(oneOf(process+" "+os)) + `)` + endOfValue,
 			`\bimport\s*` + ioNames + `\s*from\s*` + oneOf(process+" "+os), required(os) + `\.EOL\b`,
 			// Under its usual name, the module process is guarded like the global variable.
 			`\bprocess\s*=\s*` + required(process) + endOfValue, `\bimport\s+(?:\*\s*as\s+)?process\s+from\s*` + process,
-			// fetch as the key of an object or the name of a method: `fetch:` or `fetch(id) {`.
-			`\bfetch\s*(?::|\([\w\s,]*\)\s*\{)`,
+			// fetch as the key of an object or the name of a method: `fetch:`, `#fetch` or `fetch(id: string): void {`.
+			`#fetch\b|\bfetch\s*(?::|\([\w\s,]*\)\s*\{|\(\s*\w+\??\s*:[\w\s,:?|<>\[\]]*\))`,
 			// A member or function named process; Node's process object cannot be called: `leader.process` or `process(`.
 			`[\w)\]]\.process\b|\bprocess\s*\(`,
 		},
@@ -86,14 +89,14 @@ func javaAllowlist() Allowlist {
 		Definitions: []string{`\b(?:class|record|enum|interface)\s+(\w+)`}, // such as `class IO`
 		Allowed: []string{
 			// For example, `java.util.stream`, `java.awt.Point` or `package main.java.isr;`.
-			`\bLIST(java-packages)\b`, `\bLIST(java-classes)\b`, `\bpackage\s+[\w.]+;`,
+			`\bLIST(java-packages)\b`, `\bLIST(java-classes)\b`, `\bpackage\s+[\w.]+;`, javaBaseImport,
 			`\bSystem\s*\.\s*` + words(`in out err setIn setOut setErr exit lineSeparator arraycopy identityHashCode gc
 				currentTimeMillis nanoTime getenv getProperty`),
 			`\bRuntime\.getRuntime\(\)\.` + words(`availableProcessors freeMemory maxMemory totalMemory gc exit halt`),
 			// For example, `new FileInputStream(FileDescriptor.in)` or `import java.io.FileDescriptor;`.
 			`\bnew\s+(?:java\.io\.)?` + fileStream + `\(\s*(?:java\.io\.)?FileDescriptor\.(?:in|out|err)\s*\)`,
 			`\bimport\s+java\.io\.(?:FileDescriptor|` + fileStream + `);`,
-			`\bIO\.(?:print|println|readln)\b`, words(`FileNotFoundException Array\.newInstance`),
+			`\bIO(?:\.|::)(?:print|println|readln)\b`, words(`FileNotFoundException Array\.newInstance`),
 		},
 		exempters: []func(string) []span{unusedImports, wrappingPrinters},
 		isOwn:     isInScope, implicitNames: javaBaseClasses,
@@ -119,6 +122,17 @@ func goAllowlist() Allowlist {
 			`\bos\.` + words(`Stdin Stdout Stderr Exit Args Getenv`), `\bioutil\.ReadAll\b`,
 		},
 	}
+}
+
+// WithGoPackages returns Go's syntax with an allowlist that also accepts the imports of the program's own packages. The
+// caller must check their sources too.
+func (s Syntax) WithGoPackages(paths []string) *Syntax {
+	s.Allowlist.Allowed = slices.Clone(s.Allowlist.Allowed)
+	for _, path := range paths {
+		own := `(?m)^[ \t]*(?:import[ \t]+)?(?:\w+[ \t]+)?"` + regexp.QuoteMeta(path) + `"[ \t\r]*$`
+		s.Allowlist.Allowed = append(s.Allowlist.Allowed, own)
+	}
+	return &s
 }
 
 func rustAllowlist() Allowlist {

@@ -14,6 +14,10 @@ func TestAllowlists(t *testing.T) {
 			import process from "node:process";¶import { stdin as input } from "process";¶const { stdout } = process;
 			require("crypto"); require("stream/promises"); require("fs").createReadStream("/dev/stdin");
 			var { readFileSync } = require("fs");¶readFileSync(0);
+			import { A, type B } from "./a.ts";¶class L { fetch(t: bigint, ids: string[]): void { this.#fetch(t); } }
+			if (import.meta.main) main();
+			import.meta.resolve("x") => import
+			f(a ? fetch(url) : b) => fetch
 			require("crypto").setEngine("x") => setEngine
 			require("fs").createReadStream("f") => require("fs")
 			const { kill: exit } = process; => process
@@ -52,6 +56,9 @@ func TestAllowlists(t *testing.T) {
 			package main.java.isr; class IO { IO() throws FileNotFoundException { Runtime.getRuntime().freeMemory(); } }
 			class A extends PrintWriter { A() { super(System.out); } A(OutputStream o) { super(o); } } class B { B() { super(s); } }
 			class A { void f() { OutputStream out = System.out; w = new PrintWriter(out, true); } }
+			import module java.base; class A { List<Long> a; { a.forEach(IO::println); } }
+			import module java.base; class A { Socket s; } => Socket
+			import module java.sql; class A { } => java.sql
 			import java.net.Socket; class A { Socket s; } => java.net
 			import java.net.*; class A { Object o = new URL(s); } => java.net
 			import java.awt.*; class A { Point p; Desktop d; } => java.awt

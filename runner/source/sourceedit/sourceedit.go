@@ -233,7 +233,7 @@ func inScope(before, declared string) bool {
 // difference returns the edit that replaces f.source[from:to] with text. It trims the prefix and the suffix that the
 // old and the new text have in common, so that the edit covers only what changes.
 func (f File) difference(from, to int, text string) Edit {
-	text = maskedPrivateName.ReplaceAllStringFunc(text, func(name string) string {
+	text = maskedPrivateName().ReplaceAllStringFunc(text, func(name string) string {
 		if private := ".#" + name[len("._"):]; strings.Contains(f.source, private) {
 			return private
 		}
@@ -263,7 +263,7 @@ func (s Syntax) mask(source string) string {
 // maskPrivateNames turns each name such as #leo into _leo, so that the patterns see a word and no string.
 func maskPrivateNames(code, source string) string {
 	masked := []byte(code)
-	for _, at := range privateName.FindAllStringIndex(code, -1) {
+	for _, at := range privateName().FindAllStringIndex(code, -1) {
 		if source[at[0]] == '#' {
 			masked[at[0]] = '_'
 		}
@@ -281,6 +281,6 @@ var (
 	directive     = regexp.MustCompile(`(?m)^ *(?:# *(?:include|pragma|!?\[)|#!|(?:import|package|using|use) )[^\r\n]*`)
 	typeArguments = regexp.MustCompile(`[\w:]<(?:[\w:,.<>\[\]'?* ]|&\w)*>`) // such as `List<Long>`
 
-	privateName       = regexp.MustCompile(`#[A-Za-z_]`)
-	maskedPrivateName = regexp.MustCompile(`\._\w+`)
+	privateName       = lazy(`#[A-Za-z_]`)
+	maskedPrivateName = lazy(`\._\w+`)
 )

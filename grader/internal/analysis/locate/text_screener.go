@@ -28,6 +28,7 @@ type screenerSlot struct {
 	host     runner.Runner
 	screener *warm.Screener  // nil if none is running
 	program  *toolchain.Copy // what it runs
+	builder  runner.Runner   // see [textSource.builderOf]; nil until it is needed
 }
 
 // checkUnedited returns a [sharingError] unless b, without an edit, repeats what the graded build did on the targets.
@@ -68,7 +69,11 @@ func (t *textSource) runShared(
 			files[name] = t.syntax.WithLoopLimit(text, 0)
 		}
 		own.edits = nil // so that no exact run takes this for its build
-		if err := own.Build(ctx, t.runners[worker], files, true); err != nil {
+		err := own.Build(ctx, t.builderOf(ctx, worker), files, true)
+		if errors.As(err, new(*toolchain.CompileError)) {
+			return runner.Outcome{Ending: runner.Exited, ExitCode: 1}, ctx.Err()
+		}
+		if err != nil {
 			return runner.Outcome{}, err
 		}
 	}
@@ -96,6 +101,25 @@ func (t *textSource) runShared(
 		return runner.Outcome{}, err
 	}
 	return t.runners[worker].Run(ctx, spec, t.all[trace].Input, t.limits(isFirstRun && e != edit{}))
+}
+
+// builderOf returns the runner in which a worker builds each edit of a program without a schema, such as TypeScript that
+// needs esbuild. The worker's own runner serves only as a last resort, because its screener must be stopped for that.
+func (t *textSource) builderOf(ctx context.Context, worker int) runner.Runner {
+	slot := &t.slots[worker]
+	if !t.copies[worker].RunsCompiler() {
+		return t.runners[worker]
+	}
+	if slot.builder == nil && t.Hosts.Open != nil {
+		if opened, err := t.Hosts.Open(); err == nil {
+			slot.builder = opened
+		}
+	}
+	if slot.builder == nil {
+		slot.stop(ctx)
+		return t.runners[worker]
+	}
+	return slot.builder
 }
 
 // startScreener makes sure that the screener of a slot runs the program, and reports whether that is possible.

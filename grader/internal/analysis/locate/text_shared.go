@@ -177,7 +177,9 @@ type schemaFile struct {
 	sourceedit.Schema
 	name  string
 	first int // the number of its first edit
-	edits []edit
+	// hasNamesake is set if a source in another folder has the same name, as mod.rs often does.
+	hasNamesake bool
+	edits       []edit
 }
 
 // schemaFiles returns the program's sources with the given edits, and sets b.numbers.
@@ -185,6 +187,9 @@ func (b *sharedBuild) schemaFiles(parsed map[string]sourceedit.File, edits []edi
 	clear(b.numbers)
 	for _, name := range slices.Sorted(maps.Keys(parsed)) {
 		f := schemaFile{name: name, first: 1 + len(files) + len(b.numbers)}
+		for other := range parsed {
+			f.hasNamesake = f.hasNamesake || other != name && path.Base(other) == path.Base(name)
+		}
 		var own []sourceedit.Edit
 		for _, e := range edits {
 			if e.File == name {
@@ -203,8 +208,11 @@ func (b *sharedBuild) schemaFiles(parsed map[string]sourceedit.File, edits []edi
 
 // messagesIn returns a compiler's messages about the file. Group 1 of each is the line number, and group 2 the rest.
 func (f schemaFile) messagesIn(output string) [][]string {
-	position := regexp.MustCompile(`(?m)(?:^|[\s/\\])` + regexp.QuoteMeta(path.Base(f.name)) + `:(\d+)(.*)`)
-	return position.FindAllStringSubmatch(output, -1)
+	file := `(?:^|[\s/\\])` + regexp.QuoteMeta(path.Base(f.name))
+	if f.hasNamesake {
+		file = `(?:^|\s)(?:\.[/\\])?` + strings.ReplaceAll(regexp.QuoteMeta(f.name), "/", `[/\\]`)
+	}
+	return regexp.MustCompile(`(?m)`+file+`:(\d+)(.*)`).FindAllStringSubmatch(output, -1)
 }
 
 // failsOutsideEdits reports whether a compiler has found an error in the unedited code of a schema.

@@ -68,6 +68,11 @@ func (t *textSource) open(ctx context.Context) error {
 
 func (t *textSource) close(ctx context.Context) {
 	t.stopScreeners(ctx)
+	for _, slot := range t.slots {
+		if slot.builder != nil {
+			_ = slot.builder.Close()
+		}
+	}
 	for _, b := range t.shared.builds {
 		if b.Copy != nil {
 			_ = b.Close()

@@ -86,9 +86,18 @@ func importsOwnModule(folder, file string) bool {
 
 // ModulePackages returns the import paths in Go code that belong to the module in folder.
 func ModulePackages(folder, code string) []string {
-	module := firstGroups(`(?m)^module\s+(\S+)`, fileinfo.TextOf(filepath.Join(folder, "go.mod")))
-	if len(module) == 0 {
+	module := ModulePath(folder)
+	if module == "" {
 		return nil
 	}
-	return firstGroups(`"(`+regexp.QuoteMeta(strings.ToValidUTF8(module[0], ""))+`/[^"\n]*)"`, code)
+	return firstGroups(`"(`+regexp.QuoteMeta(module)+`/[^"\n]*)"`, code)
+}
+
+// ModulePath returns the path of the Go module in folder, or "".
+func ModulePath(folder string) string {
+	module := firstGroups(`(?m)^module\s+(\S+)`, fileinfo.TextOf(filepath.Join(folder, "go.mod")))
+	if len(module) == 0 {
+		return ""
+	}
+	return strings.ToValidUTF8(module[0], "")
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"isrgrade/runner/source/scan"
+	"isrgrade/runner/source/sourceedit"
+	"isrgrade/runner/source/sourceline"
 	"isrgrade/runner/toolchain/internal/installed"
 )
 
@@ -29,6 +31,10 @@ func TypeScript() Language {
 		Variants:   []Variant{tsx()},
 
 		BuildLoadsModules: true,
+		Diagnostics: Diagnostics{
+			ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: sourceedit.JavaScript(),
+			QuickBuildReplacements: []string{"{node} {main}", ""}, // a run finds the errors that this check would
+		},
 	}
 }
 
