@@ -3,8 +3,11 @@ package sourceedit
 // This file holds the [Switch] of each language that is compiled.
 
 // javaSwitch prefers a system property, which the JVM that screens many edits can change between runs.
+//
+// A variable that is final and has no initializer loses that word. If an edit assigns it never or twice, javac would
+// report that outside of the edit, and for only one such edit in each build.
 func javaSwitch() Switch {
-	return Switch{Number: "IsrgradeFILE.n", Tail: `final class IsrgradeFILE {
+	return Switch{Number: "IsrgradeFILE.n", Omit: `\b(final)\b[^=;(){}]*;`, Tail: `final class IsrgradeFILE {
   static final int n = Integer.parseInt(System.getProperty("` + SwitchVariable + `", System.getenv("` + SwitchVariable + `")));
   static final int limit = Integer.getInteger("ISRGRADE_ITERATIONS", 0);
   static int iterations;

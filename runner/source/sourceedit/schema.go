@@ -26,6 +26,8 @@ type Switch struct {
 	Number string // the expression for the number of the selected edit
 	// Head is inserted at the start of a file, or after the first match of the regular expression After. Tail is appended.
 	Head, After, Tail string
+	// Omit, if not empty, is a regular expression for code whose first group is left out of a schema.
+	Omit string
 }
 
 // A Schema is the text of a file with several edits.
@@ -90,6 +92,7 @@ func (f File) SchemaCost(e Edit) (int, bool) {
 // Schema returns the file with the given edits, all of which a schema must be able to hold. Their numbers begin with first.
 // No two files of a program may get the same value for that.
 func (f File) Schema(edits []Edit, first int) Schema {
+	f.source = f.withoutOmitted()
 	w := schemaWriter{Schema: Schema{Numbers: make([]int, len(edits)), file: f, edits: edits}, next: first, byUnit: map[span][]int{}}
 	for i, e := range edits {
 		unit, _ := f.unitOf(e)
@@ -107,6 +110,18 @@ func (f File) Schema(edits []Edit, first int) Schema {
 	w.write(inFile.Replace(f.syntax.Switch.Tail), -1, 0)
 	w.Text = w.text.String()
 	return w.Schema
+}
+
+// withoutOmitted returns f.source with blanks for the code that [Switch.Omit] selects.
+func (f File) withoutOmitted() string {
+	if f.syntax.Switch.Omit == "" {
+		return f.source
+	}
+	source := []byte(f.source)
+	for _, at := range regexp.MustCompile(f.syntax.Switch.Omit).FindAllStringSubmatchIndex(f.code, -1) {
+		copy(source[at[2]:], strings.Repeat(" ", at[3]-at[2]))
+	}
+	return string(source)
 }
 
 type schemaWriter struct {

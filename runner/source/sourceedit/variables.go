@@ -53,6 +53,8 @@ var (
 	operatorWord = lazy(`\b(?:return|if|else|range|of|in)\s+[*&]*$`)
 	// loopHeadPattern matches code such as `while (a < b)` or `for (i = 0; i < n; i++`.
 	loopHeadPattern = lazy(`^(?:while *\(BALANCED\)|while\b[^{]*|for\b[^{;]*;[^{;]*;[^{)]*)`)
+	// recordPattern matches code such as `static record Fetch(`.
+	recordPattern = lazy(`^[\w ]*\brecord +\w+ *[(@]`)
 	// keywordPattern matches code such as `else`, `int64` or `Math`.
 	keywordPattern = lazy(`^(?:if|else|for|while|in|of|as|range|return|break|continue|new|let|mut|const|var|auto|final|static|u?int\d*|long|bool(?:ean)?|[iu](?:\d+|size)|true|false|null|NULL|nil|undefined|_|[A-Z][a-z]+)$`)
 )
@@ -120,7 +122,8 @@ func (f File) namesInScope(s *statement) []string {
 		for _, other := range s.parent.statements {
 			isFunction := len(other.blocks) > 0 && other.blocks[0].isCode
 			isGlobal := !s.parent.isCode || s.parent.owner == nil
-			if !isFunction && (isGlobal || other.index < s.index && f.isDeclaration(other)) {
+			isRecord := recordPattern().MatchString(f.ownCode(other)) // its components are in scope only inside it
+			if !isFunction && !isRecord && (isGlobal || other.index < s.index && f.isDeclaration(other)) {
 				names = append(names, variablesOf(f.ownCode(other))...)
 			}
 		}
@@ -138,6 +141,9 @@ func variablesOf(code string) []string { return wordsOf(fieldPattern().ReplaceAl
 func (f File) otherVariables(s *statement, rank int) (edits []Edit) {
 	own := f.ownCode(s)
 	body := span{s.start + len(loopHeadPattern().FindString(own)), s.end} // many edits of a loop's head would make it endless
+	if f.isDeclaration(s) { // a variable has no value in its own initializer
+		own = strings.TrimPrefix(own, f.declarators(s))
+	}
 	scope := slices.Concat(f.namesInScope(s), variablesOf(own))
 	isUnknown := func(name string) bool { return !slices.Contains(scope, name) }
 	for _, old := range f.references {
