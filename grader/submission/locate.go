@@ -48,7 +48,7 @@ func (g Grader) locate(
 		return located{}, nil
 	}
 	if prepared.Folder == "" {
-		return located{note: locate.NotTried("a command has no source. Check the source file instead.")}, nil
+		return located{note: locate.NotTried("check needs the source file, and not a command.")}, nil
 	}
 	if g.Options.Tell != nil {
 		g.Options.Tell("looking for the line") // report progress

@@ -50,7 +50,7 @@ func whyNotEditable(prepared toolchain.Prepared) string {
 	case syntax != nil || prepared.HasEditSearch():
 		return ""
 	case prepared.BuildTool() != "":
-		return "the sources do not give the same program without " + prepared.BuildTool() + "."
+		return "a build without " + prepared.BuildTool() + " fails or behaves differently."
 	}
 	return "this kind of program is not supported."
 }

@@ -120,7 +120,7 @@ func Java() *Syntax {
 		// Assign always. `all.putIfAbsent(id, n)` becomes `all.put(id, n)`.
 		{Find: `\.putIfAbsent\(`, With: []string{".put("}, Rank: 1},
 		// A record takes the place of a pair. `new Fetch(a, b, c)` becomes `new Fetch(a, c, b)`.
-		{Find: `\bnew +[A-Z]\w*\(ARGUMENT(?:,ARGUMENT)+\)`, With: []string{""}, Fill: withSwappedArguments, Rank: 2},
+		{Find: `\bnew +[\w.]+\(ARGUMENT(?:,ARGUMENT)+\)`, With: []string{""}, Fill: withSwappedArguments, Rank: 2},
 		// Iterate in a fixed order: `HashSet<>` becomes `java.util.TreeSet<>`.
 		{Find: `\bHash(Set|Map)@@`, With: []string{"java.util.LinkedHash$1<>", "java.util.Tree$1<>"}, Rank: 1},
 		// Use wider types.
