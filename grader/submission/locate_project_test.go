@@ -6,7 +6,6 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/cases"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -22,11 +21,11 @@ func TestIntegrationALineIsFoundInTheLibraryOfAProject(t *testing.T) {
 		tool, source, right, wrong, library string
 		files                               map[string]string
 	}{
-		{"cargo", "leader.rs", "<= self.lag_max", "< self.lag_max", "src/lib.rs", map[string]string{
+		{"cargo", "leader.rs", ">= self.min_isr", "> self.min_isr", "src/lib.rs", map[string]string{
 			"Cargo.toml":  "[package]\nname = \"my-leader\"\nversion = \"0.1.0\"\nedition = \"2021\"\n",
 			"src/main.rs": "fn main() { my_leader::run().unwrap(); }\n",
 		}},
-		{"go", "leader.go", "> p.lagMax", ">= p.lagMax", "internal/isr/main.go", map[string]string{
+		{"go", "leader.go", "< p.minISR", "<= p.minISR", "internal/isr/main.go", map[string]string{
 			"go.mod":  "module example.com/leader\n\ngo 1.21\n",
 			"main.go": "package main\n\nimport \"example.com/leader/internal/isr\"\n\nfunc main() { isr.Run() }\n",
 		}},
@@ -34,7 +33,6 @@ func TestIntegrationALineIsFoundInTheLibraryOfAProject(t *testing.T) {
 		t.Run(test.tool, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
-			g.Suite = g.Suite.Only(func(c cases.Case) bool { return strings.HasPrefix(c.Name, "3-shrink/") })
 			g.Local, g.Locate, g.LocateTime = true, true, 5*time.Minute
 			g.Toolchain = toolchain.Options{CacheRoot: t.TempDir()}
 			if test.tool == "go" {

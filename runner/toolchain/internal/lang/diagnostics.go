@@ -74,8 +74,9 @@ func rustDiagnostics(linker string) Diagnostics {
 // imported package, such as printf, because they take seconds.
 func goDiagnostics() Diagnostics {
 	return Diagnostics{
-		EditSyntax:             sourceedit.Go(),
-		QuickBuildReplacements: []string{" build ", " build -gcflags=-e -ldflags=-s "}, // -e reports all errors of a mutant schema
+		EditSyntax: sourceedit.Go(),
+		// The flag -e reports all errors of a mutant schema, in the main package and in those of the module.
+		QuickBuildReplacements: []string{" build ", " build -gcflags=-e -gcflags=./...=-e -ldflags=-s "},
 		ParseStack:             sourceline.GoStack,
 		FindLoop:               sourceline.GoLoop,
 		WarningBuild:           "{go} vet -json -assign -bools -unreachable -unusedresult -stringintconv -nilfunc -shift {sources}",
@@ -87,10 +88,13 @@ func javaDiagnostics() Diagnostics {
 	return Diagnostics{
 		EditSyntax: sourceedit.Java(),
 		// A class with inlined concatenation loads faster, and the search loads it once for each edit.
-		QuickBuildReplacements: []string{" -d ", " -nowarn -Xmaxerrs 9999 -XDstringConcat=inline -d "},
-		ParseStack:             sourceline.JavaStack,
-		FindLoop:               sourceline.JavaLoop,
-		WarningBuild:           javac + " -J-Duser.language=en -Xprefer:source -Xlint {standard} -d {out} {sources}",
-		Warnings:               sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
+		// With should-stop, javac reports unreachable code together with the errors of types, and not after them.
+		QuickBuildReplacements: []string{
+			" -d ", " -nowarn -Xmaxerrs 9999 -XDshould-stop.ifError=FLOW -XDstringConcat=inline -d ",
+		},
+		ParseStack:   sourceline.JavaStack,
+		FindLoop:     sourceline.JavaLoop,
+		WarningBuild: javac + " -J-Duser.language=en -Xprefer:source -Xlint {standard} -d {out} {sources}",
+		Warnings:     sourceline.Warnings{Read: sourceline.JavacWarnings, Codes: "empty fallthrough divzero lossy-conversions finally overrides"},
 	}
 }
