@@ -6,6 +6,8 @@ import (
 	"testing"
 	"time"
 
+	lesson "isrgrade/cases/isr"
+	"isrgrade/grader"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -16,16 +18,25 @@ import (
 // The script project_lines.txtar has the other kinds of projects.
 func TestIntegrationALineIsFoundInTheLibraryOfAProject(t *testing.T) {
 	tier.Integration(t)
+	exercise := lesson.Exercise()
+	found, err := exercise.BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	shrink, err := grader.NewSuite(&exercise, grader.StageParts(&exercise.Track, found)[:3])
+	if err != nil {
+		t.Fatal(err)
+	}
 	asLibrary := strings.NewReplacer("package main", "package isr", "func main", "func Run", "fn main", "pub fn run")
 	for _, test := range []struct {
 		tool, source, right, wrong, library string
 		files                               map[string]string
 	}{
-		{"cargo", "leader.rs", ">= self.min_isr", "> self.min_isr", "src/lib.rs", map[string]string{
+		{"cargo", "leader.rs", "<= self.lag_max", "< self.lag_max", "src/lib.rs", map[string]string{
 			"Cargo.toml":  "[package]\nname = \"my-leader\"\nversion = \"0.1.0\"\nedition = \"2021\"\n",
 			"src/main.rs": "fn main() { my_leader::run().unwrap(); }\n",
 		}},
-		{"go", "leader.go", "< p.minISR", "<= p.minISR", "internal/isr/main.go", map[string]string{
+		{"go", "leader.go", "> p.lagMax", ">= p.lagMax", "internal/isr/main.go", map[string]string{
 			"go.mod":  "module example.com/leader\n\ngo 1.21\n",
 			"main.go": "package main\n\nimport \"example.com/leader/internal/isr\"\n\nfunc main() { isr.Run() }\n",
 		}},
@@ -33,6 +44,7 @@ func TestIntegrationALineIsFoundInTheLibraryOfAProject(t *testing.T) {
 		t.Run(test.tool, func(t *testing.T) {
 			needTools(t, test.tool)
 			g, _ := newGrader(t)
+			g.Suite = shrink
 			g.Local, g.Locate, g.LocateTime = true, true, 5*time.Minute
 			g.Toolchain = toolchain.Options{CacheRoot: t.TempDir()}
 			if test.tool == "go" {
