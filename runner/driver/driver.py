@@ -15,6 +15,7 @@ import os
 import signal
 import sys
 import time
+from importlib import machinery
 from types import CodeType, GeneratorType
 
 from isrgrade_launch import run_as_main
@@ -22,6 +23,9 @@ from isrgrade_launch import run_as_main
 # Beyond these limits, starting an interpreter is not what takes the time.
 CHILD_CPU_SECONDS = 0.5
 MAX_OUTPUT_BYTES = 1 << 20
+
+# A folder with more Python files than this has many that the program does not import.
+MAX_PRECOMPILED = 12
 
 # Importing these has no side effects, and often takes longer than the program runs. Some are
 # here because other modules import them on first use, as printing a traceback does.
@@ -66,6 +70,32 @@ def send(data: bytes) -> None:
 def compile_file(path: str) -> CodeType:
     with open(path, "rb") as source:
         return compile(source.read(), path, "exec", dont_inherit=True)
+
+
+def precompile(folder: str, main: str) -> None:
+    """Compiles the modules in a folder once, so that importing one only has to run it."""
+    paths = {os.path.join(folder, name) for name in os.listdir(folder) if name.endswith(".py")}
+    if len(paths) > MAX_PRECOMPILED:
+        return
+    codes: dict[str, CodeType] = {}
+    for path in paths - {main}:
+        try:
+            codes[path] = compile_file(path)
+        except (OSError, SyntaxError, ValueError):
+            continue  # A child reports a broken module itself.
+
+    def new_loader(name: str, path: str) -> machinery.SourceFileLoader:
+        loader = machinery.SourceFileLoader(name, path)
+        if path in codes:
+            vars(loader)["get_code"] = lambda _: codes[path]
+        return loader
+
+    sys.path_importer_cache[folder] = machinery.FileFinder(
+        folder,
+        (machinery.ExtensionFileLoader, machinery.EXTENSION_SUFFIXES),
+        (new_loader, machinery.SOURCE_SUFFIXES),  # type: ignore[arg-type]
+        (machinery.SourcelessFileLoader, machinery.BYTECODE_SUFFIXES),
+    )
 
 
 class Preloader:
@@ -230,9 +260,12 @@ def main() -> None:
     folders, argv = sys.argv[1].split(":"), sys.argv[2:]
     shutdown = Shutdown()
     if argv[0] == "-m":
-        code, preloader = None, Preloader(os.environ["PYTHONPATH"].split(os.pathsep))
+        code, sources = None, os.environ["PYTHONPATH"].split(os.pathsep)
     else:
-        code, preloader = compile_file(argv[0]), Preloader([os.path.dirname(os.path.realpath(argv[0]))])
+        code, sources = compile_file(argv[0]), [os.path.dirname(os.path.realpath(argv[0]))]
+    for folder in sources:
+        precompile(folder, argv[0])
+    preloader = Preloader(sources)
     if not fork_for_each_input(folders, preloader):
         os._exit(0)  # The server has nothing to finalize.
     sys.addaudithook(lambda event, args: watch_child(preloader, event, args))
