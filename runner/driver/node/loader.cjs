@@ -76,6 +76,8 @@ class Loader {
 
   start() {
     if (!parse(this.mainFile).isModule) return this.load(this.mainFile);
+    // V8's cache of compiled code would keep every module, and with it the context of each run.
+    require("v8").setFlagsFromString("--no-compilation-cache");
     this.isWaiting = true;
     return this.evaluate(() => this.sourceModule(this.mainFile)).then(() => (this.isWaiting = false));
   }

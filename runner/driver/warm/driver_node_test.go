@@ -155,3 +155,22 @@ func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
 		})
 	}
 }
+
+func TestIntegrationNodeFreesTheModulesOfEarlierRuns(t *testing.T) {
+	tier.Integration(t)
+	needNode(t)
+	// The arrays of all runs together exceed the default limit of 512 MiB.
+	const runs = 80
+	prepared := prepareFiles(t, nil, "main.mjs", "export const large = new Array(1e6).fill(0)")
+	host := openRunner(t, runner.LevelAuto)
+	hosts := Hosts{First: host, Level: host.Confinement().Level}
+	session := NewSession(t.Context(), hosts, prepared.Launch, prepared.Spec, runner.Limits{})
+	session.startTimeout, session.runTimeout = maxLifetime, maxLifetime
+	session.servers = session.newPool(false)
+	defer session.Close()
+	for i := range runs {
+		if _, err := session.servers.run(nil); err != nil {
+			t.Fatalf("run %d: %v", i, err)
+		}
+	}
+}
