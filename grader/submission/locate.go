@@ -58,34 +58,41 @@ func (g Grader) locate(
 	}
 	defer debuglog.Phase(ctx, "locate")()
 	wait := cmp.Or(g.LocateWait, locate.WallLimit(g.LocateTime))
-	budget, cancel := context.WithTimeout(ctx, wait)
+	untilChanged, cancel := context.WithCancel(ctx)
 	defer cancel()
 	go func() {
 		select {
 		case <-g.EndSearch:
 			cancel()
-		case <-budget.Done():
+		case <-untilChanged.Done():
 		}
 	}()
-	var search locate.Findings
-	if direct, ok := g.directBuild(budget, runners[0], prepared, r); ok {
-		defer direct.Close()
-		search = g.findLines(budget, runners, direct, r, known)
-		moveLocations(search.Locations, direct, prepared)
-	} else {
-		search = g.findLines(budget, runners, prepared, r, known)
+	budget, stop := context.WithTimeout(untilChanged, wait)
+	defer stop()
+	searched, isDirect := g.directBuild(budget, runners[0], prepared, r)
+	if isDirect {
+		defer searched.Close()
+	}
+	search := g.findLines(budget, runners, searched, r, known)
+	search.OutOfTime = search.OutOfTime || errors.Is(budget.Err(), context.DeadlineExceeded)
+	// The warnings cost a build, and would only distract from an edit that makes every case pass.
+	if !g.looksOnlyForCrash(r, known) && !slices.ContainsFunc(search.Locations, result.Location.FixesAll) {
+		search.Locations = append(search.Locations, g.warningLocations(untilChanged, runners[0], searched, r)...)
+	}
+	if isDirect {
+		moveLocations(search.Locations, searched, prepared)
 	}
 	found := located{locations: bestLocations(search.Locations, g.ShowFix), note: search.Note}
-	if search.OutOfTime || budget.Err() != nil {
+	if search.OutOfTime {
 		debuglog.Fallback(ctx, "locate", "out of time")
 	}
 	switch {
 	case ctx.Err() != nil:
 		found.note = "" // the search was interrupted, so do not report that it failed
-	case errors.Is(budget.Err(), context.Canceled):
+	case untilChanged.Err() != nil:
 		found.note = "The search for the line was ended early, because the program has changed."
 	case slices.ContainsFunc(found.locations, func(l result.Location) bool { return l.IsEdit() && !l.Unconfirmed }):
-	case search.OutOfTime || budget.Err() != nil:
+	case search.OutOfTime:
 		found.note = locate.OutOfTime(wait)
 		found.timedOut = true
 	case search.OutOfCPU:
@@ -95,30 +102,25 @@ func (g Grader) locate(
 	return found, ctx.Err()
 }
 
-// findLines collects the suspect source lines from four sources: where the program crashes or loops, where the compiler
-// warns, where a small edit makes cases pass, and where a printed word is misspelled. It uses only the first for a
-// program that was written for another exercise, or on which the check has given up.
+// findLines collects the suspect source lines from three sources: where the program crashes or loops, where a small edit
+// makes cases pass, and where a printed word is misspelled.
 func (g Grader) findLines(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) locate.Findings {
-	if known.isForOther || g.gaveUpOnHang(r) {
+	if g.looksOnlyForCrash(r, known) {
 		return locate.Findings{Locations: g.crashLocations(ctx, runners[0], prepared, r)}
 	}
-	var suspects []result.Location
-	wait := g.inBackground(runners, func(on runner.Runner) {
-		suspects = append(g.crashLocations(ctx, on, prepared, r), g.warningLocations(ctx, on, prepared, r)...)
-	})
+	var crashes []result.Location
+	wait := g.inBackground(runners, func(on runner.Runner) { crashes = g.crashLocations(ctx, on, prepared, r) })
 	found := g.editLocations(ctx, runners, prepared, r, known)
 	wait()
-	// If an edit makes every visible case pass, drop the compiler's warnings, which would only distract. Keep a warning that
-	// is on the line directly after such an edit.
-	fixes := slices.DeleteFunc(slices.Clone(found.Locations), func(l result.Location) bool { return !l.FixesAll() })
-	others := slices.DeleteFunc(suspects, func(location result.Location) bool {
-		isOnLineBefore := func(edit result.Location) bool { return edit.File == location.File && edit.Line+1 == location.Line }
-		return location.Evidence == result.EvidenceWarning && len(fixes) > 0 && !slices.ContainsFunc(fixes, isOnLineBefore)
-	})
-	found.Locations = slices.Concat(others, found.Locations, g.wordLocations(prepared, r))
+	found.Locations = slices.Concat(crashes, found.Locations, g.wordLocations(prepared, r))
 	return found
+}
+
+// looksOnlyForCrash reports whether the program was written for another exercise, or the check has given up on it.
+func (g Grader) looksOnlyForCrash(r result.Result, known lead) bool {
+	return known.isForOther || g.gaveUpOnHang(r)
 }
 
 // inBackground starts work on a runner of its own, and returns a function that waits for its end. If there is only one

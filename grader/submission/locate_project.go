@@ -14,16 +14,17 @@ import (
 )
 
 // directBuild returns a build of a project that can be searched like a file; see [toolchain.Prepared.DirectBuild]. It
-// reports false if the program is no such project, or if that build fails or gives other output on a visible case.
+// returns the program itself and false if that is no such project, or if that build fails or gives other output on a
+// visible case.
 func (g Grader) directBuild(
 	ctx context.Context, on runner.Runner, project toolchain.Prepared, r result.Result,
 ) (toolchain.Prepared, bool) {
 	if project.BuildTool() == "" {
-		return toolchain.Prepared{}, false
+		return project, false
 	}
 	visible, err := g.Suite.VisibleCases()
 	if err != nil {
-		return toolchain.Prepared{}, false
+		return project, false
 	}
 	// A run that reached a limit would take long, and its output depends on when it was stopped.
 	ended := []result.Verdict{result.Accepted, result.WrongAnswer, result.RunTimeError}
@@ -35,7 +36,7 @@ func (g Grader) directBuild(
 	want, err := g.outcomes(ctx, on, project, compared)
 	if err != nil {
 		debuglog.Fallback(ctx, "direct build", err)
-		return toolchain.Prepared{}, false
+		return project, false
 	}
 	return project.DirectBuild(ctx, on, func(direct toolchain.Prepared) bool {
 		got, err := g.outcomes(ctx, on, direct, compared)

@@ -45,6 +45,7 @@ func (b *buildState) buildTool() string {
 
 // DirectBuild compiles the sources of a program that has a [Prepared.BuildTool] as if they were no project. Such a build
 // lacks the project's settings, so it is returned only if isSame reports that it behaves like p. The caller must close it.
+// Otherwise DirectBuild returns p and false.
 func (p Prepared) DirectBuild(ctx context.Context, r runner.Runner, isSame func(Prepared) bool) (Prepared, bool) {
 	defer debuglog.Phase(ctx, "direct build")()
 	direct := p.build.preparer
@@ -65,7 +66,7 @@ func (p Prepared) DirectBuild(ctx context.Context, r runner.Runner, isSame func(
 		debuglog.Fallback(ctx, "direct build of "+main, err)
 		_ = compiled.Close() // if this fails, a later build removes the leftover files
 	}
-	return Prepared{}, false
+	return p, false
 }
 
 // mainFiles returns the sources from which the project's executable may have been built, relative to p.Root and with the

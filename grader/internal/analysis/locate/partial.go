@@ -55,7 +55,7 @@ func (s *search) confirmPartial(ctx context.Context, c candidate, needed int) er
 	if brings, err := s.bringsMistake(ctx, c); brings || err != nil {
 		return err
 	}
-	c, err := s.assess(ctx, c.edits, c.target, exactRun)
+	c, err := s.confirm(ctx, c)
 	if err != nil || c.level == useless {
 		return err
 	}

@@ -311,7 +311,7 @@ func (s *search) try(ctx context.Context, edits []edit, target int, counts func(
 	}
 	first := c
 	if err == nil && isBetter(c) && !exact {
-		c, err = s.assess(ctx, edits, target, exactRun)
+		c, err = s.confirm(ctx, c)
 	}
 	if err != nil {
 		s.keepUnconfirmed(first, c)
