@@ -23,8 +23,8 @@ import (
 // settled, the result gets a doubt, a sentence in Prepared.Duplicates that warns that the wrong files may have been
 // graded.
 
-// directOrByCMake builds a program by calling direct, by CMake, or both; see [preparer.withCMake]. CMake comes first for
-// a project with C++ modules, since it knows the order in which they must be compiled.
+// directOrByCMake builds a program by calling direct, by CMake, or both; see [preparer.withCMake]. CMake comes first
+// for a project with C++ modules, since it knows the order in which they must be compiled.
 func (p *preparer) directOrByCMake(
 	ctx context.Context, submission Submission, main, root string, direct func() Compiled,
 ) Compiled {

@@ -45,7 +45,8 @@ func (p *preparer) compileWithAnyTool(ctx context.Context, submission Submission
 }
 
 // IsRefusal reports whether err says that a tool could not build the program, or is missing or broken. Any other error
-// is a fault of the grader, such as an overloaded machine, and must not leave the program with the points of a worse build.
+// is a fault of the grader, such as an overloaded machine, and must not leave the program with the points of a worse
+// build.
 func IsRefusal(err error) bool {
 	return errors.As(err, new(*CompileError)) || errors.As(err, new(*UsageError)) || errors.As(err, new(*MachineError))
 }

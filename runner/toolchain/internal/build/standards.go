@@ -30,7 +30,8 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 		s.Defaults = []string{""}
 	}
 	if s.Stated != "" {
-		s.Defaults = append([]string{s.Stated}, lists.Filter(s.Defaults, func(d string) bool { return d != s.Stated })...)
+		others := lists.Filter(s.Defaults, func(standard string) bool { return standard != s.Stated })
+		s.Defaults = append([]string{s.Stated}, others...)
 	}
 	if at := slices.IndexFunc(s.Features, func(f lang.Feature) bool { return f.IsStated }); at >= 0 {
 		if with, err := b.compileWithFeature(ctx, w, r, tools, built, s.Features[at], ""); built.hasFeature {
@@ -68,8 +69,8 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 }
 
 // unknownFlag matches the error of gcc, clang or javac about a flag that it does not know.
-var unknownFlag = regexp.MustCompile(
-	`(?m)^\S+ (?:error: )?(?:unrecognized command.line option|unknown argument|unsupported option|invalid (?:value|flag))`)
+var unknownFlag = regexp.MustCompile(`(?m)^\S+ (?:error: )?` +
+	`(?:unrecognized command.line option|unknown argument|unsupported option|invalid (?:value|flag))`)
 
 // compileWithFeature builds r with the flags of a feature, after the given standard has lacked it. It sets
 // built.hasFeature unless the compiler does not know the flags.

@@ -74,7 +74,7 @@ func inWorkspace(l Language, w *workspace.Dir, _, _ string) (Language, error) {
 	}
 	alone := l
 	// The go command then finds go.work by itself, also in a copy of the build folder.
-	l.BuildEnv = slices.DeleteFunc(slices.Clone(l.BuildEnv), func(setting string) bool { return setting == "GOWORK=off" })
+	l.BuildEnv = slices.DeleteFunc(slices.Clone(l.BuildEnv), func(s string) bool { return s == "GOWORK=off" })
 	l.LenientForm = func(Language) Language { return alone }
 	return l, nil
 }

@@ -149,8 +149,8 @@ type Variant struct {
 	// MayDiffer, if not nil, reports whether the variant can change the behavior of a program with the given code, which
 	// was built with the flags in standard.
 	MayDiffer func(code, standard string) bool
-	// IsNeeded is set if the variant accepts more programs than the usual tools. It reports whether their error message is
-	// due to that, for the program in folder. The variant's tools must then be installed.
+	// IsNeeded is set if the variant accepts more programs than the usual tools. It reports whether their error
+	// message is due to that, for the program in folder. The variant's tools must then be installed.
 	IsNeeded func(output, folder string) bool
 }
 

@@ -33,7 +33,9 @@ func TestTsxIsAskedForOnlyIfItMayRunTheProgram(t *testing.T) {
 		if err := os.Mkdir(filepath.Join(folder, "lib"), 0o755); err != nil {
 			t.Fatal(err)
 		}
-		files := map[string]string{"rules.ts": "export type Config = 1", "lib/index.ts": "", "tsconfig.json": test.config}
+		files := map[string]string{
+			"rules.ts": "export type Config = 1", "lib/index.ts": "", "tsconfig.json": test.config,
+		}
 		for name, text := range files {
 			if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o644); err != nil {
 				t.Fatal(err)
