@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"isrgrade/runner/driver"
 	"isrgrade/runner/source/scan"
 	"isrgrade/runner/source/sourceedit"
 	"isrgrade/runner/source/sourceline"
@@ -31,6 +32,7 @@ func TypeScript() Language {
 		Variants:   []Variant{tsx()},
 
 		BuildLoadsModules: true,
+		WarmStart:         driver.NodeWarm,
 		Diagnostics: Diagnostics{
 			ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: sourceedit.JavaScript(),
 			QuickBuildReplacements: []string{"{node} {main}", ""}, // a run finds the errors that this check would
