@@ -185,10 +185,10 @@ func limitsToRepeat(limits runner.Limits, runs []trial.Run) runner.Limits {
 // example that had a warm run, and returns [ErrUnconfirmed] if the result differs.
 //
 // The argument passed says that the program passed every case, so that an example is the only sign of a fault. The example is
-// then rerun even if it was not warm. If its result differs, the diagnosis is discarded, and the program is reported as flaky
+// then rerun even if it was not warm. If its result differs, only scored is kept, and the program is reported as flaky
 // unless the machine may be to blame.
 func (g *Grading) confirmExamples(
-	ctx context.Context, e *diagnosis.Experimenter, d Diagnosis, passed bool,
+	ctx context.Context, e *diagnosis.Experimenter, d Diagnosis, scored result.Result, passed bool,
 ) (Diagnosis, error) {
 	for _, example := range d.Examples() {
 		c, err := g.suite.CounterexampleCase(example.Counterexample)
@@ -212,10 +212,10 @@ func (g *Grading) confirmExamples(
 			return d, ErrUnconfirmed
 		}
 		// A crash or malformed output that happens only once may be the machine's fault, so report nothing.
-		if first == nil || !mayBeMistake(*first) || fresh.Failed() && !mayBeMistake(*fresh) {
-			return Diagnosis{}, nil
+		if first != nil && mayBeMistake(*first) && (!fresh.Failed() || mayBeMistake(*fresh)) {
+			scored.Flaky = diagnosis.NewFlaky(result.UnscoredTrace, first, fresh)
 		}
-		return Diagnosis{Flaky: diagnosis.NewFlaky(result.UnscoredTrace, first, fresh)}, nil
+		return Diagnosis{Result: scored}, nil
 	}
 	return d, nil
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"isrgrade/grader/internal/diagnosis"
+	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
@@ -13,7 +14,7 @@ import (
 	"isrgrade/runner"
 )
 
-// Diagnosis is what further runs revealed about a program. Its method AddTo adds it to a result of [Grading.Score].
+// Diagnosis is a result of [Grading.Score], with what further runs revealed about the program.
 type Diagnosis = diagnosis.Diagnosis
 
 // Diagnose runs the program on further traces. It finds out why the program failed or, if it passed every case, whether it is
@@ -37,28 +38,29 @@ func (g *Grading) Diagnose(ctx context.Context, runs Runs, scored result.Result)
 
 func (g *Grading) diagnose(ctx context.Context, runs Runs, scored result.Result) (Diagnosis, error) {
 	defer g.Close()
-	suite := g.suite
+	suite, usable := g.suite, scored
 	if g.options.DiagnoseVisibleOnly && scored.Verdict != result.JudgeError {
-		suite, scored = suite.Visible(), result.WithoutHiddenCases(scored)
+		suite, usable = suite.Visible(), result.WithoutHiddenCases(scored)
 		runs.all = lists.Filter(runs.all, trial.IsVisible)
 	}
-	if scored.Verdict == result.JudgeError || g.options.DiffOnly || scored.Verdict != result.Accepted &&
-		g.options.ScoreOnly {
-		return Diagnosis{}, nil
+	passed := usable.Verdict == result.Accepted
+	if usable.Verdict == result.JudgeError || g.options.DiffOnly || !passed && g.options.ScoreOnly {
+		return Diagnosis{Result: scored}, nil
 	}
 	defer debuglog.Phase(ctx, "diagnose")()
 	e := diagnosis.NewExperimenter(g.experimentsOn(g.warm.Wrap(g.runners)), g.options.Limits,
 		g.options.ExperimentRuns, g.options.ExperimentTime)
 	d, err := diagnosis.Diagnose(ctx, diagnosis.Input{
 		Exercise: g.suite.Exercise, Cases: suite.cases, IsSubset: g.suite.isSubset,
-		Runs: runs.all, Scored: scored, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
+		Runs: runs.all, Scored: usable, FailFast: g.options.FailFast, Experimenter: e, Tell: g.options.announce,
 		LastFinding: g.options.LastFinding, Folder: g.program.Folder,
-	})
+	}, scored)
+	d.Result = findings.Arranged(d.Result)
 	if err != nil {
 		return d, err
 	}
 	g.Close()
-	return g.confirmExamples(ctx, e, d, scored.Verdict == result.Accepted)
+	return g.confirmExamples(ctx, e, d, scored, passed)
 }
 
 // experimentsOn returns the function that the analyses of package diagnosis call to run the program on further traces.

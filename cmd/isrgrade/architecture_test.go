@@ -40,6 +40,7 @@ var importRules = []struct{ rule, from, to string }{
 	{"a report knows no class", `^grader/report`, `^grader/class`},
 	{"storage knows no report", `^grader/class/(folder|journal|manifest)$`,
 		`^grader/(report|class/(attention|classpage|pages))`},
+	{"the diagnosis knows no report", `^grader/internal/diagnosis$`, `^grader/(report|internal/findings)`},
 	{"a result is plain data", `^grader/result$`, `^(reference|cases|runner|grader)`},
 	{"the search for mistakes sees only what a program prints", `^grader/mistakesearch$`,
 		`^(runner|grader/(submission|internal/analysis/locate))`},

@@ -1,6 +1,7 @@
 package result
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 )
@@ -150,6 +151,24 @@ func (d Diagnosis) Examples() []Example {
 		add(d.counterexampleFault(), d.Counterexample)
 	}
 	return all
+}
+
+// FirstExample returns the trace of the next stage, or else that of the first mistake or behavior, or else that of the
+// residual. It returns nil if none of them has one.
+func (d Diagnosis) FirstExample() (example *Counterexample) {
+	if d.Step != nil {
+		example = d.Step.Counterexample
+	}
+	for _, claim := range d.Mistakes {
+		example = cmp.Or(example, claim.Counterexample)
+	}
+	for _, behavior := range d.Behavior {
+		example = cmp.Or(example, behavior.Counterexample)
+	}
+	if d.Remaining != nil {
+		example = cmp.Or(example, d.Remaining.Counterexample)
+	}
+	return example
 }
 
 // counterexampleFault returns the key of the fault that d.Counterexample shows.

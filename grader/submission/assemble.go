@@ -18,15 +18,14 @@ type stepResults struct {
 	choice    intake.Choice
 	prepared  toolchain.Prepared
 	dialect   dialectFinding
-	scored    result.Result
-	diagnosis grader.Diagnosis
+	diagnosis grader.Diagnosis // has only the score until the program is diagnosed
 	mismatch  mismatch
 	located   located
 }
 
 // assembleRuns returns a partial result, with only the score, the diagnosis and the notes about the program's dialect.
 func (p *pipeline) assembleRuns(found stepResults) result.Result {
-	r := found.diagnosis.AddTo(found.scored)
+	r := found.diagnosis.Result
 	r.OtherDialect, r.Notes = found.dialect.name, found.dialect.notes
 	return r
 }

@@ -55,13 +55,13 @@ func (p *pipeline) steps(ctx context.Context, try attempt) (outcome, error) {
 		result, err := p.stopped(ran, found, built, err)
 		return outcome{result: result, scored: true, warm: ran.RanWarm(ran.runs)}, err
 	}
-	found.scored = ran.Score(ran.runs)
-	if p.Options.Scored != nil && found.scored.Verdict != result.JudgeError {
+	found.diagnosis.Result = ran.Score(ran.runs)
+	if p.Options.Scored != nil && found.diagnosis.Verdict != result.JudgeError {
 		p.Options.Scored(p.assemble(found))
 	}
 
 	// The score is now final. If one of the following steps fails, the report only loses that step's findings.
-	found.diagnosis, err = ran.Diagnose(ctx, ran.runs, found.scored)
+	found.diagnosis, err = ran.Diagnose(ctx, ran.runs, found.diagnosis.Result)
 	if err == nil {
 		diagnosed := p.assembleRuns(found)
 		if p.Options.DiagnoseVisibleOnly {
@@ -152,6 +152,6 @@ func (p *pipeline) stopped(ran execution, found stepResults, built builtProgram,
 	if isMachineFault(err) {
 		return p.machineFaultResult(built.program, err)
 	}
-	found.scored = ran.Score(ran.runs)
+	found.diagnosis.Result = ran.Score(ran.runs)
 	return p.assemble(found), err
 }

@@ -52,10 +52,10 @@ func (s *subject) findAbsentHeader(ctx context.Context, runs []trial.Run) (*resu
 
 // absentHeaderBeside returns a finding if the program also fails where a header line is absent. The search for mistakes
 // ignores the cases that omit a header line, so even a diagnosis that reproduces all other runs may not explain those.
-func (s *subject) absentHeaderBeside(e explanation) []result.Finding {
+func (s *subject) absentHeaderBeside(d *Diagnosis) []result.Finding {
 	run := shortestRun(s.runs, func(r trial.Run) bool {
-		isCandidate := e.coverage.isExact() && !r.Hidden && isReducible(r) && len(omittedLines(&r)) > 0
-		return isCandidate && !slices.Equal(r.Replies, s.Engine().Lines(e.named, r.Trace))
+		isCandidate := d.coverage.isExact() && !r.Hidden && isReducible(r) && len(omittedLines(&r)) > 0
+		return isCandidate && !slices.Equal(r.Replies, s.Engine().Lines(d.named, r.Trace))
 	})
 	if run == nil {
 		return nil

@@ -70,7 +70,7 @@ func TestARuleIsNotBrokenWhileOneThatItNeedsIsUntested(t *testing.T) {
 func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, programOf(rulesWith("never-shrinks")))
-	e := explanation{coverage: byMistakes, named: hypothesisOf("no-second-branch", "never-shrinks")}
+	e := &Diagnosis{coverage: byMistakes, named: hypothesisOf("no-second-branch", "never-shrinks")}
 	e.Mistakes = []result.Claim{{ID: "no-second-branch"}, {ID: "never-shrinks"}}
 	claims, err := p.claimsWithTraces(t.Context(), e)
 	if err != nil {
@@ -86,7 +86,7 @@ func TestAMistakeThatAnotherCancelsIsNotShown(t *testing.T) {
 func TestAMistakeThatAnotherFaultImitatesIsNotShown(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, func(trace *cases.Trace) []string { return replaced(programOf(rulesWith())(trace), `ISR=\d+,`, "ISR=") })
-	e := explanation{named: hypothesisOf("leader-removable")}
+	e := &Diagnosis{named: hypothesisOf("leader-removable")}
 	e.Mistakes = []result.Claim{{ID: "leader-removable"}}
 	claims, err := p.claimsWithTraces(t.Context(), e)
 	if err != nil || claims[0].IsShown() {
@@ -160,10 +160,10 @@ func TestABrokenRuleIsGoneOnlyIfItsTraceKeepsIt(t *testing.T) {
 func TestADirectTestRefutesAGuessAboutTheSameRule(t *testing.T) {
 	t.Parallel()
 	p := subjectOf(t, programOf(rulesWith("shrink-at-limit")))
-	e := explanation{
-		named: hypothesisOf("late-by-half-more"), Diagnosis: naming([]result.Claim{{ID: "late-by-half-more"}}),
+	e := &Diagnosis{
+		named: hypothesisOf("late-by-half-more"), Mistakes: []result.Claim{{ID: "late-by-half-more"}},
 	}
-	e, err := p.withTestedMistakes(t.Context(), e)
+	err := p.testMistakes(t.Context(), e)
 	if got := ids(e.Mistakes); err != nil || !slices.Equal(got, []string{"shrink-at-limit"}) {
 		t.Errorf("named %v, error %v; want shrink-at-limit alone", got, err)
 	}

@@ -11,39 +11,38 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// withCauses returns the rules, each broken one with the shown mistakes and the edits that break it on its trace.
-func (s *subject) withCauses(ctx context.Context, rules []result.Rule, e explanation) ([]result.Rule, error) {
-	if !anyBroken(rules) || !s.begin(ctx, "causes of rules") {
-		return rules, nil
+// addCauses gives each broken rule the shown mistakes and the edits that break it on its trace.
+func (s *subject) addCauses(ctx context.Context, d *Diagnosis) error {
+	if !anyBroken(d.Rules) || !s.begin(ctx, "causes of rules") {
+		return nil
 	}
-	rules = slices.Clone(rules)
 	var keys []string
 	var mutations mistakesearch.Hypothesis
-	for _, claim := range lists.Filter(e.Mistakes, result.Claim.IsShown) {
+	for _, claim := range lists.Filter(d.Mistakes, result.Claim.IsShown) {
 		keys, mutations = append(keys, claim.ID), append(mutations, s.mutationOf(claim))
 	}
-	for i, edit := range e.edits {
+	for i, edit := range d.edits {
 		keys, mutations = append(keys, result.BehaviorKey(i)), append(mutations, edit)
 	}
-	for i, rule := range rules {
+	for i, rule := range d.Rules {
 		if rule.State != result.RuleBroken {
 			continue
 		}
 		c, err := s.CounterexampleCase(rule.Counterexample)
 		if err != nil {
-			return rules, err
+			return err
 		}
 		for j, mutation := range mutations {
 			if s.modelBreaks(mistakesearch.Hypothesis{mutation}, c, rule.ID) {
-				rules[i].Faults = append(rules[i].Faults, keys[j])
+				d.Rules[i].Faults = append(d.Rules[i].Faults, keys[j])
 			}
 		}
 		// If no single fault breaks the rule but all of them together do, list them all.
-		if rules[i].Faults == nil && e.coverage.isExact() && s.modelBreaks(e.named, c, rule.ID) {
-			rules[i].Faults = keys
+		if d.Rules[i].Faults == nil && d.coverage.isExact() && s.modelBreaks(d.named, c, rule.ID) {
+			d.Rules[i].Faults = keys
 		}
 	}
-	return rules, nil
+	return nil
 }
 
 // modelBreaks reports whether the reference with some mutations breaks a rule on a case.

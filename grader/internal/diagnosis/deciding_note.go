@@ -11,8 +11,8 @@ import (
 
 // markDecidingNotes sets [result.Note.IsDeciding] in the example of each named mistake, and in that of the next stage
 // if it is the same trace.
-func (s *subject) markDecidingNotes(f *progress) error {
-	for _, claim := range f.Mistakes {
+func (s *subject) markDecidingNotes(d *Diagnosis) error {
+	for _, claim := range d.Mistakes {
 		if claim.Counterexample == nil || s.Engine().Find(claim.ID) < 0 {
 			continue
 		}
@@ -23,8 +23,8 @@ func (s *subject) markDecidingNotes(f *progress) error {
 		mutant := s.exercise.NewSimulator(s.mutationOf(claim))
 		step := actingStep(c.Trace, claim.Counterexample, mutant)
 		markNote(claim.Counterexample, step)
-		if f.Step != nil && f.Step.Counterexample != nil && f.Step.Counterexample.Trace == claim.Counterexample.Trace {
-			markNote(f.Step.Counterexample, step)
+		if d.Step != nil && d.Step.Counterexample != nil && d.Step.Counterexample.Trace == claim.Counterexample.Trace {
+			markNote(d.Step.Counterexample, step)
 		}
 	}
 	return nil

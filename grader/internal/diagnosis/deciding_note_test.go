@@ -21,11 +21,11 @@ func TestTheShortestReportKeepsTheNoteOnTheCommandWhereAMistakeActs(t *testing.T
 		t.Run(strings.Join(test.mistakes, ","), func(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(rulesWith(test.mistakes...)), 0)
-			d, err := Diagnose(t.Context(), in)
+			d, err := Diagnose(t.Context(), in, in.Scored)
 			if err != nil {
 				t.Fatal(err)
 			}
-			for _, f := range findings.List(d.AddTo(in.Scored)) {
+			for _, f := range findings.List(d.Result) {
 				if f.Name != test.mistakes[0] {
 					continue
 				}

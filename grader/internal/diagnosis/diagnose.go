@@ -2,15 +2,14 @@
 // phases in order.
 //
 // A phase calls analyses, each of which has a file of its own. An analysis is a method of [subject], the program under
-// diagnosis. It takes the earlier results that it needs as arguments and returns its own, which the phase records in
-// [findings]. Its first lines say when it does not apply.
+// diagnosis. It reads earlier results from the [Diagnosis], and either returns its own or adds them there.
+// Its first lines say when it does not apply.
 package diagnosis
 
 import (
-	"cmp"
 	"context"
+	"slices"
 
-	"isrgrade/grader/internal/findings"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 )
@@ -21,7 +20,7 @@ type Input struct {
 	Cases       []trial.Case        // the cases of the suite
 	IsSubset    bool                // set if Cases is only a selection of the suite's cases
 	Runs        []trial.Run         // the program's runs on Cases
-	Scored      result.Result       // the program's score, before any diagnosis
+	Scored      result.Result       // the program's score on Cases, before any diagnosis
 	FailFast    bool                // set if grading stopped at the first failed case
 	LastFinding result.FirstFinding // the first finding of the previous check, or the zero value
 	Folder      string              // the folder of the program's sources, or ""
@@ -29,37 +28,40 @@ type Input struct {
 	Tell func(phase string) // reports progress
 }
 
-// Diagnose diagnoses a program. After an error it returns what has been found so far.
-func Diagnose(ctx context.Context, in Input) (Diagnosis, error) { return newSubject(in).explain(ctx) }
+// Diagnose adds the diagnosis of a program to its result r, which may cover more cases than in. After an error it
+// returns what has been found so far.
+func Diagnose(ctx context.Context, in Input, r result.Result) (Diagnosis, error) {
+	return newSubject(in).explain(ctx, r)
+}
 
-func (s *subject) explain(ctx context.Context) (Diagnosis, error) {
-	var f progress
-	err := s.diagnose(ctx, &f)
-	f.Mistakes = findings.MistakesInOrder(f.diagnosis().AddTo(s.Scored))
-	d := f.diagnosis()
-	// The top-level counterexample is the trace of the first fault, unless it shows a crash that no other trace shows.
-	if d.Counterexample == nil || d.Counterexample.Verdict != result.RunTimeError {
-		d.Counterexample = cmp.Or(f.firstExample(), d.Counterexample)
+func (s *subject) explain(ctx context.Context, r result.Result) (Diagnosis, error) {
+	d := Diagnosis{Result: r}
+	// The caller keeps r, so the phases must not write to its slices.
+	d.Cases, d.Hints = slices.Clone(r.Cases), slices.Clone(r.Hints)
+	err := s.diagnose(ctx, &d)
+	s.conclude(&d)
+	return d, err
+}
+
+// conclude adds what follows from the outcome of all phases. It runs the program no more.
+func (s *subject) conclude(d *Diagnosis) {
+	// The size of a case has its own finding, so a hint about a case that is too large would describe only a symptom.
+	d.Hints = slices.DeleteFunc(d.Hints, func(hint result.Hint) bool { return slices.Contains(d.TooLarge, hint.Case) })
+	if d.absentHeader != nil {
+		d.Hints = d.Hints.WithCause(0, *d.absentHeader)
 	}
 	if d.Remaining != nil {
 		d.Remaining.Field = s.exercise.Word(d.Remaining.Field) // as the dialect names it
 	}
-	d.evidence = map[string]*result.Evidence{}
-	for i, run := range s.runs {
-		if d.Remaining != nil && run.Name == d.Remaining.Example || d.Crash != nil && run.Name == d.Crash.Case {
-			d.evidence[run.Name] = s.EvidenceOf(&s.runs[i])
-		}
-	}
-	if f.hung != nil {
-		d.hungCase = f.hung.Name
-		d.hungEvidence = s.EvidenceOf(f.hung)
-	}
 	d.Tolerance = s.Tolerance
-	for _, run := range s.runs {
+	for i, run := range s.runs {
+		isExample := d.Remaining != nil && run.Name == d.Remaining.Example || d.Crash != nil && run.Name == d.Crash.Case
+		if isExample && d.caseNamed(run.Name).Evidence == nil {
+			d.caseNamed(run.Name).Evidence = s.EvidenceOf(&s.runs[i])
+		}
 		if !run.Failed() {
 			d.PassedWithTolerance = append(d.PassedWithTolerance, run.Name)
 		}
 	}
 	d.EndedByClock = s.expired && !s.passed()
-	return d, err
 }

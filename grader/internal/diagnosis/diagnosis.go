@@ -4,64 +4,49 @@ import (
 	"slices"
 
 	"isrgrade/grader/internal/trial"
+	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 )
 
-// Diagnosis is what further runs revealed about a program: that group of a [result.Result], and the few changes to the
-// rest of it.
+// A Diagnosis is a scored result, to which the phases add what further runs reveal about the program. They never change
+// its points. Its Counterexample is a failing trace that belongs to no named fault. A named fault is a mutation of the
+// reference: a mistake of the catalogue, or an edit of a rule.
 type Diagnosis struct {
-	result.Diagnosis  // without the Hints, which [Diagnosis.AddTo] revises
-	LastFindingIsGone bool
-	Flaky             *result.Flaky
-	Error             string // an error that ended the diagnosis; the score is valid all the same
+	result.Result
 	// Tolerance has the faults of output that the examples overlook. PassedWithTolerance names the cases that
 	// pass without them. Neither is part of a result.
 	Tolerance           trial.Tolerance
 	PassedWithTolerance []string
 
-	hints        *result.HintList // if not nil, these replace the hints in the scored result
-	absentHeader *result.Hint
-	runRisks     []result.Risk               // if not nil, these replace the RunRisks of the scored result
-	evidence     map[string]*result.Evidence // by name, for the cases that Remaining and Crash refer to
-	hungCase     string
-	hungEvidence *result.Evidence // replaces the evidence of hungCase
+	coverage     coverage
+	named        mistakesearch.Hypothesis // all mutations that the search has found
+	edits        mistakesearch.Hypothesis // for each element of Behavior, the edit that it describes
+	wrongRuns    []trial.Run              // the wrong answers, up to the end of the search, that a student may see
+	size         sizeFault
+	absentHeader *result.Hint // the cause of most failures, if the program needs a header line that may be absent
 }
 
-// AddTo returns a copy of r, a result that is already scored, with the findings of the diagnosis filled in.
-func (d Diagnosis) AddTo(r result.Result) result.Result {
-	hints := d.revise(r.Hints)
-	r.Diagnosis = d.Diagnosis
-	r.Hints = hints
-	r.Flaky = d.Flaky
-	r.LastFindingIsGone = d.LastFindingIsGone
-	if d.Error != "" {
-		r.Error = d.Error
-	}
-	if d.runRisks != nil {
-		r.RunRisks = d.runRisks
-	}
-	r.Cases = slices.Clone(r.Cases)
-	for i, c := range r.Cases {
-		if d.hungEvidence != nil && c.Name == d.hungCase {
-			r.Cases[i].Evidence = d.hungEvidence
-		}
-		if r.Cases[i].Evidence == nil {
-			r.Cases[i].Evidence = d.evidence[c.Name]
-		}
-	}
-	return r
+// coverage says how much of a program's wrong output is explained, and by what.
+type coverage int
+
+const (
+	incomplete      coverage = iota // some failures are unexplained, and any named mistake is only likely
+	byMistakes                      // mistakes of the catalogue alone reproduce every run
+	byEdits                         // small edits of the rules, perhaps together with mistakes, reproduce every run
+	byOutputFaults                  // the program would pass without its faults of output
+	bySize                          // the program fails only on inputs beyond some size
+	byVaryingOutput                 // the program prints different outputs for the same input
+)
+
+// isExact reports whether the named faults reproduce every run.
+func (c coverage) isExact() bool { return c == byMistakes || c == byEdits }
+
+// endsSearch reports whether the failures have a cause other than a wrong rule, so that there is no fault to name.
+func (c coverage) endsSearch() bool {
+	return c == byOutputFaults || c == bySize || c == byVaryingOutput
 }
 
-// revise returns the hints of a scored result as they stand after the diagnosis.
-func (d Diagnosis) revise(all result.HintList) result.HintList {
-	if d.hints != nil {
-		all = *d.hints
-	}
-	all = slices.Clone(all)
-	// The size of a case has its own finding, so a hint about a case that is too large would describe only a symptom.
-	all = slices.DeleteFunc(all, func(hint result.Hint) bool { return slices.Contains(d.TooLarge, hint.Case) })
-	if d.absentHeader != nil {
-		all = all.WithCause(0, *d.absentHeader)
-	}
-	return all
+// caseNamed returns the result of a case that was run.
+func (d *Diagnosis) caseNamed(name string) *result.CaseResult {
+	return &d.Cases[slices.IndexFunc(d.Cases, func(c result.CaseResult) bool { return c.Name == name })]
 }

@@ -15,9 +15,8 @@ import (
 )
 
 // renumberExamples replaces the small numbers of each example trace with ones that are easier to tell apart; see
-// [reduce.WithDistinctNumbers]. It finds nothing new, and so returns no value: it rewrites the examples and rules of d in
-// place. It needs only a few runs for each trace, so it runs even if the budget is used up.
-func (s *subject) renumberExamples(ctx context.Context, d Diagnosis, named mistakesearch.Hypothesis) error {
+// [reduce.WithDistinctNumbers]. It needs only a few runs for each trace, so it runs even if the budget is used up.
+func (s *subject) renumberExamples(ctx context.Context, d *Diagnosis) error {
 	left := s.shownTraces(d)
 	if len(left) == 0 || !s.begin(ctx, "distinct numbers") {
 		return nil
@@ -28,7 +27,7 @@ func (s *subject) renumberExamples(ctx context.Context, d Diagnosis, named mista
 		isSame := func(c *result.Counterexample) bool { return c.Trace == text }
 		same := lists.Filter(left, isSame)
 		left = slices.DeleteFunc(left, isSame)
-		if err := s.renumber(ctx, same, s.mutants(named, d.Step), d); err != nil {
+		if err := s.renumber(ctx, same, s.mutants(d.named, d.Step), d); err != nil {
 			return err
 		}
 	}
@@ -36,7 +35,7 @@ func (s *subject) renumberExamples(ctx context.Context, d Diagnosis, named mista
 }
 
 // shownTraces returns the trace of each finding, unless it may derive from a hidden case.
-func (s *subject) shownTraces(d Diagnosis) []*result.Counterexample {
+func (s *subject) shownTraces(d *Diagnosis) []*result.Counterexample {
 	var all []*result.Counterexample
 	if !s.Scored.FailedHiddenCase() {
 		all = append(all, d.Counterexample)
@@ -67,7 +66,7 @@ func (s *subject) shownTraces(d Diagnosis) []*result.Counterexample {
 // renumber takes examples that all have the same trace. It looks for a version of that trace with more distinct numbers on
 // which the program fails in the same way, and updates the examples in place if it finds one.
 func (s *subject) renumber(
-	ctx context.Context, examples []*result.Counterexample, mutants []reference.Simulator, d Diagnosis,
+	ctx context.Context, examples []*result.Counterexample, mutants []reference.Simulator, d *Diagnosis,
 ) error {
 	c, err := s.CounterexampleCase(examples[0])
 	if err != nil {
@@ -160,7 +159,7 @@ func (s *subject) brokenSteps(rules []result.Rule, run *trial.Run) []judgedStep 
 // replaceExample overwrites an example with the trace and output of run, a renumbered version on which the program fails in the
 // same way.
 func (s *subject) replaceExample(
-	ctx context.Context, example *result.Counterexample, run *trial.Run, d Diagnosis,
+	ctx context.Context, example *result.Counterexample, run *trial.Run, d *Diagnosis,
 ) error {
 	rules := d.Rules
 	if at := slices.IndexFunc(rules, func(rule result.Rule) bool { return rule.Counterexample == example }); at >= 0 {

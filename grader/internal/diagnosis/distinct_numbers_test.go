@@ -55,8 +55,9 @@ func TestTheExampleOfEachMistakeHasDistinctNumbers(t *testing.T) {
 }
 
 func shownExamples(t *testing.T, p program) []result.Example {
-	found, err := Diagnose(t.Context(), inputOf(t, p, 400))
-	examples := found.AddTo(result.Result{}).Examples()
+	in := inputOf(t, p, 400)
+	found, err := Diagnose(t.Context(), in, in.Scored)
+	examples := found.Examples()
 	if err != nil || len(examples) == 0 {
 		t.Fatalf("no example: %v", err)
 	}

@@ -16,38 +16,38 @@ import (
 
 // nameEffects adds the mistakes that a [gen.Effect] recognizes. It runs outside the budget, so that check and batch
 // agree.
-func (s *subject) nameEffects(ctx context.Context, f *progress) error {
-	effects := s.openEffects(f.explanation)
-	passesAll := s.passed() && s.coversAllRules() && f.Counterexample == nil
-	if len(effects) == 0 || passesAll || f.absentHeader != nil || !s.begin(ctx, "effects") {
+func (s *subject) nameEffects(ctx context.Context, d *Diagnosis) error {
+	effects := s.openEffects(d)
+	passesAll := s.passed() && s.coversAllRules() && d.Counterexample == nil
+	if len(effects) == 0 || passesAll || d.absentHeader != nil || !s.begin(ctx, "effects") {
 		return nil
 	}
 	defer s.leaveBudget()()
 	for _, effect := range effects {
-		run, err := s.findEffect(ctx, effect, f.size)
+		run, err := s.findEffect(ctx, effect, d.size)
 		if err != nil {
 			return err
 		}
-		if run == nil || s.isSymptom(f.explanation, effect, run.Trace) {
+		if run == nil || s.isSymptom(d, effect, run.Trace) {
 			continue
 		}
 		if *run, err = s.shortenEffect(ctx, effect, *run); err != nil {
 			return err
 		}
-		s.addEffect(f, effect, run)
+		s.addEffect(d, effect, run)
 	}
 	return nil
 }
 
-// openEffects returns the effects that may add a name to e, or a clearer example.
-func (s *subject) openEffects(e explanation) []gen.Effect {
-	if !s.canTest() || e.coverage.endsSearch() {
+// openEffects returns the effects that may add a name to d, or a clearer example.
+func (s *subject) openEffects(d *Diagnosis) []gen.Effect {
+	if !s.canTest() || d.coverage.endsSearch() {
 		return nil
 	}
-	isComplete := e.coverage == byMistakes && len(s.shownMistakes(e)) == len(e.Mistakes)
+	isComplete := d.coverage == byMistakes && len(s.shownMistakes(d)) == len(d.Mistakes)
 	return lists.Filter(s.exercise.Judge.Effects, func(effect gen.Effect) bool {
-		if at := e.indexOf(effect.ID); at >= 0 {
-			return !e.Mistakes[at].Certain || !s.hasExampleOf(e.Mistakes[at], effect)
+		if at := d.indexOf(effect.ID); at >= 0 {
+			return !d.Mistakes[at].Certain || !s.hasExampleOf(d.Mistakes[at], effect)
 		}
 		mistake, found := s.exercise.Named(effect.ID) // a dialect may allow the mistake
 		return found && !isComplete && s.exercise.StageIndex(mistake.Stage) <= s.lastStage()
@@ -104,23 +104,23 @@ func (s *subject) runOwnTraces(ctx context.Context, effect gen.Effect) (runs []t
 
 // isSymptom reports whether the effect on a trace has a known cause that goes by another name: a named mistake, or an
 // exact description of another rule.
-func (s *subject) isSymptom(e explanation, effect gen.Effect, trace *cases.Trace) bool {
-	if e.indexOf(effect.ID) >= 0 {
+func (s *subject) isSymptom(d *Diagnosis, effect gen.Effect, trace *cases.Trace) bool {
+	if d.indexOf(effect.ID) >= 0 {
 		return false
 	}
-	shown := s.shownMistakes(e)
+	shown := s.shownMistakes(d)
 	hasEffect := func(m mistakesearch.Mutation) bool { return s.modelShows(mistakesearch.Hypothesis{m}, effect, trace) }
 	if s.modelShows(shown, effect, trace) || slices.ContainsFunc(shown, hasEffect) {
 		return true
 	}
-	return e.coverage == byEdits && s.modelShows(e.named, effect, trace) && s.formOf(e, effect, trace) < 0
+	return d.coverage == byEdits && s.modelShows(d.named, effect, trace) && s.formOf(d, effect, trace) < 0
 }
 
 // formOf returns the index of the behavior that is a form of the effect's mistake, or -1. Such a behavior changes the
 // mistake's own rule, and the effect shows on the trace because of it.
-func (s *subject) formOf(e explanation, effect gen.Effect, trace *cases.Trace) int {
-	for i, edit := range e.edits {
-		if e.Behavior[i].Rule == effect.EditedRule && s.isCause(e, edit, effect, trace) {
+func (s *subject) formOf(d *Diagnosis, effect gen.Effect, trace *cases.Trace) int {
+	for i, edit := range d.edits {
+		if d.Behavior[i].Rule == effect.EditedRule && s.isCause(d, edit, effect, trace) {
 			return i
 		}
 	}
@@ -128,9 +128,9 @@ func (s *subject) formOf(e explanation, effect gen.Effect, trace *cases.Trace) i
 }
 
 // isCause reports whether a named fault has the effect on a trace, or the others would not have it without that one.
-func (s *subject) isCause(e explanation, fault mistakesearch.Mutation, effect gen.Effect, trace *cases.Trace) bool {
+func (s *subject) isCause(d *Diagnosis, fault mistakesearch.Mutation, effect gen.Effect, trace *cases.Trace) bool {
 	alone := mistakesearch.Hypothesis{fault}
-	isNeeded := s.modelShows(e.named, effect, trace) && !s.modelShows(e.named.Except(alone), effect, trace)
+	isNeeded := s.modelShows(d.named, effect, trace) && !s.modelShows(d.named.Except(alone), effect, trace)
 	return isNeeded || s.modelShows(alone, effect, trace)
 }
 
@@ -169,34 +169,34 @@ func wrongValues(run trial.Run) (count int) {
 
 // addEffect records a mistake that a run shows, and links the behavior and the broken rules that describe it too. If
 // the cause is a certain mistake that only lacks an example, the run becomes its example, and the effect gets no name.
-func (s *subject) addEffect(f *progress, effect gen.Effect, run *trial.Run) {
+func (s *subject) addEffect(d *Diagnosis, effect gen.Effect, run *trial.Run) {
 	example := exampleAt(new(run.AsRead()), effect.Reply(run.Trace, run.Lines), s.exercise.Word(effect.Field))
-	if f.indexOf(effect.ID) < 0 {
+	if d.indexOf(effect.ID) < 0 {
 		isCause := func(c result.Claim) bool {
-			return c.Certain && !c.IsShown() && s.isCause(f.explanation, s.mutationOf(c), effect, run.Trace)
+			return c.Certain && !c.IsShown() && s.isCause(d, s.mutationOf(c), effect, run.Trace)
 		}
-		if at := slices.IndexFunc(f.Mistakes, isCause); at >= 0 {
-			setTrace(&f.Mistakes[at], example)
+		if at := slices.IndexFunc(d.Mistakes, isCause); at >= 0 {
+			setTrace(&d.Mistakes[at], example)
 			return
 		}
 		mistake, _ := s.exercise.Named(effect.ID)
 		claim := claimOf(mistake, 0)
 		claim.ByEffect = true
 		claim.Fields = example.Field
-		f.Mistakes = append(f.Mistakes, claim)
-		f.Likeness = slices.DeleteFunc(f.Likeness, func(id string) bool { return id == effect.ID })
-		if at := s.formOf(f.explanation, effect, run.Trace); at >= 0 {
-			f.Behavior[at].Mistake = effect.ID
+		d.Mistakes = append(d.Mistakes, claim)
+		d.Likeness = slices.DeleteFunc(d.Likeness, func(id string) bool { return id == effect.ID })
+		if at := s.formOf(d, effect, run.Trace); at >= 0 {
+			d.Behavior[at].Mistake = effect.ID
 		}
 	}
-	claim := &f.Mistakes[f.indexOf(effect.ID)]
+	claim := &d.Mistakes[d.indexOf(effect.ID)]
 	claim.Proven = true
 	if !s.hasExampleOf(*claim, effect) {
 		setTrace(claim, example)
 	}
-	for i, rule := range f.Rules {
+	for i, rule := range d.Rules {
 		if rule.State == result.RuleBroken && rule.Faults == nil && slices.Contains(effect.Rules, rule.ID) {
-			f.Rules[i].Faults = []string{effect.ID}
+			d.Rules[i].Faults = []string{effect.ID}
 		}
 	}
 }

@@ -19,19 +19,19 @@ func rejoiningEarly(t *testing.T) (*subject, gen.Effect) {
 }
 
 func TestWhenAProgramIsTestedForEffects(t *testing.T) {
-	var withExample progress
+	var withExample Diagnosis
 	withExample.Counterexample = &result.Counterexample{}
 	for _, test := range []struct {
 		situation          string
 		passes, isSelected bool
-		known              progress
+		known              Diagnosis
 		want               bool
 	}{
-		{"it fails a case", false, false, progress{}, true},
-		{"it passes every case and every unscored trace", true, false, progress{}, false},
+		{"it fails a case", false, false, Diagnosis{}, true},
+		{"it passes every case and every unscored trace", true, false, Diagnosis{}, false},
 		{"it fails only an unscored trace", true, false, withExample, true},
-		{"it passes a selection of the cases", true, true, progress{}, true},
-		{"it fails where a header line is absent", false, false, progress{absentHeader: &result.Hint{}}, false},
+		{"it passes a selection of the cases", true, true, Diagnosis{}, true},
+		{"it fails where a header line is absent", false, false, Diagnosis{absentHeader: &result.Hint{}}, false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)
@@ -58,29 +58,29 @@ func TestWhenAnEffectMayAddToANameOrItsExample(t *testing.T) {
 	notShown := result.Claim{ID: "hw-decreases", Certain: true, Shown: new(false)}
 	for _, test := range []struct {
 		situation string
-		e         explanation
+		e         Diagnosis
 		stages    int
 		want      bool
 	}{
-		{"nothing is named", explanation{}, 7, true},
-		{"its stage is not graded", explanation{}, 4, false},
-		{"it is certain, with an example of the ISR", explanation{Diagnosis: naming(named(true, "ISR"))}, 7, false},
-		{"it is certain, with an example of the HW", explanation{Diagnosis: naming(named(true, "HW"))}, 7, true},
-		{"it is only likely", explanation{Diagnosis: naming(named(false, "ISR"))}, 7, true},
+		{"nothing is named", Diagnosis{}, 7, true},
+		{"its stage is not graded", Diagnosis{}, 4, false},
+		{"it is certain, with an example of the ISR", Diagnosis{Mistakes: named(true, "ISR")}, 7, false},
+		{"it is certain, with an example of the HW", Diagnosis{Mistakes: named(true, "HW")}, 7, true},
+		{"it is only likely", Diagnosis{Mistakes: named(false, "ISR")}, 7, true},
 		{
-			"another mistake explains all", explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{other})},
+			"another mistake explains all", Diagnosis{coverage: byMistakes, Mistakes: []result.Claim{other}},
 			7, false,
 		},
 		{
 			"that mistake has no example",
-			explanation{coverage: byMistakes, Diagnosis: naming([]result.Claim{notShown})}, 7, true,
+			Diagnosis{coverage: byMistakes, Mistakes: []result.Claim{notShown}}, 7, true,
 		},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)
 			s.Scored.Stages = s.Scored.Stages[:test.stages]
 			isEffect := func(open gen.Effect) bool { return open.ID == effect.ID }
-			if got := slices.ContainsFunc(s.openEffects(test.e), isEffect); got != test.want {
+			if got := slices.ContainsFunc(s.openEffects(&test.e), isEffect); got != test.want {
 				t.Errorf("got %t, want %t", got, test.want)
 			}
 		})
@@ -155,7 +155,7 @@ func TestWhichRulesAnEffectExplains(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			var f progress
+			var f Diagnosis
 			f.Rules = []result.Rule{test.rule}
 			s.addEffect(&f, effect, run)
 			if got := f.Rules[0].Faults; !slices.Equal(got, test.want) {
@@ -182,7 +182,7 @@ func TestWhenAnExactDescriptionIsTheCauseOfAnEffect(t *testing.T) {
 		t.Run(test.situation, func(t *testing.T) {
 			s, effect := rejoiningEarly(t)
 			trace := effect.Traces(&s.exercise.Track)[0]
-			e := explanation{coverage: test.coverage}
+			e := &Diagnosis{coverage: test.coverage}
 			e.Behavior = []result.Behavior{{Rule: test.rule}}
 			e.named, e.edits = hypothesisOf(test.named...), hypothesisOf(test.named[0])
 			isForm, isSymptom := s.formOf(e, effect, trace) == 0, s.isSymptom(e, effect, trace)
@@ -192,5 +192,3 @@ func TestWhenAnExactDescriptionIsTheCauseOfAnEffect(t *testing.T) {
 		})
 	}
 }
-
-func naming(claims []result.Claim) result.Diagnosis { return result.Diagnosis{Mistakes: claims} }

@@ -48,11 +48,11 @@ func TestTheEffectDecidesTheName(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(test.rules), 0)
 			in.Scored.NextStage = trial.FirstFailedStage(in.Runs)
-			d, err := Diagnose(t.Context(), in)
+			d, err := Diagnose(t.Context(), in, in.Scored)
 			if err != nil {
 				t.Fatal(err)
 			}
-			all := findings.List(d.AddTo(in.Scored))
+			all := findings.List(d.Result)
 			if all[0].Kind != findings.Mistake || all[0].Name != test.first || all[0].Likely ||
 				test.alone && len(all) > 1 {
 				t.Fatalf("the first of %d findings is %q", len(all), all[0].Heading())
@@ -65,8 +65,9 @@ func TestTheEffectDecidesTheName(t *testing.T) {
 			if test.alone && !faults.HasEffect(test.first, c.Trace, output) {
 				t.Errorf("the example does not show the mistake:\n%s", all[0].Example.InputText())
 			}
-			if d.Mistakes[0].ID != test.first || d.Mistakes[0].ByEffect && d.Mistakes[0].Certain {
-				t.Errorf("the first mistake is %+v", d.Mistakes[0])
+			claim := findings.Arranged(d.Result).Mistakes[0]
+			if claim.ID != test.first || claim.ByEffect && claim.Certain {
+				t.Errorf("the first mistake is %+v", claim)
 			}
 		})
 	}
@@ -77,7 +78,8 @@ func TestAShrinkThatIsExplainedOrMissingIsNotCalledLenient(t *testing.T) {
 		t.Run(id, func(t *testing.T) {
 			t.Parallel()
 			withOtherFault := joinsIf(func(leo int64, s *isr.State) bool { return leo == s.HW }, id)
-			d, err := Diagnose(t.Context(), inputOf(t, programOf(withOtherFault), 0))
+			in := inputOf(t, programOf(withOtherFault), 0)
+			d, err := Diagnose(t.Context(), in, in.Scored)
 			if named := ids(d.Mistakes); err != nil || !slices.Contains(named, id) ||
 				slices.Contains(named, "lenient-shrink") {
 				t.Errorf("got %v and %v", named, err)
@@ -111,11 +113,11 @@ func TestAnEffectIsNotNamedIfItsCauseLiesInAnotherRule(t *testing.T) {
 		t.Run(cause, func(t *testing.T) {
 			t.Parallel()
 			in := inputOf(t, programOf(rules), 0)
-			d, err := Diagnose(t.Context(), in)
+			d, err := Diagnose(t.Context(), in, in.Scored)
 			if err != nil {
 				t.Fatal(err)
 			}
-			all := findings.List(d.AddTo(in.Scored))
+			all := findings.List(d.Result)
 			if len(d.Mistakes) > 0 || len(all) != 1 || !strings.Contains(all[0].Heading(), cause) {
 				t.Errorf("the mistakes are %v, and the first of %d findings is %q", ids(d.Mistakes), len(all),
 					all[0].Heading())

@@ -11,7 +11,6 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
-	"isrgrade/grader/result"
 	"isrgrade/internal/debuglog"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/reference/isr"
@@ -76,7 +75,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 		if name == "unknown" {
 			in.LastFinding.Input = "LAG_MAX 2\nMIN_ISR 1\nREPLICAS 5 6\nt=2 STATUS\n"
 		}
-		if _, err := Diagnose(debuglog.NewContext(t.Context(), &log), in); err != nil {
+		if _, err := Diagnose(debuglog.NewContext(t.Context(), &log), in, in.Scored); err != nil {
 			t.Fatal(err)
 		}
 		ran := submatches(`msg=analysis name="?([a-z ]+)`, log.String())
@@ -101,14 +100,14 @@ func TestSampledAnyAnalysisMayBeLeftOut(t *testing.T) {
 		for name, program := range samplePrograms() {
 			s := newSubject(inputOf(t, program, 60))
 			s.skip = left
-			found, err := s.explain(t.Context())
-			if err != nil || name == "right" && len(found.AddTo(result.Result{}).Examples()) > 0 {
+			found, err := s.explain(t.Context(), s.Scored)
+			if err != nil || name == "right" && len(found.Examples()) > 0 {
 				t.Fatalf("%s without %s: %+v, %v", name, left, found, err)
 			}
 			if name == "mistaken" && !slices.Equal(ids(found.Mistakes), []string{"shrink-at-limit"}) {
 				t.Errorf("without %s, the mistakes are %v", left, ids(found.Mistakes))
 			}
-			for _, example := range found.AddTo(result.Result{}).Examples() {
+			for _, example := range found.Examples() {
 				c, err := theExercise().CounterexampleCase(example.Counterexample)
 				if runs, _ := program.run(t.Context(), []trial.Case{c}, Settings{}); err != nil || !runs[0].Failed() {
 					t.Errorf("%s without %s passes the trace of %s (%v)", name, left, example.Fault, err)

@@ -13,19 +13,19 @@ import (
 	"isrgrade/grader/result"
 )
 
-// withFaultTraces returns e with a small example trace for each named fault. It picks candidate traces by simulating the
+// addFaultTraces adds a small example trace to each named fault. It picks candidate traces by simulating the
 // faults, confirms them by running the program, and reduces them. It uses nothing that derives from a hidden case, so
 // students may see its traces. They are also fair: they depend on nothing that the exercise leaves unspecified.
-func (s *subject) withFaultTraces(ctx context.Context, e explanation) (_ explanation, err error) {
-	if len(e.Mistakes)+len(e.edits) == 0 || !s.begin(ctx, "traces of faults") {
-		return e, nil
+func (s *subject) addFaultTraces(ctx context.Context, d *Diagnosis) (err error) {
+	if len(d.Mistakes)+len(d.edits) == 0 || !s.begin(ctx, "traces of faults") {
+		return nil
 	}
 	s.Tell("looking for the smallest trace")
-	if e.Mistakes, err = s.claimsWithTraces(ctx, e); err != nil {
-		return e, err
+	if d.Mistakes, err = s.claimsWithTraces(ctx, d); err != nil {
+		return err
 	}
-	e.Behavior, err = s.behaviorsWithTraces(ctx, e)
-	return e, err
+	d.Behavior, err = s.behaviorsWithTraces(ctx, d)
+	return err
 }
 
 // maxCandidateTraces limits the traces on which the program is run to show one fault.
@@ -44,23 +44,23 @@ func (x *Exercise) mutationOf(claim result.Claim) mistakesearch.Mutation {
 	return mistakesearch.Mutation{Entry: x.Engine().Find(claim.ID), Variant: claim.Variant}
 }
 
-// claimsWithTraces looks for a trace that shows each of e.Mistakes in the program. It returns the claims, those with a
+// claimsWithTraces looks for a trace that shows each of d.Mistakes in the program. It returns the claims, those with a
 // trace first.
-func (s *subject) claimsWithTraces(ctx context.Context, e explanation) ([]result.Claim, error) {
+func (s *subject) claimsWithTraces(ctx context.Context, d *Diagnosis) ([]result.Claim, error) {
 	var shown, others []result.Claim
-	for _, claim := range e.Mistakes {
+	for _, claim := range d.Mistakes {
 		example, err := s.Engine().Example(ctx, s.mutationOf(claim))
 		if err != nil {
-			return e.Mistakes, err
+			return d.Mistakes, err
 		}
 		claim.Fields = strings.Join(s.wrongFields(s.mutationOf(claim), example.Trace), ",")
-		trace, err := s.find(ctx, e, s.isolate(e.named, s.mutationOf(claim)), example)
+		trace, err := s.find(ctx, d, s.isolate(d.named, s.mutationOf(claim)), example)
 		if err != nil {
-			return e.Mistakes, err
+			return d.Mistakes, err
 		}
-		if trace != nil && !e.coverage.isExact() {
+		if trace != nil && !d.coverage.isExact() {
 			if trace, err = s.confirmCause(ctx, s.mutationOf(claim), trace); err != nil {
-				return e.Mistakes, err
+				return d.Mistakes, err
 			}
 		}
 		setTrace(&claim, trace)
@@ -131,14 +131,14 @@ func setTrace(c *result.Claim, trace *result.Counterexample) {
 	}
 }
 
-// behaviorsWithTraces returns e.Behavior, each with a Counterexample. It prefers a trace that triggers the behavior's
+// behaviorsWithTraces returns d.Behavior, each with a Counterexample. It prefers a trace that triggers the behavior's
 // edit and no other named fault. If it finds none, it takes one on which the edit at least changes the output.
-func (s *subject) behaviorsWithTraces(ctx context.Context, e explanation) ([]result.Behavior, error) {
-	behaviors := slices.Clone(e.Behavior)
-	for i, edit := range e.edits {
-		trace, err := s.find(ctx, e, s.isolate(e.named, edit), mistakesearch.Example{})
+func (s *subject) behaviorsWithTraces(ctx context.Context, d *Diagnosis) ([]result.Behavior, error) {
+	behaviors := slices.Clone(d.Behavior)
+	for i, edit := range d.edits {
+		trace, err := s.find(ctx, d, s.isolate(d.named, edit), mistakesearch.Example{})
 		if trace == nil && err == nil {
-			trace, err = s.find(ctx, e, s.Engine().Contribution(edit, e.named), mistakesearch.Example{})
+			trace, err = s.find(ctx, d, s.Engine().Contribution(edit, d.named), mistakesearch.Example{})
 		}
 		if err != nil {
 			return behaviors, err
@@ -152,11 +152,11 @@ func (s *subject) behaviorsWithTraces(ctx context.Context, e explanation) ([]res
 // simulation that it triggers that fault, and the program must print on it what isolation predicts. find tries the catalogue's
 // example of the mistake first, if there is one.
 func (s *subject) find(
-	ctx context.Context, e explanation, isolation mistakesearch.Isolation, example mistakesearch.Example,
+	ctx context.Context, d *Diagnosis, isolation mistakesearch.Isolation, example mistakesearch.Example,
 ) (*result.Counterexample, error) {
 	allowed := func(trace *cases.Trace) bool { return isolation.Holds(trace) && s.exercise.Open.Fair(trace) }
 	tried := 0
-	for candidate := range e.candidates(isolation, example.Trace) {
+	for candidate := range d.candidates(isolation, example.Trace) {
 		if !allowed(candidate) {
 			continue
 		}
@@ -195,13 +195,13 @@ func matchesPrediction(isolation mistakesearch.Isolation, run *trial.Run) bool {
 
 // candidates yields traces that may meet the isolation's condition, the most promising first: the example,
 // the prefixes of runs that went as predicted, and then traces that were not run.
-func (e explanation) candidates(isolation mistakesearch.Isolation, example *cases.Trace) iter.Seq[*cases.Trace] {
+func (d *Diagnosis) candidates(isolation mistakesearch.Isolation, example *cases.Trace) iter.Seq[*cases.Trace] {
 	return func(yield func(*cases.Trace) bool) {
 		if example != nil && !yield(example) {
 			return
 		}
 		var confirmed, failed []*cases.Trace
-		for _, run := range e.wrongRuns {
+		for _, run := range d.wrongRuns {
 			failed = append(failed, run.Trace)
 			if prefix := isolation.PrefixShowingFault(run.Trace); prefix != nil {
 				if lines := isolation.Lines(prefix); slices.Equal(lines, run.Replies[:min(len(lines), len(run.Replies))]) {
@@ -215,6 +215,6 @@ func (e explanation) candidates(isolation mistakesearch.Isolation, example *case
 				return
 			}
 		}
-		isolation.Search(example, failed, e.coverage.isExact())(yield)
+		isolation.Search(example, failed, d.coverage.isExact())(yield)
 	}
 }

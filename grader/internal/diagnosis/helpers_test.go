@@ -101,6 +101,9 @@ func inputOf(t *testing.T, p program, budget int) Input {
 		Submission: result.Submission{Language: "Java"},
 		Grade:      result.Grade{Verdict: result.Accepted},
 	}
+	for _, run := range in.Runs {
+		in.Scored.Cases = append(in.Scored.Cases, result.CaseResult{Name: run.Name, Verdict: run.Verdict})
+	}
 	if at := slices.IndexFunc(in.Runs, trial.IsFailure); at >= 0 {
 		in.Scored.Verdict = in.Runs[at].Verdict
 	}

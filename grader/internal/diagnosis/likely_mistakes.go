@@ -9,29 +9,31 @@ import (
 
 // nameMistakes finishes a search for mistakes. Unless they are certain, it looks for small edits of the rules that
 // reproduce every run, and else for likely mistakes.
-func (s *subject) nameMistakes(ctx context.Context, search mistakeSearch) (_ explanation, err error) {
+func (s *subject) nameMistakes(ctx context.Context, search mistakeSearch, d *Diagnosis) (err error) {
 	session, verdict := search.session, search.verdict
 	if !s.canName() || !verdict.Certain && !s.begin(ctx, "likely mistakes") {
-		return explanation{}, nil
+		return nil
 	}
 	if session == nil {
 		session = s.newSession(s.usableRuns)
 	}
 	if !search.found {
 		if verdict, err = session.Approximate(ctx); err != nil {
-			return explanation{}, err
+			return err
 		}
 	}
 	verdict = session.WithoutUnseen(verdict)
 	if verdict.Certain {
 		// Restate may replace "this stage is not begun" with a description of one small edit, which helps more.
-		return s.newExplanation(verdict, session.Restate(verdict)), nil
+		s.addNamedFaults(d, verdict, session.Restate(verdict))
+		return nil
 	}
 	account, err := session.Account(ctx)
 	if err != nil {
-		return explanation{}, err
+		return err
 	}
-	return s.newExplanation(s.withoutWeakMistakes(verdict, s.runs), account), nil
+	s.addNamedFaults(d, s.withoutWeakMistakes(verdict, s.runs), account)
+	return nil
 }
 
 // minExplainedPercent is the percentage of cases whose output the "likely" mistakes must reproduce in order to be named. If

@@ -13,55 +13,52 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// withNextStep returns e with the stage that an unfinished program needs next, and revised to agree with it.
+// addNextStep adds the stage that an unfinished program needs next, and revises d to agree with it.
 //
 // Students write a program stage by stage, so a list of all that is missing would not help. The step is the earliest
 // failing stage, with a trace that needs no later rule. An unwritten stage or rule is simulated like a mistake, by a
 // mutation that leaves it out; the field Unwritten of that mutation's entry is the id of the stage.
-func (s *subject) withNextStep(
-	ctx context.Context, e explanation, hasIOError bool, runs []trial.Run,
-) (explanation, error) {
+func (s *subject) addNextStep(ctx context.Context, d *Diagnosis, runs []trial.Run) error {
 	runs = lists.Filter(runs, func(r trial.Run) bool { return s.exercise.StageIndex(r.Stage) >= 0 })
 	firstFailed := s.exercise.StageIndex(trial.FirstFailedStage(runs))
 	if !s.begin(ctx, "next stage") || firstFailed < 0 {
-		return e, nil
+		return nil
 	}
 	stage := s.exercise.Stages[firstFailed]
-	if s.seemsDisabled(e, firstFailed, runs) {
-		e.NotBegun = lists.Filter(e.NotBegun, func(id string) bool { return id != stage.ID })
+	if s.seemsDisabled(d, firstFailed, runs) {
+		d.NotBegun = lists.Filter(d.NotBegun, func(id string) bool { return id != stage.ID })
 	}
-	if !s.isUnfinished(e, hasIOError, firstFailed, runs) {
-		return e, nil
+	if !s.isUnfinished(d, firstFailed, runs) {
+		return nil
 	}
-	if len(e.NotBegun) == 1 && mostLackTrace(e.Mistakes) {
+	if len(d.NotBegun) == 1 && mostLackTrace(d.Mistakes) {
 		// Most of the named mistakes match the output only by coincidence, so the stage that seems not begun probably does too.
-		e.NotBegun = nil
+		d.NotBegun = nil
 	}
 	isEarlier := func(stage string) bool { return s.exercise.StageIndex(stage) < firstFailed }
-	if s.IsSubset && slices.ContainsFunc(e.NotBegun, isEarlier) {
+	if s.IsSubset && slices.ContainsFunc(d.NotBegun, isEarlier) {
 		// The stage to write next is not among the chosen cases, and the rule of a later stage would not fix them.
-		return e, nil
+		return nil
 	}
-	trace, run, err := s.stepTrace(ctx, e, stage.ID, runs)
-	e.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: s.translate(stage.Rule), Counterexample: trace}
+	trace, run, err := s.stepTrace(ctx, d, stage.ID, runs)
+	d.Step = &result.Step{Stage: stage.ID, Title: stage.Title, Rule: s.translate(stage.Rule), Counterexample: trace}
 	if run == nil || err != nil {
-		return e, err
+		return err
 	}
 	// If the trace of the next stage also shows a named fault, use it for that fault too, so that the report does not show two
 	// traces for the same problem.
-	e.Mistakes, e.Behavior = slices.Clone(e.Mistakes), slices.Clone(e.Behavior)
-	for i := range e.Mistakes {
-		isolation := s.isolate(e.named, s.mutationOf(e.Mistakes[i]))
+	for i := range d.Mistakes {
+		isolation := s.isolate(d.named, s.mutationOf(d.Mistakes[i]))
 		if isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			setTrace(&e.Mistakes[i], trace)
+			setTrace(&d.Mistakes[i], trace)
 		}
 	}
-	for i, edit := range e.edits {
-		if isolation := s.isolate(e.named, edit); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
-			e.Behavior[i].Counterexample = trace
+	for i, edit := range d.edits {
+		if isolation := s.isolate(d.named, edit); isolation.Holds(run.Trace) && matchesPrediction(isolation, run) {
+			d.Behavior[i].Counterexample = trace
 		}
 	}
-	return e, nil
+	return nil
 }
 
 // maxDisabledStages is how many stages of a complete program may plausibly have no effect because of small faults.
@@ -70,15 +67,15 @@ const maxDisabledStages = 2
 // seemsDisabled reports whether a stage that has no effect is probably written, and disabled by a named mistake. Such a
 // stage prints the same as one that is not begun. But students write the stages in order, so a later stage that works
 // is evidence that they have written this one.
-func (s *subject) seemsDisabled(e explanation, stage int, runs []trial.Run) bool {
+func (s *subject) seemsDisabled(d *Diagnosis, stage int, runs []trial.Run) bool {
 	isOfStage := func(c result.Claim) bool { return c.IsShown() && c.NotBegun == s.exercise.Stages[stage].ID }
-	if len(e.NotBegun) > maxDisabledStages || !slices.ContainsFunc(e.Mistakes, isOfStage) {
+	if len(d.NotBegun) > maxDisabledStages || !slices.ContainsFunc(d.Mistakes, isOfStage) {
 		return false
 	}
 	for _, later := range s.exercise.Stages[stage+1:] {
 		all := lists.Filter(runs, func(r trial.Run) bool { return r.Stage == later.ID })
 		passed := slices.DeleteFunc(slices.Clone(all), trial.IsFailure)
-		if 2*len(passed) > len(all) && s.implementsLaterStage(e.named, stage, passed) {
+		if 2*len(passed) > len(all) && s.implementsLaterStage(d.named, stage, passed) {
 			return true
 		}
 	}
@@ -91,22 +88,24 @@ const unfinishedPercent = 90
 
 // isUnfinished reports whether a program lacks whole stages or is far from right, rather than being complete
 // with a small fault. firstFailed is the index of the earliest stage that fails.
-func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, runs []trial.Run) bool {
-	notBegun := func(stage int) bool { return slices.Contains(e.NotBegun, s.exercise.Stages[stage].ID) }
+func (s *subject) isUnfinished(d *Diagnosis, firstFailed int, runs []trial.Run) bool {
+	notBegun := func(stage int) bool { return slices.Contains(d.NotBegun, s.exercise.Stages[stage].ID) }
 	last := len(s.exercise.Stages) - 1
 	switch {
-	case len(e.NotBegun) > 1,
+	case len(d.NotBegun) > 1,
 		firstFailed >= last-1 && notBegun(last), // only the last two stages fail, and the last is missing
-		notBegun(firstFailed) && !s.implementsLaterStage(e.named, firstFailed, runs),
-		notBegun(firstFailed) && !e.describesMissing(s.exercise.Stages[firstFailed].ID),
-		mostLackTrace(e.Mistakes),
+		notBegun(firstFailed) && !s.implementsLaterStage(d.named, firstFailed, runs),
+		notBegun(firstFailed) && !d.describesMissing(s.exercise.Stages[firstFailed].ID),
+		mostLackTrace(d.Mistakes),
 		firstFailed == 0 && !slices.ContainsFunc(s.runs, printsOrFails) && !s.IsSubset:
 		return true
 	}
-	hasShownMistake := slices.ContainsFunc(e.Mistakes, func(c result.Claim) bool {
+	hasShownMistake := slices.ContainsFunc(d.Mistakes, func(c result.Claim) bool {
 		return c.IsShown() && c.NotBegun == ""
 	})
-	hasOtherCause := e.coverage.isExact() || hasShownMistake || hasIOError || slices.ContainsFunc(runs, trial.TimedOut)
+	_, hasIOError := s.Scored.Hints.ToFixFirst()
+	hasIOError = hasIOError || d.absentHeader != nil
+	hasOtherCause := d.coverage.isExact() || hasShownMistake || hasIOError || slices.ContainsFunc(runs, trial.TimedOut)
 	if hasOtherCause || s.IsSubset || s.FailFast {
 		return false
 	}
@@ -115,9 +114,9 @@ func (s *subject) isUnfinished(e explanation, hasIOError bool, firstFailed int, 
 }
 
 // describesMissing reports whether a named fault says that a stage is not begun.
-func (e explanation) describesMissing(stage string) bool {
-	return slices.ContainsFunc(e.Mistakes, func(c result.Claim) bool { return c.NotBegun == stage }) ||
-		slices.ContainsFunc(e.Behavior, func(b result.Behavior) bool { return b.NotBegun == stage })
+func (d *Diagnosis) describesMissing(stage string) bool {
+	return slices.ContainsFunc(d.Mistakes, func(c result.Claim) bool { return c.NotBegun == stage }) ||
+		slices.ContainsFunc(d.Behavior, func(b result.Behavior) bool { return b.NotBegun == stage })
 }
 
 func printsOrFails(r trial.Run) bool {
@@ -152,10 +151,12 @@ func (s *subject) implementsLaterStage(named mistakesearch.Hypothesis, current i
 
 // stepTrace returns a trace for a stage, or nil, and the program's run on it if the trace is new. It prefers the
 // trace of a mistake in that stage if the diagnosis is exact, and otherwise reduces one of the stage's visible cases.
-func (s *subject) stepTrace(ctx context.Context, e explanation, stage string, runs []trial.Run) (*result.Counterexample, *trial.Run, error) {
-	for _, claim := range e.Mistakes {
+func (s *subject) stepTrace(
+	ctx context.Context, d *Diagnosis, stage string, runs []trial.Run,
+) (*result.Counterexample, *trial.Run, error) {
+	for _, claim := range d.Mistakes {
 		inStage := claim.NotBegun == stage || s.Engine().Entries[s.mutationOf(claim).Entry].Stage == stage
-		if !e.coverage.isExact() || claim.Counterexample == nil || !inStage {
+		if !d.coverage.isExact() || claim.Counterexample == nil || !inStage {
 			continue
 		}
 		if c, err := s.CounterexampleCase(claim.Counterexample); err == nil && s.needsNoLaterStage(stage, c.Trace) {

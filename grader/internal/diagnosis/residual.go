@@ -11,11 +11,11 @@ import (
 )
 
 // findResidual describes the residual, which is the wrong replies that the shown mistakes do not explain, or returns nil.
-func (s *subject) findResidual(ctx context.Context, e explanation, runs []trial.Run) *result.Residual {
-	if e.coverage.isExact() || !s.canName() || !s.begin(ctx, "unexplained failures") {
+func (s *subject) findResidual(ctx context.Context, d *Diagnosis, runs []trial.Run) *result.Residual {
+	if d.coverage.isExact() || !s.canName() || !s.begin(ctx, "unexplained failures") {
 		return nil
 	}
-	named := s.shownFaults(e)
+	named := s.shownFaults(d)
 	found := s.describeResidual(named, runs)
 	if found != nil {
 		found.Example = s.residualCase(named, runs, found.Field)

@@ -16,11 +16,8 @@ import (
 
 // A sizeFault describes the sizes of input beyond which a program fails. The zero value means that none is known.
 type sizeFault struct {
-	search      *size.Search
-	limits      []size.Limit
-	findings    []result.Finding // one finding for all limits, or none
-	condition   *result.Condition
-	failedCases []string // the visible failed cases that exceed a limit
+	search *size.Search
+	limits []size.Limit
 }
 
 func (f sizeFault) isTooLarge(trace *cases.Trace) bool {
@@ -32,10 +29,10 @@ func (f sizeFault) within(runs []trial.Run) []trial.Run {
 	return lists.Filter(runs, func(r trial.Run) bool { return !f.isTooLarge(r.Trace) })
 }
 
-// findSizeFault finds the sizes beyond which the program fails. Its runs are outside the budget.
-func (s *subject) findSizeFault(ctx context.Context) (sizeFault, coverage, error) {
+// addSizeFault adds the sizes beyond which the program fails. Its runs are outside the budget.
+func (s *subject) addSizeFault(ctx context.Context, d *Diagnosis) error {
 	if !s.begin(ctx, "size limits") {
-		return sizeFault{}, incomplete, nil
+		return nil
 	}
 	// Start from the visible cases only, because the experiments so far may derive from hidden ones. For a program that
 	// passed, the experiments come from the unscored traces, and can be used too.
@@ -45,10 +42,10 @@ func (s *subject) findSizeFault(ctx context.Context) (sizeFault, coverage, error
 	}
 	found, err := s.findLimits(ctx, search)
 	if err != nil {
-		return sizeFault{}, incomplete, err
+		return err
 	}
-	fault, explained := s.describeLimits(search, found)
-	return fault, explained, nil
+	s.describeLimits(d, search, found)
+	return nil
 }
 
 const (
@@ -156,7 +153,7 @@ func largeFailure(ctx context.Context, search *size.Search, found []size.Limit) 
 
 // describeLimits describes all the limits as one fault. If the program also has another fault, it drops the limits that
 // could be due to that fault.
-func (s *subject) describeLimits(search *size.Search, found []size.Limit) (sizeFault, coverage) {
+func (s *subject) describeLimits(d *Diagnosis, search *size.Search, found []size.Limit) {
 	failed, passed := search.Count(found...)
 	title, isOnlyFault := "the program fails only when ", failed == trial.CountFailures(search.Runs)
 	if !isOnlyFault || s.Scored.NotRun > 0 || s.IsSubset {
@@ -166,7 +163,7 @@ func (s *subject) describeLimits(search *size.Search, found []size.Limit) (sizeF
 		found = slices.DeleteFunc(found, size.Limit.MayBeWrongRule)
 	}
 	if len(found) == 0 {
-		return sizeFault{}, incomplete
+		return
 	}
 	condition := result.Condition{ID: found[0].ID(), Failed: failed, Of: failed + passed, Others: len(search.Runs) - failed - passed}
 	for _, limit := range found[1:] {
@@ -182,14 +179,15 @@ func (s *subject) describeLimits(search *size.Search, found []size.Limit) (sizeF
 		ID: result.FaultSize, Title: title + condition.Text, Counterexample: newCounterexample(&found[0].Example, result.Reduced),
 		Text: s.translate(found[0].Evidence()) + " " + strings.Join(condition.Slips, " "),
 	}
-	fault := sizeFault{search: search, limits: found, findings: []result.Finding{finding}, condition: &condition}
+	d.size = sizeFault{search: search, limits: found}
+	d.Findings = append(d.Findings, finding)
 	for _, r := range s.runs {
-		if r.Failed() && !r.Hidden && fault.isTooLarge(r.Trace) {
-			fault.failedCases = append(fault.failedCases, r.Name)
+		if r.Failed() && !r.Hidden && d.size.isTooLarge(r.Trace) {
+			d.TooLarge = append(d.TooLarge, r.Name)
 		}
 	}
 	if isOnlyFault {
-		return fault, bySize
+		d.coverage = bySize
+		d.FailsWhen, d.Counterexample = &condition, finding.Counterexample
 	}
-	return fault, incomplete
 }

@@ -269,7 +269,7 @@ func TestARoundedNumberHasTheWrongValueAndGetsItsType(t *testing.T) {
 	}
 	scored := grading.Score(runs)
 	found, err := grading.Diagnose(t.Context(), runs, scored)
-	got := found.AddTo(scored)
+	got := found.Result
 	if err != nil || !strings.Contains(sizeFinding(got), "more than 53 bits") || !strings.Contains(got.Findings[0].Text, "BigInt") || len(got.Hints) > 0 {
 		t.Fatalf("got %+v, the hints %q and %v", got.Findings, got.Hints.Strings(), err)
 	}

@@ -12,30 +12,30 @@ import (
 	"isrgrade/internal/lists"
 )
 
-// withTestedMistakes tests the mistakes that have a [gen.MistakeTest], and returns e with those that the program makes.
+// testMistakes tests the mistakes that have a [gen.MistakeTest], and adds those that the program makes.
 //
 // Unless the search has explained all output, the tests alone decide on these mistakes. They run outside the budget, so
 // that check and batch agree.
-func (s *subject) withTestedMistakes(ctx context.Context, e explanation) (explanation, error) {
-	tests := s.openTests(e)
+func (s *subject) testMistakes(ctx context.Context, d *Diagnosis) error {
+	tests := s.openTests(d)
 	if len(tests) == 0 || !s.begin(ctx, "tested mistakes") {
-		return e, nil
+		return nil
 	}
 	defer s.leaveBudget()()
 	for _, test := range tests {
 		trigger, field, err := s.runTest(ctx, test)
 		if err != nil {
-			return e, err
+			return err
 		}
-		if trigger == nil || s.isImitated(e, test) {
-			e = s.withoutLikely(e, func(claim result.Claim) bool { return claim.ID == test.ID })
+		if trigger == nil || s.isImitated(d, test) {
+			s.withdrawLikely(d, func(claim result.Claim) bool { return claim.ID == test.ID })
 			continue
 		}
-		if e, err = s.withMistake(ctx, e, test.ID, trigger, field); err != nil {
-			return e, err
+		if err := s.addTestedMistake(ctx, d, test.ID, trigger, field); err != nil {
+			return err
 		}
 	}
-	return e, nil
+	return nil
 }
 
 // leaveBudget lets an analysis run the program without using up the budget, until the returned function is called.
@@ -53,18 +53,18 @@ func (s *subject) canTest() bool {
 	return s.exercise.Judge != nil && !s.FailFast && slices.ContainsFunc(s.runs, answers)
 }
 
-// openTests returns the tests that may add something to e.
-func (s *subject) openTests(e explanation) []gen.MistakeTest {
+// openTests returns the tests that may add something to d.
+func (s *subject) openTests(d *Diagnosis) []gen.MistakeTest {
 	if !s.canTest() {
 		return nil
 	}
 	return lists.Filter(s.exercise.Judge.Mistakes, func(test gen.MistakeTest) bool {
-		at := e.indexOf(test.ID)
-		if e.coverage.isExact() && at >= 0 {
-			return !e.Mistakes[at].IsShown() || e.Mistakes[at].IsLikely()
+		at := d.indexOf(test.ID)
+		if d.coverage.isExact() && at >= 0 {
+			return !d.Mistakes[at].IsShown() || d.Mistakes[at].IsLikely()
 		}
 		// Several small edits can reproduce a mistake together with another fault, and so hide its name.
-		if e.coverage == byMistakes || e.coverage == byEdits && len(e.Mistakes)+len(e.edits) == 1 {
+		if d.coverage == byMistakes || d.coverage == byEdits && len(d.Mistakes)+len(d.edits) == 1 {
 			return false
 		}
 		entry := s.exercise.Find(test.ID) // a dialect may allow the mistake
@@ -76,8 +76,8 @@ func (s *subject) openTests(e explanation) []gen.MistakeTest {
 	})
 }
 
-func (e explanation) indexOf(id string) int {
-	return slices.IndexFunc(e.Mistakes, func(claim result.Claim) bool { return claim.ID == id })
+func (d *Diagnosis) indexOf(id string) int {
+	return slices.IndexFunc(d.Mistakes, func(claim result.Claim) bool { return claim.ID == id })
 }
 
 // runTest returns the trigger of a mistake that the program makes, or nil.
@@ -96,9 +96,9 @@ func (s *subject) runTest(ctx context.Context, test gen.MistakeTest) (trigger *c
 }
 
 // isImitated reports whether the other named mistakes would pass a test too, so that it says nothing new.
-func (s *subject) isImitated(e explanation, test gen.MistakeTest) bool {
-	others := s.shownMistakes(e)
-	if e.indexOf(test.ID) >= 0 || others == nil {
+func (s *subject) isImitated(d *Diagnosis, test gen.MistakeTest) bool {
+	others := s.shownMistakes(d)
+	if d.indexOf(test.ID) >= 0 || others == nil {
 		return false
 	}
 	simulator := s.exercise.NewSimulator(others...)
@@ -108,52 +108,51 @@ func (s *subject) isImitated(e explanation, test gen.MistakeTest) bool {
 	return trigger != nil
 }
 
-// withoutLikely returns e without the likely mistakes that match.
-func (s *subject) withoutLikely(e explanation, matches func(result.Claim) bool) explanation {
-	if e.coverage.isExact() {
-		return e
+// withdrawLikely removes the likely mistakes that match.
+func (s *subject) withdrawLikely(d *Diagnosis, matches func(result.Claim) bool) {
+	if d.coverage.isExact() {
+		return
 	}
-	for _, claim := range lists.Filter(e.Mistakes, matches) {
-		e.named = e.named.Except(mistakesearch.Hypothesis{s.mutationOf(claim)})
+	for _, claim := range lists.Filter(d.Mistakes, matches) {
+		d.named = d.named.Except(mistakesearch.Hypothesis{s.mutationOf(claim)})
 	}
-	e.Mistakes = slices.DeleteFunc(slices.Clone(e.Mistakes), matches)
-	return e
+	d.Mistakes = slices.DeleteFunc(d.Mistakes, matches)
 }
 
-// withMistake returns e with a mistake that a test has confirmed, and with an example of it.
-func (s *subject) withMistake(
-	ctx context.Context, e explanation, id string, trigger *cases.Trace, field string,
-) (explanation, error) {
+// addTestedMistake adds a mistake that a test has confirmed, with an example of it.
+func (s *subject) addTestedMistake(
+	ctx context.Context, d *Diagnosis, id string, trigger *cases.Trace, field string,
+) error {
 	mutation := mistakesearch.Mutation{Entry: s.Engine().Find(id)}
 	claim := s.newClaim(mutation, false, s.runs)
 	claim.Proven = true
-	if at := e.indexOf(id); at >= 0 {
-		e.Mistakes[at].Proven = true
-		claim = e.Mistakes[at]
+	if at := d.indexOf(id); at >= 0 {
+		d.Mistakes[at].Proven = true
+		claim = d.Mistakes[at]
 	}
 	if claim.Counterexample != nil {
-		return e, nil
+		return nil
 	}
 	example, err := s.exampleOfTested(ctx, mutation, trigger, field)
 	if err != nil || example == nil {
-		return e, err
+		return err
 	}
 	claim.Fields = example.Field
 	setTrace(&claim, example)
-	if e.coverage == byEdits && e.indexOf(id) < 0 {
-		e.coverage = incomplete
-		e.named = e.named.Except(e.edits)
-		e.edits, e.Behavior = nil, nil
+	if d.coverage == byEdits && d.indexOf(id) < 0 {
+		d.coverage = incomplete
+		d.named = d.named.Except(d.edits)
+		d.edits, d.Behavior = nil, nil
 	}
-	if !e.coverage.isExact() && !e.named.Has(mutation.Entry) {
+	if !d.coverage.isExact() && !d.named.Has(mutation.Entry) {
 		// A program cannot have two versions of one rule, so the test refutes what the search has guessed about that rule.
 		fits := func(other mistakesearch.Mutation) bool { return s.Engine().Compatible(other.Entry, mutation.Entry) }
-		e = s.withoutLikely(e, func(other result.Claim) bool { return !fits(s.mutationOf(other)) })
-		e.named = mistakesearch.Hypothesis(lists.Filter(e.named, fits)).With(mutation)
-		e.Likeness = lists.Filter(e.Likeness, func(other string) bool { return other != id })
-		e.Explained = s.explainedBy(e.named, s.runs)
+		s.withdrawLikely(d, func(other result.Claim) bool { return !fits(s.mutationOf(other)) })
+		d.named = mistakesearch.Hypothesis(lists.Filter(d.named, fits)).With(mutation)
+		d.Likeness = lists.Filter(d.Likeness, func(other string) bool { return other != id })
+		d.Explained = s.explainedBy(d.named, s.runs)
 	}
-	others := lists.Filter(e.Mistakes, func(other result.Claim) bool { return other.ID != id })
-	e.Mistakes = slices.Insert(others, len(lists.Filter(others, result.Claim.IsShown)), claim)
-	return e, nil
+	others := lists.Filter(d.Mistakes, func(other result.Claim) bool { return other.ID != id })
+	d.Mistakes = slices.Insert(others, len(lists.Filter(others, result.Claim.IsShown)), claim)
+	return nil
 }

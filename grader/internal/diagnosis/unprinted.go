@@ -9,14 +9,14 @@ import (
 
 // markUnprinted marks the examples that lack a kind of line which the program prints in no run. A selection of the
 // cases is too little evidence for that, and a line that cannot be read may be of any kind.
-func (s *subject) markUnprinted(f *progress) {
+func (s *subject) markUnprinted(d *Diagnosis) {
 	hasUnreadable := func(r trial.Run) bool { return len(r.Replies) < len(r.NormalizedLines) }
 	if s.IsSubset || !s.canName() || slices.ContainsFunc(s.runs, hasUnreadable) {
 		return
 	}
-	for _, example := range s.shownTraces(f.diagnosis()) {
-		d := example.Difference
-		if d == nil || d.Kind != result.DifferenceMissing {
+	for _, example := range s.shownTraces(d) {
+		difference := example.Difference
+		if difference == nil || difference.Kind != result.DifferenceMissing {
 			continue
 		}
 		missing, _ := s.exercise.ReadReply(example.Expected[example.Line-1])
@@ -24,8 +24,8 @@ func (s *subject) markUnprinted(f *progress) {
 		isOfKind := func(reply string) bool { return trial.KindOfReply(s.exercise.Model, reply) == kind }
 		printsKind := func(r trial.Run) bool { return slices.ContainsFunc(r.Replies, isOfKind) }
 		if !slices.ContainsFunc(slices.Concat(s.runs, s.visibleRuns()), printsKind) {
-			d.Title = "the program never prints " + kind
-			d.IsNeverPrinted = true
+			difference.Title = "the program never prints " + kind
+			difference.IsNeverPrinted = true
 		}
 	}
 }

@@ -92,20 +92,20 @@ func withOtherLeader(ids []int64, n int) []int64 {
 	return slices.Concat(ids[leader:], ids[:leader])
 }
 
-// tryUnscored runs a program that has passed the cases on the unscored traces, and on traces with long lines. It returns
+// tryUnscored runs a program that has passed the cases on the unscored traces, and on traces with long lines. It adds
 // a reduced counterexample if the program fails one, and the risks (see [Exercise.RunRisks]) in all its runs.
-func (s *subject) tryUnscored(ctx context.Context) (*result.Counterexample, []result.Risk, error) {
+func (s *subject) tryUnscored(ctx context.Context, d *Diagnosis) error {
 	if !s.coversAllRules() || !s.begin(ctx, "unscored traces") {
-		return nil, nil, nil
+		return nil
 	}
 	s.Tell("trying further traces")
 	all, err := s.Unscored()
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	wide, err := stored.Wide.Traces(&s.exercise.Track)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
 	for _, trace := range lists.Filter(wide, s.exercise.Open.Fair) {
 		all = append(slices.Clip(all), newExperimentCase(trace, trial.Visible))
@@ -117,19 +117,19 @@ func (s *subject) tryUnscored(ctx context.Context) (*result.Counterexample, []re
 	}
 	runs, err := s.tryCases(ctx, all)
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	risks := s.RunRisks(slices.Concat(s.runs, runs))
+	d.RunRisks = s.RunRisks(slices.Concat(s.runs, runs))
 	runs = lists.Filter(runs, isReducible)
 	if len(runs) == 0 {
-		return nil, risks, nil
+		return nil
 	}
 	earliest := slices.MinFunc(runs, func(a, b trial.Run) int { return a.CommandOf(a.FirstDiff.Line) - b.CommandOf(b.FirstDiff.Line) })
-	example, err := s.reduceUnscored(ctx, earliest)
+	d.Counterexample, err = s.reduceUnscored(ctx, earliest)
 	if err == nil && s.exercise.DialectName() == dialect.Course {
-		risks = append(risks, s.unscoredRisk(example))
+		d.RunRisks = append(d.RunRisks, s.unscoredRisk(d.Counterexample))
 	}
-	return example, risks, err
+	return err
 }
 
 // inAnyOrder returns a copy of s that does not require a trace's header to list the replicas in ascending order, because the

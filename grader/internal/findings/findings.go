@@ -24,15 +24,8 @@ func List(r result.Result) []Finding {
 	}
 	b := builder{Result: r}
 	all := slices.Concat(b.judgeError(), b.flaky(), b.hintsAndCrash(), b.wrongRules(), b.analyses())
-	all = b.withNextStage(all)
-	all = b.withUnexplained(all)
-	slices.SortStableFunc(all, compare)
-	all = b.withBlockingOutputFirst(b.withEarliestFirst(all))
-	all = b.withLocations(all)
-	if at := b.memoryFault(all); at > 0 {
-		all[0].Text = slices.Concat(NoteLabel.of("This may come from the same bug as the crash."), all[0].Text)
-		all = withFirst(all, at)
-	}
+	all = b.withUnexplained(b.withNextStage(all))
+	all = b.inOrder(all)
 	b.markSymptoms(all)
 	b.describeLocations(all)
 	return all
@@ -79,14 +72,6 @@ func Named(all []Finding) (named []Finding) {
 		}
 	}
 	return named
-}
-
-// MistakesInOrder returns r.Mistakes in the order of their findings. Those without a finding come last.
-func MistakesInOrder(r result.Result) (ordered []result.Claim) {
-	for _, f := range Named(List(r)) {
-		ordered = append(ordered, lists.Filter(r.Mistakes, func(c result.Claim) bool { return c.ID == f.ID })...)
-	}
-	return append(ordered, lists.Filter(r.Mistakes, func(c result.Claim) bool { return !c.IsShown() })...)
 }
 
 // builder builds the findings of one result.

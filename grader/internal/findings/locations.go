@@ -28,19 +28,13 @@ func (b builder) isLanguageMisuse() bool {
 	return edits[0].Change == result.ChangeGlobal || subject == result.SubjectLoop || subject == result.SubjectDeclaration
 }
 
-// withLocations gives each source line to the finding that it belongs to, if there is one. If a single edit makes every
-// visible case pass, the finding with that line moves to the front.
-func (b builder) withLocations(all []Finding) []Finding {
+// assignLocations gives each source line to the first finding that it may belong to, if there is one.
+func (b builder) assignLocations(all []Finding) {
 	for _, l := range b.Locations {
 		if at := b.ownerOf(all, l); at >= 0 {
 			all[at].Locations = append(all[at].Locations, l)
 		}
 	}
-	at := slices.IndexFunc(all, func(f Finding) bool { return slices.ContainsFunc(f.Locations, result.Location.FixesAll) })
-	if fix := b.completeFix(); at > 0 && len(fix) == 1 && b.Hints.OverlookedBy(fix[0]) == nil {
-		return withFirst(all, at)
-	}
-	return all
 }
 
 // ownerOf returns the position of the finding under which a line stands, or -1. A line that an edit has found stands

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 	"isrgrade/reference"
 )
 
@@ -24,6 +25,24 @@ const (
 	largeInput
 )
 
+// inOrder puts the findings into the order in which the student should fix them. It sorts them by rank, and then each
+// of four rules may move one to the front. A later rule overrides an earlier one.
+func (b builder) inOrder(all []Finding) []Finding {
+	if len(all) == 0 {
+		return all
+	}
+	slices.SortStableFunc(all, compare)
+	all = withFirst(all, b.earliestFailure(all))
+	all = withFirst(all, b.blockingOutput(all))
+	b.assignLocations(all) // it needs the order so far, and the remaining rules need the lines
+	all = withFirst(all, b.fixedByOneEdit(all))
+	if at := b.memoryFault(all); at > 0 {
+		all[0].Text = slices.Concat(NoteLabel.of("This may come from the same bug as the crash."), all[0].Text)
+		all = withFirst(all, at)
+	}
+	return all
+}
+
 func compare(a, b Finding) int {
 	if a.rank == wrongRule && b.rank == wrongRule {
 		return cmp.Or(cmp.Compare(a.Stage, b.Stage),
@@ -32,30 +51,36 @@ func compare(a, b Finding) int {
 	return cmp.Compare(a.rank, b.rank)
 }
 
-// withEarliestFirst moves a finding that fails a case of the earliest incomplete stage to the front. If none is known
-// to, it takes one that may.
-func (b builder) withEarliestFirst(all []Finding) []Finding {
+// earliestFailure returns the position of a finding that fails a case of the earliest incomplete stage, or -1. If none
+// is known to, it takes one that may.
+func (b builder) earliestFailure(all []Finding) int {
 	fails := func(f Finding) bool { return f.failsFrom == b.NextStage && f.rank != consequence }
 	mayFail := func(f Finding) bool { return f.failsFrom == "" && f.Stage <= b.NextStage }
-	if len(all) == 0 || b.NextStage == "" || all[0].Alarm() || fails(all[0]) || mayFail(all[0]) {
-		return all
+	if b.NextStage == "" || all[0].Alarm() || fails(all[0]) || mayFail(all[0]) {
+		return 0
 	}
-	for _, isWanted := range []func(Finding) bool{fails, mayFail} {
-		if at := slices.IndexFunc(all, func(f Finding) bool { return !f.IsMinor && isWanted(f) }); at >= 0 {
-			return withFirst(all, at)
-		}
+	if at := slices.IndexFunc(all, func(f Finding) bool { return !f.IsMinor && fails(f) }); at >= 0 {
+		return at
 	}
-	return all
+	return slices.IndexFunc(all, func(f Finding) bool { return !f.IsMinor && mayFail(f) })
 }
 
-// withBlockingOutputFirst moves a fault of output that fails most cases before a wrong rule. Until it is fixed, the
-// student sees no progress, whichever rule they correct.
-func (b builder) withBlockingOutputFirst(all []Finding) []Finding {
-	at := slices.IndexFunc(all, func(f Finding) bool { return f.failsMost && f.IsAmong(b.Hints.Overlookable()) })
-	if at <= 0 || !all[0].Is(Mistake, Behavior, Rule, NextStage, Unexplained, Analysis) {
-		return all
+// blockingOutput returns the position of a fault of output that fails most cases and comes after a wrong rule, or -1.
+// Until it is fixed, the student sees no progress, whichever rule they correct.
+func (b builder) blockingOutput(all []Finding) int {
+	if !all[0].Is(Mistake, Behavior, Rule, NextStage, Unexplained, Analysis) {
+		return -1
 	}
-	return withFirst(all, at)
+	return slices.IndexFunc(all, func(f Finding) bool { return f.failsMost && f.IsAmong(b.Hints.Overlookable()) })
+}
+
+// fixedByOneEdit returns the position of the finding at whose line a single edit makes every visible case pass, or -1.
+func (b builder) fixedByOneEdit(all []Finding) int {
+	if fix := b.completeFix(); len(fix) != 1 || b.Hints.OverlookedBy(fix[0]) != nil {
+		return -1
+	}
+	hasFix := func(f Finding) bool { return slices.ContainsFunc(f.Locations, result.Location.FixesAll) }
+	return slices.IndexFunc(all, hasFix)
 }
 
 // memoryFault returns the position of a crash that may also be the cause of the first finding, or -1. In a language
@@ -63,7 +88,7 @@ func (b builder) withBlockingOutputFirst(all []Finding) []Finding {
 // would look in vain for a debug print.
 func (b builder) memoryFault(all []Finding) int {
 	checksIndexes := b.Language != "C" && b.Language != "C++"
-	if checksIndexes || len(all) == 0 || !all[0].isStrayOutput() {
+	if checksIndexes || !all[0].isStrayOutput() {
 		return -1
 	}
 	return slices.IndexFunc(all, func(f Finding) bool { return f.Kind == Crash && len(f.Locations) > 0 })
@@ -75,6 +100,29 @@ func (f Finding) isStrayOutput() bool {
 	return f.Kind == Output && slices.Contains(kinds, f.ID)
 }
 
+// withFirst moves the finding at a position to the front. The position -1 moves none.
 func withFirst(all []Finding, at int) []Finding {
+	if at < 0 {
+		return all
+	}
 	return slices.Concat(all[at:at+1], all[:at], all[at+1:])
+}
+
+// Arranged returns a diagnosed result in the order that its JSON promises. Its mistakes are in the order of their
+// findings, and those without one come last. Its Counterexample is the trace of the first fault, unless it shows a
+// crash that no other trace shows.
+func Arranged(r result.Result) result.Result {
+	usable := r
+	if r.DiagnosedVisibleOnly { // the order must reveal nothing about a hidden case
+		usable = result.WithoutHiddenCases(r)
+	}
+	var ordered []result.Claim
+	for _, f := range Named(List(usable)) {
+		ordered = append(ordered, lists.Filter(r.Mistakes, func(c result.Claim) bool { return c.ID == f.ID })...)
+	}
+	r.Mistakes = append(ordered, lists.Filter(r.Mistakes, func(c result.Claim) bool { return !c.IsShown() })...)
+	if r.Counterexample == nil || r.Counterexample.Verdict != result.RunTimeError {
+		r.Counterexample = cmp.Or(r.FirstExample(), r.Counterexample)
+	}
+	return r
 }

@@ -159,7 +159,7 @@ func TestWhichFindingMovesToTheFront(t *testing.T) {
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			b := builder{Result: result.Result{Grade: result.Grade{NextStage: "2-fetch"}}}
-			if got := b.withEarliestFirst([]Finding{test.first, test.second})[0].ID; got != test.want {
+			if got := b.inOrder([]Finding{test.first, test.second})[0].ID; got != test.want {
 				t.Errorf("got %q first, want %q", got, test.want)
 			}
 		})

@@ -28,7 +28,8 @@ func TestAbsentMistakesAreNotNamed(t *testing.T) {
 		for _, id := range row.found {
 			hypothesis = hypothesis.With(mistakesearch.Mutation{Entry: engine.Find(id)})
 		}
-		found := suite.withClaims(explanation{}, mistakesearch.Verdict{Named: hypothesis, Certain: true}, nil)
+		var found Diagnosis
+		suite.addClaims(&found, mistakesearch.Verdict{Named: hypothesis, Certain: true}, nil)
 		named := ids(found.Mistakes)
 		slices.Sort(named)
 		slices.Sort(row.named)
@@ -45,7 +46,8 @@ func TestLikenessListsNoMissingStage(t *testing.T) {
 	suite := subjectOf(t, programOf(rulesWith()))
 	engine := suite.Engine()
 	like := mistakesearch.Hypothesis{{Entry: engine.Find("2-fetch")}, {Entry: engine.Find("shrink-at-limit")}}
-	found := suite.withClaims(explanation{}, mistakesearch.Verdict{Likeness: like}, nil)
+	var found Diagnosis
+	suite.addClaims(&found, mistakesearch.Verdict{Likeness: like}, nil)
 	if want := []string{"shrink-at-limit"}; !slices.Equal(found.Likeness, want) {
 		t.Errorf("Likeness = %v, want %v", found.Likeness, want)
 	}
@@ -64,7 +66,8 @@ func TestMistakeWithEquallySmallAlternativeIsNotCertain(t *testing.T) {
 		{hypothesisOf("caught-up-at-hw", "rejoin-resets-clock", "follower-leo-never-back"), "", "a larger hypothesis is not an alternative"},
 	} {
 		verdict := mistakesearch.Verdict{Named: named, Certain: true, Same: []mistakesearch.Hypothesis{row.same}}
-		found := suite.withClaims(explanation{}, verdict, nil)
+		var found Diagnosis
+		suite.addClaims(&found, verdict, nil)
 		if len(found.Mistakes) != len(named) {
 			t.Fatalf("named %v", ids(found.Mistakes))
 		}

@@ -11,42 +11,11 @@ import (
 	"isrgrade/reference"
 )
 
-// coverage says how much of a program's wrong output is explained, and by what.
-type coverage int
-
-const (
-	incomplete      coverage = iota // some failures are unexplained, and any named mistake is only likely
-	byMistakes                      // mistakes of the catalogue alone reproduce every run
-	byEdits                         // small edits of the rules, perhaps together with mistakes, reproduce every run
-	byOutputFaults                  // the program would pass without its faults of output
-	bySize                          // the program fails only on inputs beyond some size
-	byVaryingOutput                 // the program prints different outputs for the same input
-)
-
-// isExact reports whether the named faults reproduce every run.
-func (c coverage) isExact() bool { return c == byMistakes || c == byEdits }
-
-// endsSearch reports whether the failures have a cause other than a wrong rule, so that there is no fault to name.
-func (c coverage) endsSearch() bool {
-	return c == byOutputFaults || c == bySize || c == byVaryingOutput
-}
-
-// An explanation says what explains a program's failures, and lists its named faults. A named fault is a mutation of
-// the reference: a mistake of the catalogue, or an edit of a rule.
-type explanation struct {
-	result.Diagnosis // the faults as a report describes them
-
-	coverage  coverage
-	named     mistakesearch.Hypothesis // all mutations that the search has found
-	edits     mistakesearch.Hypothesis // for each element of Behavior, the edit that it describes
-	wrongRuns []trial.Run              // the wrong answers, up to the end of the search, that a student may see
-}
-
-// shownFaults returns e.named without the mistakes for which no example trace was found. The report omits those
+// shownFaults returns d.named without the mistakes for which no example trace was found. The report omits those
 // mistakes, so later analyses must not treat a failure as explained by them.
-func (s *subject) shownFaults(e explanation) mistakesearch.Hypothesis {
-	named := e.named
-	for _, claim := range e.Mistakes {
+func (s *subject) shownFaults(d *Diagnosis) mistakesearch.Hypothesis {
+	named := d.named
+	for _, claim := range d.Mistakes {
 		if !claim.IsShown() {
 			named = named.Except(mistakesearch.Hypothesis{s.mutationOf(claim)})
 		}
@@ -54,55 +23,54 @@ func (s *subject) shownFaults(e explanation) mistakesearch.Hypothesis {
 	return named
 }
 
-// newExplanation describes the outcome of the search for mistakes. If account is not nil and has changes, it is used
+// addNamedFaults records the outcome of the search for mistakes. If account is not nil and has changes, it is used
 // instead of the verdict. An account is a hypothesis with small edits of the rules that reproduces every run.
-func (s *subject) newExplanation(verdict mistakesearch.Verdict, account *mistakesearch.Account) (e explanation) {
+func (s *subject) addNamedFaults(d *Diagnosis, verdict mistakesearch.Verdict, account *mistakesearch.Account) {
 	if account != nil && len(account.Changes) > 0 {
 		verdict = mistakesearch.Verdict{Named: account.Hypothesis}
-		e.coverage, e.edits = byEdits, account.Edits
+		d.coverage, d.edits = byEdits, account.Edits
 		for i, edits := range account.Changes {
 			behavior := s.newBehavior(edits, account.NotBegun)
 			behavior.FailsFrom = s.failsFrom(account.Edits[i])
-			e.Behavior = append(e.Behavior, behavior)
+			d.Behavior = append(d.Behavior, behavior)
 		}
 	} else if verdict.Certain {
-		e.coverage = byMistakes
+		d.coverage = byMistakes
 	}
-	e.named = verdict.Named
+	d.named = verdict.Named
 	runs := s.usableRuns
 	// Use the experiments too, unless the suite has hidden cases, from which an experiment might have been derived.
 	if !slices.ContainsFunc(s.Cases, func(c trial.Case) bool { return c.Hidden }) {
 		runs = slices.Concat(runs, s.visibleRuns())
 	}
-	e.wrongRuns = lists.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
-	return s.withClaims(e, verdict, s.runs)
+	d.wrongRuns = lists.Filter(runs, func(r trial.Run) bool { return !r.Hidden && r.Verdict == result.WrongAnswer })
+	s.addClaims(d, verdict, s.runs)
 }
 
-// withClaims returns e with the mistakes that the verdict names, one [result.Claim] each.
-func (s *subject) withClaims(e explanation, verdict mistakesearch.Verdict, runs []trial.Run) explanation {
+// addClaims adds the mistakes that the verdict names, one [result.Claim] each.
+func (s *subject) addClaims(d *Diagnosis, verdict mistakesearch.Verdict, runs []trial.Run) {
 	summary := s.Engine().Summarize(verdict)
-	e.NotBegun = summary.NotBegun
-	e.PrintsTheSame = summary.Same
-	e.Likeness = summary.Likeness
+	d.NotBegun = summary.NotBegun
+	d.PrintsTheSame = summary.Same
+	d.Likeness = summary.Likeness
 	if !verdict.Certain {
-		e.NotBegun = slices.DeleteFunc(e.NotBegun, func(stage string) bool {
+		d.NotBegun = slices.DeleteFunc(d.NotBegun, func(stage string) bool {
 			return s.seemsImplemented(stage, verdict.Named, runs)
 		})
 	}
-	if len(e.Behavior) == 1 && e.Behavior[0].NotBegun != "" {
-		e.NotBegun = []string{e.Behavior[0].NotBegun}
+	if len(d.Behavior) == 1 && d.Behavior[0].NotBegun != "" {
+		d.NotBegun = []string{d.Behavior[0].NotBegun}
 	}
 	for _, mutation := range summary.Mistakes {
 		claim := s.newClaim(mutation, verdict.Certain, runs)
 		if summary.Rivalled.Has(mutation.Entry) { // other mistakes give the same output
 			claim.Certain, claim.Rivalled = false, true
 		}
-		e.Mistakes = append(e.Mistakes, claim)
+		d.Mistakes = append(d.Mistakes, claim)
 	}
-	if len(verdict.Named) > 0 && !e.coverage.isExact() {
-		e.Explained = s.explainedBy(verdict.Named, runs)
+	if len(verdict.Named) > 0 && !d.coverage.isExact() {
+		d.Explained = s.explainedBy(verdict.Named, runs)
 	}
-	return e
 }
 
 // newClaim describes a mistake for the report. Claim.Explains counts the failed cases that trigger the mistake, and Claim.Of
@@ -142,8 +110,8 @@ func claimOf(mistake reference.Metadata, variant int) result.Claim {
 }
 
 // shownMistakes returns the mutations of the mistakes that have an example.
-func (s *subject) shownMistakes(e explanation) (shown mistakesearch.Hypothesis) {
-	for _, claim := range e.Mistakes {
+func (s *subject) shownMistakes(d *Diagnosis) (shown mistakesearch.Hypothesis) {
+	for _, claim := range d.Mistakes {
 		if claim.IsShown() && !claim.ByEffect {
 			shown = shown.With(s.mutationOf(claim))
 		}
