@@ -71,7 +71,7 @@ func (g Grader) editGoal(ctx context.Context, r result.Result, known lead) (loca
 	if atLimit && passedNoCase(r) {
 		return locate.Goal{}, false // if the program always reaches a limit, so would most of its edited copies
 	}
-	if len(r.NotBegun) > 1 && slices.Contains(r.NotBegun, r.NextStage) || r.OtherDialect != "" {
+	if findings.LacksRemainingStages(r) || r.OtherDialect != "" {
 		debuglog.Fallback(ctx, "search for an edit", "the next stage and others are not begun, or the program is in another dialect")
 		return locate.Goal{}, false
 	}

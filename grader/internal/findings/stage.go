@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"unicode"
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
@@ -138,6 +139,21 @@ func (b builder) withUnwrittenJoined(all []Finding) []Finding {
 		joined.Title = "stages " + strings.Join(stages, ", ") + " are missing or not working yet"
 	}
 	return append(kept, joined)
+}
+
+// LacksRemainingStages reports whether a program has not begun the earliest incomplete stage and others, so that there
+// is no faulty line to search for. If it lacks only two stages and shows work on a later one, two slips may be the
+// cause instead.
+func LacksRemainingStages(r result.Result) bool {
+	showsLaterWork := func(s result.StageResult) bool {
+		// Only the track's stages begin with a digit. Other cases, such as an instructor's own, may need any rule.
+		isLater := s.ID > r.NextStage && unicode.IsDigit(rune(s.ID[0]))
+		return isLater && s.Passed > 0 && !slices.Contains(r.NotBegun, s.ID)
+	}
+	if len(r.NotBegun) < 2 || !slices.Contains(r.NotBegun, r.NextStage) {
+		return false
+	}
+	return len(r.NotBegun) > 2 || !slices.ContainsFunc(r.Stages, showsLaterWork)
 }
 
 // passesLaterStage reports whether most cases of some stage after the earliest incomplete one pass. Otherwise the

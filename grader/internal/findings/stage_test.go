@@ -36,3 +36,30 @@ func TestWhatMayComeFromAStageThatIsNotWritten(t *testing.T) {
 		})
 	}
 }
+
+func TestWhichProgramLacksTheRemainingStages(t *testing.T) {
+	two := []string{"5-rejoin", "7-min-isr"}
+	for _, row := range []struct {
+		name     string
+		notBegun []string
+		other    result.StageResult
+		want     bool
+	}{
+		{"no later case passes", two, result.StageResult{ID: "6-high-watermark"}, true},
+		{"a later case passes", two, result.StageResult{ID: "6-high-watermark", Passed: 1}, false},
+		{"an earlier case passes", two, result.StageResult{ID: "2-fetch", Passed: 1}, true},
+		{"a case of a missing stage passes", two, result.StageResult{ID: "7-min-isr", Passed: 1}, true},
+		{"an instructor's own case passes", two, result.StageResult{ID: "own", Passed: 1}, true},
+		{"three stages have no effect", append(two, "8-more"), result.StageResult{ID: "9-last", Passed: 1}, true},
+		{"one stage has no effect", []string{"5-rejoin"}, result.StageResult{}, false},
+		{"the next stage is begun", []string{"6-high-watermark", "7-min-isr"}, result.StageResult{}, false},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			var r result.Result
+			r.NextStage, r.NotBegun, r.Stages = "5-rejoin", row.notBegun, []result.StageResult{row.other}
+			if got := LacksRemainingStages(r); got != row.want {
+				t.Errorf("got %t, want %t", got, row.want)
+			}
+		})
+	}
+}
