@@ -68,9 +68,9 @@ type Stage struct {
 	// LeftOut holds the ids of the mistakes that a program makes before it implements
 	// this stage.
 	LeftOut []string
-	// Shortcuts is true if a program that has not reached this stage may make any subset of the
+	// PartlyLeftOut is true if a program that has not reached this stage may make any subset of the
 	// mistakes in LeftOut. Otherwise such a program makes either all of them or none.
-	Shortcuts bool
+	PartlyLeftOut bool
 	// Normally a stage's cases must not fail a program for a mistake in the LeftOut list of a later
 	// stage. Spares holds the ids of the mistakes that this stage's cases may expose nevertheless.
 	Spares []string

@@ -89,7 +89,7 @@ func (s *Suite) runsWithVerdict(verdict result.Verdict, fault error) []trial.Run
 
 func (s *Suite) newResult(program Program, runs []trial.Run) result.Result {
 	r := result.Result{
-		Submission: result.Submission{
+		Identity: result.Identity{
 			Schema: result.Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256,
 			Language: program.Language, Dialect: s.exercise.DialectName(),
 		},

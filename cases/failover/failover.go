@@ -65,7 +65,7 @@ func stages() []cases.Stage {
 		},
 		{
 			ID: "7-min-isr", Title: "MIN_ISR above 1, and the second condition of joining", Weight: 5,
-			Rule: ruleMinISR, Example: "too-few-to-write", Shortcuts: true,
+			Rule: ruleMinISR, Example: "too-few-to-write", PartlyLeftOut: true,
 			LeftOut: []string{"min-isr-unchecked", "hw-below-min-isr", "rejoin-at-hw-only"},
 		},
 		{

@@ -91,7 +91,7 @@ func stages() []cases.Stage {
 		},
 		{
 			ID: "6-high-watermark", Title: "the HW jumps, stays, never goes back", Weight: 15,
-			Rule: ruleHighWatermark, Example: "the-slow-one-leaves", Shortcuts: true,
+			Rule: ruleHighWatermark, Example: "the-slow-one-leaves", PartlyLeftOut: true,
 			LeftOut: []string{
 				"hw-decreases", "hw-not-on-shrink", "hw-not-on-append",
 				"hw-only-at-fetch", "hw-without-leader", "hw-only-at-status", "hw-over-all-replicas",

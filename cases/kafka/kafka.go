@@ -52,27 +52,28 @@ func stages() []cases.Stage {
 		{
 			ID: "4-shrink", Title: "late followers go when the controller agrees", Weight: 20,
 			Rule: ruleShrink, Example: "the-hw-waits-for-the-answer", Verbs: []string{"CHECK", "ANSWER"},
-			Shortcuts: true, LeftOut: []string{"no-second-branch", "leo-never-back", "unknown-leo-is-zero"},
+			PartlyLeftOut: true, LeftOut: []string{"no-second-branch", "leo-never-back", "unknown-leo-is-zero"},
 		},
 		{
 			ID: "5-expand", Title: "followers come in, and the HW waits for them", Weight: 15,
 			Rule: ruleExpand, Example: "in-and-counted",
-			Shortcuts: true, LeftOut: []string{"join-needs-leader-leo", "join-ignores-hw", "no-wait-for-joiner"},
+			PartlyLeftOut: true, LeftOut: []string{"join-needs-leader-leo", "join-ignores-hw", "no-wait-for-joiner"},
 		},
 		{
 			ID: "6-min-isr", Title: "min ISR refuses writes and holds the HW", Weight: 10,
 			Rule: ruleMinISR, Example: "refused-with-acks-all",
-			Shortcuts: true, LeftOut: []string{"hw-below-min-isr", "min-isr-not-capped", "min-isr-for-acks-1"},
+			PartlyLeftOut: true, LeftOut: []string{"hw-below-min-isr", "min-isr-not-capped", "min-isr-for-acks-1"},
 		},
 		{
 			ID: "7-refusals", Title: "the controller's errors, fenced brokers, broker epochs", Weight: 10,
 			Rule: ruleRefusals, Example: "ineligible-replica", Verbs: []string{"BROKER"},
-			Shortcuts: true, LeftOut: []string{"refusal-keeps-pending", "broker-epoch-not-compared", "old-incarnation-believed"},
+			PartlyLeftOut: true, LeftOut: []string{"refusal-keeps-pending", "broker-epoch-not-compared", "old-incarnation-believed"},
 		},
 		{
 			ID: "8-epochs", Title: "elections, late answers, leader epochs", Weight: 15,
 			Rule: ruleEpochs, Example: "worked-trace-of-elections",
-			Shortcuts: true, LeftOut: []string{"join-ignores-epoch-start", "old-epoch-served", "diverging-not-seen"},
+			PartlyLeftOut: true,
+			LeftOut:       []string{"join-ignores-epoch-start", "old-epoch-served", "diverging-not-seen"},
 		},
 	}
 }

@@ -32,8 +32,8 @@ func TestAResultIsPlainDataAboutOneProgram(t *testing.T) {
 
 // homes lists the words that would suit many types, each with the packages in which a type has that name.
 var homes = map[string][]string{
-	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class", "grader/result"},
-	"Run":        {"grader/internal/trial", "grader/mistakesearch"},
+	"Submission": {"runner/toolchain", "grader/internal/intake", "grader/class"}, // one concept, in three layers
+	"Run":        {"grader/internal/trial"},
 	"Class":      nil,
 	"Decision":   {"grader/class/decision"},
 	"Assessment": {"grader/class/assessment"},

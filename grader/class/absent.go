@@ -92,7 +92,7 @@ func nothingHandedIn() *archive.RefusedError {
 func absentResult(other result.Result) result.Result {
 	build := submission.RefusedBuild(nothingHandedIn().What, nothingHandedIn().Remedy)
 	r := result.Result{
-		Submission: result.Submission{
+		Identity: result.Identity{
 			Schema: other.Schema, Grader: other.Grader, Track: other.Track, Dialect: other.Dialect,
 			DialectFile: other.DialectFile, Seed: other.Seed, Build: &build, Edition: other.Edition,
 		},

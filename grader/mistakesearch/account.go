@@ -44,7 +44,7 @@ func (s *Session) Account(ctx context.Context) (*Account, error) {
 		return nil, nil
 	}
 	for range accountRounds {
-		if slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy }) {
+		if slices.ContainsFunc(s.search.Runs, func(run Observation) bool { return run.Noisy }) {
 			return nil, nil
 		}
 		hypotheses := s.search.accounts(s.engine.WithoutDecoys(s.best))

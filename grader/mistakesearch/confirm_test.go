@@ -53,25 +53,25 @@ func candidateTrack() *Track {
 }
 
 // repeatedRuns returns count runs in which the program replies to number with line.
-func repeatedRuns(count int, number int64, line string) []Run {
+func repeatedRuns(count int, number int64, line string) []Observation {
 	fields := []reference.Arg{{Label: "A", Kind: reference.Count}, {Label: "B", Kind: reference.Count}}
 	model := &reference.Model{Grammar: reference.Grammar{Replies: []reference.Shape{{Name: "both", Fields: fields}}}}
 	command := reference.Command{Args: [reference.MaxArgs]int64{number}}
-	runs := make([]Run, count)
+	runs := make([]Observation, count)
 	for i := range runs {
-		runs[i] = Run{Trace: cases.NewTrace(model, reference.Config{}, []reference.Command{command}), Printed: []string{line}}
+		runs[i] = Observation{Trace: cases.NewTrace(model, reference.Config{}, []reference.Command{command}), Printed: []string{line}}
 	}
 	return runs
 }
 
-func likeCandidate(count int) []Run     { return repeatedRuns(count, 0, "t=0 A=1 B=0") }
-func likeCorrect(count int) []Run       { return repeatedRuns(count, 0, "t=0 A=0 B=0") }
-func likeNeither(count int) []Run       { return repeatedRuns(count, 0, "t=0 A=9 B=0") }
-func unlikeAlternative(count int) []Run { return repeatedRuns(count, 1, "t=0 A=0 B=0") }
-func likeAlternative(count int) []Run   { return repeatedRuns(count, 1, "t=0 A=0 B=1") }
-func unlikeBoth(n int) []Run            { return repeatedRuns(n, 1, "t=0 A=0 B=9") }
+func likeCandidate(count int) []Observation     { return repeatedRuns(count, 0, "t=0 A=1 B=0") }
+func likeCorrect(count int) []Observation       { return repeatedRuns(count, 0, "t=0 A=0 B=0") }
+func likeNeither(count int) []Observation       { return repeatedRuns(count, 0, "t=0 A=9 B=0") }
+func unlikeAlternative(count int) []Observation { return repeatedRuns(count, 1, "t=0 A=0 B=0") }
+func likeAlternative(count int) []Observation   { return repeatedRuns(count, 1, "t=0 A=0 B=1") }
+func unlikeBoth(n int) []Observation            { return repeatedRuns(n, 1, "t=0 A=0 B=9") }
 
-func confirmedBy(before, since []Run) bool {
+func confirmedBy(before, since []Observation) bool {
 	engine := &Engine{Track: candidateTrack()}
 	s := engine.NewSession(nil, slices.Concat(before, since))
 	s.initialRuns, s.best = len(before), Hypothesis{{Entry: candidateEntry}}
@@ -81,7 +81,7 @@ func confirmedBy(before, since []Run) bool {
 // The rule is that of the verdict "likely" in docs/development/thresholds.md.
 func TestCandidateIsConfirmedOnlyIfExperimentsSupportIt(t *testing.T) {
 	for _, row := range []struct {
-		before, since []Run
+		before, since []Observation
 		convincing    bool
 		why           string
 	}{

@@ -80,7 +80,7 @@ func (s *Session) countDoubtfulMistakes(h Hypothesis, all []Hypothesis) int {
 // sameOutput reports whether two hypotheses have the same output on the traces of all runs so far.
 func (s *Session) sameOutput(a, b Hypothesis) bool {
 	first, second := s.engine.Program(a), s.engine.Program(b)
-	return !slices.ContainsFunc(s.search.Runs, func(run Run) bool { return Differ(first, second, run.Trace) })
+	return !slices.ContainsFunc(s.search.Runs, func(run Observation) bool { return Differ(first, second, run.Trace) })
 }
 
 // equivalents returns the ways in which a report can describe the edit h[i]. Different edits of a rule can give the same

@@ -37,9 +37,9 @@ type simulated struct {
 
 func (simulated) Spent() bool { return false }
 
-func (p simulated) Run(_ context.Context, traces []*cases.Trace) (runs []Run, _ error) {
+func (p simulated) Run(_ context.Context, traces []*cases.Trace) (runs []Observation, _ error) {
 	for _, trace := range traces {
-		runs = append(runs, Run{Trace: trace, Printed: p.Lines(p.hypothesis, trace)})
+		runs = append(runs, Observation{Trace: trace, Printed: p.Lines(p.hypothesis, trace)})
 	}
 	return runs, nil
 }

@@ -18,16 +18,16 @@ type Evidence struct {
 // Weigh returns the evidence for mutation i of h. The first element compares h with the same hypothesis
 // without that mutation. The others compare it with each hypothesis that has a similar mistake in the
 // mutation's place.
-func (t *Track) Weigh(h Hypothesis, i int, runs []Run) []Evidence {
+func (t *Track) Weigh(h Hypothesis, i int, runs []Observation) []Evidence {
 	return t.weigh(h, runs, append([]Hypothesis{h.Without(i)}, t.alternativesTo(h, i)...))
 }
 
 // WeighAgainstOmitting returns the evidence for mutation i of h, compared only with omitting that mutation.
-func (t *Track) WeighAgainstOmitting(h Hypothesis, i int, runs []Run) Evidence {
+func (t *Track) WeighAgainstOmitting(h Hypothesis, i int, runs []Observation) Evidence {
 	return t.weigh(h, runs, []Hypothesis{h.Without(i)})[0]
 }
 
-func (t *Track) weigh(h Hypothesis, runs []Run, alternatives []Hypothesis) []Evidence {
+func (t *Track) weigh(h Hypothesis, runs []Observation, alternatives []Hypothesis) []Evidence {
 	programs := make([]Program, len(alternatives))
 	for k := range alternatives {
 		programs[k] = t.Program(alternatives[k])
@@ -51,7 +51,7 @@ func (t *Track) weigh(h Hypothesis, runs []Run, alternatives []Hypothesis) []Evi
 // A prediction holds a run of the program and the output that a hypothesis predicts for it. The field matched counts the
 // lines at the start on which the two agree.
 type prediction struct {
-	run     *Run
+	run     *Observation
 	lines   []reference.Line
 	matched int
 }

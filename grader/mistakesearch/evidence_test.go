@@ -28,8 +28,8 @@ func TestEvidenceIsTakenAtTheFirstDivergence(t *testing.T) {
 		{[]string{"t=0 SUM=4 LEVEL=0"}, false, Evidence{Neither: 1}, "it ended where they diverge"},
 		{[]string{"t=0 SUM=4 LEVEL=0", "t=0 SUM=10 LEVEL=0", "t=0 SUM=16 LEVEL=1"}, false, Evidence{For: 1}, "it goes wrong after the divergence"},
 	} {
-		run := Run{Trace: trace, Printed: row.printed, Cut: row.cut}
-		if got := toy().Weigh(single(aboveTen), 0, []Run{run})[0]; got != row.want {
+		run := Observation{Trace: trace, Printed: row.printed, Cut: row.cut}
+		if got := toy().Weigh(single(aboveTen), 0, []Observation{run})[0]; got != row.want {
 			t.Errorf("%s: %+v, want %+v", row.why, got, row.want)
 		}
 	}
@@ -113,7 +113,7 @@ func TestUnreliableField(t *testing.T) {
 		track := toy()
 		var predictions []prediction
 		for _, printed := range row.printed {
-			run := Run{Trace: toyTrace(10), Printed: printed}
+			run := Observation{Trace: toyTrace(10), Printed: printed}
 			lines := linesOf(track.Program(single(aboveTen)), run.Trace)
 			predictions = append(predictions, prediction{run: &run, lines: lines, matched: run.matchingLines(lines)})
 		}

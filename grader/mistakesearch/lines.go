@@ -32,7 +32,7 @@ type comparedLine struct {
 const maxCachedComparisons = 8
 
 // wrongWords counts the words in which a predicted line differs from the printed one.
-func (r *Run) wrongWords(at int, line *reference.Line) int {
+func (r *Observation) wrongWords(at int, line *reference.Line) int {
 	if r.compared == nil {
 		r.compared = make([][]comparedLine, len(r.Printed))
 	}
@@ -93,7 +93,7 @@ func divergence(program Program, trace *cases.Trace, lines []reference.Line) (at
 }
 
 // matchingLines counts the lines at the start of the run's output that match the given predicted lines.
-func (r *Run) matchingLines(lines []reference.Line) int {
+func (r *Observation) matchingLines(lines []reference.Line) int {
 	n := 0
 	for n < len(lines) && n < len(r.Printed) && r.wrongWords(n, &lines[n]) == 0 {
 		n++

@@ -19,7 +19,7 @@ const noDivergence, notScored = -1, -2
 
 // computeFit simulates a hypothesis on the run's trace until its output first differs from the run's output,
 // and returns the resulting fit.
-func computeFit(program Program, run *Run) fit {
+func computeFit(program Program, run *Observation) fit {
 	program.Begin(run.Trace)
 	for at := 0; ; at++ {
 		line, ended := program.Next(), at == len(run.Printed)

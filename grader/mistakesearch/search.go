@@ -8,8 +8,8 @@ import (
 	"isrgrade/cases"
 )
 
-// Run is what a program printed for a trace.
-type Run struct {
+// An Observation is what a program printed for a trace.
+type Observation struct {
 	Trace   *cases.Trace
 	Printed []string
 	// Cut reports that the program ended abnormally, so its output may be incomplete.
@@ -18,7 +18,7 @@ type Run struct {
 	// verdict is certain if any run is noisy.
 	Noisy bool
 
-	compared [][]comparedLine // caches the results of Run.wrongWords for each printed line
+	compared [][]comparedLine // caches the results of wrongWords for each printed line
 	text     []byte           // buffer for one line
 }
 
@@ -92,7 +92,7 @@ const (
 // change and Runs may grow.
 type Search struct {
 	*Track
-	Runs  []Run
+	Runs  []Observation
 	Reach Effort // how extensive the search is
 
 	lastWithoutDecoy, lastWithDecoy Hypothesis // the latest results without a decoy, and with one

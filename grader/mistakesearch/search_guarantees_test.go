@@ -115,9 +115,9 @@ func TestSearchFindsAnAlternativeByExchangingOneMutation(t *testing.T) {
 // No mistake may explain the first failing runs.
 func TestSearchFindsAMistakeAfterManyUnexplainedRuns(t *testing.T) {
 	track := independentTrack(1)
-	var runs []Run
+	var runs []Observation
 	for range 10 {
-		runs = append(runs, Run{Trace: dialTrace(9), Printed: []string{"nonsense"}})
+		runs = append(runs, Observation{Trace: dialTrace(9), Printed: []string{"nonsense"}})
 	}
 	search := Search{Track: track, Runs: append(runs, runsOf(track, single(0), tracePerNumber(0, 0)...)...)}
 	if best := search.Best()[0]; best.Key() != single(0).Key() || best.Explained != 2 {
@@ -181,7 +181,7 @@ func TestSearchFindsMistakesThatResembleABlankStage(t *testing.T) {
 func TestSearchFindsAMistakeInAnyOneOfThirtyRuns(t *testing.T) {
 	track := independentTrack(1)
 	for at := range 30 {
-		runs := slices.Repeat([]Run{{Trace: dialTrace(9), Printed: []string{"nonsense"}}}, 30)
+		runs := slices.Repeat([]Observation{{Trace: dialTrace(9), Printed: []string{"nonsense"}}}, 30)
 		runs[at] = runsOf(track, single(0), dialTrace(0))[0]
 		if best := (&Search{Track: track, Runs: runs}).Best()[0]; !best.Has(0) {
 			t.Errorf("it is not found in run %d", at)

@@ -181,23 +181,26 @@ func TestFitDivergence(t *testing.T) {
 	trace := toyTrace(1, 2, 3) // 1, 3, 6
 	right := []string{"t=0 SUM=1 LEVEL=0", "t=0 SUM=3 LEVEL=0", "t=0 SUM=6 LEVEL=0"}
 	for _, row := range []struct {
-		run  Run
+		run  Observation
 		want int
 		why  string
 	}{
-		{Run{Trace: trace, Printed: right}, noDivergence, "every line"},
-		{Run{Trace: trace, Printed: right[:2]}, 2, "the last line is missing"},
-		{Run{Trace: trace, Printed: right[:2], Cut: true}, noDivergence, "it was cut before the last line"},
-		{Run{Trace: trace, Printed: append(slices.Clone(right), "t=0 SUM=9")}, 3, "one line too many"},
-		{Run{Trace: trace, Printed: append(slices.Clone(right), "t=0 SUM=9"), Cut: true}, 3, "one line too many, and cut"},
-		{Run{Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0", right[2]}}, 1, "the second line is wrong"},
-		{Run{Trace: trace, Printed: nil}, 0, "nothing"},
+		{Observation{Trace: trace, Printed: right}, noDivergence, "every line"},
+		{Observation{Trace: trace, Printed: right[:2]}, 2, "the last line is missing"},
+		{Observation{Trace: trace, Printed: right[:2], Cut: true}, noDivergence, "it was cut before the last line"},
+		{Observation{Trace: trace, Printed: append(slices.Clone(right), "t=0 SUM=9")}, 3, "one line too many"},
+		{Observation{Trace: trace, Printed: append(slices.Clone(right), "t=0 SUM=9"), Cut: true}, 3, "one line too many, and cut"},
+		{
+			Observation{Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0", right[2]}}, 1,
+			"the second line is wrong",
+		},
+		{Observation{Trace: trace, Printed: nil}, 0, "nothing"},
 	} {
 		if got := int(computeFit(toy().Program(nil), &row.run).divergence); got != row.want {
 			t.Errorf("%s: %d, want %d", row.why, got, row.want)
 		}
 	}
-	search := Search{Track: toy(), Runs: []Run{{Trace: trace, Printed: right}, {Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0"}}}}
+	search := Search{Track: toy(), Runs: []Observation{{Trace: trace, Printed: right}, {Trace: trace, Printed: []string{right[0], "t=0 SUM=4 LEVEL=0"}}}}
 	if scored := search.Score(nil); scored.Explained != 1 || scored.Explains(1) || scored.Exact() {
 		t.Errorf("got %+v; want one of two runs", scored)
 	}
@@ -211,7 +214,7 @@ func TestLossGrowsWithEarlierAndLargerErrors(t *testing.T) {
 		{"t=0 SUM=9 LEVEL=0", "t=0 SUM=3 LEVEL=0"},
 		{"t=0 SUM=9 LEVEL=9", "t=0 SUM=3 LEVEL=0"},
 	} {
-		run := Run{Trace: toyTrace(1, 2), Printed: printed}
+		run := Observation{Trace: toyTrace(1, 2), Printed: printed}
 		first, again := computeFit(toy().Program(nil), &run), computeFit(toy().Program(nil), &run)
 		if first.loss <= previous || again != first {
 			t.Errorf("%q: %+v, and when cached %+v; want the same, above %d", printed, first, again, previous)

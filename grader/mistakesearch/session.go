@@ -10,7 +10,7 @@ import (
 // Subject is the program that is being diagnosed.
 type Subject interface {
 	// Run runs the program on the traces. It may omit runs that are useless as evidence.
-	Run(ctx context.Context, traces []*cases.Trace) ([]Run, error)
+	Run(ctx context.Context, traces []*cases.Trace) ([]Observation, error)
 	// Spent reports whether the budget for experiments is used up.
 	Spent() bool
 }
@@ -27,7 +27,7 @@ type Session struct {
 }
 
 // NewSession begins a diagnosis with the runs that were made to grade the program.
-func (e *Engine) NewSession(subject Subject, runs []Run) *Session {
+func (e *Engine) NewSession(subject Subject, runs []Observation) *Session {
 	return &Session{engine: e, subject: subject, search: Search{Track: e.Track, Runs: runs, Reach: Quick}, initialRuns: len(runs)}
 }
 
@@ -60,7 +60,7 @@ func (s *Session) Explain(ctx context.Context) (verdict Verdict, found bool, err
 		default:
 			// A run is noisy if it has a problem that no wrong rule explains, such as a crash. The verdict is then not
 			// certain.
-			noisy := slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Noisy })
+			noisy := slices.ContainsFunc(s.search.Runs, func(run Observation) bool { return run.Noisy })
 			sameOutput := s.engine.withOtherMistakes(hypotheses)
 			return Verdict{Named: hypotheses[0], Certain: !noisy, Same: sameOutput}, true, nil
 		}
@@ -80,9 +80,9 @@ func (s *Session) decoysLast(exact []ScoredHypothesis) []Hypothesis {
 }
 
 // experiment runs the program on the traces that it has not run yet, and returns the new runs.
-func (s *Session) experiment(ctx context.Context, traces []*cases.Trace) ([]Run, error) {
+func (s *Session) experiment(ctx context.Context, traces []*cases.Trace) ([]Observation, error) {
 	traces = slices.DeleteFunc(slices.Clone(traces), func(trace *cases.Trace) bool {
-		return slices.ContainsFunc(s.search.Runs, func(run Run) bool { return run.Trace == trace })
+		return slices.ContainsFunc(s.search.Runs, func(run Observation) bool { return run.Trace == trace })
 	})
 	runs, err := s.subject.Run(ctx, traces)
 	from := len(s.search.Runs)

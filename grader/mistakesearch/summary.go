@@ -96,9 +96,9 @@ func (e *Engine) isBegunUpTo(named Hypothesis, stage string) bool {
 }
 
 // notBegun returns the ids of the stages that the program has not begun, because it lacks their rules. A stage that is marked
-// Shortcuts is an exception, since leaving out one or two of its rules is an ordinary mistake. Such a stage counts as not
-// begun in only two situations: it or an earlier stage is entirely unimplemented, or the number of its missing rules plus the
-// number of missing ordinary stages is at least three.
+// PartlyLeftOut is an exception, since leaving out one or two of its rules is an ordinary mistake. Such a stage counts
+// as not begun in only two situations: it or an earlier stage is entirely unimplemented, or the number of its missing
+// rules plus the number of missing ordinary stages is at least three.
 func (e *Engine) notBegun(named Hypothesis) []string {
 	missing := map[string]int{}
 	for _, mutation := range named {
@@ -106,14 +106,14 @@ func (e *Engine) notBegun(named Hypothesis) []string {
 	}
 	others := 0
 	for _, stage := range e.exercise.Stages {
-		if missing[stage.ID] > 0 && !stage.Shortcuts {
+		if missing[stage.ID] > 0 && !stage.PartlyLeftOut {
 			others++
 		}
 	}
 	var stages []string
 	for _, stage := range e.exercise.Stages {
 		mostlyMissing := others+missing[stage.ID] > 2 || !e.isBegunUpTo(named, stage.ID)
-		if missing[stage.ID] > 0 && (!stage.Shortcuts || mostlyMissing) {
+		if missing[stage.ID] > 0 && (!stage.PartlyLeftOut || mostlyMissing) {
 			stages = append(stages, stage.ID)
 		}
 	}

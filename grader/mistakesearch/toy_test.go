@@ -127,10 +127,10 @@ func toyTrace(numbers ...int64) *cases.Trace {
 func single(entry int) Hypothesis { return Hypothesis{{Entry: entry}} }
 
 // runsOf returns the runs of a program with the mistakes h on the traces.
-func runsOf(t *Track, h Hypothesis, traces ...*cases.Trace) []Run {
-	var runs []Run
+func runsOf(t *Track, h Hypothesis, traces ...*cases.Trace) []Observation {
+	var runs []Observation
 	for _, trace := range traces {
-		runs = append(runs, Run{Trace: trace, Printed: t.Lines(h, trace)})
+		runs = append(runs, Observation{Trace: trace, Printed: t.Lines(h, trace)})
 	}
 	return runs
 }

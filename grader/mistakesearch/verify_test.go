@@ -78,7 +78,7 @@ func TestExplainIdentifiesAMistakeFromOneWrongRun(t *testing.T) {
 		engine := engineOf(t, "isr")
 		planted := hypothesisOf(t, engine, id)
 		session := sessionOf(t, engine, planted)
-		wrong := slices.IndexFunc(session.search.Runs, func(run Run) bool {
+		wrong := slices.IndexFunc(session.search.Runs, func(run Observation) bool {
 			return !slices.Equal(run.Printed, session.search.Lines(nil, run.Trace))
 		})
 		session.search.Runs, session.initialRuns = session.search.Runs[wrong:wrong+1], 1
@@ -111,7 +111,7 @@ func TestVerifyRunsTheExampleOfEachMistake(t *testing.T) {
 			if err != nil || shortest == nil {
 				t.Fatalf("%v of %s has no shortest trace (%v)", mutation, track, err)
 			}
-			asked := func(run Run) bool { return slices.Equal(run.Trace.Input(), shortest.Input()) }
+			asked := func(run Observation) bool { return slices.Equal(run.Trace.Input(), shortest.Input()) }
 			if !slices.ContainsFunc(session.search.Runs, asked) {
 				t.Errorf("the program was not run on the example of %s", session.search.Entries[mutation.Entry].ID)
 			}

@@ -74,8 +74,8 @@ func TestTheDiffSaysWhatWasGradedIfTheCommandMayNotTell(t *testing.T) {
 		},
 	} {
 		r := result.Result{
-			Submission: result.Submission{Program: "work", Language: "Python", Track: "isr", Dialect: "handout"},
-			Grade:      result.Grade{Verdict: result.Accepted},
+			Identity: result.Identity{Program: "work", Language: "Python", Track: "isr", Dialect: "handout"},
+			Grade:    result.Grade{Verdict: result.Accepted},
 		}
 		test.change(&r)
 		got := render(t, func(w *strings.Builder) error { return report.WriteDiff(w, r, report.TextOptions{}) })

@@ -35,7 +35,7 @@ func edgeCaseResult() result.Result {
 	failed := third("3-shrink/b\\\"#c", result.WrongAnswer, 0, 4445)
 	failed.Line, failed.Expected, failed.Actual = 1, "t=1 HW=1", "=cmd()\n::error::x\nok 99 - mine \u202e"
 	return result.Result{
-		Submission: result.Submission{
+		Identity: result.Identity{
 			Schema: result.Schema, Program: "=cmd() הילדה \"Bobby\"\n=cmd(),;.py",
 			Language: "Python", SHA256: "0a",
 		},

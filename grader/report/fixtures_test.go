@@ -120,7 +120,7 @@ func stages(scores ...result.Points) []result.StageResult {
 // accepted is the result of a right program.
 func accepted() result.Result {
 	result := result.Result{
-		Submission: result.Submission{
+		Identity: result.Identity{
 			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
 			Program: "leader.py", SHA256: strings.Repeat("a1", 32), Language: "Python", Confinement: "restricted",
 		},
@@ -169,7 +169,7 @@ func wrongAnswer() result.Result {
 	reached := stages(2000, 1750, 3000)
 	reached[1].Passed = 1
 	return result.Result{
-		Submission: result.Submission{
+		Identity: result.Identity{
 			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
 			Program: "leader.go", SHA256: strings.Repeat("b2", 32), Language: "Go", Seed: 7, Confinement: "restricted",
 		},
@@ -229,7 +229,7 @@ func wrongShrinkCase() result.CaseResult {
 // compileError is the result of a program that does not compile.
 func compileError() result.Result {
 	return result.Result{
-		Submission: result.Submission{
+		Identity: result.Identity{
 			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
 			Program: "leader.c", SHA256: strings.Repeat("d4", 32), Language: "C",
 			Build: &result.Build{

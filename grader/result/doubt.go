@@ -26,9 +26,9 @@ const (
 	DoubtAttempt = "earlier-attempt" // the graded program scores 0, and an earlier attempt has another program
 )
 
-// AlsoThere is the text in [Submission.Chosen] between the name of the graded program and the comma-separated names of
+// AlsoThere is the text in [Identity.Chosen] between the name of the graded program and the comma-separated names of
 // the other programs in the submission.
 const AlsoThere = "; also there: "
 
-// ChosenNote returns [Submission.Chosen] as a sentence.
+// ChosenNote returns [Identity.Chosen] as a sentence.
 func (r Result) ChosenNote() string { return "There are several programs: " + r.Chosen + "." }

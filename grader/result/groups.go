@@ -1,7 +1,7 @@
 package result
 
-// Submission is the part of a [Result] that identifies the program and its build. None of it depends on a hidden case.
-type Submission struct {
+// Identity is the part of a [Result] that identifies the program and its build. None of it depends on a hidden case.
+type Identity struct {
 	Schema string `json:"schema"`
 	Grader string `json:"grader,omitempty"` // version of isrgrade
 	Track  string `json:"track"`            // id of the exercise

@@ -40,7 +40,7 @@ func fieldsOf(r Result) map[string]reflect.Value {
 }
 
 func TestConcealHasADecisionForEveryField(t *testing.T) {
-	decided := strings.Fields("Submission Grade VisibleFindings Diagnosis Cases Flaky Error Fingerprint")
+	decided := strings.Fields("Identity Grade VisibleFindings Diagnosis Cases Flaky Error Fingerprint")
 	for field := range reflect.TypeFor[Result]().Fields() {
 		if !slices.Contains(decided, field.Name) {
 			t.Errorf("Result.%s is in no group of groups.go; put it into one", field.Name)

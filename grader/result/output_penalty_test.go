@@ -31,28 +31,28 @@ func TestWhichOldResultsWereNeverScoredAgain(t *testing.T) {
 		want      bool
 	}{
 		{"a wrong answer of 1.13.0", Result{
-			Submission: Submission{Grader: "1.13.0"},
-			Grade:      Grade{Verdict: WrongAnswer},
+			Identity: Identity{Grader: "1.13.0"},
+			Grade:    Grade{Verdict: WrongAnswer},
 		}, true},
 		{"a crash of 1.13.0", Result{
-			Submission: Submission{Grader: "1.13.0"},
-			Grade:      Grade{Verdict: RunTimeError},
+			Identity: Identity{Grader: "1.13.0"},
+			Grade:    Grade{Verdict: RunTimeError},
 		}, true},
 		{"a right program of 1.13.0", Result{
-			Submission: Submission{Grader: "1.13.0"},
-			Grade:      Grade{Verdict: Accepted},
+			Identity: Identity{Grader: "1.13.0"},
+			Grade:    Grade{Verdict: Accepted},
 		}, false},
 		{"a wrong answer of 1.14.0", Result{
-			Submission: Submission{Grader: "1.14.0"},
-			Grade:      Grade{Verdict: WrongAnswer},
+			Identity: Identity{Grader: "1.14.0"},
+			Grade:    Grade{Verdict: WrongAnswer},
 		}, false},
 		{"a wrong answer of a later major version", Result{
-			Submission: Submission{Grader: "2.0.0"},
-			Grade:      Grade{Verdict: WrongAnswer},
+			Identity: Identity{Grader: "2.0.0"},
+			Grade:    Grade{Verdict: WrongAnswer},
 		}, false},
 		{"a version that cannot be read", Result{
-			Submission: Submission{Grader: "1.x"},
-			Grade:      Grade{Verdict: WrongAnswer},
+			Identity: Identity{Grader: "1.x"},
+			Grade:    Grade{Verdict: WrongAnswer},
 		}, false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {

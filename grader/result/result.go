@@ -13,7 +13,7 @@ const Schema = "isrgrade/1"
 // A field's group says what a student may see of it. [Conceal] always shows the first three groups, and may withhold
 // the [Diagnosis]. It has a rule for each field outside the groups, and drops one that has none.
 type Result struct {
-	Submission
+	Identity
 	Grade
 	VisibleFindings
 	Diagnosis

@@ -57,7 +57,7 @@ func Conceal(r Result, show Show) Result {
 		return r
 	}
 	// Only what is copied here is shown, so a new field outside the groups is hidden until it gets a rule.
-	shown := Result{Submission: r.Submission, Grade: r.Grade, VisibleFindings: r.VisibleFindings}
+	shown := Result{Identity: r.Identity, Grade: r.Grade, VisibleFindings: r.VisibleFindings}
 	shown.Cases = concealCases(r.Cases, show)
 	shown.Flaky = concealFlaky(r, show)
 	shown.Error = r.errorWithoutHiddenNames()

@@ -90,9 +90,9 @@ func TestTheSearchEndsWhenTheUserHasWaitedAndSaysSo(t *testing.T) {
 	for _, language := range []string{"Python", "Go"} {
 		crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
 		result := result.Result{
-			Submission: result.Submission{Track: "isr"},
-			Grade:      result.Grade{Verdict: result.RunTimeError},
-			Cases:      []result.CaseResult{crashed},
+			Identity: result.Identity{Track: "isr"},
+			Grade:    result.Grade{Verdict: result.RunTimeError},
+			Cases:    []result.CaseResult{crashed},
 		}
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 		err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
@@ -122,9 +122,9 @@ func TestANamedFaultLimitsTheCPUTimeOfTheSearchAndNotItsWallTime(t *testing.T) {
 	prepared := toolchain.Prepared{Folder: t.TempDir(), Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}}
 	for _, g.LocateTime = range []time.Duration{0, time.Hour} {
 		result := result.Result{
-			Submission: result.Submission{Track: "isr"},
-			Diagnosis:  result.Diagnosis{Mistakes: []result.Claim{{ID: "never-shrinks"}}},
-			Cases:      []result.CaseResult{{Verdict: result.WrongAnswer}},
+			Identity:  result.Identity{Track: "isr"},
+			Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "never-shrinks"}}},
+			Cases:     []result.CaseResult{{Verdict: result.WrongAnswer}},
 		}
 		r, began := &deadlineRunner{}, time.Now()
 		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
@@ -144,7 +144,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 		return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops\n")}, nil
 	}}
 	var log strings.Builder
-	result := result.Result{Submission: result.Submission{Track: "isr"}}
+	result := result.Result{Identity: result.Identity{Track: "isr"}}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 	g.addEdits(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
@@ -201,7 +201,7 @@ func TestTheSearchForAnEditLeavesOutTheExam(t *testing.T) {
 	if g.Suite, err = grader.NewSuite(&exercise, parts); err != nil {
 		t.Fatal(err)
 	}
-	goal, _ := g.editGoal(t.Context(), result.Result{Submission: result.Submission{Track: "isr"}}, lead{})
+	goal, _ := g.editGoal(t.Context(), result.Result{Identity: result.Identity{Track: "isr"}}, lead{})
 	count := map[string]int{}
 	for _, c := range goal.Cases {
 		count[c.Stage]++

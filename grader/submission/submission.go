@@ -79,7 +79,7 @@ type Grader struct {
 	Toolchain toolchain.Options
 	Seed      uint64 // the seed of the random cases; 0 if there are none
 	Version   string // the version of isrgrade
-	Edition   int    // see [result.Submission.Edition]
+	Edition   int    // see [result.Identity.Edition]
 }
 
 // Grade grades one submission under the given name, using the runners concurrently. If the submission has

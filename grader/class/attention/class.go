@@ -73,7 +73,7 @@ type ClaimedMistake struct {
 type Index struct {
 	Title     string
 	Date      string    // date of the grading; "" for none
-	Edition   int       // see [result.Submission.Edition]
+	Edition   int       // see [result.Identity.Edition]
 	Summaries []Summary // in the order of the table
 	// Page returns the path of a student's page, relative to the page of the class, or "" if the student
 	// has none. If Page is nil, there are no links.

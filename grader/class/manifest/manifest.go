@@ -70,7 +70,7 @@ type Manifest struct {
 	// Newest holds, by id, the newest version that any run has seen.
 	Newest      map[string]Seen `json:"newest,omitempty"`
 	HiddenCases int             `json:"hidden_cases,omitempty"`
-	// Edition is that of the run's cases; see [result.Submission.Edition]. Releases before 1.18.0 did not store it.
+	// Edition is that of the run's cases; see [result.Identity.Edition]. Releases before 1.18.0 did not store it.
 	Edition int `json:"edition,omitempty"`
 	// OtherEdition is a warning that the settings file has another one; see [Stated].
 	OtherEdition string `json:"other_edition,omitempty"`

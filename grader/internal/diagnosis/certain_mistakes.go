@@ -40,7 +40,7 @@ func (s *subject) newSession(runs []trial.Run) *mistakesearch.Session {
 	return s.Engine().NewSession(program, program.evidence(runs))
 }
 
-func (s sessionSubject) Run(ctx context.Context, traces []*cases.Trace) ([]mistakesearch.Run, error) {
+func (s sessionSubject) Run(ctx context.Context, traces []*cases.Trace) ([]mistakesearch.Observation, error) {
 	var all []trial.Case
 	for _, trace := range traces {
 		cached, known := s.caseCache.Load(trace)
@@ -55,14 +55,14 @@ func (s sessionSubject) Run(ctx context.Context, traces []*cases.Trace) ([]mista
 
 // evidence converts runs for the diagnosis. Cut marks output that may be incomplete, and Noisy a run with a
 // problem that no wrong rule explains.
-func (s sessionSubject) evidence(runs []trial.Run) []mistakesearch.Run {
+func (s sessionSubject) evidence(runs []trial.Run) []mistakesearch.Observation {
 	if s.roundsNumbers {
 		runs = hints.WithSmallNumbers(runs)
 	}
-	evidence := make([]mistakesearch.Run, len(runs))
+	evidence := make([]mistakesearch.Observation, len(runs))
 	for i := range runs {
 		r := &runs[i]
-		evidence[i] = mistakesearch.Run{
+		evidence[i] = mistakesearch.Observation{
 			Trace: r.Trace, Printed: r.Replies, Cut: r.EndedBadly(), Noisy: s.roundsNumbers || r.HasNonRuleFault(),
 		}
 	}

@@ -52,7 +52,7 @@ func (x *Exercise) UsableRuns(runs []trial.Run) []trial.Run {
 func (x *Exercise) ClosestMistakes(runs []trial.Run) mistakesearch.ScoredHypothesis {
 	search := mistakesearch.Search{Track: x.Engine().Track, Reach: mistakesearch.Quick}
 	for _, run := range runs {
-		search.Runs = append(search.Runs, mistakesearch.Run{Trace: run.Trace, Printed: run.Replies})
+		search.Runs = append(search.Runs, mistakesearch.Observation{Trace: run.Trace, Printed: run.Replies})
 	}
 	return search.Best()[0]
 }

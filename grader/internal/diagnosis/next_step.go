@@ -136,9 +136,9 @@ func (s *subject) implementsLaterStage(named mistakesearch.Hypothesis, current i
 	engine := s.Engine()
 	for i, entry := range engine.Entries {
 		stage := s.exercise.StageIndex(entry.Unwritten)
-		// Consider only the mutations that leave out a later stage. If a stage has Shortcuts, a program may lack any subset of
-		// its rules, so only the mutation that leaves out the whole stage is considered.
-		if stage <= current || s.exercise.Stages[stage].Shortcuts && !entry.IsUnwrittenStage() || !engine.Allows(named, i) {
+		// Consider only the mutations that leave out a later stage. If a stage is PartlyLeftOut, a program may lack any
+		// subset of its rules, so only the mutation that leaves out the whole stage is considered.
+		if stage <= current || s.exercise.Stages[stage].PartlyLeftOut && !entry.IsUnwrittenStage() || !engine.Allows(named, i) {
 			continue
 		}
 		with, without := engine.Program(named), engine.Program(named.With(mistakesearch.Mutation{Entry: i}))

@@ -49,7 +49,7 @@ func withoutStages(engine *mistakesearch.Engine, stages []cases.Stage, bits uint
 		if len(ids) == 0 {
 			ids = []string{stage.ID} // the stage's nameless entry
 		}
-		if stage.Shortcuts {
+		if stage.PartlyLeftOut {
 			ids = []string{ids[random.IntN(len(ids))]}
 		}
 		mutation := mistakesearch.Mutation{Entry: engine.Find(ids[0])}

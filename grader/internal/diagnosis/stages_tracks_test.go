@@ -83,7 +83,7 @@ func leftOutOf(track *mistakesearch.Engine, stage cases.Stage) mistakesearch.Hyp
 	var hypothesis mistakesearch.Hypothesis
 	for _, id := range stage.LeftOut {
 		hypothesis = hypothesis.With(mistakesearch.Mutation{Entry: track.Find(id)})
-		if stage.Shortcuts {
+		if stage.PartlyLeftOut {
 			break
 		}
 	}
@@ -100,7 +100,7 @@ func hasNameless(suite *testSuite, stage string) bool {
 func checkStep(t *testing.T, suite *testSuite, r result.Result, written int) {
 	t.Helper()
 	next := suite.exercise.Stages[written]
-	if next.Shortcuts && written == len(suite.exercise.Stages)-1 {
+	if next.PartlyLeftOut && written == len(suite.exercise.Stages)-1 {
 		return // a single shortcut is an ordinary mistake
 	}
 	if r.Step == nil || r.Step.Stage != next.ID || r.Step.Rule != next.Rule {

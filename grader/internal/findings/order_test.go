@@ -123,8 +123,8 @@ func TestACrashThatMayHaveDamagedMemoryComesBeforeStrayOutput(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := result.Result{
-				Submission: result.Submission{Language: test.language},
-				Grade:      result.Grade{Verdict: result.RunTimeError, NextStage: "2-fetch"},
+				Identity: result.Identity{Language: test.language},
+				Grade:    result.Grade{Verdict: result.RunTimeError, NextStage: "2-fetch"},
 			}
 			r.Cases = []result.CaseResult{{Stage: "2-fetch", Verdict: result.RunTimeError,
 				Evidence: &result.Evidence{}}}

@@ -40,7 +40,7 @@ func (c *Config) predatesEditions() bool {
 // usesBuiltInCases reports false if a folder of cases replaces the built-in ones. The edition then has no effect.
 func (c *Config) usesBuiltInCases() bool { return c.Suites.Cases == "" }
 
-// EditionInUse returns the value of [result.Submission.Edition].
+// EditionInUse returns the value of [result.Identity.Edition].
 func (c *Config) EditionInUse() int {
 	if !c.usesBuiltInCases() {
 		return 0

@@ -33,7 +33,7 @@ func TestChanges(t *testing.T) {
 		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, result.TimeLimitExceeded), "4 cases that passed fail (a, b, …)."},
 		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false},
 			result.Result{
-				Submission: result.Submission{Build: &result.Build{}},
+				Identity: result.Identity{Build: &result.Build{}},
 			}, "2 cases that passed fail: it no longer builds."},
 		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{
 			Grade: result.Grade{NotRun: 2},
@@ -44,7 +44,7 @@ func TestChanges(t *testing.T) {
 			Cases: ran(failed).Cases,
 		}, ""},
 		{"it never compiled", map[string]bool{}, result.Result{
-			Submission: result.Submission{Build: &result.Build{}},
+			Identity: result.Identity{Build: &result.Build{}},
 		}, ""},
 		{"a case that was not run before", map[string]bool{"a": true}, ran(passed, passed), ""},
 		{"the last check stopped early", map[string]bool{"a": false}, ran(passed, passed), "1 case that failed passes now."},

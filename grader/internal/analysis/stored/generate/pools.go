@@ -34,7 +34,8 @@ func unsplitPairs(
 	for _, h := range hypotheses {
 		search := mistakesearch.Search{Track: track}
 		for _, c := range builtIn {
-			search.Runs = append(search.Runs, mistakesearch.Run{Trace: c.Trace, Printed: track.Lines(h, c.Trace)})
+			run := mistakesearch.Observation{Trace: c.Trace, Printed: track.Lines(h, c.Trace)}
+			search.Runs = append(search.Runs, run)
 		}
 		for _, other := range search.Alternatives(h) {
 			if p := (pair{track.Program(h), track.Program(other)}); !slices.ContainsFunc(earlier, p.splitBy) {
