@@ -3,7 +3,6 @@
 import dataclasses
 import pathlib
 import re
-import subprocess
 import sys
 
 
@@ -40,18 +39,16 @@ def all_forms(repository: pathlib.Path) -> list[Form]:
         _, *parts = re.split(r"(?m)^-- (.+) --\n", archive)
         return {name: text for name, text in zip(parts[::2], parts[1::2]) if not name.startswith("faults/")}
 
-    # The shim of a version manager would be started for each case, but only by the other graders.
-    python = subprocess.check_output(["python3", "-c", "import sys; print(sys.executable, end='')"], text=True)
     gcc, javac = ["gcc", "-O2", "-pthread", "-o", "leader", "leader.c", "-lm"], ["javac", "Leader.java"]
     return [
         Form("C", accepted("leader.c"), ["./leader"], edits("> lag_max", ">= lag_max", "size >= min_isr"), gcc),
-        Form("Python", accepted("leader.py"), [python, "leader.py"],
+        Form("Python", accepted("leader.py"), ["python3", "leader.py"],
              edits("> self.lag_max", ">= self.lag_max", ">= self.min_isr")),
         Form("JavaScript", accepted("leader.js"), ["node", "leader.js"],
              edits("<= lagMax", "< lagMax", ">= Number(minIsr)", "1n")),
         Form("Java", accepted("Leader.java"), ["java", "Leader"],
              edits("> partition.lagMax", ">= partition.lagMax", ">= minIsr"), javac),
-        Form("Python package", modern("python-package"), [python, "-m", "tracker"],
+        Form("Python package", modern("python-package"), ["python3", "-m", "tracker"],
              edits("> lag_max", ">= lag_max", ">= int(min_isr)")),
         Form("ES module", modern("javascript-module"), ["node", "main.mjs"],
              edits("> this.lagMax", ">= this.lagMax", ">= this.minIsr", "1n")),

@@ -203,11 +203,20 @@ def must_accept(name, said, count):
         sys.exit(f"{name} did not accept the right program:\n{said}")
 
 
+def skip_python_shim(folder: str) -> None:
+    """Puts the Python that python3 starts first on PATH. A version manager's shim takes longer than Python itself."""
+    python = subprocess.check_output(["python3", "-c", "import sys; print(sys.executable, end='')"], text=True)
+    os.symlink(python, os.path.join(folder, "python3"))
+    os.environ["PATH"] = folder + os.pathsep + os.environ["PATH"]
+
+
 if __name__ == "__main__":
     # Node would read these certificates at every start, but only for the other graders: isrgrade does not pass the variable on.
     os.environ.pop("NODE_EXTRA_CA_CERTS", None)
     root = pathlib.Path(sys.argv[2]).resolve()
     known = {form.name: form for form in all_forms(root)}
     arguments = os.path.abspath(sys.argv[1]), root, int(sys.argv[3]), [known[name] for name in sys.argv[4:] or known]
-    measure(*arguments)
-    measure_class(*arguments)
+    with tempfile.TemporaryDirectory() as links:
+        skip_python_shim(links)
+        measure(*arguments)
+        measure_class(*arguments)
