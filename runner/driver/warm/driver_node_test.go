@@ -5,6 +5,7 @@ package warm
 import (
 	"os"
 	"os/exec"
+	"strings"
 	"testing"
 
 	"isrgrade/internal/testing/tier"
@@ -129,6 +130,11 @@ func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
 		{"order", "main.mjs", `process.nextTick(console.log, 3); Promise.resolve(2).then(console.log); console.log(1);` +
 			`await new Promise((done) => setTimeout(done, 20)); console.log(4)`, 2},
 		{"exit", "main.mjs", lines + `for await (const line of rl) process.exit(3); console.log("never")`, 2},
+		{"TypeScript", "main.ts", lines + `import { first, type Pair } from "./typed.ts"; const pair: Pair = [1, 2];` +
+			echo + `console.log(first(pair), first(pair), import.meta.main)`, 2},
+		{"TypeScript as CommonJS", "main.ts", `const text: string = require("fs").readFileSync(0, "utf8");` +
+			`console.log(text, require.main === module)`, 2},
+		{"TypeScript with an enum", "main.ts", fs + `enum E { A } console.log(E[0], fs.readFileSync(0, "utf8"))`, 2},
 		{"endless await", "main.mjs", `await new Promise(() => {})`, 0},
 		{"exception", "main.mjs", `await 1; null.x`, 0},
 		{"failed assertion", "main.mjs", `import assert from "assert"; try { assert.equal(1, 2) } catch {}`, 0},
@@ -146,6 +152,9 @@ func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
 	for _, test := range tests {
 		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
+			if _, err := exec.LookPath("tsx"); err != nil && strings.Contains(test.source, "enum") {
+				t.Skipf("needs tsx: %v", err)
+			}
 			prepared := prepareFiles(t, tools, test.main, test.source,
 				"package.json", `{"main": "`+test.main+`", "imports": {"#count": "./count.mjs"}}`,
 				"count.mjs", `let n = 0; export const next = () => ++n, isMain = import.meta.main`,

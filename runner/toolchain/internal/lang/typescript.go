@@ -33,6 +33,7 @@ func TypeScript() Language {
 
 		BuildLoadsModules: true,
 		WarmStart:         driver.NodeWarm,
+		WarmNote:          driver.NodeWarmNote,
 		Diagnostics: Diagnostics{
 			ParseStack: sourceline.NodeStack, FindLoop: sourceline.NodeLoop, EditSyntax: sourceedit.JavaScript(),
 			QuickBuildReplacements: []string{"{node} {main}", ""}, // a run finds the errors that this check would
