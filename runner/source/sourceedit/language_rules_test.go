@@ -141,6 +141,7 @@ func TestOnlyCodeIsEdited(t *testing.T) {
 		{"Java", "Map<Integer, List<Long>> m; /* é < b */"},
 		{"C++", "const char *s = R\"(\" a < b \")\";"},
 		{"Rust", "const S: &str = r##\"\"# a < b \"\"##;"},
+		{"Rust", "fn f() { let Some(_) = g() else { return }; }"},
 		{"Go", "var s = `a\n< b`"},
 		{"JavaScript", "const s = 'a < b' ?? /a<b/;"},
 	} {

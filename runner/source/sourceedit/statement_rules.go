@@ -33,6 +33,8 @@ var (
 	// bareIfPattern matches code such as `if (f(a) > b)`.
 	bareIfPattern = lazy(`^if *\(BALANCED\)\s*`)
 	elsePattern   = lazy(`\belse\b`)
+	// letElsePattern matches code such as `let Some(f) = find(id) else`.
+	letElsePattern = lazy(`^let\b[^{]*\belse$`)
 	// bodyPattern matches code such as `while (a)`.
 	bodyPattern = lazy(`^(?:if|else|for|while)\b`)
 	// bareJumpPattern matches code such as `break;`.
@@ -81,6 +83,10 @@ func (f File) removal(s *statement) []Edit {
 	code := f.codeOf(s.span)
 	isSimple := f.isMovable(s) && !f.isDeclaration(s) && !compoundPattern().MatchString(code)
 	if !isSimple && !f.isPlainIf(s) && !bareJumpPattern().MatchString(code) {
+		return nil
+	}
+	// rustc would report the missing jump outside of the edit, which then cannot be told from the others of a schema.
+	if letElsePattern().MatchString(s.parent.head) && s.neighbor(1) == nil {
 		return nil
 	}
 	lines := f.withLines(s)
