@@ -71,8 +71,14 @@ func (b builder) doesBetter(
 		got, err := b.runners[0].Run(ctx, other.Spec, failed.input, b.retryOptions(true /* timedOut */).Limits)
 		isLimited := got.Ending != runner.Exited && got.Ending != runner.Signaled
 		endsAlike := got.Ending == failed.outcome.Ending && got.ExitCode == failed.outcome.ExitCode
-		if err != nil || isLimited || endsAlike && bytes.Equal(got.Stdout, failed.outcome.Stdout) {
+		if err != nil || isLimited {
 			return false, err
+		}
+		if endsAlike { // grading has not kept the output, so the usual build must run again
+			again, err := b.runners[0].Run(ctx, usual.Spec, failed.input, b.retryOptions(true /* timedOut */).Limits)
+			if err != nil || bytes.Equal(got.Stdout, again.Stdout) {
+				return false, err
+			}
 		}
 	}
 	// Both trials end at their first timeout, and neither records it.
