@@ -102,8 +102,8 @@ func (g Grader) locate(
 	return found, ctx.Err()
 }
 
-// findLines collects the suspect source lines from three sources: where the program crashes or loops, where a small edit
-// makes cases pass, and where a printed word is misspelled.
+// findLines collects the suspect source lines from three sources: where the program crashes or loops, where a small
+// edit makes cases pass, and where a printed word is misspelled.
 func (g Grader) findLines(
 	ctx context.Context, runners []runner.Runner, prepared toolchain.Prepared, r result.Result, known lead,
 ) locate.Findings {

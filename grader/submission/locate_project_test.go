@@ -56,8 +56,9 @@ func TestIntegrationALineIsFoundInTheLibraryOfAProject(t *testing.T) {
 			test.files[test.library] = asLibrary.Replace(source)
 			project := toolchain.Submission{Path: writeTree(t, test.files)}
 			got, err := g.Grade(t.Context(), []runner.Runner{openAtLimits(t)}, project, "ada", nil)
-			if err != nil || len(got.Locations) == 0 || got.Locations[0].File != test.library || got.Locations[0].Line != line {
-				t.Errorf("got %+v, the note %q and %v; want %s:%d", got.Locations, got.SearchNote, err, test.library, line)
+			at := got.Locations
+			if err != nil || len(at) == 0 || at[0].File != test.library || at[0].Line != line {
+				t.Errorf("got %+v, the note %q and %v; want %s:%d", at, got.SearchNote, err, test.library, line)
 			}
 			if !slices.Equal(got.Run[:min(2, len(got.Run))], []string{test.tool, "run"}) {
 				t.Errorf("the command for the user is %q", got.Run)

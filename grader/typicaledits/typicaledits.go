@@ -21,7 +21,7 @@ const (
 	owner       = `(?:\w+(?:\.|->))*`                                   // such as `this.` or `state->`, or nothing
 	fetchOffset = `(?i:(?:fetch_?)?off(?:set)?)`                        // such as `off` or `fetchOffset`
 	watermark   = `\w*(?i:hw|water)\w*`                                 // such as `hw` or `highWatermark`
-	setsHW      = `(` + owner + watermark + `) *= *([A-Za-z][^;{}\n]*)` // such as `this.hw = low`, with a group for each side
+	setsHW      = `(` + owner + watermark + `) *= *([A-Za-z][^;{}\n]*)` // such as `this.hw = low`, in two groups
 	isr         = `[\w.>\[\]-]*(?i:isr|sync)\w*(?:\[[^\]\n]*\])?`       // such as `p->in_sync[i]`
 	// joins matches code such as `inSync = true` or `isr.add(id)`.
 	joins = isr + `(?: *= *(?:true|1)|\.(?:add|insert|push|push_back)\(BALANCED\))`
@@ -37,7 +37,8 @@ func AddTo(s sourceedit.Syntax) *sourceedit.Syntax {
 	s.Quantities = []sourceedit.Quantity{
 		// Offsets, such as `leaderLeo`; times, such as `fetch_ts` or `seenAt`; and brokers, such as `inSync`.
 		{IsNumber: true, Names: regexp.MustCompile(`(?i:leo|off|hw|water|end|low|small)`)},
-		{IsNumber: true, Names: regexp.MustCompile(`(?i:time|now|caught|lag)|(?:^|_)(?:t|ts|at|ms)$|[a-z](?:T|At|Ms)$`)},
+		{IsNumber: true,
+			Names: regexp.MustCompile(`(?i:time|now|caught|lag)|(?:^|_)(?:t|ts|at|ms)$|[a-z](?:T|At|Ms)$`)},
 		{IsCollection: true, Names: regexp.MustCompile(`(?i:isr|sync|replica|follower|broker|member|^ids$)`)},
 	}
 	return &s
@@ -55,7 +56,8 @@ func rules(s sourceedit.Syntax) []sourceedit.Rule {
 	return []sourceedit.Rule{
 		{Fixes: fallingHW + "|" + earlyJoin, Find: sourceedit.StraySemicolon, With: []string{"$1"}},
 		// `offset >= lowest()` becomes `offset >= hw`.
-		{Fixes: earlyJoin + "|" + lateJoin, Find: `(\b` + fetchOffset + ` *[<>]=? *)OPERAND`, With: []string{"${1}<hw>"}},
+		{Fixes: earlyJoin + "|" + lateJoin, Find: `(\b` + fetchOffset + ` *[<>]=? *)OPERAND`,
+			With: []string{"${1}<hw>"}},
 		// `if (a) hw = low;` becomes `if (a && low > hw) hw = low;`.
 		narrowing(s, fallingHW, setsHW, "$5 > $4"),
 		// `if (a) isr.add(id);` becomes `if (a && offset >= hw) isr.add(id);`.
@@ -63,7 +65,8 @@ func rules(s sourceedit.Syntax) []sourceedit.Rule {
 		// `hw = low;` becomes `if (low > hw) { hw = low; }`.
 		{Fixes: fallingHW, Find: before + setsHW + after, With: []string{"${1}if ($3 > $2) { $2 = $3; }$4"}},
 		// `isr.add(id);` becomes `if (offset >= hw) { isr.add(id); }`.
-		{Fixes: earlyJoin, Find: before + `(` + joins + `)` + after, With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
+		{Fixes: earlyJoin, Find: before + `(` + joins + `)` + after,
+			With: []string{"${1}if (<offset> >= <hw>) { $2; }$3"}},
 		// `if (offset >= leo) isr.add(id);` becomes `if (offset >= hw) isr.add(id);`.
 		{Fixes: lateJoin, Find: `(?:>=|==) *OPERAND([^\n;]*\s*` + joins + `)`, With: []string{">= <hw>$1"}},
 		// Remove an if that guards an assignment with a comparison. This rule comes before the one that changes the
@@ -85,8 +88,8 @@ func narrowing(s sourceedit.Syntax, fixes, statement, test string) sourceedit.Ru
 	return sourceedit.Rule{Fixes: fixes, Find: head + statement + `)`, With: with}
 }
 
-// withNames fills in the placeholders <offset> and <hw> of a template with the program's names for the offset of a fetch
-// and for the high watermark. It returns one template for each plausible choice, or nil if it finds no names.
+// withNames fills in the placeholders <offset> and <hw> of a template with the program's names for the offset of a
+// fetch and for the high watermark. It returns one template for each plausible choice, or nil if it finds no names.
 func withNames(template string, m sourceedit.Match) []string {
 	if !strings.Contains(template, "<hw>") {
 		return []string{template}

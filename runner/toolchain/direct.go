@@ -18,8 +18,8 @@ import (
 	"isrgrade/runner/toolchain/internal/workspace"
 )
 
-// This file compiles a project without its build tool. The search for a faulty line needs such a direct build, because it
-// changes the compiler's flags and rebuilds many times.
+// This file compiles a project without its build tool. The search for a faulty line needs such a direct build, because
+// it changes the compiler's flags and rebuilds many times.
 
 // BuildTool returns the tool that built the program: "make", "CMake" or "Cargo". It returns "" for any other program.
 func (p Prepared) BuildTool() string {
@@ -43,9 +43,9 @@ func (b *buildState) buildTool() string {
 	return ""
 }
 
-// DirectBuild compiles the sources of a program that has a [Prepared.BuildTool] as if they were no project. Such a build
-// lacks the project's settings, so it is returned only if isSame reports that it behaves like p. The caller must close it.
-// Otherwise DirectBuild returns p and false.
+// DirectBuild compiles the sources of a program that has a [Prepared.BuildTool] as if they were no project. Such a
+// build lacks the project's settings, so it is returned only if isSame reports that it behaves like p. The caller must
+// close it. Otherwise DirectBuild returns p and false.
 func (p Prepared) DirectBuild(ctx context.Context, r runner.Runner, isSame func(Prepared) bool) (Prepared, bool) {
 	defer debuglog.Phase(ctx, "direct build")()
 	direct := p.build.preparer
@@ -69,8 +69,8 @@ func (p Prepared) DirectBuild(ctx context.Context, r runner.Runner, isSame func(
 	return p, false
 }
 
-// mainFiles returns the sources from which the project's executable may have been built, relative to p.Root and with the
-// likeliest first.
+// mainFiles returns the sources from which the project's executable may have been built, relative to p.Root and with
+// the likeliest first.
 func (p Prepared) mainFiles() []string {
 	const maxTried = 2
 	mains := lists.Filter(programs.AllSources(p.Root), func(name string) bool {

@@ -139,6 +139,7 @@ func operatorRules() []Rule {
 		// Remove the right or the left operand of && or ||. `if (a && b)` becomes `if (a)`.
 		{Rank: RankPossible, Find: ` *(?:&&|\|\|)(?:[^()&|{};?\n]|\(BALANCED\))+?(\s*[)&|{;?])`, With: []string{"$1"}},
 		// `if (a && b)` becomes `if (b)`.
-		{Rank: RankPossible, Find: `(\bif *\(|\bif +|\bcase +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`, With: []string{"$1"}},
+		{Rank: RankPossible, Find: `(\bif *\(|\bif +|\bcase +)(?:[^()&|{};\n]|\(BALANCED\))+(?:&&|\|\|) *`,
+			With: []string{"$1"}},
 	}
 }

@@ -28,7 +28,8 @@ type Rule struct {
 	Find string
 	// With lists the replacements of the match, as templates for [regexp.Regexp.Expand].
 	With []string
-	// Fill, if not nil, turns each of those into any number of templates, such as one for each name that the program has.
+	// Fill, if not nil, turns each of those into any number of templates, such as one for each name that the program
+	// has.
 	Fill func(template string, m Match) []string
 	// Rank says how likely the edit is to help, from [RankTypical] to [RankLastResort].
 	Rank int

@@ -86,8 +86,8 @@ func isReadFirst(name, code string) bool {
 	return match != nil && match[1]+match[2] != ""
 }
 
-// withWords is a [Rule.Fill] for a match that is a string literal with one character on either side. If that literal is a
-// word in capitals, it replaces the placeholder <word> by each such literal of the source.
+// withWords is a [Rule.Fill] for a match that is a string literal with one character on either side. If that literal is
+// a word in capitals, it replaces the placeholder <word> by each such literal of the source.
 func withWords(template string, m Match) (templates []string) {
 	word := regexp.MustCompile(`["'][A-Z_]{2,}["']`) // such as `"NOT_LEADER"`
 	if literal := m.Source[m.Start+1 : m.End-1]; word.FindString(literal) != literal {
@@ -99,8 +99,8 @@ func withWords(template string, m Match) (templates []string) {
 	return templates
 }
 
-// withSwappedArguments is a [Rule.Fill] for a match that is a call. It returns the call with each two neighbors among its
-// arguments exchanged.
+// withSwappedArguments is a [Rule.Fill] for a match that is a call. It returns the call with each two neighbors among
+// its arguments exchanged.
 func withSwappedArguments(_ string, m Match) (templates []string) {
 	open := m.Start + strings.IndexByte(m.Code[m.Start:], '(') + 1
 	var arguments []span
@@ -111,7 +111,8 @@ func withSwappedArguments(_ string, m Match) (templates []string) {
 	for i := 1; i < len(arguments); i++ {
 		a, b, source := arguments[i-1], arguments[i], m.Source
 		swapped := source[b.start:b.end] + source[a.end:b.start] + source[a.start:a.end]
-		templates = append(templates, strings.ReplaceAll(source[m.Start:a.start]+swapped+source[b.end:m.End], "$", "$$"))
+		call := source[m.Start:a.start] + swapped + source[b.end:m.End]
+		templates = append(templates, strings.ReplaceAll(call, "$", "$$"))
 	}
 	return templates
 }

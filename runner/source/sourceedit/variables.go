@@ -141,7 +141,7 @@ func variablesOf(code string) []string { return wordsOf(fieldPattern().ReplaceAl
 func (f File) otherVariables(s *statement, rank int) (edits []Edit) {
 	own := f.ownCode(s)
 	body := span{s.start + len(loopHeadPattern().FindString(own)), s.end} // many edits of a loop's head would make it endless
-	if f.isDeclaration(s) { // a variable has no value in its own initializer
+	if f.isDeclaration(s) {                                               // a variable has no value in its own initializer
 		own = strings.TrimPrefix(own, f.declarators(s))
 	}
 	scope := slices.Concat(f.namesInScope(s), variablesOf(own))
@@ -194,7 +194,8 @@ type Quantity struct {
 func (f *File) findQuantities() {
 	f.quantities = map[string]Quantity{}
 	for _, r := range f.references {
-		if at := slices.IndexFunc(f.syntax.Quantities, func(q Quantity) bool { return q.Names.MatchString(r.name) }); at >= 0 {
+		isSuggested := func(q Quantity) bool { return q.Names.MatchString(r.name) }
+		if at := slices.IndexFunc(f.syntax.Quantities, isSuggested); at >= 0 {
 			f.quantities[r.name] = f.syntax.Quantities[at]
 		}
 	}

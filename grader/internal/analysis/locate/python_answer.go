@@ -20,11 +20,14 @@ func stopNote(code string) string {
 	case "size":
 		return tooLargeNote
 	case "unguarded":
-		return notTried + "this Python cannot keep an edited program from changing your files. Use CPython 3.9 or newer, or check --allow-edits if you wrote the program."
+		return notTried + "this Python cannot keep an edited program from changing your files. " +
+			"Use CPython 3.9 or newer, or check --allow-edits if you wrote the program."
 	case "process":
-		return notTried + "on Windows they cannot be made in a program that uses threads, signals, atexit, os._exit or sys.__stdout__."
+		return notTried + "on Windows they cannot be made in a program that uses " +
+			"threads, signals, atexit, os._exit or sys.__stdout__."
 	case "refused":
-		return notTried + "the program writes outside its working folder, starts a process, opens a socket or uses native code." + allowEditsAdvice
+		return notTried + "the program writes outside its working folder, starts a process, " +
+			"opens a socket or uses native code." + allowEditsAdvice
 	default:
 		return failedNote
 	}

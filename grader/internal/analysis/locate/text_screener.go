@@ -103,8 +103,9 @@ func (t *textSource) runShared(
 	return t.runners[worker].Run(ctx, spec, t.all[trace].Input, t.limits(isFirstRun && e != edit{}))
 }
 
-// builderOf returns the runner in which a worker builds each edit of a program without a schema, such as TypeScript that
-// needs esbuild. The worker's own runner serves only as a last resort, because its screener must be stopped for that.
+// builderOf returns the runner in which a worker builds each edit of a program without a schema, such as TypeScript
+// that needs esbuild. The worker's own runner serves only as a last resort, because its screener must be stopped for
+// that.
 func (t *textSource) builderOf(ctx context.Context, worker int) runner.Runner {
 	slot := &t.slots[worker]
 	if !t.copies[worker].RunsCompiler() {

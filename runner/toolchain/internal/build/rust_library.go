@@ -13,7 +13,8 @@ import (
 func (b Builder) compileWithLibrary(
 	ctx context.Context, w workspace.Dir, r recipe.Recipe, tools map[string]installed.Tool,
 ) ([]byte, error) {
-	// With --emit=metadata, as in a build for warnings, the file holds no code, and rustc needs to see that in its name.
+	// With --emit=metadata, as in a build for warnings, the file holds no code, and rustc needs to see that in its
+	// name.
 	file := "{out}/lib" + r.Library.Name + ".rlib"
 	if strings.Contains(r.Language.Build, "--emit=metadata") {
 		file = strings.TrimSuffix(file, ".rlib") + ".rmeta"
