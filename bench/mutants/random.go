@@ -40,20 +40,20 @@ func randomTrace(track *cases.Track, random gen.Rand) *cases.Trace {
 
 func (g *generator) draw(track *cases.Track) *cases.Trace {
 	g.unit, g.records = g.magnitude(limits.Time)/8, max(1, g.magnitude(limits.Offset)/16)
-	g.rarity = pick(g, 3, 8, 30)
-	g.now = pick(g, 0, 0, g.magnitude(limits.Time)/2)
+	g.rarity = g.pick(3, 8, 30)
+	g.now = g.pick(0, 0, g.magnitude(limits.Time)/2)
 	propose := g.begin(track.ID)
 	g.validator.Begin(&g.config)
 	// Give each kind of command a random weight for this trace, so that different traces stress different commands (as in
 	// swarm testing). A verb occurs in the list as often as its weight says.
 	var verbs []string
 	for _, verb := range track.Grammar.Verbs {
-		verbs = append(verbs, slices.Repeat([]string{verb.Name}, pick(g, 1, 2, 6)*weight(verb.Name))...)
+		verbs = append(verbs, slices.Repeat([]string{verb.Name}, g.pick(1, 2, 6)*weight(verb.Name))...)
 	}
 	var commands []reference.Command
-	length := 1 + g.Below(pick(g, 12, 50, 50, 100))
+	length := 1 + g.Below(g.pick(12, 50, 50, 100))
 	for tries := 0; len(commands) < length && tries < 10*length; tries++ {
-		command := propose(gen.Pick(g.Rand, verbs))
+		command := propose(g.Pick(verbs))
 		command.Time = g.now
 		if g.validator.Check(&command) != nil {
 			continue
@@ -71,7 +71,7 @@ func weight(verb string) int {
 	return max(1, map[string]int{"FETCH": 4, "STATUS": 2, "ANSWER": 2, "START": 2}[verb])
 }
 
-func pick[T any](g *generator, from ...T) T { return gen.Pick(g.Rand, from) }
+func (g *generator) pick[T any](from ...T) T { return g.Pick(from) }
 
 func (g *generator) unusual() bool { return g.OneIn(g.rarity) }
 
@@ -87,13 +87,13 @@ func (g *generator) magnitude(quantity limits.Quantity) int64 {
 
 // near picks one of the values, and sometimes adds or subtracts 1. The result is never negative.
 func (g *generator) near(values ...int64) int64 {
-	return max(0, pick(g, values...)+pick[int64](g, 0, 0, 0, -1, 1))
+	return max(0, g.pick(values...)+pick[int64](g, 0, 0, 0, -1, 1))
 }
 
 // duration returns a random timeout in ms for a command at the current time. It adds the time at which the timeout expires to
 // g.deadlines, so that a later command can be placed at that time.
 func (g *generator) duration() int64 {
-	ms := pick(g, 0, g.unit, g.upTo(g.unit), g.upTo(4*g.unit+9), g.magnitude(limits.Time), max(0, g.deadline()-g.now))
+	ms := g.pick(0, g.unit, g.upTo(g.unit), g.upTo(4*g.unit+9), g.magnitude(limits.Time), max(0, g.deadline()-g.now))
 	g.deadlines = append(g.deadlines, g.now+ms)
 	return ms
 }
@@ -102,14 +102,14 @@ func (g *generator) deadline() int64 {
 	if len(g.deadlines) == 0 {
 		return g.now
 	}
-	return pick(g, g.deadlines[max(0, len(g.deadlines)-8):]...)
+	return g.pick(g.deadlines[max(0, len(g.deadlines)-8):]...)
 }
 
 // wait advances the clock after a command. The step is usually small, but sometimes the clock jumps to within 1 ms of a
 // recent deadline, to test the rules at their boundaries. The time LAG_MAX (g.unit) after each command counts as a deadline.
 func (g *generator) wait() {
 	g.deadlines = append(g.deadlines, g.now+g.unit)
-	next := g.now + pick(g, 0, 0, 1, g.upTo(g.unit/8+2))
+	next := g.now + g.pick(0, 0, 1, g.upTo(g.unit/8+2))
 	if g.OneIn(6) {
 		next = max(g.now, g.near(g.deadline()))
 	}
@@ -119,11 +119,11 @@ func (g *generator) wait() {
 }
 
 // count returns a number of records to append.
-func (g *generator) count() int64 { return pick(g, 1, 1, 2, g.records, 1+g.upTo(g.records)) }
+func (g *generator) count() int64 { return g.pick(1, 1, 2, g.records, 1+g.upTo(g.records)) }
 
 func (g *generator) brokerIDs() []int64 {
 	var ids []int64
-	count := pick(g, 1, 2, 2, 2, 3, 3, 3, 4, 4, 5, g.Between(1, int(g.limits[limits.Brokers])))
+	count := g.pick(1, 2, 2, 2, 3, 3, 3, 4, 4, 5, g.Between(1, int(g.limits[limits.Brokers])))
 	for len(ids) < count {
 		if id := g.magnitude(limits.BrokerID); !slices.Contains(ids, id) {
 			ids = append(ids, id)
@@ -134,4 +134,4 @@ func (g *generator) brokerIDs() []int64 {
 
 func (g *generator) broker() int { return g.Below(len(g.config.Brokers)) }
 
-func (g *generator) minISR(brokers int) int { return g.Between(1, pick(g, brokers, min(2, brokers))) }
+func (g *generator) minISR(brokers int) int { return g.Between(1, g.pick(brokers, min(2, brokers))) }

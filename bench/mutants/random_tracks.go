@@ -37,7 +37,7 @@ func (g *generator) begin(track string) func(verb string) reference.Command {
 			leos = append(leos, leo)
 		}
 		recent := leos[max(0, len(leos)-3):]
-		return g.produceCommand(verb, pick(g, leo, leo, g.near(recent...), g.near(recent...), g.near(hw), g.upTo(leo)), hw).ToGeneric()
+		return g.produceCommand(verb, g.pick(leo, leo, g.near(recent...), g.near(recent...), g.near(hw), g.upTo(leo)), hw).ToGeneric()
 	}
 }
 
@@ -50,11 +50,11 @@ func (g *generator) produceCommand(verb string, fetchOffset, hw int64) produce.C
 		c.Kind, c.Follower, c.Offset = produce.Fetch, g.broker(), fetchOffset
 	case "PRODUCE":
 		c.Kind, c.ID, c.Timeout = produce.Produce, g.magnitude(limits.RequestID), g.duration()
-		c.Acks, c.Records = produce.Acks(pick(g, 0, 1, 2, 2, 2)), g.count()
+		c.Acks, c.Records = produce.Acks(g.pick(0, 1, 2, 2, 2)), g.count()
 	case "CONSUME":
 		c.Kind, c.ID, c.Timeout = produce.Consume, g.magnitude(limits.RequestID), g.duration()
-		c.Offset = pick(g, 0, hw, g.near(hw), g.upTo(hw))
-		c.Min = pick(g, 0, g.count(), g.near(hw-c.Offset), g.near(hw-c.Offset+g.count()), g.magnitude(limits.Offset))
+		c.Offset = g.pick(0, hw, g.near(hw), g.upTo(hw))
+		c.Min = g.pick(0, g.count(), g.near(hw-c.Offset), g.near(hw-c.Offset+g.count()), g.magnitude(limits.Offset))
 	case "RESIGN":
 		// Little can happen once the leader has resigned, so most proposals of RESIGN become STATUS.
 		if g.OneIn(6) {
@@ -70,28 +70,28 @@ func (g *generator) failoverCommand(verb string) failover.Command {
 	c.Kind = map[string]failover.Kind{
 		"PRODUCE": failover.Produce, "FETCH": failover.Fetch, "CRASH": failover.Crash, "STOP": failover.Stop,
 		"START": failover.Start, "RESTART": failover.Restart, "STATUS": failover.Status,
-		"ELECT": pick(g, failover.ElectPreferred, failover.ElectUnclean),
+		"ELECT": g.pick(failover.ElectPreferred, failover.ElectUnclean),
 	}[verb]
 	switch c.Kind {
 	case failover.Produce:
 		c.Record = failover.Record(g.config.Names.Add(g.name()))
 	case failover.Crash, failover.Restart:
-		c.Lost = pick(g, 0, 0, 1, g.Between(0, state.Brokers[c.Broker].LEO()))
+		c.Lost = g.pick(0, 0, 1, g.Between(0, state.Brokers[c.Broker].LEO()))
 	}
 	return c
 }
 
 func (g *generator) name() string {
-	name := make([]byte, pick(g, 1, 2, 2, 3, g.Between(1, int(g.limits[limits.Name]))))
+	name := make([]byte, g.pick(1, 2, 2, 3, g.Between(1, int(g.limits[limits.Name]))))
 	for i := range name {
-		name[i] = pick(g, []byte("019aAmz")...)
+		name[i] = g.pick([]byte("019aAmz")...)
 	}
 	return string(name)
 }
 
 func (g *generator) beginKafka(ids []int64) {
-	c := kafka.Config{LagMax: g.unit, MinISR: int64(g.minISR(len(ids) + 1)), Log: pick(g, 0, g.count())}
-	c.HW = pick(g, 0, c.Log, g.upTo(c.Log))
+	c := kafka.Config{LagMax: g.unit, MinISR: int64(g.minISR(len(ids) + 1)), Log: g.pick(0, g.count())}
+	c.HW = g.pick(0, c.Log, g.upTo(c.Log))
 	for _, id := range ids {
 		c.Brokers = append(c.Brokers, kafka.Broker{ID: id, Epoch: g.magnitude(limits.Epoch)})
 	}
@@ -109,8 +109,8 @@ func (g *generator) kafkaCommand(verb string) kafka.Command {
 		c.Epoch = max(1, g.near(s.Epoch, s.Epoch+1, s.Epoch+g.magnitude(limits.Epoch)/64))
 		c.Version = g.near(s.Version, s.Version+1, s.Version+g.magnitude(limits.Epoch)/64)
 	case "BROKER":
-		c.Kind, c.Health = kafka.Register, pick(g, kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown)
-		c.BrokerEpoch = s.Metadata[c.Broker].Epoch + pick(g, 0, 0, 1, g.upTo(200))
+		c.Kind, c.Health = kafka.Register, g.pick(kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown)
+		c.BrokerEpoch = s.Metadata[c.Broker].Epoch + g.pick(0, 0, 1, g.upTo(200))
 	case "APPEND":
 		c.Kind, c.Records, c.All = kafka.Append, g.count(), !g.OneIn(3)
 	case "FETCH":
@@ -118,7 +118,7 @@ func (g *generator) kafkaCommand(verb string) kafka.Command {
 	case "CHECK":
 		c.Kind = kafka.Check
 	case "ANSWER":
-		c.Kind, c.Answer = kafka.Respond, pick(g, kafka.OK, kafka.Answer(g.Between(int(kafka.OK), int(kafka.UnknownServerError))))
+		c.Kind, c.Answer = kafka.Respond, g.pick(kafka.OK, kafka.Answer(g.Between(int(kafka.OK), int(kafka.UnknownServerError))))
 	}
 	return c
 }
@@ -126,7 +126,7 @@ func (g *generator) kafkaCommand(verb string) kafka.Command {
 func (g *generator) kafkaFetch(s *kafka.State, broker int) kafka.Command {
 	c := kafka.Command{Kind: kafka.Fetch, Broker: broker, BrokerEpoch: s.Metadata[broker].Epoch, Epoch: s.Epoch, Last: kafka.Unknown}
 	follower := s.Followers[broker]
-	c.Offset = pick(g, s.LEO, g.near(s.LEO, s.HW, s.Start, follower.LEO, follower.LastFetchLeaderLEO, g.upTo(s.LEO)))
+	c.Offset = g.pick(s.LEO, g.near(s.LEO, s.HW, s.Start, follower.LEO, follower.LastFetchLeaderLEO, g.upTo(s.LEO)))
 	if g.unusual() {
 		c.BrokerEpoch = g.near(c.BrokerEpoch, follower.BrokerEpoch, g.magnitude(limits.Epoch))
 	}
@@ -134,8 +134,8 @@ func (g *generator) kafkaFetch(s *kafka.State, broker int) kafka.Command {
 		c.Epoch = g.near(c.Epoch, g.magnitude(limits.Epoch))
 	}
 	if len(s.Epochs) > 0 && g.OneIn(3) {
-		c.Last = g.near(pick(g, s.Epochs...).Epoch, s.Epoch, 0)
-		c.Offset = pick(g, c.Offset, g.near(pick(g, s.Epochs...).Offset))
+		c.Last = g.near(g.pick(s.Epochs...).Epoch, s.Epoch, 0)
+		c.Offset = g.pick(c.Offset, g.near(g.pick(s.Epochs...).Offset))
 	}
 	return c
 }

@@ -89,7 +89,7 @@ func (f *file) errorAt(path, advice, format string, args ...any) error {
 }
 
 // checkKeys rejects unknown keys in a section.
-func checkKeys[T any](f *file, section string, given map[string]T, known []string) error {
+func (f *file) checkKeys[T any](section string, given map[string]T, known []string) error {
 	for _, key := range slices.Sorted(maps.Keys(given)) {
 		if !slices.Contains(known, key) {
 			return f.errorAt(section+"."+key, "the keys are "+strings.Join(known, ", "), "there is no such key")
@@ -138,7 +138,7 @@ func (f *file) checkValues(handout []Template) error {
 			}
 		}
 	}
-	if err := cmp.Or(checkKeys(f, "words", f.Words, words), checkKeys(f, "separators", f.Separators, lists)); err != nil {
+	if err := cmp.Or(f.checkKeys("words", f.Words, words), f.checkKeys("separators", f.Separators, lists)); err != nil {
 		return err
 	}
 	for _, list := range lists {
@@ -167,7 +167,7 @@ func (f *file) parseSection(section string, texts map[string]string, handout []T
 	for _, template := range handout {
 		names = append(names, template.Name)
 	}
-	if err := checkKeys(f, section, texts, names); err != nil {
+	if err := f.checkKeys(section, texts, names); err != nil {
 		return nil, err
 	}
 	var lines []Line

@@ -26,7 +26,7 @@ func headerNumbers(grammar *reference.Grammar) []string {
 // readDefaults checks the "defaults" key of a dialect file, which gives the values of the header lines that
 // a trace may omit. It stores in d the header line for each default.
 func (f *file) readDefaults(d *Dialect, track *cases.Track) error {
-	if err := checkKeys(f, "defaults", f.Defaults, headerNumbers(&track.Grammar)); err != nil {
+	if err := f.checkKeys("defaults", f.Defaults, headerNumbers(&track.Grammar)); err != nil {
 		return err
 	}
 	d.defaultLines = map[string]string{}
@@ -59,7 +59,7 @@ func (f *file) openPoints(d *Dialect, track *cases.Track) (*cases.OpenPoints, er
 		return nil, f.errorAt("open.max_number", fmt.Sprintf("give %d or more", lowestMaxNumber), "it is %d", open.MaxNumber)
 	}
 	optional := slices.Sorted(maps.Keys(f.Defaults))
-	if err := checkKeys(f, "open.min_defaults", f.Open.MinDefaults, optional); err != nil {
+	if err := f.checkKeys("open.min_defaults", f.Open.MinDefaults, optional); err != nil {
 		return nil, err
 	}
 	// For the header values under open.min_defaults, the dialect does not specify the default. If the header line is

@@ -1,7 +1,6 @@
 package failover
 
 import (
-	"isrgrade/cases/gen"
 	"isrgrade/reference/failover" // the track's rules
 )
 
@@ -102,7 +101,7 @@ func operatorElects(s *script) {
 	}
 	s.maybeStatus()
 	if len(outside) == 0 && len(s.deadBrokers()) > 1 {
-		s.start(gen.Pick(s.Rand, s.deadBrokers()))
+		s.start(s.Pick(s.deadBrokers()))
 	}
 	s.electUnclean()
 	s.status()

@@ -50,7 +50,7 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	s.state, _ = failover.StateOf(s.Validator())
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.Rand, scenes).play(s)
+		s.Pick(scenes).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -75,7 +75,7 @@ func (s *script) newConfig(first scene, followers int) failover.Config {
 	// random numbers, and so change the traces that existing seeds produce.
 	ids := []int64{3, 5, 6, 7, 9, 0, 12, 21, 130, 1001}[:max(5, brokers)]
 	if s.OneIn(2) {
-		gen.Shuffle(s.Rand, ids)
+		s.Shuffle(ids)
 	}
 	config.Replicas = ids[:brokers]
 	return config
@@ -182,7 +182,7 @@ func (s *script) brokers(match func(*failover.Broker) bool) []int {
 			indices = append(indices, i)
 		}
 	}
-	gen.Shuffle(s.Rand, indices)
+	s.Shuffle(indices)
 	return indices
 }
 

@@ -22,10 +22,10 @@ func (r Rand) Between(low, high int) int { return low + r.Below(high-low+1) }
 func (r Rand) OneIn(n int) bool { return r.Below(n) == 0 }
 
 // Pick returns one of the values.
-func Pick[T any](r Rand, from []T) T { return from[r.Below(len(from))] }
+func (r Rand) Pick[T any](from []T) T { return from[r.Below(len(from))] }
 
 // Shuffle reorders the values in place, from the last to the first.
-func Shuffle[T any](r Rand, values []T) {
+func (r Rand) Shuffle[T any](values []T) {
 	for i := len(values) - 1; i > 0; i-- {
 		j := r.Below(i + 1)
 		values[i], values[j] = values[j], values[i]

@@ -4,7 +4,6 @@ import (
 	"math"
 	"slices"
 
-	"isrgrade/cases/gen"
 	"isrgrade/reference/isr" // the track's rules
 )
 
@@ -40,12 +39,12 @@ var (
 // too, and is usually between one and three.
 func (s *script) newConfig(followers int) isr.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Rand, []int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, 6})
+		followers = s.Pick([]int{0, 1, 1, 2, 2, 2, 2, 3, 3, 4, 5, 6})
 	}
 	return isr.Config{
-		LagMax:   gen.Pick(s.Rand, lagMaxChoices),
+		LagMax:   s.Pick(lagMaxChoices),
 		MinISR:   s.newMinISR(followers),
-		Replicas: s.distinctIDs(followers+1, minBrokerID, gen.Pick(s.Rand, maxIDChoices)),
+		Replicas: s.distinctIDs(followers+1, minBrokerID, s.Pick(maxIDChoices)),
 	}
 }
 

@@ -1,7 +1,5 @@
 package isr
 
-import "isrgrade/cases/gen"
-
 // This file holds the building blocks of scenes, the patterns of commands from which random traces
 // are built. They pick numbers at the boundaries of the rules, because that is where wrong programs
 // differ from correct ones. The script's methods Below and OneIn make random choices, and a value is
@@ -63,8 +61,8 @@ func (s *script) randomCommand() {
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.replica(follower)
 	offsets := []int64{0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO, s.hw(), s.hw(), s.leo(), s.leo()}
-	boundary := gen.Pick(s.Rand, offsets)
-	return boundary + gen.Pick(s.Rand, []int64{0, 0, 0, -1, 1})
+	boundary := s.Pick(offsets)
+	return boundary + s.Pick([]int64{0, 0, 0, -1, 1})
 }
 
 // boundaryWait returns a random time to wait, in ms. Usually it takes some follower's lag exactly to LAG_MAX or 1.5 *
@@ -73,11 +71,11 @@ func (s *script) boundaryWait() int64 {
 	for _, follower := range s.atMostOneFollower() {
 		if !s.OneIn(3) {
 			// Some wrong programs use 1.5 * LAG_MAX.
-			age := gen.Pick(s.Rand, []int64{s.lagMax(), s.lagMax() + s.lagMax()/2})
+			age := s.Pick([]int64{s.lagMax(), s.lagMax() + s.lagMax()/2})
 			return s.timeUntilLag(follower, age+int64(s.Below(2)))
 		}
 	}
-	return gen.Pick(s.Rand, []int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
+	return s.Pick([]int64{0, 1, s.lagMax() / 2, s.lagMax(), s.lagMax() + 1})
 }
 
 // dropFromISR lets time pass until the dropped followers lag by more than LAG_MAX, and then sends

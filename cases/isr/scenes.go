@@ -1,7 +1,5 @@
 package isr
 
-import "isrgrade/cases/gen"
-
 // scene is a pattern of commands from which random traces are built. Its description appears in the
 // opening comment of a generated trace. The script's methods Below, Between and OneIn make random choices.
 type scene struct {
@@ -79,7 +77,7 @@ func leaveAndReturn(s *script) {
 	for _, follower := range dropped {
 		s.fetch(follower, s.hw()+int64(s.Between(-1, 1)))
 		s.maybeStatus()
-		s.fetch(follower, gen.Pick(s.Rand, []int64{s.hw(), s.hw(), s.hw() + 1, s.leo() - 1, s.leo()}))
+		s.fetch(follower, s.Pick([]int64{s.hw(), s.hw(), s.hw() + 1, s.leo() - 1, s.leo()}))
 		s.maybeStatus()
 	}
 	s.wait(s.boundaryWait())
@@ -142,7 +140,7 @@ func leaderAlone(s *script) {
 		s.maybeStatus()
 	}
 	for _, follower := range s.followers() {
-		s.fetch(follower, gen.Pick(s.Rand, []int64{before, before, s.leo() - 1, s.leo()}))
+		s.fetch(follower, s.Pick([]int64{before, before, s.leo() - 1, s.leo()}))
 		s.maybeStatus()
 	}
 	s.append()
@@ -158,7 +156,7 @@ func offsetGoesBack(s *script) {
 	}
 	s.maybeStatus()
 	for _, follower := range all[:min(len(all), s.Between(1, 2))] {
-		s.fetch(follower, gen.Pick(s.Rand, []int64{0, s.hw() - 1, s.replica(follower).LEO - 1}))
+		s.fetch(follower, s.Pick([]int64{0, s.hw() - 1, s.replica(follower).LEO - 1}))
 		s.maybeStatus()
 	}
 	s.append()

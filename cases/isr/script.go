@@ -25,14 +25,14 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	firstScene := all[index%len(all)]
 	s := &script{Draft: draft, rules: isr.CorrectRules()}
 	s.config = s.newConfig(options.Followers)
-	size := gen.Pick(s.Rand, sizeSets())
+	size := s.Pick(sizeSets())
 	s.sizes = size.sizes(s.config.LagMax)
 	length := s.Between((options.Commands+1)/2, options.Commands)
 	s.Begin(isr.Header(s.config), length)
 	s.state = s.rules.Begin(&s.config)
 	firstScene.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.Rand, all).play(s)
+		s.Pick(all).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -43,7 +43,7 @@ func (s *script) wait(ms int64) { s.now += max(0, ms) }
 
 // append sends an APPEND whose number of records is drawn from s.sizes.
 func (s *script) append() {
-	s.add(isr.Command{Kind: isr.Append, Time: s.now, Records: gen.Pick(s.Rand, s.sizes)})
+	s.add(isr.Command{Kind: isr.Append, Time: s.now, Records: s.Pick(s.sizes)})
 }
 
 // fetch sends a FETCH by the follower. It first clamps offset to the valid range, from 0 to the leader's LEO.
@@ -74,7 +74,7 @@ func (s *script) followers() []int {
 	for i := isr.Leader + 1; i < len(s.config.Replicas); i++ {
 		all = append(all, i)
 	}
-	gen.Shuffle(s.Rand, all)
+	s.Shuffle(all)
 	return all
 }
 

@@ -133,7 +133,7 @@ func (t *tour) pickMove() int {
 		}
 	}
 	if len(preferred) > 0 {
-		return gen.Pick(t.rand, preferred)
+		return t.rand.Pick(preferred)
 	}
-	return gen.Pick(t.rand, untested)
+	return t.rand.Pick(untested)
 }

@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"isrgrade/cases/gen"
 	"isrgrade/reference/kafka" // the track's rules
 )
 
@@ -61,11 +60,11 @@ func fetchAtBoundaries(s *script) {
 // compare offsets, such as the HW or the leader's LEO, because that is where wrong programs differ from correct ones.
 func (s *script) boundaryOffset(follower int) int64 {
 	f := s.state.Followers[follower]
-	boundary := gen.Pick(s.Rand, []int64{
+	boundary := s.Pick([]int64{
 		0, f.LEO, f.LastFetchLeaderLEO, f.LastFetchLeaderLEO,
 		s.state.HW, s.state.HW, s.epochStart(), s.state.LEO, s.state.LEO,
 	})
-	return max(0, boundary+gen.Pick(s.Rand, []int64{0, 0, 0, 0, -1, 1}))
+	return max(0, boundary+s.Pick([]int64{0, 0, 0, 0, -1, 1}))
 }
 
 // producersWait sends several appends that must wait for replication. Followers then fetch up to
@@ -223,7 +222,7 @@ func joinISR(s *script) {
 		}
 		s.fetch(follower, s.state.HW+int64(s.Between(-1, 1)))
 		offsets := []int64{s.state.HW, max(s.state.HW, s.epochStart()), s.epochStart(), s.state.LEO}
-		s.fetch(follower, gen.Pick(s.Rand, offsets))
+		s.fetch(follower, s.Pick(offsets))
 		if s.OneIn(3) {
 			s.wait(s.config.LagMax + 1)
 		}

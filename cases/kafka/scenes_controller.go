@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"isrgrade/cases/gen"
 	"isrgrade/reference/kafka" // the track's rules
 )
 
@@ -67,14 +66,14 @@ func restartBroker(s *script) {
 		return
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
-	health := gen.Pick(s.Rand, []kafka.Health{kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown})
+	health := s.Pick([]kafka.Health{kafka.Alive, kafka.Alive, kafka.Fenced, kafka.ShuttingDown})
 	if !s.OneIn(3) {
 		s.sendBroker(follower, oldEpoch+int64(s.Below(2)), health)
 		s.maybeStatus()
 	}
 	for range s.Between(1, 3) {
-		brokerEpoch := s.state.Metadata[follower].Epoch + gen.Pick(s.Rand, []int64{0, 0, -1, 1})
-		offset := gen.Pick(s.Rand, []int64{s.state.HW, s.state.LEO, s.state.LEO, s.boundaryOffset(follower)})
+		brokerEpoch := s.state.Metadata[follower].Epoch + s.Pick([]int64{0, 0, -1, 1})
+		offset := s.Pick([]int64{s.state.HW, s.state.LEO, s.state.LEO, s.boundaryOffset(follower)})
 		s.fetchAs(follower, brokerEpoch, offset, s.state.Epoch, noLastEpoch)
 		s.maybeStatus()
 	}
@@ -92,7 +91,7 @@ func ineligibleOutsider(s *script) {
 	}
 	oldEpoch := s.state.Metadata[follower].Epoch
 	states := []kafka.Health{kafka.Alive, kafka.Fenced, kafka.ShuttingDown}
-	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), gen.Pick(s.Rand, states))
+	s.sendBroker(follower, oldEpoch+int64(s.Below(2)), s.Pick(states))
 	s.appendWith(acksAll)
 	s.maybeStatus()
 	s.fetch(follower, s.state.HW)
@@ -107,9 +106,9 @@ func leaderWhilePending(s *script) {
 	if s.state.Pending.Kind == kafka.NoChange {
 		s.provokeISRChange()
 	}
-	version := s.state.Version + gen.Pick(s.Rand, []int64{1, 1, 1, 0, 2, -1})
-	epoch := s.state.Epoch + gen.Pick(s.Rand, []int64{0, 0, 1})
-	isr := gen.Pick(s.Rand, []kafka.Set{s.state.ISR, s.randomSubset(s.state.Replicas)})
+	version := s.state.Version + s.Pick([]int64{1, 1, 1, 0, 2, -1})
+	epoch := s.state.Epoch + s.Pick([]int64{0, 0, 1})
+	isr := s.Pick([]kafka.Set{s.state.ISR, s.randomSubset(s.state.Replicas)})
 	s.sendLeader(epoch, version, s.state.Replicas, isr)
 	s.status()
 	if s.OneIn(2) {
@@ -141,8 +140,8 @@ func reelect(s *script) {
 	if s.OneIn(2) {
 		s.wait(s.config.LagMax + int64(s.Below(int(s.config.LagMax)+2)))
 	}
-	isr := gen.Pick(s.Rand, []kafka.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
-	epoch := s.state.Epoch + gen.Pick(s.Rand, []int64{0, 1, 1, 2})
+	isr := s.Pick([]kafka.Set{s.state.ISR, s.state.Replicas, s.randomSubset(s.state.Replicas)})
+	epoch := s.state.Epoch + s.Pick([]int64{0, 1, 1, 2})
 	s.sendLeader(epoch, s.state.Version+int64(s.Below(2)), s.state.Replicas, isr)
 	s.maybeStatus()
 	if s.OneIn(3) {
@@ -150,7 +149,7 @@ func reelect(s *script) {
 	}
 	s.check()
 	for _, follower := range s.outsiders() {
-		s.fetch(follower, gen.Pick(s.Rand, []int64{s.state.HW, s.epochStart(), s.epochStart() - 1, s.state.LEO}))
+		s.fetch(follower, s.Pick([]int64{s.state.HW, s.epochStart(), s.epochStart() - 1, s.state.LEO}))
 	}
 	s.checkAtLagLimit()
 }
@@ -177,7 +176,7 @@ func fetchWithWrongEpochs(s *script) {
 		if !found {
 			return
 		}
-		epoch := s.state.Epoch + gen.Pick(s.Rand, []int64{-1, 1, 0})
+		epoch := s.state.Epoch + s.Pick([]int64{-1, 1, 0})
 		s.fetchAs(follower, s.state.Metadata[follower].Epoch, s.boundaryOffset(follower), epoch, noLastEpoch)
 	}
 	s.status()
@@ -198,7 +197,7 @@ func divergeLogs(s *script) {
 	for _, follower := range s.followers() {
 		for range s.Between(1, 3) {
 			offsets := []int64{s.epochStart(), s.state.LEO, s.state.HW, s.boundaryOffset(follower), s.state.LEO + 1}
-			offset := gen.Pick(s.Rand, offsets)
+			offset := s.Pick(offsets)
 			lastEpoch := s.state.Epoch - int64(s.Below(4))
 			s.fetchAs(follower, s.state.Metadata[follower].Epoch, offset, s.state.Epoch, lastEpoch)
 		}

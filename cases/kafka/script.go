@@ -51,7 +51,7 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	s.sendFirstLeader()
 	first.play(s)
 	for tries := 0; !s.Full() && tries < options.Commands; tries++ {
-		gen.Pick(s.Rand, scenes).play(s)
+		s.Pick(scenes).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -62,12 +62,12 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 // value is repeated in a list to make it more likely.
 func (s *script) newConfig(followers int) kafka.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Rand, []int{0, 1, 1, 2, 2, 2, 3, 4})
+		followers = s.Pick([]int{0, 1, 1, 2, 2, 2, 3, 4})
 	}
 	if s.stage < stageFetch {
 		followers = 0
 	}
-	c := kafka.Config{LagMax: gen.Pick(s.Rand, []int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
+	c := kafka.Config{LagMax: s.Pick([]int64{500, 500, 500, 1000, 30000, 100, 10, 2, 1, 0}), MinISR: 1}
 	for range followers + 1 {
 		c.Brokers = append(c.Brokers, kafka.Broker{ID: s.newID(c.Brokers), Epoch: int64(s.Between(1, 99))})
 	}
@@ -84,7 +84,7 @@ func (s *script) newConfig(followers int) kafka.Config {
 // newID draws a broker id that is not taken.
 func (s *script) newID(taken []kafka.Broker) int64 {
 	for {
-		id := int64(s.Between(0, gen.Pick(s.Rand, []int{9, 9, 9, 120}))) // usually one digit
+		id := int64(s.Between(0, s.Pick([]int{9, 9, 9, 120}))) // usually one digit
 		if !slices.ContainsFunc(taken, func(b kafka.Broker) bool { return b.ID == id }) {
 			return id
 		}
@@ -149,7 +149,7 @@ func (s *script) append() {
 const acksAll, acksOne = true, false
 
 func (s *script) appendWith(all bool) {
-	records := gen.Pick(s.Rand, []int64{1, 1, 1, 2, 3})
+	records := s.Pick([]int64{1, 1, 1, 2, 3})
 	s.add(kafka.Command{Kind: kafka.Append, Records: records, All: all && s.stage >= stageAcks})
 }
 
@@ -184,7 +184,7 @@ func (s *script) randomAnswer() {
 		s.answer(kafka.OK)
 		return
 	}
-	s.answer(gen.Pick(s.Rand, []kafka.Answer{
+	s.answer(s.Pick([]kafka.Answer{
 		kafka.IneligibleReplica, kafka.IneligibleReplica, kafka.OperationNotAttempted, kafka.InvalidUpdateVersion,
 		kafka.FencedLeaderEpoch, kafka.UnknownTopicOrPartition, kafka.UnknownTopicID, kafka.InvalidRequest,
 		kafka.NewLeaderElected, kafka.UnknownServerError, kafka.UnknownServerError,
@@ -209,7 +209,7 @@ func (s *script) outsiders() []int { return s.shuffled(s.state.Replicas.Without(
 
 func (s *script) shuffled(brokers kafka.Set) []int {
 	all := slices.Collect(brokers.Without(leaderOnly).Each())
-	gen.Shuffle(s.Rand, all)
+	s.Shuffle(all)
 	return all
 }
 
@@ -229,5 +229,5 @@ func (s *script) waitForLag(follower int, lag int64) {
 
 // waitForLagLimit waits until the follower's lag is LAG_MAX or, usually, 1 ms more.
 func (s *script) waitForLagLimit(follower int) {
-	s.waitForLag(follower, s.config.LagMax+gen.Pick(s.Rand, []int64{0, 1, 1, 1}))
+	s.waitForLag(follower, s.config.LagMax+s.Pick([]int64{0, 1, 1, 1}))
 }

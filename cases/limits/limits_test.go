@@ -93,9 +93,9 @@ func TestSampledSeedsKeepTheLimits(t *testing.T) {
 			random := gen.NewRand(seed, 0)
 			options := gen.Options{
 				Seed:      seed,
-				Stage:     gen.Pick(random, exercise.Stages).ID,
+				Stage:     random.Pick(exercise.Stages).ID,
 				Followers: random.Between(0, exercise.MaxFollowers),
-				Commands:  gen.Pick(random, []int{0, 0, 0, 100}),
+				Commands:  random.Pick([]int{0, 0, 0, 100}),
 			}
 			trace, err := gen.Candidate(exercise, options, round)
 			if err != nil {

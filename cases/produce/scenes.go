@@ -1,7 +1,6 @@
 package produce
 
 import (
-	"isrgrade/cases/gen"
 	"isrgrade/reference/produce" // the track's rules
 )
 
@@ -30,11 +29,11 @@ func allScenes() []scene {
 }
 
 // pause lets a little time pass, or none.
-func (s *script) pause() { s.wait(gen.Pick(s.Rand, []int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
+func (s *script) pause() { s.wait(s.Pick([]int64{0, 0, 1, s.shortDelay, s.shortDelay})) }
 
 func (s *script) randomAcks() produce.Acks {
 	levels := []produce.Acks{produce.AcksNone, produce.AcksOne, produce.AcksAll, produce.AcksAll, produce.AcksAll}
-	return gen.Pick(s.Rand, levels)
+	return s.Pick(levels)
 }
 
 // fetchFromEnd lets followers fetch from the end of the log.
@@ -178,7 +177,7 @@ func variedConsumers(s *script) {
 		s.fetchFromEnd(s.followers())
 	}
 	for range s.Between(2, 4) {
-		timeout := gen.Pick(s.Rand, []int64{0, s.shortDelay, 2 * s.shortDelay, noTimeout, noTimeout})
+		timeout := s.Pick([]int64{0, s.shortDelay, 2 * s.shortDelay, noTimeout, noTimeout})
 		offset, minRecords := s.state.HW-int64(s.Below(3)), int64(s.Below(4))
 		s.sendConsume(offset, minRecords, timeout)
 		s.pause()
@@ -221,7 +220,7 @@ func resign(s *script) {
 	timeout := s.shortDelay * int64(s.Between(1, 4))
 	s.catchUpAll()
 	s.sendProduce(produce.AcksAll, timeout)
-	s.sendConsume(s.state.HW, minOneRecord, gen.Pick(s.Rand, []int64{timeout, noTimeout}))
+	s.sendConsume(s.state.HW, minOneRecord, s.Pick([]int64{timeout, noTimeout}))
 	s.sendProduce(produce.AcksAll, noTimeout)
 	s.pause()
 	if !s.isHalfFull() {
@@ -249,13 +248,13 @@ func (s *script) randomCommand() {
 	case 0:
 		s.append()
 	case 1, 2:
-		s.sendProduce(s.randomAcks(), gen.Pick(s.Rand, []int64{timeout, noTimeout}))
+		s.sendProduce(s.randomAcks(), s.Pick([]int64{timeout, noTimeout}))
 	case 3:
-		s.sendConsume(s.state.HW-int64(s.Below(2)), int64(s.Below(4)), gen.Pick(s.Rand, []int64{timeout, noTimeout}))
+		s.sendConsume(s.state.HW-int64(s.Below(2)), int64(s.Below(4)), s.Pick([]int64{timeout, noTimeout}))
 	case 4:
 		s.status()
 	default:
-		s.fetch(all[0], gen.Pick(s.Rand, []int64{s.leo(), s.leo(), s.leo() - 1, s.state.HW, s.state.HW + 1}))
+		s.fetch(all[0], s.Pick([]int64{s.leo(), s.leo(), s.leo() - 1, s.state.HW, s.state.HW + 1}))
 	}
 }
 
@@ -263,7 +262,7 @@ func randomMix(s *script) {
 	for range s.Between(6, 14) {
 		lagMax := s.config.LagMax
 		delays := []int64{0, 0, 1, s.shortDelay, s.shortDelay, 2 * s.shortDelay, lagMax / 2, lagMax + 1}
-		s.wait(gen.Pick(s.Rand, delays))
+		s.wait(s.Pick(delays))
 		s.randomCommand()
 	}
 }

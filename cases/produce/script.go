@@ -34,7 +34,7 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	s := &script{Draft: draft, timeoutsAllowed: stageHasTimeouts(options.Stage)}
 	s.config = s.newConfig(options.Followers)
 	s.shortDelay = max(1, s.config.LagMax/10)
-	s.sizes = gen.Pick(s.Rand, [][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
+	s.sizes = s.Pick([][]int64{{1, 1, 2}, {1, 2, 3}, {1, 1, 2}, {1, 2, 5, 40}, {1, 2, 1 << 31, 1<<32 + 1}})
 	s.nextID = s.newIDSequence()
 	limit := min(options.Commands, maxCommands)
 	length := s.Between((limit+1)/2, limit)
@@ -42,7 +42,7 @@ func generateTrace(draft *gen.Draft, options gen.Options, index int) string {
 	s.state = s.Validator().(*produce.Validator).State()
 	firstScene.play(s)
 	for tries := 0; !s.Full() && tries < limit; tries++ {
-		gen.Pick(s.Rand, all).play(s)
+		s.Pick(all).play(s)
 	}
 	s.ReleaseLastSlot() // the draft has kept room for a final STATUS
 	s.status()
@@ -58,10 +58,10 @@ func stageHasTimeouts(stage string) bool {
 // too.
 func (s *script) newConfig(followers int) produce.Config {
 	if followers == 0 {
-		followers = gen.Pick(s.Rand, []int{1, 1, 1, 2, 2, 2, 3, 3, 4})
+		followers = s.Pick([]int{1, 1, 1, 2, 2, 2, 3, 3, 4})
 	}
 	config := produce.Config{
-		LagMax: gen.Pick(s.Rand, []int64{500, 500, 1000, 100, 20, 10, 3}),
+		LagMax: s.Pick([]int64{500, 500, 1000, 100, 20, 10, 3}),
 		MinISR: 1 + s.Below(followers+1),
 	}
 	if s.OneIn(3) {
@@ -71,7 +71,7 @@ func (s *script) newConfig(followers int) produce.Config {
 	for i := range followers + 1 {
 		config.Replicas = append(config.Replicas, int64(firstID+i))
 	}
-	gen.Shuffle(s.Rand, config.Replicas)
+	s.Shuffle(config.Replicas)
 	return config
 }
 
@@ -103,7 +103,7 @@ func (s *script) status() { s.add(produce.Command{Kind: produce.Status}) }
 
 func (s *script) append() {
 	if !s.state.Resigned {
-		s.add(produce.Command{Kind: produce.Append, Records: gen.Pick(s.Rand, s.sizes)})
+		s.add(produce.Command{Kind: produce.Append, Records: s.Pick(s.sizes)})
 	}
 }
 
@@ -115,7 +115,7 @@ func (s *script) sendProduce(acks produce.Acks, timeout int64) {
 		timeout = noTimeout
 	}
 	s.add(produce.Command{
-		Kind: produce.Produce, ID: s.nextID(), Acks: acks, Records: gen.Pick(s.Rand, s.sizes), Timeout: timeout,
+		Kind: produce.Produce, ID: s.nextID(), Acks: acks, Records: s.Pick(s.sizes), Timeout: timeout,
 	})
 }
 
@@ -139,6 +139,6 @@ func (s *script) followers() []int {
 	for i := produce.Leader + 1; i < len(s.config.Replicas); i++ {
 		all = append(all, i)
 	}
-	gen.Shuffle(s.Rand, all)
+	s.Shuffle(all)
 	return all
 }

@@ -49,15 +49,15 @@ func retyped(text string, random gen.Rand) string {
 	keyword := regexp.MustCompile(`\b[A-Za-z_]+\b`) // the names of records have digits
 	for line := range strings.Lines(text) {
 		line = keyword.ReplaceAllStringFunc(strings.TrimSpace(line), func(word string) string {
-			return gen.Pick(random, []string{word, strings.ToLower(word), strings.ToUpper(word)})
+			return random.Pick([]string{word, strings.ToLower(word), strings.ToUpper(word)})
 		})
-		typed.WriteString(strings.ReplaceAll(line, " ", gen.Pick(random, []string{" ", "\t", "   ", " \t"})))
-		typed.WriteString(gen.Pick(random, []string{"\n", "\r\n", "  # see #2\n", "#\n"}))
+		typed.WriteString(strings.ReplaceAll(line, " ", random.Pick([]string{" ", "\t", "   ", " \t"})))
+		typed.WriteString(random.Pick([]string{"\n", "\r\n", "  # see #2\n", "#\n"}))
 	}
 	if random.OneIn(2) {
 		return typed.String()
 	}
-	order := gen.Pick(random, []unicode.Endianness{unicode.LittleEndian, unicode.BigEndian})
+	order := random.Pick([]unicode.Endianness{unicode.LittleEndian, unicode.BigEndian})
 	encoded, _ := unicode.UTF16(order, unicode.UseBOM).NewEncoder().String(typed.String())
 	return encoded
 }

@@ -114,7 +114,7 @@ func (a *axis) walk(random gen.Rand, limit int64) map[int64]int64 {
 	shifts := make([]int64, len(a.points))
 	basis := slices.Clone(a.basis)
 	for range sweeps {
-		gen.Shuffle(random, basis)
+		random.Shuffle(basis)
 		for _, vector := range basis {
 			back, forth := a.maxStep(shifts, vector, -1, limit), a.maxStep(shifts, vector, +1, limit)
 			addMultiple(shifts, vector, int64(random.Between(-int(back), int(forth))))

@@ -84,7 +84,7 @@ func withOtherNames(random gen.Rand, trace *cases.Trace) *cases.Trace {
 	for _, alphabet := range []string{"123456789", "abcdefghijklmnopqrstuvwxyz"} {
 		used := slices.DeleteFunc([]rune(alphabet), func(r rune) bool { return !strings.ContainsRune(text, r) })
 		drawn := []rune(alphabet)
-		gen.Shuffle(random, drawn)
+		random.Shuffle(drawn)
 		slices.Sort(drawn[:len(used)])
 		for i, r := range used {
 			substitute[r], substitute[unicode.ToUpper(r)] = drawn[i], unicode.ToUpper(drawn[i])

@@ -142,7 +142,7 @@ func toyMoves(_ reference.Validator, commands []reference.Command) []reference.C
 func toyWrite(draft *gen.Draft, options gen.Options, _ int) string {
 	draft.Begin(reference.Config{Numbers: []int64{3}}, options.Commands)
 	for now := int64(0); !draft.Full(); now += int64(draft.Below(3)) {
-		command := gen.Pick(draft.Rand, toyMoves(nil, nil))
+		command := draft.Pick(toyMoves(nil, nil))
 		command.Time = now
 		draft.Add(command)
 	}

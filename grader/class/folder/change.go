@@ -32,7 +32,7 @@ func (f Folder) Change(change func(*Writer) error) error {
 		return &OutputError{string(f), err}
 	}
 	f.shareWithGroup()
-	results, err := waitForLock(f, journal.Open)
+	results, err := f.waitForLock(journal.Open)
 	if errors.Is(err, fs.ErrPermission) {
 		return &OutputError{string(f), err}
 	}
@@ -73,16 +73,16 @@ func (f Folder) shareWithGroup() {
 }
 
 // ReadJournal opens the journal for reading. Nobody can change the folder until it is closed.
-func (f Folder) ReadJournal() (*journal.Journal, error) { return waitForLock(f, journal.OpenReadOnly) }
+func (f Folder) ReadJournal() (*journal.Journal, error) { return f.waitForLock(journal.OpenReadOnly) }
 
 // LockShared takes a shared lock, which keeps other processes from changing the folder until the returned file is closed. Unlike
 // [Folder.ReadJournal], it does not read the journal.
-func (f Folder) LockShared() (*os.File, error) { return waitForLock(f, journal.LockShared) }
+func (f Folder) LockShared() (*os.File, error) { return f.waitForLock(journal.LockShared) }
 
 // waitForLock calls open on the journal, and retries while another process has the lock. Most commands hold the lock only
 // briefly, so it waits up to maxWait before it returns a *BusyError. It does not wait for a batch, which takes much longer. A
 // running batch is recognized by having the mark Unfinished without the mark Deciding.
-func waitForLock[T any](f Folder, open func(path string) (T, error)) (T, error) {
+func (f Folder) waitForLock[T any](open func(path string) (T, error)) (T, error) {
 	const maxWait, pause = 10 * time.Second, 10 * time.Millisecond
 	for start := time.Now(); ; time.Sleep(pause) {
 		opened, err := open(f.JournalPath())
