@@ -58,10 +58,14 @@ func Listed(name string) Release {
 }
 
 // Parse returns the release of the named tool, given the first line that it prints about its version. It reports false
-// if the line has no version, or is that of Clang, which macOS installs under the names of GCC.
+// if the line has no version. For GCC it also does so for another compiler, since macOS installs Clang as gcc.
 func Parse(name, line string) (Release, bool) {
-	match := regexp.MustCompile(`(?:^v|[ "]|go)(\d+(?:\.\d+)*)`).FindStringSubmatch(line)
-	if match == nil || strings.Contains(line, "clang") {
+	before := `(?:^v|[ "]|go)`
+	if name == "GCC" {
+		before = `\) ` // GCC prints its name, its packager in parentheses, and then its version.
+	}
+	match := regexp.MustCompile(before + `(\d+(?:\.\d+)*)`).FindStringSubmatch(line)
+	if match == nil {
 		return Release{}, false
 	}
 	return Release{name, match[1]}, true

@@ -8,26 +8,27 @@ import (
 )
 
 // banners has what tools print first about their versions, and the version that each means.
-var banners = []struct{ line, version string }{
-	{"Python 3.10.12", "3.10.12"},
-	{"Python 3.15.0rc2", "3.15.0"},
-	{"v12.22.9", "12.22.9"},
-	{`openjdk version "1.8.0_292"`, "1.8.0"},
-	{`openjdk version "25" 2025-09-16`, "25"},
-	{"openjdk 25.0.3 2026-04-21 LTS", "25.0.3"},
-	{"gcc (Ubuntu 11.4.0-1ubuntu1~22.04) 11.4.0", "11.4.0"},
-	{"x86_64-conda-linux-gnu-gcc (conda-forge gcc 16.2.0-7) 16.2.0", "16.2.0"},
-	{"gcc.exe (Rev3, Built by MSYS2 project) 14.1.0", "14.1.0"},
-	{"go version go1.18.1 linux/amd64", "1.18.1"},
-	{"rustc 1.100.1 (20ddd0171 2026-11-25)", "1.100.1"},
-	{"cmake version 3.22.1", "3.22.1"},
-	{"Apple clang version 15.0.0 (clang-1500.3.9.4)", ""},
-	{"command not found", ""},
+var banners = []struct{ name, line, version string }{
+	{"Python", "Python 3.10.12", "3.10.12"},
+	{"Python", "Python 3.15.0rc2", "3.15.0"},
+	{"Node.js", "v12.22.9", "12.22.9"},
+	{"Java", `openjdk version "1.8.0_292"`, "1.8.0"},
+	{"Java", `openjdk version "25" 2025-09-16`, "25"},
+	{"Java", "openjdk 25.0.3 2026-04-21 LTS", "25.0.3"},
+	{"GCC", "gcc (Ubuntu 11.4.0-1ubuntu1~22.04) 11.4.0", "11.4.0"},
+	{"GCC", "x86_64-conda-linux-gnu-gcc (conda-forge gcc 16.2.0-7) 16.2.0", "16.2.0"},
+	{"GCC", "gcc.exe (Rev3, Built by MSYS2 project) 14.1.0", "14.1.0"},
+	{"Go", "go version go1.18.1 linux/amd64", "1.18.1"},
+	{"Rust", "rustc 1.100.1 (20ddd0171 2026-11-25)", "1.100.1"},
+	{"CMake", "cmake version 3.22.1", "3.22.1"},
+	{"GCC", "Apple clang version 15.0.0 (clang-1500.3.9.4)", ""},
+	{"GCC", "tcc version 0.9.27 (x86_64 Linux)", ""},
+	{"Python", "command not found", ""},
 }
 
 func TestParseFindsTheVersion(t *testing.T) {
 	for _, banner := range banners {
-		release, ok := Parse("tool", banner.line)
+		release, ok := Parse(banner.name, banner.line)
 		if release.Version != banner.version || ok != (banner.version != "") {
 			t.Errorf("Parse(%q) = %v, %t; want %q", banner.line, release, ok, banner.version)
 		}
