@@ -128,10 +128,13 @@ consumers: # fetch the JUnit schema and the TAP parser that the reports are test
 		> out/consumers/junit-10.xsd
 	npm install --silent --no-fund --no-audit --prefix out/consumers tap-parser@18.3.4
 
-lint: lint-python lint-support ## gofmt, go vet, staticcheck (a starter's fields are for the student to use)
+# A starter must compile with an older Go, and its fields are for the student to use.
+OUR_PACKAGES = $$(go list ./... | grep -v /starters/)
+lint: lint-python lint-support ## gofmt, go vet, go fix, staticcheck
 	@test -z "$$(gofmt -l $$(git ls-files '*.go'))" || { gofmt -l $$(git ls-files '*.go'); exit 1; }
 	CGO_ENABLED=0 go vet ./...
-	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $$(go list ./... | grep -v /starters/)
+	CGO_ENABLED=0 go fix -diff $(OUR_PACKAGES)
+	CGO_ENABLED=0 go run honnef.co/go/tools/cmd/staticcheck@v0.8.2 $(OUR_PACKAGES)
 
 lint-support: # the compilers' warnings on the Java, C and JavaScript that isrgrade embeds
 	gcc -Wall -Wextra -Werror -fsyntax-only runner/source/sourceline/support/debug.c

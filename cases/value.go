@@ -110,7 +110,7 @@ func (r *Reader) brokerLineName() string {
 // parseBrokers reads a list of ids such as "5,6,7", and returns their indices packed into one number.
 func (r *Reader) parseBrokers(verb *reference.Verb, arg *reference.Arg, word []byte) (int64, bool) {
 	var indices []int
-	for _, id := range bytes.Split(word, []byte(",")) {
+	for id := range bytes.SplitSeq(word, []byte(",")) {
 		index, ok := r.parseBroker(verb, arg, id)
 		if !ok {
 			return 0, false

@@ -10,7 +10,7 @@ import (
 // The class page groups programs that have the same fingerprint.
 func TestFingerprintCoversOutputAndVerdicts(t *testing.T) {
 	ran := func(verdict result.Verdict, lines ...string) trial.Run {
-		return trial.Run{Verdict: verdict, Comparison: trial.Comparison{NormalizedLines: lines}}
+		return trial.Run{Verdict: verdict, NormalizedLines: lines}
 	}
 	base := []trial.Run{ran(result.Accepted, "a", "b"), ran(result.WrongAnswer, "c")}
 	if got := fingerprint(base); got == "" || got != fingerprint([]trial.Run{ran(result.Accepted, "a", "b"), ran(result.WrongAnswer, "c")}) {

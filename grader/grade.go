@@ -89,13 +89,11 @@ func (s *Suite) runsWithVerdict(verdict result.Verdict, fault error) []trial.Run
 
 func (s *Suite) newResult(program Program, runs []trial.Run) result.Result {
 	r := result.Result{
-		Identity: result.Identity{
-			Schema: result.Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256,
-			Language: program.Language, Dialect: s.exercise.DialectName(),
-		},
-		Grade:     result.Grade{Verdict: result.Accepted, OutputPenalty: s.outputPenalty},
-		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{}},
-		Cases:     []result.CaseResult{},
+		Schema: result.Schema, Track: s.exercise.ID, Program: program.Name, SHA256: program.SHA256,
+		Language: program.Language, Dialect: s.exercise.DialectName(),
+		Verdict: result.Accepted, OutputPenalty: s.outputPenalty,
+		Mistakes: []result.Claim{},
+		Cases:    []result.CaseResult{},
 	}
 	if s.exercise.Dialect != nil {
 		r.DialectFile = s.exercise.Dialect.File()

@@ -117,11 +117,12 @@ func (e UnknownVariantError) Error() string {
 	if e.Variants == 1 {
 		return fmt.Sprintf("mistake %s has no variant %q; use %s without a number", e.ID, e.Variant, e.ID)
 	}
-	known := e.ID
+	var known strings.Builder
+	known.WriteString(e.ID)
 	for variant := 1; variant < e.Variants; variant++ {
-		known += ", " + NameOf(e.ID, variant)
+		known.WriteString(", " + NameOf(e.ID, variant))
 	}
-	return fmt.Sprintf("mistake %s has no variant %q; choose one of %s", e.ID, e.Variant, known)
+	return fmt.Sprintf("mistake %s has no variant %q; choose one of %s", e.ID, e.Variant, known.String())
 }
 
 // ConflictError is returned for two mistakes that replace the same rule.

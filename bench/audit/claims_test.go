@@ -55,7 +55,7 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 	p.faultyFile = "leader.py"
 	p.files[p.faultyFile] = strings.Replace(p.files[p.faultyFile], "max(self.hw, ", "max(0, ", 1)
 	exercise, _ := tracks.Find(tracks.Default)
-	a := &claimAudit{report: report{program: p}, exercise: &exercise, tempDir: t.TempDir()}
+	a := &claimAudit{program: p, exercise: &exercise, tempDir: t.TempDir()}
 	if a.process, err = a.build(); err != nil {
 		t.Fatal(err)
 	}
@@ -76,7 +76,7 @@ func TestIntegrationFalseClaimsAreRefuted(t *testing.T) {
 		t.Errorf("want each false claim with its counterexample:\n%s", printed)
 	}
 	if a.refutePrediction(result.Result{}) == "" || a.refutePrediction(result.Result{
-		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "hw-decreases"}}},
+		Mistakes: []result.Claim{{ID: "hw-decreases"}},
 	}) != "" {
 		t.Error("want the output to be predicted with hw-decreases, and only with it")
 	}

@@ -22,7 +22,7 @@ func TestIntegrationAShortBufferRefutesALimitOnBrokers(t *testing.T) {
 	}
 	p := programs[slices.IndexFunc(programs, func(p program) bool { return p.name == "narrow/isr/line-of-80" })]
 	exercise, _ := tracks.Find(p.track)
-	a := &claimAudit{report: report{program: p}, exercise: &exercise, tempDir: t.TempDir()}
+	a := &claimAudit{program: p, exercise: &exercise, tempDir: t.TempDir()}
 	if a.process, err = a.build(); err != nil {
 		t.Fatal(err)
 	}

@@ -139,12 +139,13 @@ func measureAll(out io.Writer, programs []program, o options) ([]tally, tally, e
 		return nil, tally{}, err
 	}
 	var total tally
-	table := tableHead
+	var table strings.Builder
+	table.WriteString(tableHead)
 	for i, t := range tallies {
 		fmt.Fprint(out, t.report)
-		table += t.row("`"+programs[i].exercise.ID+"`", filepath.Base(programs[i].path))
+		table.WriteString(t.row("`"+programs[i].exercise.ID+"`", filepath.Base(programs[i].path)))
 		total.add(t)
 	}
-	fmt.Fprint(out, table, total.row("all", ""))
+	fmt.Fprint(out, table.String(), total.row("all", ""))
 	return tallies, total, nil
 }

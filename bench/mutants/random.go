@@ -81,13 +81,13 @@ func (g *generator) upTo(n int64) int64 { return int64(g.Below(int(min(n, math.M
 // magnitude returns a random value for a quantity such as a time or an offset. It first picks an upper bound, so that small
 // values, values beyond 32 or 53 bits, and values up to the handout's limit all occur.
 func (g *generator) magnitude(quantity limits.Quantity) int64 {
-	bound := pick[int64](g, 3, 12, 12, 40, 300, 5000, 1<<36, 1<<58, math.MaxInt64)
+	bound := g.pick[int64](3, 12, 12, 40, 300, 5000, 1<<36, 1<<58, math.MaxInt64)
 	return g.upTo(min(bound, g.limits[quantity]))
 }
 
 // near picks one of the values, and sometimes adds or subtracts 1. The result is never negative.
 func (g *generator) near(values ...int64) int64 {
-	return max(0, g.pick(values...)+pick[int64](g, 0, 0, 0, -1, 1))
+	return max(0, g.pick(values...)+g.pick[int64](0, 0, 0, -1, 1))
 }
 
 // duration returns a random timeout in ms for a command at the current time. It adds the time at which the timeout expires to

@@ -82,11 +82,12 @@ func (t *Template) index(name string) int {
 
 // regexpSource returns a regular expression for the line, with a group for each value.
 func (t *Template) regexpSource() string {
-	text := regexp.QuoteMeta(t.Literals[0])
+	var text strings.Builder
+	text.WriteString(regexp.QuoteMeta(t.Literals[0]))
 	for i, value := range t.Values {
-		text += "(" + value.regexpSource() + ")" + regexp.QuoteMeta(t.Literals[i+1])
+		text.WriteString("(" + value.regexpSource() + ")" + regexp.QuoteMeta(t.Literals[i+1]))
 	}
-	return text
+	return text.String()
 }
 
 func (v Value) regexpSource() string {
@@ -157,17 +158,18 @@ const timePlaceholder = "t"
 // consists of the text in start, followed by the arguments. The string labelSuffix goes between a
 // label and its value, and the string separator goes between the items of a list.
 func handoutTemplate(name, start string, args []reference.Arg, labelSuffix, separator string) Template {
-	text := start
+	var text strings.Builder
+	text.WriteString(start)
 	var values []Value
 	if strings.Contains(start, "{"+timePlaceholder+"}") {
 		values = append(values, Value{Name: timePlaceholder})
 	}
 	for _, arg := range args {
-		text += " "
+		text.WriteString(" ")
 		if arg.Label != "" {
-			text += arg.Label + labelSuffix
+			text.WriteString(arg.Label + labelSuffix)
 		}
-		text += "{" + arg.Placeholder + "}"
+		text.WriteString("{" + arg.Placeholder + "}")
 		value := Value{Name: arg.Placeholder}
 		if arg.Kind == reference.Brokers { // a list of broker ids
 			value.Separator = separator
@@ -180,7 +182,7 @@ func handoutTemplate(name, start string, args []reference.Arg, labelSuffix, sepa
 		}
 		values = append(values, value)
 	}
-	t, _ := newTemplate(name, text, values) // cannot fail: text mentions each value exactly once
+	t, _ := newTemplate(name, text.String(), values) // cannot fail: text mentions each value exactly once
 	return t
 }
 

@@ -64,7 +64,7 @@ func (s *selection) best(candidates []*candidate) *candidate {
 // starting with the last.
 func (s *selection) removeRedundant() {
 	kept := s.traces
-	for i := len(kept) - 1; i >= 0; i-- {
+	for i := range slices.Backward(kept) {
 		others := slices.Concat(kept[:i], kept[i+1:])
 		p := newPartition(s.numMistakes)
 		for _, c := range others {

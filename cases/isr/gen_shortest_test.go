@@ -131,7 +131,7 @@ func TestEvalNoTraceExposesTheSixEquivalentRewrites(t *testing.T) {
 	bounds := defaultBounds()
 	for _, name := range tier.EveryNth(6, slices.Sorted(maps.Keys(equivalentRewrites))) {
 		rewrite := reference.Mistake[isr.Rules]{
-			Metadata: reference.Metadata{ID: name}, Apply: equivalentRewrites[name],
+			ID: name, Apply: equivalentRewrites[name],
 		}
 		exercise := exerciseWith(bounds, rewrite)
 		found, err := gen.Shortest(t.Context(), exercise, reference.Mutation{})

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math/big"
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -69,7 +70,7 @@ func commandsViolation(lines, replicas []string) string {
 				return "records: " + line
 			}
 		}
-		if found[3] != "" && (!contains(followers, found[3]) || parseBig(found[4]).Cmp(leo) > 0) {
+		if found[3] != "" && (!slices.Contains(followers, found[3]) || parseBig(found[4]).Cmp(leo) > 0) {
 			return "follower or offset: " + line
 		}
 	}
@@ -82,12 +83,3 @@ func parseBig(digits string) *big.Int {
 }
 
 func fitsInt64(n *big.Int) bool { return n.Cmp(limit) < 0 }
-
-func contains(ids []string, id string) bool {
-	for _, other := range ids {
-		if other == id {
-			return true
-		}
-	}
-	return false
-}

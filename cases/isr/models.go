@@ -147,7 +147,7 @@ func movesFor(followers int) []reference.Command {
 		moveAppendTwo: isr.ToGeneric(isr.Command{Kind: isr.Append, Records: 2}),
 	}
 	for follower := 1; follower <= followers; follower++ {
-		for behind := int64(0); behind < numDistances; behind++ {
+		for behind := range int64(numDistances) {
 			moves = append(moves, isr.ToGeneric(isr.Command{Kind: isr.Fetch, Follower: follower, Offset: behind}))
 		}
 	}

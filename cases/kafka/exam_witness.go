@@ -86,7 +86,7 @@ func (p *planner) bestWitness(faulty []faultyState) *candidate {
 // tries to delete each move once, from the last to the first.
 func (p *planner) shrinkWitness(faulty faultyState) walk {
 	w := faulty.witness
-	for i := len(w) - 1; i >= 0; i-- {
+	for i := range slices.Backward(w) {
 		shorter := slices.Concat(w[:i], w[i+1:])
 		c := p.simulate(shorter, faulty)
 		if valid := len(c.walk) == len(shorter); valid && c.exposed > 0 {

@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"slices"
 	"strconv"
+	"strings"
 
 	"isrgrade/cases"
 )
@@ -11,13 +12,14 @@ import (
 // Address returns the URL that opens a trace in the playground with the given mistakes
 // enabled. page is the playground's own URL, such as "play.html".
 func Address(page, track, trace string, mistakes ...string) string {
-	fragment := "track=" + url.QueryEscape(track)
+	var fragment strings.Builder
+	fragment.WriteString("track=" + url.QueryEscape(track))
 	separator := "&mistakes="
 	for _, id := range mistakes {
-		fragment += separator + url.QueryEscape(id)
+		fragment.WriteString(separator + url.QueryEscape(id))
 		separator = ","
 	}
-	return page + "#" + fragment + "&trace=" + url.QueryEscape(trace)
+	return page + "#" + fragment.String() + "&trace=" + url.QueryEscape(trace)
 }
 
 // A Link holds what a report passes to the playground of a program's run on a trace.

@@ -262,19 +262,20 @@ func (item *quizItem) lines() []string {
 func replyForms(grammar *reference.Grammar) string {
 	var forms []string
 	for _, shape := range grammar.Replies {
-		form := "t=…"
+		var form strings.Builder
+		form.WriteString("t=…")
 		for _, field := range shape.Fields {
 			separator := cmp.Or(field.Joint, " ")
-			form += separator + field.Label
+			form.WriteString(separator + field.Label)
 			if field.Kind != reference.Keyword && field.Label != "" {
-				form += "="
+				form.WriteString("=")
 			}
 			if field.Kind != reference.Keyword {
-				form += "…"
+				form.WriteString("…")
 			}
 		}
-		if !slices.Contains(forms, form) {
-			forms = append(forms, form)
+		if !slices.Contains(forms, form.String()) {
+			forms = append(forms, form.String())
 		}
 	}
 	return strings.Join(forms, "\n")

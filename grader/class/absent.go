@@ -92,14 +92,10 @@ func nothingHandedIn() *archive.RefusedError {
 func absentResult(other result.Result) result.Result {
 	build := submission.RefusedBuild(nothingHandedIn().What, nothingHandedIn().Remedy)
 	r := result.Result{
-		Identity: result.Identity{
-			Schema: other.Schema, Grader: other.Grader, Track: other.Track, Dialect: other.Dialect,
-			DialectFile: other.DialectFile, Seed: other.Seed, Build: &build, Edition: other.Edition,
-		},
-		Grade: result.Grade{
-			Verdict: result.CompileFailed, MaxScore: other.MaxScore, HiddenCases: other.HiddenCases,
-		},
-		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{}},
+		Schema: other.Schema, Grader: other.Grader, Track: other.Track, Dialect: other.Dialect,
+		DialectFile: other.DialectFile, Seed: other.Seed, Build: &build, Edition: other.Edition,
+		Verdict: result.CompileFailed, MaxScore: other.MaxScore, HiddenCases: other.HiddenCases,
+		Mistakes: []result.Claim{},
 	}
 	for _, stage := range other.Stages {
 		r.Stages = append(r.Stages, result.StageResult{ID: stage.ID, Title: stage.Title, MaxScore: stage.MaxScore, Cases: stage.Cases})

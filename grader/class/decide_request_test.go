@@ -54,7 +54,7 @@ type requestForAda struct {
 // advice returns the first words of the advice with which the request is refused, or "".
 func (r requestForAda) advice(t *testing.T) string {
 	t.Helper()
-	s := sessionWith(t, *cmp.Or(r.stored, &assessment.Assessment{Grade: result.Grade{MaxScore: 100}}))
+	s := sessionWith(t, *cmp.Or(r.stored, &assessment.Assessment{MaxScore: 100}))
 	if r.noScore {
 		s.store.Shown = nil
 	}
@@ -89,7 +89,7 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 	notBuilt := func(language string) *assessment.Assessment {
 		return &assessment.Assessment{
 			Language: language,
-			Grade:    result.Grade{Verdict: result.CompileFailed},
+			Verdict:  result.CompileFailed,
 		}
 	}
 	herShard, otherShard := manifest.Shard{Index: 1, Count: 2}, manifest.Shard{Index: 2, Count: 2}

@@ -122,7 +122,7 @@ func gradeByRoute(t *testing.T, s *classroom, route, main string, files project)
 	g.Local, g.Toolchain.Local = true, true
 	got, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: filepath.Join(s.dir, "101", name)}, main, nil)
 	if err != nil {
-		got = result.Result{Grade: result.Grade{Verdict: result.JudgeError}, Error: err.Error()}
+		got = result.Result{Verdict: result.JudgeError, Error: err.Error()}
 	}
 	return assessment.Assessment{Result: got}
 }

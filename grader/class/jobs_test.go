@@ -24,7 +24,7 @@ func TestWhichStoredResultMayBeKept(t *testing.T) {
 		{"a new student", "ben", result.WrongAnswer, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			b := batch{session: sessionWith(t, assessment.Assessment{Grade: result.Grade{Verdict: test.verdict}})}
+			b := batch{session: sessionWith(t, assessment.Assessment{Verdict: test.verdict})}
 			got, err := b.candidateOf(job{submissions: fromStored([]students.Student{{ID: test.id}})})
 			if err != nil || (got.last != nil) != test.want || !got.isSelected {
 				t.Errorf("got %+v, %v; want it selected, and with a stored result: %t", got, err, test.want)

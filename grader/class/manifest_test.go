@@ -22,8 +22,7 @@ func TestAGradebookIsNotReplacedByThatOfAnotherClass(t *testing.T) {
 	second := newClassroom(t, map[string]string{"emmy.sh": scriptWith(), "kurt.sh": scriptWith()})
 	second.plan.Out = first.plan.Out
 	_, err := second.tryRun(context.Background())
-	var other *refusal.Error
-	if !errors.As(err, &other) {
+	if _, ok := errors.AsType[*refusal.Error](err); !ok {
 		t.Fatalf("the second class: got %v; want a refusal", err)
 	}
 	for _, word := range []string{first.dir, second.dir, first.plan.Out, "another output folder", "2 submissions"} {

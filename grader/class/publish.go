@@ -185,7 +185,7 @@ func (s *session) currentFacts(m manifest.Manifest, submissions []Submission) (m
 				slices.ContainsFunc(m.Roster.Drafts, func(p students.Person) bool { return p.ID == submission.ID })
 			all[submission.ID] = decision.Facts{
 				Files: s.keys[submission.ID].Content, Score: scoreText(measured.Result),
-				Members: memberNames(submission), Status: decision.Status{Late: measured.Late, Draft: isDraft},
+				Members: memberNames(submission), Late: measured.Late, Draft: isDraft,
 			}
 		}
 	}

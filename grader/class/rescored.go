@@ -121,7 +121,7 @@ func (u *update) rescoredStudents() ([]students.Person, error) {
 		if err != nil {
 			return nil, err
 		}
-		before, after := u.finalScores(submission, result.Result{Grade: result.Grade{Score: earlier.Score}}, r.Result)
+		before, after := u.finalScores(submission, result.Result{Score: earlier.Score}, r.Result)
 		if r.Result.Score != earlier.Score && before != after {
 			note := fmt.Sprintf("%s -> %s (other %s)", before, after, strings.Join(earlier.Changed, ", "))
 			people = append(people, students.Person{ID: submission.ID, Name: submission.Name, Note: note})

@@ -279,7 +279,8 @@ func TestASubmissionModifiedDuringGradingIsAJudgeError(t *testing.T) {
 	t.Parallel()
 	s := newClassroom(t, map[string]string{"ada.sh": scriptWith()})
 	s.plan.Open = func(context.Context) (runner.Runner, error) {
-		return &modifyingRunner{fakeRunner: fakeRunner{runs: &s.runs, track: s.track}, change: func() { s.write("ada.sh", scriptWith("hw-decreases")) }}, nil
+		change := func() { s.write("ada.sh", scriptWith("hw-decreases")) }
+		return &modifyingRunner{runs: &s.runs, track: s.track, change: change}, nil
 	}
 	s.run()
 	if verdict := s.results()["ada"].Verdict; verdict != result.JudgeError {

@@ -30,8 +30,8 @@ const PlatformSaysLate = "late"
 // share a result, so this adds all that is particular to one, such as the student and which upload was graded.
 func (e Submission) assess(r result.Result) assessment.Assessment {
 	r.Program = e.Program
-	a := assessment.Assessment{Result: r, Doubts: slices.Clone(r.ChoiceDoubts)}
-	a.Origin = assessment.Origin{
+	a := assessment.Assessment{
+		Result: r, Doubts: slices.Clone(r.ChoiceDoubts),
 		ID: e.ID, Name: e.Name, Members: e.MemberIDs(), Email: e.Email, Keys: e.Keys,
 		Late: e.Late, LeftOut: e.LeftOut, Commit: e.Version.Commit,
 	}

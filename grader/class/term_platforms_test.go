@@ -47,9 +47,9 @@ type moodlePlatform struct {
 
 func newMoodlePlatform(t *testing.T) termPlatform {
 	return &moodlePlatform{
-		t:               t,
-		simulatedMoodle: simulatedMoodle{records: map[string]moodleRecord{"3": {}}, decimals: 2, now: recordingTime},
-		unpacked:        map[string]int{}, newestShown: map[string]int{},
+		t:       t,
+		records: map[string]moodleRecord{"3": {}}, decimals: 2, now: recordingTime,
+		unpacked: map[string]int{}, newestShown: map[string]int{},
 		wasShown: map[studentVersion]bool{}, wasStale: map[string]bool{}, folders: map[string]string{},
 	}
 }

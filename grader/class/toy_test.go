@@ -154,7 +154,8 @@ func toy(more ...reference.Mistake[toyRules]) *gen.Exercise {
 	config := func(int) reference.Config { return reference.Config{Numbers: []int64{3}} }
 	model := reference.NewModel(toyGrammar(), func() reference.Validator { return toyValidator{} }, toyMachine(), append(toyMistakes(), more...))
 	return &gen.Exercise{
-		Track:  cases.Track{ID: "toy", Model: model, Stages: []cases.Stage{{ID: "1-count", Weight: 60}, {ID: "2-wait", Weight: 40, Verbs: []string{"WAIT"}}}},
+		ID: "toy", Model: model,
+		Stages: []cases.Stage{{ID: "1-count", Weight: 60}, {ID: "2-wait", Weight: 40, Verbs: []string{"WAIT"}}},
 		Write:  toyWrite,
 		Search: []gen.SearchModel{{Config: config(0), Commands: toyMoves, Oldest: 4}},
 		Exam: []gen.ExamModel{{Name: "toy", Config: config(0), Configs: config, Moves: toyMoves(nil, nil)[:4], Waits: []int64{0, 1, 2},

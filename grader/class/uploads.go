@@ -24,8 +24,8 @@ import (
 func submissionsOf(all []intake.Submission) []Submission {
 	var submissions []Submission
 	for _, found := range all {
-		submission := Submission{Files: found.Uploads, whyNoProgram: found.Note}
-		submission.Student = students.Student{
+		submission := Submission{
+			Files: found.Uploads, whyNoProgram: found.Note,
 			ID: found.ID, SharedID: found.SharedID, Name: found.Name, Email: found.Email,
 			Program: found.DownloadName, LeftOut: found.Replaced,
 		}

@@ -4,7 +4,6 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 )
 
@@ -25,7 +24,7 @@ func TestWhichChoiceIsPassedToTheGrader(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			submission := Submission{
-				Student: students.Student{LeftOut: []string{"a.py"}, Choice: test.chosen}, Files: test.files,
+				LeftOut: []string{"a.py"}, Choice: test.chosen, Files: test.files,
 			}
 			if got := submission.choice(); got != test.want {
 				t.Errorf("choice: got %q, want %q", got, test.want)
@@ -45,7 +44,7 @@ func TestWhichUploadAResultNames(t *testing.T) {
 		{"a twin has more uploads", 3, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}}, Files: twoUploads()}
+			submission := Submission{LeftOut: []string{"a.py"}, Files: twoUploads()}
 			r := assessment.Assessment{GradedUpload: test.gradedUpload}
 			submission.recordGradedUpload(&r)
 			if got := r.Program; got != test.want {
@@ -68,7 +67,7 @@ func TestWhichUploadADoubtNames(t *testing.T) {
 		{"a program inside an upload", result.Doubt{Kind: result.DoubtChoice, Program: "a.c"}, "a.c"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			submission := Submission{Student: students.Student{LeftOut: []string{"a.py"}}, Files: twoUploads()}
+			submission := Submission{LeftOut: []string{"a.py"}, Files: twoUploads()}
 			r := assessment.Assessment{Doubts: []result.Doubt{test.stored}}
 			submission.addUploadNamesToDoubts(&r)
 			if got := r.Doubts[0].Program; got != test.want {
@@ -89,13 +88,13 @@ func TestWhenAReplacedUploadRaisesADoubt(t *testing.T) {
 		{"a zero replaced a report", "a.pdf", assessment.Assessment{}, false},
 		{"a working program replaced a program", "a.py", assessment.Assessment{Grade: result.Grade{Score: 10}}, false},
 		{"the starter replaced a program", "a.py", assessment.Assessment{
-			Grade:           result.Grade{Score: 10},
-			VisibleFindings: result.VisibleFindings{Starter: true},
+			Grade:   result.Grade{Score: 10},
+			Starter: true,
 		}, true},
-		{"the grader failed", "a.py", assessment.Assessment{Grade: result.Grade{Verdict: result.JudgeError}}, false},
+		{"the grader failed", "a.py", assessment.Assessment{Verdict: result.JudgeError}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			submission := Submission{Student: students.Student{LeftOut: []string{test.replaced}}, Files: twoUploads()}
+			submission := Submission{LeftOut: []string{test.replaced}, Files: twoUploads()}
 			submission.warnOfReplacedUploads(&test.graded)
 			if got := test.graded.Doubts != nil; got != test.want {
 				t.Errorf("has a doubt: got %t, want %t", got, test.want)

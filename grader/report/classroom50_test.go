@@ -16,12 +16,10 @@ func TestClassroom50ScoresAreIntegersThatSumToTheTotal(t *testing.T) {
 		Max   int64 `json:"max-score"`
 	}
 	r := result.Result{
-		Grade: result.Grade{
-			Verdict: result.WrongAnswer,
-			Stages: []result.StageResult{
-				{ID: "1-log", Score: 1250, MaxScore: 1250, Passed: 2, Cases: 2},
-				{ID: "2-fetch", Score: 2917, MaxScore: 8750, Passed: 1, Cases: 3},
-			},
+		Verdict: result.WrongAnswer,
+		Stages: []result.StageResult{
+			{ID: "1-log", Score: 1250, MaxScore: 1250, Passed: 2, Cases: 2},
+			{ID: "2-fetch", Score: 2917, MaxScore: 8750, Passed: 1, Cases: 3},
 		},
 	}
 	for verdict, want := range map[result.Verdict]scores{result.WrongAnswer: {4167, 10000}, result.JudgeError: {}} {
@@ -56,10 +54,8 @@ func TestClassroom50ScoresAreIntegersThatSumToTheTotal(t *testing.T) {
 // These platforms add up the tests.
 func TestTheTestsAddUpToAScoreWithTheOutputPenalty(t *testing.T) {
 	r := result.Result{
-		Grade: result.Grade{
-			Verdict: result.WrongAnswer, MaxScore: 10000, ScoreIfFixed: new(result.Points(10000)),
-			Stages: []result.StageResult{{ID: "a", MaxScore: 3333}, {ID: "b", MaxScore: 6667}},
-		},
+		Verdict: result.WrongAnswer, MaxScore: 10000, ScoreIfFixed: new(result.Points(10000)),
+		Stages: []result.StageResult{{ID: "a", MaxScore: 3333}, {ID: "b", MaxScore: 6667}},
 	}.WithOutputPenalty(new(result.Points(1000)))
 	classroom50 := render(t, func(w *strings.Builder) error {
 		return report.WriteClassroom50(w, r, report.Classroom50Submission{})

@@ -9,15 +9,13 @@ import (
 
 func withWrongLEO() result.Result {
 	return result.Result{
-		Grade: result.Grade{Verdict: result.WrongAnswer, MaxScore: 100},
-		Diagnosis: result.Diagnosis{
-			Counterexample: &result.Counterexample{
-				Trace: "REPLICAS 5\nt=1 APPEND 4\nt=2 STATUS\n> LEO=4\n", Commands: 2, Line: 1,
-				Verdict:  result.WrongAnswer,
-				Expected: []string{"LEO=4"}, Actual: []string{"LEO=0"},
-				Reasoning:  []string{"t=1 APPEND 4", "  leader LEO = 4", "t=2 STATUS"},
-				Difference: &result.Difference{Kind: "value", Text: "LEO is wrong", Step: 2},
-			},
+		Verdict: result.WrongAnswer, MaxScore: 100,
+		Counterexample: &result.Counterexample{
+			Trace: "REPLICAS 5\nt=1 APPEND 4\nt=2 STATUS\n> LEO=4\n", Commands: 2, Line: 1,
+			Verdict:  result.WrongAnswer,
+			Expected: []string{"LEO=4"}, Actual: []string{"LEO=0"},
+			Reasoning:  []string{"t=1 APPEND 4", "  leader LEO = 4", "t=2 STATUS"},
+			Difference: &result.Difference{Kind: "value", Text: "LEO is wrong", Step: 2},
 		},
 	}
 }

@@ -15,7 +15,7 @@ func TestTheDiffIsUnifiedAndKeepsHiddenCasesToItself(t *testing.T) {
 		return result.CaseResult{Name: name, Hidden: hidden, Verdict: result.WrongAnswer, Evidence: evidence}
 	}
 	r := result.Result{
-		Grade: result.Grade{Verdict: result.WrongAnswer, Score: 150, MaxScore: 10000},
+		Verdict: result.WrongAnswer, Score: 150, MaxScore: 10000,
 		Cases: []result.CaseResult{
 			{Name: "right", Verdict: result.Accepted},
 			wrong("two", false, "-a| b| c| d| e| f| g| h| i|+\x1b[2J "),
@@ -74,8 +74,8 @@ func TestTheDiffSaysWhatWasGradedIfTheCommandMayNotTell(t *testing.T) {
 		},
 	} {
 		r := result.Result{
-			Identity: result.Identity{Program: "work", Language: "Python", Track: "isr", Dialect: "handout"},
-			Grade:    result.Grade{Verdict: result.Accepted},
+			Program: "work", Language: "Python", Track: "isr", Dialect: "handout",
+			Verdict: result.Accepted,
 		}
 		test.change(&r)
 		got := render(t, func(w *strings.Builder) error { return report.WriteDiff(w, r, report.TextOptions{}) })

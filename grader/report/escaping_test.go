@@ -219,7 +219,7 @@ func checkCSV(t *testing.T, text string) {
 		t.Errorf("the CSV has %d rows: %v", len(rows), err)
 	}
 	for _, cell := range slices.Concat(rows...) {
-		for _, part := range strings.Split(cell, ";") {
+		for part := range strings.SplitSeq(cell, ";") {
 			if _, err := strconv.ParseFloat(part, 64); err != nil && part != "" && strings.Contains("=+-@\t\r", part[:1]) {
 				t.Errorf("a spreadsheet takes %.60q for a formula", part)
 			}

@@ -35,22 +35,16 @@ func edgeCaseResult() result.Result {
 	failed := third("3-shrink/b\\\"#c", result.WrongAnswer, 0, 4445)
 	failed.Line, failed.Expected, failed.Actual = 1, "t=1 HW=1", "=cmd()\n::error::x\nok 99 - mine \u202e"
 	return result.Result{
-		Identity: result.Identity{
-			Schema: result.Schema, Program: "=cmd() הילדה \"Bobby\"\n=cmd(),;.py",
-			Language: "Python", SHA256: "0a",
+		Schema: result.Schema, Program: "=cmd() הילדה \"Bobby\"\n=cmd(),;.py",
+		Language: "Python", SHA256: "0a",
+		Verdict: result.WrongAnswer, Score: 5555, MaxScore: 10000, HiddenCases: 1, NotRun: 2,
+		NotRunBecause: "2 ran into =cmd()",
+		Stages: []result.StageResult{
+			{ID: "1-log", Title: "a <third>", Score: 3333, MaxScore: 3333, Passed: 2, Cases: 2},
+			{ID: "2-fetch", Title: "nothing", Score: 0, MaxScore: 0, Passed: 1, Cases: 1},
+			{ID: "3-shrink", Title: "=cmd()", Score: 2222, MaxScore: 6667, Passed: 1, Cases: 4},
 		},
-		Grade: result.Grade{
-			Verdict: result.WrongAnswer, Score: 5555, MaxScore: 10000, HiddenCases: 1, NotRun: 2,
-			NotRunBecause: "2 ran into =cmd()",
-			Stages: []result.StageResult{
-				{ID: "1-log", Title: "a <third>", Score: 3333, MaxScore: 3333, Passed: 2, Cases: 2},
-				{ID: "2-fetch", Title: "nothing", Score: 0, MaxScore: 0, Passed: 1, Cases: 1},
-				{ID: "3-shrink", Title: "=cmd()", Score: 2222, MaxScore: 6667, Passed: 1, Cases: 4},
-			},
-		},
-		Diagnosis: result.Diagnosis{
-			Mistakes: []result.Claim{{ID: "m", Title: "the \"first\"\n# of two", Does: "a\n\nb", Explains: 1, Of: 1}},
-		},
+		Mistakes: []result.Claim{{ID: "m", Title: "the \"first\"\n# of two", Does: "a\n\nb", Explains: 1, Of: 1}},
 		Cases: []result.CaseResult{
 			third("1-log/a", result.Accepted, 1667, 1667), third("1-log/b", result.Accepted, 1666, 1666), third("2-fetch/zero", result.Accepted, 0, 0), hidden, failed,
 		},

@@ -312,7 +312,7 @@ func TestTheSummaryOfAnUnfinishedProgramCutsALongListShort(t *testing.T) {
 		{"a finished program", false, false, 6, 6},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			r := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer, NextStage: "2-fetch"}}
+			r := result.Result{Verdict: result.WrongAnswer, NextStage: "2-fetch"}
 			if test.unfinished {
 				r.Step = &result.Step{Stage: "2-fetch"}
 			} else {

@@ -120,16 +120,12 @@ func stages(scores ...result.Points) []result.StageResult {
 // accepted is the result of a right program.
 func accepted() result.Result {
 	result := result.Result{
-		Identity: result.Identity{
-			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
-			Program: "leader.py", SHA256: strings.Repeat("a1", 32), Language: "Python", Confinement: "restricted",
-		},
-		Grade: result.Grade{
-			Verdict: result.Accepted, Score: 10000, MaxScore: 10000, Stages: stages(2000, 5000, 3000), HiddenCases: 1,
-			Exam: &result.ExamResult{States: 812, Transitions: 5230, Traces: 41, Passed: true},
-		},
-		VisibleFindings: result.VisibleFindings{Leniencies: []string{`lines end with \r\n; \n alone is exact`}},
-		Fingerprint:     strings.Repeat("0f", 32),
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
+		Program: "leader.py", SHA256: strings.Repeat("a1", 32), Language: "Python", Confinement: "restricted",
+		Verdict: result.Accepted, Score: 10000, MaxScore: 10000, Stages: stages(2000, 5000, 3000), HiddenCases: 1,
+		Exam:        &result.ExamResult{States: 812, Transitions: 5230, Traces: 41, Passed: true},
+		Leniencies:  []string{`lines end with \r\n; \n alone is exact`},
+		Fingerprint: strings.Repeat("0f", 32),
 	}
 	for _, name := range []string{"1-log/first", "3-shrink/exactly-lag-max", "3-shrink/leader-stays"} {
 		result.Cases = append(result.Cases, passed(name, 2000))
@@ -169,32 +165,26 @@ func wrongAnswer() result.Result {
 	reached := stages(2000, 1750, 3000)
 	reached[1].Passed = 1
 	return result.Result{
-		Identity: result.Identity{
-			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
-			Program: "leader.go", SHA256: strings.Repeat("b2", 32), Language: "Go", Seed: 7, Confinement: "restricted",
-		},
-		Grade: result.Grade{
-			Verdict: result.WrongAnswer, Score: 6750, MaxScore: 10000, Stages: reached, HiddenCases: 1,
-		},
-		Diagnosis: result.Diagnosis{
-			Mistakes: []result.Claim{{
-				ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
-				Certain: true, Explains: 2, Of: 2,
-				Does:       "The check compares with >=, so a follower that is exactly LAG_MAX late leaves.",
-				LessonSays: "A follower leaves when now - lastCaughtUpTime is strictly greater.",
-				Hint:       "What does the check say when the difference equals LAG_MAX?",
-			}},
-			Counterexample: &result.Counterexample{
-				Trace: shrinkTrace, Commands: 4, Minimal: result.OneMinimal, Line: 1, Command: "t=600 STATUS",
-				Expected: []string{rightReply}, Actual: []string{wrongReply}, Field: "ISR", Verdict: result.WrongAnswer,
-				Reasoning: []string{
-					"t=0 APPEND 4", "  leader LEO = 4",
-					"t=100 FETCH 6 offset 4", "  4 >= 4: caught up, lastCaughtUp(6)=100.  LEO(6)=4",
-					"t=100 FETCH 7 offset 4", "  4 >= 4: caught up, lastCaughtUp(7)=100.  LEO(7)=4",
-					"  HW = min(4,4,4) = 4      (it was 0)",
-					"t=600 STATUS", "  broker 6: 600 - 100 = 500 <= 500, it stays",
-					"  broker 7: 600 - 100 = 500 <= 500, it stays",
-				},
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
+		Program: "leader.go", SHA256: strings.Repeat("b2", 32), Language: "Go", Seed: 7, Confinement: "restricted",
+		Verdict: result.WrongAnswer, Score: 6750, MaxScore: 10000, Stages: reached, HiddenCases: 1,
+		Mistakes: []result.Claim{{
+			ID: "shrink-at-limit", Title: "the program removes a follower at the limit",
+			Certain: true, Explains: 2, Of: 2,
+			Does:       "The check compares with >=, so a follower that is exactly LAG_MAX late leaves.",
+			LessonSays: "A follower leaves when now - lastCaughtUpTime is strictly greater.",
+			Hint:       "What does the check say when the difference equals LAG_MAX?",
+		}},
+		Counterexample: &result.Counterexample{
+			Trace: shrinkTrace, Commands: 4, Minimal: result.OneMinimal, Line: 1, Command: "t=600 STATUS",
+			Expected: []string{rightReply}, Actual: []string{wrongReply}, Field: "ISR", Verdict: result.WrongAnswer,
+			Reasoning: []string{
+				"t=0 APPEND 4", "  leader LEO = 4",
+				"t=100 FETCH 6 offset 4", "  4 >= 4: caught up, lastCaughtUp(6)=100.  LEO(6)=4",
+				"t=100 FETCH 7 offset 4", "  4 >= 4: caught up, lastCaughtUp(7)=100.  LEO(7)=4",
+				"  HW = min(4,4,4) = 4      (it was 0)",
+				"t=600 STATUS", "  broker 6: 600 - 100 = 500 <= 500, it stays",
+				"  broker 7: 600 - 100 = 500 <= 500, it stays",
 			},
 		},
 		Fingerprint: strings.Repeat("c3", 32),
@@ -229,15 +219,13 @@ func wrongShrinkCase() result.CaseResult {
 // compileError is the result of a program that does not compile.
 func compileError() result.Result {
 	return result.Result{
-		Identity: result.Identity{
-			Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
-			Program: "leader.c", SHA256: strings.Repeat("d4", 32), Language: "C",
-			Build: &result.Build{
-				Command: "cc -O2 -o leader leader.c", Reason: "the compiler exited with 1",
-				Output: "leader.c:3:5: error: expected ';' before 'return'\n    3 |     return 0\n      |     ^~~~~~\n",
-			},
+		Schema: result.Schema, Grader: "1.0.0", Track: "isr", Dialect: "handout",
+		Program: "leader.c", SHA256: strings.Repeat("d4", 32), Language: "C",
+		Build: &result.Build{
+			Command: "cc -O2 -o leader leader.c", Reason: "the compiler exited with 1",
+			Output: "leader.c:3:5: error: expected ';' before 'return'\n    3 |     return 0\n      |     ^~~~~~\n",
 		},
-		Grade: result.Grade{Verdict: result.CompileFailed, MaxScore: 10000, Stages: stages(), HiddenCases: 1},
+		Verdict: result.CompileFailed, MaxScore: 10000, Stages: stages(), HiddenCases: 1,
 	}
 }
 

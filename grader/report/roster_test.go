@@ -15,7 +15,7 @@ func rosterGaps() *students.RosterGaps {
 	return &students.RosterGaps{
 		Unknown: []students.Person{{ID: "s009", Name: "Mal Lory"}},
 		Missing: []students.Person{{ID: "s004", Name: "Alan Turing"}, {ID: "s005"}},
-		Several: []students.PersonSubmissions{{Person: students.Person{ID: "7", Name: "Kurt Gödel"}, Submissions: []string{"kurt", "s007"}}},
+		Several: []students.PersonSubmissions{{ID: "7", Name: "Kurt Gödel", Submissions: []string{"kurt", "s007"}}},
 	}
 }
 

@@ -129,8 +129,8 @@ func crashed() result.Result {
 
 func TestCrashIsShownFirstWithoutRules(t *testing.T) {
 	text := textOf(t, crashed(), report.TextOptions{})
-	errorIndex := strings.Index(text, "NameError: name 'hw' is not defined")
-	if errorIndex < 0 || !strings.Contains(text, "Fix first: the program crashes") {
+	found := strings.Contains(text, "NameError: name 'hw' is not defined")
+	if !found || !strings.Contains(text, "Fix first: the program crashes") {
 		t.Errorf("the crash is not the first thing to fix:\n%s", text)
 	}
 	if strings.Count(withoutSummaryError(text), "NameError") > 1 {

@@ -11,8 +11,10 @@ func TestAFolderWithoutAnOutputPenaltyDoesNotDiffer(t *testing.T) {
 		return map[string]string{OutputPenaltyKey: fmt.Sprintf("%.4x", sha256.Sum256(fmt.Append(nil, value)))}
 	}
 	for handedIn, want := range map[any]bool{nil: false, 10: false, 5: true} {
-		r := Result{Identity: Identity{FolderSettings: &FolderSettings{Track: "isr", Digests: digest(handedIn)}}}
-		r.Schema = Schema
+		r := Result{
+			FolderSettings: &FolderSettings{Track: "isr", Digests: digest(handedIn)},
+			Schema:         Schema,
+		}
 		r, err := Document{Result: r}.Upgrade()
 		if err != nil {
 			t.Fatal(err)

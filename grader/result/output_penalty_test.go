@@ -15,8 +15,10 @@ func TestWhichPointsTheOutputPenaltyRestores(t *testing.T) {
 		{"the program has no fault of output", points(10), nil, 0},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			r := Result{Grade: Grade{MaxScore: 100 * point, OutputPenalty: test.penalty, ScoreIfFixed: test.ifFixed}}
-			r.Stages = []StageResult{{Score: 20 * point}}
+			r := Result{
+				MaxScore: 100 * point, OutputPenalty: test.penalty, ScoreIfFixed: test.ifFixed,
+				Stages: []StageResult{{Score: 20 * point}},
+			}
 			if got := r.RestoredPoints(); got != test.want*point {
 				t.Errorf("got %s points, want %s", got, test.want*point)
 			}
@@ -31,28 +33,28 @@ func TestWhichOldResultsWereNeverScoredAgain(t *testing.T) {
 		want      bool
 	}{
 		{"a wrong answer of 1.13.0", Result{
-			Identity: Identity{Grader: "1.13.0"},
-			Grade:    Grade{Verdict: WrongAnswer},
+			Grader:  "1.13.0",
+			Verdict: WrongAnswer,
 		}, true},
 		{"a crash of 1.13.0", Result{
-			Identity: Identity{Grader: "1.13.0"},
-			Grade:    Grade{Verdict: RunTimeError},
+			Grader:  "1.13.0",
+			Verdict: RunTimeError,
 		}, true},
 		{"a right program of 1.13.0", Result{
-			Identity: Identity{Grader: "1.13.0"},
-			Grade:    Grade{Verdict: Accepted},
+			Grader:  "1.13.0",
+			Verdict: Accepted,
 		}, false},
 		{"a wrong answer of 1.14.0", Result{
-			Identity: Identity{Grader: "1.14.0"},
-			Grade:    Grade{Verdict: WrongAnswer},
+			Grader:  "1.14.0",
+			Verdict: WrongAnswer,
 		}, false},
 		{"a wrong answer of a later major version", Result{
-			Identity: Identity{Grader: "2.0.0"},
-			Grade:    Grade{Verdict: WrongAnswer},
+			Grader:  "2.0.0",
+			Verdict: WrongAnswer,
 		}, false},
 		{"a version that cannot be read", Result{
-			Identity: Identity{Grader: "1.x"},
-			Grade:    Grade{Verdict: WrongAnswer},
+			Grader:  "1.x",
+			Verdict: WrongAnswer,
 		}, false},
 	} {
 		t.Run(test.situation, func(t *testing.T) {

@@ -7,8 +7,8 @@ import (
 // withFailedHiddenCase returns a result that passes the case "open" and fails the hidden case "secret".
 func withFailedHiddenCase() Result {
 	return Result{
-		Grade:       Grade{HiddenCases: 1},
-		Diagnosis:   Diagnosis{Counterexample: new(Counterexample), Remaining: new(Residual)},
+		HiddenCases:    1,
+		Counterexample: new(Counterexample), Remaining: new(Residual),
 		Fingerprint: "f",
 		Cases: []CaseResult{
 			{Name: "open", Stage: "a", Verdict: Accepted},

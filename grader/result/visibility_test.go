@@ -22,20 +22,16 @@ func hiddenResult() Result {
 		}
 	}
 	return Result{
-		Grade: Grade{Verdict: WrongAnswer, Score: 50, MaxScore: 300, HiddenCases: 1},
-		VisibleFindings: VisibleFindings{
-			Locations: []Location{{Fault: "named-line"}},
-		},
-		Diagnosis: Diagnosis{
-			Mistakes: []Claim{{ID: "hw-decreases", Hint: "named"}}, NotBegun: []string{"named-stage"},
-			Likeness: []string{"named-likeness"}, PrintsTheSame: [][]string{{"named-other"}},
-			Behavior: []Behavior{{Does: "named-behavior"}}, Step: &Step{Rule: "named-rule"},
-			FailsWhen: &Condition{ID: "named-condition"}, Explained: &Explained{},
-			Remaining:      &Residual{Field: "named-field"},
-			Hints:          HintList{{InHiddenCase: true, Problem: "hinted", Quote: "hinted-error", FixFirst: true}},
-			Counterexample: &Counterexample{Trace: "secret-counterexample", Minimal: OneMinimal},
-		},
-		Fingerprint: "fingerprint-of-all", Cases: []CaseResult{failed("open", false), failed("secret", true)},
+		Verdict: WrongAnswer, Score: 50, MaxScore: 300, HiddenCases: 1,
+		Locations: []Location{{Fault: "named-line"}},
+		Mistakes:  []Claim{{ID: "hw-decreases", Hint: "named"}}, NotBegun: []string{"named-stage"},
+		Likeness: []string{"named-likeness"}, PrintsTheSame: [][]string{{"named-other"}},
+		Behavior: []Behavior{{Does: "named-behavior"}}, Step: &Step{Rule: "named-rule"},
+		FailsWhen: &Condition{ID: "named-condition"}, Explained: &Explained{},
+		Remaining:      &Residual{Field: "named-field"},
+		Hints:          HintList{{InHiddenCase: true, Problem: "hinted", Quote: "hinted-error", FixFirst: true}},
+		Counterexample: &Counterexample{Trace: "secret-counterexample", Minimal: OneMinimal},
+		Fingerprint:    "fingerprint-of-all", Cases: []CaseResult{failed("open", false), failed("secret", true)},
 		Flaky: &Flaky{Case: "secret-name", First: []string{"printed-first"}},
 	}
 }

@@ -38,7 +38,7 @@ func (p *pipeline) settingsOf(c intake.Candidate) *result.FolderSettings {
 
 // HandedInSettings returns what the isrgrade.yaml of a program for this exercise says, or nil. It runs nothing.
 func (g Grader) HandedInSettings(staged intake.Staged) *result.FolderSettings {
-	p := pipeline{builder: builder{Grader: g}, folderSettings: map[string]*result.FolderSettings{}}
+	p := pipeline{Grader: g, folderSettings: map[string]*result.FolderSettings{}}
 	for _, c := range staged.Candidates {
 		if found := p.settingsOf(c); found != nil && found.Track == g.Suite.Track().ID {
 			return found

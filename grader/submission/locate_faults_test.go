@@ -112,8 +112,8 @@ func TestIntegrationUnusedCodeIsNotShown(t *testing.T) {
 		want   []int
 	}{
 		{result.Result{}, []int{4}},
-		{result.Result{Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "never-shrinks"}}}}, []int{4}},
-		{result.Result{Diagnosis: result.Diagnosis{Step: &result.Step{}}}, nil},
+		{result.Result{Mistakes: []result.Claim{{ID: "never-shrinks"}}}, []int{4}},
+		{result.Result{Step: &result.Step{}}, nil},
 	} {
 		var lines []int
 		for _, location := range g.warningLocations(t.Context(), r, prepared, test.result) {
@@ -134,8 +134,8 @@ func TestACrashOfALaterStageIsNotLocated(t *testing.T) {
 	crashed := result.CaseResult{Stage: "3-shrink", Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
 	for stage, want := range map[string]int{"2-fetch": 0, "3-shrink": 1} {
 		result := result.Result{
-			Diagnosis: result.Diagnosis{Step: &result.Step{Stage: stage}},
-			Cases:     []result.CaseResult{crashed},
+			Step:  &result.Step{Stage: stage},
+			Cases: []result.CaseResult{crashed},
 		}
 		if got := g.crashLocations(t.Context(), r, prepared, result); len(got) != want {
 			t.Errorf("the step is %s: got %+v, want %d lines", stage, got, want)
@@ -146,9 +146,7 @@ func TestACrashOfALaterStageIsNotLocated(t *testing.T) {
 func TestNoFaultIsNamedAfterAHiddenFailure(t *testing.T) {
 	g, _ := newGrader(t)
 	r := result.Result{
-		Diagnosis: result.Diagnosis{
-			Counterexample: &result.Counterexample{Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"},
-		},
+		Counterexample: &result.Counterexample{Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n"},
 	}
 	for hidden, want := range map[bool]int{false: 1, true: 0} {
 		r.Cases = []result.CaseResult{{Hidden: hidden, Verdict: result.WrongAnswer}}

@@ -67,9 +67,9 @@ func locateAtLevel(t *testing.T, level runner.Level, dialectName string, submiss
 	}
 	g := Grader{Suite: suite, Options: grader.Options{Limits: runner.DefaultLimits()}}
 	result := result.Result{
-		Identity: result.Identity{Track: "isr"},
-		Grade:    result.Grade{Verdict: result.WrongAnswer},
-		Cases:    []result.CaseResult{{Verdict: result.WrongAnswer}},
+		Track:   "isr",
+		Verdict: result.WrongAnswer,
+		Cases:   []result.CaseResult{{Verdict: result.WrongAnswer}},
 	}
 	for _, change := range adjust {
 		change(&g, &result)

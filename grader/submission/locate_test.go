@@ -52,8 +52,8 @@ func TestOnlyVisibleCrashesAreLocated(t *testing.T) {
 		{result.CaseResult{Verdict: result.WrongAnswer, Evidence: evidence}, nil},
 	} {
 		result := result.Result{
-			Grade: result.Grade{Verdict: result.WrongAnswer},
-			Cases: []result.CaseResult{{Verdict: result.WrongAnswer}, test.one},
+			Verdict: result.WrongAnswer,
+			Cases:   []result.CaseResult{{Verdict: result.WrongAnswer}, test.one},
 		}
 		if err := g.addLocations(t.Context(), runners, prepared, &result); err != nil || !slices.Equal(result.Locations, test.want) {
 			t.Errorf("%+v: got %v, %v; want %v", test.one, result.Locations, err, test.want)
@@ -67,7 +67,7 @@ func TestResultIsReportedBeforeTheSearchRuns(t *testing.T) {
 	var runsBefore []int
 	g.BeforeLocating = func(result.Result) { runsBefore = append(runsBefore, r.runs) }
 	crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
-	result := result.Result{Grade: result.Grade{Verdict: result.RunTimeError}, Cases: []result.CaseResult{crashed}}
+	result := result.Result{Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
 	err := g.addLocations(t.Context(), []runner.Runner{r}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !slices.Equal(runsBefore, []int{0}) || r.runs == 0 {
 		t.Errorf("BeforeLocating was called after %v of %d runs, error %v", runsBefore, r.runs, err)
@@ -90,9 +90,9 @@ func TestTheSearchEndsWhenTheUserHasWaitedAndSaysSo(t *testing.T) {
 	for _, language := range []string{"Python", "Go"} {
 		crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
 		result := result.Result{
-			Identity: result.Identity{Track: "isr"},
-			Grade:    result.Grade{Verdict: result.RunTimeError},
-			Cases:    []result.CaseResult{crashed},
+			Track:   "isr",
+			Verdict: result.RunTimeError,
+			Cases:   []result.CaseResult{crashed},
 		}
 		prepared := toolchain.Prepared{Folder: t.TempDir(), Language: language, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 		err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, prepared, &result)
@@ -122,9 +122,9 @@ func TestANamedFaultLimitsTheCPUTimeOfTheSearchAndNotItsWallTime(t *testing.T) {
 	prepared := toolchain.Prepared{Folder: t.TempDir(), Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}}
 	for _, g.LocateTime = range []time.Duration{0, time.Hour} {
 		result := result.Result{
-			Identity:  result.Identity{Track: "isr"},
-			Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "never-shrinks"}}},
-			Cases:     []result.CaseResult{{Verdict: result.WrongAnswer}},
+			Track:    "isr",
+			Mistakes: []result.Claim{{ID: "never-shrinks"}},
+			Cases:    []result.CaseResult{{Verdict: result.WrongAnswer}},
 		}
 		r, began := &deadlineRunner{}, time.Now()
 		err := g.addLocations(t.Context(), []runner.Runner{r}, prepared, &result)
@@ -144,7 +144,7 @@ func TestABrokenDriverIsReportedAndLogged(t *testing.T) {
 		return runner.Outcome{ExitCode: 1, Stderr: []byte("NameError: oops\n")}, nil
 	}}
 	var log strings.Builder
-	result := result.Result{Identity: result.Identity{Track: "isr"}}
+	result := result.Result{Track: "isr"}
 	prepared := toolchain.Prepared{Language: "Python", Launch: driver.Launch{Interpreter: "/python", Main: "main.py"}, Spec: runner.Spec{Argv: []string{"/python", "main.py"}}}
 	g.addEdits(debuglog.NewContext(t.Context(), &log), r, prepared, &result)
 	if !strings.Contains(result.SearchNote, "--debug") || !strings.Contains(log.String(), "NameError: oops") {
@@ -201,7 +201,7 @@ func TestTheSearchForAnEditLeavesOutTheExam(t *testing.T) {
 	if g.Suite, err = grader.NewSuite(&exercise, parts); err != nil {
 		t.Fatal(err)
 	}
-	goal, _ := g.editGoal(t.Context(), result.Result{Identity: result.Identity{Track: "isr"}}, lead{})
+	goal, _ := g.editGoal(t.Context(), result.Result{Track: "isr"}, lead{})
 	count := map[string]int{}
 	for _, c := range goal.Cases {
 		count[c.Stage]++

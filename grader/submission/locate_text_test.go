@@ -59,7 +59,7 @@ func TestIntegrationDormantCodeIsNeverRunWithoutASandbox(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
-			result := result.Result{Identity: result.Identity{Track: "isr"}}
+			result := result.Result{Track: "isr"}
 			g.addEdits(t.Context(), r, prepared, &result)
 			if _, err := os.Stat(victim); err == nil {
 				t.Error("an edited program has written the file")
@@ -104,7 +104,7 @@ func TestIntegrationAnEditIsFoundInEachLanguage(t *testing.T) {
 				t.Fatal(err)
 			}
 			defer prepared.Close()
-			graded := result.Result{Identity: result.Identity{Track: "isr"}}
+			graded := result.Result{Track: "isr"}
 			var log strings.Builder
 			ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute) // the budget, which a busy machine needs
 			defer cancel()
@@ -154,22 +154,22 @@ func TestIntegrationEditsNeedAHarmlessProgramThatEnds(t *testing.T) {
 		result result.Result
 		noted  bool
 	}{
-		{result.Result{Identity: result.Identity{Track: "isr"}}, true},
+		{result.Result{Track: "isr"}, true},
 		{result.Result{
-			Identity: result.Identity{Track: "isr"},
-			Grade:    result.Grade{Verdict: result.MemoryLimitExceeded},
+			Track:   "isr",
+			Verdict: result.MemoryLimitExceeded,
 		}, false},
 		{result.Result{
-			Identity:  result.Identity{Track: "isr"},
-			Diagnosis: result.Diagnosis{Step: &result.Step{}},
+			Track: "isr",
+			Step:  &result.Step{},
 		}, true},
 		{result.Result{
-			Identity:  result.Identity{Track: "isr"},
-			Diagnosis: result.Diagnosis{Behavior: []result.Behavior{{}}},
+			Track:    "isr",
+			Behavior: []result.Behavior{{}},
 		}, true},
 		{result.Result{
-			Identity:  result.Identity{Track: "isr"},
-			Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{Certain: true}}},
+			Track:    "isr",
+			Mistakes: []result.Claim{{Certain: true}},
 		}, true},
 	} {
 		g.addEdits(t.Context(), blockingRunner{}, prepared, &test.result) // a run would never end
@@ -185,7 +185,7 @@ func TestANewSaveEndsTheSearch(t *testing.T) {
 	close(saved)
 	g.EndSearch = saved
 	crashed := result.CaseResult{Verdict: result.RunTimeError, Evidence: &result.Evidence{Trace: []string{"input"}}}
-	result := result.Result{Grade: result.Grade{Verdict: result.RunTimeError}, Cases: []result.CaseResult{crashed}}
+	result := result.Result{Verdict: result.RunTimeError, Cases: []result.CaseResult{crashed}}
 	err := g.addLocations(t.Context(), []runner.Runner{blockingRunner{}}, toolchain.Prepared{Folder: t.TempDir()}, &result)
 	if err != nil || !strings.Contains(result.SearchNote, "the program has changed") {
 		t.Errorf("the note is %q, and the error %v", result.SearchNote, err)
@@ -205,7 +205,7 @@ func TestIntegrationWithoutAScreenerAFixRunsEachCaseOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer prepared.Close()
-	graded := result.Result{Identity: result.Identity{Track: "isr"}}
+	graded := result.Result{Track: "isr"}
 	var log strings.Builder
 	ctx, cancel := context.WithTimeout(t.Context(), 5*time.Minute)
 	defer cancel()
@@ -216,7 +216,7 @@ func TestIntegrationWithoutAScreenerAFixRunsEachCaseOnce(t *testing.T) {
 	// Each edit is screened with one run. The fix is then built, and run on each case.
 	_, search, _ := strings.Cut(log.String(), `name="shared build"`)
 	edits, _ := strconv.Atoi(regexp.MustCompile(`edits=(\d+) builds=`).FindStringSubmatch(search)[1])
-	goal, _ := g.editGoal(ctx, result.Result{Identity: result.Identity{Track: "isr"}}, lead{})
+	goal, _ := g.editGoal(ctx, result.Result{Track: "isr"}, lead{})
 	if runs := strings.Count(search, " Leader]"); runs < len(goal.Cases) || runs-edits >= 2*len(goal.Cases) {
 		t.Errorf("%d runs for %d edits and %d cases", runs, edits, len(goal.Cases))
 	}

@@ -38,11 +38,13 @@ func TestAMisspelledWordThatOccursOnceGetsItsLine(t *testing.T) {
 			}
 			defer prepared.Close()
 			expected, actual := []string{reply}, []string{strings.Replace(reply, test.right, test.printed, 1)}
-			graded := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer}}
-			graded.Counterexample = &result.Counterexample{
-				Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n", Commands: 1, Line: 1,
-				Expected: expected, Actual: actual, Verdict: result.WrongAnswer,
-				Difference: &result.Difference{Step: 1, Expected: expected, Actual: actual},
+			graded := result.Result{
+				Verdict: result.WrongAnswer,
+				Counterexample: &result.Counterexample{
+					Trace: "LAG_MAX 1\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n", Commands: 1, Line: 1,
+					Expected: expected, Actual: actual, Verdict: result.WrongAnswer,
+					Difference: &result.Difference{Step: 1, Expected: expected, Actual: actual},
+				},
 			}
 			line := 0
 			for _, location := range g.wordLocations(prepared, graded) {
@@ -72,9 +74,11 @@ func TestIntegrationAProjectThatMakeBuildsHasNoLineOfAWord(t *testing.T) {
 
 func TestASearchThatRanOutOfTimeIsMentionedOnlyWithoutALine(t *testing.T) {
 	const row = "\nThe search for the line ran out of time.\n"
-	r := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer}}
-	r.SearchNote = "The search for the line ran out of time after 20 s; set ISRGRADE_LOCATE_TIME=2m."
-	r.SearchTimedOut = true
+	r := result.Result{
+		Verdict:        result.WrongAnswer,
+		SearchNote:     "The search for the line ran out of time after 20 s; set ISRGRADE_LOCATE_TIME=2m.",
+		SearchTimedOut: true,
+	}
 	for _, lines := range [][]result.Location{nil, {{File: "a.py", Line: 1, Evidence: result.EvidenceCrash}}} {
 		r.Locations = lines
 		var text strings.Builder

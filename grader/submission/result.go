@@ -43,7 +43,7 @@ func isMachineFault(err error) bool { return errors.As(err, new(*toolchain.Machi
 // machineFaultResult returns a result with the verdict judge_error if err is a fault of the machine,
 // such as a missing compiler. It returns any other err as an error.
 func (g Grader) machineFaultResult(program grader.Program, err error) (result.Result, error) {
-	if machine := (*toolchain.MachineError)(nil); errors.As(err, &machine) {
+	if machine, ok := errors.AsType[*toolchain.MachineError](err); ok {
 		return g.withVersionAndSeed(g.Suite.JudgeErrorResult(program, machine)), nil
 	}
 	return result.Result{}, fmt.Errorf("prepare %s: %w", program.Name, err)

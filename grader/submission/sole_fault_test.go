@@ -58,8 +58,8 @@ func TestWhenOneFaultExplainsEveryFailedCase(t *testing.T) {
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			r := result.Result{
-				Grade:     result.Grade{Verdict: result.WrongAnswer, NextStage: "3-shrink"},
-				Diagnosis: result.Diagnosis{Mistakes: []result.Claim{mistake}},
+				Verdict: result.WrongAnswer, NextStage: "3-shrink",
+				Mistakes: []result.Claim{mistake},
 			}
 			r.Cases = []result.CaseResult{{Stage: "3-shrink", Verdict: result.WrongAnswer}}
 			test.change(&r)

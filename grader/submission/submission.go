@@ -100,7 +100,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 	defer func() { _ = scratch.Remove() }() // if this fails, a later build removes the leftover files
 	resolved, _ = filepath.Abs(resolved)    // cannot fail: EvalSymlinks has just resolved the path
 	staged, err := intake.Stage([]intake.Upload{{Path: resolved, As: filepath.Base(submission.Path)}}, "", scratch.Path)
-	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		return g.Refused(name, refused.What, refused.Remedy), nil
 	}
 	if err != nil {
@@ -110,7 +110,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 		staged.Candidates[i].Submission.Args = submission.Args
 	}
 	result, err := g.GradeConfirmed(ctx, runners, staged, name, progress)
-	if usage := (*toolchain.UsageError)(nil); errors.As(err, &usage) && strings.HasPrefix(usage.Subject, scratch.Path) {
+	if usage, ok := errors.AsType[*toolchain.UsageError](err); ok && strings.HasPrefix(usage.Subject, scratch.Path) {
 		usage.Subject = filepath.Join(submission.Path, usage.Inside)
 	}
 	return result.WithSettingsCompared(g.PublicDigests), err
@@ -121,7 +121,7 @@ func (g Grader) Grade(ctx context.Context, runners []runner.Runner, submission t
 func (g Grader) GradeStaged(ctx context.Context, runners []runner.Runner, staged intake.Staged, name string, progress func()) (result.Result, error) {
 	g = g.withTools(ctx, staged.Candidates[0].Submission)
 	g.Options.Local = g.Local
-	p := pipeline{builder: builder{Grader: g, runners: runners, name: name}, staged: staged, progress: progress}
+	p := pipeline{Grader: g, runners: runners, name: name, staged: staged, progress: progress}
 	p.folderSettings = map[string]*result.FolderSettings{}
 	p.passOverOtherExercises()
 	return p.grade(ctx)

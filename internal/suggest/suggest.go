@@ -22,17 +22,18 @@ func Example(format string, args ...any) string { return build(false, format, ar
 type Quoted string
 
 func build(isComplete bool, format string, args []any) string {
-	line := "isrgrade"
+	var line strings.Builder
+	line.WriteString("isrgrade")
 	for field := range strings.FieldsSeq(format) {
 		if field == "%s" {
 			field, args = quote(args[0]), args[1:]
 		}
 		if field != "" {
-			line += " " + field
+			line.WriteString(" " + field)
 		}
 	}
-	log(line, isComplete)
-	return line
+	log(line.String(), isComplete)
+	return line.String()
 }
 
 func quote(arg any) string {

@@ -27,7 +27,7 @@ func WrapTo(columns int, first, indent, text string) string {
 	line := first
 	width := utf8.RuneCountInString(first)
 	empty := true
-	for _, word := range strings.Fields(text) {
+	for word := range strings.FieldsSeq(text) {
 		length := utf8.RuneCountInString(word)
 		if !empty && width+1+length > columns {
 			out.WriteString(line + "\n")

@@ -2,6 +2,7 @@ package failover
 
 import (
 	"fmt"
+	"strings"
 
 	"isrgrade/reference"
 )
@@ -284,18 +285,19 @@ func (x *explainer) explainAnswers() {
 
 // knownLEOs lists the LEOs of the ISR members as the leader knows them, its own first.
 func (x *explainer) knownLEOs() string {
-	text := fmt.Sprintf("leader %d has %d", x.id(x.after.Leader), x.after.Brokers[x.after.Leader].LEO())
+	var text strings.Builder
+	fmt.Fprintf(&text, "leader %d has %d", x.id(x.after.Leader), x.after.Brokers[x.after.Leader].LEO())
 	for i := range x.after.Brokers {
 		b := &x.after.Brokers[i]
 		switch {
 		case i == x.after.Leader || !b.InISR:
 		case b.Known == Unknown: // the follower has not yet fetched from this leader
-			text += fmt.Sprintf(", %d unknown", x.id(i))
+			fmt.Fprintf(&text, ", %d unknown", x.id(i))
 		default:
-			text += fmt.Sprintf(", %d has %d", x.id(i), b.Known)
+			fmt.Fprintf(&text, ", %d has %d", x.id(i), b.Known)
 		}
 	}
-	return text
+	return text.String()
 }
 
 func (x *explainer) explainStatus() {

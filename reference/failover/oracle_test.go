@@ -164,8 +164,8 @@ func endOf(log []logEntry, e int) (largest, end int) {
 			largest = max(largest, s.epoch)
 		}
 	}
-	for offset := len(log) - 1; offset >= 0; offset-- {
-		if log[offset].epoch > e {
+	for offset, l := range slices.Backward(log) {
+		if l.epoch > e {
 			end = offset
 		}
 	}

@@ -3,6 +3,7 @@ package isr_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -69,9 +70,9 @@ func recordsAppended(past []isr.Command) (records int64) {
 }
 
 func latestOffset(past []isr.Command, follower int) int64 {
-	for i := len(past) - 1; i >= 0; i-- {
-		if past[i].Kind == isr.Fetch && past[i].Follower == follower {
-			return past[i].Offset
+	for _, p := range slices.Backward(past) {
+		if p.Kind == isr.Fetch && p.Follower == follower {
+			return p.Offset
 		}
 	}
 	return 0

@@ -64,7 +64,8 @@ func (p Prepared) DebugBuild(ctx context.Context, r runner.Runner, out string) (
 	}
 	for _, command := range p.diagnostics().DebugBuild {
 		_, err := p.build.buildInto(ctx, r, out, command)
-		if failed := (*CompileError)(nil); errors.As(err, &failed) && strings.Contains(string(failed.Output), "libclang_rt") {
+		failed, ok := errors.AsType[*CompileError](err)
+		if ok && strings.Contains(string(failed.Output), "libclang_rt") {
 			// Clang links its sanitizer runtime, libclang_rt, which this build does not need and which may not be
 			// installed. The flag that omits the runtime is added only on this retry, because gcc rejects it.
 			_, err = p.build.buildInto(ctx, r, out, command+" -fno-sanitize-link-runtime")
@@ -97,7 +98,7 @@ func (p Prepared) Warnings(ctx context.Context, r runner.Runner, out string) ([]
 		return nil, nil
 	}
 	output, err := p.build.buildInto(ctx, r, out, d.WarningBuild)
-	if failed := (*CompileError)(nil); errors.As(err, &failed) {
+	if failed, ok := errors.AsType[*CompileError](err); ok {
 		output = failed.Output // the compiler may have printed warnings before it failed
 	}
 	return d.Warnings.Find(string(output)), err

@@ -57,10 +57,11 @@ func Prepare(ctx context.Context, r runner.Runner, submission Submission, option
 // classes) of a build. It copies and compiles a submission. Any error is returned by [Compiled.Prepare]. The
 // caller must close the result.
 func Compile(ctx context.Context, r runner.Runner, submission Submission, options Options) Compiled {
-	p := preparer{sourceAccess: options.sourceAccess, Builder: build.Builder{
-		Runner: r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, WallLimit: options.WallLimit,
+	p := preparer{
+		sourceAccess: options.sourceAccess,
+		Runner:       r, BuildRoot: options.BuildRoot, CacheRoot: options.CacheRoot, WallLimit: options.WallLimit,
 		Local: options.Local, Progress: options.Progress,
-	}}
+	}
 	defer debuglog.Phase(ctx, "prepare")()
 	if program, ok := tsxProgram(submission.Command); ok && submission.Path == "" {
 		submission = program

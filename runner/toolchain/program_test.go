@@ -112,8 +112,7 @@ func prepare(t *testing.T, r runner.Runner, submission toolchain.Submission) too
 }
 
 func compilerOutput(err error) string {
-	var failure *toolchain.CompileError
-	if errors.As(err, &failure) {
+	if failure, ok := errors.AsType[*toolchain.CompileError](err); ok {
 		return string(failure.Output)
 	}
 	return ""

@@ -136,10 +136,10 @@ func runSample(
 		file = folder.Path
 	}
 	prepared, err := Prepare(ctx, r, Submission{Path: file}, options)
-	if failed := (*CompileError)(nil); errors.As(err, &failed) {
+	if failed, ok := errors.AsType[*CompileError](err); ok {
 		return machineError(r, languageName, fmt.Sprintf("does not build (%s)", failed.Reason()), failed.Output)
 	}
-	if usage := (*UsageError)(nil); errors.As(err, &usage) {
+	if usage, ok := errors.AsType[*UsageError](err); ok {
 		usage.Subject = languageName
 	}
 	if err != nil {

@@ -3,6 +3,8 @@
 package toolchain
 
 import (
+	"strings"
+
 	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 )
@@ -13,10 +15,11 @@ func (c ShellCommands) forThisSystem(*Tools) ShellCommands { return c }
 // withLinksTo wraps spec in a shell command that creates links to targets in the program's working
 // directory and then starts the program.
 func withLinksTo(spec runner.Spec, _ string, targets []string) runner.Spec {
-	script := "ln -sf"
+	var script strings.Builder
+	script.WriteString("ln -sf")
 	for _, target := range targets {
-		script += " " + textfmt.POSIXWord(target)
+		script.WriteString(" " + textfmt.POSIXWord(target))
 	}
-	spec.Argv = append([]string{"/bin/sh", "-c", script + ` . && exec "$@"`, "sh"}, spec.Argv...)
+	spec.Argv = append([]string{"/bin/sh", "-c", script.String() + ` . && exec "$@"`, "sh"}, spec.Argv...)
 	return spec
 }

@@ -34,7 +34,7 @@ type adasRecord struct {
 
 func (a adasRecord) build() StudentRecord {
 	row := uploaded.Row{
-		Cell:       uploaded.Cell{Grade: a.grade},
+		Grade:      a.grade,
 		Submission: uploaded.SubmissionState{IsNewer: a.newer, IsUndated: a.undated},
 		Snapshot:   uploaded.Snapshot{IsHandedIn: a.handedIn, IsReopened: a.reopened},
 	}

@@ -3,6 +3,7 @@ package attention
 import (
 	"cmp"
 	"fmt"
+	"strings"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
@@ -20,14 +21,15 @@ func (r StudentRecord) fetched() students.Fetched {
 
 // ungradedCommits identifies the later work that a student's clones have, or returns "" if there is none.
 func (r StudentRecord) ungradedCommits() string {
-	commits := r.Version.Upstream
+	var commits strings.Builder
+	commits.WriteString(r.Version.Upstream)
 	for _, branch := range r.fetched().Later {
-		commits += branch.Commit
+		commits.WriteString(branch.Commit)
 	}
 	for _, second := range r.SecondRepositories {
-		commits += second.Version.Commit
+		commits.WriteString(second.Version.Commit)
 	}
-	return commits
+	return commits.String()
 }
 
 // withLateWork adds to the question about a poor result that the student has pushed another program since the commit

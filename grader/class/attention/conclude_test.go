@@ -152,7 +152,7 @@ func TestWhomTheReminderToUploadNames(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			class := Index{Summaries: []Summary{{ID: "ada", Score: point}, {ID: "ben", Score: point}}}
 			class.Notices.Sheets.Rows = uploaded.Rows{
-				{Student: students.Student{ID: "cy"}, Cell: uploaded.Cell{Grade: cell(0)}},
+				{ID: "cy", Grade: cell(0)},
 			}
 			if test.heldBack {
 				class.Notices.Versions = map[string]students.Version{"ada": {Upstream: "b"}}

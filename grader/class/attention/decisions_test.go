@@ -42,7 +42,7 @@ func amend(edit func(*decision.Decision)) change {
 
 func notice(kind decision.EntryKind) change {
 	return func(class *Index, _ *Summary) {
-		entry := decision.Entry{Kind: kind, ID: "ada", Message: decision.Message{Student: "Ada"}}
+		entry := decision.Entry{Kind: kind, ID: "ada", Student: "Ada"}
 		class.Notices.Entries = append(class.Notices.Entries, entry)
 	}
 }

@@ -13,7 +13,7 @@ import (
 func TestAGradeIsNearTheVisibleScoreOrListed(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		const cases = 50
-		r := result.Result{Grade: result.Grade{MaxScore: cases * (150 + 50)}}
+		r := result.Result{MaxScore: cases * (150 + 50)}
 		varied := rapid.Bool().Draw(t, "varied")
 		passed := rapid.SliceOfN(rapid.IntRange(0, cases), 2, 2).Draw(t, "passed")
 		for part, points := range []result.Points{150, 50} {

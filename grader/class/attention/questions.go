@@ -35,7 +35,7 @@ func ask(r StudentRecord, topics []topic) (all []Question) {
 }
 
 func question(key string, m decision.Message) Question {
-	return Question{key: key, AttentionEntry: AttentionEntry{Message: m}}
+	return Question{key: key, Message: m}
 }
 
 // askIf returns one question if it applies, and the student has a program.

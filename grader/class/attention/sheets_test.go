@@ -15,7 +15,7 @@ func row(id, name string, grade *uploaded.Grade) change {
 	return func(class *Index, _ *Summary) {
 		student := students.Student{ID: id, Name: name, Keys: []string{name}}
 		class.Notices.Sheets.Rows = append(class.Notices.Sheets.Rows,
-			uploaded.Row{Student: student, Cell: uploaded.Cell{Grade: grade}})
+			uploaded.Row{Student: student, Grade: grade})
 	}
 }
 
@@ -23,7 +23,7 @@ func cell(points result.Points) *uploaded.Grade { return &uploaded.Grade{Points:
 
 func sheetEntry(kind decision.EntryKind, id string) change {
 	return func(class *Index, _ *Summary) {
-		entry := decision.Entry{Kind: kind, ID: id, Message: decision.Message{Student: id}}
+		entry := decision.Entry{Kind: kind, ID: id, Student: id}
 		class.Notices.Sheets.SheetEntries = append(class.Notices.Sheets.SheetEntries, entry)
 	}
 }

@@ -7,7 +7,7 @@ import (
 )
 
 func TestAnExitStatusThatThePenaltyCoversIsNoCrash(t *testing.T) {
-	r := result.Result{Grade: result.Grade{Score: 8000, OutputPenalty: new(result.Points(1000))}}
+	r := result.Result{Score: 8000, OutputPenalty: new(result.Points(1000))}
 	for range 3 {
 		covered := result.CaseResult{Verdict: result.RunTimeError, PassesIfFixed: true}
 		r.Cases = append(r.Cases, covered, result.CaseResult{Verdict: result.RunTimeError, Hidden: true})

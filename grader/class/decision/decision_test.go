@@ -84,7 +84,7 @@ func TestACommandHasThreeParts(t *testing.T) {
 }
 
 func TestADecisionAppliesAndIsListedIfItsFactsChange(t *testing.T) {
-	seen := Facts{Files: "v1", Score: "80", Status: Status{Late: "late"}, Entries: []string{"flaky"}}
+	seen := Facts{Files: "v1", Score: "80", Late: "late", Entries: []string{"flaky"}}
 	with := func(change func(*Facts)) Facts {
 		facts := seen
 		change(&facts)
@@ -139,12 +139,12 @@ func TestOnlyAcceptingSettlesWhatMayCostAGrade(t *testing.T) {
 	}{
 		{"accepting settles it", 2, Facts{Files: "a"}, true, true},
 		{"points do not", 1, Facts{Files: "a"}, false, false},
-		{"nor does accepting late work of another section", 2, Facts{Files: "a", Status: Status{Late: "late"}}, true, false},
+		{"nor does accepting late work of another section", 2, Facts{Files: "a", Late: "late"}, true, false},
 		{"or a zero", 2, Facts{Files: "a", Entries: []string{"zero"}}, true, false},
 		{"one student is no section", 1, Facts{Files: "a", Entries: []string{"zero"}}, true, true},
 		{"a student without files loses nothing", 2, Facts{Entries: []string{"no submission"}}, true, true},
 	} {
-		store := Store{Sheets: Sheets{SheetEntries: lacking[:test.withoutRow]}}.Clone()
+		store := Store{SheetEntries: lacking[:test.withoutRow]}.Clone()
 		facts := store.CommandFacts("ada", test.shown, Adjustment{Reviewed: test.accepts}, false /* undoes */)
 		if got := slices.Contains(facts.SheetEntries, KeyNotInSheet); got != test.want {
 			t.Errorf("%s: that the student is not in the sheet is settled: %t", test.rule, got)

@@ -138,7 +138,7 @@ func TestNewSettingsNeedNoSecondDecisionOnLateWork(t *testing.T) {
 		{"a chosen program", Adjustment{Deduct: points("10"), Program: "b.c"}, func(seen, now *Facts) {}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			seen := Facts{Files: "1", Score: "80", Status: Status{Late: "late"}, Entries: []string{"flaky"}}
+			seen := Facts{Files: "1", Score: "80", Late: "late", Entries: []string{"flaky"}}
 			now := Facts{Files: "1", Score: "70"}
 			test.change(&seen, &now)
 			got := !reflect.DeepEqual(seen.withNewSettings(test.decided, "80", now), seen)
@@ -153,7 +153,7 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 	const resubmitted = "the files have changed"
 	earns80, failed := assessment.Assessment{
 		Grade: result.Grade{Score: 8000},
-	}, assessment.Assessment{Grade: result.Grade{Verdict: result.JudgeError}}
+	}, assessment.Assessment{Verdict: result.JudgeError}
 	for _, test := range []struct {
 		name     string
 		override Adjustment
@@ -230,7 +230,7 @@ func TestACommandThatWasNeverGivenAcceptsNothing(t *testing.T) {
 func TestAChosenProgramExplainsANewScoreButNotNewLateness(t *testing.T) {
 	seen := Facts{Files: "a", Score: "40"}
 	for _, late := range []string{"", "2 days late"} {
-		now := Facts{Files: "a", Score: "100", Status: Status{Late: late}}
+		now := Facts{Files: "a", Score: "100", Late: late}
 		d := Decision{Seen: seen.WithProgram(now), Now: now, Does: "graded b.py", ChoosesProgram: true}
 		if got := d.Outdated(); (got != "") != (late != "") {
 			t.Errorf("with the lateness %q, the warning is %q", late, got)

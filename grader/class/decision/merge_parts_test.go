@@ -21,8 +21,10 @@ func TestTheSameDecisionInTwoFoldersSettlesTheEntriesOfBoth(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			f := folderAfter(decide(accept))
-			r := Record{Kind: Commanded, Student: students.Student{ID: "ada"}, Adjustment: accept, Facts: test.theirs}
-			r.Time = time.Unix(1, 0)
+			r := Record{
+				Kind: Commanded, Student: students.Student{ID: "ada"}, Adjustment: accept, Facts: test.theirs,
+				Time: time.Unix(1, 0),
+			}
 			f.MergeCommands(Source{Store: Store{Log: []Record{r}}.Clone()}, nil, Stamp{})
 			if got := slices.Contains(f.Commands["ada"].Facts.Entries, "flaky"); got != test.want {
 				t.Errorf("settles the copy's entry: got %t, want %t", got, test.want)

@@ -7,14 +7,13 @@ import (
 	"testing"
 	"time"
 
-	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 )
 
 func TestWhatACommandSettles(t *testing.T) {
 	newer := uploaded.SubmissionState{IsNewer: true}
 	inMoodle := func(id string, work uploaded.SubmissionState) event {
-		return func(f *adasFolder) { f.Rows = uploaded.Rows{{Student: students.Student{ID: id}, Submission: work}} }
+		return func(f *adasFolder) { f.Rows = uploaded.Rows{{ID: id, Submission: work}} }
 	}
 	otherSection := func(f *adasFolder) {
 		f.SheetEntries = []Entry{
@@ -95,7 +94,7 @@ func TestWhatTheHistorySays(t *testing.T) {
 		{"an override with a note", Record{Kind: Overridden, Adjustment: note}, `a note ("a")`},
 		{"an override from a copy", Record{Kind: Overridden, Adjustment: note, From: "copy"}, ""},
 		{"a removed override", Record{Kind: Overridden}, "removed"},
-		{"an undo with a time", Record{Kind: Undone, Stamp: Stamp{Time: time.Unix(1, 0)}}, "undone"},
+		{"an undo with a time", Record{Kind: Undone, Time: time.Unix(1, 0)}, "undone"},
 		{"an undo without a time", Record{Kind: Undone}, ""},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 )
 
 func rowsOf(id, name string) uploaded.Rows {
-	return uploaded.Rows{{Student: students.Student{ID: id, Name: name}}}
+	return uploaded.Rows{{ID: id, Name: name}}
 }
 
 func TestWhoIsListedAsNotInTheSheet(t *testing.T) {
@@ -75,7 +75,7 @@ func TestARunReplacesWhatASheetSaidOfOlderWork(t *testing.T) {
 		{"there are still no files", Facts{}, Facts{}, kept{status: true, entry: true}},
 		{
 			"the roster has a new status",
-			Facts{Files: "1"}, Facts{Files: "1", Status: Status{Late: "late"}}, kept{entry: true},
+			Facts{Files: "1"}, Facts{Files: "1", Late: "late"}, kept{entry: true},
 		},
 		{"the score has changed", Facts{Files: "1"}, Facts{Files: "1", Score: "50"}, kept{status: true}},
 		{"the files are gone", Facts{Files: "1"}, Facts{}, kept{}},

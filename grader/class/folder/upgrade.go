@@ -110,7 +110,7 @@ func withFilledFile(sheets decision.Sheets, file filledSheet) decision.Sheets {
 			grade.Points = nil
 		}
 		if !slices.ContainsFunc(sheets.Rows, func(row uploaded.Row) bool { return row.ID == id }) {
-			sheets.Rows = append(sheets.Rows, uploaded.Row{Student: students.Student{ID: id}})
+			sheets.Rows = append(sheets.Rows, uploaded.Row{ID: id})
 		}
 		for i := range sheets.Rows {
 			if sheets.Rows[i].ID == id {
@@ -127,10 +127,11 @@ func withFilledFile(sheets decision.Sheets, file filledSheet) decision.Sheets {
 }
 
 func (c storedCommand) record(shard string) storedRecord {
-	return storedRecord{Shard: shard, Record: decision.Record{
-		Kind: decision.Commanded, Student: c.Student, Adjustment: c.Adjustment, Facts: c.Facts,
+	return storedRecord{
+		Shard: shard,
+		Kind:  decision.Commanded, Student: c.Student, Adjustment: c.Adjustment, Facts: c.Facts,
 		AcceptedOverride: c.AcceptedOverride, OverrideChanged: c.OverrideChanged, Pending: c.Pending,
-	}}
+	}
 }
 
 func addOverrides(store *decision.Store, all map[string]storedOverride) {

@@ -86,10 +86,10 @@ func TestStudentsAreFoundByIDThenLoginThenAddress(t *testing.T) {
 		}, 3},
 		{"never a name", moodleSheet, assessment.Assessment{
 			ID: "x", Name: "Ada Lovelace",
-			Grade: result.Grade{MaxScore: 10000},
+			MaxScore: 10000,
 		}, 0},
 		{"a prefix of an id does not match", canvasSheet, resultOf("50", 100), 0},
-		{"an empty id does not match", canvasSheet, assessment.Assessment{Grade: result.Grade{MaxScore: 10000}}, 0},
+		{"an empty id does not match", canvasSheet, assessment.Assessment{MaxScore: 10000}, 0},
 	} {
 		filling := fill(t, test.sheet, map[bool]string{true: "Grade", false: "Replication (123)"}[test.sheet == moodleSheet], false, test.result)
 		switch {
@@ -114,8 +114,8 @@ func TestEveryMemberOfAGroupGetsItsPoints(t *testing.T) {
 // not choose between two submissions.
 func TestUncertainScoresAreReportedAndNotFilled(t *testing.T) {
 	faulty := assessment.Assessment{
-		ID:    "501",
-		Grade: result.Grade{Verdict: result.JudgeError, MaxScore: 10000},
+		ID:      "501",
+		Verdict: result.JudgeError, MaxScore: 10000,
 	}
 	for _, test := range []struct {
 		why, wantWhy string

@@ -100,8 +100,8 @@ func TestOnlyStudentsWhoHandedInNothingGetAZero(t *testing.T) {
 			ID: "homework", Program: "homework.c",
 		}}, Options{}, nil},
 		{"a judge error", moodle, results{{
-			ID:    "1",
-			Grade: result.Grade{Verdict: result.JudgeError},
+			ID:      "1",
+			Verdict: result.JudgeError,
 		}}, Options{}, []string{"Bo Birch", "Cy Dale"}},
 		{"typed text", moodle, nil, Options{NoProgram: []students.Person{{ID: "2", Note: "text"}}}, []string{"Ann Ash", "Cy Dale"}},
 		{

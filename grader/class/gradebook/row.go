@@ -45,8 +45,9 @@ func (f *filler) newRow(at int) *row {
 // readPeople returns what the sheet says about each student, apart from the grade.
 func (f *filler) readPeople() (people uploaded.Rows) {
 	for at, student := range f.sheet.list.Students {
-		person := uploaded.Row{Student: students.Student{ID: cmp.Or(f.ids[at]...), Name: student.Name, Email: student.Email, Keys: student.Keys}}
-		person.Column = f.columnID
+		person := uploaded.Row{
+			ID: cmp.Or(f.ids[at]...), Name: student.Name, Email: student.Email, Keys: student.Keys, Column: f.columnID,
+		}
 		person.Submission.IsReopened = student.Reopened
 		person.Submission.FollowUp = student.FollowUp && !student.Reopened
 		// The date of a reopened attempt only says when it was reopened.

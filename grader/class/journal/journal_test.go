@@ -29,9 +29,9 @@ func openTestJournal(t *testing.T, path string) *Journal {
 func testResult(id string, verdict result.Verdict) assessment.Assessment {
 	return assessment.Assessment{
 		Schema: result.Schema, ID: id, Program: id + ".py",
-		Grade:     result.Grade{Verdict: verdict, Score: 4250, MaxScore: 10000},
-		Diagnosis: result.Diagnosis{Mistakes: []result.Claim{}},
-		Cases:     []result.CaseResult{},
+		Grade:    result.Grade{Verdict: verdict, Score: 4250, MaxScore: 10000},
+		Mistakes: []result.Claim{},
+		Cases:    []result.CaseResult{},
 	}
 }
 

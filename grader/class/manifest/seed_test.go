@@ -8,7 +8,7 @@ import (
 )
 
 func resultWithCases(names string) result.Result {
-	r := result.Result{VisibleFindings: result.VisibleFindings{Notes: []string{"isrgrade gen/2 seed 77, trace 1 of 4"}}}
+	r := result.Result{Notes: []string{"isrgrade gen/2 seed 77, trace 1 of 4"}}
 	for name := range strings.FieldsSeq(names) {
 		r.Cases = append(r.Cases, result.CaseResult{Name: name, Hidden: strings.HasPrefix(name, "hidden/")})
 	}

@@ -87,7 +87,7 @@ func TestWhoseGradeNeedsAnUpload(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			ada := students.Student{ID: test.rowID, Keys: []string{"7", "ada@x", "8"}}
-			rows := Rows{{Student: ada, Cell: Cell{Grade: test.cell, Accepted: test.accepted}}}
+			rows := Rows{{Student: ada, Grade: test.cell, Accepted: test.accepted}}
 			different, without := rows.Compare(test.scores)
 			if got := len(different) + len(without); got != test.want {
 				t.Errorf("grades to upload: got %d, want %d", got, test.want)
@@ -98,7 +98,7 @@ func TestWhoseGradeNeedsAnUpload(t *testing.T) {
 
 // filledAndRead returns a stored row into which 5 was written, and the same row as it is read from the next sheet.
 func filledAndRead() (old, now Row) {
-	now = Row{Student: students.Student{ID: "a", Keys: []string{"7"}}, Column: "1"}
+	now = Row{ID: "a", Keys: []string{"7"}, Column: "1"}
 	old = now
 	old.Grade = new(grade(5))
 	old.Base = Base{grade(5), {}}
@@ -206,7 +206,7 @@ func TestARowFollowsItsPersonsGroup(t *testing.T) {
 		{"the group is gone", "red", nil, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			rows := Rows{{Student: students.Student{ID: test.id, Keys: []string{"7"}}}}
+			rows := Rows{{ID: test.id, Keys: []string{"7"}}}
 			if got := rows.Follow(group("7"), test.present)[0].ID; (got == test.id) != test.stays {
 				t.Errorf("the row is with %q; want it to stay with %q: %t", got, test.id, test.stays)
 			}

@@ -3,8 +3,6 @@ package uploaded
 import (
 	"strings"
 	"testing"
-
-	"isrgrade/grader/class/students"
 )
 
 // after returns Ada's rows after a history. A capital letter is a run that grades those files, and _ is one without
@@ -32,7 +30,7 @@ func after(history string) (rows Rows) {
 		default:
 			seen.Dates = []string{step + " March 2026, 21:00"}
 		}
-		rows = rows.With(Rows{{Student: students.Student{ID: "ada", Name: "Ada"}, Submission: seen}})
+		rows = rows.With(Rows{{ID: "ada", Name: "Ada", Submission: seen}})
 	}
 	return rows
 }

@@ -12,8 +12,10 @@ import (
 
 // row returns a person's row under the id of a submission. A negative number of points is an empty cell.
 func row(name, id string, points result.Points) Row {
-	r := Row{Student: students.Student{ID: id, Name: name, Keys: []string{name + "@example.edu"}}}
-	r.Grade = &Grade{}
+	r := Row{
+		ID: id, Name: name, Keys: []string{name + "@example.edu"},
+		Grade: &Grade{},
+	}
 	if points >= 0 {
 		r.Grade.Points = &points
 	}

@@ -119,7 +119,7 @@ func TestTheExampleOfARuleHasNoNeedlessStatus(t *testing.T) {
 	if rules, err = p.withRuleExamples(t.Context(), rules); err != nil {
 		t.Fatal(err)
 	}
-	rule := result.Result{Diagnosis: result.Diagnosis{Rules: rules}}.BrokenRules()[0]
+	rule := result.Result{Rules: rules}.BrokenRules()[0]
 	if rule.Example == nil || strings.Count(rule.Example.Trace, "STATUS") != 1 || rule.Example.Actual[0] == rule.Example.Expected[0] {
 		t.Errorf("the example of %s is %+v, want one STATUS with a wrong reply", rule.ID, rule.Example)
 	}

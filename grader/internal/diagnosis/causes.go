@@ -47,7 +47,7 @@ func (s *subject) addCauses(ctx context.Context, d *Diagnosis) error {
 
 // modelBreaks reports whether the reference with some mutations breaks a rule on a case.
 func (s *subject) modelBreaks(model mistakesearch.Hypothesis, c trial.Case, rule string) bool {
-	return s.BreaksRule(trial.Run{Case: c, Comparison: trial.Comparison{Lines: s.linesOf(model, c.Trace)}}, rule)
+	return s.BreaksRule(trial.Run{Case: c, Lines: s.linesOf(model, c.Trace)}, rule)
 }
 
 // linesOf returns what the reference with some mutations prints for a trace, in the dialect.

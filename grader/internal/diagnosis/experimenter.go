@@ -72,7 +72,7 @@ func experimentLimits(runs []trial.Run, limits runner.Limits) runner.Limits {
 // for either selects its default.
 func NewExperimenter(run RunFunc, limits runner.Limits, runs int, duration time.Duration) *Experimenter {
 	return &Experimenter{
-		Settings: Settings{Limits: limits}, run: run, runsByInput: map[string]*trial.Run{},
+		Limits: limits, run: run, runsByInput: map[string]*trial.Run{},
 		runsLeft: cmp.Or(runs, maxExperiments), deadline: time.Now().Add(cmp.Or(duration, experimentTime)),
 	}
 }

@@ -98,8 +98,8 @@ func inputOf(t *testing.T, p program, budget int) Input {
 	}
 	in.Runs, _ = p.run(t.Context(), in.Cases, Settings{})
 	in.Scored = result.Result{
-		Identity: result.Identity{Language: "Java"},
-		Grade:    result.Grade{Verdict: result.Accepted},
+		Language: "Java",
+		Verdict:  result.Accepted,
 	}
 	for _, run := range in.Runs {
 		in.Scored.Cases = append(in.Scored.Cases, result.CaseResult{Name: run.Name, Verdict: run.Verdict})

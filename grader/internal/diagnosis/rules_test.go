@@ -150,7 +150,7 @@ func TestOneFaultDoesNotHideTheNextAndNeitherDoesTheFormOfAReply(t *testing.T) {
 		if got := rulesIn(rules, result.RuleBroken); !slices.Equal(got, []string{"stays-at-limit", "joins-at-hw", "hw-never-falls", "writable"}) {
 			t.Errorf("%s: it breaks %v", name, got)
 		}
-		for _, rule := range (result.Result{Diagnosis: result.Diagnosis{Rules: rules}}).BrokenRules() {
+		for _, rule := range (result.Result{Rules: rules}).BrokenRules() {
 			if c := rule.Counterexample; strings.Fields(c.Expected[c.Line-1])[0][2:] != regexp.MustCompile(`\d+`).FindString(c.Actual[c.Line-1]) {
 				t.Errorf("%s: %s compares %q with %q", name, rule.ID, c.Expected[c.Line-1], c.Actual[c.Line-1])
 			}
@@ -170,9 +170,7 @@ func TestAnyOutputCanBeJudged(t *testing.T) {
 			return output
 		}
 		for _, rule := range (result.Result{
-			Diagnosis: result.Diagnosis{
-				Rules: suite.JudgeRules(simulatedRuns(suite, suite.RuleCases()[:4], garble)),
-			},
+			Rules: suite.JudgeRules(simulatedRuns(suite, suite.RuleCases()[:4], garble)),
 		}).BrokenRules() {
 			if c := rule.Counterexample; c.Line > len(c.Actual) || c.Line > len(c.Expected) || rule.Observed == "" {
 				t.Fatalf("%s has the counterexample %+v", rule.ID, c)

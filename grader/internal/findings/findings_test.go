@@ -23,7 +23,7 @@ func traceWith(lagMax string) *result.Counterexample {
 
 // withRules returns a wrong result in which the rules with these ids are broken, in this order.
 func withRules(ids ...string) result.Result {
-	r := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer}}
+	r := result.Result{Verdict: result.WrongAnswer}
 	for _, id := range ids {
 		r.Rules = append(r.Rules, result.Rule{ID: id, State: result.RuleBroken, Stage: "3-shrink", Observed: "Your program broke " + id + ".", Counterexample: traceWith(id)})
 	}
@@ -276,10 +276,12 @@ func TestACompileErrorBeginsWithTheErrorAndNotWithAWarning(t *testing.T) {
 }
 
 func TestTheSentenceAboutEveryFailedCaseNamesWhatReproducedThem(t *testing.T) {
-	r := result.Result{Grade: result.Grade{Verdict: result.WrongAnswer, Score: 1000, MaxScore: 10000}}
-	r.Mistakes = []result.Claim{{ID: "early-rejoin", Title: "the program rejoins early", ByEffect: true}}
-	r.Behavior = []result.Behavior{{Does: "it added 1", Mistake: "early-rejoin"}}
-	r.SoleFault = &result.SoleFault{Evidence: result.SoleBehavior}
+	r := result.Result{
+		Verdict: result.WrongAnswer, Score: 1000, MaxScore: 10000,
+		Mistakes:  []result.Claim{{ID: "early-rejoin", Title: "the program rejoins early", ByEffect: true}},
+		Behavior:  []result.Behavior{{Does: "it added 1", Mistake: "early-rejoin"}},
+		SoleFault: &result.SoleFault{Evidence: result.SoleBehavior},
+	}
 	if got := CostlyFaultOf(r).Evidence; !strings.HasSuffix(got, "case: the program behaves as if it added 1") {
 		t.Errorf("got %q", got)
 	}

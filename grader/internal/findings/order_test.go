@@ -27,25 +27,21 @@ func TestTheFirstFindingFailsTheEarliestIncompleteStage(t *testing.T) {
 	}{
 		{"a later rule that breaks earlier stages",
 			result.Result{
-				Diagnosis: result.Diagnosis{
-					Mistakes: []result.Claim{
-						{ID: "small", Stage: "6-high-watermark", FailsFrom: "6-high-watermark"},
-						{ID: "large", Stage: "7-min-isr", FailsFrom: "1-log"},
-					},
+				Mistakes: []result.Claim{
+					{ID: "small", Stage: "6-high-watermark", FailsFrom: "6-high-watermark"},
+					{ID: "large", Stage: "7-min-isr", FailsFrom: "1-log"},
 				},
 				Cases: []result.CaseResult{early},
 			}, Mistake, "large"},
 		{"a mistake before a later crash", result.Result{
-			Diagnosis: result.Diagnosis{Mistakes: []result.Claim{{ID: "a", Stage: "2-fetch", FailsFrom: "1-log"}}},
+			Mistakes: []result.Claim{{ID: "a", Stage: "2-fetch", FailsFrom: "1-log"}},
 			Cases: []result.CaseResult{early,
 				late},
 		}, Mistake, "a"},
 		{"an unknown fault before a later crash", result.Result{Cases: []result.CaseResult{early, late}}, Unexplained, ""},
 		{"an unknown fault before a later mistake", result.Result{
-			Diagnosis: result.Diagnosis{
-				Mistakes: []result.Claim{{ID: "a", Stage: "5-rejoin",
-					FailsFrom: "5-rejoin"}},
-			},
+			Mistakes: []result.Claim{{ID: "a", Stage: "5-rejoin",
+				FailsFrom: "5-rejoin"}},
 			Cases: []result.CaseResult{early},
 		}, Unexplained, ""},
 	} {
@@ -60,13 +56,13 @@ func TestTheFirstFindingFailsTheEarliestIncompleteStage(t *testing.T) {
 
 func TestUnwrittenStagesShareOneEntry(t *testing.T) {
 	r := result.Result{
-		Grade:     result.Grade{Verdict: result.WrongAnswer, NextStage: "3-shrink"},
-		Diagnosis: result.Diagnosis{NotBegun: []string{"5-rejoin", "7-min-isr"}},
-	}
-	r.Mistakes = []result.Claim{
-		{ID: "a", Title: "it shrinks", Stage: "3-shrink", Certain: true},
-		{ID: "b", Stage: "5-rejoin", NotBegun: "5-rejoin", Certain: true},
-		{ID: "c", Stage: "7-min-isr", NotBegun: "7-min-isr", Certain: true},
+		Verdict: result.WrongAnswer, NextStage: "3-shrink",
+		NotBegun: []string{"5-rejoin", "7-min-isr"},
+		Mistakes: []result.Claim{
+			{ID: "a", Title: "it shrinks", Stage: "3-shrink", Certain: true},
+			{ID: "b", Stage: "5-rejoin", NotBegun: "5-rejoin", Certain: true},
+			{ID: "c", Stage: "7-min-isr", NotBegun: "7-min-isr", Certain: true},
+		},
 	}
 	want := []string{"It shrinks (a)", "Stages 5-rejoin, 7-min-isr are missing or not working yet"}
 	if got := headings(Of(r, false /* detailed */).Findings); !slices.Equal(got, want) {
@@ -96,12 +92,12 @@ func TestAFaultOfOutputThatFailsMostCasesComesBeforeAWrongRule(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := result.Result{
-				Grade: result.Grade{Verdict: result.WrongAnswer, NextStage: "1-log"},
-				Cases: []result.CaseResult{test.first},
+				Verdict: result.WrongAnswer, NextStage: "1-log",
+				Cases:    []result.CaseResult{test.first},
+				Mistakes: []result.Claim{{ID: "a", Stage: "7-min-isr", FailsFrom: "1-log"}},
+				Hints: result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch",
+					FailsMost: test.failsMost}},
 			}
-			r.Mistakes = []result.Claim{{ID: "a", Stage: "7-min-isr", FailsFrom: "1-log"}}
-			r.Hints = result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch",
-				FailsMost: test.failsMost}}
 			if all := List(r); all[0].Kind != test.want {
 				t.Errorf("got %q", headings(all))
 			}
@@ -123,12 +119,12 @@ func TestACrashThatMayHaveDamagedMemoryComesBeforeStrayOutput(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			r := result.Result{
-				Identity: result.Identity{Language: test.language},
-				Grade:    result.Grade{Verdict: result.RunTimeError, NextStage: "2-fetch"},
+				Language: test.language,
+				Verdict:  result.RunTimeError, NextStage: "2-fetch",
+				Cases: []result.CaseResult{{Stage: "2-fetch", Verdict: result.RunTimeError,
+					Evidence: &result.Evidence{}}},
+				Hints: result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch"}},
 			}
-			r.Cases = []result.CaseResult{{Stage: "2-fetch", Verdict: result.RunTimeError,
-				Evidence: &result.Evidence{}}}
-			r.Hints = result.HintList{{Kind: test.kind, FixFirst: true, FailsFrom: "2-fetch"}}
 			if test.hasLine {
 				r.Locations = []result.Location{{File: "f", Line: 1, Evidence: result.EvidenceCrash}}
 			}
@@ -158,7 +154,7 @@ func TestWhichFindingMovesToTheFront(t *testing.T) {
 		{"the second is of a later stage", later, Finding{Stage: "6-high-watermark"}, "later"},
 	} {
 		t.Run(test.situation, func(t *testing.T) {
-			b := builder{Result: result.Result{Grade: result.Grade{NextStage: "2-fetch"}}}
+			b := builder{NextStage: "2-fetch"}
 			if got := b.inOrder([]Finding{test.first, test.second})[0].ID; got != test.want {
 				t.Errorf("got %q first, want %q", got, test.want)
 			}

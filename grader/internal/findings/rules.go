@@ -60,12 +60,14 @@ func withDescription(mistake, behavior Finding) Finding {
 }
 
 func brokenRule(rule result.Rule) Finding {
-	f := Finding{Kind: Rule, ID: rule.ID, Name: rule.ID, Key: rule.Key(), Stage: rule.Stage, rank: wrongRule}
-	f.Text = slices.Concat(NoteLabel.of(rule.Observed), RuleLabel.of(rule.Text))
-	f.Rules = []string{rule.ID}
-	f.Description = Description{Does: rule.Observed, Should: rule.Text}
-	// Results of releases up to 1.15.0 have no Violation.
-	f.Label = "the program " + cmp.Or(rule.Violation, "breaks the rule that "+rule.Text)
+	f := Finding{
+		Kind: Rule, ID: rule.ID, Name: rule.ID, Key: rule.Key(), Stage: rule.Stage, rank: wrongRule,
+		Text:  slices.Concat(NoteLabel.of(rule.Observed), RuleLabel.of(rule.Text)),
+		Rules: []string{rule.ID},
+		Does:  rule.Observed, Should: rule.Text,
+		// Results of releases up to 1.15.0 have no Violation.
+		Label: "the program " + cmp.Or(rule.Violation, "breaks the rule that "+rule.Text),
+	}
 	f.Title = f.Label
 	if rule.Counterexample == nil {
 		return f
@@ -89,21 +91,21 @@ func areRulesOnOneField(a, b Finding) bool {
 }
 
 func (b builder) mistake(claim result.Claim) Finding {
-	f := Finding{Kind: Mistake, ID: claim.ID, Name: claim.ID, Key: claim.ID, rank: wrongRule}
-	f.Stage = cmp.Or(claim.Stage, claim.NotBegun)
-	f.Title = claim.Title
-	f.Likely = claim.IsLikely()
-	f.isClassic = claim.Classic
-	f.isByEffect = claim.ByEffect
-	f.Example = cmp.Or(exampleOfTrace(claim.Counterexample), b.trace(claim.ID))
-	f.failsFrom = claim.FailsFrom
-	f.Text = HintLabel.of(claim.Hint)
-	f.details = slices.Concat(NoteLabel.of(claim.Does), RuleLabel.of(claim.LessonSays))
-	f.Description = Description{
-		Label: claim.Title, Does: claim.Does, Should: claim.LessonSays, Advice: claim.Hint,
+	f := Finding{
+		Kind: Mistake, ID: claim.ID, Name: claim.ID, Key: claim.ID, rank: wrongRule,
+		Stage:      cmp.Or(claim.Stage, claim.NotBegun),
+		Title:      claim.Title,
+		Likely:     claim.IsLikely(),
+		isClassic:  claim.Classic,
+		isByEffect: claim.ByEffect,
+		Example:    cmp.Or(exampleOfTrace(claim.Counterexample), b.trace(claim.ID)),
+		failsFrom:  claim.FailsFrom,
+		Text:       HintLabel.of(claim.Hint),
+		details:    slices.Concat(NoteLabel.of(claim.Does), RuleLabel.of(claim.LessonSays)),
+		Label:      claim.Title, Does: claim.Does, Should: claim.LessonSays, Advice: claim.Hint,
 		Explains: claim.Explains, Of: claim.Of,
+		isUnwritten: slices.Contains(b.NotBegun, claim.NotBegun),
 	}
-	f.isUnwritten = slices.Contains(b.NotBegun, claim.NotBegun)
 	// If the real fault is a misuse of the language, the mistake's hint would send the student to code that is correct.
 	if b.isLanguageMisuse() {
 		f.Title = "it looks as if " + claim.Title
@@ -121,8 +123,10 @@ func labeled(label, text string) string {
 }
 
 func (b builder) behavior(key string, behavior result.Behavior) Finding {
-	f := Finding{Kind: Behavior, ID: behavior.Rule, Key: key, Stage: b.NextStage, rank: wrongRule}
-	f.Description = Description{Label: "behaves as if " + behavior.Does, Does: behavior.Does, Should: behavior.Should}
+	f := Finding{
+		Kind: Behavior, ID: behavior.Rule, Key: key, Stage: b.NextStage, rank: wrongRule,
+		Label: "behaves as if " + behavior.Does, Does: behavior.Does, Should: behavior.Should,
+	}
 	f.Title = "the program " + f.Label
 	f.Example = cmp.Or(exampleOfTrace(behavior.Counterexample), b.trace(key))
 	f.Text = RuleLabel.of(behavior.Should)
@@ -142,11 +146,13 @@ func (b builder) behavior(key string, behavior result.Behavior) Finding {
 // analyses converts the elements of Result.Findings, which the analyses of package diagnosis have worded themselves.
 func (b builder) analyses() (all []Finding) {
 	for _, found := range b.Findings {
-		f := Finding{Kind: Analysis, ID: found.ID, Key: found.ID, Title: found.Title, rank: unexplained}
-		f.Example = exampleOfTrace(found.Counterexample)
-		f.Text = HintLabel.of(found.Text)
-		f.Does = found.Text
-		f.notes = []string{found.Title}
+		f := Finding{
+			Kind: Analysis, ID: found.ID, Key: found.ID, Title: found.Title, rank: unexplained,
+			Example: exampleOfTrace(found.Counterexample),
+			Text:    HintLabel.of(found.Text),
+			Does:    found.Text,
+			notes:   []string{found.Title},
+		}
 		if found.ID == result.FaultSize {
 			f = b.asSizeFinding(f)
 		}

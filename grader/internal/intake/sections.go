@@ -136,7 +136,7 @@ func isPackedDownload(file string) bool {
 // unpack unpacks the zipped download of one course section into a temporary folder, and finds the submissions in it.
 func (c *Listing) unpack(packed section, skip SkipFunc) section {
 	folder, notes, err := c.Unpack(packed.zip)
-	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+	if _, ok := errors.AsType[*archive.RefusedError](err); ok {
 		// A refused archive is graded as a single submission, whose report then says why it was refused.
 		return section{dirItem: packed.dirItem}
 	} else if err != nil {

@@ -102,7 +102,7 @@ func (u *unpacker) copyAttempt(uploads []Upload, number int) (attempt, error) {
 // recordRefusal records err and returns nil if err is an *archive.RefusedError, so that the other uploads
 // can still be graded. It returns any other error unchanged.
 func (u *unpacker) recordRefusal(name string, err error) error {
-	if refused := (*archive.RefusedError)(nil); errors.As(err, &refused) {
+	if refused, ok := errors.AsType[*archive.RefusedError](err); ok {
 		u.unopened = append(u.unopened, refusal{name, refused})
 		return nil
 	}

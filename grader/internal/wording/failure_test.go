@@ -37,7 +37,7 @@ func TestReplayCommandNamesWhatTheStudentHas(t *testing.T) {
 		"code.7z/leader.c": "leader.c", "code.txz/leader.c": "leader.c",
 		"Makefile": ".", "code.zip/hw/Cargo.toml": "hw", "my leader.py": "'my leader.py'",
 	} {
-		r := result.Result{Identity: result.Identity{Program: "lovelaceada_12_345_upload", GradedFile: graded}}
+		r := result.Result{Program: "lovelaceada_12_345_upload", GradedFile: graded}
 		c := result.CaseResult{Evidence: &result.Evidence{Replayed: "--case a"}}
 		if got := ReplayCommand(r, c, Options{}); got != "isrgrade check --case a "+want {
 			t.Errorf("%s: got %q, want it to name %s", graded, got, want)

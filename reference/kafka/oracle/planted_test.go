@@ -51,8 +51,8 @@ func TestFixturesNoticeAChangeOfAnyRule(t *testing.T) {
 		changed[mistake.Replaces] = true
 	}
 	rules := reflect.TypeFor[kafka.Rules]()
-	for i := range rules.NumField() {
-		if name := rules.Field(i).Name; !changed[name] {
+	for field := range rules.Fields() {
+		if name := field.Name; !changed[name] {
 			t.Errorf("no mistake changes the rule %s", name)
 		}
 	}

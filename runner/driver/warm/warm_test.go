@@ -91,7 +91,7 @@ func (f *fakeHost) runInputs(t *testing.T, inputs string) *Session {
 	session := NewSession(t.Context(), Hosts{First: f}, pythonLaunch(spec), spec, runner.Limits{})
 	defer session.Close()
 	r := session.Wrap([]runner.Runner{f})[0]
-	for _, input := range bytes.Split([]byte(inputs), nil) {
+	for input := range bytes.SplitSeq([]byte(inputs), nil) {
 		if _, err := r.Run(t.Context(), spec, input, runner.Limits{}); err != nil {
 			t.Fatal(err)
 		}

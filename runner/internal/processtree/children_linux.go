@@ -59,7 +59,7 @@ func childrenOf(pid int) ([]int, error) {
 		if errors.Is(err, os.ErrNotExist) && unix.Access(folder+"/"+thread.Name()+"/stat", unix.F_OK) == nil {
 			return nil, errNoChildLists
 		}
-		for _, field := range bytes.Fields(line) {
+		for field := range bytes.FieldsSeq(line) {
 			if child, err := strconv.Atoi(string(field)); err == nil {
 				children = append(children, child)
 			}

@@ -67,7 +67,7 @@ func (p *blockParser) parseBlock(b *block) {
 			b.end = p.at
 			return
 		}
-		s := &statement{span: span{start: p.at}, parent: b, index: len(b.statements)}
+		s := &statement{start: p.at, parent: b, index: len(b.statements)}
 		b.statements = append(b.statements, s)
 		if label := labelPattern().FindString(p.code[p.at:]); label != "" {
 			p.at += len(label) - 1

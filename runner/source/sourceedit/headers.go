@@ -57,16 +57,16 @@ func ReduceHeaders(files map[string]string) bool {
 	if !includesAllHeaders.MatchString(all) {
 		return false
 	}
-	var includes string
+	var includes strings.Builder
 	for line := range strings.Lines(standardHeaders) {
 		header, names, _ := strings.Cut(strings.TrimSpace(line), " ")
 		if regexp.MustCompile(`\b(` + names + `)\b`).MatchString(all) {
-			includes += "#include <" + header + ">\n"
+			includes.WriteString("#include <" + header + ">\n")
 		}
 	}
 	for name, text := range maps.Clone(files) {
 		files[name] = includesAllHeaders.ReplaceAllString(text, `#include "`+fewerHeadersFile+`"`)
-		files[path.Join(path.Dir(name), fewerHeadersFile)] = includes
+		files[path.Join(path.Dir(name), fewerHeadersFile)] = includes.String()
 	}
 	return true
 }

@@ -93,7 +93,7 @@ func (f File) SchemaCost(e Edit) (int, bool) {
 // No two files of a program may get the same value for that.
 func (f File) Schema(edits []Edit, first int) Schema {
 	f.source = f.withoutOmitted()
-	w := schemaWriter{Schema: Schema{Numbers: make([]int, len(edits)), file: f, edits: edits}, next: first, byUnit: map[span][]int{}}
+	w := schemaWriter{Numbers: make([]int, len(edits)), file: f, edits: edits, next: first, byUnit: map[span][]int{}}
 	for i, e := range edits {
 		unit, _ := f.unitOf(e)
 		w.byUnit[unit] = append(w.byUnit[unit], i)

@@ -18,9 +18,7 @@ func TestTheDeadlineKeepsThePointsOfTheCasesThatRan(t *testing.T) {
 		{3, result.WrongAnswer, result.WrongAnswer},
 	} {
 		got, err := atDeadline(result.Result{
-			Grade: result.Grade{
-				Stages: make([]result.StageResult, 1), Score: 4000, NotRun: test.notRun, Verdict: test.verdict,
-			},
+			Stages: make([]result.StageResult, 1), Score: 4000, NotRun: test.notRun, Verdict: test.verdict,
 		})
 		if err != nil || got.Score != 4000 || got.Verdict != test.wanted {
 			t.Errorf("%+v: %s with %s points, %v", test, got.Verdict, got.Score, err)

@@ -11,9 +11,7 @@ func TestOnlyTheInstructorLearnsWhichHiddenCaseFailed(t *testing.T) {
 	var log, results strings.Builder
 	platform, _ := FindPlatform("gradescope", "visible", &log)
 	r := result.Result{
-		Grade: result.Grade{
-			Verdict: result.WrongAnswer, HiddenCases: 2, Stages: []result.StageResult{{ID: "hidden", Hidden: true}},
-		},
+		Verdict: result.WrongAnswer, HiddenCases: 2, Stages: []result.StageResult{{ID: "hidden", Hidden: true}},
 		Cases: []result.CaseResult{{Name: "hidden/easy", Stage: "hidden", Hidden: true, Verdict: result.Accepted}, {Name: "hidden/tricky", Stage: "hidden", Hidden: true, Verdict: result.WrongAnswer}},
 	}
 	err := platform.Write(&results, r, result.ShowHint)

@@ -72,7 +72,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 		judgeErr = exit.VerdictError(r)
 	}
 	if judgeErr != nil {
-		r = result.Result{Grade: result.Grade{Verdict: result.JudgeError}, Error: judgeErr.Error()}
+		r = result.Result{Verdict: result.JudgeError, Error: judgeErr.Error()}
 	}
 	var text bytes.Buffer
 	if err := platform.Write(&text, r, show); err != nil {

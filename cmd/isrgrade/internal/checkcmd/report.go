@@ -42,9 +42,7 @@ func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, cha
 	// Grading may switch to the other dialect or choose another program of a folder, but the last finding is needed before
 	// grading begins.
 	past := historyOf(settings, result.Result{
-		Identity: result.Identity{
-			Track: settings.config.Track, Dialect: settings.cases.suite.Model().DialectName(),
-		},
+		Track: settings.config.Track, Dialect: settings.cases.suite.Model().DialectName(),
 	})
 	if hasHistory {
 		settings.grader.Options.LastFinding = past.FirstFinding()

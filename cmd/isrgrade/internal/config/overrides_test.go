@@ -9,7 +9,6 @@ import (
 	"testing"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/decision"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
 	"isrgrade/internal/yamlfile"
@@ -93,7 +92,7 @@ func TestSampledPrintedOverridesReadBackTheSame(t *testing.T) {
 	for range tier.Rounds(t, 20, 200) {
 		points := result.Points(random.IntN(20000))
 		want := class.NamedOverride{
-			Name: word(), Adjustment: decision.Adjustment{Deduct: &points, Program: word(), Note: word()},
+			Name: word(), Deduct: &points, Program: word(), Note: word(),
 		}
 		cfg := Default(&defaultTrack().Track)
 		cfg.Overrides = Overrides{want}

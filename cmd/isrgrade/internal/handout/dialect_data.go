@@ -87,11 +87,12 @@ func (t *templateData) Table() string {
 
 // format returns the template of a line in the notation of a dialect file, such as "STATUS {t}".
 func format(template *dialect.Template) string {
-	text := template.Literals[0]
+	var text strings.Builder
+	text.WriteString(template.Literals[0])
 	for i, value := range template.Values {
-		text += "{" + value.Name + "}" + template.Literals[i+1]
+		text.WriteString("{" + value.Name + "}" + template.Literals[i+1])
 	}
-	return text
+	return text.String()
 }
 
 // Header translates header lines, and puts them in the dialect's order.

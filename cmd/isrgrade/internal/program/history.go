@@ -73,15 +73,16 @@ func (h History) SwapScore(r result.Result) (last result.Points, known bool) {
 		return 0, false
 	}
 	path, scores := string(h)+".scores", map[string]result.Points{}
-	var stages string // identifies the stages, since only scores for the same stages are comparable
+	var stages strings.Builder // identifies the stages, since only scores for the same stages are comparable
 	for _, stage := range r.Stages {
-		stages += fmt.Sprintf("%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
+		fmt.Fprintf(&stages, "%s %d %s;", stage.ID, stage.Cases, stage.MaxScore)
 	}
 	if text, err := os.ReadFile(path); err != nil || json.Unmarshal(text, &scores) != nil {
 		clear(scores)
 	}
-	last, known = scores[stages]
-	if text, err := json.Marshal(map[string]result.Points{stages: r.Score}); err == nil && r.Build == nil { // Build is set if compiling failed
+	last, known = scores[stages.String()]
+	text, err := json.Marshal(map[string]result.Points{stages.String(): r.Score})
+	if err == nil && r.Build == nil { // Build is set if compiling failed
 		_ = osfile.WriteFile(path, text, 0o600) // at worst, the next check shows no comparison
 	}
 	return last, known

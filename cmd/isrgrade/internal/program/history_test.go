@@ -33,18 +33,18 @@ func TestChanges(t *testing.T) {
 		{"many lost", map[string]bool{"a": true, "b": true, "c": true, "d": true}, ran(failed, failed, failed, result.TimeLimitExceeded), "4 cases that passed fail (a, b, …)."},
 		{"it no longer compiles", map[string]bool{"a": true, "b": true, "c": false},
 			result.Result{
-				Identity: result.Identity{Build: &result.Build{}},
+				Build: &result.Build{},
 			}, "2 cases that passed fail: it no longer builds."},
 		{"cases that were given up", map[string]bool{"a": true, "b": true}, result.Result{
-			Grade: result.Grade{NotRun: 2},
-			Cases: ran(failed).Cases,
+			NotRun: 2,
+			Cases:  ran(failed).Cases,
 		}, "1 case that passed fails (a)."},
 		{"the last check had --all", map[string]bool{"a": false, "b": true}, result.Result{
-			Grade: result.Grade{NotRun: 2},
-			Cases: ran(failed).Cases,
+			NotRun: 2,
+			Cases:  ran(failed).Cases,
 		}, ""},
 		{"it never compiled", map[string]bool{}, result.Result{
-			Identity: result.Identity{Build: &result.Build{}},
+			Build: &result.Build{},
 		}, ""},
 		{"a case that was not run before", map[string]bool{"a": true}, ran(passed, passed), ""},
 		{"the last check stopped early", map[string]bool{"a": false}, ran(passed, passed), "1 case that failed passes now."},
@@ -101,8 +101,10 @@ func TestALuckyPassThatIsLostIsNoStepBack(t *testing.T) {
 		{"all stages are written", "ABcDEF", "ABcDEf", "", "1 case that passed fails (f)."},
 	} {
 		before := map[string]bool{}
-		now := result.Result{Grade: result.Grade{Stages: []result.StageResult{{ID: "1"}, {ID: "2"}, {ID: "3"}}}}
-		now.NotBegun = strings.Fields(test.notBegun)
+		now := result.Result{
+			Stages:   []result.StageResult{{ID: "1"}, {ID: "2"}, {ID: "3"}},
+			NotBegun: strings.Fields(test.notBegun),
+		}
 		for i, letter := range []byte("abcdef") {
 			c := result.CaseResult{Name: string(letter), Stage: now.Stages[i/2].ID, Verdict: result.Accepted}
 			if test.now[i] == letter {

@@ -65,7 +65,7 @@ func newInputSyntax(d *dialect.Dialect) (inputSyntax, error) {
 
 // delimiters returns the characters, other than the space, that are adjacent to a value.
 func delimiters(kinds []dialect.Line) ([]string, error) {
-	var all string
+	var all strings.Builder
 	for _, kind := range kinds {
 		for i, value := range kind.Values {
 			before, after := kind.Literals[i], kind.Literals[i+1] // the fixed text around the value
@@ -74,10 +74,10 @@ func delimiters(kinds []dialect.Line) ([]string, error) {
 				return nil, fmt.Errorf("a letter or digit touches {%s} in %s; put a space or punctuation between them",
 					value.Name, kind.Name)
 			}
-			all += adjacent + value.Separator
+			all.WriteString(adjacent + value.Separator)
 		}
 	}
-	chars := strings.Split(strings.ReplaceAll(all, " ", ""), "")
+	chars := strings.Split(strings.ReplaceAll(all.String(), " ", ""), "")
 	slices.Sort(chars)
 	return slices.Compact(chars), nil
 }

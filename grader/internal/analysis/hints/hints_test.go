@@ -74,9 +74,11 @@ func TestOtherReplyGetsNoMissingFieldHint(t *testing.T) {
 
 // Output in another case proves that the program flushes its buffer.
 func TestNoBufferIsBlamedForALineThatIsMissingInSomeCasesOnly(t *testing.T) {
-	silent := trial.Run{Case: trial.Case{Expected: []string{"a", "b", "c"}}, Verdict: result.WrongAnswer}
-	silent.FirstDiff = &trial.Difference{Field: trial.FieldMissing, Expected: "a"}
-	prints := trial.Run{Case: trial.Case{Expected: []string{"a", "b"}}, Verdict: result.Accepted}
+	silent := trial.Run{
+		Expected: []string{"a", "b", "c"}, Verdict: result.WrongAnswer,
+		FirstDiff: &trial.Difference{Field: trial.FieldMissing, Expected: "a"},
+	}
+	prints := trial.Run{Expected: []string{"a", "b"}, Verdict: result.Accepted}
 	prints.NormalizedLines, prints.Outcome.StdoutBytes = []string{"a", "b"}, 4
 	for _, row := range []struct {
 		reason string

@@ -10,8 +10,10 @@ import (
 )
 
 func TestWhyAProgramIsSilent(t *testing.T) {
-	silent := trial.Run{Verdict: result.WrongAnswer}
-	silent.Expected = []string{"t=0 LEO=0 HW=0 ISR=5 WRITES=OK"}
+	silent := trial.Run{
+		Verdict:  result.WrongAnswer,
+		Expected: []string{"t=0 LEO=0 HW=0 ISR=5 WRITES=OK"},
+	}
 	withoutFields := silent
 	withoutFields.Expected = []string{"ok"}
 	exited := func(code int, printed int64) trial.Run {

@@ -86,7 +86,7 @@ func TestHowMuchAnEditFixes(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			all := slices.Repeat([]trial.Case{trial.NewCase(cases.Case{Trace: trace})}, 3)
 			s := &search{
-				Goal:   Goal{Cases: all, Passed: []int{1}, Targets: []Target{{Rule: test.rule, Unaffected: []int{0}}}},
+				Cases: all, Passed: []int{1}, Targets: []Target{{Rule: test.rule, Unaffected: []int{0}}},
 				all:    all,
 				source: fakeSource{failing: map[string][]int{"[1]": test.failing}, right: trace.Output()},
 			}

@@ -60,7 +60,7 @@ func (busyRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runn
 }
 
 func TestTheShortBudgetCountsCPUTimeAndEndsOnlyTheScreening(t *testing.T) {
-	source := &textSource{TextSearch: TextSearch{Goal: Goal{CPU: 5 * time.Second}}}
+	source := &textSource{CPU: 5 * time.Second}
 	r, runs := meteredRunner{busyRunner{}, &source.used}, 0
 	for source.runners = []runner.Runner{r}; !source.isOutOfCPU() && runs < 100; runs++ {
 		_, _ = r.Run(t.Context(), runner.Spec{}, nil, runner.Limits{})

@@ -197,7 +197,7 @@ func (r *Reducer) dropCommands(ctx context.Context) (bool, error) {
 // dropRecords drops each command that writes records, and lowers the later offsets by their number.
 func (r *Reducer) dropRecords(ctx context.Context) (bool, error) {
 	progress := false
-	for i := len(r.best.Trace.Steps) - 1; i >= 0; i-- {
+	for i := range slices.Backward(r.best.Trace.Steps) {
 		dropped, err := r.try(ctx, withoutRecords(r.best.Trace, i))
 		if err != nil {
 			return false, err

@@ -14,7 +14,7 @@ func TestReorderedRepliesDifferInTheirOrder(t *testing.T) {
 	wanted := []string{"t=1 PRODUCE=1 ERROR=NONE OFFSET=0", "t=1 PRODUCE=2 ERROR=NONE OFFSET=1"}
 	track := isr.Track()
 	found, _ := track.BuiltIn()
-	run := trial.Run{Case: trial.NewCase(found[0]), Comparison: trial.Comparison{Replies: []string{wanted[1], wanted[0]}}}
+	run := trial.Run{Case: trial.NewCase(found[0]), Replies: []string{wanted[1], wanted[0]}}
 	if divergence, found := FirstDivergence(&run, wanted); !found || !slices.Equal(divergence.Fields, []string{orderOfReplies}) {
 		t.Errorf("the fields are %v, want the order of replies", divergence.Fields)
 	}
@@ -54,7 +54,7 @@ func TestDirectionMustHoldForEveryWrongLine(t *testing.T) {
 		{"t=1 ISR=5 HW=4 LEO=4", "t=2 ISR=5 HW=1 LEO=4", ""},
 		{"t=1 ISR=6 HW=2 LEO=4", wanted[1], ""}, // a broker id is not a quantity
 	} {
-		run := trial.Run{Case: trial.NewCase(found[0]), Comparison: trial.Comparison{Replies: []string{row.first, row.second}}}
+		run := trial.Run{Case: trial.NewCase(found[0]), Replies: []string{row.first, row.second}}
 		divergence, _ := FirstDivergence(&run, wanted)
 		if got := Describe([]Divergence{divergence}, nil); got.Direction != row.direction {
 			t.Errorf("%s, %s: %+v", row.first, row.second, got)
@@ -69,7 +69,7 @@ func TestAfterAndAlwaysMustHoldInEveryRun(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run := trial.Run{Case: trial.NewCase(cases.Case{Trace: trace}), Comparison: trial.Comparison{Replies: []string{printed}}}
+		run := trial.Run{Case: trial.NewCase(cases.Case{Trace: trace}), Replies: []string{printed}}
 		found, _ := FirstDivergence(&run, run.Expected)
 		return found
 	}

@@ -23,20 +23,21 @@ func (l Limit) width() int {
 
 // ID identifies the limit, as in "time-over-31-bits".
 func (l Limit) ID() string {
-	id := kinds[l.Quantity].id
+	var id strings.Builder
+	id.WriteString(kinds[l.Quantity].id)
 	if isSum(l.Field) {
-		id += "-sum"
+		id.WriteString("-sum")
 	}
 	switch {
 	case len(l.With) > 0:
 		for _, other := range l.With {
-			id += "-and-" + kinds[other.Quantity].id
+			id.WriteString("-and-" + kinds[other.Quantity].id)
 		}
-		return id
+		return id.String()
 	case l.width() > 0:
-		return fmt.Sprintf("%s-over-%d-bits", id, l.width())
+		return fmt.Sprintf("%s-over-%d-bits", id.String(), l.width())
 	}
-	return fmt.Sprintf("%s-above-%d", id, l.Max)
+	return fmt.Sprintf("%s-above-%d", id.String(), l.Max)
 }
 
 // clause returns a clause that states the size of the limited field, such as "a time is above 8" or "there are more than 8
@@ -64,11 +65,12 @@ func (l Limit) String() string {
 	count := fmt.Sprintf("more than %d", l.Max)
 	switch {
 	case len(l.With) > 0:
-		text := l.clause("is large", "many")
+		var text strings.Builder
+		text.WriteString(l.clause("is large", "many"))
 		for _, other := range l.With {
-			text += " and " + other.clause("is large", "many")
+			text.WriteString(" and " + other.clause("is large", "many"))
 		}
-		return text
+		return text.String()
 	case l.Max == math.MaxInt64: // "63 bits" would puzzle a student who uses the 64-bit integers that the handout asks for
 		return l.clause("is too large for a signed 64-bit integer", count)
 	case l.width() > 0:

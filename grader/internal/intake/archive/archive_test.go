@@ -273,8 +273,7 @@ func TestFoldersDownToTheLimitAreUnpackedAndCountedOnce(t *testing.T) {
 // The archive must be refused before it can fill the disk.
 func TestADeepArchiveMakesNoFolder(t *testing.T) {
 	target, err := unpackBytes(t, "a.tar.gz", gzipped(t, tarOf(t, 0, testItem{name: strings.Repeat("d/", 25_000) + "a", mode: 0o644})))
-	var refused *RefusedError
-	if !errors.As(err, &refused) {
+	if _, ok := errors.AsType[*RefusedError](err); !ok {
 		t.Errorf("the error is %v; want a refusal", err)
 	}
 	if left, err := os.ReadDir(target); err != nil || len(left) > 0 {

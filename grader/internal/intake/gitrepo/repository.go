@@ -38,14 +38,16 @@ func (r repository) copyReferences(ctx context.Context) (map[string]string, erro
 		config[key] = value
 		tracking.WriteString(trackingSetting(key, value))
 	}
-	own := "[core]\nrepositoryformatversion = 1\nbare = true\n[extensions]\n"
+	var own strings.Builder
+	own.WriteString("[core]\nrepositoryformatversion = 1\nbare = true\n[extensions]\n")
 	for key, value := range map[string]string{"objectformat": "sha256", "refstorage": "reftable"} {
 		if config["extensions."+key] == value {
-			own += key + " = " + value + "\n"
+			own.WriteString(key + " = " + value + "\n")
 		}
 	}
-	own += tracking.String()
-	return config, errors.Join(os.WriteFile(filepath.Join(r.dir, "config"), []byte(own), 0o600), r.copyRefFiles())
+	own.WriteString(tracking.String())
+	written := os.WriteFile(filepath.Join(r.dir, "config"), []byte(own.String()), 0o600)
+	return config, errors.Join(written, r.copyRefFiles())
 }
 
 // trackingSetting returns the text of a setting from which Git derives a branch's upstream, or "" for any other one.

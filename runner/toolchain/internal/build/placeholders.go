@@ -43,7 +43,7 @@ func shownPlaceholders(r recipe.Recipe, tools map[string]installed.Tool) map[str
 // argument for each of the sources.
 func Expand(words string, values map[string]string, sources []string) []string {
 	var expanded []string
-	for _, word := range strings.Fields(words) {
+	for word := range strings.FieldsSeq(words) {
 		if word == "{sources}" {
 			expanded = append(expanded, sources...)
 			continue

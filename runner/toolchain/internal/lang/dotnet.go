@@ -78,10 +78,11 @@ func configureDotnet(w workspace.Dir, sources []string, tools map[string]install
 	pack := filepath.Join(packs, versions[0])
 	usings := filepath.Join(w.Out, "GlobalUsings.cs")
 	// With -optimize, a stack trace would have wrong line numbers.
-	options := "-unsafe -debug:embedded -nullable:annotations -warn:0 -utf8output\n\"" + usings + "\"\n"
+	var options strings.Builder
+	options.WriteString("-unsafe -debug:embedded -nullable:annotations -warn:0 -utf8output\n\"" + usings + "\"\n")
 	isLibrary := func(name string) bool { return filepath.Ext(name) == ".dll" }
 	for _, library := range fileinfo.FilesBelow(filepath.Join(pack, "ref"), fileinfo.Recursive, isLibrary) {
-		options += `-reference:"` + library + "\"\n"
+		options.WriteString(`-reference:"` + library + "\"\n")
 	}
 	// Editors suggest this attribute for every regular expression. Its generator is slow to load.
 	usesGenerator := func(name string) bool {
@@ -89,13 +90,13 @@ func configureDotnet(w workspace.Dir, sources []string, tools map[string]install
 	}
 	if slices.ContainsFunc(sources, usesGenerator) {
 		generator := filepath.Join(pack, "analyzers", "dotnet", "cs", "System.Text.RegularExpressions.Generator.dll")
-		options += `-analyzer:"` + generator + "\"\n"
+		options.WriteString(`-analyzer:"` + generator + "\"\n")
 	}
 	const settings = `{"runtimeOptions": {"framework": {"name": "Microsoft.NETCore.App", "version": "%s.0.0-0"}}}`
 	tools["csc"] = installed.Tool{Path: filepath.Join(sdk, "Roslyn", "bincore", "csc.dll")}
 	return errors.Join(
 		os.WriteFile(usings, []byte(globalUsings(fileinfo.TextOf(projectAbove(w)))), 0o644),
-		os.WriteFile(filepath.Join(w.Out, dotnetOptionsFile), []byte(options), 0o644),
+		os.WriteFile(filepath.Join(w.Out, dotnetOptionsFile), []byte(options.String()), 0o644),
 		os.WriteFile(filepath.Join(w.Out, "program.runtimeconfig.json"), fmt.Appendf(nil, settings, major), 0o644),
 	)
 }

@@ -39,7 +39,8 @@ func TestEveryRowOfTheTableIsComplete(t *testing.T) {
 			seen[extension] = l.Name
 		}
 	}
-	for _, extension := range strings.Fields(".py .js .mjs .cjs .rb .go .java .c .cpp .cc .cxx .rs .kt .ts .mts .cts .cs .php .pl .lua .sh") {
+	const documented = ".py .js .mjs .cjs .rb .go .java .c .cpp .cc .cxx .rs .kt .ts .mts .cts .cs .php .pl .lua .sh"
+	for extension := range strings.FieldsSeq(documented) {
 		if seen[extension] == "" {
 			t.Errorf("no language claims %s", extension)
 		}

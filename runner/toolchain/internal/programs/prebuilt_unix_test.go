@@ -50,7 +50,7 @@ func TestAHelperScriptDisplacesNoProgram(t *testing.T) {
 		"isr.c isr.jar":        "isr.c",
 	} {
 		chosen, folder := fstest.MapFS{}, t.TempDir()
-		for _, name := range strings.Fields(files) {
+		for name := range strings.FieldsSeq(files) {
 			chosen[name] = all[name]
 		}
 		if err := os.CopyFS(folder, chosen); err != nil {
