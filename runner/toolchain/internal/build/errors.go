@@ -10,7 +10,7 @@ import (
 	"isrgrade/runner/source/portability"
 	"isrgrade/runner/toolchain/internal/failure"
 	"isrgrade/runner/toolchain/internal/lang"
-	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/versions"
 )
 
 // CompileError reports that the compiler, or an interpreter's syntax check, rejected the program or
@@ -81,7 +81,7 @@ func (e *CompileError) cause() string {
 func (e *CompileError) CourseNote() string {
 	hosted := lang.Named(e.Language).HostedVersion
 	local := regexp.MustCompile(`\d+(\.\d+)*`).FindString(e.Version) // such as 3.11.2 in "Python 3.11.2"
-	if e.Outcome.Ending != runner.Exited || local == "" || recipe.CompareVersions(local, hosted) >= 0 {
+	if e.Outcome.Ending != runner.Exited || local == "" || versions.Compare(local, hosted) >= 0 {
 		return ""
 	}
 	return fmt.Sprintf("The course has %s %s, which accepts some code that this version rejects.", e.Language, hosted)

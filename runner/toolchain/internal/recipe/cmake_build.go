@@ -9,13 +9,13 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/workspace"
+	"isrgrade/runner/toolchain/versions"
 )
 
 // This file builds a project by running CMake. It learns the project's targets and executables from CMake's file API, the
@@ -99,7 +99,9 @@ func prepareForCMake(w workspace.Dir, version string) error {
 		err = os.WriteFile(filepath.Join(query, "codemodel-v2"), nil, 0o644)
 	}
 	lower := func(command string) string {
-		if match := minimumVersion.FindStringSubmatch(command); CompareVersions(match[2], version) > 0 {
+		match := minimumVersion.FindStringSubmatch(command)
+		lowest, _, _ := strings.Cut(match[2], "...") // It may be a range, such as 3.10...3.28.
+		if versions.Compare(lowest, version) > 0 {
 			return match[1] + version
 		}
 		return command
@@ -113,20 +115,6 @@ func prepareForCMake(w workspace.Dir, version string) error {
 		return fmt.Errorf("preparing the copy for CMake: %w", err)
 	}
 	return nil
-}
-
-// CompareVersions orders two versions, such as "3.9" and "3.10", by their numbers.
-func CompareVersions(a, b string) int { return slices.Compare(versionNumbers(a), versionNumbers(b)) }
-
-// versionNumbers returns the numbers of a version, such as 3 and 10 for "3.10". For a range such as "3.10...3.28", it
-// returns the numbers of the lower bound.
-func versionNumbers(version string) (numbers []int) {
-	version, _, _ = strings.Cut(version, "...")
-	for part := range strings.SplitSeq(version, ".") {
-		n, _ := strconv.Atoi(part)
-		numbers = append(numbers, n)
-	}
-	return numbers
 }
 
 // A cmakeTarget is a build target, as CMake's file API describes it. The paths in Sources are relative to the project. The
