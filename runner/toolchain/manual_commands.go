@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/runner"
@@ -49,12 +50,13 @@ func fileCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec) ShellComma
 		}
 		sources = append(sources, fileinfo.AsArgument(original))
 	}
+	stem := outputName(strings.TrimSuffix(sources[0], filepath.Ext(sources[0])))
 	values := map[string]string{
 		"{main}":    sources[0],
 		"{./main}":  asCommand(sources[0]),
 		"{folder}":  fileinfo.AsArgument(folder),
-		"{stem}":    strings.TrimSuffix(sources[0], filepath.Ext(sources[0])),
-		"{program}": asCommand(strings.TrimSuffix(sources[0], filepath.Ext(sources[0]))),
+		"{stem}":    stem,
+		"{program}": asCommand(stem),
 		"{product}": spec.Argv[len(spec.Argv)-1], // the Java class to run
 	}
 	commands := ShellCommands{Build: build.Expand(l.ManualBuild, values, sources), Run: build.Expand(l.ManualRun, values, sources)}
@@ -64,6 +66,25 @@ func fileCommands(w workspace.Dir, r recipe.Recipe, spec runner.Spec) ShellComma
 		commands.Run = withInterpreter(commands.Run[0])
 	}
 	return commands
+}
+
+// outputName returns a name for a compiler's output that replaces nothing but an earlier executable. It prefers stem.
+func outputName(stem string) string {
+	name := stem
+	for number := 2; !isReplaceable(name); number++ {
+		name = stem + "-" + strconv.Itoa(number)
+	}
+	return name
+}
+
+// isReplaceable reports whether there is no such file, or it is a compiled executable.
+func isReplaceable(file string) bool {
+	info, err := os.Lstat(file)
+	if err != nil || !info.Mode().IsRegular() {
+		return err != nil
+	}
+	head, _ := fileinfo.HeadOf(file)
+	return fileinfo.KindOf(head) == fileinfo.NativeFile
 }
 
 // withInterpreter prefixes a script that is not executable with the interpreter of its shebang.
