@@ -66,6 +66,8 @@ var (
 	// These match the lines that a compiler quotes in its errors.
 	importOfStd = regexp.MustCompile(`\bimport\s+std\s*[;.]`)
 	reflection  = regexp.MustCompile(`(?m)^[^/"\n]*(?:\^\^ ?[\w:]|\bstd::meta\b)`)
+	// contractHandler matches the linker's error for a program with contracts.
+	contractHandler = regexp.MustCompile(`undefined reference to .handle_contract_violation`)
 	// previewAdvice matches the flag that javac advises in every locale.
 	previewAdvice = regexp.MustCompile(`--enable-preview`)
 )
@@ -87,6 +89,13 @@ func cxxFeatures() []Feature {
 		{
 			Symptom: reflection,
 			Flags:   func(string, map[string]installed.Tool) []string { return []string{cxx26 + " -freflection"} },
+		},
+		{
+			Symptom: contractHandler,
+			Flags: func(string, map[string]installed.Tool) []string {
+				// These flags come before the sources, where the linker would otherwise take nothing from a library.
+				return []string{cxx26 + " -Wl,--whole-archive,-lstdc++exp,--no-whole-archive"}
+			},
 		},
 	}
 }
