@@ -53,14 +53,21 @@ install_go() (
   ln -s ../go/bin/go ../go/bin/gofmt "$folder/bin"
 )
 
+# tsx is for the TypeScript that Node.js cannot run itself.
+install_tsx() {
+  PATH=$folder/bin:$PATH npm install --global --prefix "$folder" --cache "$scratch/npm" --silent tsx ||
+    fail "cannot install tsx with npm"
+}
+
 [[ $folder == /* && ! -e $folder ]] || fail "$folder must be an absolute path that does not exist yet"
 packages=()
 go=
+tsx=
 for name; do
   version=$(version_of "$name")
   case $name in
     Python) packages+=("python=$version") ;;
-    Node.js) packages+=("nodejs=$version") ;;
+    Node.js) packages+=("nodejs=$version") tsx=tsx ;;
     Java) packages+=("openjdk=$version") ;;
     GCC) packages+=("gcc=$version" "gxx=$version" make) ;;
     CMake) packages+=("cmake=$version" ninja make) ;;
@@ -79,6 +86,7 @@ if ! micromamba=$(command -v micromamba); then
 fi
 echo "Installing $* in $folder"
 [ "${#packages[@]}" -eq 0 ] || create "$folder" "${packages[@]}"
+[ -z "$tsx" ] || install_tsx
 [ -z "$go" ] || install_go "$go"
 
 missing=$(PATH=$folder/bin:$PATH bash "$here/missing.sh")
