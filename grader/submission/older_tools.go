@@ -10,12 +10,10 @@ import (
 	"isrgrade/runner/toolchain/versions"
 )
 
-// withOlderTools adds a note for each tool that is older than listed, if the program does not build or passes no case.
-// The notes come first, since an entry of the instructor's list has little room.
+// withOlderTools adds a note for each tool that is older than listed, if that may be why the program fails. The notes
+// come first, since an entry of the instructor's list has little room.
 func (p *pipeline) withOlderTools(ctx context.Context, r result.Result, prepared toolchain.Prepared) result.Result {
-	isPassed := func(c result.CaseResult) bool { return c.Verdict == result.Accepted }
-	// A program that prints what the starter prints has shown that it runs.
-	if r.Starter || slices.ContainsFunc(r.Cases, isPassed) {
+	if !mayNeedNewerTool(r) {
 		return r
 	}
 	const format = "The program was checked with %s, but the exercise is written for %s. " +
@@ -26,4 +24,14 @@ func (p *pipeline) withOlderTools(ctx context.Context, r result.Result, prepared
 	}
 	r.Notes = append(notes, r.Notes...)
 	return r
+}
+
+// mayNeedNewerTool reports whether a program does not build, passes no case, or crashes, as one does when it reaches a
+// function that its runtime lacks. Students read the note, so hidden cases do not count.
+func mayNeedNewerTool(r result.Result) bool {
+	has := func(verdict result.Verdict) bool {
+		return slices.ContainsFunc(r.Cases, func(c result.CaseResult) bool { return !c.Hidden && c.Verdict == verdict })
+	}
+	// A program that prints what the starter prints has shown that it runs.
+	return !r.Starter && (!has(result.Accepted) || has(result.RunTimeError))
 }
