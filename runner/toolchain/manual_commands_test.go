@@ -4,14 +4,22 @@ import (
 	"errors"
 	"os"
 	"testing"
+
+	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
 func TestAPrintedBuildReplacesOnlyAnExecutable(t *testing.T) {
+	self, err := os.Executable()
+	if err != nil {
+		t.Fatal(err)
+	}
+	executable, err := fileinfo.HeadOf(self)
 	t.Chdir(t.TempDir())
-	err := errors.Join(
+	err = errors.Join(
+		err,
 		os.WriteFile("script", []byte("#!/bin/sh\n"), 0o755),
 		os.WriteFile("script-2", []byte("notes\n"), 0o644),
-		os.WriteFile("built", []byte("\x7fELF\x02\x01\x01"), 0o755),
+		os.WriteFile("built", executable, 0o755),
 		os.Mkdir("folder", 0o755),
 	)
 	if err != nil {

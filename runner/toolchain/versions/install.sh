@@ -55,8 +55,9 @@ install_go() (
 
 # tsx is for the TypeScript that Node.js cannot run itself.
 install_tsx() {
-  PATH=$folder/bin:$PATH npm install --global --prefix "$folder" --cache "$scratch/npm" --silent tsx ||
-    fail "cannot install tsx with npm"
+  # npm is to trust the certificates of the system, as the other downloads do.
+  NODE_EXTRA_CA_CERTS=${NODE_EXTRA_CA_CERTS:-/etc/ssl/certs/ca-certificates.crt} PATH=$folder/bin:$PATH \
+    npm install --global --prefix "$folder" --cache "$scratch/npm" --loglevel error tsx || fail "cannot install tsx"
 }
 
 [[ $folder == /* && ! -e $folder ]] || fail "$folder must be an absolute path that does not exist yet"
