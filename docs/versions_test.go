@@ -11,8 +11,8 @@ import (
 	"isrgrade/runner/toolchain/versions"
 )
 
-// aboutOtherVersions are the pages that name other versions on purpose: those of a measurement, of earlier releases, and
-// of the course's own grader.
+// aboutOtherVersions are the pages that name other versions on purpose: those of a measurement, of earlier releases,
+// and of the course's own grader.
 var aboutOtherVersions = []string{"performance.md", "upgrading.md", "course.md"}
 
 // spellings has patterns for the text before a version, apart from the name in the list.
@@ -49,7 +49,8 @@ func checkVersions(t *testing.T, file, text string) {
 	for _, listed := range versions.All() {
 		// The number must have the form of the listed one, which leaves out the editions of Rust.
 		number := `\d+` + strings.Repeat(`\.\d+`, strings.Count(listed.Version, "."))
-		mention := regexp.MustCompile(`(?:\b` + regexp.QuoteMeta(listed.Name) + ` ` + spellings[listed.Name] + `)(` + number + `)`)
+		before := `\b` + regexp.QuoteMeta(listed.Name) + ` ` + spellings[listed.Name]
+		mention := regexp.MustCompile(`(?:` + before + `)(` + number + `)`)
 		for _, match := range mention.FindAllStringSubmatch(text, -1) {
 			if match[1] != listed.Version {
 				t.Errorf("%s has %q, but versions.txt has %v", file, match[0], listed)

@@ -249,7 +249,8 @@ func TestLatenessComesFromThePlatformAndChangesNoPoints(t *testing.T) {
 	s := newClassroom(t, map[string]string{"ada_LATE_1_11_leader.sh": scriptWith("hw-decreases"), "alan_2_12_leader.sh": scriptWith("hw-decreases")})
 	s.run()
 	results := s.results()
-	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" || results["1"].Score() != results["2"].Score() {
+	if results["1"].Late != PlatformSaysLate || results["2"].Late != "" ||
+		results["1"].Score() != results["2"].Score() {
 		t.Errorf("ada is %q with %s, alan %q with %s; want ada late, and the same points",
 			results["1"].Late, results["1"].Score(), results["2"].Late, results["2"].Score())
 	}

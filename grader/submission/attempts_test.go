@@ -156,6 +156,7 @@ func TestAFurtherProgramIsDroppedAtItsFirstTimeout(t *testing.T) {
 	}}
 	result, err := g.Grade(t.Context(), []runner.Runner{r}, toolchain.Submission{Path: folder}, "ada", nil)
 	if err != nil || result.GradedFile != "leader.sh" || len(result.ChoiceDoubts) > 0 || timeouts != 2 { // the choice is confirmed
-		t.Errorf("graded %s after %d timeouts, with the doubts %v, %v", result.GradedFile, timeouts, result.ChoiceDoubts, err)
+		t.Errorf("graded %s after %d timeouts, with the doubts %v, %v",
+			result.GradedFile, timeouts, result.ChoiceDoubts, err)
 	}
 }

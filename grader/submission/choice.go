@@ -34,11 +34,13 @@ func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, c
 		switch {
 		case err != nil:
 			text := alternative.Name + " could not be scored on the hidden cases, because the grader failed"
-			r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtUnused, Program: alternative.Name, Text: text})
+			doubt := result.Doubt{Kind: result.DoubtUnused, Program: alternative.Name, Text: text}
+			r.ChoiceDoubts = append(r.ChoiceDoubts, doubt)
 		case !measured.Starter && measured.Score > score:
 			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, score,
 				alternative.Name, measured.Score)
-			r.ChoiceDoubts = append(r.ChoiceDoubts, result.Doubt{Kind: result.DoubtChoice, Program: alternative.Name, Text: text})
+			doubt := result.Doubt{Kind: result.DoubtChoice, Program: alternative.Name, Text: text}
+			r.ChoiceDoubts = append(r.ChoiceDoubts, doubt)
 		}
 	}
 	if score > 0 && !r.Starter {

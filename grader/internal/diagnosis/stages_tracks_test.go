@@ -144,7 +144,7 @@ func TestAStageWithoutEffectIsBegunIfALaterOneWorks(t *testing.T) {
 	}{
 		{"two slips in a whole program", "isr", "no-second-branch min-isr-ignored", "", "7-min-isr"},
 		{"two slips in adjacent stages", "isr", "no-second-branch never-rejoins", "", "5-rejoin"},
-		{"only a stage without new code works", "isr", "never-rejoins min-isr-ignored", "5-rejoin", "5-rejoin 7-min-isr"},
+		{"a stage without new code works", "isr", "never-rejoins min-isr-ignored", "5-rejoin", "5-rejoin 7-min-isr"},
 		{
 			"an easy stage was taken first", "isr", "no-second-branch never-rejoins hw-decreases",
 			"4-caught-up", "4-caught-up 5-rejoin 6-high-watermark",

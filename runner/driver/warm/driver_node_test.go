@@ -90,9 +90,10 @@ func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
 	tier.Integration(t)
 	needNode(t)
 	const (
-		lines = `import { createInterface } from "node:readline"; const rl = createInterface({ input: process.stdin }); `
-		echo  = `for await (const line of rl) console.log(line); `
-		fs    = `import * as fs from "fs"; `
+		lines = `import { createInterface } from "node:readline"; ` +
+			`const rl = createInterface({ input: process.stdin }); `
+		echo = `for await (const line of rl) console.log(line); `
+		fs   = `import * as fs from "fs"; `
 	)
 	tests := []struct {
 		name, main, source string
@@ -127,8 +128,9 @@ func TestIntegrationNodeModulesBehaveLikeFreshProcesses(t *testing.T) {
 			`console.log(m, m instanceof Map, m.get(1) instanceof Array)`, 2},
 		{"assert", "main.mjs", `import assert from "node:assert/strict";` +
 			`assert(1); assert.equal(1, 1); console.log(1)`, 2},
-		{"order", "main.mjs", `process.nextTick(console.log, 3); Promise.resolve(2).then(console.log); console.log(1);` +
-			`await new Promise((done) => setTimeout(done, 20)); console.log(4)`, 2},
+		{"order", "main.mjs",
+			`process.nextTick(console.log, 3); Promise.resolve(2).then(console.log); console.log(1);` +
+				`await new Promise((done) => setTimeout(done, 20)); console.log(4)`, 2},
 		{"exit", "main.mjs", lines + `for await (const line of rl) process.exit(3); console.log("never")`, 2},
 		{"TypeScript", "main.ts", lines + `import { first, type Pair } from "./typed.ts"; const pair: Pair = [1, 2];` +
 			echo + `console.log(first(pair), first(pair), import.meta.main)`, 2},

@@ -141,7 +141,8 @@ func variablesOf(code string) []string { return wordsOf(fieldPattern().ReplaceAl
 func (f File) otherVariables(s *statement, rank int) (edits []Edit) {
 	own := f.ownCode(s)
 	body := span{s.start + len(loopHeadPattern().FindString(own)), s.end} // many edits of a loop's head would make it endless
-	if f.isDeclaration(s) {                                               // a variable has no value in its own initializer
+	// A variable has no value in its own initializer.
+	if f.isDeclaration(s) {
 		own = strings.TrimPrefix(own, f.declarators(s))
 	}
 	scope := slices.Concat(f.namesInScope(s), variablesOf(own))

@@ -51,7 +51,8 @@ func Language(out io.Writer, finding toolchain.Finding) {
 		fmt.Fprintf(out, "      %-8s %s  %s\n", tool.Name, tool.Path, textfmt.Visible(tool.Version))
 	}
 	for _, older := range finding.Older {
-		text := fmt.Sprintf("%s is older than %s, which assignments are written for", older, versions.Listed(older.Name))
+		listed := versions.Listed(older.Name)
+		text := fmt.Sprintf("%s is older than %s, which assignments are written for", older, listed)
 		fmt.Fprint(out, textfmt.Wrapped(text, detailIndent))
 	}
 	if finding.Note != "" {

@@ -18,7 +18,8 @@ func TestSetupInstallsEveryLanguageThatStudentsAreOffered(t *testing.T) {
 	}
 	installed := strings.Fields(string(regexp.MustCompile(`languages=\((.*)\)`).FindSubmatch(script)[1]))
 	names := map[string]string{
-		"python": "Python", "javascript": "Node.js", "c": "GCC", "c++": "GCC", "rust": "Rust", "java": "Java", "go": "Go",
+		"python": "Python", "javascript": "Node.js", "c": "GCC", "c++": "GCC",
+		"rust": "Rust", "java": "Java", "go": "Go",
 	}
 	for _, language := range starter.Languages() {
 		if !slices.Contains(installed, names[language]) {

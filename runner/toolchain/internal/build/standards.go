@@ -56,7 +56,8 @@ func (b Builder) compileInAnyStandard(ctx context.Context, w workspace.Dir, r re
 		}
 		isBetter := reported == nil || hasOnlySomeErrorsOf(Rejection(err).Output, Rejection(reported).Output)
 		// A feature that the older standards lack may hide the program's real errors from them.
-		isBetter = isBetter || standard == s.Newest && getsFurtherThan(Rejection(err).Output, Rejection(reported).Output)
+		isBetter = isBetter ||
+			standard == s.Newest && getsFurtherThan(Rejection(err).Output, Rejection(reported).Output)
 		if !isBetter || !b.hasStandard(ctx, r.Language, tools, standard) {
 			continue
 		}

@@ -146,8 +146,8 @@ type Variant struct {
 	Name  string
 	Note  string                    // tells the student that the variant was used; may be ""
 	Adapt func(l Language) Language // changes the language's row
-	// MayDiffer, if not nil, reports whether the variant can change the behavior of a program with the given code, which
-	// was built with the flags in standard.
+	// MayDiffer, if not nil, reports whether the variant can change the behavior of a program with the given code,
+	// which was built with the flags in standard.
 	MayDiffer func(code, standard string) bool
 	// IsNeeded is set if the variant accepts more programs than the usual tools. It reports whether their error
 	// message is due to that, for the program in folder. The variant's tools must then be installed.

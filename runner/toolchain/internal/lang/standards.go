@@ -141,9 +141,9 @@ func (s Standards) MayFailWithNewer(output []byte, file string) bool {
 }
 
 var (
-	// droppedValue matches Rust whose behavior may depend on when a temporary is dropped, which is earlier from 2024 on.
+	// droppedValue matches Rust whose behavior may depend on when a temporary is dropped, which is earlier in 2024.
 	droppedValue = regexp.MustCompile(`\b(?:RefCell|Mutex|RwLock|Drop)\b|\bif\s+let\b[^{;]*\b(?:lock|stdin)\(`)
-	// temporaryInLoop matches a loop of C++ over a part of a temporary, which lives through the loop only from C++23 on.
+	// temporaryInLoop matches a loop of C++ over a part of a temporary, which only C++23 keeps alive.
 	temporaryInLoop = regexp.MustCompile(`\bfor\s*\((?:[^;:]|::)*[^;:]:[^:;(){][^;(){]*[({][^;(){}]*` +
 		`(?:[({]|[)}]\s*(?:[.\[]|->))`)
 )
