@@ -110,7 +110,8 @@ func withSwappedArguments(_ string, m Match) (templates []string) {
 	}
 	for i := 1; i < len(arguments); i++ {
 		a, b, source := arguments[i-1], arguments[i], m.Source
-		swapped := source[b.start:b.end] + source[a.end:b.start] + source[a.start:a.end]
+		// The general rule writes the same separator, so that an edit that both find is listed once.
+		swapped := source[b.start:b.end] + ", " + source[a.start:a.end]
 		call := source[m.Start:a.start] + swapped + source[b.end:m.End]
 		templates = append(templates, strings.ReplaceAll(call, "$", "$$"))
 	}
