@@ -74,7 +74,7 @@ func TestTheReadmeRepeatsTheMeasuredFigures(t *testing.T) {
 		c["isr/heldout/precision"].percent(),
 		c["locations/languages/found"].String(),
 		"a class of " + measured(`grades (\d+) submissions`),
-		measured(`Python \| (\S+ minutes) `),
+		measured(`Python took\s(\S+ minutes)`),
 	}
 
 	_, section, _ := strings.Cut(readFile(t, "README.md"), "\n## Figures\n")
