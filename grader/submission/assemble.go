@@ -73,7 +73,9 @@ func (p *pipeline) hintsOf(r result.Result, found mismatch) result.HintList {
 func (p *pipeline) withChoice(r result.Result, choice intake.Choice, prepared toolchain.Prepared) result.Result {
 	r = p.withFolderSettings(r, choice.Candidate)
 	if !p.Local { // the submission was handed in, so an instructor will read the result
-		r.GradedFile, r.GradedUpload, r.ChoiceDoubts = choice.Name, choice.Upload+1, slices.Clone(choice.Doubts) // uploads count from 1
+		r.GradedFile = choice.Name
+		r.GradedUpload = choice.Upload + 1 // Uploads count from 1.
+		r.ChoiceDoubts = slices.Clone(choice.Doubts)
 		r.Prebuilt = choice.IsPrebuilt()
 	}
 	// If the file that looks like the student's solution passes every case, no other file can do better.

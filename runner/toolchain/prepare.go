@@ -236,6 +236,16 @@ func (p *preparer) copyAndBuild(ctx context.Context, submission Submission, copy
 	return c
 }
 
+// explainRejection adds what the sources in w show about a failed build. The argument encoding has the note on their
+// encoding, if any.
+func explainRejection(rejected *CompileError, w workspace.Dir, r recipe.Recipe, encoding []string) {
+	rejected.NeedsVariant = r.Language.NeededVariant(string(rejected.Output), w.Src) != ""
+	rejected.UTF16Source = recipe.UTF16Source(w, rejected.Output)
+	if rejected.UTF16Source == "" && encoding != nil {
+		rejected.Remark = encoding[0]
+	}
+}
+
 // buildCopy adapts the copied program in w to its compiler, builds it, and records the outcome in c.
 func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Recipe, c *Compiled) (err error) {
 	r, doubt, advice := p.chooseScript(ctx, w, r)
@@ -283,11 +293,7 @@ func (p *preparer) buildCopy(ctx context.Context, w workspace.Dir, r recipe.Reci
 		}
 	}
 	if rejected := build.Rejection(err); rejected != nil {
-		rejected.NeedsVariant = r.Language.NeededVariant(string(rejected.Output), w.Src) != ""
-		rejected.UTF16Source = recipe.UTF16Source(w, rejected.Output)
-		if rejected.UTF16Source == "" && encoding != nil {
-			rejected.Remark = encoding[0]
-		}
+		explainRejection(rejected, w, r, encoding)
 	}
 	if doubt != "" {
 		c.common.addDoubt(doubt, advice)

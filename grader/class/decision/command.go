@@ -27,7 +27,9 @@ func (a Adjustment) SetsScore() bool { return a.Points != nil || a.Deduct != nil
 
 // with returns r updated by the record of one "isrgrade decide" call. The values that the call does not set are kept.
 func (r Record) with(next Record) Record {
-	r.Student, r.Facts, r.Pending = next.Student, next.Facts, next.Pending
+	r.Student = next.Student
+	r.Facts = next.Facts
+	r.Pending = next.Pending
 	r.AcceptedOverride, r.OverrideChanged = next.AcceptedOverride, next.OverrideChanged
 	r.Adjustment = r.Adjustment.With(next.Adjustment)
 	r.Adjustment.Reviewed = next.Adjustment.Reviewed
@@ -39,7 +41,9 @@ func (r Record) with(next Record) Record {
 
 // As returns the record that stores a current command or override in the log.
 func (r Record) As(kind Kind, stamp Stamp) Record {
-	r.Kind, r.Stamp, r.removed = kind, stamp, nil
+	r.Kind = kind
+	r.Stamp = stamp
+	r.removed = nil
 	return r
 }
 

@@ -104,7 +104,9 @@ func showDecisions(c *console.Console, out string, names []string) error {
 func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err error) {
 	request = class.Request{IDs: ids, Undo: ctx.Bool("undo"), Bonus: ctx.Bool("bonus")}
 	wanted := &request.Adjustment
-	wanted.Reviewed, wanted.Program, wanted.Note = ctx.Bool("accept"), ctx.String("program"), strings.Join(strings.Fields(ctx.String("note")), " ")
+	wanted.Reviewed = ctx.Bool("accept")
+	wanted.Program = ctx.String("program")
+	wanted.Note = strings.Join(strings.Fields(ctx.String("note")), " ")
 	request.ClearNote = ctx.IsSet("note") && wanted.Note == ""
 	if wanted.Points, err = pointsFlag(ctx, "points"); err != nil {
 		return request, err

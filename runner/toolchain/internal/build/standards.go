@@ -85,7 +85,9 @@ func (b Builder) compileWithFeature(
 		output, err := b.Compile(ctx, w, with, tools)
 		rejected := Rejection(err)
 		if rejected == nil {
-			built.Output, built.firstRejection, built.hasFeature = output, nil, true
+			built.Output = output
+			built.firstRejection = nil
+			built.hasFeature = true
 			return with.AfterBuildWith(feature), err
 		}
 		debuglog.Fallback(ctx, "the standard "+flags, err)
