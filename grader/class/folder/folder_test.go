@@ -37,8 +37,8 @@ func decide(id string) func(*Writer) error {
 }
 
 func TestTheFirstWriteRaisesTheSchema(t *testing.T) {
-	const old, current, newer = `{"schema": "isrgrade-run/1"}`, `"isrgrade-run/14"`,
-		`{"schema": "isrgrade-run/15", "entries": 7}`
+	const old, current, newer = `{"schema": "isrgrade-run/1"}`, `"isrgrade-run/15"`,
+		`{"schema": "isrgrade-run/16", "entries": 7}`
 	for _, test := range []struct {
 		rule, manifest string
 		change         func(*Writer) error
