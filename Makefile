@@ -118,8 +118,8 @@ fuzz: ## run every fuzz target for FUZZTIME (default 20s)
 		echo "$$target in $$dir"; go test -run='^$$' -fuzz="^$$target$$" -fuzztime=$(FUZZTIME) $$dir || exit 1; \
 	done
 
-mutation: ## list the dropped conditions that the tests miss, in the code that decides grades or in PACKAGE
-	CGO_ENABLED=0 .ci/mutation $(PACKAGE)
+mutation: ## list the dropped conditions that the tests miss, in PACKAGE or in the files changed SINCE a commit
+	CGO_ENABLED=0 SINCE='$(SINCE)' .ci/mutation $(PACKAGE)
 
 consumers: # fetch the JUnit schema and the TAP parser that the reports are tested against
 	mkdir -p out/consumers
