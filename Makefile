@@ -182,7 +182,7 @@ screenshot: build # grade some example programs, and save the class page for doc
 	rm -rf out/screenshot && mkdir -p out/screenshot/class
 	n=0; for file in $(SHOWN); do n=$$((n + 1)); cp submissions/isr/$$file out/screenshot/class/student$$n.$${file##*.}; done
 	$(BIN) starter c -o out/screenshot/class/student9.c
-	$(BIN) batch out/screenshot/class -o out/screenshot/graded --title Replication; test $$? -eq 1
+	$(BIN) batch --config '' out/screenshot/class -o out/screenshot/graded --title Replication; test $$? -eq 1
 	$(CHROMIUM) --headless $$(test $$(id -u) -ne 0 || echo --no-sandbox) --disable-gpu --disable-quic --no-first-run --disable-sync \
 		--disable-background-networking --disable-component-update --user-data-dir=out/screenshot/profile --hide-scrollbars --log-level=3 \
 		--window-size=1200,1750 --screenshot=docs/pictures/class-page.png out/screenshot/graded/index.html

@@ -25,7 +25,8 @@ func (a *claimAudit) checkSoleFault(binary string) error {
 	if err != nil {
 		return err
 	}
-	batch := exec.Command(binary, "batch", "--track", a.track, dir, "-o", filepath.Join(dir+"-graded", "out"))
+	graded := filepath.Join(dir+"-graded", "out")
+	batch := exec.Command(binary, "batch", "--config", "", "--track", a.track, dir, "-o", graded)
 	out, err := batch.Output()
 	if err != nil && batch.ProcessState.ExitCode() != exitCaseFailed {
 		return fmt.Errorf("%s batch: %w", binary, err)

@@ -133,11 +133,11 @@ func TestIntegrationAKilledBatchResumesWithTheSameResults(t *testing.T) {
 		}
 	}
 	single, killed := filepath.Join(t.TempDir(), "single"), filepath.Join(t.TempDir(), "killed")
-	if done := call(t, "batch", c.dir, "-o", single); done.status != exit.Failed {
+	if done := call(t, "batch", noSettings, c.dir, "-o", single); done.status != exit.Failed {
 		t.Fatalf("status %d\n%s", done.status, done.errOut)
 	}
 	random := rand.New(rand.NewPCG(7, 0))
-	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), 5, random), random, killed, "batch", c.dir, "-o", killed)
+	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), 5, random), random, killed, "batch", noSettings, c.dir, "-o", killed)
 	want := classResults(t, single)
 	c.check(t, want)
 	sameResults(t, classResults(t, killed), want)
@@ -148,7 +148,7 @@ func TestIntegrationAnInterruptedBatchSaysHowToResume(t *testing.T) {
 	c := newTestClass(t)
 	c.addMistakes(t, "", mistakes.All())
 	out := filepath.Join(t.TempDir(), "out")
-	command := exec.Command(binary, "batch", c.dir, "-o", out)
+	command := exec.Command(binary, "batch", noSettings, c.dir, "-o", out)
 	var errOut bytes.Buffer
 	command.Stderr = &errOut
 	if err := command.Start(); err != nil {

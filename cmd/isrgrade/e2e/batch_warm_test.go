@@ -19,7 +19,7 @@ import (
 // batchResults grades a class into the folder out, and returns its results and what the command printed.
 func batchResults(t *testing.T, folder, out string, flags ...string) ([]assessment.Assessment, outcome) {
 	t.Helper()
-	done := call(t, slices.Concat([]string{"batch"}, flags, []string{folder, "-o", out})...)
+	done := call(t, slices.Concat([]string{"batch", noSettings}, flags, []string{folder, "-o", out})...)
 	book, err := class.ReadGrades(out)
 	if err != nil {
 		t.Fatalf("%v\n%s", err, done.errOut)

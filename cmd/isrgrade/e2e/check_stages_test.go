@@ -113,7 +113,7 @@ func gradeAsClass(t *testing.T, track string, programs []string) []assessment.As
 // gradeFolder runs batch on a folder of submissions.
 func gradeFolder(t *testing.T, class string, flags ...string) (results []assessment.Assessment) {
 	out := filepath.Join(t.TempDir(), "graded")
-	done := call(t, slices.Concat([]string{"batch"}, flags, []string{class, "-o", out})...)
+	done := call(t, slices.Concat([]string{"batch", noSettings}, flags, []string{class, "-o", out})...)
 	file, err := os.Open(filepath.Join(out, "results.json"))
 	if err != nil {
 		t.Fatal(err, done.errOut)

@@ -51,7 +51,7 @@ func TestIntegrationCheckAndBatchNameEveryCombinationOfTheClassicMistakes(t *tes
 	t.Parallel()
 	class, out := t.TempDir(), filepath.Join(t.TempDir(), "graded")
 	made := classicPrograms(t, class)
-	call(t, "batch", class, "-o", out)
+	call(t, "batch", noSettings, class, "-o", out)
 	text, _ := os.ReadFile(filepath.Join(out, "results.csv"))
 	rows, err := csv.NewReader(bytes.NewReader(text)).ReadAll()
 	if err != nil || len(rows) != 1+14 {

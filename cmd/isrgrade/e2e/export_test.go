@@ -19,7 +19,7 @@ func autograder(t *testing.T, flags ...string) string {
 	t.Helper()
 	needAutograder(t)
 	home := t.TempDir()
-	export := append(append([]string{"export", "gradescope"}, flags...), filepath.Join(home, "source"))
+	export := append(append([]string{"export", "gradescope", noSettings}, flags...), filepath.Join(home, "source"))
 	if done := call(t, export...); done.status != exit.Passed {
 		t.Fatalf("export: status %d\n%s", done.status, done.errOut)
 	}

@@ -34,7 +34,7 @@ func TestIntegrationTheStepsForGitHubTouchOnlyClones(t *testing.T) {
 	const look = `
 		echo "$(git branch --show-current) $(cat notes.txt)"
 		rm -r 'repos/leader-ben birch' repos/leader-cy
-		"$1" batch repos -o graded
+		"$1" batch --config= repos -o graded
 	`
 	command := exec.Command("sh", "-c", setup+steps[0][1]+steps[1][1]+look, "sh", binary)
 	command.Dir = t.TempDir()

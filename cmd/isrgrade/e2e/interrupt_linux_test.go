@@ -27,7 +27,7 @@ import (
 // Standard input, standard output and standard error are such pipes.
 var blockingArgs = map[string][]string{
 	"check":              {"class/ann.py", "--cases /dev/stdin class/ann.py"},
-	"batch":              {"class -o out", "--config /dev/stdin class -o out"},
+	"batch":              {"--config= class -o out", "--config /dev/stdin class -o out"},
 	"init":               {"--dialect /dev/stdin"},
 	"decide":             {"missing ann --accept"},
 	"merge":              {"missing -o out"},

@@ -29,6 +29,10 @@ var update = flag.Bool("update", false, "rewrite the golden files")
 // root is the repository's root, relative to this package's folder.
 const root = "../../.."
 
+// noSettings keeps batch and export gradescope from drawing a hidden seed, with which a test would be slower and not
+// repeatable. A later --config replaces it.
+const noSettings = "--config="
+
 // binary is the command under test, built by TestMain.
 var binary string
 

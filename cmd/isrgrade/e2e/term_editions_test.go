@@ -65,10 +65,11 @@ func (m *editionTerm) writeSettings(edition int) {
 // run runs a command with the settings file, if there is one.
 func (m *editionTerm) run(args ...string) {
 	m.Log(args)
+	settings := noSettings
 	if m.exists("grading.yaml") {
-		args = append(args, "--config", m.path("grading.yaml"))
+		settings = "--config=" + m.path("grading.yaml")
 	}
-	got := call(m, args...)
+	got := call(m, append(args, settings)...)
 	if got.status == exit.JudgeError {
 		m.Fatal(got.errOut)
 	}

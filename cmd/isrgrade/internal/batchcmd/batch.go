@@ -39,7 +39,8 @@ func New(c *console.Console) *cli.Command {
 			"in it is one submission. The layouts of Canvas, Moodle, Blackboard, Brightspace, Sakai, " +
 			"Gradescope, GitHub Classroom and Classroom 50 are recognized. " +
 			"If a run is interrupted, run the same command again to continue. A run keeps the settings and flags " +
-			"of the last one, until you edit grading.yaml or give --config.\n\n" +
+			"of the last one, until you edit grading.yaml or give --config. Without that file, a first run adds the " +
+			"hidden cases of isrgrade init, unless a flag chooses the cases or --config is \"\".\n\n" +
 			"Example: isrgrade batch submissions -o graded\n" +
 			"         isrgrade batch --roster class.csv submissions -o graded\n\n" +
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
@@ -132,7 +133,7 @@ func batchPlan(
 	if err != nil {
 		return class.Plan{}, usage.Wrap(err)
 	}
-	shard, err := selectShard(c, ctx)
+	shard, err := selectShard(c, ctx, cfg)
 	if err != nil {
 		return class.Plan{}, err
 	}
@@ -211,10 +212,10 @@ func checkNotEmpty(folder string, found class.Listing) error {
 
 // selectShard returns the part of the class that this process grades. It is selected by --shard or, without
 // that flag, by the environment variables of a job scheduler such as Slurm.
-func selectShard(c *console.Console, ctx *cli.Context) (manifest.Shard, error) {
+func selectShard(c *console.Console, ctx *cli.Context, cfg config.Config) (manifest.Shard, error) {
 	if text := ctx.String("shard"); text != "" {
 		shard, err := manifest.ParseShard(text)
-		return shard, usage.Wrap(err)
+		return shard, cmp.Or(usage.Wrap(err), checkShardsAgree(ctx, cfg, shard))
 	}
 	shard, variable, err := class.ShardOfTask(os.LookupEnv, ctx.String("output"))
 	if err != nil {
@@ -223,5 +224,5 @@ func selectShard(c *console.Console, ctx *cli.Context) (manifest.Shard, error) {
 	if variable != "" {
 		fmt.Fprintf(c.Stderr, "grading shard %s, as %s says (--shard 1/1 grades all)\n", shard, variable)
 	}
-	return shard, nil
+	return shard, checkShardsAgree(ctx, cfg, shard)
 }

@@ -30,9 +30,9 @@ import (
 
 // settingsNotes returns the notes that batch prints about its settings before it grades.
 func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, stated manifest.Stated) []string {
-	var notes []string
 	out := ctx.String("output")
-	if kept := keptSettings(cfg, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
+	notes := cfg.NewSeedNotes(out)
+	if kept := keptSettings(cfg, memory, stated.Values); len(kept) > 0 && cfg.KeepsLastRun() {
 		notes = append(notes, fmt.Sprintf("keeping the settings of the last run (%s); %s shows them",
 			strings.Join(kept, ", "), suggest.Command("batch --print-config -o %s", out)))
 	}
@@ -56,10 +56,12 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 // keptSettings lists the settings of cfg that neither its file nor a flag gives, and that differ from the defaults. In
 // a run that reuses the stored settings, these are the ones that it keeps from the last run. Each is listed by its
 // dotted key.
-func keptSettings(cfg config.Config, values map[string]string) []string {
+func keptSettings(cfg config.Config, memory *class.Memory, values map[string]string) []string {
 	base, _ := config.Load("", "") // it cannot fail without a file
 	if file := cfg.AsWritten(); file != nil {
 		base = *file
+	} else if setup.HasDefaultSeed(memory, cfg) {
+		base.Suites.Hidden = config.Hidden{Seed: cfg.Suites.Hidden.Seed, Vary: true}
 	}
 	// For another track, list the track itself, but not the weights of its stages. Likewise, strict brings its penalty.
 	track := base.Track

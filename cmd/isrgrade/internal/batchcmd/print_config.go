@@ -12,7 +12,8 @@ import (
 
 func printConfig(c *console.Console, cfg config.Config, memory *class.Memory, out string) error {
 	if out != "" && memory.Settings() == nil {
-		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run"})
+		c.PrintNotes([]string{out + " has no stored settings, so these are the ones of a first run, " +
+			"apart from any seed that it would draw"})
 	}
 	if stdout, isFile := c.Stdout.(*os.File); isFile && cfg.Suites.Hidden.Seed != nil {
 		c.PrintNotes(protect(stdout))

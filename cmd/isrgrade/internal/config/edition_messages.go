@@ -68,15 +68,15 @@ func (c *Config) ChangeOfEdition(exported *Config) []string {
 	return []string{fmt.Sprintf(text, exported.Edition(), c.Edition())}
 }
 
-// EditionKeptByExport returns a note if only the earlier export has chosen its old cases. A first run of batch does not
-// know that export, and so would grade with other cases than the students have.
-func (c *Config) EditionKeptByExport() []string {
+// CheckEditionOfExport returns an error if only the earlier export has chosen its old cases. A first run of batch does
+// not know that export, and so would grade with other cases than the students have. The argument place names the export.
+func (c *Config) CheckEditionOfExport(place string) error {
 	if c.Origin(editionKey) != FromExport || !c.usesBuiltInCases() || c.HasNewestCases() {
 		return nil
 	}
-	const text = "this export keeps its cases of edition %d, but batch grades a new output folder with edition %d, " +
-		"so students may see other points than they get; to make them agree, %s"
-	return []string{fmt.Sprintf(text, c.Edition(), cases.NewestEdition, c.howToSetEdition(c.Edition()))}
+	const text = "%s has the cases of edition %d, but batch grades a new output folder with edition %d, " +
+		"so students would see other points than they get; to make them agree, %s"
+	return usage.Errorf(text, place, c.Edition(), cases.NewestEdition, c.howToSetEdition(c.Edition()))
 }
 
 func (c *Config) fileName() string { return textfmt.Visible(filepath.Base(c.file.Name)) }

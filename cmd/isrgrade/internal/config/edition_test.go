@@ -172,7 +172,7 @@ func TestWhichUpdateIsRefusedOrAnnounced(t *testing.T) {
 	}
 }
 
-func TestAnUpdateThatKeepsOldCasesNamesTheLineForBatch(t *testing.T) {
+func TestAnUpdateThatWouldKeepOldCasesNamesTheLineForBatch(t *testing.T) {
 	for _, test := range []struct {
 		situation string
 		given     editionInputs
@@ -186,7 +186,10 @@ func TestAnUpdateThatKeepsOldCasesNamesTheLineForBatch(t *testing.T) {
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			cfg := test.given.resolve(t)
-			got := strings.Join(cfg.EditionKeptByExport(), "\n")
+			var got string
+			if err := cfg.CheckEditionOfExport("handout"); err != nil {
+				got = err.Error()
+			}
 			if !strings.Contains(got, test.want) || test.want == "" && got != "" {
 				t.Errorf("got %q", got)
 			}

@@ -35,6 +35,9 @@ const (
 type Assignment struct {
 	Notes  []string // remarks for the instructor
 	Inputs outfile.Inputs
+	// MayGetDefaultSeed is set if there is no settings file, so that batch may add hidden cases; see
+	// [config.Inputs.DefaultSeed].
+	MayGetDefaultSeed bool
 
 	config   config.Config
 	settings config.Settings

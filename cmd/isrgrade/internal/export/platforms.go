@@ -58,9 +58,8 @@ func languageFiles(folder string) []File {
 func wholeSeconds(d time.Duration) string { return fmt.Sprintf("%.0f", d.Seconds()) }
 
 // GitHub returns the files of a GitHub Actions workflow, without the executable. With --config, they include the
-// assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository. They also do if the
-// destination has no such file, and the workflow would otherwise lose its edition.
-func GitHub(a Assignment, d Destination) ([]File, error) {
+// assignment's isrgrade.yaml, which the workflow's check finds in the root of the repository.
+func GitHub(a Assignment) ([]File, error) {
 	// The workflow always passes --dialect, so that a student cannot choose another format of input and
 	// output.
 	dialectName, settingsFiles := dialectExport(a.Track().Model)
@@ -69,7 +68,7 @@ func GitHub(a Assignment, d Destination) ([]File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if a.HasConfigFile() || !d.HasSettingsFile() && !a.config.HasNewestCases() {
+	if a.HasConfigFile() {
 		settingsFiles, err = a.PublicFiles()
 	}
 	return slices.Concat(files, languageFiles(githubLanguages), settingsFiles), err

@@ -32,8 +32,8 @@ func secretModeAt(path string) fs.FileMode {
 	return osfile.PrivateFolderMode(filepath.Dir(path)) &^ 0o111
 }
 
-// IgnoreInGit adds a secret file or folder to the .gitignore beside it, if it is inside a Git repository. If that
-// changes the .gitignore, it returns a note that says so.
+// IgnoreInGit adds a secret file or folder to the .gitignore beside it. It does so outside a Git repository too,
+// because one may be made later. Inside one, it returns a note if it has changed the .gitignore.
 func IgnoreInGit(secret string) ([]string, error) {
 	return ignoreInGit(filepath.Dir(secret), []string{filepath.Base(secret)})
 }
@@ -54,9 +54,6 @@ func (d Destination) IgnoreSecretsInGit(files []File) ([]string, error) {
 }
 
 func ignoreInGit(dir string, names []string) ([]string, error) {
-	if !gitignore.InRepository(dir) {
-		return nil, nil
-	}
 	var patterns []string
 	for _, name := range names {
 		patterns = append(patterns, gitignore.Pattern(name))
@@ -64,11 +61,16 @@ func ignoreInGit(dir string, names []string) ([]string, error) {
 	secrets := textfmt.Visible(strings.Join(names, ", "))
 	list := textfmt.Visible(filepath.Join(dir, gitignore.Name))
 	isChanged, err := gitignore.Add(dir, patterns...)
-	if err != nil {
+	inRepository := gitignore.InRepository(dir)
+	if err != nil && inRepository {
 		const format = "cannot add %s to %s: %w; make that a file that you can write, or work outside the repository"
 		return nil, usage.Errorf(format, secrets, list, err)
 	}
-	if !isChanged {
+	if err != nil { // In a shared folder such as /tmp, the file may be another user's.
+		const format = "cannot add %s to %s (%v), so keep that secret out of Git yourself."
+		return []string{fmt.Sprintf(format, secrets, list, err)}, nil
+	}
+	if !isChanged || !inRepository {
 		return nil, nil
 	}
 	return []string{fmt.Sprintf("added %s to %s, to keep secrets out of the Git repository.", secrets, list)}, nil

@@ -38,6 +38,7 @@ type readmeData struct {
 	InGrade          map[string]result.Points // the points of each part in the instructor's grade, by its id
 	Hidden           *result.StageResult      // nil without hidden cases
 	OnlyVariations   bool                     // whether each hidden case is a variation of a visible one
+	MayGetHidden     bool                     // see [Assignment.MayGetDefaultSeed]
 }
 
 // Files returns the files that are wanted in the folder.
@@ -65,6 +66,7 @@ func (s StudentFolder) readme() ([]byte, error) {
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
 		Language: s.Language, OmitsStarter: s.OmitsStarter, Edition: s.Public.config.EditionInUse(),
 		OutputPenalty: s.Public.settings.Suite.OutputPenalty(), Languages: versions.Text(),
+		MayGetHidden: s.Graded.MayGetDefaultSeed,
 	}
 	for _, stage := range s.Graded.settings.Suite.Stages() {
 		data.InGrade[stage.ID] = stage.MaxScore

@@ -81,12 +81,6 @@ func (d Destination) settingsName() string {
 	return cmp.Or(name, config.PublicName)
 }
 
-// HasSettingsFile reports whether the destination has the file with the settings of this kind of export.
-func (d Destination) HasSettingsFile() bool {
-	_, exists := d.read(d.settingsName())
-	return exists
-}
-
 // Settings returns the settings with which the destination grades, or nil if they are not known. If its settings file
 // is lost, they have only the track and the edition. A workflow that never had one has the defaults of its executable.
 func (d Destination) Settings() *config.Config {
@@ -148,7 +142,7 @@ func (d Destination) ChangesBy(cfg, exported config.Config) []config.Key {
 		trait = config.Exported
 	}
 	keys := cfg.DifferentFromExport(exported, trait)
-	if d.Kind == "student" && cfg.HasHidden() != d.mentionsHiddenCases() {
+	if d.mentionsHiddenCases() && !cfg.HasHidden() { // A new mention of hidden cases changes no student's points.
 		keys = append(keys, config.Key{Name: "suites.hidden"})
 	}
 	return keys

@@ -1,6 +1,9 @@
 package exportcmd
 
 import (
+	"cmp"
+	"slices"
+
 	"github.com/urfave/cli/v2"
 
 	"isrgrade/cmd/isrgrade/internal/config"
@@ -15,19 +18,13 @@ import (
 // they describe.
 func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, error) {
 	exported := d.Settings()
-	cfg, err := setup.ReadConfig(ctx, setup.Sources{Exported: exported})
-	if err == nil {
-		err = checkTrusted(cfg)
-	}
-	if err == nil && ctx.Bool("update") {
-		err = cfg.CheckUpdate(exported, textfmt.Visible(d.Path))
-	}
+	cfg, err := readSettings(ctx, d, exported)
 	if err != nil {
 		return export.Assignment{}, err
 	}
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
-	assignment.Notes = append(assignment.Notes, cfg.ChangeOfEdition(exported)...)
-	assignment.Notes = append(assignment.Notes, cfg.EditionKeptByExport()...)
+	assignment.Notes = slices.Concat(assignment.Notes, cfg.NewSeedNotes(d.Path), cfg.ChangeOfSeed(exported),
+		cfg.ChangeOfEdition(exported))
 	switch {
 	case exported == nil && !d.Exists():
 		assignment.Notes = append(assignment.Notes, cfg.NewAssignmentAdvice()...)
@@ -35,10 +32,48 @@ func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, 
 		assignment.Notes = append(assignment.Notes, "the earlier export's settings are missing or damaged; "+
 			"if they had another edition than this one, students will see other points.")
 	}
+	assignment.MayGetDefaultSeed = hasNoSettings(ctx, cfg)
 	if note := cfg.OtherTrackNote(); note != "" {
 		assignment.Notes = append(assignment.Notes, note)
 	}
 	return assignment, err
+}
+
+// readSettings returns the settings of an export, unless they may not be the ones that the instructor means. The
+// argument exported has those of the earlier export, and may be nil.
+func readSettings(ctx *cli.Context, d export.Destination, exported *config.Config) (config.Config, error) {
+	from := setup.Sources{Exported: exported}
+	in, err := setup.ReadInputs(ctx, from)
+	if err != nil {
+		return config.Config{}, err
+	}
+	in.DefaultSeed = d.DefaultSeed()
+	if d.Kind == export.GradescopeKind && !d.Exists() && setup.NeedsDefaultSeed(ctx, in) {
+		in.DefaultSeed = new(config.NewSeed())
+	}
+	cfg, err := setup.Resolve(in, from)
+	if err = cmp.Or(err, checkTrusted(cfg), checkNoFileAbove(ctx, cfg, d.Path)); err != nil {
+		return cfg, err
+	}
+	if ctx.Bool("update") {
+		err = cfg.CheckUpdate(exported, textfmt.Visible(d.Path))
+	}
+	return cfg, cmp.Or(err, cfg.CheckEditionOfExport(textfmt.Visible(d.Path)))
+}
+
+// hasNoSettings reports whether a command has no settings file, and has not asked to do without one.
+func hasNoSettings(ctx *cli.Context, cfg config.Config) bool {
+	return cfg.AsWritten() == nil && !ctx.IsSet("config")
+}
+
+// checkNoFileAbove refuses an export with the defaults if it was started below the assignment's folder.
+func checkNoFileAbove(ctx *cli.Context, cfg config.Config, destination string) error {
+	if !hasNoSettings(ctx, cfg) {
+		return nil
+	}
+	return setup.AskForFile(setup.FileAbove(), func(name string) string {
+		return withFlags(ctx, destination, map[string]string{"config": name}, true)
+	})
 }
 
 // publicAssignment is like readAssignment, for an autograder that students can read. It leaves out the hidden cases,

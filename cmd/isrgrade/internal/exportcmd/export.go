@@ -86,7 +86,7 @@ func exportTestsCommand(c *console.Console) *cli.Command {
 			if err != nil {
 				return err
 			}
-			track, found, err := casesToExport(c, ctx)
+			track, found, err := casesToExport(c, ctx, destination)
 			if err != nil {
 				return err
 			}
@@ -110,9 +110,9 @@ func exportTestsCommand(c *console.Console) *cli.Command {
 }
 
 // casesToExport returns the visible cases, if students may get them.
-func casesToExport(c *console.Console, ctx *cli.Context) (*gen.Exercise, []cases.Case, error) {
+func casesToExport(c *console.Console, ctx *cli.Context, destination string) (*gen.Exercise, []cases.Case, error) {
 	cfg, track, err := setup.ReadExercise(c, ctx, setup.Sources{Near: "."})
-	if err = cmp.Or(err, checkTrusted(cfg)); err != nil {
+	if err = cmp.Or(err, checkTrusted(cfg), checkNoFileAbove(ctx, cfg, destination)); err != nil {
 		return nil, nil, err
 	}
 	found, err := setup.VisibleCasesOf(c, ctx, cfg, track)

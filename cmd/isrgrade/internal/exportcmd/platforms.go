@@ -21,9 +21,11 @@ const seeREADME = "see its README.md for the next steps"
 func exportGradescopeCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "gradescope", Usage: "write an autograder for Gradescope", ArgsUsage: "[DIR|FILE.zip]",
-		Description: "Example: isrgrade export gradescope --config grading.yaml autograder.zip",
-		Flags:       append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline(), cmdflag.Visibility()),
-		Action:      c.Action(exportGradescope),
+		Description: "Without grading.yaml, a new autograder has the hidden cases of isrgrade init, unless a flag chooses " +
+			"the cases or --config is \"\".\n\n" +
+			"Example: isrgrade export gradescope --config grading.yaml autograder.zip",
+		Flags:  append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline(), cmdflag.Visibility()),
+		Action: c.Action(exportGradescope),
 	}
 }
 
@@ -80,7 +82,7 @@ func exportGitHub(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	files, err := export.GitHub(public, d)
+	files, err := export.GitHub(public)
 	if err != nil {
 		return err
 	}

@@ -78,8 +78,10 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	// The record may be missing, or another export into the same repository may have written the settings.
 	var lost []string
 	settings, _ := d.LastSettings()
+	keepsSeed := d.DefaultSeed() != nil && in.File == nil
 	for _, key := range settings {
-		if key.Flag == "" || !ctx.IsSet(key.Flag) {
+		isKept := keepsSeed && (key.Name == "suites.hidden.seed" || key.Name == "suites.hidden.vary")
+		if !isKept && (key.Flag == "" || !ctx.IsSet(key.Flag)) {
 			lost = append(lost, key.Name)
 		}
 	}
@@ -142,10 +144,10 @@ func checkFileIsMeant(ctx *cli.Context, d export.Destination, cfg config.Config)
 	}
 	const text = "%s was not exported with this %s, which would change its settings (%s); say which is meant\n" +
 		"  to use %[2]s: %[4]s\n  to keep the settings: %s"
-	use := withFlags(ctx, d, map[string]string{"config": config.FileName}, true)
+	use := withFlags(ctx, d.Path, map[string]string{"config": config.FileName}, true)
 	keep := "give --config with the file that it was exported with"
 	if !hadFile && d.LastFlags() != nil {
-		keep = withFlags(ctx, d, map[string]string{"config": ""}, true)
+		keep = withFlags(ctx, d.Path, map[string]string{"config": ""}, true)
 	}
 	return usage.Errorf(text, d.Path, config.FileName, config.KeyNames(keys), use, keep)
 }
@@ -157,16 +159,16 @@ func updateCommand(ctx *cli.Context, d export.Destination, forgotten []string) s
 	for _, name := range forgotten {
 		values[name] = cmp.Or(d.LastFlags()[name], unknown[name], strings.ToUpper(name))
 	}
-	return withFlags(ctx, d, values, !slices.ContainsFunc(forgotten, func(name string) bool {
+	return withFlags(ctx, d.Path, values, !slices.ContainsFunc(forgotten, func(name string) bool {
 		return d.LastFlags()[name] == ""
 	}))
 }
 
 // withFlags returns the present command line with further flags. It is complete if all their values are real ones.
-func withFlags(ctx *cli.Context, d export.Destination, further map[string]string, isComplete bool) string {
+func withFlags(ctx *cli.Context, destination string, further map[string]string, isComplete bool) string {
 	words := cmdflag.Repeated(ctx, further)
 	if !isComplete {
-		return textfmt.Visible(suggest.Example("export %s %s %s", ctx.Command.Name, words, d.Path))
+		return textfmt.Visible(suggest.Example("export %s %s %s", ctx.Command.Name, words, destination))
 	}
-	return textfmt.Visible(suggest.Command("export %s %s %s", ctx.Command.Name, words, d.Path))
+	return textfmt.Visible(suggest.Command("export %s %s %s", ctx.Command.Name, words, destination))
 }

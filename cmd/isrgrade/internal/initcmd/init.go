@@ -2,12 +2,9 @@
 package initcmd
 
 import (
-	"crypto/rand"
 	"errors"
 	"fmt"
 	"io"
-	"math"
-	"math/big"
 	"os"
 
 	"github.com/urfave/cli/v2"
@@ -20,7 +17,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/class"
 	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
@@ -70,10 +66,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	seed, err := rand.Int(rand.Reader, big.NewInt(math.MaxInt64))
-	if err != nil {
-		return fmt.Errorf("draw a seed: %w", err)
-	}
+	seed, seedNotes := chooseSeed(track.ID)
 	dialectKey := dialectLine(ctx.String("dialect"))
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectKey, cfg.Edition(), seed)
 	defer c.DelayExit()()
@@ -85,28 +78,13 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return errors.Join(err, os.Remove(config.FileName))
 	}
-	c.PrintNotes(append(notes, lostSettingsNotes()...))
+	c.PrintNotes(append(notes, seedNotes...))
 	return c.Print(func(out io.Writer) {
 		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n",
 			config.FileName, track.ID, track.Title)
 		fmt.Fprintf(out, "Next, write the folder for your students:\n  %s\n",
 			suggest.Command("export student assignment.zip"))
 	})
-}
-
-// lostSettingsNotes returns a note for each output folder in the current folder that was graded with a hidden seed. The
-// instructor may be running init because the grading.yaml for that folder is lost. The new file has another seed, which
-// would change the grades, so the note says how to restore the old file.
-func lostSettingsNotes() []string {
-	var notes []string
-	entries, _ := os.ReadDir(".") // if the folder cannot be read, there are just no notes
-	for _, entry := range entries {
-		if last, err := setup.LastConfig(entry.Name(), class.Recall(entry.Name())); err == nil && last.Suites.Hidden.Seed != nil {
-			notes = append(notes, fmt.Sprintf("%s was graded with another seed. If its settings file is lost, get it back with: %s",
-				entry.Name(), setup.RestoreCommand(entry.Name(), config.FileName)))
-		}
-	}
-	return notes
 }
 
 func dialectLine(value string) string {

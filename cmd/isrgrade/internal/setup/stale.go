@@ -1,7 +1,6 @@
 package setup
 
 import (
-	"os"
 	"path/filepath"
 	"slices"
 
@@ -66,15 +65,4 @@ func editedKeys(read manifest.ConfigFile, last config.Config, flags []string) ([
 	return slices.DeleteFunc(config.DifferentKeys(last, file, config.AffectsGrades), func(key config.Key) bool {
 		return slices.Contains(flags, key.Flag)
 	}), nil
-}
-
-// FileNear returns the grading.yaml of the first of the folders that has one with any text, or "".
-func FileNear(folders ...string) string {
-	for _, folder := range folders {
-		name := filepath.Join(folder, config.FileName)
-		if info, err := os.Stat(name); err == nil && info.Mode().IsRegular() && info.Size() > 0 {
-			return name
-		}
-	}
-	return ""
 }

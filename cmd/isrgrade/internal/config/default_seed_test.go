@@ -1,0 +1,58 @@
+package config
+
+import "testing"
+
+func TestOnlyAFileOrAFlagOfTheSuiteChoosesTheCases(t *testing.T) {
+	for _, row := range []struct {
+		name string
+		in   Inputs
+		want bool
+	}{
+		{"nothing", Inputs{}, false},
+		{"a settings file", Inputs{File: &Config{}}, true},
+		{"--cases", Inputs{Flags: map[string]any{"cases": "own"}}, true},
+		{"--hidden", Inputs{Flags: map[string]any{"hidden": "secret"}}, true},
+		{"--hidden-seed", Inputs{Flags: map[string]any{"hidden-seed": uint64(0)}}, true},
+		{"--random", Inputs{Flags: map[string]any{"random": 5}}, true},
+		{"--seed without --random", Inputs{Flags: map[string]any{"seed": uint64(2)}}, false},
+		{"other flags", Inputs{Flags: map[string]any{"track": "produce", "dialect": "course", "strict": true}}, false},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			if got := row.in.ChoosesCases(); got != row.want {
+				t.Errorf("got %t", got)
+			}
+		})
+	}
+}
+
+func TestTheDefaultSeedYieldsToEveryOtherOrigin(t *testing.T) {
+	const defaultSeed, chosen = uint64(7), uint64(8)
+	defaults, _ := Load("", "")
+	seeded := defaults
+	seeded.Suites.Hidden.Seed = new(chosen)
+	for _, row := range []struct {
+		name  string
+		in    Inputs
+		want  uint64 // 0 for none
+		isNew bool
+	}{
+		{"a new output", Inputs{}, defaultSeed, true},
+		{"an update", Inputs{Exported: &defaults}, defaultSeed, false},
+		{"a flag", Inputs{Flags: map[string]any{"hidden-seed": chosen}}, chosen, false},
+		{"a file with a seed", Inputs{File: &seeded}, chosen, false},
+		{"a file without one", Inputs{File: &defaults}, 0, false},
+		{"a last run without one", Inputs{Last: LastRun{Settings: &defaults}}, 0, false},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			row.in.Defaults, row.in.DefaultSeed = defaults, new(defaultSeed)
+			cfg := Resolve(row.in)
+			var got uint64
+			if seed := cfg.Suites.Hidden.Seed; seed != nil {
+				got = *seed
+			}
+			if got != row.want || cfg.HasNewSeed() != row.isNew {
+				t.Errorf("got the seed %d, which is new: %t", got, cfg.HasNewSeed())
+			}
+		})
+	}
+}
