@@ -49,8 +49,6 @@ type Part struct {
 	Cases  []cases.Case
 }
 
-const totalPoints = 100 * point
-
 // NewSuite returns a suite for the exercise. It divides 100 points among the parts by weight, and each part's points evenly
 // among its cases. Variations (hidden copies of cases, with other numbers) are an exception: they are weighted by the points
 // of their originals. Parts without cases are dropped.
@@ -62,7 +60,7 @@ func NewSuite(exercise *gen.Exercise, parts []Part) (*Suite, error) {
 	}
 	suite := &Suite{exercise: exercise, Exercise: diagnosis.NewExercise(exercise)}
 	pointsOf := map[string]result.Points{}
-	for i, points := range apportion(totalPoints, weights) {
+	for i, points := range apportion(result.Hundred, weights) {
 		suite.stages = append(suite.stages, stage{parts[i].ID, parts[i].Title, points, parts[i].Hidden})
 		for k, maxScore := range apportion(points, caseWeights(parts[i].Cases, pointsOf)) {
 			c := parts[i].Cases[k]

@@ -109,6 +109,7 @@ func (b *batch) manifest() manifest.Manifest {
 	return manifest.Manifest{
 		Time:     s.stamp.Time,
 		Title:    s.plan.Title,
+		Total:    s.plan.Total,
 		Site:     s.plan.Site,
 		Date:     s.plan.Date,
 		Show:     show,
@@ -241,7 +242,7 @@ func (b *batch) recordJob(j job, r result.Result) error {
 		}
 		b.graded++
 		if b.session.plan.Watch.Graded != nil {
-			b.session.plan.Watch.Graded(submission.assess(r))
+			b.session.plan.Watch.Graded(submission.assess(r).In(b.session.plan.Total))
 		}
 	}
 	return nil

@@ -21,6 +21,7 @@ type Request struct {
 	// keeps its earlier value, except that Points replaces a deduction. Without Undo, a deduction is refused if it
 	// would replace points or another deduction.
 	Adjustment decision.Adjustment
+	IsPercent  bool // the number in Adjustment is a percentage, and not points of the assignment
 	Undo       bool // remove the students' decisions before setting Adjustment, which may then be empty
 	ClearNote  bool // remove the note of each student's decision
 	Bonus      bool // allow points above the maximum
@@ -31,18 +32,24 @@ func (r Request) onlyChangesNote() bool {
 		(r.ClearNote || r.Adjustment.Note != "")
 }
 
+// removesReason reports whether the request removes a deduction, and gives no other note in place of its reason.
+func (r Request) removesReason(old decision.Adjustment) bool {
+	return r.Adjustment.RemovesDeduction() && r.Adjustment.Note == "" && old.Deduct != nil && old.Note != ""
+}
+
 func (r Request) onlyUndoes() bool { return r.Undo && r.Adjustment == decision.Adjustment{} }
 
 // An Effect describes what a request has done for one student.
 type Effect struct {
 	Student       students.Person
 	Before, After *result.Points // the final score before and after the request; nil for no score
+	Total         result.Total   // the assignment's points, which all numbers are of
 	Was, Does     string         // the earlier and the new decision in words; "" for none
 	// Replaced is "points" if the request has replaced earlier points with a deduction, and "deduction" in the opposite
 	// case.
 	Replaced string
-	// LostDeduction is set if the request has undone points that had replaced a deduction.
-	LostDeduction *result.Points
+	// LostDeduction is set if the request has undone points that had replaced a deduction. It is a value for --deduct.
+	LostDeduction string
 	IsGroup       bool
 	Program       string // the program that the decision chooses; "" if isrgrade chooses
 	Pending       bool   // the decision chooses a program that only the next run will grade
@@ -66,12 +73,17 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Effect
 		if err != nil {
 			return m, err
 		}
+		if !request.IsPercent {
+			request.Adjustment = request.Adjustment.Of(m.Total)
+		}
 		for _, student := range found {
 			if err := s.checkRequest(request, student, m); err != nil {
 				return m, err
 			}
 		}
-		if err := s.checkDeduction(request, found); err != nil {
+		u := unitOf(m, s.store)
+		err = cmp.Or(s.checkAmbiguity(request, found, u), request.checkMaximum(), s.checkDeduction(request, found, u))
+		if err != nil {
 			return m, err
 		}
 		effects, m, err = s.addCommands(request, found, m)
@@ -133,11 +145,12 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		}
 		effect.Pending = effect.Pending && !s.hasResultOf(student, effect.Program)
 		effect.KeepsOldFiles = request.Adjustment.Reviewed && s.store.Rows.HasNewer(student.ID)
-		if example, err := s.anyResult(); err == nil && effect.After != nil && request.Adjustment.ChangesGrade() {
-			effect.Scaled = s.store.Rows.DescribeScaled(*effect.After, example.MaxScore)
+		if effect.After != nil && request.Adjustment.ChangesGrade() {
+			effect.Scaled = s.store.Rows.DescribeScaled(*effect.After, m.Total.Max())
 		}
-		if request.Undo && !request.Adjustment.SetsScore() {
-			effect.LostDeduction = before.LostDeduction(student.ID)
+		lost := before.LostDeduction(student.ID, m.Total)
+		if request.Undo && !request.Adjustment.SetsScore() && lost != nil && *lost > 0 {
+			effect.LostDeduction = unitOf(m, before).argument(*lost)
 		}
 		effects = append(effects, effect)
 	}
@@ -179,7 +192,7 @@ func (s *session) record(request Request, student students.Student, m manifest.M
 	program := cmp.Or(request.Adjustment.Program, s.store.Commands[student.ID].Adjustment.Program)
 	record.Kind = decision.Commanded
 	record.Adjustment = request.Adjustment
-	record.ClearsNote = request.ClearNote
+	record.ClearsNote = request.ClearNote || request.removesReason(s.store.Commands[student.ID].Adjustment)
 	record.Pending = m.IsPending(student.ID, program)
 	s.store.Add(record)
 }
@@ -188,13 +201,13 @@ func effectOf(
 	student students.Student, old, next decision.Record, m manifest.Manifest, shown decision.Facts,
 ) Effect {
 	override := m.Overrides[student.ID]
+	was, now := old.CombinedWith(override), next.CombinedWith(override)
 	effect := Effect{
-		Student: student.Person(), Before: old.CombinedWith(override).Score(shown), After: next.CombinedWith(override).Score(shown),
-		IsGroup: len(student.Members) > 1, Was: old.Describe(), Does: next.Describe(),
+		Student: student.Person(), Before: was.Score(shown, m.Total), After: now.Score(shown, m.Total), Total: m.Total,
+		IsGroup: len(student.Members) > 1, Was: old.In(m.Total).Describe(), Does: next.In(m.Total).Describe(),
 		Pending: m.IsPending(student.ID, next.Adjustment.Program),
 	}
 	effect.Program = next.Adjustment.Program
-	was, now := old.CombinedWith(override), next.CombinedWith(override)
 	hasOtherEffect := !reflect.DeepEqual(effect.Before, effect.After) || !reflect.DeepEqual(was.Deduct, now.Deduct)
 	if now.Note == was.Note && hasOtherEffect {
 		effect.KeptNote = now.Note
@@ -204,6 +217,8 @@ func effectOf(
 		effect.Replaced = "points"
 	case old.Adjustment.Deduct != nil && next.Adjustment.Points != nil:
 		effect.Replaced = "deduction"
+	case old.Adjustment.Deduct != nil && next.Exists() && !next.Adjustment.ChangesGrade() && !next.Adjustment.Reviewed:
+		effect.Does = "no deduction"
 	}
 	return effect
 }

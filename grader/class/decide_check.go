@@ -23,7 +23,7 @@ func (s *session) checkRequest(request Request, student students.Student, m mani
 	if err := cmp.Or(checkShard(wanted, student, m), s.checkGradeChange(wanted, student, m)); err != nil {
 		return err
 	}
-	return cmp.Or(s.checkChoice(request, student, m), s.checkMaximum(request))
+	return s.checkChoice(request, student, m)
 }
 
 // checkEarlierDecision refuses to undo a command, or to change its note, if there is none.
@@ -60,13 +60,13 @@ func checkShard(wanted decision.Adjustment, student students.Student, m manifest
 // checkGradeChange refuses to change a grade that an override has changed, or that does not exist.
 func (s *session) checkGradeChange(wanted decision.Adjustment, student students.Student, m manifest.Manifest) error {
 	who, override := student.Person().Label(), m.Overrides[student.ID]
-	measured := decision.Adjustment{}.Score(s.store.Shown[student.ID])
+	measured := decision.Adjustment{}.Score(s.store.Shown[student.ID], m.Total)
 	switch {
 	case !wanted.ChangesGrade():
 		return nil
 	case override.ChangesGrade():
 		return requestError("change it there, or first remove it and "+attention.BatchAdvice(m.Config),
-			"%s already has an override in %s (%s)", who, configName(m), override.Describe())
+			"%s already has an override in %s (%s)", who, configName(m), override.In(m.Total).Describe())
 	case slices.Contains(m.Ungraded, student.ID):
 		return requestError("run batch first", "%s has no current result", who)
 	case wanted.Deduct != nil && wanted.Program == "" && measured == nil:
@@ -95,19 +95,6 @@ func (s *session) checkChoice(request Request, student students.Student, m manif
 
 func hasSubmission(student students.Student, m manifest.Manifest) bool {
 	return students.Index(m.Submissions, student.ID) >= 0 && !student.IsAbsent()
-}
-
-func (s *session) checkMaximum(request Request) error {
-	wanted := request.Adjustment
-	if wanted.Points == nil || request.Bonus {
-		return nil
-	}
-	example, err := s.anyResult()
-	if err == nil && *wanted.Points > example.MaxScore {
-		return requestError("add --bonus if you mean that",
-			"%s points are more than the maximum of %s", wanted.Points, example.MaxScore)
-	}
-	return err
 }
 
 // isOnlyFileAndNoProgram reports whether a name is that of a student's only upload, in which the last run found no

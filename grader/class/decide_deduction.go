@@ -11,7 +11,6 @@ import (
 	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/internal/wording"
-	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
@@ -36,11 +35,11 @@ func (r Request) wouldReplace(old decision.Adjustment) bool {
 }
 
 // checkDeduction refuses a request that would replace the points or the deduction of one of the students.
-func (s *session) checkDeduction(request Request, found []students.Student) error {
+func (s *session) checkDeduction(request Request, found []students.Student, u unit) error {
 	var refused, others, lines []string
-	example, err := s.anyResult()
+	request.Adjustment = request.Adjustment.In(u.total)
 	for _, student := range found {
-		old := s.store.Commands[student.ID]
+		old := s.store.Commands[student.ID].In(u.total)
 		if !request.wouldReplace(old.Adjustment) {
 			others = append(others, student.ID)
 			continue
@@ -53,21 +52,18 @@ func (s *session) checkDeduction(request Request, found []students.Student) erro
 		}
 		for _, meant := range meanings {
 			effect := meant.effect
-			if score := meant.decision.Score(s.store.Shown[student.ID]); score != nil {
+			if score := meant.decision.Score(s.store.Shown[student.ID], u.total); score != nil {
 				effect += ", which gives " + score.String()
 			}
-			flags := append([]string{"--undo"}, flagsOf(meant.decision, example.MaxScore)...)
+			flags := append([]string{"--undo"}, u.flagsOf(meant.decision)...)
 			lines = append(lines, fmt.Sprintf("for %s, %s: %s", student.ID, effect, s.command(flags, student.ID)))
 		}
 	}
 	if refused == nil {
 		return nil
 	}
-	if err != nil {
-		return err
-	}
 	if others != nil {
-		flags := flagsOf(request.Adjustment, example.MaxScore)
+		flags := u.flagsOf(request.Adjustment)
 		lines = append(lines, "for the others: "+s.command(flags, others...))
 	}
 	lines = textfmt.MapStrings(slices.Insert(lines, 0, "nothing is decided; say what you mean:"), textfmt.Visible)
@@ -87,7 +83,9 @@ func (r Request) meanings(old decision.Adjustment) []meaning {
 		old.Note = ""
 	}
 	instead := old.With(r.Adjustment)
+	instead.Deduct = r.Adjustment.Deduct // A deduction of 0 is still the flag to give.
 	onTop := instead
+	onTop.OutOf = cmp.Or(old.OutOf, instead.OutOf)
 	if old.Note != r.Adjustment.Note {
 		onTop.Note = wording.JoinWith("; ", old.Note, r.Adjustment.Note)
 	}
@@ -101,24 +99,6 @@ func (r Request) meanings(old decision.Adjustment) []meaning {
 		{"to deduct from the points that you set", onTop},
 		{"to deduct from the measured score instead", instead},
 	}
-}
-
-// flagsOf returns the flags of "isrgrade decide" that make a decision with points or a deduction.
-func flagsOf(o decision.Adjustment, maxScore result.Points) []string {
-	flags := []string{"--deduct", cmp.Or(o.Points, o.Deduct).String()}
-	if o.Points != nil {
-		flags[0] = "--points"
-	}
-	if o.Points != nil && *o.Points > maxScore {
-		flags = append(flags, "--bonus")
-	}
-	if o.Program != "" {
-		flags = append(flags, "--program", o.Program)
-	}
-	if o.Note != "" {
-		flags = append(flags, "--note", o.Note)
-	}
-	return flags
 }
 
 // command returns the line of "isrgrade decide" for some students of the session's output folder.

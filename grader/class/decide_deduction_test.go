@@ -74,7 +74,7 @@ func TestWhatARefusedDeductionMayMean(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			meanings := test.request.meanings(test.old)
 			for i, want := range []string{test.onTop, test.instead} {
-				if got := strings.Join(flagsOf(meanings[i].decision, 10000), " "); got != want {
+				if got := strings.Join((unit{}).flagsOf(meanings[i].decision), " "); got != want {
 					t.Errorf("got %q, want %q", got, want)
 				}
 			}

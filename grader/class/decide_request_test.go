@@ -73,7 +73,8 @@ func (r requestForAda) advice(t *testing.T) string {
 		run.Overrides = map[string]decision.Adjustment{"ada": {Points: new(result.Points(1)), Note: "oral"}}
 	}
 	set := decision.Adjustment{Points: r.points, Deduct: r.deduct, Program: r.program, Note: r.note, Reviewed: r.accept}
-	err := s.checkRequest(Request{Adjustment: set, Undo: r.undo, Bonus: r.bonus, ClearNote: r.clearNote}, ada, run)
+	request := Request{Adjustment: set, Undo: r.undo, Bonus: r.bonus, ClearNote: r.clearNote}
+	err := cmp.Or(s.checkRequest(request, ada, run), request.checkMaximum())
 	if err == nil {
 		return ""
 	}
@@ -102,9 +103,9 @@ func TestWhichDecisionsAreRefused(t *testing.T) {
 		want    string
 	}{
 		{"points with a note", requestForAda{points: points(85), note: "late"}, ""},
-		{"points above the maximum", requestForAda{points: points(105)}, "add --bonus"},
-		{"points above the maximum as a bonus", requestForAda{points: points(105), bonus: true}, ""},
-		{"points above the maximum with a program", requestForAda{points: points(105), program: "a.c"}, "add --bonus"},
+		{"points above the maximum", requestForAda{points: points(10500)}, "add --bonus"},
+		{"points above the maximum as a bonus", requestForAda{points: points(10500), bonus: true}, ""},
+		{"points above the maximum with a program", requestForAda{points: points(10500), program: "a.c"}, "add --bonus"},
 		{
 			"a new decision against an override, with an undo",
 			requestForAda{undo: true, deduct: points(5), overridden: true, decided: &decision.Adjustment{}},

@@ -17,6 +17,7 @@ import (
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
 )
 
 // Grades holds the results that a finished run wrote to its output folder.
@@ -51,6 +52,9 @@ func (b Grades) Index() attention.Index {
 	return index
 }
 
+// Total returns the points of the assignment, as far as the output folder knows them.
+func (b Grades) Total() result.Total { return b.run.Total }
+
 // Folder returns the output folder, or "" if the results file was copied elsewhere.
 func (b Grades) Folder() string { return b.out }
 
@@ -68,7 +72,8 @@ func (b Grades) BatchAdvice() string { return attention.BatchAdvice(b.run.Config
 func (b Grades) Decisions() []students.Person {
 	var all []students.Person
 	for _, id := range decision.IDs(b.store.Combined(b.run.Overrides)) {
-		all = append(all, b.run.Person(id, b.store, b.store.Describe(id, b.run.Overrides, b.Notices.ConfigFile)))
+		note := b.store.Describe(id, b.run.Overrides, b.Notices.ConfigFile, b.run.Total)
+		all = append(all, b.run.Person(id, b.store, note))
 	}
 	return all
 }
@@ -81,8 +86,8 @@ func (b Grades) History(name string) (students.Person, []string, error) {
 		return students.Person{}, nil, err
 	}
 	student := found.Person()
-	student.Note = b.store.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile)
-	return student, b.store.DescribeHistory(student.ID), nil
+	student.Note = b.store.Describe(student.ID, b.run.Overrides, b.Notices.ConfigFile, b.run.Total)
+	return student, b.store.DescribeHistory(student.ID, b.run.Total), nil
 }
 
 // find looks up a student by id, name or email address, in the same way as [RecordDecision].

@@ -20,6 +20,7 @@ func (p Plan) ofRun(m manifest.Manifest) Plan {
 	p.Submissions = fromStored(m.Submissions)
 	p.Roster = m.Roster
 	p.Shard = m.Shard
+	p.Total = m.Total
 	p.Overrides = m.Overrides
 	return p
 }

@@ -134,7 +134,8 @@ func (u *update) rescoredStudents() ([]students.Person, error) {
 func (u *update) finalScores(submission Submission, old, next result.Result) (before, after result.Points) {
 	s := u.session
 	last := s.store.Commands[submission.ID].CombinedWith(s.previous.Overrides[submission.ID])
-	return last.Apply(submission.assess(old)).Score(), s.adjustmentOf(submission).Apply(submission.assess(next)).Score()
+	before = last.Apply(submission.assess(old), s.plan.Total).Score()
+	return before, s.adjustmentOf(submission).Apply(submission.assess(next), s.plan.Total).Score()
 }
 
 // settingNames names the settings in which this run differs from a stored result.

@@ -21,6 +21,7 @@ import (
 // Plan describes what to grade, how, and where the results go.
 type Plan struct {
 	Title       string
+	Total       result.Total         // the assignment's points
 	Site        string               // the web site whose playground the student pages link to; "" for none
 	Date        string               // the date of the run, shown on the index page; "" for none
 	Folder      string               // the folder that holds the submissions

@@ -52,7 +52,7 @@ func (u *update) observe() error {
 	for _, id := range decision.IDs(s.plan.Overrides) {
 		override, c := s.plan.Overrides[id], s.store.Commands[id]
 		if override.ChangesGrade() && c.Adjustment.ChangesGrade() {
-			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.Describe()}
+			return &ConflictError{s.plan.Out, id, cmp.Or(override.Key, id), c.In(s.plan.Total).Describe()}
 		}
 	}
 	return u.observeRoster()
@@ -99,7 +99,8 @@ func (u *update) record(submission Submission, key journal.Key, r result.Result)
 		changed := key.Diff(oldKey)
 		finalBefore, finalAfter := u.finalScores(submission, old.Result, r)
 		u.changes = append(u.changes, Change{
-			ID: submission.ID, Name: submission.Name, Before: old.Result.Score, After: r.Score,
+			ID: submission.ID, Name: submission.Name,
+			Before: s.plan.Total.Of(old.Result.Score), After: s.plan.Total.Of(r.Score),
 			FinalBefore: finalBefore, FinalAfter: finalAfter,
 			OldVerdict: old.Verdict, NewVerdict: r.Verdict, Why: reasonsOfChange(changed, old.Result, r),
 			OnlyWeights: slices.Equal(changed, []journal.Part{journal.Weights}),

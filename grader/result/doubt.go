@@ -1,5 +1,10 @@
 package result
 
+import (
+	"fmt"
+	"slices"
+)
+
 // A Doubt is an open question about a grade, such as which of a student's files should count. The
 // instructor decides.
 type Doubt struct {
@@ -12,6 +17,40 @@ type Doubt struct {
 	// Problem and Advice are the two parts of Text, if it has advice; see [NewDoubt].
 	Problem string `json:"problem,omitempty"`
 	Advice  string `json:"advice,omitempty"`
+	// Compared has the numbers in the Text of a DoubtChoice. Releases up to 2.0.0 did not store it.
+	Compared Comparison `json:"compared,omitzero"`
+}
+
+// A Comparison holds the points of the graded program and of another one.
+type Comparison struct {
+	Graded   string `json:"graded"`
+	Score    Points `json:"score"`
+	Other    Points `json:"other_score"`
+	AllCases bool   `json:"all_cases,omitempty"` // whether the hidden cases count too
+}
+
+// Doubt returns the doubt whether the other program, which has the given name, should have been graded.
+func (c Comparison) Doubt(other string) Doubt {
+	cases := "the visible cases"
+	if c.AllCases {
+		cases = "all cases"
+	}
+	text := fmt.Sprintf("graded %s, with %s points on %s; %s has %s", c.Graded, c.Score, cases, other, c.Other)
+	return Doubt{Kind: DoubtChoice, Program: other, Text: text, Compared: c}
+}
+
+// doubts converts the points in doubts from 100 to the total.
+func (t Total) doubts(all []Doubt) []Doubt {
+	all = slices.Clone(all)
+	for i, doubt := range all {
+		if c := doubt.Compared; c != (Comparison{}) {
+			c.Score, c.Other = t.Of(c.Score), t.Of(c.Other)
+			all[i] = c.Doubt(doubt.Program)
+		} else if doubt.Kind == DoubtChoice && doubt.Program != "" { // An earlier release has stored only the text.
+			all[i].Text += " (of 100)"
+		}
+	}
+	return all
 }
 
 // NewDoubt returns a doubt that has advice.

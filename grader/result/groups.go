@@ -61,7 +61,7 @@ type Grade struct {
 	VisibleScoreIfFixed *Points `json:"-"`
 	// NoGainIfFixed reports that the program has faults of output, and is known to fail the same cases without them.
 	NoGainIfFixed bool `json:"no_gain_if_fixed,omitempty"`
-	// OutputPenalty is the most that faults of output cost, out of 100 points. It is nil if there is no limit.
+	// OutputPenalty is the most that faults of output cost, as a percentage. It is nil if there is no limit.
 	OutputPenalty *Points `json:"output_penalty,omitempty"`
 	// SoleFault is set if one fault in the rules explains every failed visible case. It too is for the instructor.
 	SoleFault *SoleFault    `json:"sole_fault,omitempty"`

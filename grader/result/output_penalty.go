@@ -13,8 +13,10 @@ const (
 )
 
 // ScoreOfCases returns the points of the cases that passed.
-func (r Result) ScoreOfCases() (score Points) {
-	for _, stage := range r.Stages {
+func (r Result) ScoreOfCases() Points { return sumOfScores(r.Stages) }
+
+func sumOfScores(stages []StageResult) (score Points) {
+	for _, stage := range stages {
 		score += stage.Score
 	}
 	return score
@@ -31,14 +33,13 @@ func (r Result) UnreadablePoints() (points Points) {
 	return points
 }
 
-// PenaltyShare returns the most that faults of output cost in this result. The penalty is out of 100 points, so a
+// PenaltyShare returns the most that faults of output cost in this result. The penalty is a percentage, so a
 // result with only some of the cases bears only its share.
 func (r Result) PenaltyShare() Points {
 	if r.OutputPenalty == nil {
 		return r.MaxScore
 	}
-	const whole = 100 * point
-	return (*r.OutputPenalty*r.MaxScore + whole/2) / whole
+	return (*r.OutputPenalty*r.MaxScore + Hundred/2) / Hundred
 }
 
 // RestoredPoints returns how much the measured score exceeds [Result.ScoreOfCases] because of the output penalty.
@@ -46,12 +47,15 @@ func (r Result) RestoredPoints() Points {
 	if r.OutputPenalty == nil || r.ScoreIfFixed == nil {
 		return 0
 	}
-	return max(0, *r.ScoreIfFixed-r.PenaltyShare()-r.ScoreOfCases())
+	return max(0, r.Score-r.ScoreOfCases())
 }
 
 // WithOutputPenalty returns the result with the measured score that a penalty gives it. A nil penalty is no limit.
 func (r Result) WithOutputPenalty(penalty *Points) Result {
 	r.OutputPenalty = penalty
-	r.Score = r.ScoreOfCases() + r.RestoredPoints()
+	r.Score = r.ScoreOfCases()
+	if penalty != nil && r.ScoreIfFixed != nil {
+		r.Score = max(r.Score, *r.ScoreIfFixed-r.PenaltyShare())
+	}
 	return r
 }

@@ -16,10 +16,10 @@ func TestWhichPointsTheOutputPenaltyRestores(t *testing.T) {
 	} {
 		t.Run(test.situation, func(t *testing.T) {
 			r := Result{
-				MaxScore: 100 * point, OutputPenalty: test.penalty, ScoreIfFixed: test.ifFixed,
+				MaxScore: 100 * point, ScoreIfFixed: test.ifFixed,
 				Stages: []StageResult{{Score: 20 * point}},
 			}
-			if got := r.RestoredPoints(); got != test.want*point {
+			if got := r.WithOutputPenalty(test.penalty).RestoredPoints(); got != test.want*point {
 				t.Errorf("got %s points, want %s", got, test.want*point)
 			}
 		})

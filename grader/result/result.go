@@ -51,6 +51,8 @@ type CaseResult struct {
 	Verdict  Verdict `json:"verdict"`
 	Score    Points  `json:"score"`
 	MaxScore Points  `json:"max_score"`
+	// Percent is MaxScore as it was of 100 points. It is set only by [Result.In], for another total.
+	Percent Points `json:"max_percent,omitzero"`
 	// PassesIfFixed marks a failed case whose points are part of Result.ScoreIfFixed.
 	PassesIfFixed bool `json:"passes_if_fixed,omitempty"`
 	// Unreadable says why faults of output leave the replies of a failed case in doubt, such as [TooMuchOutput], or is "".

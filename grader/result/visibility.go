@@ -175,6 +175,7 @@ func concealFaultKeys(result *Result) {
 // output is.
 func concealCase(c CaseResult, show Show) CaseResult {
 	kept := CaseResult{Stage: c.Stage, Hidden: true, VariationOf: c.VariationOf, Verdict: c.Verdict, Score: c.Score, MaxScore: c.MaxScore}
+	kept.Percent = c.Percent
 	switch {
 	case c.Verdict == JudgeError:
 		kept.Reason = hiddenCaseError

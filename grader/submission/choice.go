@@ -37,10 +37,8 @@ func (p *pipeline) withAlternativeDoubts(ctx context.Context, r result.Result, c
 			doubt := result.Doubt{Kind: result.DoubtUnused, Program: alternative.Name, Text: text}
 			r.ChoiceDoubts = append(r.ChoiceDoubts, doubt)
 		case !measured.Starter && measured.Score > score:
-			text := fmt.Sprintf("graded %s, with %s points on all cases; %s has %s", choice.Name, score,
-				alternative.Name, measured.Score)
-			doubt := result.Doubt{Kind: result.DoubtChoice, Program: alternative.Name, Text: text}
-			r.ChoiceDoubts = append(r.ChoiceDoubts, doubt)
+			compared := result.Comparison{Graded: choice.Name, Score: score, Other: measured.Score, AllCases: true}
+			r.ChoiceDoubts = append(r.ChoiceDoubts, compared.Doubt(alternative.Name))
 		}
 	}
 	if score > 0 && !r.Starter {

@@ -21,6 +21,7 @@ import (
 // everyKey gives each key another value than its default. A seed has either count or vary, so there are two files.
 // The counts suffice to expose every mistake; with fewer traces, each export would search for seconds.
 const everyKey = `track: TRACK
+points: 12.5
 weights: {random: 7}
 suites:
   edition: 1
@@ -63,7 +64,7 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 	needAutograder(t)
 	t.Parallel()
 	const public = "track dialect weights suites.edition suites.cases suites.extra suites.random.count suites.random.seed " +
-		"strict limits output-penalty"
+		"strict limits output-penalty points"
 	exports := []struct{ kind, file, keys string }{
 		{"student", "isrgrade.yaml", public},
 		{"github", "isrgrade.yaml", public},
@@ -86,7 +87,7 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 		source := writeFile(t, dir, "grading.yaml", strings.NewReplacer("TRACK", track+"\ndialect: "+values[0], "HIDDEN", values[1]).Replace(everyKey))
 		given := loadRelative(t, source)
 		for _, e := range exports {
-			checkContains(t, call(t, "export", e.kind, "--config", source, filepath.Join(dir, e.kind)).errOut, "Written to", "the 100 points: ")
+			checkContains(t, call(t, "export", e.kind, "--config", source, filepath.Join(dir, e.kind)).errOut, "Written to", "the 12.5 points: ")
 			if found := secretsIn(t, filepath.Join(dir, e.kind)); (found != nil) != (e.kind == "gradescope") {
 				t.Errorf("%s has the secrets %q, but only Gradescope keeps files from students", e.kind, found)
 			}

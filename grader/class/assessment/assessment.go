@@ -4,6 +4,7 @@ package assessment
 
 import (
 	"cmp"
+	"slices"
 
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
@@ -20,6 +21,7 @@ type Assessment struct {
 
 	FinalScore   *result.Points // the score after the instructor's decision; nil if none applies
 	DecisionNote string         // the note of that decision, or else a short description of it
+	Deduction    string         // a deduction and its note, for the student's page; "" without one
 	PointsSet    bool           // whether the decision sets the score directly, whatever was measured
 	Reviewed     bool           // whether the instructor has checked the submission and its measured score
 }
@@ -54,6 +56,19 @@ func (a Assessment) Person() students.Person { return students.Person{ID: a.ID, 
 
 // DisplayName returns the submission's name, or else its id or its program.
 func (a Assessment) DisplayName() string { return cmp.Or(a.Name, a.ID, a.Program) }
+
+// In converts an assessment of 100 points, to which no decision has been applied, to a total.
+func (a Assessment) In(total result.Total) Assessment {
+	converted := a.Result.In(total)
+	a.Doubts = slices.Clone(a.Doubts)
+	for i, doubt := range a.Doubts {
+		if at := slices.Index(a.ChoiceDoubts, doubt); at >= 0 {
+			a.Doubts[i] = converted.ChoiceDoubts[at]
+		}
+	}
+	a.Result = converted
+	return a
+}
 
 // Conceal returns the assessment without the details of hidden cases that the level show withholds.
 func (a Assessment) Conceal(show result.Show) Assessment {

@@ -68,10 +68,9 @@ func (c Concern) Choices(out string) (all []Choice) {
 	}
 	// A deduction and points replace each other, so no student is offered both.
 	if late := c.idsWhere(func(e AttentionEntry) bool { return e.CanDeduct && e.Offer.Note == "" }); late != nil {
-		points := examplePenalty.String()
-		flags := suggest.ShellWords([]string{"--deduct", points, "--note", "Handed in late"})
+		flags := suggest.ShellWords([]string{"--deduct", examplePenalty, "--note", "Handed in late"})
 		command := Decide{Out: out, IDs: late, Flags: flags}
-		all = append(all, Choice{"or, to deduct for example " + points + " points:", command.String()})
+		all = append(all, Choice{"or, to deduct for example " + examplePenalty + " of all points:", command.String()})
 	}
 	if absent := c.idsWhere(func(e AttentionEntry) bool { return e.CanZero }); absent != nil {
 		text := "or add --zero-missing to grades fill, to give 0 to " + strings.Join(absent, ", ")

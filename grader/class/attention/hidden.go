@@ -7,7 +7,7 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// maxGap is one point, in hundredths. If the hidden cases include variations of the visible ones, [HiddenGap] reports a program
+// maxGap is one point of 100. If the hidden cases include variations of the visible ones, [HiddenGap] reports a program
 // whose total score differs by more than this from the score that its visible cases predict.
 const maxGap result.Points = 100
 
@@ -19,10 +19,10 @@ type tally struct {
 
 func (t *tally) add(c result.CaseResult) {
 	t.cases++
-	t.score += c.Score
-	t.maxScore += c.MaxScore
+	t.maxScore += c.Share()
 	if c.Verdict == result.Accepted {
 		t.passed++
+		t.score += c.Share()
 	}
 }
 
@@ -50,9 +50,9 @@ func HiddenGap(r result.Result) string {
 	if hidden.cases == 0 || visible.cases == 0 || r.Verdict == result.JudgeError {
 		return ""
 	}
-	expected := r.MaxScore * result.Points(visible.passed) / result.Points(visible.cases)
+	expected := result.Hundred * result.Points(visible.passed) / result.Points(visible.cases)
 	if visible.maxScore > 0 {
-		expected = r.MaxScore * visible.score / visible.maxScore
+		expected = result.Hundred * visible.score / visible.maxScore
 	}
 	gap := visible.score + hidden.score - expected
 	isFar := ofPassed.cases+ofFailed.cases > 0 && max(gap, -gap) > maxGap

@@ -94,10 +94,10 @@ func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.
 		entries = append(entries, entry.Saying(message))
 	}
 	for _, id := range decision.IDs(store.Removed) {
-		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+store.Removed[id].Describe())
+		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+store.Removed[id].In(m.Total).Describe())
 	}
 	for _, id := range slices.Sorted(maps.Keys(store.Conflicts)) {
-		if conflict := store.DescribeConflicts(id, m.Overrides[id]); conflict != "" {
+		if conflict := store.DescribeConflicts(id, m.Overrides[id], m.Total); conflict != "" {
 			add(decision.Entry{Kind: decision.KindConflict, ID: id, Detail: conflict}, conflict)
 		}
 	}
@@ -138,7 +138,7 @@ func unusedOverrides(m manifest.Manifest, store decision.Store) []students.Perso
 	joint := store.Combined(m.Overrides)
 	for _, id := range decision.IDs(joint) {
 		if joint[id].ChangesGrade() && students.Index(m.Submissions, id) < 0 {
-			unused = append(unused, m.Person(id, store, joint[id].Describe()+", but there is no submission"))
+			unused = append(unused, m.Person(id, store, joint[id].In(m.Total).Describe()+", but there is no submission"))
 		}
 	}
 	return unused

@@ -11,8 +11,8 @@ import (
 // This file has the questions about faults of output. The setting output-penalty answers them for the whole class, so
 // points are set by hand only where it cannot apply.
 
-// examplePenalty is the deduction that the list suggests: 10 points.
-const examplePenalty result.Points = 1000
+// examplePenalty is the deduction that the list suggests.
+const examplePenalty = "10%"
 
 // isCoveredByPenalty reports whether the output penalty has settled what the program's faults of output cost.
 func (s Summary) isCoveredByPenalty() bool { return s.HasOutputPenalty && s.ScoreIfFixed != nil }

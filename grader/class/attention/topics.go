@@ -107,7 +107,7 @@ func resultTopics() []topic {
 		{kind: "low-score", ask: askLowScore, passes: newestGraded,
 			title: "scores under " + strconv.Itoa(lowPercent)},
 		{kind: "one-fault", ask: askCostlyFault, passes: newestGraded,
-			title: "programs that lose at least 40 points to one fault"},
+			title: "programs that lose at least 40% of the points to one fault"},
 		{kind: "unreadable-replies", ask: askUnreadableReplies, passes: newestGraded,
 			title: "programs whose unreadable replies may cost more than output-penalty"},
 		{kind: "crashes", ask: askCrashes, passes: newestGraded,

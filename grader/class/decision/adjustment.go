@@ -19,6 +19,7 @@ import (
 type Adjustment struct {
 	Points  *result.Points `json:"points,omitempty"`  // the final score
 	Deduct  *result.Points `json:"deduct,omitempty"`  // points subtracted from the earned score
+	OutOf   result.Total   `json:"out_of,omitzero"`   // the total that Points or Deduct is of; 100 for a percentage
 	Program string         `json:"program,omitempty"` // the program to grade; see class.Submission.Choice
 	Note    string         `json:"note,omitempty"`
 	// Reviewed and Revision do not change the grade. An edit of any field, including these two, counts as a new
@@ -58,7 +59,9 @@ func (a Adjustment) effects(graded, deducted string) string {
 	if a.Points != nil {
 		parts = append(parts, "score set to "+a.Points.String())
 	}
-	if a.Deduct != nil {
+	if a.RemovesDeduction() {
+		parts = append(parts, "no deduction")
+	} else if a.Deduct != nil {
 		parts = append(parts, a.Deduct.String()+deducted)
 	}
 	if a.Program != "" {
@@ -80,24 +83,19 @@ func (a Adjustment) quotedNote() string {
 // ChangesGrade reports whether the adjustment sets points, a deduction or a program.
 func (a Adjustment) ChangesGrade() bool { return a.Points != nil || a.Deduct != nil || a.Program != "" }
 
-// Score returns the final score of a student with the given facts, or nil if there is none.
-func (a Adjustment) Score(facts Facts) *result.Points {
-	var earned result.Points
-	// Without a submission, or after a judge error, the facts have no number.
-	if a.Points == nil && (facts.Score == "" || earned.UnmarshalJSON([]byte(facts.Score)) != nil) {
-		return nil
-	}
-	return new(a.finalScore(earned))
-}
-
-// Line returns the adjustment as an override in grading.yaml, under the given key.
-func (a Adjustment) Line(key string) string {
+// Line returns the adjustment as an override in grading.yaml, under the given key, for an assignment with the given
+// total. A number of another total becomes a percentage.
+func (a Adjustment) Line(key string, total result.Total) string {
 	var fields []string
+	number := a.Number().String()
+	if a.Of(total).OutOf != a.OutOf {
+		number = a.In(0).Number().String() + "%"
+	}
 	if a.Points != nil {
-		fields = append(fields, "points: "+a.Points.String())
+		fields = append(fields, "points: "+number)
 	}
 	if a.Deduct != nil {
-		fields = append(fields, "deduct: "+a.Deduct.String())
+		fields = append(fields, "deduct: "+number)
 	}
 	if a.Program != "" {
 		fields = append(fields, "program: "+wording.YAMLString(a.Program))
@@ -121,9 +119,11 @@ func (a Adjustment) Equal(other Adjustment) bool {
 	return reflect.DeepEqual(a, other)
 }
 
-// Apply returns the assessment with the adjustment's points and note. If the grader itself failed (a judge
-// error), there is no score to deduct from, so only an adjustment that sets Points has an effect.
-func (a Adjustment) Apply(r assessment.Assessment) assessment.Assessment {
+// Apply converts an assessment of 100 points to the total, and adds the adjustment's points and note. After a judge
+// error, there is no score to deduct from, so only an adjustment that sets Points has an effect.
+func (a Adjustment) Apply(r assessment.Assessment, total result.Total) assessment.Assessment {
+	finalScore := a.finalScore(r.Result.Score, total)
+	r, a = r.In(total), a.In(total)
 	// These fields are for the instructor, and must not affect the result.
 	a.Reviewed = false
 	a.Revision = 0
@@ -131,8 +131,11 @@ func (a Adjustment) Apply(r assessment.Assessment) assessment.Assessment {
 	if a == (Adjustment{}) || r.Verdict == result.JudgeError && a.Points == nil {
 		return r
 	}
-	r.FinalScore = new(a.finalScore(r.Result.Score))
+	r.FinalScore = &finalScore
 	r.DecisionNote = cmp.Or(a.Note, a.String())
+	if a.Deduct != nil && !a.RemovesDeduction() {
+		r.Deduction = wording.JoinWith(": ", a.Describe(), a.Note)
+	}
 	if a.Program != "" {
 		r.Doubts = nil // these warnings concern the choice of program, which the instructor has settled
 	}
@@ -143,20 +146,10 @@ func (a Adjustment) Apply(r assessment.Assessment) assessment.Assessment {
 	return r
 }
 
-func (a Adjustment) finalScore(earned result.Points) result.Points {
-	switch {
-	case a.Points != nil:
-		return *a.Points
-	case a.Deduct != nil:
-		return max(0, earned-*a.Deduct)
-	}
-	return earned
-}
-
 // ApplyAndReview is like [Adjustment.Apply], but also records whether the decision is up to date. The argument outdated
 // is the text from [Decision.Outdated]. If it is not "", it becomes a doubt, and the submission is not reviewed.
-func (a Adjustment) ApplyAndReview(r assessment.Assessment, outdated string) assessment.Assessment {
-	r = a.Apply(r)
+func (a Adjustment) ApplyAndReview(r assessment.Assessment, total result.Total, outdated string) assessment.Assessment {
+	r = a.Apply(r, total)
 	r.Reviewed = a.Reviewed && outdated == ""
 	switch {
 	case outdated == "":

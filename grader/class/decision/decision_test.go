@@ -77,7 +77,7 @@ func TestACommandHasThreeParts(t *testing.T) {
 		"a note late; a program b.py; a undo": "no decision",
 		"a note late; a undo; a points 0":     "score set to 0",
 	} {
-		if got := Fold(newTeam().do(steps).folder("a").Log).Commands["ada"].inWords(); got != want {
+		if got := Fold(newTeam().do(steps).folder("a").Log).Commands["ada"].inWords(0); got != want {
 			t.Errorf("after %s, the decision is %s; want %s", steps, got, want)
 		}
 	}

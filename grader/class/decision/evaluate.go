@@ -17,7 +17,7 @@ type Status struct {
 // made, so that a later run can tell whether the decision is outdated.
 type Facts struct {
 	Files   string `json:"files,omitempty"`   // the digest of the submission; "" without a submission
-	Score   string `json:"score,omitempty"`   // the measured score, or "judge_error"; "" without a submission
+	Score   string `json:"score,omitempty"`   // the measured score of 100, or "judge_error"; "" without a submission
 	Members string `json:"members,omitempty"` // the names of a group's members, if known
 	Status
 	InSheet *Status  `json:"in_sheet,omitempty"` // the status that a grade sheet had shown; nil if none had
@@ -34,6 +34,7 @@ type Decision struct {
 	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
 	OneMember string
 
+	Total          result.Total   // the assignment's points, which Does, Points and Deduct are of
 	Points, Deduct *result.Points // the final score, or the points to subtract from the measured score
 	Reviewed       bool           // whether the instructor has marked it as reviewed, or confirmed it with a command
 	FromFirstRun   bool           // whether it is an override that the output folder's first run already had
@@ -53,7 +54,7 @@ type Outcome struct {
 // "Needs your attention") the entries that the student had when it was made, and no others. If the student's facts have changed
 // since then, the decision itself is put on the list as outdated.
 func (d Decision) Evaluate() Outcome {
-	score := Adjustment{Points: d.Points, Deduct: d.Deduct}.Score(d.Now)
+	score := Adjustment{Points: d.Points, Deduct: d.Deduct}.Of(d.Total).Score(d.Now, d.Total)
 	outcome := Outcome{Score: score, Settled: d.settled()}
 	list := func(kind EntryKind, m Message) {
 		if m != (Message{}) {
@@ -92,7 +93,7 @@ func (d Decision) outdated() Message {
 	if d.Pending {
 		return Message{}
 	}
-	changes := slices.Concat(workChanges(d.Seen, d.Now), statusChanges(d.Seen.Status, d.Now.Status))
+	changes := slices.Concat(workChanges(d.Seen, d.Now, d.Total), statusChanges(d.Seen.Status, d.Now.Status))
 	if d.Seen.Files != "" && d.Now.Files == "" {
 		changes = []string{"the submission has left the folder"}
 	}
@@ -105,7 +106,7 @@ func (d Decision) outdated() Message {
 	return Message{Problem: d.Does, Advice: strings.Join(changes, "; ")}
 }
 
-func workChanges(seen, now Facts) []string {
+func workChanges(seen, now Facts, total result.Total) []string {
 	var changes []string
 	switch {
 	case seen.Files == now.Files:
@@ -122,9 +123,9 @@ func workChanges(seen, now Facts) []string {
 	case now.Score == string(result.JudgeError):
 		changes = append(changes, "the grader now fails on it")
 	case seen.Score == "" || seen.Score == string(result.JudgeError):
-		changes = append(changes, "the program now earns "+now.Score)
+		changes = append(changes, "the program now earns "+now.scoreIn(total))
 	default:
-		changes = append(changes, "the program now earns "+now.Score+" instead of "+seen.Score)
+		changes = append(changes, "the program now earns "+now.scoreIn(total)+" instead of "+seen.scoreIn(total))
 	}
 	return changes
 }

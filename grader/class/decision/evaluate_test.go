@@ -179,7 +179,7 @@ func TestWhatAnOverrideDoesToAResult(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			r := test.override.ApplyAndReview(test.graded, test.outdated)
+			r := test.override.ApplyAndReview(test.graded, 0, test.outdated)
 			parts := []string{r.Score().String(), r.DecisionNote}
 			if r.Reviewed {
 				parts = append(parts, "reviewed")

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
 )
 
@@ -22,6 +23,7 @@ type Source struct {
 	Name    string // the name that messages use for the folder, such as "shard 1/2"
 	IsShard bool
 	Store   Store
+	Total   result.Total // of the merged class; a [Conflict] is worded in these points
 }
 
 // MergeCommands merges the commands of another folder into s. For each student, it compares the records of the two logs:
@@ -83,7 +85,7 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		r = own.As(Merged, Stamp{})
 		r.Replaces = true
 	case !own.Adjustment.hasSameParts(other.Adjustment):
-		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords()})
+		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords(source.Total)})
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
 		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
 		// folder showed, so the merged command settles both sets.
@@ -92,7 +94,8 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		r = own.As(Merged, Stamp{})
 		r.Replaces = true
 	}
-	r.Copied, r.Conflicts = copied, slices.DeleteFunc(conflicts, func(c Conflict) bool { return c.Does == own.inWords() })
+	isOwn := func(c Conflict) bool { return c.Does == own.inWords(source.Total) }
+	r.Copied, r.Conflicts = copied, slices.DeleteFunc(conflicts, isOwn)
 	return r
 }
 
@@ -118,7 +121,7 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, so
 	case theirs.Equal(ours) && theirs.Key != base.Key, !theirs.Equal(base) && ours.Equal(base):
 		ours = theirs
 	case !theirs.Equal(base) && !theirs.Equal(ours):
-		merged.Conflicts = append(slices.Clip(merged.Conflicts), Conflict{From: source.Name, Does: theirs.asOverride()})
+		merged.Conflicts = append(slices.Clip(merged.Conflicts), Conflict{From: source.Name, Does: theirs.asOverride(source.Total)})
 	}
 	if len(merged.Copied) > 0 || len(merged.Conflicts) > len(s.Conflicts[id]) {
 		s.Add(merged)
@@ -137,9 +140,9 @@ func (s *Store) KeepOneGrade(
 	if !merged.ChangesGrade() || !command.Adjustment.ChangesGrade() {
 		return merged
 	}
-	conflict := Conflict{From: source.Name, Does: merged.asOverride()}
+	conflict := Conflict{From: source.Name, Does: merged.asOverride(source.Total)}
 	if ownOverride.ChangesGrade() {
-		conflict.Does = command.inWords()
+		conflict.Does = command.inWords(source.Total)
 	}
 	r := ownCommand.As(Merged, stamp)
 	r.Student, r.Replaces, r.Conflicts = command.Student, true, append(slices.Clip(s.Conflicts[id]), conflict)
@@ -186,26 +189,26 @@ func (a Adjustment) hasSameParts(other Adjustment) bool {
 	return a.Equal(other)
 }
 
-func (r Record) inWords() string {
-	return cmp.Or(r.Describe(), "no decision") + r.Adjustment.quotedNote()
+func (r Record) inWords(total result.Total) string {
+	return cmp.Or(r.In(total).Describe(), "no decision") + r.Adjustment.quotedNote()
 }
 
-func (a Adjustment) asOverride() string {
+func (a Adjustment) asOverride(total result.Total) string {
 	if a == (Adjustment{}) {
 		return "no override"
 	}
-	return "the override " + a.Describe() + a.quotedNote()
+	return "the override " + a.In(total).Describe() + a.quotedNote()
 }
 
 // DescribeConflicts describes a student's decision in this folder, followed by the other folders' decisions that merges have
 // rejected, as in "10 points deducted here, but accepted in shard 1/2". It returns "" if the student has no conflicts.
-func (s State) DescribeConflicts(id string, override Adjustment) string {
+func (s State) DescribeConflicts(id string, override Adjustment, total result.Total) string {
 	if len(s.Conflicts[id]) == 0 {
 		return ""
 	}
-	text := s.Commands[id].inWords()
+	text := s.Commands[id].inWords(total)
 	if override != (Adjustment{}) && !s.Commands[id].Adjustment.ChangesGrade() {
-		text = override.asOverride()
+		text = override.asOverride(total)
 	}
 	text += " here"
 	for _, c := range s.Conflicts[id] {

@@ -99,7 +99,7 @@ func TestAMergeLeavesOnlyOneDecisionOnTheGrade(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			f := folderAfter(decide(test.command))
 			kept := f.KeepOneGrade("ada", f.Commands["ada"], note, test.merged, Source{Name: "copy"}, Stamp{})
-			if got := f.DescribeConflicts("ada", kept); got != test.want {
+			if got := f.DescribeConflicts("ada", kept, 0); got != test.want {
 				t.Errorf("conflicts: got %q, want %q", got, test.want)
 			}
 		})

@@ -13,7 +13,7 @@ import (
 // state returns ada's decision and, if she is listed, the text of that entry.
 func (t *team) state(name string) (decision, listed string) {
 	present := Fold(t.folder(name).Log)
-	return present.Commands["ada"].inWords(), present.DescribeConflicts("ada", Adjustment{})
+	return present.Commands["ada"].inWords(0), present.DescribeConflicts("ada", Adjustment{}, 0)
 }
 
 func TestTheRuleForMergingCommands(t *testing.T) {
@@ -143,7 +143,7 @@ func TestTheRuleForMergingOverrides(t *testing.T) {
 		theirStore, theirs := logOfOverrides(test.theirs)
 		source := Source{Name: "a", IsShard: test.isShard, Store: theirStore}
 		got := ourStore.MergeOverride("ada", ours, theirs, overrideOf(test.lastMerged), source, Stamp{})
-		if !got.Equal(overrideOf(test.want)) || (ourStore.DescribeConflicts("ada", got) != "") != test.isListed {
+		if !got.Equal(overrideOf(test.want)) || (ourStore.DescribeConflicts("ada", got, 0) != "") != test.isListed {
 			t.Errorf("%s: the override is %s, and the conflicts are %v", test.rule, got, ourStore.Conflicts)
 		}
 		if records := len(ourStore.Log); !ourStore.MergeOverride("ada", got, theirs, theirs, source, Stamp{}).Equal(got) || len(ourStore.Log) != records {

@@ -201,7 +201,7 @@ func (s Store) removedOverrides(run Snapshot, current map[string]Facts) Override
 	}
 	for id, old := range s.Overrides {
 		last := s.Shown[id]
-		changedScore := !reflect.DeepEqual(old.Adjustment.Score(last), Adjustment{}.Score(last)) ||
+		changedScore := !reflect.DeepEqual(old.Adjustment.Score(last, 0), Adjustment{}.Score(last, 0)) ||
 			old.Adjustment.Program != "" && current[id].Score != last.Score
 		if changedScore && !successors[id].ChangesGrade() {
 			removed[id] = old.Adjustment

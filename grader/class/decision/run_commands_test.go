@@ -70,7 +70,7 @@ func TestWhenADeductionIsLost(t *testing.T) {
 		{"the deduction still applies", []event{decide(deduct10)}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := folderAfter(test.history...).LostDeduction("ada") != nil; got != test.want {
+			if got := folderAfter(test.history...).LostDeduction("ada", 0) != nil; got != test.want {
 				t.Errorf("is lost: got %t, want %t", got, test.want)
 			}
 		})
@@ -99,7 +99,7 @@ func TestWhatTheHistorySays(t *testing.T) {
 	} {
 		t.Run(test.name, func(t *testing.T) {
 			test.record.Student.ID = "ada"
-			_, got, _ := strings.Cut(cmp.Or(Fold([]Record{test.record}).DescribeHistory("ada")...), ": ")
+			_, got, _ := strings.Cut(cmp.Or(Fold([]Record{test.record}).DescribeHistory("ada", 0)...), ": ")
 			if got != test.want {
 				t.Errorf("history: got %q, want %q", got, test.want)
 			}

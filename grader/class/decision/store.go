@@ -63,13 +63,13 @@ func (s *Store) Follow(last, present []students.Student, stamp Stamp) {
 }
 
 // LostDeduction returns the deduction that a student's present points have replaced, or nil.
-func (s Store) LostDeduction(id string) *result.Points {
+func (s Store) LostDeduction(id string, total result.Total) *result.Points {
 	for _, r := range slices.Backward(recordsOf(s.History[id], Commanded, Undone)) {
 		if r.Kind == Undone || s.Commands[id].Adjustment.Points == nil {
 			break
 		}
 		if r.Adjustment.Deduct != nil {
-			return r.Adjustment.Deduct
+			return r.Adjustment.In(total).Deduct
 		}
 	}
 	return nil
@@ -86,13 +86,13 @@ func (s Store) Students() []students.Student {
 
 // Describe describes a student's command and override in words, with their notes. The argument file is the name to print for
 // the configuration file that contains the override.
-func (s Store) Describe(id string, overrides Overrides, file string) string {
+func (s Store) Describe(id string, overrides Overrides, file string, total result.Total) string {
 	var parts []string
 	if c, found := s.Commands[id]; found {
-		parts = append(parts, c.Describe()+c.Adjustment.quotedNote())
+		parts = append(parts, c.In(total).Describe()+c.Adjustment.quotedNote())
 	}
 	if override, found := overrides[id]; found {
-		parts = append(parts, override.Describe()+override.quotedNote()+", in "+file)
+		parts = append(parts, override.In(total).Describe()+override.quotedNote()+", in "+file)
 	}
 	return strings.Join(parts, "; ")
 }

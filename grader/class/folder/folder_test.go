@@ -135,8 +135,8 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 		f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
 		for _, when := range []string{"as it was", "after it was written again"} {
 			store, err := f.decisions()
-			if got := store.Describe("ada", nil, ""); err != nil || got != test.want || len(store.DescribeHistory("ada")) != test.history || (len(store.Conflicts["ada"]) > 0) != test.isListed {
-				t.Errorf("%s, %s: the decision is %q (%v), with %q and %v", test.rule, when, got, err, store.DescribeHistory("ada"), store.Conflicts)
+			if got := store.Describe("ada", nil, "", 0); err != nil || got != test.want || len(store.DescribeHistory("ada", 0)) != test.history || (len(store.Conflicts["ada"]) > 0) != test.isListed {
+				t.Errorf("%s, %s: the decision is %q (%v), with %q and %v", test.rule, when, got, err, store.DescribeHistory("ada", 0), store.Conflicts)
 			}
 			if err := f.Change(func(w *Writer) error { return w.WriteDecisions(store) }); err != nil {
 				t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
+	"isrgrade/grader/result"
 )
 
 // A row holds what [filler.fill] knows and decides about one student of the sheet.
@@ -65,7 +66,7 @@ func (f *filler) readPeople() (people uploaded.Rows) {
 func (f *filler) acceptance(r *row) uploaded.Acceptance {
 	a := uploaded.Acceptance{Cell: f.grade(r.cell), Ungraded: f.unseen[r.at]}
 	for _, scored := range r.scored() {
-		a.Scores = append(a.Scores, scored.Score())
+		a.Scores, a.OutOf = append(a.Scores, scored.Score()), result.NewTotal(scored.MaxScore)
 		a.Ungraded += f.conclusions[scored.ID].Ungraded
 	}
 	a.Status = fmt.Sprintf("locked %t, handed in %t", r.Locked, r.HandedIn)

@@ -160,15 +160,12 @@ func (f *filler) advise(d *Difference, r *row) {
 // final score. The message gives that score. Otherwise earlierAcceptance returns "".
 func (f *filler) earlierAcceptance(r *row) string {
 	last, now := r.person.LastAccepted, f.acceptance(r)
-	if !last.IsAbout(now.Cell) || slices.Equal(last.Scores, now.Scores) {
+	if !last.IsAbout(now.Cell) || last.HasSameScores(now) {
 		return ""
 	}
 	var scores []string
 	for _, score := range last.Scores {
-		if len(r.results) > 0 {
-			score = uploaded.Scale(score, r.results[0].MaxScore, f.sheetMax.points)
-		}
-		scores = append(scores, f.formatPoints(score))
+		scores = append(scores, f.formatPoints(result.Scale(score, last.OutOf.Max(), f.sheetMax.points)))
 	}
 	return "the cell was accepted when the results had " + cmp.Or(strings.Join(scores, " or "), "no score")
 }

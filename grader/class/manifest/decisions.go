@@ -19,9 +19,10 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 		} else if !inForce.Adjustment.Equal(override) {
 			continue // the log gets an override only once its student has a result
 		}
+		joint = joint.In(m.Total)
 		d := decision.Decision{
 			Seen: inForce.Facts, Now: store.Shown[id], Does: joint.Describe(),
-			Points: joint.Points, Deduct: joint.Deduct,
+			Points: joint.Points, Deduct: joint.Deduct, Total: m.Total,
 			Reviewed:       override.Reviewed || c.Accepts(override) || c.Adjustment.ChangesGrade(),
 			FromFirstRun:   inForce.FromFirstRun,
 			CanUndo:        c.Adjustment.ChangesGrade(),

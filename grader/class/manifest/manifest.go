@@ -27,6 +27,7 @@ const (
 type Manifest struct {
 	Schema      string               `json:"schema"`
 	Title       string               `json:"title"`
+	Total       result.Total         `json:"points,omitzero"`  // of the reports; the stored results are of 100
 	Site        string               `json:"site,omitempty"`   // the web site that the pages link to
 	Date        string               `json:"date,omitempty"`   // the date of the run
 	Time        time.Time            `json:"time,omitzero"`    // when the last batch began; a merge keeps the latest

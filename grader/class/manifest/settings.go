@@ -27,6 +27,12 @@ type Stated struct {
 // HiddenSeed is the path of the one setting whose value is secret.
 const HiddenSeed = "suites.hidden.seed"
 
+// TotalKey is the path of the setting for [Manifest.Total].
+const TotalKey = "points"
+
+// StatesTotal reports whether the settings say how many points the assignment has, even if that is 100.
+func (m Manifest) StatesTotal() bool { return m.Total != 0 || m.Values[TotalKey] != "" }
+
 // ChangesSeed reports whether this run and the last one both have a hidden seed, and the two differ.
 func (s Stated) ChangesSeed() bool {
 	before, now := s.LastValues[HiddenSeed], s.Values[HiddenSeed]
@@ -57,9 +63,10 @@ func DroppedSettings(last Manifest, stated Stated) map[string]string {
 			dropped[path] = value
 		}
 	}
-	// The way back to the default output penalty is to delete its line from the file.
+	// The way back to the default output penalty or total is to delete its line from the file.
 	if stated.File.Path == last.Config.Path && stated.File.Digest != last.Config.Digest {
 		delete(dropped, result.OutputPenaltyKey)
+		delete(dropped, TotalKey)
 	}
 	// The first extra cases change the default weight of the instructor's cases. Without any, it has had no effect.
 	was, now := stated.LastValues, stated.Values

@@ -95,9 +95,9 @@ func (m *Merger) addDecisions(class FolderSet, ours manifest.Manifest) decision.
 	m.Store.UpdateIDs(present, m.own.Stamp)
 	before := m.Store.Clone()
 	for _, source := range class {
-		m.Store.MergeCommands(source.decisions(), present, m.own.Stamp)
+		m.Store.MergeCommands(source.decisions(m.Run.Total), present, m.own.Stamp)
 		if isNew {
-			m.Store.MergeRemovals(source.decisions(), m.own.Stamp)
+			m.Store.MergeRemovals(source.decisions(m.Run.Total), m.own.Stamp)
 		}
 	}
 	overrides := decision.Overrides{}
@@ -107,13 +107,14 @@ func (m *Merger) addDecisions(class FolderSet, ours manifest.Manifest) decision.
 			m.InShards[id] = written
 		}
 		merged := m.Store.MergeOverride(id, ours.Overrides[id], source.Run.Overrides[id], ours.MergedOverrides[id],
-			source.decisions(), m.own.Stamp)
+			source.decisions(m.Run.Total), m.own.Stamp)
 		overrides[id] = m.Store.KeepOneGrade(id, before.Commands[id], ours.Overrides[id], merged,
-			source.decisions(), m.own.Stamp)
+			source.decisions(m.Run.Total), m.own.Stamp)
 	}
 	maps.DeleteFunc(overrides, func(_ string, o decision.Adjustment) bool { return o == decision.Adjustment{} })
 	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Store.Combined(overrides)) {
-		was, now := before.Describe(id, ours.Overrides, "an override"), m.Store.Describe(id, overrides, "an override")
+		was := before.Describe(id, ours.Overrides, "an override", m.Run.Total)
+		now := m.Store.Describe(id, overrides, "an override", m.Run.Total)
 		if was != now && !isNew {
 			change := cmp.Or(was, "no decision") + " -> " + cmp.Or(now, "no decision")
 			m.Taken = append(m.Taken, m.Run.Person(id, m.Store, change).Label())

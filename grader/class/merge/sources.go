@@ -73,11 +73,11 @@ func (f *Source) Submissions() []students.Student {
 	return slices.Concat(f.Run.Submissions, f.Run.Gone)
 }
 
-func (f *Source) decisions() decision.Source {
+func (f *Source) decisions(total result.Total) decision.Source {
 	if f.Run.Shard.IsWhole() {
-		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Store}
+		return decision.Source{Name: filepath.Base(osfile.AbsPath(f.Path)), Store: f.Store, Total: total}
 	}
-	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Store}
+	return decision.Source{Name: "shard " + f.Run.Shard.String(), IsShard: true, Store: f.Store, Total: total}
 }
 
 // A FolderSet is a set of output folders that together hold one whole class: either all of its shards, or a single
@@ -186,6 +186,10 @@ func checkSameClass(first, shard *Source) error {
 	if shard.Run.Shard.Count != first.Run.Shard.Count {
 		return refusal.New("give shards with the same N in --shard I/N",
 			"%s holds shard %s and %s shard %s", first.Path, first.Run.Shard, shard.Path, shard.Run.Shard)
+	}
+	if shard.Run.Total != first.Run.Total {
+		return refusal.New("run every shard again with the same settings; changed points grade nothing again",
+			"%s is of %s points, and %s of %s", first.Path, first.Run.Total, shard.Path, shard.Run.Total)
 	}
 	if !reflect.DeepEqual(shard.Run.Overrides, first.Run.Overrides) {
 		return refusal.New("run every shard again with the same settings; changed points grade nothing again",

@@ -186,7 +186,7 @@ func (w writer) render(page io.Writer, r assessment.Assessment) error {
 func PageOptionsOf(a assessment.Assessment) report.PageOptions {
 	return report.PageOptions{
 		Title: a.DisplayName(), Facts: []report.Fact{{Name: "Submission", Value: a.ID}, {Name: "Late", Value: a.Late}},
-		Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote,
+		Commit: a.Commit, FinalScore: a.FinalScore, DecisionNote: a.DecisionNote, Deduction: a.Deduction,
 	}
 }
 

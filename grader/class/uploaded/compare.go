@@ -61,7 +61,8 @@ func (rows Rows) counting(scores map[string]Score) Rows {
 
 func (r Row) agrees(scores map[string]Score) bool {
 	score, found := scores[r.ID]
-	if a := r.Accepted; a != nil && (found && slices.Contains(a.Scores, score.Points) || !found && len(a.Scores) == 0) {
+	isSame := func(then result.Points) bool { return r.Accepted.isSame(then, score.Points, score.Max) }
+	if a := r.Accepted; a != nil && (found && slices.ContainsFunc(a.Scores, isSame) || !found && len(a.Scores) == 0) {
 		return true
 	}
 	if !found {

@@ -1,6 +1,7 @@
 package uploaded
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -26,7 +27,14 @@ func (g Grade) IsExcused() bool { return strings.EqualFold(g.Text, "EX") }
 
 // Agrees reports whether the cell is right for a score out of outOf points, at the sheet's maximum and precision.
 func (g Grade) Agrees(score, outOf result.Points) bool {
-	return g.IsExcused() || g.Points != nil && g.rounded(*g.Points) == g.rounded(Scale(score, outOf, g.Max))
+	if g.IsExcused() || g.Points == nil {
+		return g.IsExcused()
+	}
+	// A score that is not of 100 has been rounded already, so the cell may be closer to the exact share than it is.
+	if outOf != result.Hundred && outOf > 0 && g.Max > 0 && result.SameShare(*g.Points, g.Max, score, outOf) {
+		return true
+	}
+	return g.rounded(*g.Points) == g.rounded(result.Scale(score, outOf, g.Max))
 }
 
 func (g Grade) rounded(points result.Points) result.Points {
@@ -51,14 +59,8 @@ func (g Grade) AgreesWithNoScore() bool {
 	return g.IsExcused() || g.IsZero() || g.Points == nil && g.Text == ""
 }
 
-// Scale converts a score from one maximum to another, and rounds it to the nearest hundredth. If either maximum is 0,
-// which means unknown, it returns the score unchanged.
-func Scale(score, from, to result.Points) result.Points {
-	if from == 0 || to == 0 {
-		return score
-	}
-	return (score*to*2 + from) / (from * 2)
-}
+// Scale is [result.Scale].
+func Scale(score, from, to result.Points) result.Points { return result.Scale(score, from, to) }
 
 // A Base lists the grades that a person's cell may hold if nobody has changed it on the platform. Like the base of a three-way
 // merge, it tells which side has changed when the cell and the final score differ. It is empty for a person of whom nothing is
@@ -113,6 +115,7 @@ func (b Base) Protected(cell Grade) Base {
 type Acceptance struct {
 	Cell     Grade           `json:"cell"`
 	Scores   []result.Points `json:"scores,omitempty"`   // the final scores of the person's submissions
+	OutOf    result.Total    `json:"out_of,omitzero"`    // the total that Scores are of
 	Status   string          `json:"status,omitempty"`   // whether the row is locked and marked as handed in, as text
 	Ungraded string          `json:"ungraded,omitempty"` // a commit that was fetched, but not graded
 }
@@ -123,7 +126,18 @@ func (a *Acceptance) Covers(now Acceptance) bool {
 	if !a.IsAbout(now.Cell) || now.Ungraded != "" && now.Ungraded != a.Ungraded {
 		return false
 	}
-	return slices.Equal(a.Scores, now.Scores) && a.Status == now.Status
+	return a.HasSameScores(now) && a.Status == now.Status
+}
+
+// HasSameScores reports whether the final scores are still the same shares of the assignment's points.
+func (a *Acceptance) HasSameScores(now Acceptance) bool {
+	isSame := func(then, score result.Points) bool { return a.isSame(then, score, now.OutOf.Max()) }
+	return slices.EqualFunc(a.Scores, now.Scores, isSame)
+}
+
+// isSame reports whether one of a.Scores is the same share as a score out of outOf points.
+func (a *Acceptance) isSame(then, score, outOf result.Points) bool {
+	return result.SameShare(then, a.OutOf.Max(), score, cmp.Or(outOf, result.Hundred))
 }
 
 // IsAbout reports whether the accepted cell had the same content as the given one. The receiver may be nil.

@@ -112,17 +112,22 @@ func (rows Rows) HasGrades() bool {
 	return slices.ContainsFunc(rows, func(row Row) bool { return row.Grade != nil })
 }
 
-// DescribeScaled converts a score to the maximum of the last grade sheet, and returns a text such as "80 of 100, which is 8 of
-// 10 in the sheet". It returns "" if the sheet's maximum is unknown or equals outOf.
+// Maximum returns the maximum of the last grade sheet, or 0 if it is not known.
+func (rows Rows) Maximum() result.Points {
+	if len(rows) == 0 || rows[len(rows)-1].Grade == nil {
+		return 0
+	}
+	return rows[len(rows)-1].Grade.Max
+}
+
+// DescribeScaled converts a score to the maximum of the last grade sheet, and returns a text such as "8 of 10 in the
+// sheet". It returns "" if the sheet's maximum is unknown or equals outOf.
 func (rows Rows) DescribeScaled(score, outOf result.Points) string {
-	if len(rows) == 0 {
+	maximum := rows.Maximum()
+	if maximum == 0 || maximum == outOf {
 		return ""
 	}
-	last := rows[len(rows)-1].Grade
-	if last == nil || last.Max == 0 || last.Max == outOf {
-		return ""
-	}
-	return fmt.Sprintf("%s of %s, which is %s of %s in the sheet", score, outOf, Scale(score, outOf, last.Max), last.Max)
+	return fmt.Sprintf("%s of %s in the sheet", result.Scale(score, outOf, maximum), maximum)
 }
 
 // finder returns a function that looks up what rows remembers about the person in a row of a new sheet.

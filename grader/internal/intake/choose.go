@@ -59,9 +59,8 @@ type Tester interface {
 // Choice is the program to grade.
 type Choice struct {
 	Candidate
-	comparisons map[string]comparison // the other candidates that score differently, by name
-	Others      []string              // the names of the other programs
-	Doubts      []result.Doubt
+	Others []string // the names of the other programs
+	Doubts []result.Doubt
 	// Problems has a sentence for each other program that prints no replies, which says why it was not graded.
 	Problems []string
 	// Note tells the user why the chosen program was built without its project's build tool. It is usually "".
@@ -267,7 +266,6 @@ func (s Staged) choice(best int, trials []Trial) Choice {
 	winner := trials[best]
 	choice := Choice{Candidate: s.Candidates[best], ProductScores: winner.productScores}
 	choice.Product = winner.product
-	choice.comparisons = map[string]comparison{}
 	choice.Own = best == s.ownProgram(trials) && len(winner.productScores) < 2
 	if choice.IsPrebuilt() && len(s.Candidates) > 1 {
 		choice.Doubts = []result.Doubt{{Kind: result.DoubtUnused, Text: "graded " + choice.Name + ", which was not built from source: no source answers"}}
@@ -298,20 +296,14 @@ func (s Staged) WithSource(c Choice, source string) Choice {
 	c.Others = append([]string{c.Name}, slices.DeleteFunc(slices.Clone(c.Others), func(other string) bool { return other == name })...)
 	c.Doubts = slices.Clone(c.Doubts)
 	for i, doubt := range c.Doubts {
-		if scores, compared := c.comparisons[doubt.Program]; compared && doubt.Kind == result.DoubtChoice {
-			c.Doubts[i].Text = scores.describe(name, doubt.Program)
+		if compared := doubt.Compared; compared != (result.Comparison{}) {
+			compared.Graded = name
+			c.Doubts[i] = compared.Doubt(doubt.Program)
 		}
 	}
 	c.Alternatives = slices.DeleteFunc(slices.Clone(c.Alternatives), func(other Candidate) bool { return other.Name == name })
 	c.Name = name
 	return c
-}
-
-// A comparison holds the points that the graded candidate and another one earn on the visible cases.
-type comparison struct{ graded, other result.Points }
-
-func (c comparison) describe(graded, other string) string {
-	return fmt.Sprintf("graded %s, with %s points on the visible cases; %s has %s", graded, c.graded, other, c.other)
 }
 
 // addOther records why a candidate was not chosen. A test or a module is not mentioned if it prints nothing or scores the same
@@ -323,9 +315,7 @@ func (c *Choice) addOther(other Candidate, trial, winner Trial) {
 	case !trial.tried && winner.Right, trial.Answers && trial.Score == winner.Score:
 		c.Alternatives = append(c.Alternatives, other)
 	case trial.Answers:
-		doubt.Kind = result.DoubtChoice
-		c.comparisons[other.Name] = comparison{graded: winner.Score, other: trial.Score}
-		doubt.Text = c.comparisons[other.Name].describe(c.Name, other.Name)
+		doubt = result.Comparison{Graded: c.Name, Score: winner.Score, Other: trial.Score}.Doubt(other.Name)
 	case !trial.tried:
 		doubt.Text = fmt.Sprintf("%s was not tried: the limit is %d programs", other.Name, maxTried)
 	case trial.Unsupported != "":

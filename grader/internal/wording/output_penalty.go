@@ -16,7 +16,7 @@ func PenaltyText(r result.Result) string {
 		return ""
 	}
 	const text = "%s without faults of output - %s for those faults = %s points"
-	return fmt.Sprintf(text, ScoreIfFixedText(r), r.PenaltyShare(), r.Score)
+	return fmt.Sprintf(text, ScoreIfFixedText(r), *r.ScoreIfFixed-r.Score, r.Score)
 }
 
 // ScoreIfFixedText returns Result.ScoreIfFixed, which must be set, and says if that is only a lower bound.

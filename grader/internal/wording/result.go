@@ -100,7 +100,7 @@ func HiddenCount(all, unscored int) string {
 // UnscoredHidden returns the number of hidden cases that were run and are worth no points.
 func UnscoredHidden(r result.Result) (count int) {
 	for _, c := range r.Cases {
-		if c.Hidden && c.MaxScore == 0 {
+		if c.Hidden && c.Share() == 0 {
 			count++
 		}
 	}

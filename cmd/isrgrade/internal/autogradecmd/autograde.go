@@ -115,5 +115,5 @@ func gradeOnPlatform(
 	}
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	result, err := job.Grade(deadlineCtx)
-	return result, settings.Show, err
+	return result.In(settings.Total), settings.Show, err
 }

@@ -171,7 +171,7 @@ func batchPlan(
 		cfg.HiddenAdvice()))
 	return class.Plan{
 		Site: site, Title: cmp.Or(cfg.Title, filepath.Base(config.Absolute(folder))), Date: time.Now().Format(time.DateOnly),
-		Folder: config.Absolute(found.Folder), Submissions: found.Submissions,
+		Folder: config.Absolute(found.Folder), Submissions: found.Submissions, Total: settings.Total,
 		Students: students.roster, Roster: students.unmatched, Overrides: students.overrides,
 		Track: cfg.Track, Tracks: config.FindTrack, Cases: store.Sets, Grading: grading, Warnings: settings.Warnings,
 		Shard: shard, Only: ctx.StringSlice("only"), Regrade: ctx.Bool("regrade"), Jobs: settings.Jobs,

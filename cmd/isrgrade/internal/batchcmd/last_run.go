@@ -236,6 +236,6 @@ func matchStudents(cfg config.Config, memory *class.Memory, found class.Listing)
 		return s, err
 	}
 	s.overrides, err = memory.ResolveOverrides(cfg.Overrides, found.Submissions, s.roster, s.unmatched)
-	memory.NoteChanges(s.overrides, found.Submissions) // adds a note for each override that differs from the last run
+	memory.NoteChanges(s.overrides, found.Submissions, cfg.Total())
 	return s, err
 }

@@ -51,9 +51,11 @@ func checkOnce(c *console.Console, ctx *cli.Context, settings checkSettings, cha
 	if gradeErr != nil && len(graded.Cases) == 0 {
 		return graded, gradeErr
 	}
+	measured := graded
 	completeResult(settings, &graded)
 	if hasHistory {
-		text.Since = sinceLastCheck(settings, graded, gradeErr == nil)
+		measured.Sources = graded.Sources
+		text.Since = sinceLastCheck(settings, measured, gradeErr == nil)
 		text.LastFindingIsGone = report.IsGone(settings.grader.Options.LastFinding, graded)
 	}
 	// Store this check's first finding, so that the next check can say whether it is fixed. If the program did not compile,
@@ -94,8 +96,10 @@ func reportOptions(c *console.Console, ctx *cli.Context, settings checkSettings)
 	return options
 }
 
-// completeResult fills in the fields of a result that come from the command line.
+// completeResult fills in the fields of a result that come from the command line, and converts it to the
+// assignment's points.
 func completeResult(settings checkSettings, r *result.Result) {
+	*r = r.In(settings.config.Total())
 	r.Seed = settings.cases.seed
 	// The report names the main file of a folder, since a name such as "." says nothing.
 	if settings.format.forTerminal {
@@ -163,7 +167,7 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 	}
 }
 
-// sinceLastCheck records a result in the program's history, and returns the text that tells the user what has changed since
+// sinceLastCheck records a result of 100 points in the program's history, and returns the text that tells the user what has changed since
 // the last check, or "". The argument complete is false if the check was interrupted.
 func sinceLastCheck(settings checkSettings, r result.Result, complete bool) string {
 	past := historyOf(settings, r)
@@ -177,7 +181,7 @@ func sinceLastCheck(settings checkSettings, r result.Result, complete bool) stri
 		return since
 	}
 	if score, known := past.SwapScore(r); known && since != "" && score != r.Score {
-		return "Last time: " + score.String() + " points. " + since
+		return "Last time: " + settings.config.Total().Of(score).String() + " points. " + since
 	}
 	return since
 }

@@ -37,7 +37,7 @@ func KeyNames(keys []Key) string {
 
 // normalized returns the configuration with one spelling for each value that has several.
 func (c Config) normalized() Config {
-	c = c.WithOutputPenalty()
+	c = c.WithOutputPenalty().WithoutDefaultTotal()
 	c.MakePathsAbsolute()
 	c.Roster = Absolute(c.Roster)
 	c.Dialect = cmp.Or(c.Dialect, reference.Handout)
@@ -50,6 +50,7 @@ func (c Config) normalized() Config {
 	for i := range c.Overrides {
 		c.Overrides[i].Where = ""
 		c.Overrides[i].Key = ""
+		c.Overrides[i].Total = 0
 	}
 	return c
 }

@@ -30,6 +30,8 @@ type Config struct {
 	// DefaultDialect is the built-in dialect that a command has guessed from its input, such as a course folder. A
 	// track without dialects ignores it.
 	DefaultDialect string `yaml:"-"`
+	// Points is what the assignment is worth, or "" if the file does not say; see [Config.Total].
+	Points weight `yaml:"points,omitempty"`
 	// Weights maps the id of each part of the suite (a stage, or the random or hidden cases) to its
 	// relative weight in the score.
 	Weights   map[string]weight `yaml:"weights"`
@@ -40,7 +42,7 @@ type Config struct {
 	Confine   string            `yaml:"confine"`
 	Jobs      int               `yaml:"jobs"`                 // submissions graded at once; 0 means one per processor
 	AllowRead []string          `yaml:"allow-read,omitempty"` // further paths that programs may read
-	// OutputPenalty is the most that faults of output cost, out of 100 points. If it is empty, the default
+	// OutputPenalty is the most that faults of output cost, as a percentage. If it is empty, the default
 	// applies; see [Config.WithOutputPenalty].
 	OutputPenalty weight `yaml:"output-penalty,omitempty"`
 
@@ -191,7 +193,9 @@ func (c *Config) valueError(key, value string, err error) error {
 
 // Print writes the configuration in the form that Load reads.
 func (c *Config) Print(w io.Writer) error {
-	text, err := yamlfile.Marshal(c)
+	written := *c
+	written.Overrides = c.Overrides.in(c.Total())
+	text, err := yamlfile.Marshal(&written)
 	if err != nil {
 		return fmt.Errorf("print the configuration: %w", err)
 	}

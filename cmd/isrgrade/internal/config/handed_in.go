@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 )
 
@@ -60,7 +61,8 @@ func (c Config) publicDigests() map[string]string {
 		digests[name] = fmt.Sprintf("%.4x", sha256.Sum256([]byte(text)))
 	}
 	for _, key := range Keys() {
-		if key.Has(Public) && key.Name != "weights" {
+		// Another total gives the student the same share, so it is no difference.
+		if key.Has(Public) && key.Name != "weights" && key.Name != manifest.TotalKey {
 			add(key.Name, c.field(key))
 		}
 	}

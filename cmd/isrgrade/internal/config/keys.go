@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"isrgrade/cases"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/reference"
 )
@@ -46,6 +47,7 @@ func Keys() []Key {
 	return []Key{
 		{Name: "track", Flag: "track", Traits: public},
 		{Name: "dialect", Flag: "dialect", Traits: public},
+		{Name: manifest.TotalKey, Traits: public},
 		{Name: "weights", Traits: public},
 		{Name: editionKey, Traits: public},
 		{Name: "suites.cases", Flag: "cases", Traits: public, Folder: "cases"},

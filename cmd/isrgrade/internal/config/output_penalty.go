@@ -23,13 +23,12 @@ func (c Config) WithOutputPenalty() Config {
 
 // outputPenalty returns the most that faults of output cost, or nil if they can cost all points.
 func (c *Config) outputPenalty() (*result.Points, error) {
-	const allPoints = 100 * 100
 	penalty, err := ParsePoints(string(c.WithOutputPenalty().OutputPenalty))
-	if err != nil || *penalty > allPoints {
-		const advice = "give a number of points from 0 to 100 with at most two decimals, as in 10"
+	if err != nil || *penalty > result.Hundred {
+		const advice = "give a percentage from 0 to 100 with at most two decimals, as in 10"
 		return nil, c.errorAt(result.OutputPenaltyKey, advice, "it is %q", c.OutputPenalty)
 	}
-	if *penalty == allPoints {
+	if *penalty == result.Hundred {
 		return nil, nil
 	}
 	return penalty, nil

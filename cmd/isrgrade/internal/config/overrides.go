@@ -26,9 +26,18 @@ func (*Overrides) UnmarshalYAML(func(any) error) error { return nil }
 func (o Overrides) MarshalYAML() ([]byte, error) {
 	var text []byte
 	for _, override := range o {
-		text = append(text, override.Line(override.Name)+"\n"...)
+		text = append(text, override.Line(override.Name, override.Total)+"\n"...)
 	}
 	return text, nil
+}
+
+// in returns the overrides for a file whose assignment has the given total.
+func (o Overrides) in(total result.Total) Overrides {
+	o = slices.Clone(o)
+	for i := range o {
+		o[i].Total = total
+	}
+	return o
 }
 
 // Where returns the file and the line of the override with the given key.
@@ -56,25 +65,27 @@ func (c *Config) readClassKeys() error {
 	}
 	c.Overrides = nil
 	for _, entry := range section.Entries() {
-		override, line, err := readOverride(entry)
+		override, line, err := readOverride(entry, c.Total())
 		if err != nil {
 			return usage.Errorf("%s:%d: the override of %q %w", c.file.Name, line, entry.Key, err)
 		}
 		where := fmt.Sprintf("%s:%d", c.file.Name, entry.Line)
-		c.Overrides = append(c.Overrides, class.NamedOverride{Name: entry.Key, Where: where, Adjustment: override})
+		named := class.NamedOverride{Name: entry.Key, Where: where, Adjustment: override, Total: c.Total()}
+		c.Overrides = append(c.Overrides, named)
 	}
 	return nil
 }
 
 // readOverride reads the override of one student. If it fails, line is the number of the line that is
 // wrong.
-func readOverride(entry yamlfile.Value) (override decision.Adjustment, line int, err error) {
+func readOverride(entry yamlfile.Value, total result.Total) (override decision.Adjustment, line int, err error) {
+	var isPercent bool
 	for _, field := range entry.Entries() {
 		switch field.Key {
 		case "points":
-			override.Points, err = parsePoints(field)
+			override.Points, isPercent, err = parseAmount(field)
 		case "deduct":
-			override.Deduct, err = parsePoints(field)
+			override.Deduct, isPercent, err = parseAmount(field)
 		case "program":
 			override.Program, err = parseText(field)
 		case "reviewed":
@@ -102,6 +113,9 @@ func readOverride(entry yamlfile.Value) (override decision.Adjustment, line int,
 	case override.Points != nil && override.Deduct != nil:
 		err = fmt.Errorf("has both points and deduct; give points to set the score, or deduct to subtract from it")
 	}
+	if !isPercent {
+		override = override.Of(total)
+	}
 	return override, entry.Line, err
 }
 
@@ -117,12 +131,11 @@ func ParsePoints(text string) (*result.Points, error) {
 	return points, points.UnmarshalJSON([]byte(text))
 }
 
-func parsePoints(field yamlfile.Value) (*result.Points, error) {
-	points, err := ParsePoints(field.Text)
-	if err != nil {
-		return nil, fmt.Errorf("has %s %w", field.Key, err)
+func parseAmount(field yamlfile.Value) (points *result.Points, isPercent bool, err error) {
+	if points, isPercent, err = ParseAmount(field.Text); err != nil {
+		return nil, false, fmt.Errorf("has %s %w", field.Key, err)
 	}
-	return points, nil
+	return points, isPercent, nil
 }
 
 // parseText returns the text of the field "program" or "note" of an override. Neither may be a list or a table, and only the

@@ -27,7 +27,7 @@ func TestWrongSettingsAreErrorsWithTheirLine(t *testing.T) {
 	for text, want := range map[string]string{
 		"overrides:\n  a: {points: 1, deduct: 2}":         "g.yaml:2: the override of \"a\" has both",
 		"overrides:\n  a.b@c.edu:\n    points: -1":        "g.yaml:3: the override of \"a.b@c.edu\" has points \"-1\"",
-		"overrides:\n  a: {deduct: 10%}":                  "g.yaml:2: the override of \"a\" has deduct \"10%\"",
+		"overrides:\n  a: {deduct: 10%%}":                 "g.yaml:2: the override of \"a\" has deduct \"10%%\"",
 		"overrides:\n  a: {points: 1.234}":                "has points \"1.234\"",
 		"overrides:\n  a: {points: 85,5}":                 "unknown key \"5\"",
 		"overrides:\n  a:\n    points:\n    note: x":      "g.yaml:3: the override of \"a\" has points \"\"",

@@ -11,13 +11,13 @@ import (
 	"isrgrade/internal/textfmt"
 )
 
-// PointsLine says in one line how the 100 points are divided.
+// PointsLine says in one line how the points are divided.
 func (s Settings) PointsLine() string {
 	var shares []string
-	for _, stage := range s.Suite.Stages() {
+	for _, stage := range s.Total.Stages(s.Suite.Stages()) {
 		shares = append(shares, stage.ID+" "+stage.MaxScore.String())
 	}
-	return "the 100 points: " + strings.Join(shares, ", ")
+	return "the " + s.Total.String() + " points: " + strings.Join(shares, ", ")
 }
 
 // weightNotes returns a note for each part whose default weight gives it an unusual share of the points. The defaults are made
@@ -49,8 +49,9 @@ func (c *Config) weightNotes(suite *grader.Suite) (notes []string) {
 		}
 		if hasUsual && !isChosen && c.Weights[stage.ID] == defaults[stage.ID] && 2*max(want, stage.MaxScore) > 3*min(want, stage.MaxScore) {
 			notes = append(notes, fmt.Sprintf(
-				"weights.%s is %s%s, which gives %s of the 100 points to its %s; set that weight if you want another share.",
-				stage.ID, defaults[stage.ID], origin, stage.MaxScore, textfmt.Plural(stage.Cases, "case", "cases")))
+				"weights.%s is %s%s, which gives %s of the %s points to its %s; set that weight if you want another share.",
+				stage.ID, defaults[stage.ID], origin, c.Total().Of(stage.MaxScore), c.Total(),
+				textfmt.Plural(stage.Cases, "case", "cases")))
 		}
 	}
 	return notes

@@ -37,6 +37,7 @@ const InstructorsCases = "cases of this assignment"
 type publicConfig struct {
 	Track   string            `yaml:"track"`
 	Dialect string            `yaml:"dialect,omitempty"`
+	Points  weight            `yaml:"points,omitempty"`
 	Weights map[string]weight `yaml:"weights"`
 	Suites  publicSuites      `yaml:"suites,omitempty"`
 	Strict  bool              `yaml:"strict"`
@@ -226,8 +227,8 @@ func (c Config) PublicText(ids []string) ([]byte, error) {
 		c.Suites.Random = Random{}
 	}
 	suites := publicSuites{c.Suites.Edition, c.Suites.Cases, c.Suites.Extra, c.Suites.Random}
-	c = c.WithOutputPenalty()
-	public := publicConfig{c.Track, c.Dialect, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
+	c = c.WithOutputPenalty().WithoutDefaultTotal()
+	public := publicConfig{c.Track, c.Dialect, c.Points, c.Weights, suites, c.Strict, c.Limits, c.OutputPenalty}
 	text, err := yamlfile.Marshal(public)
 	// An older release refuses the key, and a student who then deleted it would silently get other cases.
 	line := fmt.Appendf(nil, "\n  edition: %d", c.Edition())

@@ -14,6 +14,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/yamlfile"
 	"isrgrade/runner"
@@ -41,6 +42,7 @@ type Settings struct {
 	Notes    []string      // notes for the user on settings without effect, and the [Remarks] on the cases
 	Warnings []string      // likely mistakes in the user's cases; see [Warnings]
 	Options  grader.Options
+	Total    result.Total
 	Show     result.Show
 	Confine  runner.Level
 	Jobs     int
@@ -88,7 +90,10 @@ func (c *Config) Settings(ctx context.Context) (Settings, error) {
 
 // Validate checks the configuration and returns the settings without the suite.
 func (c *Config) Validate() (Settings, error) {
-	settings := Settings{Jobs: cmp.Or(c.Jobs, runtime.NumCPU())}
+	settings := Settings{Jobs: cmp.Or(c.Jobs, runtime.NumCPU()), Total: c.Total()}
+	if err := c.checkTotal(); err != nil {
+		return settings, err
+	}
 	if _, err := c.weights(); err != nil {
 		return settings, err
 	}
@@ -123,7 +128,8 @@ func (c *Config) Validate() (Settings, error) {
 	if settings.Options.Limits, err = c.limits(); err != nil {
 		return settings, err
 	}
-	decimalKeys, verbatimKeys := []string{"weights", result.OutputPenaltyKey}, []string{"title", "roster", "overrides"}
+	decimalKeys := []string{manifest.TotalKey, "weights", result.OutputPenaltyKey}
+	verbatimKeys := []string{"title", "roster", "overrides"}
 	return settings, usage.Wrap(c.file.CheckNumbers(decimalKeys, verbatimKeys))
 }
 

@@ -34,11 +34,11 @@ func New(c *console.Console) *cli.Command {
 			"decision and keeps the others, but --points replaces a deduction. Without a flag, the command prints " +
 			"the student's history. Without an ID, it lists the open entries and all decisions.\n\n" +
 			"Example: isrgrade decide graded ada --accept\n" +
-			"         isrgrade decide graded ada --points 85 --note \"as agreed\"",
+			"         isrgrade decide graded ada --deduct 10% --note late",
 		Flags: []cli.Flag{
 			cmdflag.Toggle("accept", "settle the entries; the score stays"),
-			&cli.StringFlag{Name: "points", Usage: "set the final score to `N` of 100 points, even if the sheet has another maximum"},
-			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` of 100 points from the measured score"},
+			&cli.StringFlag{Name: "points", Usage: "set the final score to `N` points of the assignment, or to N%"},
+			&cli.StringFlag{Name: "deduct", Usage: "subtract `N` points, or N% of all points; 0 removes a deduction"},
 			&cli.StringFlag{Name: "program", Usage: "grade this `FILE` of the submission in the next batch"},
 			&cli.StringFlag{Name: "note", Usage: "the reason, as `TEXT`; the student sees it, and an empty one removes it"},
 			cmdflag.Toggle("bonus", "allow --points above the maximum"),
@@ -87,6 +87,7 @@ func showDecisions(c *console.Console, out string, names []string) error {
 		return usage.Wrap(err)
 	}
 	var text strings.Builder
+	fmt.Fprintf(&text, "Scores are of %s points.\n", book.Total())
 	if len(names) == 0 {
 		display.Decisions(&text, book)
 	}
@@ -108,10 +109,10 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	wanted.Program = ctx.String("program")
 	wanted.Note = strings.Join(strings.Fields(ctx.String("note")), " ")
 	request.ClearNote = ctx.IsSet("note") && wanted.Note == ""
-	if wanted.Points, err = pointsFlag(ctx, "points"); err != nil {
+	if wanted.Points, err = pointsFlag(ctx, "points", &request); err != nil {
 		return request, err
 	}
-	if wanted.Deduct, err = pointsFlag(ctx, "deduct"); err != nil {
+	if wanted.Deduct, err = pointsFlag(ctx, "deduct", &request); err != nil {
 		return request, err
 	}
 	changesGrade := wanted.Points != nil || wanted.Deduct != nil || wanted.Program != ""
@@ -131,11 +132,13 @@ func decideRequest(ctx *cli.Context, ids []string) (request class.Request, err e
 	return request, err
 }
 
-func pointsFlag(ctx *cli.Context, name string) (*result.Points, error) {
+// pointsFlag returns the number of a flag, or nil, and notes in the request whether it is a percentage.
+func pointsFlag(ctx *cli.Context, name string, request *class.Request) (*result.Points, error) {
 	if !ctx.IsSet(name) {
 		return nil, nil
 	}
-	points, err := config.ParsePoints(ctx.String(name))
+	points, isPercent, err := config.ParseAmount(ctx.String(name))
+	request.IsPercent = isPercent
 	if err != nil {
 		return nil, usage.Errorf("--%s is %w", name, err)
 	}

@@ -86,7 +86,7 @@ func Effects(w io.Writer, outDir, note string, all []class.Effect, done class.Re
 		if effect.Was != "" && effect.Was != effect.Does {
 			notes = append(notes, "it was: "+effect.Was)
 		}
-		if lost := effect.LostDeduction; lost != nil && *lost > 0 {
+		if lost := effect.LostDeduction; lost != "" {
 			notes = append(notes, fmt.Sprintf("the earlier deduction of %s does not come back, "+
 				"so give --deduct %[1]s if it still applies", lost))
 		}
@@ -102,7 +102,11 @@ func Effects(w io.Writer, outDir, note string, all []class.Effect, done class.Re
 		if effect.KeptNote != "" {
 			notes = append(notes, `the student still sees the note "`+effect.KeptNote+`", which --note "" removes`)
 		}
-		line := fmt.Sprintf("%s: %s -> %s (%s)", effect.Student.Label(), scoreOrNone(effect.Before), scoreOrNone(effect.After), strings.Join(notes, "; "))
+		change := scoreOrNone(effect.Before) + " -> " + scoreOrNone(effect.After)
+		if effect.After != nil {
+			change += " of " + effect.Total.String()
+		}
+		line := fmt.Sprintf("%s: %s (%s)", effect.Student.Label(), change, strings.Join(notes, "; "))
 		fmt.Fprintln(w, textfmt.Visible(line))
 	}
 	if note != "" {

@@ -196,7 +196,7 @@ func howToSetPoints(book class.Grades, id string, points result.Points) string {
 	if book.HasOverride(id) {
 		return fmt.Sprintf("make the override in your settings file {points: %s}, and %s", points, book.BatchAdvice())
 	}
-	flags := "--points " + points.String()
+	flags := "--points " + book.PointsArgument(points)
 	if points > book.Results[0].MaxScore {
 		flags += " --bonus"
 	}

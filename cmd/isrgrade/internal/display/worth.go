@@ -9,8 +9,8 @@ import (
 )
 
 // Worth says how many points the named cases and their hidden variations are worth. The map points has the points of
-// each case in parts, by its name.
-func Worth(names []string, parts []grader.Part, points map[string]result.Points) string {
+// each case in parts, of 100 and by its name.
+func Worth(names []string, parts []grader.Part, points map[string]result.Points, total result.Total) string {
 	var own, hidden result.Points
 	for _, name := range names {
 		own += points[name]
@@ -23,7 +23,8 @@ func Worth(names []string, parts []grader.Part, points map[string]result.Points)
 		}
 	}
 	if hidden == 0 {
-		return fmt.Sprintf("%s of the 100 points", own)
+		return fmt.Sprintf("%s of the %s points", total.Of(own), total)
 	}
-	return fmt.Sprintf("%s of the 100 points, and their hidden variations are worth %s more", own, hidden)
+	const text = "%s of the %s points, and their hidden variations are worth %s more"
+	return fmt.Sprintf(text, total.Of(own), total, total.Of(hidden))
 }

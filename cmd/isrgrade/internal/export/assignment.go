@@ -143,7 +143,7 @@ func (a Assignment) GradingFiles() ([]File, error) {
 		return nil, err
 	}
 	var text bytes.Buffer
-	cfg = cfg.WithOutputPenalty()
+	cfg = cfg.WithOutputPenalty().WithoutDefaultTotal()
 	err = cfg.Print(&text)
 	file := plainFile(exportedConfig, text.Bytes())
 	if cfg.Suites.Hidden.Seed != nil {

@@ -61,14 +61,19 @@ func (s StudentFolder) Files() ([]File, error) {
 // readme returns the steps for a student and the points of this assignment, followed by the handout.
 func (s StudentFolder) readme() ([]byte, error) {
 	hidden := s.Graded.config.Suites.Hidden
+	total := s.Graded.config.Total()
 	data := readmeData{
-		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name, Stages: s.Public.settings.Suite.Stages(),
+		Config: s.Public.config, Version: s.Version, Starter: s.Starter.Name,
+		Stages:  total.Stages(s.Public.settings.Suite.Stages()),
 		InGrade: map[string]result.Points{}, OnlyVariations: hidden.Vary && hidden.Dir == "",
 		Language: s.Language, OmitsStarter: s.OmitsStarter, Edition: s.Public.config.EditionInUse(),
-		OutputPenalty: s.Public.settings.Suite.OutputPenalty(), Languages: versions.Text(),
 		MayGetHidden: s.Graded.MayGetDefaultSeed,
+		Languages:    versions.Text(),
 	}
-	for _, stage := range s.Graded.settings.Suite.Stages() {
+	if percent := s.Public.settings.Suite.OutputPenalty(); percent != nil {
+		data.OutputPenalty = new(total.Of(*percent))
+	}
+	for _, stage := range total.Stages(s.Graded.settings.Suite.Stages()) {
 		data.InGrade[stage.ID] = stage.MaxScore
 		if stage.ID == config.HiddenPart {
 			data.Hidden = &stage
@@ -83,5 +88,6 @@ func (s StudentFolder) readme() ([]byte, error) {
 		return nil, err
 	}
 	exercise, err := handout.Markdown(s.Public.Track())
+	exercise = handout.WithTotal(exercise, s.Public.Track(), total)
 	return append(text.Bytes(), handout.ForFolder(exercise, cmp.Or(s.Starter.Name, "leader.py"))...), err
 }

@@ -83,7 +83,7 @@ func worthNote(ctx context.Context, cfg config.Config, track *gen.Exercise, gene
 			}
 		}
 	}
-	worth := display.Worth(slices.Collect(maps.Values(names)), parts, suite.PointsByCase())
+	worth := display.Worth(slices.Collect(maps.Values(names)), parts, suite.PointsByCase(), cfg.Total())
 	return []string{"these cases are worth " + worth + "."}
 }
 

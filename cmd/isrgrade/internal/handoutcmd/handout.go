@@ -54,6 +54,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	text = handout.WithTotal(text, &track.Track, cfg.Total())
 	// The sample commands in the handout must select the same exercise as this command did, so they get its --track and
 	// --dialect. Only the default track needs that: the other tracks have no dialects, and their handouts already include
 	// --track.

@@ -34,6 +34,8 @@ type PageOptions struct {
 	// FinalScore is shown in place of the result's score, and DecisionNote says why.
 	FinalScore   *result.Points
 	DecisionNote string
+	// Deduction, such as "10 points deducted: late", is shown in place of DecisionNote and the two scores.
+	Deduction string
 }
 
 // A Fact is a named value that a report lists, unless the value is empty.

@@ -25,6 +25,7 @@ type studentPage struct {
 
 	FinalScore   *result.Points // see [PageOptions]
 	DecisionNote string
+	Deduction    string
 	Exercise     string // the track's title; "" for an unknown track
 	VerdictText  string
 	Passed       bool
@@ -93,6 +94,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 	r := textfmt.MapStrings(raw, textfmt.VisibleLines)
 	page := studentPage{
 		Frame: frame, Result: r, FinalScore: options.FinalScore, DecisionNote: options.DecisionNote,
+		Deduction:   options.Deduction,
 		VerdictText: wording.VerdictText(r.Verdict), Passed: r.Verdict == result.Accepted,
 		Facts: facts(r, options), Hidden: wording.HiddenText(r), NotRun: wording.NotRunText(r),
 		Penalty: wording.JoinNonEmpty(wording.PenaltyText(r), wording.UnreadableText(r)),

@@ -1,0 +1,57 @@
+package config
+
+import (
+	"fmt"
+	"strings"
+
+	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/result"
+)
+
+// maxTotal keeps the products of a conversion within 64 bits.
+const maxTotal = 100 * result.Hundred
+
+// ParseTotal parses the number of points of an assignment. Its error reads like that of [ParsePoints].
+func ParseTotal(text string) (result.Total, error) {
+	points, err := ParsePoints(text)
+	if err != nil || *points == 0 || *points > maxTotal {
+		return 0, fmt.Errorf("%q; %s", text, totalAdvice)
+	}
+	return result.NewTotal(*points), nil
+}
+
+const totalAdvice = "give a number above 0 and up to 10000 with at most two decimals, as in 20"
+
+// Total returns the points that the assignment is worth. [Config.Validate] reports an invalid number.
+func (c Config) Total() result.Total {
+	total, _ := ParseTotal(string(c.Points))
+	return total
+}
+
+func (c *Config) checkTotal() error {
+	if _, err := ParseTotal(string(c.Points)); err != nil && c.Points != "" {
+		return c.errorAt(manifest.TotalKey, totalAdvice, "it is %q", c.Points)
+	}
+	return nil
+}
+
+// WithoutDefaultTotal returns the configuration with one spelling of its total, which is none for 100. Older releases
+// refuse the key, and can then still read an export.
+func (c Config) WithoutDefaultTotal() Config {
+	total := c.Total()
+	c.Points = ""
+	if total != 0 {
+		c.Points = weight(total.String())
+	}
+	return c
+}
+
+// ParseAmount is like [ParsePoints], but also takes a percentage, such as "10%".
+func ParseAmount(text string) (points *result.Points, isPercent bool, err error) {
+	number, isPercent := strings.CutSuffix(text, "%")
+	if points, err = ParsePoints(number); err != nil {
+		const advice = "give a number from 0 with at most two decimals, as in 12.5, or a percentage, as in 10%"
+		return nil, false, fmt.Errorf("%q; %s", text, advice)
+	}
+	return points, isPercent, nil
+}
