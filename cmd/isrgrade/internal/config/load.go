@@ -87,7 +87,7 @@ func readYAML(name string) (yamlfile.File, error) {
 		return yamlfile.File{}, usage.Errorf("read the settings: %w", err)
 	}
 	file, err := yamlfile.New(name, text, "`"+
-		suggest.Command("batch --print-config")+"` shows all keys and their values")
+		suggest.Command("batch --print-config")+"` shows the main keys and their values")
 	return file, usage.Wrap(err)
 }
 

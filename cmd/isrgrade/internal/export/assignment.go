@@ -82,6 +82,9 @@ func (a Assignment) HasHidden() bool { return a.config.HasHidden() }
 // Track returns the assignment's track, in its dialect.
 func (a Assignment) Track() *cases.Track { return a.settings.Suite.Track() }
 
+// Total returns the points that the assignment is worth.
+func (a Assignment) Total() result.Total { return a.settings.Total }
+
 // PointsLine says how the assignment's points are divided.
 func (a Assignment) PointsLine() string { return a.settings.PointsLine() }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"isrgrade/cmd/isrgrade/internal/autograde"
+	"isrgrade/grader/result"
 	"isrgrade/runner/toolchain/versions"
 )
 
@@ -76,9 +77,9 @@ func GitHub(a Assignment) ([]File, error) {
 
 // Gradescope returns the files of a Gradescope autograder, without the executable.
 // configFiles are those that [Assignment.GradingFiles] returns.
-func Gradescope(configFiles []File, visibility string, deadline time.Duration) ([]File, error) {
+func Gradescope(configFiles []File, total result.Total, visibility string, deadline time.Duration) ([]File, error) {
 	files, err := templateFiles("templates/gradescope", "LANGUAGES_FOLDER", autograde.GradescopeLanguages,
-		"HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))
+		"TOTAL_POINTS", total.String(), "HIDDEN_VISIBILITY", visibility, "DEADLINE_SECONDS", wholeSeconds(deadline))
 	return slices.Concat(files, languageFiles("languages"), configFiles), err
 }
 
@@ -86,8 +87,8 @@ func Gradescope(configFiles []File, visibility string, deadline time.Duration) (
 // Classroom 50 fetches at most 10 MiB of an autograder, which is too little for the executable. The
 // executable therefore goes into the students' template repository, and the autograder holds its
 // checksum.
-func Classroom50(configFiles []File, binary File, deadline time.Duration) ([]File, error) {
-	files, err := templateFiles("templates/classroom50",
+func Classroom50(configFiles []File, total result.Total, binary File, deadline time.Duration) ([]File, error) {
+	files, err := templateFiles("templates/classroom50", "TOTAL_HUNDREDTHS", fmt.Sprint(int64(total.Max())),
 		"BINARY_SHA256", fmt.Sprintf("%x", sha256.Sum256(binary.Data)), "DEADLINE_SECONDS", wholeSeconds(deadline))
 	for _, file := range slices.Concat(languageFiles("languages"), configFiles) {
 		file.Name = "autograder/" + file.Name

@@ -50,7 +50,7 @@ func exportGradescope(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	files, err := export.Gradescope(configFiles, visibility, deadline)
+	files, err := export.Gradescope(configFiles, assignment.Total(), visibility, deadline)
 	if err != nil {
 		return err
 	}
@@ -155,7 +155,7 @@ func exportClassroom50(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	files, err := export.Classroom50(configFiles, binary, deadline)
+	files, err := export.Classroom50(configFiles, public.Total(), binary, deadline)
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/urfave/cli/v2"
 
-	"isrgrade/cases/dialect"
 	"isrgrade/cmd/isrgrade/internal/cmdflag"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/console"
@@ -17,7 +16,6 @@ import (
 	"isrgrade/cmd/isrgrade/internal/outfile"
 	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
-	"isrgrade/grader/report"
 	"isrgrade/internal/osfile"
 	"isrgrade/internal/suggest"
 )
@@ -29,34 +27,15 @@ func New(c *console.Console) *cli.Command {
 		Usage: "start an assignment: write grading.yaml with a secret seed",
 		Description: "The file makes batch grade each case twice: as students see it, and hidden, with other numbers. " +
 			"It is written to the current folder, and never overwritten. Give each assignment a folder of its own.\n\n" +
-			"Example: isrgrade init --track produce",
-		Flags:        []cli.Flag{cmdflag.Track(), cmdflag.Dialect()},
+			"Example: isrgrade init --track produce --points 20",
+		Flags: []cli.Flag{
+			cmdflag.Track(), cmdflag.Dialect(),
+			&cli.StringFlag{Name: "points", Usage: "the assignment is worth `N` points, and not 100"},
+		},
 		BashComplete: cmdflag.Completer(c, nil, nil),
 		Action:       c.Action(run),
 	}
 }
-
-const configTemplate = `# The settings of one assignment. Keep this file from students.
-# To see all settings: isrgrade batch --print-config
-
-# The exercise: %s.
-track: %s
-%s# Faults of output, such as a debug print, cost at most 10 of the 100 points,
-# or all of them with "strict: true". To set another limit:
-# output-penalty: 20
-suites:
-  # The edition of the built-in cases. Keep it while the assignment runs.
-  edition: %d
-  # To add visible cases, put their files into a folder, and name it here:
-  # extra: extra
-  # Each visible case is graded once more, hidden and with other numbers.
-  # The hidden cases give a third of the points, or less if you add cases
-  # outside the stages. batch and export print the shares.
-  # Whoever has the seed can make them.
-  hidden:
-    seed: %d
-    vary: true
-`
 
 func run(c *console.Console, ctx *cli.Context) error {
 	if ctx.NArg() > 0 {
@@ -66,9 +45,13 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	points, err := pointsLine(ctx)
+	if err != nil {
+		return err
+	}
 	seed, seedNotes := chooseSeed(track.ID)
-	dialectKey := dialectLine(ctx.String("dialect"))
-	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectKey, cfg.Edition(), seed)
+	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), points,
+		weightLines(&track.Track), cfg.Edition(), seed)
 	defer c.DelayExit()()
 	const advice = "for another assignment, run isrgrade init in a new folder"
 	if err := outfile.Create(config.FileName, text, osfile.PrivateMode("."), advice); err != nil {
@@ -85,14 +68,4 @@ func run(c *console.Console, ctx *cli.Context) error {
 		fmt.Fprintf(out, "Next, write the folder for your students:\n  %s\n",
 			suggest.Command("export student assignment.zip"))
 	})
-}
-
-func dialectLine(value string) string {
-	if value == "" {
-		return ""
-	}
-	if !dialect.IsName(value) {
-		value = report.YAMLString(value)
-	}
-	return "dialect: " + value + "\n"
 }
