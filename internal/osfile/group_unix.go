@@ -5,6 +5,7 @@ package osfile
 import (
 	"io/fs"
 	"os"
+	"path/filepath"
 	"syscall"
 )
 
@@ -56,4 +57,31 @@ func MakePrivate(file *os.File) {
 	if info, err := file.Stat(); err == nil && info.Mode() == usual && info.Size() == 0 {
 		_ = file.Chmod(usual & PrivateMode("."))
 	}
+}
+
+// belongsToTeam reports whether [SharedGroup] holds for dir, or dir is inside a setgid folder to which its group can
+// write. A folder that is made there inherits the group and the bit, but umask 022 takes the permission to write. The
+// search ends at a folder of another group, or one that its owner has closed to the group.
+func belongsToTeam(dir string) bool {
+	if _, isShared := SharedGroup(dir); isShared {
+		return true
+	}
+	dir = RealPath(dir)
+	group, isOpen := inheritedGroup(dir)
+	for isOpen && !isWritableByGroup(dir) && dir != filepath.Dir(dir) {
+		dir = filepath.Dir(dir)
+		above, isAboveOpen := inheritedGroup(dir)
+		isOpen = isAboveOpen && above == group
+	}
+	return isOpen && isWritableByGroup(dir)
+}
+
+// inheritedGroup returns the group of a folder, and reports whether it has the setgid bit and that group can enter it.
+func inheritedGroup(dir string) (group uint32, isOpen bool) {
+	const open = fs.ModeSetgid | 0o010
+	info, err := os.Stat(dir)
+	if err != nil {
+		return 0, false
+	}
+	return info.Sys().(*syscall.Stat_t).Gid, info.Mode()&open == open
 }

@@ -11,3 +11,5 @@ func Share(string, int) error { return nil }
 
 // MakePrivate does nothing on Windows, where a file inherits its permissions from its folder.
 func MakePrivate(*os.File) {}
+
+func belongsToTeam(string) bool { return false }

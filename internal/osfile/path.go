@@ -40,10 +40,15 @@ func AbsPath(file string) string {
 // ModeIn returns the mode with which to create a file or folder in dir. This is normally perm. If dir is writable by
 // its group, the group also gets the permissions that perm gives to the owner. The umask still applies.
 func ModeIn(dir string, perm os.FileMode) os.FileMode {
-	if info, err := os.Stat(dir); err == nil && info.Mode()&0o020 != 0 {
+	if isWritableByGroup(dir) {
 		return perm | perm&0o700>>3
 	}
 	return perm
+}
+
+func isWritableByGroup(dir string) bool {
+	info, err := os.Stat(dir)
+	return err == nil && info.Mode()&0o020 != 0
 }
 
 // SameFile reports whether two paths name the same existing file.

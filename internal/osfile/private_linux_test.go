@@ -1,8 +1,10 @@
 package osfile
 
 import (
+	"errors"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"testing"
 )
 
@@ -27,6 +29,37 @@ func TestOnlyATeamsFolderOpensPrivateFilesToItsGroup(t *testing.T) {
 				t.Fatal(err)
 			}
 			umask = row.umask
+			if got := PrivateMode(dir); got != row.want {
+				t.Errorf("got %v, want %v", got, row.want)
+			}
+		})
+	}
+}
+
+func TestAFolderInsideATeamsFolderBelongsToTheTeam(t *testing.T) {
+	defer func(original int) { umask = original }(umask)
+	umask = 0o022
+	const team, inherited = fs.ModeSetgid | 0o770, fs.ModeSetgid | 0o750
+	for _, row := range []struct {
+		name    string
+		folders []fs.FileMode // each is inside the one before
+		want    fs.FileMode
+	}{
+		{"an output folder", []fs.FileMode{team, inherited}, 0o660},
+		{"one in a folder for the term", []fs.FileMode{team, fs.ModeSetgid | 0o755, inherited}, 0o660},
+		{"one in a folder that its owner has closed", []fs.FileMode{team, fs.ModeSetgid | 0o700, inherited}, 0o600},
+		{"one without the bit", []fs.FileMode{team, 0o750}, 0o600},
+		{"one in a setgid home folder", []fs.FileMode{fs.ModeSetgid | 0o755, inherited}, 0o600},
+		{"one in a folder that is only writable", []fs.FileMode{0o770, inherited}, 0o600},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			dir := t.TempDir()
+			for _, mode := range row.folders {
+				dir = filepath.Join(dir, "inner")
+				if err := errors.Join(os.Mkdir(dir, 0o700), os.Chmod(dir, mode)); err != nil {
+					t.Fatal(err)
+				}
+			}
 			if got := PrivateMode(dir); got != row.want {
 				t.Errorf("got %v, want %v", got, row.want)
 			}
