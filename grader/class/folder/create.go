@@ -27,22 +27,21 @@ func (f Folder) create() error {
 	return os.MkdirAll(f.path(), 0o700)
 }
 
-// ignoreInGit makes Git ignore all of an empty folder, which may become part of a repository later. If the folder has
-// files of the user's, Git ignores only what a run writes.
+// ignoreInGit makes Git ignore all of an empty folder. If the folder has files of the user's, Git ignores only what a
+// run writes. Either may become part of a repository later.
 func (f Folder) ignoreInGit() error {
 	entries, err := os.ReadDir(string(f))
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
-	case len(entries) == 0:
-		_, err = gitignore.Add(string(f), "*")
-	case gitignore.InRepository(string(f)):
-		var patterns []string
+	}
+	patterns := []string{"*"}
+	if len(entries) > 0 {
+		patterns = nil
 		for _, pattern := range append(filePatterns(), strings.Replace(EditedCSVFormat, "%d", "*", 1)) {
 			patterns = append(patterns, "/"+pattern)
 		}
-		_, err = gitignore.Add(string(f), patterns...)
 	}
+	_, err = gitignore.Add(string(f), patterns...)
 	return err
 }
 
