@@ -3,6 +3,7 @@ package pages
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -13,10 +14,11 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/refusal"
-
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/refusal"
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/report"
+	"isrgrade/grader/result"
 	"isrgrade/internal/osfile"
 )
 
@@ -81,30 +83,55 @@ func FeedbackName(p Platform, id, program string) string {
 	return "student_" + id + "_" + match[1] + "_feedback.html"
 }
 
-// WriteFeedback replaces folder.FeedbackFile, unless p is "". It returns the ids of the submissions in the run's shard that it
+// WriteFeedback replaces folder.FeedbackFile. It returns the ids of the submissions in the run's shard that it
 // left out because they have no grade, or because [FeedbackName] has no name for them.
-func WriteFeedback(out string, p Platform, run manifest.Manifest, isGraded func(id string) bool) (omitted []string, err error) {
-	if p == "" {
-		return nil, nil
-	}
-	names := pageNames(run.Submissions)
-	old := zippedPages(out)
-	err = replaceFile(out, folder.FeedbackFile, func(w io.Writer) error {
-		zipped := zip.NewWriter(w)
-		for _, student := range run.Submissions {
-			if !run.Shard.Has(student.ID) {
+func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omitted []string, err error) {
+	w := writer{Input: class, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks)}
+	old := zippedPages(class.Out)
+	err = replaceFile(class.Out, folder.FeedbackFile, func(file io.Writer) error {
+		zipped := zip.NewWriter(file)
+		for _, student := range class.Run.Submissions {
+			if !class.Run.Shard.Has(student.ID) {
 				continue
 			}
-			page := filepath.Join(out, folder.PageFolder, names[student.ID])
 			if name := FeedbackName(p, student.ID, student.Program); name == "" || !isGraded(student.ID) {
 				omitted = append(omitted, student.ID)
-			} else if err := addPage(zipped, name, page, old[name]); err != nil {
+			} else if err := w.addPage(zipped, name, student.ID, old[name]); err != nil {
 				return err
 			}
 		}
 		return zipped.Close()
 	})
 	return omitted, err
+}
+
+// feedbackShow returns how much a student's page in the archive reveals of hidden cases, and reports whether that is
+// less than the page in the output folder does. A flag that reveals them is meant for one look, whereas the archive
+// goes to the whole class.
+func feedbackShow(run manifest.Manifest, id string) (show result.Show, isStricter bool) {
+	page := cmp.Or(run.PageShow[id], run.Show)
+	run.PageShow = nil // Lasting would copy it for each student.
+	lasting := run.Lasting().Show
+	if page.RevealsInput() && slices.Index(result.Shows(), lasting) > slices.Index(result.Shows(), page) {
+		return lasting, true
+	}
+	return page, false
+}
+
+// feedbackPage returns a student's page for the archive. The argument file is the page in the output folder.
+func (w writer) feedbackPage(id, file string) ([]byte, error) {
+	show, isStricter := feedbackShow(w.Run, id)
+	if !isStricter {
+		return os.ReadFile(file)
+	}
+	full, err := w.Result(id)
+	if err != nil {
+		return nil, err
+	}
+	w.Run.PageShow = nil
+	var page bytes.Buffer
+	err = w.render(&page, full.Conceal(show))
+	return page.Bytes(), err
 }
 
 // RememberedFeedback returns the platform for which the run in the output folder out wrote feedback, or "". Releases up to
@@ -157,25 +184,26 @@ func zippedPages(out string) map[string]*zip.File {
 	return pages
 }
 
-// addPage adds the file page under the given name. Compressing is slow, so it copies old, which is that page in the
+// addPage adds a student's page under the given name. Compressing is slow, so it copies old, which is that page in the
 // last archive or nil, if the text is the same.
-func addPage(zipped *zip.Writer, name, page string, old *zip.File) error {
+func (w writer) addPage(zipped *zip.Writer, name, id string, old *zip.File) error {
+	page := filepath.Join(w.Out, folder.PageFolder, w.names[id])
 	info, err := os.Stat(page)
 	if err != nil {
 		return err
 	}
-	text, err := os.ReadFile(page)
+	text, err := w.feedbackPage(id, page)
 	if err != nil {
 		return err
 	}
 	if old != nil && hasText(old, text) {
 		return zipped.Copy(old)
 	}
-	w, err := zipped.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: info.ModTime()})
+	entry, err := zipped.CreateHeader(&zip.FileHeader{Name: name, Method: zip.Deflate, Modified: info.ModTime()})
 	if err != nil {
 		return err
 	}
-	_, err = w.Write(text)
+	_, err = entry.Write(text)
 	return err
 }
 
