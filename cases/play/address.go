@@ -26,6 +26,8 @@ func Address(page, track, trace string, mistakes ...string) string {
 type Link struct {
 	Input   string
 	Printed []string // the program's output
+	// OmitsExtraLines is set if the program also prints lines that are no replies, and Printed is without them.
+	OmitsExtraLines bool
 	// Step is the position, from 1, of the command with the wrong reply, or 0. Expected and Actual are the lines that
 	// the report compares there.
 	Step             int
@@ -43,6 +45,9 @@ func (r Link) Address(page string, track *cases.Track) string {
 	}
 	// The key "verdict" is there even if it is empty, and tells the page that the link is a report's.
 	report := url.Values{"verdict": {r.Verdict}, "printed": r.Printed, "expected": r.Expected, "actual": r.Actual}
+	if r.OmitsExtraLines {
+		report.Set("extra", "omitted")
+	}
 	return address + "&" + report.Encode()
 }
 

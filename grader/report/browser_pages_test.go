@@ -1,6 +1,7 @@
 package report_test
 
 import (
+	"io"
 	"strconv"
 	"strings"
 	"testing"
@@ -10,6 +11,8 @@ import (
 	"github.com/chromedp/chromedp/kb"
 
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/classpage"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/report/browsertest"
 	"isrgrade/grader/result"
 	"isrgrade/internal/testing/tier"
@@ -21,7 +24,8 @@ func TestIntegrationBrowser(t *testing.T) {
 	started := browsertest.Start(t)
 	for name, check := range map[string]func(*testing.T, browsertest.Tab){
 		"pages are light and dark":                  pagesAreLightAndDark,
-		"printing hides nothing":                    printHidesNothing,
+		"a print has what is open, and the filter":  printHasWhatIsOpen,
+		"the search finds the missing, and stays":   searchFindsTheMissingAndStays,
 		"the picture is accessible by keyboard":     pictureIsKeyboardAccessible,
 		"the table sorts by click and by key":       tableSortsByClickAndByKey,
 		"the search narrows the table":              searchNarrowsTheTable,
@@ -60,14 +64,22 @@ func pagesAreLightAndDark(t *testing.T, b browsertest.Tab) {
 	b.CheckQuiet(t)
 }
 
-func printHidesNothing(t *testing.T, b browsertest.Tab) {
+func printHasWhatIsOpen(t *testing.T, b browsertest.Tab) {
 	b.Print(t)
 	b.Open(t, studentPage(t, resultWithMistake(t, "hw-over-all-replicas", workedTrace)))
-	const folded = `[...document.querySelectorAll("details:not([open])")].filter((d) => d.lastElementChild.getBoundingClientRect().height === 0).length`
-	if got := browsertest.Value[int](t, b, folded); got != 0 {
-		t.Errorf("%d details stay collapsed in print", got)
+	const unfolded = `[...document.querySelectorAll("details")].some((d) => d.lastElementChild.checkVisibility())`
+	if browsertest.Value[bool](t, b, unfolded) {
+		t.Error("closed details are printed")
 	}
 	b.Capture(t, "student-print")
+	b.Open(t, indexPage(t, syntheticClass(3)))
+	const showsFilter = `document.getElementById("found").checkVisibility()`
+	if browsertest.Value[bool](t, b, showsFilter) {
+		t.Error("an empty search is printed")
+	}
+	if !browsertest.Value[bool](t, b, `document.getElementById("search").value = "ann", `+showsFilter) {
+		t.Error("a filter is not printed")
+	}
 	b.CheckQuiet(t)
 }
 
@@ -166,6 +178,29 @@ func searchFindsAnID(t *testing.T, b browsertest.Tab) {
 		if got := column(t, b, 0); len(got) != 1 || got[0] != want {
 			t.Errorf("%q finds %q, want %q", query, got, want)
 		}
+	}
+	b.CheckQuiet(t)
+}
+
+func searchFindsTheMissingAndStays(t *testing.T, b browsertest.Tab) {
+	index := attention.Index{Summaries: syntheticClass(3), Roster: &students.RosterGaps{
+		Missing: []students.Person{{ID: "m1", Name: "Pat O'Neil"}, {ID: "m2", Name: "Mia Wong"}},
+	}}
+	index.Summaries[1].Name = "Kim O’Neil"
+	b.Open(t, page(t, func(w io.Writer) error { return classpage.Write(w, index) }))
+	b.Do(t, chromedp.SendKeys(chromedp.CSS("#search"), "o'neil"))
+	const state = `document.getElementById("found").textContent + "; " +
+		[...document.querySelectorAll("#missing p:not([hidden]) bdi")].map((name) => name.textContent)`
+	const want = "1 of 3 submissions, and 1 missing; Pat O'Neil (m1)"
+	if got := browsertest.Value[string](t, b, state); got != want {
+		t.Errorf("the search gives %q, want %q", got, want)
+	}
+	// A return from another page also loads the page anew, with the same entry of the history.
+	browsertest.Value[bool](t, b, `window.isOld = true`)
+	b.Do(t, chromedp.Reload())
+	b.Await(t, `!window.isOld && document.readyState === "complete"`)
+	if got := browsertest.Value[string](t, b, state); got != want {
+		t.Errorf("after a reload the search gives %q, want %q", got, want)
 	}
 	b.CheckQuiet(t)
 }

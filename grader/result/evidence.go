@@ -32,6 +32,8 @@ type Counterexample struct {
 	Stderr    []string `json:"stderr,omitempty"` // the last lines of standard error on this trace, at most ten
 	// EarlierStderr has the lines before those, as far as the runner has kept them.
 	EarlierStderr []string `json:"-"`
+	// CrashStep is the position, from 1, of the command at which the program crashes, or 0 if that is not known.
+	CrashStep int `json:"crash_step,omitempty"`
 	// Difference describes in words where the output first differs. It is nil unless the verdict is WrongAnswer.
 	Difference *Difference `json:"difference,omitempty"`
 	// Changes holds the positions, from 1, of the commands whose reasoning a report always shows. These are the commands that

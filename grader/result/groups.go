@@ -14,6 +14,8 @@ type Identity struct {
 	// Compile and Run are the commands with which the user runs the program by hand, if known.
 	Compile []string `json:"-"`
 	Run     []string `json:"-"`
+	// ByHand is the same for a program that was handed in, or nil. Its commands are run in the program's folder.
+	ByHand *ShellCommands `json:"by_hand,omitempty"`
 	// Sources lists the source files of a program that is a folder, if known. The paths are relative
 	// to the folder, and the main file is first.
 	Sources []string `json:"-"`
@@ -43,6 +45,12 @@ type Identity struct {
 	Confinement  string `json:"confinement,omitempty"` // the sandbox level that was used
 	// Build is set when the program does not compile.
 	Build *Build `json:"build,omitempty"`
+}
+
+// ShellCommands build and run a program without isrgrade. Their words are not quoted.
+type ShellCommands struct {
+	Build []string `json:"build,omitempty"`
+	Run   []string `json:"run"`
 }
 
 // Grade is the part of a [Result] with the points, the counts and the notes for the instructor. Every level of [Show]

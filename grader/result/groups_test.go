@@ -70,7 +70,7 @@ func TestNoFieldOrKeyOccursTwice(t *testing.T) {
 // is not enough to show it.
 func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 	const public = `Schema Grader Track Edition Dialect DialectFile Compile Run Sources Program Chosen OtherPrograms
-		GradedFile GradedUpload FolderSettings Duplicates SHA256 SourceSHA256 Language Seed Confinement
+		ByHand GradedFile GradedUpload FolderSettings Duplicates SHA256 SourceSHA256 Language Seed Confinement
 		Build Prebuilt Verdict Score MaxScore ScoreIfFixed VisibleScoreIfFixed
 		NoGainIfFixed OutputPenalty SoleFault ChoiceDoubts Stages NextStage
 		Exam HiddenCases Edited NotRun NotRunBecause IsSelection OtherDialect OtherTrack

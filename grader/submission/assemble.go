@@ -37,6 +37,8 @@ func (p *pipeline) assemble(found stepResults) result.Result {
 	r.Hints = p.hintsOf(r, found.mismatch)
 	if p.Local {
 		r.Compile, r.Run = found.prepared.ByHand.Build, found.prepared.ByHand.Run
+	} else {
+		r.ByHand = inProgramFolder(found.prepared.ByHand, found.choice.Submission.Path)
 	}
 	r.OtherTrack = found.mismatch.alsoTrack
 	r.NotBegun = lists.AppendNew(found.mismatch.notBegun, r.NotBegun...)

@@ -45,7 +45,7 @@ type Summary struct {
 	Prebuilt              bool           // the program was handed in as an executable
 	AlsoTrack             string         // another track whose commands the program answers, or ""
 	FirstFinding          string         // the first finding on the student's page, in a few words
-	Restored              result.Points  // what the output penalty adds to the points of the stages
+	LostToOutput          result.Points  // what faults of output cost: the points of Stages less the measured score
 	IfFixed               string         // see [findings.IfFixedText]
 	ScoreIfFixed          *result.Points // see [result.Grade.ScoreIfFixed]
 	UnreadablePoints      result.Points  // see [result.Result.UnreadablePoints]

@@ -5,7 +5,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-// StageScore is a submission's score in one stage.
+// StageScore is a submission's score in one stage, without its faults of output.
 type StageScore struct {
 	ID, Title       string
 	Score, MaxScore result.Points
@@ -26,7 +26,7 @@ func stageScore(stage result.StageResult, all []result.CaseResult) StageScore {
 		}
 		listed++
 		if hasAllRules(c) {
-			score.AllRulesScore += c.Score
+			score.AllRulesScore += c.ScoreIfFixed()
 			score.AllRulesMax += c.MaxScore
 		}
 	}

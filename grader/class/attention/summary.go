@@ -45,10 +45,10 @@ func Summarize(a assessment.Assessment) Summary {
 	summary.Hangs = frequentEnding(r, result.TimeLimitExceeded, "reaches the time limit")
 	summary.AlsoTrack = r.OtherTrack
 	summary.Prebuilt = r.Prebuilt
-	if r.OutputPenalty != nil {
-		summary.Restored = r.Score - r.ScoreOfCases()
+	if r.ScoreIfFixed != nil {
+		summary.LostToOutput = *r.ScoreIfFixed - r.Score
 	}
-	for _, stage := range r.Stages {
+	for _, stage := range r.StagesIfFixed() {
 		summary.Stages = append(summary.Stages, stageScore(stage, r.Cases))
 	}
 	for _, f := range findings.Named(shown) {

@@ -64,6 +64,7 @@ type indexView struct {
 	Remarks          []string
 	Missing          []missingView
 	Overrides        []overrideView
+	HasOutputFaults  bool // whether faults of output cost any submission points
 }
 
 // person identifies a submission and links to its page.
@@ -130,6 +131,9 @@ type rowView struct {
 	Cells    []stageCell
 	Mistakes []tag
 	Note     string
+
+	// LostToOutput is what faults of output cost. The cells have the points without those faults.
+	LostToOutput result.Points
 }
 
 type stageCell struct {
@@ -163,6 +167,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	// Points that were set for a student without a submission belong to no stage.
 	submitted := slices.DeleteFunc(slices.Clone(class), attention.Summary.IsAbsent)
 	view.Distributions = distributionViews(stageDistributions(submitted, view.Stages), len(submitted))
+	view.HasOutputFaults = slices.ContainsFunc(class, func(s attention.Summary) bool { return s.LostToOutput > 0 })
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()
@@ -291,7 +296,7 @@ func rowViews(class []attention.Summary, people []person, stages []attention.Sta
 		rows[i] = rowView{
 			person: people[i], Verdict: verdictText(submission), Adjusted: adjustment(submission), IsLate: submission.Late != "", Passed: submission.Verdict == result.Accepted,
 			Score: submission.Score, Cells: stageCells(submission, stages), Note: submission.Note,
-			Mistakes: faultIDs(submission),
+			Mistakes: faultIDs(submission), LostToOutput: submission.LostToOutput,
 		}
 	}
 	return rows
@@ -305,8 +310,6 @@ func adjustment(s attention.Summary) string {
 		return "set by hand"
 	case s.GradedScore != nil && *s.GradedScore != s.Score:
 		return "measured " + s.GradedScore.String()
-	case s.Restored > 0:
-		return "by " + result.OutputPenaltyKey
 	}
 	return ""
 }

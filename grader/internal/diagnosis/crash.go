@@ -51,6 +51,35 @@ func (s *subject) describeCrash(
 	return crash, nil, err
 }
 
+// markCrashStep records in the example of a crash at which command it happens.
+func (s *subject) markCrashStep(ctx context.Context, crash *result.Crash) (err error) {
+	if crash != nil && crash.Counterexample != nil {
+		crash.Counterexample.CrashStep, err = s.crashStep(ctx, crash.Counterexample)
+	}
+	return err
+}
+
+// crashStep returns the position, from 1, of the command at which the program crashes on a reduced trace. That need not
+// be the last one, since the trace keeps a command with a reply. It returns 0 if it cannot tell, as for a program that
+// crashes at the end of any input.
+func (s *subject) crashStep(ctx context.Context, example *result.Counterexample) (int, error) {
+	c, err := s.CounterexampleCase(example)
+	if err != nil {
+		return 0, err
+	}
+	const maxTries = 3
+	for step := example.Commands; step > max(0, example.Commands-maxTries) && s.timeouts == 0 && !s.expired; step-- {
+		before, err := s.runCached(ctx, prefixOf(c.Trace, step-1))
+		if err != nil {
+			return 0, err
+		}
+		if !before.EndedBadly() {
+			return step, nil
+		}
+	}
+	return 0, nil
+}
+
 // chooseCrash returns the index of the first visible run that crashes, or -1, and a test for the traces that may serve
 // as its example.
 //

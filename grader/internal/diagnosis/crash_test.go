@@ -1,9 +1,11 @@
 package diagnosis
 
 import (
+	"strings"
 	"testing"
 
 	"isrgrade/cases"
+	"isrgrade/grader/result"
 	"isrgrade/reference"
 	"isrgrade/reference/isr"
 )
@@ -25,6 +27,24 @@ func TestACrashIsReducedUnlessAWrongReplyPrecedesIt(t *testing.T) {
 		}
 		if !isWrong && crash.Counterexample.Commands > 3 { // STATUS and FETCH, and an APPEND for the offset
 			t.Errorf("the trace is not reduced:\n%s", crash.Counterexample.Trace)
+		}
+	}
+}
+
+func TestACrashHasTheStepOfItsCommand(t *testing.T) {
+	t.Parallel()
+	const input = "LAG_MAX 5\nMIN_ISR 1\nREPLICAS 5 6\nt=0 APPEND 1\nt=1 FETCH 6 offset 0\nt=2 STATUS\n"
+	// Every input has REPLICAS, so no command is at fault there.
+	for word, want := range map[string]int{"APPEND": 1, "FETCH": 2, "STATUS": 3, "REPLICAS": 0} {
+		s := subjectOf(t, func(trace *cases.Trace) []string {
+			if strings.Contains(string(trace.Input()), word) {
+				return nil
+			}
+			return []string{}
+		})
+		got, err := s.crashStep(t.Context(), &result.Counterexample{Trace: input, Commands: 3})
+		if err != nil || got != want {
+			t.Errorf("a crash at %s has the step %d, want %d; %v", word, got, want, err)
 		}
 	}
 }

@@ -143,6 +143,9 @@ func (s *subject) finishExamples(ctx context.Context, d *Diagnosis) (err error) 
 			return err
 		}
 	}
+	if err := s.markCrashStep(ctx, d.Crash); err != nil {
+		return err
+	}
 	if d.Rules, err = s.withRuleExamples(ctx, d.Rules); err != nil {
 		return err
 	}

@@ -103,13 +103,19 @@ func (b Tab) Open(t *testing.T, address string) {
 	t.Helper()
 	b.Do(t, chromedp.Navigate(address))
 	isLoaded := fmt.Sprintf(`document.readyState === "complete" && location.href.split("#")[0] === new URL(%q).href.split("#")[0]`, address)
+	b.Await(t, isLoaded)
+}
+
+// Await polls until a condition holds. The tab may load another page meanwhile.
+func (b Tab) Await(t *testing.T, condition string) {
+	t.Helper()
 	for {
-		loaded, err := chromedp.Run(b, chromedp.Evaluate[bool](isLoaded))
-		if loaded {
+		holds, err := chromedp.Run(b, chromedp.Evaluate[bool](condition))
+		if holds {
 			return
 		}
 		if b.Err() != nil {
-			t.Fatalf("open %s: %v", address, err)
+			t.Fatalf("wait for %s: %v", condition, err)
 		}
 		time.Sleep(10 * time.Millisecond)
 	}

@@ -12,6 +12,7 @@ document.addEventListener("DOMContentLoaded", () => {
   const headings = [...table.tHead.rows[0].cells];
   const collator = new Intl.Collator("en", { numeric: true });
   const total = Number(table.dataset.rows);
+  const missing = document.getElementById("missing"); // the list of missing students; null if there are none
 
   const unparsed = [...document.querySelectorAll("noscript.rows")];
   const rows = [...body.rows]; // the parsed rows, in the order of the page
@@ -37,36 +38,61 @@ document.addEventListener("DOMContentLoaded", () => {
     drawn = end;
     more.hidden = drawn >= size;
     const count = total === 1 ? "1 submission" : `${total} submissions`;
-    found.textContent = size === total ? count : `${size} of ${count}`;
+    found.textContent = (size === total ? count : `${size} of ${count}`) + missingText();
+  }
+
+  function missingText() {
+    const count = missing?.querySelectorAll("p:not([hidden])").length;
+    return count && search.value.trim() ? `, and ${count} missing` : "";
+  }
+
+  function filterMissing(matches) {
+    if (!missing) return;
+    for (const line of missing.querySelectorAll("p")) line.hidden = !matches(fold(line.textContent));
+    missing.hidden = !missing.querySelector("p:not([hidden])");
   }
 
   // fold removes case and accents, so that "jose" finds José. Unicode has no decomposition for the listed letters.
+  // It also makes all apostrophes and all dashes alike, since keyboards type different ones.
   const plainLetters = { ø: "o", ł: "l", đ: "d", ð: "d", ı: "i", ß: "ss", æ: "ae", œ: "oe", þ: "th" };
   function fold(text) {
-    const unaccented = text.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "");
+    const punctuated = text.replace(/[‘’ʻʼ`´]/g, "'").replace(/\p{Pd}/gu, "-");
+    const unaccented = punctuated.normalize("NFKD").toLowerCase().replace(/\p{M}/gu, "");
     return unaccented.replace(/\P{ASCII}/gu, (letter) => plainLetters[letter] ?? letter);
   }
 
   function redraw() {
     const wanted = fold(search.value).split(/\s+/).filter(Boolean);
+    const matches = (text) => wanted.every((word) => text.includes(word));
+    filterMissing(matches);
     view = order;
     if (wanted.length > 0) {
       parseRows(total);
       // The titles hold the student's id and the remarks on the verdict.
       searchTexts ??= rows.map((row) => fold([...row.cells].map((cell) => cell.textContent + " " + cell.title).join(" ")));
-      view = (order ?? rows.map((_, index) => index)).filter((index) => wanted.every((word) => searchTexts[index].includes(word)));
+      view = (order ?? rows.map((_, index) => index)).filter((index) => matches(searchTexts[index]));
     }
     body.replaceChildren();
     drawn = 0;
     drawMore(chunk);
   }
 
-  function sortBy(heading) {
+  // remember keeps the search and the order in the browser's history, for a return from a student's page.
+  function remember(change) {
+    history.replaceState({ ...history.state, ...change }, "");
+  }
+
+  function toggleSort(heading) {
+    const [first, second] = "number" in heading.dataset ? ["descending", "ascending"] : ["ascending", "descending"];
+    const direction = heading.getAttribute("aria-sort") === first ? second : first;
+    sortBy(heading, direction);
+    remember({ column: headings.indexOf(heading), direction });
+  }
+
+  function sortBy(heading, direction) {
     parseRows(total);
     const column = headings.indexOf(heading);
     const isNumber = "number" in heading.dataset;
-    const [first, second] = isNumber ? ["descending", "ascending"] : ["ascending", "descending"];
-    const direction = heading.getAttribute("aria-sort") === first ? second : first;
     const sign = direction === "ascending" ? 1 : -1;
     const keys = rows.map((row) => row.cells[column].textContent);
     const compare = isNumber ? (a, b) => parseFloat(keys[a]) - parseFloat(keys[b]) : (a, b) => collator.compare(keys[a], keys[b]);
@@ -79,15 +105,22 @@ document.addEventListener("DOMContentLoaded", () => {
     const button = document.createElement("button");
     button.type = "button";
     button.textContent = heading.textContent;
-    button.addEventListener("click", () => sortBy(heading));
+    button.addEventListener("click", () => toggleSort(heading));
     heading.replaceChildren(button);
     heading.setAttribute("aria-sort", "none");
   }
   document.documentElement.classList.add("js");
-  search.addEventListener("input", redraw);
+  search.addEventListener("input", () => {
+    redraw();
+    remember({ query: search.value });
+  });
   window.addEventListener("beforeprint", () => drawMore(total));
   new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && drawMore(chunk), { rootMargin: "800px" }).observe(more);
-  drawMore(0);
+  const { query = "", column, direction } = history.state ?? {};
+  search.value = query;
+  if (headings[column]) sortBy(headings[column], direction);
+  else if (query) redraw();
+  else drawMore(0);
 
   // Parse rows while the browser is idle, so that the first sort is quick.
   function parseAhead() {

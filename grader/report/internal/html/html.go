@@ -20,7 +20,7 @@ import (
 var pageFiles embed.FS
 
 var templates = sync.OnceValue(func() *template.Template {
-	parts := webpage.Parts().Funcs(template.FuncMap{"splitCode": splitCode})
+	parts := webpage.Parts().Funcs(template.FuncMap{"splitCode": splitCode, "capitalized": wording.Capitalized})
 	return template.Must(parts.ParseFS(pageFiles, "page/*.html"))
 })
 

@@ -27,8 +27,10 @@ func newPicture(result result.Result, e *findings.Example, tracks *Dialects) *pi
 	if err != nil || len(trace.Steps) < 2 {
 		return nil
 	}
-	scene := picture.Scene{Trace: trace, Line: e.Line}
-	if wording.HasWrongField(e.Difference) {
+	scene := picture.Scene{Trace: trace, Line: e.Line, Unconfirmed: rightLines(e) + 1}
+	if showsOnlyCrash(e) {
+		scene.Line, scene.CrashStep = 0, crashStep(e)
+	} else if wording.HasWrongField(e.Difference) {
 		scene.Expected, scene.Actual = e.Expected[0], e.Actual[0]
 	}
 	drawn := picture.Draw(scene)

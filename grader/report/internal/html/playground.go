@@ -24,10 +24,11 @@ func playgroundURL(site string, r result.Result, finding findings.Finding, track
 		return ""
 	}
 	run := play.Link{Input: e.InputText(), Printed: e.Trace.Actual, Mistakes: mistakeNames(r, finding.ID)}
-	if e.Wrong >= 0 {
+	if faulty := faultyLine(e); faulty >= 0 {
 		headerLines := len(e.Input) - e.Trace.Commands
-		run.Step = e.Wrong - headerLines + 1
+		run.Step = faulty - headerLines + 1
 	}
+	run.OmitsExtraLines = omitsExtraLines(r, e)
 	if e.Line > 0 {
 		run.Expected, run.Actual = e.Expected, e.Actual
 	}
@@ -36,6 +37,13 @@ func playgroundURL(site string, r result.Result, finding findings.Finding, track
 	}
 	// The template would replace a plain string that has the scheme "file".
 	return template.URL(run.Address(site+"/play.html", track))
+}
+
+// omitsExtraLines reports whether the program prints lines that are no replies, and an example shows none. The
+// diagnosis removes such lines, so that they do not hide other faults.
+func omitsExtraLines(r result.Result, e *findings.Example) bool {
+	showsOne := e.Kind == result.DifferenceExtra || len(e.Trace.Actual) > len(e.Trace.Expected)
+	return !showsOne && findings.PrintsExtraLines(r)
 }
 
 // mistakeNames returns the mistakes that the report names, each with its variant. The one with the given id is first.

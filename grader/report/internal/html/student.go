@@ -69,6 +69,7 @@ type exampleView struct {
 	Expected, Actual []wording.MarkedLine
 	DiffLines        []diffLine
 	Command          string       // a shell command that repeats the run, or ""
+	IsInFolder       bool         // whether Command must be run in the program's folder
 	PlaygroundURL    template.URL // opens the trace in the site's playground; "" for none
 }
 
@@ -123,9 +124,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 			page.Failures = append(page.Failures, *newExampleView(r, findings.ExampleOfCase(&c), options.Options))
 		}
 	}
-	for _, stage := range r.Stages {
-		page.StageBars = append(page.StageBars, stageBar{stage, webpage.Percent(wording.StageProgress(stage)), passedText(stage)})
-	}
+	page.StageBars = stageBars(r)
 	if track, found := tracks.Tracks(r.Track); found {
 		page.Exercise = result.WithEdition(track.Title, r.Edition)
 	}
@@ -144,6 +143,19 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 		page.Rows = append(page.Rows, namelessRow(nameless))
 	}
 	return page
+}
+
+// stageBars returns the stages of a result. If the output penalty applies, they have their points without the faults
+// of output, from which the score follows.
+func stageBars(r result.Result) (bars []stageBar) {
+	stages := r.Stages
+	if r.RestoredPoints() > 0 {
+		stages = r.StagesIfFixed()
+	}
+	for _, stage := range stages {
+		bars = append(bars, stageBar{stage, webpage.Percent(wording.StageProgress(stage)), passedText(stage)})
+	}
+	return bars
 }
 
 // namelessRow sums up the hidden cases that a student cannot tell apart.
@@ -214,11 +226,15 @@ func newExampleView(r result.Result, e *findings.Example, options wording.Option
 	if e == nil {
 		return nil
 	}
+	if r.ByHand != nil {
+		r.Compile, r.Run = r.ByHand.Build, r.ByHand.Run
+	}
 	view := &exampleView{Example: e, Command: wording.PasteCommand(r, e.Input, options)}
+	view.IsInFolder = r.ByHand != nil && view.Command != ""
 	view.Heading = cmp.Or(e.Sentence(), fmt.Sprintf("Line %d of the output", e.Line))
 	view.Expected, view.Actual = wording.MarkDifference(e.Difference)
 	for i, line := range e.Input {
-		view.Lines = append(view.Lines, traceLine{line, e.Reasons[i], i == e.Wrong})
+		view.Lines = append(view.Lines, traceLine{line, e.Reasons[i], i == faultyLine(e)})
 	}
 	if e.Case != nil {
 		view.Title = wording.CaseName(*e.Case) + ": " + wording.VerdictText(e.Case.Verdict)

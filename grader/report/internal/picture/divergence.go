@@ -160,6 +160,9 @@ func (p *Picture) placeDivergence(scene Scene, line wrongLine, scale offsetScale
 		return
 	}
 	p.Divergence = &divergence{X: p.Columns[at].X, BadgeX: p.Columns[at].X + digitWidth}
+	if p.Columns[at].Crashes {
+		p.Divergence.Badge = "crashes here"
+	}
 	if scene.Expected != "" || scene.Actual != "" {
 		expected, actual := wording.MarkLines(wording.Clip(scene.Expected, maxLineBytes), wording.Clip(scene.Actual, maxLineBytes))
 		p.Divergence.Expected, p.Divergence.Actual = []wording.MarkedLine{expected}, []wording.MarkedLine{actual}

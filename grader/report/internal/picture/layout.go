@@ -34,6 +34,10 @@ type Scene struct {
 	Trace            *cases.Trace
 	Line             int // 1-based number of the first output line that differs; 0 for none
 	Expected, Actual string
+	// Unconfirmed is the 1-based number of the first output line that the program is not known to have printed
+	// correctly, or 0. No reply from there on is marked as right.
+	Unconfirmed int
+	CrashStep   int // 1-based position of the command at which the program crashes; 0 if there is none or it is unknown
 }
 
 // Draw lays out a scene as a timeline, with a column for each command and a horizontal lane for each
@@ -43,7 +47,7 @@ func Draw(scene Scene) Picture {
 	start, steps := replay(scene.Trace)
 	var p Picture
 	p.Skipped = max(0, len(steps)-maxColumns)
-	p.placeColumns(brokers, start, steps, scene.Line)
+	p.placeColumns(scene, start, steps)
 	views := viewsOf(start, steps, p.Skipped)
 	wrong := newWrongLine(scene, steps)
 	scale := newOffsetScale(views, wrong.offsets())
@@ -63,9 +67,9 @@ func viewsOf(start reference.View, steps []step, skipped int) []reference.View {
 	return views[skipped:]
 }
 
-// placeColumns adds one column per command. The argument firstWrongLine is the number of the first wrong output
-// line, or 0 if none is wrong.
-func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []step, firstWrongLine int) {
+// placeColumns adds one column per command.
+func (p *Picture) placeColumns(scene Scene, start reference.View, steps []step) {
+	brokers := scene.Trace.Config.Brokers
 	x, linesPrinted := leftMargin, 0
 	minWidth := max(minColumnWidth, min(maxColumnWidth, sharedColumnSpace/(len(steps)-p.Skipped)))
 	before := &start
@@ -83,7 +87,10 @@ func (p *Picture) placeColumns(brokers []int64, start reference.View, steps []st
 		width := max(minWidth, digitWidth*widest+digitWidth)
 		col := column{From: x, To: x + width, X: x + width/2, Command: current.Text, State: current.describe(brokers)}
 		if len(current.Reply.Lines) > 0 {
-			col.Status = replyStatus(linesPrinted-len(current.Reply.Lines)+1, linesPrinted, firstWrongLine)
+			col.Status = scene.replyStatus(linesPrinted-len(current.Reply.Lines)+1, linesPrinted)
+		}
+		if i+1 == scene.CrashStep {
+			col.Status, col.Crashes = statusDiffers, true
 		}
 		p.Columns = append(p.Columns, col)
 		p.addTime(col, current.Time, i > p.Skipped && current.Time == steps[i-1].Time)
@@ -106,15 +113,15 @@ func widestPointLabel(s *step, before *reference.View) int {
 // the time, because a linear axis could not show both short and long steps.
 func gapWidth(ms int64) int { return gapPerBit * bits.Len64(uint64(ms)) }
 
-// replyStatus reports whether a reply is right, is wrong, or comes after the wrong reply, as one of the
-// status constants. The arguments first and last are the numbers of the reply's first and last output
-// line. The argument firstWrongLine is the number of the first output line that is wrong, or 0 if none is.
-func replyStatus(first, last, firstWrongLine int) string {
+// replyStatus returns one of the status constants for the reply whose first and last output line have the given
+// numbers.
+func (s Scene) replyStatus(first, last int) string {
+	endsBefore := func(line int) bool { return line == 0 || last < line }
 	switch {
-	case firstWrongLine == 0 || last < firstWrongLine:
-		return statusEqual
-	case first <= firstWrongLine:
+	case first <= s.Line && s.Line <= last:
 		return statusDiffers
+	case endsBefore(s.Line) && endsBefore(s.Unconfirmed):
+		return statusEqual
 	default:
 		return statusLater
 	}
@@ -149,7 +156,7 @@ func (p *Picture) placeText(brokers []int64, last reference.View) {
 	p.Columns[shown].Shown = true
 }
 
-// wrongColumn returns the index of the column with the first wrong reply, or -1.
+// wrongColumn returns the index of the column with the first wrong reply or the crash, or -1.
 func (p *Picture) wrongColumn() int {
 	return slices.IndexFunc(p.Columns, func(col column) bool { return col.Status == statusDiffers })
 }

@@ -81,6 +81,7 @@ type column struct {
 	Command  string
 	State    []string // the state after the command, in words
 	Status   string   // a status constant (see below), or "" if the command has no reply
+	Crashes  bool     // whether the program crashes at this command, whose Status is then statusDiffers
 	PanelX   int      // left edge of the text that shows State
 	Shown    bool     // whether State is shown while no column is hovered or focused
 }
@@ -89,7 +90,7 @@ type column struct {
 const (
 	statusEqual   = "equal"
 	statusDiffers = "differs"
-	statusLater   = "later" // the reply follows the first wrong one, and is not compared
+	statusLater   = "later" // the reply is not compared: it follows a wrong one, or was not printed
 )
 
 func (l lane) Height() int { return l.Bottom - l.Top }

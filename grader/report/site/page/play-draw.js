@@ -78,18 +78,22 @@ function drawReport() {
   byID("report").hidden = !report;
   if (!report) return;
   const [printed, expected, actual] = ["printed", "expected", "actual"].map((key) => report.getAll(key));
+  const omitsLines = report.get("extra") === "omitted";
   const parts = [];
   if (expected.length || actual.length) {
     parts.push(...labelledReplies("right", "right: ", expected), ...labelledReplies("wrong", "✗ yours: ", actual));
   }
   if (report.get("verdict")) parts.push(element("p", { class: "bad" }, "Verdict: " + report.get("verdict")));
   if (!printed.length) {
-    parts.push(element("p", {}, "It printed nothing."));
+    parts.push(element("p", {}, omitsLines ? "It printed no reply." : "It printed nothing."));
   } else if (!same(printed, actual)) {
     // A report keeps at most one line more than a right program prints.
     const mayBeCut = printed.length > play.session.steps.flatMap((step) => step.replies).length;
     parts.push(element("p", {}, mayBeCut ? "Its output begins:" : "Its output:"),
       element("pre", { tabindex: 0 }, printed.join("\n")));
+  }
+  if (omitsLines) {
+    parts.push(element("p", {}, "Your program also prints extra lines, such as debug prints. They are left out here."));
   }
   byID("report-text").replaceChildren(...parts, element("p", { class: "note" }, likenessText(printed)));
 }
