@@ -13,6 +13,7 @@ import (
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/lists"
+	"isrgrade/internal/osfile"
 	"isrgrade/runner"
 )
 
@@ -120,6 +121,7 @@ func (b *batch) manifest() manifest.Manifest {
 		Outdated:      b.outdated,
 		AcceptedTrack: cmp.Or(b.acceptedTrack, s.previous.AcceptedTrack),
 
+		Out:         osfile.RealPath(s.plan.Out),
 		Folder:      s.plan.Folder,
 		Shard:       s.plan.Shard,
 		Submissions: toStored(s.class),

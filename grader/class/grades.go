@@ -139,6 +139,8 @@ func ReadGrades(path string) (Grades, error) {
 	}
 	book.out = string(out)
 	book.run = run
+	book.run.Folder = run.Relocate(run.Folder, book.out)
+	book.run.Config.Path = run.Relocate(run.Config.Path, book.out)
 	book.OtherCases = pages.LastRecord(out).Summary.OtherCases
 	book.store = state.Store
 	book.Notices = attention.IndexOf(run, book.store, nil).Notices

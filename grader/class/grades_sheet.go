@@ -46,14 +46,14 @@ func (b Grades) conclude(sheet []uploaded.Row) map[string]attention.Conclusion {
 // the students, but not the filled grades, since nobody will upload them. Like [Grades.RememberFilled] and
 // [Grades.RememberVerified], it also rewrites the reports, and it updates b even if writing to the folder fails.
 func (b *Grades) RememberPreview(filling gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(previewedSheet(filling), tracks)
+	return b.remember(b.withLast(previewedSheet(filling), filling), tracks)
 }
 
 // RememberFilled stores in the output folder that a grade sheet was filled and written to a file. The argument download is the
 // sheet's content before filling. From then on, the reports list every student whose final score differs from the grade in
 // that file.
 func (b *Grades) RememberFilled(download []byte, filling gradebook.Filling, tracks report.Tracks) error {
-	return b.remember(filledSheet(download, filling), tracks)
+	return b.remember(b.withLast(filledSheet(download, filling), filling), tracks)
 }
 
 // RememberVerified stores in the output folder which grades the platform has, as shown by a grade sheet that was downloaded
@@ -63,7 +63,7 @@ func (b *Grades) RememberVerified(verified gradebook.Filling, tracks report.Trac
 	if !slices.ContainsFunc(verified.Differences, func(d gradebook.Difference) bool { return !d.NoRow }) {
 		b.Notices.Rescored = nil
 	}
-	return b.remember(verifiedSheet(verified), tracks)
+	return b.remember(b.withLast(verifiedSheet(verified), verified), tracks)
 }
 
 func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {

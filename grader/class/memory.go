@@ -41,8 +41,12 @@ func Recall(out string) *Memory {
 		return m // if the folder is unusable, Run reports that later
 	}
 	m.roster, m.rosterErr = folder.Folder(out).Roster()
+	m.roster.File = m.Relocate(m.roster.File)
 	return m
 }
+
+// Relocate is [manifest.Manifest.Relocate] for a path that the last run has stored.
+func (m *Memory) Relocate(path string) string { return m.previous.Relocate(path, m.out) }
 
 // CheckRelease returns a *NewerError if the output folder was written by a newer release, and otherwise nil.
 func (m *Memory) CheckRelease() error {

@@ -29,7 +29,7 @@ func (r *Roster) stored() *folder.Roster {
 // title; cells are separated by commas, semicolons or tabs. The text is UTF-8, or UTF-16
 // with a byte order mark. Errors in it are *RosterError.
 func ReadRoster(file string) (*Roster, error) {
-	text, err := inputfile.Read(file, 64*inputfile.MiB)
+	text, err := inputfile.Read(file, MaxSheetSize)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("the roster %s does not exist; give the path of the class list or gradebook", file)
 	}

@@ -46,6 +46,7 @@ func TestTheColumnsOfARosterAreFoundAndNamed(t *testing.T) {
 		{"a student without an id", "id,name\nae12,Ada\n,Ben\n", "ae12.c", "[] []", "skipped, in line 3"},
 		{"other ids", "id,name\n7,Ben\n", "ae12.c", "[ae12] [Ben (7)]", `ids are read from the column "id"`},
 		{"no ids", "Room,Name\nb101,Ben\n", "ae12.c", "[ae12] [Ben (b101)]", "class.csv:1: no column"},
+		{"no header row", "cy,Cy\nae12,Ada\n", "cy.c", "[cy] [ae12]", "no header row"},
 		{"a grade in Canvas", "Student,ID,HW\nBen,7,85\n", "85.c", "[85] [Ben (7)]", `column "ID"`},
 		{"staff", "id,Role\n1,Student\n2,TA\n3,\"TA, Student\"\n4,\n,Instructor\n", "1.c", "[] [3 4]", ""},
 		{"staff who hand in", "id,Role\n2,TA\n", "2.c", "[] []", ""},

@@ -246,6 +246,9 @@ func (m *platformModel) confirm(
 		}
 	}
 	options.Replace = slices.Concat(options.Replace, doubted.ToConfirm)
+	if doubted.ToConfirm == nil { // every cell has another grade
+		options.Replace = slices.Concat(options.Replace, doubted.ToOverwrite)
+	}
 	return m.fill(r, file, options)
 }
 

@@ -346,3 +346,14 @@ func faultIDs(s attention.Summary) []tag {
 func findDuplicates(class []attention.Summary) []copies.Group {
 	return copies.Find(class, func(s attention.Summary) string { return s.SHA256 }, func(s attention.Summary) string { return s.SourceSHA256 })
 }
+
+// CountCopies returns the number of submissions that the page lists as the same program as another.
+func CountCopies(class []attention.Summary) int {
+	isCopy := map[int]bool{}
+	for _, group := range findDuplicates(class) {
+		for _, member := range group.Members {
+			isCopy[member] = true
+		}
+	}
+	return len(isCopy)
+}

@@ -22,6 +22,7 @@ type Sheets struct {
 	Read []string `json:"read_sheets,omitempty"`
 	// LateWarnings holds, by id, the deduction for which the instructor was warned that Moodle may add its own penalty.
 	LateWarnings map[string]result.Points `json:"late_warnings,omitempty"`
+	Last         LastSheets               `json:"last_sheets,omitzero"`
 }
 
 // A Sheet holds what was learned from reading one grade sheet: the status of each submission, the entries for the list "Needs
@@ -41,6 +42,7 @@ type Sheet struct {
 	Download, Output, NamedOutput string
 
 	LateWarnings map[string]result.Points // the additions to [Sheets.LateWarnings]
+	Last         *LastSheets              // the sheet's file and flags; nil if they may be the wrong ones
 }
 
 // With returns s updated with a newly read sheet. The information about people who are not in that sheet is kept. The argument
@@ -51,6 +53,9 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	if sheet.IsRoster {
 		next.SheetEntries = s.entriesAfterRoster(sheet.Rows, next.Rows)
 		return next
+	}
+	if sheet.Last != nil {
+		next.Last = s.Last.with(*sheet.Last)
 	}
 	if sheet.Digest != "" {
 		next.Read = lists.AppendNew(slices.Clip(s.Read), sheet.Digest)
@@ -92,6 +97,11 @@ func (s Sheets) Joined(other Sheets) Sheets {
 	s.Rows = s.Rows.Joined(other.Rows)
 	s.Downloads = lists.AppendNew(slices.Clip(s.Downloads), other.Downloads...)
 	s.Outputs = lists.AppendNew(slices.Clip(s.Outputs), other.Outputs...)
+	if s.Last.Files == nil {
+		s.Last = other.Last
+	} else {
+		s.Last = other.Last.with(s.Last)
+	}
 	return s
 }
 

@@ -31,6 +31,7 @@ func (m *term) fill(t *testing.T, text string, options Options, results ...asses
 
 func TestResultsGoIntoASecondColumnOnlyIfConfirmed(t *testing.T) {
 	const lab, exam = "Lab (1)", "Exam (2)"
+	const ofHundred = " Points Grade <Numeric MaxPoints:100>"
 	for _, test := range []struct {
 		name, first, second, cells string
 		replace                    []string
@@ -39,7 +40,7 @@ func TestResultsGoIntoASecondColumnOnlyIfConfirmed(t *testing.T) {
 	}{
 		{"Canvas", lab, exam, ",", nil, false, "5,6"},
 		{"Blackboard", "Lab [Total Pts: 100 Score] |1", "Exam [Total Pts: 100 Score] |2", ",", nil, false, "5,6"},
-		{"Brightspace", "Lab Points Grade", "Exam Points Grade", ",", nil, false, "5,6"},
+		{"Brightspace", "Lab" + ofHundred, "Exam" + ofHundred, ",", nil, false, "5,6"},
 		{"one of two students is named", lab, exam, ",", []string{"5"}, false, "6"},
 		{"both are named", lab, exam, ",", []string{"5", "6"}, true, ""},
 		{"a grade of the other assignment", lab, exam, "40,", nil, false, "6"},

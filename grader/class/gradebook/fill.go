@@ -33,6 +33,7 @@ type filler struct {
 	step               result.Points                   // the unit to which Moodle rounds grades; 0 for other sheets
 	known              func(uploaded.Row) uploaded.Row // completes a row with what earlier sheets have shown
 	accepted, replaced map[int]bool                    // the students that Options.Accept and Options.Replace name
+	replacesAll        bool                            // Options.Replace has the word "all"
 	results            map[int][]assessment.Assessment // the submissions of each student
 	ungraded           map[int]students.Student        // the submission of each student who has no current result
 	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
@@ -47,6 +48,7 @@ func (f *filler) fill() (Filling, error) {
 	var rows []*row
 	for at := range f.sheet.list.Students {
 		r := f.newRow(at)
+		f.applyAll(r)
 		rows = append(rows, r)
 		if f.skipIfOld(r) {
 			continue
@@ -64,6 +66,7 @@ func (f *filler) fill() (Filling, error) {
 		}
 	}
 	f.doubtColumn(rows)
+	f.doubtFirstFill(rows)
 	f.doubtAge(rows)
 	f.doubtEmptySections(rows)
 	f.warnOfUnknownVersions(rows)

@@ -51,7 +51,7 @@ func TestAnUngradedAttemptIsNoGradeToReplace(t *testing.T) {
 
 // Brightspace can export exactly what was uploaded, and verify must not refuse that download.
 func TestAFileForBrightspaceIsPartialOnlyIfItLacksRows(t *testing.T) {
-	const sheet = "Username,Email,Lab Points Grade\n#ann,a@x.org,\n"
+	const sheet = "Username,Email,Lab Points Grade <Numeric MaxPoints:100>\n#ann,a@x.org,\n"
 	for text, want := range map[string]bool{sheet: false, sheet + "#bo,b@x.org,\n": true} {
 		got := fillWith(t, text, Options{OnlyChanges: true}, resultOf("ann", 8050))
 		if got.IsPartial != want || !got.HasExportedNumbers {
@@ -67,11 +67,9 @@ func TestAnUnknownMaximumIsNeverUsedSilently(t *testing.T) {
 		scale  bool
 		want   string // in the error or the warning; "" if there is neither
 	}{
-		{"Lab Points Grade", true, "--scale cannot"},
-		{"Lab Points Grade", false, "out of 100"},
-		{"Lab [Punkte gesamt: 20 Punktzahl] |2", true, "--scale cannot"},
+		{"Lab Points Grade", true, "MaxPoints"},
+		{"Lab [Punkte gesamt: 20 Punktzahl] |2", true, "in English"},
 		{"LAB POINTS GRADE <NUMERIC MAXPOINTS:20>", true, ""},
-		{"Lab|2", false, "out of 100"},
 		{"Lab [Total Pts: 0 Text] |2", false, "at most 0"},
 		{"Lab [Total Pts: 20 Percentage] |2", true, "primary display"},
 		{"Lab [Total Pts: 100 Percentage] |2", false, ""},

@@ -18,6 +18,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -78,6 +79,17 @@ type Filling struct {
 	// ToConfirm has the ids that Options.Replace must name in addition, to write their scores all the same.
 	Doubts    []SheetDoubt
 	ToConfirm []string
+	// ToOverwrite has the further ids that it must name to replace the grades that have raised a doubt.
+	ToOverwrite []string
+	// These are for [Filling.ReplaceList]: the students whose score "all" writes, those whose zero it confirms, and
+	// whether the word is a student's id.
+	partOfAll, zerosOfAll map[string]bool
+	hasStudentAll         bool
+	// Source is the name of the sheet's file. Flags holds the value of Options.Last for the next command.
+	Source string
+	Flags  decision.SheetFlags
+	// IsDownload is set if the column comes from a known platform.
+	IsDownload bool
 	// IsRoster is set if the sheet is a plain list of students, to which Column was added.
 	IsRoster bool
 	// IsPlain is set if the sheet has no column that a platform has made for points, as a roster has none.
@@ -149,6 +161,8 @@ type Options struct {
 	Scale       bool   // scale the points to the sheet's maximum; otherwise the maximums must be equal
 	Keep        bool   // do not overwrite cells that already have a grade
 	ZeroMissing bool   // put 0 into the empty cells of students who handed in nothing
+	// Last takes the place of an empty Column and of a false Scale, as far as it fits the sheet.
+	Last decision.SheetFlags
 	// OnlyChanges limits Filling.Text to the rows whose grade changes, without feedback and other assignments. Text is nil if
 	// there are no such rows.
 	OnlyChanges bool
@@ -177,6 +191,7 @@ type Options struct {
 	// Accept names the students whose cell is to count as right, although it differs from the results. Replace names those who
 	// get the final score whatever their cell has, and despite any [SheetDoubt]. Each name is looked up in the sheet
 	// first. If that fails and FindID is not nil, FindID is asked for the id of the submission with that name.
+	// Replace may also have the word "all".
 	Accept, Replace []string
 	FindID          func(name string) (string, error)
 	// LateWarnings holds, by id, the deductions that Filling.LateDeductions has listed. Only a larger one is listed again.
@@ -200,15 +215,15 @@ func (s *Sheet) process(results []assessment.Assessment, options Options, verifi
 	if err := s.checkLanguage(results); err != nil {
 		return Filling{}, err
 	}
-	s, name, err := s.withColumnFor(options.Column, verifies)
+	if s.list.IsMoodleGradebook() { // it states no maximum
+		return Filling{}, s.needWorksheet()
+	}
+	s, name, err := s.withColumnFor(cmp.Or(options.Column, s.rememberedColumn(options.Last)), verifies)
 	if err != nil {
 		return Filling{}, err
 	}
 	s = s.withIDColumnOf(results, options.Ungraded)
 	at, err := s.findColumn(name)
-	if s.list.IsMoodleGradebook() && (err != nil || options.OnlyChanges) {
-		return Filling{}, s.needWorksheet()
-	}
 	if err != nil {
 		return Filling{}, err
 	}
@@ -235,15 +250,13 @@ func (f *filler) prepare(results []assessment.Assessment) (err error) {
 		const what = "--write-changes is for an assignment's points in Canvas, Moodle, Blackboard or Brightspace"
 		return &Error{s.file, 0, what, "for this sheet, give --write"}
 	}
+	f.applyLastFlags()
 	if err := f.checkMaximum(results); err != nil {
 		return err
 	}
 	f.assign(results)
 	if err := f.observe(); err != nil {
 		return err
-	}
-	if s.list.IsMoodleGradebook() && len(f.filling.Names) == 0 {
-		return s.needWorksheet()
 	}
 	f.checkOrder()
 	if f.Conclude != nil {
@@ -252,11 +265,11 @@ func (f *filler) prepare(results []assessment.Assessment) (err error) {
 	if f.accepted, err = f.rowsNamed("--accept", f.Accept); err != nil {
 		return err
 	}
-	f.replaced, err = f.rowsNamed("--replace", f.Replace)
+	f.replaced, err = f.rowsNamed("--replace", f.withoutAll())
 	return err
 }
 
-// needWorksheet returns the error for an export of Moodle's gradebook that cannot be filled.
+// needWorksheet returns the error for an export of Moodle's gradebook.
 func (s *Sheet) needWorksheet() error {
 	return &Error{s.file, 0, "this is an export of Moodle's gradebook, and not the assignment's grading worksheet",
 		`open the assignment, and choose "Submissions", "Actions", "Download grading worksheet"`}
@@ -274,6 +287,9 @@ func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
 	f.filling.IsRoster = s.isRoster
 	f.filling.IsPlain = s.isRoster || s.isPlain()
 	f.platform = s.platformOf(at)
+	f.filling.Source = s.file
+	f.filling.partOfAll, f.filling.zerosOfAll = map[string]bool{}, map[string]bool{}
+	f.filling.IsDownload = s.isDownloaded(at)
 	f.filling.IsMoodle = f.platform == moodle
 	f.columnID = f.idOfColumn(at)
 	decimals, isUniform := s.decimals(at, sheetMax)

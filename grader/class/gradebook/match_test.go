@@ -11,9 +11,10 @@ import (
 
 func TestPointsGoToTheRightRows(t *testing.T) {
 	const (
-		groups = "Identifier,Full name,Group,Grade\nParticipant 5,Ann Ash,Team_A,\nParticipant 6,Bo Birch,Team_A,\nParticipant 7,Zoë O'Dale,Team B,\n"
+		groups = "Identifier,Full name,Group,Grade,Maximum grade\nParticipant 5,Ann Ash,Team_A,,100.00\n" +
+			"Participant 6,Bo Birch,Team_A,,100.00\nParticipant 7,Zoë O'Dale,Team B,,100.00\n"
 		german = "ID,Vollständiger Name,Bewertung,Bestwertung\nTeilnehmer/in5,Ann Ash,,\"100,00\"\n"
-		canvas = "Student,ID,SIS User ID,HW (1)\n\"Ash, Ann\",101,102,\n\"Birch, Bo\",102,555,\n"
+		canvas = "Student,ID,SIS User ID,HW (1)\n\"Ash, Ann\",101,102,\n\"Birch, Bo\",102,555,\nPoints Possible,,,100\n"
 	)
 	for _, test := range []struct {
 		why, sheet, id, program string

@@ -36,6 +36,38 @@ func (s *Sheet) platformOf(column int) platform {
 	return noPlatform
 }
 
+// isDownloaded reports whether a platform has made a column for points. An instructor's own list may have the columns
+// by which Canvas is recognized.
+func (s *Sheet) isDownloaded(column int) bool {
+	if s.platformOf(column) == canvas {
+		return canvasHeader.MatchString(s.list.Header.Text(column))
+	}
+	return s.platformOf(column) != noPlatform && s.takesPoints(column)
+}
+
+// IsDownload reports whether the sheet has a column for points from a known platform.
+func (s *Sheet) IsDownload() bool {
+	for at := range s.list.Header.Cells {
+		if s.isDownloaded(at) {
+			return true
+		}
+	}
+	return false
+}
+
+// howToGetMaximum returns the advice for a column of this platform that states no maximum.
+func (p platform) howToGetMaximum() string {
+	switch p {
+	case canvas:
+		return `export the gradebook again, and keep its row "Points Possible"`
+	case moodle:
+		return `download the grading worksheet again, and keep its column "Maximum grade"`
+	case blackboard:
+		return `download the sheet again, in English, and keep the "[Total Pts: N]" in its heading`
+	}
+	return `export the grades again, and keep the "<Numeric MaxPoints:N>" at the end of its heading`
+}
+
 // isImported reports whether the platform's importer needs a column besides the one that is filled.
 func (f *filler) isImported(at int) bool {
 	list := f.sheet.list
@@ -76,13 +108,12 @@ func (f *filler) checkMaximum(results []assessment.Assessment) error {
 	case statesMaximum && f.sheetMax.text != "":
 		return refuse("gives at most 0 points",
 			fmt.Sprintf("set its points to %s, and download the sheet again", outOf))
-	case f.Scale && f.sheet.list.Worksheet.ScaleColumn < 0: // whySkipped explains Moodle's scales
+	case f.sheet.list.Worksheet.ScaleColumn >= 0: // whySkipped explains Moodle's scales
+	case f.filling.IsDownload:
+		return refuse("states no maximum, so the points cannot be checked against it", f.platform.howToGetMaximum())
+	case f.Scale:
 		return refuse("states no maximum, so --scale cannot convert the points",
 			fmt.Sprintf("give a download that has the maximum, or omit --scale if it is %s", outOf))
-	case statesMaximum:
-		const text = "the column %q states no maximum, so the points are out of %s. If the assignment has another, " +
-			"use the sheet as the platform exports it, with --scale"
-		f.filling.Warnings = append(f.filling.Warnings, fmt.Sprintf(text, title, outOf))
 	}
 	return nil
 }

@@ -38,6 +38,9 @@ func (f *filler) doubtEmptySections(rows []*row) {
 		if section == "" || slices.ContainsFunc(sectionsIn(section), isDownloaded) {
 			continue
 		}
+		for _, r := range zeros[section] { // "all" says nothing about these students
+			delete(f.filling.zerosOfAll, r.Keys[0])
+		}
 		const text = "nobody in the section %q has a submission, and %s 0"
 		students := textfmt.Plural(len(zeros[section]), "student would get", "students would get")
 		f.doubt(zeros[section], SheetDoubt{

@@ -48,6 +48,9 @@ func fromUnknownHeadings(rows []table.Row) (*List, *Problem) {
 	if len(candidates) == 0 {
 		return nil, nil
 	}
+	if l.beginsWithStudent(candidates[0]) {
+		return nil, l.LacksHeader()
+	}
 	return l.withIDColumn(candidates[0])
 }
 

@@ -18,6 +18,8 @@ func (l *List) WhyNoZero(student Student) (why, advice string) {
 		return fmt.Sprintf("isrgrade does not know the status %q", student.Status), useEnglish
 	case isWorksheet && !student.NoSubmission:
 		return "the row has no status that isrgrade can read", useEnglish
+	case isWorksheet && student.OwnDueDate == noDueDate:
+		return "the row has no due date, unlike others, so the student may still have time", ""
 	case isWorksheet && student.OwnDueDate != "":
 		const text = "the student has another due date (%s), and the status does not say that it has passed"
 		return fmt.Sprintf(text, student.OwnDueDate), ""

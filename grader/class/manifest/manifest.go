@@ -37,6 +37,8 @@ type Manifest struct {
 	Key         journal.Key          `json:"key"`              // digests of the run's settings; Key.Content is empty
 	Submissions []students.Student   `json:"entries"`          // all submissions of the class, sorted by id
 	Roster      *students.RosterGaps `json:"roster,omitempty"` // where the roster and the submissions disagree
+	// Out is the real path of the output folder at the time of the run, by which a copy is recognized.
+	Out string `json:"out,omitempty"`
 	// LastingShow takes the place of a Show that holds for only one run; see [Manifest.Lasting].
 	LastingShow result.Show `json:"-"`
 	// Outdated has the [journal.Key.SettingsID] of results whose cases or options the instructor has changed since.

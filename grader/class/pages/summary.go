@@ -32,6 +32,7 @@ type Summary struct {
 	// Absent is the number of students who have points from the instructor but no submission. Count includes them.
 	Absent     int
 	ConfigFile string // the name of the configuration file that was last used; "" if unknown
+	Copies     int    `json:",omitempty"` // see [classpage.CountCopies]
 }
 
 // MistakeCount counts the submissions that have a fault, separately for those whose report calls it likely. ID is ""
@@ -49,6 +50,7 @@ func summarize(class attention.Index) Summary {
 		Attention: attention.NeedsAttention(class),
 	}
 	summary.Remarks = class.Remarks()
+	summary.Copies = classpage.CountCopies(all)
 	var scores []result.Points
 	for _, student := range all {
 		summary.Verdicts[student.Verdict]++

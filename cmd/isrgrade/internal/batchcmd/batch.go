@@ -118,7 +118,7 @@ func grade(c *console.Console, ctx *cli.Context, cfg config.Config, plan class.P
 	}
 	err = c.Print(func(out io.Writer) {
 		display.BatchSummary(out, plan.Out, result)
-		display.NextStep(out, plan, layout, roster, result.Summary.Attention)
+		display.NextStep(out, plan, layout, roster, result.Summary)
 	})
 	return cmp.Or(err, exit.ClassVerdict(result))
 }

@@ -149,15 +149,20 @@ func NonDefaultKeys(text []byte) ([]Key, error) {
 // FollowMove corrects the paths of stored settings after the assignment's folder has been moved from one place to
 // another. It changes only those that are gone from the first, and exist in the second.
 func (c *Config) FollowMove(from, to string) {
-	paths := []*string{&c.Dialect}
-	for _, path := range c.CaseFolders() {
-		paths = append(paths, path)
-	}
-	for _, path := range paths {
-		inside, err := filepath.Rel(from, *path)
-		wasInside := err == nil && filepath.IsAbs(*path) && filepath.IsLocal(inside)
-		if wasInside && !osfile.Exists(*path) && osfile.Exists(filepath.Join(to, inside)) {
-			*path = filepath.Join(Absolute(to), inside)
+	c.Relocate(func(path string) string {
+		inside, err := filepath.Rel(from, path)
+		wasInside := err == nil && filepath.IsAbs(path) && filepath.IsLocal(inside)
+		if wasInside && !osfile.Exists(path) && osfile.Exists(filepath.Join(to, inside)) {
+			return filepath.Join(Absolute(to), inside)
 		}
+		return path
+	})
+}
+
+// Relocate replaces the paths of the dialect and of the folders of cases with what newPath returns for them.
+func (c *Config) Relocate(newPath func(string) string) {
+	c.Dialect = newPath(c.Dialect)
+	for _, path := range c.CaseFolders() {
+		*path = newPath(*path)
 	}
 }

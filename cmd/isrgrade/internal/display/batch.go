@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"isrgrade/grader/class"
-	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/result"
@@ -84,6 +83,10 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 	if summary.OtherSettings > 0 {
 		fmt.Fprintf(w, "%s an isrgrade.yaml that is out of date or was edited, so isrgrade check may have shown other points\n",
 			textfmt.Plural(summary.OtherSettings, "submission has", "submissions have"))
+	}
+	if summary.Copies > 0 {
+		const text = "%d submissions are identical to another, apart from comments and spaces; the class page names them\n"
+		fmt.Fprintf(w, text, summary.Copies)
 	}
 	writeMistakes(w, summary.Mistakes)
 	writeRemarks(w, summary.Remarks)
@@ -172,31 +175,6 @@ func writeFeedback(w io.Writer, outDir string, platform pages.Platform, omitted 
 // NextDownload is the next step while scores are held back.
 const NextDownload = "Next, download the submissions again and run batch, or accept the replaced files above; " +
 	"until then, their scores are held back."
-
-// NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing if
-// only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of Moodle.
-// The argument roster names the worksheet to fill in, or is "" if a new download is needed.
-func NextStep(w io.Writer, plan class.Plan, layout, roster string, open attention.Attention) {
-	fill := func(sheet string) string {
-		return suggest.Example("grades fill --results %s --sheet %s --write-changes", textfmt.Visible(plan.Out), sheet)
-	}
-	switch {
-	case plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle":
-		return
-	case open.NeedsDownload():
-		fmt.Fprintln(w, NextDownload)
-	case layout == "Canvas":
-		fmt.Fprintf(w, "Next, export the gradebook and fill it in; if it has several assignments, add --column NAME:\n  %s\n", fill("NEW_EXPORT.csv"))
-	case roster != "":
-		fmt.Fprintf(w, "Next, fill in the grading worksheet:\n  %s\n", fill(textfmt.Visible(roster)))
-	default:
-		if !plan.Students.IsWorksheet() {
-			fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
-		}
-		const next = "Next, download the grading worksheet and then the submissions, run batch with both, and fill it in"
-		fmt.Fprintf(w, "%s:\n  %s\n", next, fill("Grades-COURSE-ASSIGNMENT-2.csv"))
-	}
-}
 
 func writeMistakes(w io.Writer, mistakes []pages.MistakeCount) {
 	if len(mistakes) == 0 {

@@ -11,6 +11,7 @@ import (
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 )
 
@@ -52,15 +53,32 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Grades, c
 	writeDifferences(out, differences, book, command)
 	writeAccepted(out, filling.Accepted, book)
 	writeWithoutRow(out, withoutRow)
-	writeChoice(out, differences, filling.IsMoodle, command)
+	writeChoice(out, differences, filling, command)
 	writeMoodleNotes(out, filling, book)
-	index := book.Index()
 	if others := len(book.InOtherShards()); others > 0 {
 		fmt.Fprintf(out, "note: the other shards have %s; to include them, run merge and give its output folder\n",
 			textfmt.Plural(others, "submission", "submissions"))
 	}
-	writeRemarks(out, index.Remarks())
-	writeAttention(out, attention.AfterFilling(index), book.Folder())
+	writeOpenEntries(out, book)
+}
+
+// writeOpenEntries lists the students for whom fill has no grade or no cell, and counts the other entries. It lists
+// them all if there is no output folder in which decide could do so.
+func writeOpenEntries(out io.Writer, book class.Grades) {
+	index := book.Index()
+	open := attention.AfterFilling(index)
+	if book.Folder() == "" {
+		writeRemarks(out, index.Remarks())
+		writeAttention(out, open, "")
+		return
+	}
+	shown, others := open.SplitForFill()
+	writeAttention(out, shown, book.Folder())
+	if others > 0 {
+		fmt.Fprintf(out, "%s your attention; for the list, run: %s\n",
+			textfmt.Plural(others, "other entry needs", "other entries need"),
+			textfmt.Visible(suggest.Command("decide %s", book.Folder())))
+	}
 }
 
 // splitByRow splits all into the differences of students who have a row in the grade sheet, and those of students who have
@@ -206,7 +224,7 @@ func howToSetPoints(book class.Grades, id string, points result.Points) string {
 // writeChoice handles the rows for which only the instructor can know whether the platform's grade or the final score is
 // right. It writes two commands to choose from: one accepts the platform's grades, and the other replaces them with the
 // final scores.
-func writeChoice(out io.Writer, differences []gradebook.Difference, isMoodle bool, command SheetCommand) {
+func writeChoice(out io.Writer, differences []gradebook.Difference, filling gradebook.Filling, command SheetCommand) {
 	var toAccept, toReplace []string
 	hasGrade := false
 	for _, d := range differences {
@@ -214,7 +232,7 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, isMoodle boo
 			continue
 		}
 		// Moodle's worksheet shows no penalty, so somebody has typed such a grade, and it has a command of its own.
-		isTyped := isMoodle && d.AgreeingScore != nil
+		isTyped := filling.IsMoodle && d.AgreeingScore != nil
 		if d.PlatformMayBeRight && !isTyped {
 			toAccept, hasGrade = append(toAccept, d.SheetID), hasGrade || d.IsChanged || d.Score == "" && d.Cell != ""
 		}
@@ -229,7 +247,8 @@ func writeChoice(out io.Writer, differences []gradebook.Difference, isMoodle boo
 		fmt.Fprintf(out, "If the platform is right, accept its grades; the results do not change:\n  %s\n", textfmt.Visible(command("verify", "--accept", strings.Join(toAccept, ","))))
 	}
 	if toReplace != nil {
-		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n", textfmt.Visible(command("fill", "--replace", strings.Join(toReplace, ","))))
+		fmt.Fprintf(out, "If the results are right, write the final scores, and upload that file:\n  %s\n",
+			textfmt.Visible(command("fill", "--replace", filling.ReplaceList(toReplace))))
 	}
 }
 
@@ -261,7 +280,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, 
 			fmt.Fprintf(out, "  %s\n", textfmt.Visible(d.Student+": "+d.Mismatch))
 		}
 	}
-	writeChoice(out, differences, verified.IsMoodle, command)
+	writeChoice(out, differences, verified, command)
 	if slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.CanFill }) {
 		fmt.Fprintf(out, "To fill this sheet:\n  %s\n", textfmt.Visible(command("fill")))
 		fmt.Fprintln(out, "Then upload the file that it writes, download the sheet again, and verify that.")

@@ -9,6 +9,7 @@
 package outfile
 
 import (
+	"cmp"
 	"errors"
 	"io"
 	"io/fs"
@@ -56,6 +57,26 @@ func (in Inputs) Replace(name string, data []byte, mode fs.FileMode) error {
 		return err
 	}
 	return usage.CannotWrite(name, osfile.WriteFile(name, data, mode))
+}
+
+// ReplaceAfter is like [Inputs.Replace], but calls first when the data is in a temporary file. If that fails, the file
+// does not appear.
+func (in Inputs) ReplaceAfter(first func() error, name string, data []byte, mode fs.FileMode) error {
+	if err := in.Check(name); err != nil {
+		return err
+	}
+	if info, err := os.Stat(name); err == nil {
+		mode = info.Mode().Perm()
+	}
+	var firstErr error
+	err := osfile.Replace(name, mode, func(w io.Writer) error {
+		if _, err := w.Write(data); err != nil {
+			return err
+		}
+		firstErr = first()
+		return firstErr
+	})
+	return cmp.Or(firstErr, usage.CannotWrite(name, err))
 }
 
 // Remove is like [Inputs.Replace], but removes the file if it exists.

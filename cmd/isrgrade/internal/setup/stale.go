@@ -20,8 +20,11 @@ func CheckSettingsApplied(out string) error {
 	if err != nil { // The first releases stored no settings.
 		return nil
 	}
-	flags, read := LastFlags(memory), config.Recheck(memory.ConfigFile())
-	stored := last
+	stored, read := last, memory.ConfigFile()
+	// A copy of the assignment's folder is judged by its own files.
+	read.Path = memory.Relocate(read.Path)
+	last.Relocate(memory.Relocate)
+	flags, read := LastFlags(memory), config.Recheck(read)
 	near := FileNear(filepath.Join(out, ".."), ".")
 	// An older release may not have stored which file it read, and took other files for cases.
 	isOld := flags == nil

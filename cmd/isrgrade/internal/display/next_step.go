@@ -1,0 +1,53 @@
+package display
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+
+	"isrgrade/grader/class"
+	"isrgrade/grader/class/pages"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// NextStep suggests the "grades fill" command that puts the results into the platform's grade sheet. It writes nothing
+// if only a part of the class was graded, or if the layout of the download is neither that of Canvas nor that of
+// Moodle. The argument roster names the worksheet to fill in, or is "" if a new download is needed.
+func NextStep(w io.Writer, plan class.Plan, layout, roster string, summary pages.Summary) {
+	if plan.Shard.Count > 1 || len(plan.Only) > 0 || layout != "Canvas" && layout != "Moodle" {
+		return
+	}
+	if summary.Attention.NeedsDownload() {
+		fmt.Fprintln(w, NextDownload)
+		return
+	}
+	next := class.PlanFill(plan.Out, roster, summary.MaxScore)
+	if layout == "Moodle" && !plan.Students.IsWorksheet() {
+		fmt.Fprintln(w, "Only Moodle's grading worksheet shows who is late; batch reads it if you give it as --roster.")
+	}
+	sheet := cmp.Or(roster, next.Sheet, "NEW_DOWNLOAD")
+	step := "fill in the grading worksheet"
+	if layout == "Canvas" {
+		step = "export the gradebook as " + sheet + ", and fill it in"
+	} else if roster == "" {
+		step = "download the grading worksheet as " + sheet + " and then the submissions, run batch with both, " +
+			"and fill it in"
+	}
+	var flags []string
+	if sheet != next.Sheet && !osfile.SameFile(sheet, next.Sheet) {
+		flags = append(flags, "--sheet", sheet)
+	}
+	if next.NeedsColumn {
+		step += "; NAME is the assignment's name"
+		flags = append(flags, "--column", "NAME")
+	} else if !next.IsKnown && layout == "Canvas" {
+		step += "; if it has several assignments, add --column NAME"
+	}
+	if next.NeedsScale {
+		flags = append(flags, "--scale")
+	}
+	command := suggest.Example("grades fill --results %s %s --write-changes", plan.Out, flags)
+	fmt.Fprintf(w, "Next, %s:\n  %s\n", textfmt.Visible(step), textfmt.Visible(command))
+}

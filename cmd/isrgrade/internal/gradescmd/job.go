@@ -1,0 +1,171 @@
+package gradescmd
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"time"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/setup"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class"
+	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/internal/inputfile"
+	"isrgrade/internal/osfile"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+// A job is one run of "grades fill" or "grades verify".
+type job struct {
+	c   *console.Console
+	ctx *cli.Context
+
+	book     class.Grades
+	sheet    string // the file that --sheet names, or else the remembered one
+	download []byte // its content
+	filling  gradebook.Filling
+
+	isStale  bool // the download was filled before, and is too old to be filled again
+	isStored bool // the output folder now remembers the sheet and its flags
+}
+
+// maxDownloadAge is how long a download may be filled again, as after a decision that precedes the upload. Later, the
+// file has probably been uploaded, and the platform may have newer grades.
+const maxDownloadAge = time.Hour
+
+// A sheetProcess is the method of [gradebook.Sheet] that a subcommand of "grades" applies to a grade sheet: Fill or
+// Verify.
+type sheetProcess func(*gradebook.Sheet, []assessment.Assessment, gradebook.Options) (gradebook.Filling, error)
+
+// newJob reads the results and the sheet, and applies process to them.
+func newJob(c *console.Console, ctx *cli.Context, maxArgs int, process sheetProcess) (*job, error) {
+	j := &job{c: c, ctx: ctx, sheet: ctx.String("sheet")}
+	if ctx.String("results") == "" || ctx.NArg() > maxArgs {
+		return nil, j.askFor("the results and the sheet", "graded")
+	}
+	if err := j.readResults(); err != nil {
+		return nil, err
+	}
+	sheet, err := j.readSheet()
+	if err != nil {
+		return nil, err
+	}
+	if err := j.findUnseen(); err != nil {
+		return nil, err
+	}
+	if j.filling, err = process(sheet, j.book.Results, j.options()); err != nil {
+		return nil, usage.Wrap(err)
+	}
+	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a row,
+	// the sheet is probably that of another assignment.
+	if unknown := j.filling.Unknown; len(unknown) > 0 && len(j.filling.Names) == 0 {
+		const advice = "give the sheet of this assignment or, if the submissions have other ids such as GitHub's " +
+			"user names, run batch with a --roster that has both (the columns id and github_username)"
+		const text = "%s: no row matches any submission, such as %s; %s"
+		return nil, usage.Errorf(text, j.sheet, textfmt.Visible(unknown[0]), advice)
+	}
+	if info, err := os.Stat(j.sheet); err == nil && j.filling.IsDownload && j.book.HasFilled(j.download) {
+		j.isStale = info.Mode().IsRegular() && time.Since(info.ModTime()) > maxDownloadAge
+	}
+	return j, nil
+}
+
+// askFor returns the error for a command that lacks a flag.
+func (j *job) askFor(what, results string) error {
+	example := suggest.Example("grades %s --results %s --sheet FILE", j.ctx.Command.Name, results)
+	return usage.Errorf("give %s, as in: %s", textfmt.Visible(what), textfmt.Visible(example))
+}
+
+func (j *job) readResults() (err error) {
+	if j.book, err = setup.ReadGrades(j.ctx.String("results")); errors.As(err, new(*class.ReportsError)) {
+		return err
+	} else if err != nil {
+		return usage.Errorf("--results: %w", err)
+	}
+	return setup.CheckSettingsApplied(j.book.Folder())
+}
+
+func (j *job) readSheet() (sheet *gradebook.Sheet, err error) {
+	if j.sheet == "" {
+		if j.sheet, err = j.rememberedSheet(); err != nil {
+			return nil, err
+		}
+	}
+	if j.download, err = inputfile.Read(j.sheet, class.MaxSheetSize); err != nil {
+		return nil, usage.Errorf("--sheet: %w", err)
+	}
+	sheet, err = gradebook.Read(j.sheet, j.download)
+	return sheet, usage.Wrap(err)
+}
+
+// rememberedSheet returns the file that takes the place of an omitted --sheet.
+func (j *job) rememberedSheet() (string, error) {
+	paths, results := j.book.LastSheets(), j.ctx.String("results")
+	switch {
+	case len(paths) == 0:
+		return "", j.askFor("the platform's sheet, or a roster", results)
+	case len(paths) > 1:
+		return "", j.askFor("the sheet, because "+textfmt.QuoteAll(paths)+" had different students", results)
+	case !osfile.Exists(paths[0]):
+		return "", j.askFor("a new download, because "+paths[0]+" is gone", results)
+	}
+	return paths[0], nil
+}
+
+func (j *job) options() gradebook.Options {
+	ctx, last := j.ctx, j.book.LastFlags()
+	if ctx.IsSet("scale") {
+		last.Scale = ctx.Bool("scale")
+	}
+	if ctx.IsSet("column") && ctx.String("column") == "" {
+		last.Column, last.PlainColumn = "", ""
+	}
+	return j.book.SheetOptions(gradebook.Options{
+		Column: ctx.String("column"), Scale: ctx.Bool("scale"), Last: last,
+		Keep: ctx.Bool("keep"), ZeroMissing: ctx.Bool("zero-missing"), OnlyChanges: ctx.Bool("write-changes"),
+		Accept: ctx.StringSlice("accept"), Replace: ctx.StringSlice("replace"), WasFilled: j.book.HasFilled(j.download),
+	})
+}
+
+// findUnseen looks for work that the last batch did not see. If that fails, it refuses only to give zeros
+// and to verify, because the other scores are those of the results either way.
+func (j *job) findUnseen() error {
+	defer j.c.DelayExit()() // an archive is unpacked into a temporary folder
+	own := []string{j.sheet}
+	// The folders of old releases have no settings, and neither has a results file that was copied elsewhere.
+	if cfg, err := setup.LastConfig(j.book.Folder(), class.Recall(j.book.Folder())); err == nil {
+		own = append(own, cfg.Files()...)
+	}
+	if err := j.book.FindUnseen(own); err != nil && (j.ctx.Command.Name == "verify" || j.ctx.Bool("zero-missing")) {
+		return usage.Wrap(err)
+	}
+	return nil
+}
+
+// noteStored takes the error from recording the sheet in the output folder, and prints it as a note. It does not fail
+// the command, because what the command prints is still correct.
+func (j *job) noteStored(err error) {
+	if err != nil && !errors.As(err, new(*class.ReportsError)) {
+		const text = "note: %s; so the output folder does not remember this sheet\n"
+		fmt.Fprintf(j.c.Stderr, text, textfmt.Visible(err.Error()))
+		return
+	}
+	if err != nil {
+		fmt.Fprintf(j.c.Stderr, "note: %s\n", textfmt.Visible(err.Error()))
+	}
+	j.isStored = j.book.Folder() != "" && j.filling.Doubts == nil
+}
+
+func (j *job) printWarnings() {
+	for _, warning := range j.filling.Warnings {
+		fmt.Fprintf(j.c.Stderr, "warning: %s.\n", textfmt.Visible(warning))
+	}
+	if j.filling.Doubts != nil {
+		fmt.Fprintf(j.c.Stderr, "warning: %s\n", j.describeDoubts())
+	}
+}

@@ -1,0 +1,77 @@
+package gradescmd
+
+import (
+	"fmt"
+	"io"
+	"slices"
+
+	"github.com/urfave/cli/v2"
+
+	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/console"
+	"isrgrade/cmd/isrgrade/internal/display"
+	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/usage"
+	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/gradebook"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
+)
+
+func verify(c *console.Console, ctx *cli.Context) error {
+	j, err := newJob(c, ctx, 0, (*gradebook.Sheet).Verify)
+	if err != nil {
+		return err
+	}
+	if err := j.checkVerifiable(); err != nil {
+		return err
+	}
+	defer c.DelayExit()() // Ctrl-C waits for this function to return
+	j.noteStored(j.book.RememberVerified(j.filling, config.FindTrack))
+	display.EditedCSV(c.Stderr, j.book.EditedCSV)
+	agrees := false
+	err = c.Print(func(out io.Writer) { agrees = display.Verification(out, j.filling, j.book, j.sameSheet) })
+	j.printWarnings()
+	j.noteKnownFile()
+	if agrees && j.book.Folder() != "" && len(attention.NeedsAttention(j.book.Index())) > 0 {
+		fmt.Fprintf(c.Stderr, "note: some entries still need your attention; to list them, run: %s\n",
+			suggest.Command("decide %s", textfmt.Visible(j.book.Folder())))
+	}
+	if err == nil && !agrees {
+		return exit.ErrNotPassed
+	}
+	return err
+}
+
+// checkVerifiable refuses a file that does not show what the platform has, and an --accept that cannot be stored.
+func (j *job) checkVerifiable() error {
+	isOwnFile := j.book.IsFilledFile(j.sheet, j.filling)
+	switch {
+	case isOwnFile && j.filling.IsPlain:
+		return usage.Errorf("%s is a list of scores that grades fill wrote, and verify checks only a platform's "+
+			"download; to bring the list up to date, run the same grades fill again", j.sheet)
+	case isOwnFile:
+		const text = "%s is a file that grades fill wrote; upload it, download the sheet again, and verify that download"
+		return usage.Errorf(text, j.sheet)
+	case j.ctx.IsSet("accept") && j.book.Folder() == "":
+		const text = "--accept is stored in the output folder, and %s is not in one; give that folder as --results"
+		return usage.Errorf(text, j.ctx.String("results"))
+	}
+	return nil
+}
+
+// noteKnownFile says so if the verified sheet may not be a new download.
+func (j *job) noteKnownFile() {
+	wasFilled := j.book.HasFilled(j.download)
+	canFill := slices.ContainsFunc(j.filling.Differences, func(d gradebook.Difference) bool { return d.CanFill })
+	var remark string
+	switch {
+	case wasFilled && canFill:
+		remark = "a download that was filled before, so either it is old or the upload changed nothing"
+	case !wasFilled && j.book.HasWritten(j.sheet):
+		remark = "a file that grades fill wrote; only a fresh download shows what the platform has"
+	default:
+		return
+	}
+	fmt.Fprintf(j.c.Stderr, "note: %s is the same as %s\n", textfmt.Visible(j.sheet), remark)
+}
