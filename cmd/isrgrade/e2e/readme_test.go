@@ -49,8 +49,15 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	right, _, _ := examplePrograms(t)
+	ada := &exampleStudent{id: 101, firstName: "Ada", program: right}
+	course := &exampleCourse{students: []*exampleStudent{ada, {id: 102, firstName: "Ben"}}, format: canvasDownloads}
+	course.format.header = strings.Replace(course.format.header, "100.00", "20.00", 1)
 	dir, ran := t.TempDir(), 0
 	for line := range commandsOf(string(text)) {
+		if strings.Contains(line, "--roster") || strings.Contains(line, "grades verify") {
+			course.exchangeFiles(t, dir, line)
+		}
 		runCommand(t, dir, line)
 		if strings.HasPrefix(line, "isrgrade ") {
 			ran++
@@ -59,6 +66,7 @@ func TestIntegrationEveryCommandOfTheReadmeWorks(t *testing.T) {
 	if ran == 0 {
 		t.Error("the README shows no isrgrade command")
 	}
+	course.wantGrades(t, map[string]string{"Ada": "20.00", "Ben": ""})
 }
 
 func TestCIRunsTheMakeCommandsOfTheReadme(t *testing.T) {
