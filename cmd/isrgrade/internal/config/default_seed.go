@@ -54,15 +54,15 @@ func (c *Config) NewSeedNotes(place string) []string {
 	return []string{fmt.Sprintf(text, FileName, textfmt.Visible(place))}
 }
 
-// ChangeOfSeed returns a note if the settings give an autograder another hidden seed than it had.
+// ChangeOfSeed returns a note if the settings give an autograder another hidden seed than it had, or none.
 func (c *Config) ChangeOfSeed(exported *Config) []string {
 	if exported == nil {
 		return nil
 	}
 	before, now := exported.Suites.Hidden.Seed, c.Suites.Hidden.Seed
-	if before == nil || now == nil || *before == *now {
+	if before == nil || now != nil && *before == *now {
 		return nil
 	}
-	return []string{"the hidden seed differs from that of the earlier export, so the hidden cases differ, " +
+	return []string{"these settings lack the hidden seed of the earlier export, so the hidden cases differ, " +
 		"and scores may change"}
 }

@@ -56,3 +56,25 @@ func TestTheDefaultSeedYieldsToEveryOtherOrigin(t *testing.T) {
 		})
 	}
 }
+
+func TestAnUpdateSaysIfItLosesTheHiddenSeed(t *testing.T) {
+	one, two := new(uint64(1)), new(uint64(2))
+	for _, row := range []struct {
+		name        string
+		before, now *uint64
+		want        bool
+	}{
+		{"the same seed", one, new(*one), false},
+		{"another seed", one, two, true},
+		{"a file without a seed", one, nil, true},
+		{"the first seed", nil, two, false},
+	} {
+		t.Run(row.name, func(t *testing.T) {
+			var exported, cfg Config
+			exported.Suites.Hidden.Seed, cfg.Suites.Hidden.Seed = row.before, row.now
+			if notes := cfg.ChangeOfSeed(&exported); (notes != nil) != row.want {
+				t.Errorf("got %q", notes)
+			}
+		})
+	}
+}

@@ -56,15 +56,21 @@ func (o seededOutput) otherSeedNote() string {
 		name, textfmt.Visible(setup.RestoreCommand(o.name, config.FileName)))
 }
 
-// seededOutputs returns those of the current folder, ordered by name. It skips whatever it cannot read.
-func seededOutputs() (outputs []seededOutput) {
+// seededOutputs returns those of the current folder, and skips whatever it cannot read. The autograders come first,
+// because a complaint about one needs a settings file, whereas an output folder can show its hidden cases itself.
+func seededOutputs() []seededOutput {
+	var autograders, folders []seededOutput
 	entries, _ := os.ReadDir(".")
 	for _, entry := range entries {
-		if output := readOutput(entry.Name()); output.settings.Suites.Hidden.Seed != nil {
-			outputs = append(outputs, output)
+		switch output := readOutput(entry.Name()); {
+		case output.settings.Suites.Hidden.Seed == nil:
+		case output.isAutograder:
+			autograders = append(autograders, output)
+		default:
+			folders = append(folders, output)
 		}
 	}
-	return outputs
+	return append(autograders, folders...)
 }
 
 // readOutput returns the zero value if name is neither an output folder nor an autograder for Gradescope.
