@@ -106,7 +106,9 @@ func withFilledFile(sheets decision.Sheets, file filledSheet) decision.Sheets {
 		grade := &uploaded.Grade{Points: new(result.Points)}
 		// If a student had several submissions for one row, the row was filled in only from a submission whose points the
 		// instructor had set. The other submissions, and those without a score, get an empty grade.
-		if isSet, sharesRow := file.PointsSet[id]; sharesRow && !isSet || grade.Points.UnmarshalJSON([]byte(file.Scores[id])) != nil {
+		isSet, sharesRow := file.PointsSet[id]
+		score := file.Scores[id]
+		if sharesRow && !isSet || score == "" || grade.Points.UnmarshalJSON([]byte(score)) != nil {
 			grade.Points = nil
 		}
 		if !slices.ContainsFunc(sheets.Rows, func(row uploaded.Row) bool { return row.ID == id }) {

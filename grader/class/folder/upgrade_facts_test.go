@@ -1,0 +1,146 @@
+package folder
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/journal"
+	"isrgrade/grader/class/manifest"
+)
+
+func storeOf(t *testing.T, fields string) decision.Store {
+	t.Helper()
+	text := journal.WithChecksum([]byte(`{"shown": {}, ` + fields + "}"))
+	store, err := folderWith(t, files{"state/facts.json": string(text)}).decisions()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return store
+}
+
+func TestOnlyAnOldFinishedRunIsAskedForItsUngradedSubmissions(t *testing.T) {
+	upgrader := Upgrader{Unreported: func(Folder, manifest.Manifest) []string { return []string{"ada"} }}
+	for _, test := range []struct {
+		name  string
+		files files
+		want  int
+	}{
+		{"an old run", files{"state/run.json": `{"schema": "isrgrade-run/1"}`}, 1},
+		{"it was interrupted", files{"state/run.json": `{"schema": "isrgrade-run/1"}`, "state/unfinished": ""}, 0},
+		{"a later run", files{"state/run.json": `{"schema": "isrgrade-run/5", "values": {}}`}, 0},
+		{"no run", nil, 0},
+	} {
+		if state, err := folderWith(t, test.files).Load(nil, upgrader); err != nil || len(state.Run.Ungraded) != test.want {
+			t.Errorf("%s: %q are ungraded (%v)", test.name, state.Run.Ungraded, err)
+		}
+	}
+}
+
+func TestStoredFactsAreNotComputedAgain(t *testing.T) {
+	facts := journal.WithChecksum([]byte(`{"shown": {"ada": {"score": "80"}}}`))
+	err := folderWith(t, files{"state/facts.json": string(facts)}).Change(func(w *Writer) error {
+		state, err := w.Load(new(journal.Journal), Upgrader{
+			Facts: func(Folder, State) (decision.Store, error) { return decision.Store{}, nil },
+		})
+		if got := state.Store.Shown["ada"].Score; got != "80" {
+			t.Errorf("the score that was shown is %q", got)
+		}
+		return err
+	})
+	if err != nil {
+		t.Error(err)
+	}
+}
+
+func TestAnOverrideOfAnEarlyReleaseKeepsTheFilesThatItWasWrittenFor(t *testing.T) {
+	for _, test := range []struct {
+		name      string
+		basis     overrideBasis
+		now, want string
+	}{
+		{"the digest has only changed its form", overrideBasis{Content: "old"}, "new", "new"},
+		{"Ada has handed in again", overrideBasis{Content: "old", Changed: true}, "new", "old"},
+		{"her submission is gone", overrideBasis{Content: "old"}, "", "old"},
+		{"she had none", overrideBasis{Absent: true}, "new", ""},
+	} {
+		last := decision.Store{}.Clone()
+		last.Overrides["ada"] = decision.Record{
+			Adjustment: decision.Adjustment{Reviewed: true}, Facts: decision.Facts{Files: test.now},
+		}
+		store := storedRun{Bases: map[string]overrideBasis{"ada": test.basis}}.upgradeFacts(decision.Store{}.Clone(), last)
+		if got := store.Overrides["ada"].Facts.Files; got != test.want {
+			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
+		}
+	}
+}
+
+func TestAFilledSheetOfAnEarlyReleaseGivesTheGradesThatWereWritten(t *testing.T) {
+	store := storeOf(t, `"filled": [{"scores": {"ada": "80", "ben": "", "cy": "70", "dan": "60", "fay": "judge_error"},
+		"points_set": {"cy": false, "dan": true}}], "sheet_entries": `+fmt.Sprintf(
+		`[{"kind": %q, "id": "ada"}, {"kind": "match", "id": "ada"}, {"kind": %[1]q, "id": "eve"}]`, decision.KindNotInSheet))
+	var got []string
+	for _, row := range store.Rows {
+		if row.Grade.Points != nil {
+			got = append(got, row.ID+" "+row.Grade.Points.String())
+		}
+	}
+	for _, entry := range store.SheetEntries {
+		got = append(got, fmt.Sprint(entry.ID, " ", entry.Kind))
+	}
+	if want := []string{"ada 80", "dan 60", "ada match", fmt.Sprint("eve ", decision.KindNotInSheet)}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+// If a shard and the merged folder disagree on a student's points or program, the merged folder wins.
+func TestAShardsCommandOfAnEarlyReleaseIsOverruledOnlyWhereItDisagrees(t *testing.T) {
+	const a, b, points = `"program": "a.c"`, `"program": "b.c"`, `"points": 85`
+	for _, test := range []struct {
+		name, local string
+		inShard     []string
+		want        string
+		isListed    bool
+	}{
+		{"another program", a, []string{b}, "program a.c", true},
+		{"and then the same", a, []string{b, a}, "program a.c", false},
+		{"and then points", a, []string{b, points}, "program a.c, score set to 85", true},
+		{"other points, and then a program", points, []string{`"points": 70`, b}, "program b.c, score set to 85", true},
+		{"a note", points, []string{`"note": "oral"`}, `score set to 85 ("oral")`, false},
+		{"a second note", points + `, "note": "late"`, []string{`"note": "oral"`}, `score set to 85 ("late")`, false},
+	} {
+		const record = `{"kind": "command", "student": {"id": "ada"}, "shard": %q, "set": {%s}}`
+		records := []string{fmt.Sprintf(record, "", test.local)}
+		for _, set := range test.inShard {
+			records = append(records, fmt.Sprintf(record, "1/2", set))
+		}
+		store := storeOf(t, `"log": [`+strings.Join(records, ",")+"]")
+		if got := store.Describe("ada", nil, ""); got != test.want || (len(store.Conflicts["ada"]) > 0) != test.isListed {
+			t.Errorf("%s: the decision is %q, with the conflicts %v", test.name, got, store.Conflicts)
+		}
+	}
+}
+
+func TestAShardsCommandOfAnEarlyReleaseAddsToAnAcceptanceOfTheSameResult(t *testing.T) {
+	ours := decision.Record{
+		Adjustment: decision.Adjustment{Reviewed: true},
+		Facts:      decision.Facts{Files: "1", Score: "80", Entries: []string{"late"}},
+	}
+	for _, test := range []struct {
+		files, score, program, entries string
+		isReviewed                     bool
+	}{
+		{"1", "80", "", "copy late", true},
+		{"1", "80", "b.c", "copy late", false},
+		{"2", "80", "", "copy", false},
+		{"1", "70", "", "copy", false},
+	} {
+		theirs := decision.Record{Facts: decision.Facts{Files: test.files, Score: test.score, Entries: []string{"copy"}}}
+		got := withShardFacts(ours, theirs, decision.Adjustment{Program: test.program}, ours.Adjustment, true)
+		if strings.Join(got.Facts.Entries, " ") != test.entries || got.Adjustment.Reviewed != test.isReviewed {
+			t.Errorf("%+v: got %+v", test, got)
+		}
+	}
+}
