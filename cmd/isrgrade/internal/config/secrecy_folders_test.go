@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader"
+	"isrgrade/internal/lists"
 )
 
 func TestOnlyTheKeyOfHiddenCasesMayNameAFolderForSecrets(t *testing.T) {
@@ -13,17 +14,16 @@ func TestOnlyTheKeyOfHiddenCasesMayNameAFolderForSecrets(t *testing.T) {
 	for name, isForSecrets := range map[string]bool{
 		"secret": true, "course/Hidden": true, "course/hidden/": true, "hidden/cases": false, "secrets-of-isr": false,
 	} {
-		c := new(Config)
-		for key, folder := range c.CaseFolders() {
+		for _, key := range lists.Filter(Keys(), func(key Key) bool { return key.Folder != "" }) {
 			want, isKnown := isVisible[key.Name]
 			if !isKnown {
 				t.Fatalf("the test does not say whether students get the cases of %s", key.Name)
 			}
-			*folder = filepath.FromSlash(name)
+			c := new(Config)
+			*c.Field(key).(*string) = filepath.FromSlash(name)
 			if err := c.CheckSecrecy(nil); (err != nil) != (want && isForSecrets) {
 				t.Errorf("%s: %s: got the error %v", key.Name, name, err)
 			}
-			*folder = ""
 		}
 	}
 }
