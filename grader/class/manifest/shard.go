@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -17,10 +18,10 @@ type Shard struct {
 
 // ParseShard parses a shard written as index/count, such as "2/8".
 func ParseShard(text string) (Shard, error) {
-	first, second, found := strings.Cut(text, "/")
+	first, second, _ := strings.Cut(text, "/")
 	index, err1 := strconv.Atoi(first)
 	count, err2 := strconv.Atoi(second)
-	if !found || err1 != nil || err2 != nil || count < 1 || index < 1 || index > count {
+	if cmp.Or(err1, err2) != nil || index < 1 || index > count {
 		return Shard{}, fmt.Errorf("the shard is %q; give I/N with I from 1 to N, as in 1/4", text)
 	}
 	return Shard{index, count}, nil

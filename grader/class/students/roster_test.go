@@ -1,0 +1,87 @@
+package students
+
+import (
+	"strings"
+	"testing"
+)
+
+// joined returns a roster, and its gaps for submissions with the given ids.
+func joined(t *testing.T, text, ids string) (*Roster, []Student, *RosterGaps) {
+	t.Helper()
+	roster, err := ParseRoster("class.csv", []byte(text))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var class []Student
+	for id := range strings.FieldsSeq(ids) {
+		class = append(class, Student{ID: id, Program: id + ".c"})
+	}
+	return roster, class, roster.Join(class)
+}
+
+const (
+	worksheet = "Identifier,Status,Grade,Maximum Grade,Grade can be changed,Room\n" +
+		"Participant 1,Submitted for grading,,100,Yes,a\nParticipant 2,No submission,,100,No,b\n" +
+		"Participant 3,No submission,,100,Yes,c\n"
+	canvas = "Student,ID,SIS User ID,SIS Login ID,Section,Lab (7)\n    Points Possible,,,,,100\n" +
+		"\"Ash, Ada\",1,,ada,A,\n\"Birch, Ben\",2,,ben,A,\n"
+)
+
+func TestWhatIsSaidAboutTheColumnsOfARoster(t *testing.T) {
+	const (
+		read  = "read"
+		names = "read names"
+		ids   = "read ids"
+	)
+	for _, test := range []struct{ name, roster, ids, want string }{
+		{"ids and names", "id,name,room\nada,Ada,1\nben,Ben,2\n", "ada ben", ""},
+		{"nothing but ids", "id\nada\nben\n", "ada ben", ""},
+		{"names under an unknown heading", "id,who\nada,Ada\nben,Ben\n", "ada ben", names},
+		{"ids under an unknown heading", "name,Campus Code\nAda Ash,aa1\nBen Birch,bb2\n", "aa1 bb2", read},
+		{"half of the ids are unknown", "id,name,room\nada,Ada,1\nben,Ben,2\n", "x ben", ""},
+		{"all are, and there is another column", "id,name,room\nada,Ada,1\nben,Ben,2\n", "x y", ids},
+		{"all are, and there is none", "id,name\nada,Ada\nben,Ben\n", "x y", read},
+		{"a row has no id, and there is another column", "id,name,room\n,Ada,1\nben,Ben,2\n", "ben", read},
+		{"Moodle's columns are fixed", worksheet, "x y", read},
+		{"so are those of Canvas", canvas, "x y", read},
+	} {
+		roster, class, gaps := joined(t, test.roster, test.ids)
+		note, err := roster.CheckColumns(len(class), gaps)
+		got := ""
+		for _, part := range [][2]string{{"are read from", read}, {"to read names", " names"}, {"other ids", " ids"}} {
+			if strings.Contains(note, part[0]) {
+				got += part[1]
+			}
+		}
+		if err != nil || got != test.want {
+			t.Errorf("%s: got the note %q (%v); want advice on %q", test.name, note, err, test.want)
+		}
+	}
+}
+
+func TestWhoIsExpectedToGetNoZero(t *testing.T) {
+	const roster = "id,name\nada,Ada Ash\nben,Ben Birch\ncy,Cy Cedar\n"
+	for _, test := range []struct{ name, roster, ids, want string }{
+		{"Ben has simply handed in nothing", roster, "ada cy", ""},
+		{"a file may be Ben's", roster, "ada ben-final", "ben"},
+		{"it may be Ada's, who has another", roster, "ada ada-final", ""},
+		{"a grade is locked", worksheet, "1", "2"},
+	} {
+		_, _, gaps := joined(t, test.roster, test.ids)
+		var got []string
+		for _, person := range gaps.WithoutZero {
+			got = append(got, person.ID)
+		}
+		if strings.Join(got, " ") != test.want {
+			t.Errorf("%s: got %v, want %q", test.name, gaps.WithoutZero, test.want)
+		}
+	}
+}
+
+func TestWhichCellsMeanOnTime(t *testing.T) {
+	for cell, want := range map[string]string{"00:00:00": "", "No": "", "FALSE": "", "00:10:00": "00:10:00", "yes": "yes"} {
+		if got := lateText(cell); got != want {
+			t.Errorf("%s: got %q, want %q", cell, got, want)
+		}
+	}
+}
