@@ -18,6 +18,12 @@ func TestACopyIsGeneratedOnlyWhileItsSourceIsThere(t *testing.T) {
 		"src/index.js src/index.ts tsconfig.json": true,
 		"dist/index.js src/other.ts":              false,
 		"js/main.js ts/main.ts":                   false,
+		"lib/index.js src/index.ts":               true,
+		"dist/index.js tests/index.ts":            false,
+		"js/main.js ts/main.ts tsconfig.json":     false,
+		"dist/index.js src/index.py":              false,
+		"dist/index.py src/index.ts":              false,
+		"build/lib/isr.py build/lib2/isr.py":      false,
 		"tempCodeRunnerFile.py leader.py":         true,
 		"tempCodeRunnerFile.py leader.c a/b.py":   false,
 	} {

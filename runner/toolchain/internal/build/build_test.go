@@ -1,0 +1,130 @@
+//go:build unix
+
+package build
+
+import (
+	"context"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"isrgrade/runner"
+	"isrgrade/runner/toolchain/internal/installed"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+)
+
+func TestWhatIsCompiledInAStepOfItsOwn(t *testing.T) {
+	for _, test := range []struct {
+		name, language, build, sources, library string
+		steps                                   int
+	}{
+		{"C beside C++", "C++", "{cxx} {sources}", "main.cpp log.c", "", 2},
+		{"only C++", "C++", "{cxx} {sources}", "main.cpp log.cpp", "", 1},
+		{"a step that takes no sources", "C++", "{cxx} a.o", "main.cpp log.c", "", 1},
+		{"the library of a crate", "Rust", "{rustc} {main}", "main.rs", "isr", 2},
+		{"a crate without one", "Rust", "{rustc} {main}", "main.rs", "", 1},
+		{"a step of another tool", "Rust", "{cc} a.o", "main.rs", "isr", 1},
+	} {
+		r := recipe.Recipe{Language: lang.Language{Name: test.language, Build: test.build}}
+		r.Sources = strings.Fields(test.sources)
+		r.Library = recipe.Crate{Name: test.library, Source: "lib.rs"}
+		c := replies(nil)
+		if _, err := c.builder().Compile(t.Context(), copyWith(t, nil), r, nil); err != nil || len(c.tried) != test.steps {
+			t.Errorf("%s: ran %q (%v)", test.name, c.tried, err)
+		}
+	}
+}
+
+func TestOnlyAFailedLinkLacksADefinition(t *testing.T) {
+	const missing = "a.o: undefined reference to `f'"
+	for _, test := range []struct {
+		ending runner.Ending
+		output string
+		want   bool
+	}{{runner.Exited, missing, true}, {runner.Exited, errorA, false}, {runner.WallLimit, missing, false}} {
+		err := &CompileError{Outcome: runner.Outcome{Ending: test.ending}, Output: []byte(test.output)}
+		if LacksDefinition(err) != test.want {
+			t.Errorf("%+v: got %t", test, !test.want)
+		}
+	}
+}
+
+func TestWhichErrorsLieInTheProgramItself(t *testing.T) {
+	const main = "#include \"log.h\"\n#include \"inc/mark.h\"\nFollower draft;\n"
+	file := filepath.Join(copyWith(t, map[string]string{"main.cpp": main}).Src, "main.cpp")
+	for _, test := range []struct {
+		blamed, output string
+		want           bool
+	}{
+		{"", errorA, true}, {"log.cpp", errorA, true}, {"mark.cpp", errorA, true}, {"Follower.cpp", errorA, true},
+		{"draft.cpp", errorA, false}, {"Other.cpp", errorA, false}, {"log.cpp", "multiple definition of `leo'", false},
+	} {
+		got := IsInMainOrItsModule(&CompileError{Output: []byte(test.output)}, strings.Fields(test.blamed), file)
+		if got != test.want {
+			t.Errorf("%+v: got %t", test, got)
+		}
+	}
+}
+
+func TestEachMissingHeaderIsAdvisedOnce(t *testing.T) {
+	const (
+		limits = "a.cpp:1:1: error: 'numeric_limits' is not a member of 'std'\n"
+		sort   = "a.cpp:1:1: error: 'sort' is not a member of 'std'\n"
+	)
+	suggests := func(header string) string { return "note: 'x' is defined in header '<" + header + ">'\n" }
+	for _, test := range []struct{ rejection, warnings, want string }{
+		{limits, "", "<limits>"},
+		{limits + suggests("limits"), "", "<limits>"},
+		{limits + suggests("cstdint"), "", "<limits> <cstdint>"},
+		{sort + suggests("algorithm"), "", "<algorithm>"},
+		{errorA, "", "Correct"},
+		{"", suggests("cstdint"), ""},
+	} {
+		built := Result{Output: []byte(test.warnings)}
+		if test.rejection != "" {
+			built.Rejection = []byte(test.rejection)
+			built.firstRejection = built.Rejection
+		}
+		if got := built.Notes(); !slices.EqualFunc(got, strings.Fields(test.want), strings.Contains) {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestOnlyTheGoPackagesThatASourceNamesAreCompiledAhead(t *testing.T) {
+	w := copyWith(t, map[string]string{"a.go": `import "net/http"`, "b.go": `import "fmt"`, "notes.txt": `"regexp"`})
+	if got := mentionedPackages(w.Src, []string{"regexp", "net/http", "log"}); !slices.Equal(got, []string{"net/http"}) {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestAVersionIsShownOnlyIfTheCompilerHasToldIt(t *testing.T) {
+	l := lang.Language{Build: "{cc}", Needs: []installed.Need{{Role: "cc"}}}
+	for _, test := range []struct {
+		outcome runner.Outcome
+		want    string
+	}{
+		{runner.Outcome{Ending: runner.Exited}, "gcc 16"},
+		{runner.Outcome{Ending: runner.Exited, ExitCode: 1}, ""},
+		{runner.Outcome{Ending: runner.WallLimit}, ""},
+	} {
+		test.outcome.Stdout = []byte("gcc 16\n")
+		failed := new(CompileError)
+		b := Builder{Runner: endingRunner{outcome: test.outcome}, Finder: installed.NewFinder("")}
+		if err := b.withCompilerVersion(t.Context(), failed, l, nil); err != failed || failed.Version != test.want {
+			t.Errorf("after %v: got %q (%v)", test.outcome.Ending, failed.Version, err)
+		}
+	}
+}
+
+// An endingRunner ends every run in the same way.
+type endingRunner struct {
+	runner.Runner
+	outcome runner.Outcome
+}
+
+func (r endingRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
+	return r.outcome, nil
+}

@@ -1,0 +1,142 @@
+package recipe
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"isrgrade/runner/toolchain/internal/lang"
+)
+
+func TestWhichFileOfAFolderIsItsProgram(t *testing.T) {
+	const (
+		code     = "print(1)\n"
+		mainOfGo = "package main\nfunc main() {}\n"
+		toDist   = `{"main": "dist/isr.js"}`
+	)
+	for _, test := range []struct {
+		name  string
+		files texts
+		want  string
+	}{
+		{"an empty main file", texts{"main.py": "", "isr.py": code}, "isr.py"},
+		{"the main function is in the second file", texts{"a.c": "int a;", "b.c": mainOfC}, "b.c"},
+		{"a Makefile of CMake", texts{"Makefile": "# CMAKE generated file\n", "isr.c": mainOfC}, "isr.c"},
+		{"notes beside the only folder", texts{"notes.txt": "a", "hw/isr.py": code}, "isr.py"},
+		{"tests and docs beside it", texts{"docs/a": "", "hw/isr.py": code, "test/a": "", "tests/a": ""}, "isr.py"},
+		{"a package names its TypeScript", texts{"package.json": `{"main": "isr.ts"}`, "isr.ts": code}, "isr.ts"},
+		{"it names tsc's output", texts{"package.json": toDist, "tsconfig.json": "{}", "src/isr.ts": code}, "src/isr.ts"},
+		{"it does not use tsc", texts{"package.json": toDist, "dist/isr.js": code, "src/isr.ts": code}, "dist/isr.js"},
+		{"it names a text", texts{"package.json": `{"main": "a.txt"}`, "a.txt": "a", "index.js": code}, "index.js"},
+		{"a Go module", texts{"go.mod": "module a", "_old.go": "", "cmd/main.go": mainOfGo, "x/a.txt": mainOfGo}, "go.mod"},
+	} {
+		w := copyOf(t, test.files)
+		r, err := Recognize(&w, "")
+		if got := r.MainFile(w.ProgramDir); err != nil || got != test.want {
+			t.Errorf("%s: got %s (%v), want %s", test.name, got, err, test.want)
+		}
+	}
+}
+
+func TestTheMainPackagesOfAModuleWhoseFolderGoWouldIgnore(t *testing.T) {
+	const main = "package main\n"
+	w := copyOf(t, texts{"_hw/_a.txt": "", "_hw/a/main.go": main, "_hw/b/main.txt": main, "_hw/c/a.go": "broken"})
+	if got := strings.Join(mainPackages(filepath.Join(w.Src, "_hw")), " "); got != "a" {
+		t.Errorf("got %q, want a", got)
+	}
+}
+
+func TestAShebangDecidesOnlyForAnUnknownOrSecondaryExtension(t *testing.T) {
+	const python = "#!/usr/bin/env python3\n"
+	for _, test := range []struct {
+		name, text string
+		byShebang  bool
+	}{{"a.sh", python, true}, {"a", python, true}, {"a.sh", "echo", false}, {"a.js", python, false}} {
+		w := copyOf(t, texts{test.name: test.text})
+		want := lang.OfProgram([]byte(python)).Name
+		single, err := RecognizeFile(w, "", test.name)
+		inFolder := FromUsedSources(filepath.Join(w.Src, test.name), w.Src)
+		for _, r := range []Recipe{single, inFolder} {
+			if err != nil || (r.Language.Name == want) != test.byShebang || !test.byShebang && !r.Language.MatchesFile(test.name) {
+				t.Errorf("%+v: got %s (%v)", test, r.Language.Name, err)
+			}
+		}
+	}
+}
+
+func TestWhichOtherVersionOfAScriptMayBeMeant(t *testing.T) {
+	naming := func(main string) string { return `{"main": "` + main + `"}` }
+	for _, test := range []struct {
+		name    string
+		files   texts
+		want    string
+		isNamed bool
+	}{
+		{"one of the same name", texts{"isr.js": "a"}, "isr.js", false},
+		{"the package names one", texts{"package.json": naming("app.js"), "app.js": "a"}, "app.js", true},
+		{"that is missing", texts{"package.json": naming("app.js")}, "", false},
+		{"that is tsc's output", texts{"package.json": naming("dist/app.js"), "dist/app.js": "a"}, "", false},
+		{"that is the graded file", texts{"package.json": naming("isr.ts"), "isr.ts": "a"}, "", false},
+		{"that is outside", texts{"package.json": naming("../app.js"), "../app.js": "a"}, "", false},
+		{"the package is outside", texts{"../package.json": naming("app.js"), "../app.js": "a"}, "", false},
+	} {
+		w, r := copyOf(t, test.files), Recipe{Language: lang.TypeScript(), Sources: []string{"isr.ts"}}
+		if got, isNamed := r.OtherScript(w); got != test.want || isNamed != test.isNamed {
+			t.Errorf("%s: got %q, %t", test.name, got, isNamed)
+		}
+		r.IsCourseEntryPoint = true
+		if got, _ := r.OtherScript(w); got != "" {
+			t.Errorf("%s: got %q, although the course names the file", test.name, got)
+		}
+	}
+}
+
+func TestAnotherVersionOfASourceIsListedUnlessSomethingHasChosen(t *testing.T) {
+	const log = "int leo(void) { return 0; }\n"
+	w := copyOf(t, texts{"main.c": "int leo(void);\nint main(void) { return leo(); }", "log.c": log, "log2.c": log + "\n"})
+	plain := recipeIn("C", "main.c", "log.c")
+	byCMake, inCourse := plain, plain
+	byCMake.IsListedByCMake = true
+	inCourse.IsCourseEntryPoint = true
+	if a, b, c := plain.Alternatives(w), byCMake.Alternatives(w), inCourse.Alternatives(w); len(a) != 1 || b != nil || c != nil {
+		t.Errorf("got %v, with CMake %v, and in the course %v; want only one in the first", a, b, c)
+	}
+}
+
+func TestAManifestAboveTheSubmissionCountsOnlyForTheUsersOwnFile(t *testing.T) {
+	w := copyOf(t, texts{"../Cargo.toml": "[package]\nedition = \"2024\"\n", "../go.mod": "module a\n", "main.go": ""})
+	for root, want := range map[string]string{"": "--edition 2024", w.Src: ""} {
+		r := recipeIn("Rust").WithStatedStandard(filepath.Join(w.Src, "main.rs"), root)
+		if got := r.Language.Standards.Stated; got != want {
+			t.Errorf("below %q: got %q, want %q", root, got, want)
+		}
+	}
+	for root, want := range map[string]bool{w.Root: true, w.Src: false} {
+		env := strings.Join(FromUsedSources(filepath.Join(w.Src, "main.go"), root).Language.BuildEnv, " ")
+		if isInModule := !strings.Contains(env, "GO111MODULE=off"); isInModule != want {
+			t.Errorf("below %s, the file is in a module: %t", root, isInModule)
+		}
+	}
+}
+
+func TestAFileIsBuiltWithItsProjectOnlyIfItIsAmongTheProjectsSources(t *testing.T) {
+	l := lang.Named("Rust")
+	for _, test := range []struct {
+		file, manifest string
+		isHome, want   bool
+	}{
+		{"src/main.rs", "Cargo.toml", false, true},
+		{"try/main.rs", "Cargo.toml", false, false},
+		{"src/main.rs", "notes.txt", false, false},
+		{"src/main.rs", "Cargo.toml", true, false},
+	} {
+		w := copyOf(t, texts{test.manifest: "[package]", test.file: "fn main() {}"})
+		if test.isHome {
+			t.Setenv("HOME", w.Src)
+			t.Setenv("USERPROFILE", w.Src)
+		}
+		if _, got := WithSiblings(filepath.Join(w.Src, test.file), l); got != test.want {
+			t.Errorf("%+v: got %t", test, got)
+		}
+	}
+}

@@ -1,0 +1,156 @@
+package toolchain
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"isrgrade/runner/toolchain/internal/installed"
+	"isrgrade/runner/toolchain/internal/lang"
+	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
+)
+
+// builtFrom returns a program as if it had been built from the given files.
+func builtFrom(t *testing.T, language, main string, files map[string]string) Prepared {
+	t.Helper()
+	root, all := t.TempDir(), fstest.MapFS{}
+	for name, text := range files {
+		all[name] = &fstest.MapFile{Data: []byte(text)}
+	}
+	if err := os.CopyFS(root, all); err != nil {
+		t.Fatal(err)
+	}
+	state := &buildState{
+		dir:    workspace.Dir{Src: root, ProgramDir: root},
+		recipe: recipe.Recipe{Language: lang.Named(language), Sources: []string{main}},
+	}
+	return Prepared{Language: language, Folder: root, Root: root, build: state}
+}
+
+func TestOnlyAToolsRefusalLetsAnotherBuildCount(t *testing.T) {
+	for err, want := range map[error]bool{
+		new(CompileError): true, new(UsageError): true, new(MachineError): true, errors.New("no memory"): false,
+	} {
+		if IsRefusal(err) != want {
+			t.Errorf("%T is a refusal: %t", err, !want)
+		}
+	}
+}
+
+func TestWhichSourcesMayBeEdited(t *testing.T) {
+	p := builtFrom(t, "C", "main.c", map[string]string{
+		"main.c": "#include \"log_old.h\"\n", "log_old.h": "", "isr.h": "", "isr.c": "", "try.c": "", "notes.txt": "",
+		"isr_old.c": "", "tests/a.c": "", "vendor/a.c": "", "node_modules/a.c": "",
+	})
+	p.build.recipe.UnusedSources = []string{"try.c"}
+	if _, got := p.EditableSources(); strings.Join(got, " ") != "main.c isr.c isr.h log_old.h" {
+		t.Errorf("got %q", got)
+	}
+}
+
+func TestTheUsedSourcesAreCodeAndNoData(t *testing.T) {
+	for _, test := range []struct{ language, main, text, want string }{
+		{"C", "main.c", "#include \"log.h\"\nchar *name = \"data.txt\";", "log.h main.c"},
+		{"Python", "main.py", `open("data.txt"); open("log.h")`, "main.py"},
+	} {
+		p := builtFrom(t, test.language, test.main, map[string]string{test.main: test.text, "log.h": "", "data.txt": ""})
+		texts, _ := p.UsedSources()
+		if got := strings.Join(slices.Sorted(maps.Keys(texts)), " "); got != test.want {
+			t.Errorf("%s: got %s, want %s", test.language, got, test.want)
+		}
+	}
+}
+
+func TestAGoProgramHasEachOfItsModulesPackagesOnce(t *testing.T) {
+	const imports = "package a\nimport \"isr/log\"\nimport \"isr/mark\"\n"
+	p := builtFrom(t, "Go", "main.go", map[string]string{
+		"go.mod": "module isr\n", "main.go": imports, "mark/a.go": "package mark\nimport \"isr/log\"\n", "log/a.go": "",
+	})
+	if files, packages := p.goSources(); len(files) != 3 || len(packages) != 2 {
+		t.Errorf("got %q and %q", files, packages)
+	}
+}
+
+func TestWhichMainFileAProjectsExecutableMayComeFrom(t *testing.T) {
+	const main = "int main(void) {}\n"
+	p := builtFrom(t, "C", "", map[string]string{
+		"hw/a.c": main, "hw/isr.c": main, "hw/used.c": main, "hw/used/log.c": "int leo;", "hw/isr.py": "print()",
+		"hw/tests/isr.c": main, "other/isr.c": main,
+	})
+	p.Folder = filepath.Join(p.Root, "hw")
+	p.Spec.Argv = []string{"isr"}
+	p.BuildOutput = []byte("cc used/log.c used.c")
+	if got := strings.Join(p.mainFiles(), " "); got != "hw/isr.c hw/used.c" {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestAVariantIsTriedOnlyIfItCanChangeTheOutput(t *testing.T) {
+	for source, want := range map[string]int{"for (auto x : make().items()) {}": 1, "for (auto x : items) {}": 0} {
+		p := builtFrom(t, "C++", "main.cpp", map[string]string{"main.cpp": source})
+		p.build.recipe.Standard = "-std=gnu++20"
+		if got := p.Variants(); len(got) != want || p.NeedsVariant("C++23", nil) {
+			t.Errorf("%s: got %q", source, got)
+		}
+	}
+	if command := (Prepared{}); command.Variants() != nil || command.NeedsVariant("", nil) || command.HasDebugBuild() {
+		t.Error("a command has another build")
+	}
+}
+
+func TestWhichCommandRunsATypeScriptFile(t *testing.T) {
+	for command, want := range map[string]string{
+		"tsx main.ts": "main.ts", "npx -y --offline tsx@4 main.ts a": "main.ts",
+		"npx -y": "", "node main.ts": "", "tsx main.js": "", "sudo tsx main.ts": "",
+	} {
+		if got, _ := tsxProgram(strings.Fields(command)); got.Path != want {
+			t.Errorf("%s: got %q, want %q", command, got.Path, want)
+		}
+	}
+}
+
+func TestTheMainFileOfAPartOfAGoWorkspace(t *testing.T) {
+	const main = "package main\nfunc main() {}\n"
+	p := builtFrom(t, "Go", "", map[string]string{
+		"ws/go.work": "", "ws/main.go": main, "alone/main.go": main,
+		"ws/app/a.go": "package main\n", "ws/app/b.txt": main, "ws/app/isr.go": main,
+	})
+	for folder, want := range map[string]string{"ws/app": "isr.go", "ws": "", "alone": ""} {
+		if got, _ := mainInWorkspace(filepath.Join(p.Root, folder)); got != want {
+			t.Errorf("%s: got %q, want %q", folder, got, want)
+		}
+	}
+}
+
+func TestWhichFilesAreSources(t *testing.T) {
+	for name, want := range map[string]bool{"a.py": true, "a.hpp": true, "hw/Makefile": true, "notes.txt": false} {
+		_, hasComments := CommentsOf(filepath.Ext(name))
+		if IsSource(name) != want || hasComments != (want && name != "hw/Makefile") {
+			t.Errorf("%s is a source: %t; has comments: %t", name, IsSource(name), hasComments)
+		}
+	}
+}
+
+func TestOnlyAnOldToolIsListedAsOlder(t *testing.T) {
+	l := lang.Language{Needs: []installed.Need{{Role: "cc", Listed: "GCC"}}}
+	for version, want := range map[string]int{"gcc (GCC) 9.1.0": 1, "gcc (GCC) 99.1.0": 0, "unknown": 0} {
+		if got := olderReleases(l, []FoundTool{{Name: "cc", Version: version}}); len(got) != want {
+			t.Errorf("%s: got %v", version, got)
+		}
+	}
+}
+
+func TestAnInstalledCopyOfALibraryIsNotTheStudentsOwnModule(t *testing.T) {
+	for file, want := range map[string]int{"lib/six.py": 0, "lib/site-packages/six.py": 1} {
+		p := builtFrom(t, "Python", "", map[string]string{"main.py": "import six\n", file: "import numpy\n"})
+		if got := libraryNote(p.Root, p.Root, filepath.Join(p.Root, "main.py")); len(got) != want {
+			t.Errorf("with %s: got %q", file, got)
+		}
+	}
+}
