@@ -42,7 +42,9 @@ func TestAHabitOfCIsReportedAtItsLine(t *testing.T) {
 		"char *s = \"one \\\ntwo\";\n":          "main.c:3",
 		`fprintf(stderr, "%I64d", leo);` + "\n": "main.c:2",
 	} {
-		for line, pattern := range map[string]*regexp.Regexp{redirectingLine: redirection, formattingLine: windowsFormat} {
+		for line, pattern := range map[string]*regexp.Regexp{
+			redirectingLine: redirection, formattingLine: windowsFormat,
+		} {
 			if place, _ := findCompiled(programOfC(t, before+line, "freopen %I64d"), pattern); place != want {
 				t.Errorf("%q: got %q, want %s", before+line, place, want)
 			}

@@ -66,16 +66,19 @@ func TestWhenCMakeBuildsAProgram(t *testing.T) {
 		{"a typo, and CMake is missing", other, "TYPO", without, "direct typo", "CMake is not installed"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			path := folder(t, files{"CMakeLists.txt": test.lists, "main.c": "int main(void) {} // " + test.source + "\n"})
+			path := folder(t, files{"CMakeLists.txt": test.lists,
+				"main.c": "int main(void) {} // " + test.source + "\n"})
 			submission := toolchain.Submission{Path: path, Program: &toolchain.Program{Name: "main.c", Default: true}}
-			p, err := toolchain.Prepare(t.Context(), r, submission, toolchain.Options{Tools: test.tools, CacheRoot: cacheRoot})
+			p, err := toolchain.Prepare(t.Context(), r, submission,
+				toolchain.Options{Tools: test.tools, CacheRoot: cacheRoot})
 			got := string(compilerOutput(err))
 			if err == nil {
 				defer p.Close()
 				got = run(t, r, p, "")
 			}
 			doubt := strings.Join(p.Duplicates, " ")
-			if !strings.Contains(got, test.want) || !strings.Contains(doubt, test.doubt) || test.doubt == "" && doubt != "" {
+			if !strings.Contains(got, test.want) || !strings.Contains(doubt, test.doubt) ||
+				test.doubt == "" && doubt != "" {
 				t.Errorf("got %q (%v), with the doubt %q; want %q and %q", got, err, doubt, test.want, test.doubt)
 			}
 		})

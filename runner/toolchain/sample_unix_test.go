@@ -38,7 +38,10 @@ func TestWhenTheMachineIsBlamedForAScriptsFailure(t *testing.T) {
 		{"the interpreter fails at its end", exits(1, echo), false, true},
 		{"nothing can be executed", exits(126, ""), true, true},
 		{"the machine is overloaded", fixedRunner{outcome: runner.Outcome{Ending: runner.WallLimit}}, true, true},
-		{"the runner fails", fixedRunner{outcome: runner.Outcome{Ending: runner.Signaled}, err: errors.ErrUnsupported}, false, true},
+		{
+			"the runner fails", fixedRunner{outcome: runner.Outcome{Ending: runner.Signaled},
+				err: errors.ErrUnsupported}, false, true,
+		},
 	} {
 		shell := checkShell(t.Context(), test.runner, runner.Limits{})
 		sample := runSample(t.Context(), test.runner, "sh", "main", "#!/bin/sh", Options{}, runner.Limits{})

@@ -59,7 +59,8 @@ func TestTheUsedSourcesAreCodeAndNoData(t *testing.T) {
 		{"C", "main.c", "#include \"log.h\"\nchar *name = \"data.txt\";", "log.h main.c"},
 		{"Python", "main.py", `open("data.txt"); open("log.h")`, "main.py"},
 	} {
-		p := builtFrom(t, test.language, test.main, map[string]string{test.main: test.text, "log.h": "", "data.txt": ""})
+		p := builtFrom(t, test.language, test.main,
+			map[string]string{test.main: test.text, "log.h": "", "data.txt": ""})
 		texts, _ := p.UsedSources()
 		if got := strings.Join(slices.Sorted(maps.Keys(texts)), " "); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.language, got, test.want)

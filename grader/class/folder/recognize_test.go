@@ -45,7 +45,8 @@ func TestWhichFoldersAreOutputFolders(t *testing.T) {
 
 func TestReportsMayBeReplacedOnlyIfARunWroteThem(t *testing.T) {
 	reports := files{
-		JSONFile: `{"schema": "isrgrade-class/1"}`, CSVFile: "id,name,program,score\n", IndexFile: `<a href="students/a">`,
+		JSONFile: `{"schema": "isrgrade-class/1"}`, CSVFile: "id,name,program,score\n",
+		IndexFile: `<a href="students/a">`,
 	}
 	wantOutput := func(name string, all files, want bool) {
 		if _, got := folderWith(t, all).Files(); got != want {

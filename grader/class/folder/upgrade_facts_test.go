@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/internal/lists"
 )
 
 func storeOf(t *testing.T, fields string) decision.Store {
@@ -33,7 +34,8 @@ func TestOnlyAnOldFinishedRunIsAskedForItsUngradedSubmissions(t *testing.T) {
 		{"a later run", files{"state/run.json": `{"schema": "isrgrade-run/5", "values": {}}`}, 0},
 		{"no run", nil, 0},
 	} {
-		if state, err := folderWith(t, test.files).Load(nil, upgrader); err != nil || len(state.Run.Ungraded) != test.want {
+		state, err := folderWith(t, test.files).Load(nil, upgrader)
+		if err != nil || len(state.Run.Ungraded) != test.want {
 			t.Errorf("%s: %q are ungraded (%v)", test.name, state.Run.Ungraded, err)
 		}
 	}
@@ -70,7 +72,8 @@ func TestAnOverrideOfAnEarlyReleaseKeepsTheFilesThatItWasWrittenFor(t *testing.T
 		last.Overrides["ada"] = decision.Record{
 			Adjustment: decision.Adjustment{Reviewed: true}, Facts: decision.Facts{Files: test.now},
 		}
-		store := storedRun{Bases: map[string]overrideBasis{"ada": test.basis}}.upgradeFacts(decision.Store{}.Clone(), last)
+		store := storedRun{Bases: map[string]overrideBasis{"ada": test.basis}}.upgradeFacts(decision.Store{}.Clone(),
+			last)
 		if got := store.Overrides["ada"].Facts.Files; got != test.want {
 			t.Errorf("%s: got %q, want %q", test.name, got, test.want)
 		}
@@ -80,7 +83,8 @@ func TestAnOverrideOfAnEarlyReleaseKeepsTheFilesThatItWasWrittenFor(t *testing.T
 func TestAFilledSheetOfAnEarlyReleaseGivesTheGradesThatWereWritten(t *testing.T) {
 	store := storeOf(t, `"filled": [{"scores": {"ada": "80", "ben": "", "cy": "70", "dan": "60", "fay": "judge_error"},
 		"points_set": {"cy": false, "dan": true}}], "sheet_entries": `+fmt.Sprintf(
-		`[{"kind": %q, "id": "ada"}, {"kind": "match", "id": "ada"}, {"kind": %[1]q, "id": "eve"}]`, decision.KindNotInSheet))
+		`[{"kind": %q, "id": "ada"}, {"kind": "match", "id": "ada"}, {"kind": %[1]q, "id": "eve"}]`,
+		decision.KindNotInSheet))
 	var got []string
 	for _, row := range store.Rows {
 		if row.Grade.Points != nil {
@@ -90,7 +94,8 @@ func TestAFilledSheetOfAnEarlyReleaseGivesTheGradesThatWereWritten(t *testing.T)
 	for _, entry := range store.SheetEntries {
 		got = append(got, fmt.Sprint(entry.ID, " ", entry.Kind))
 	}
-	if want := []string{"ada 80", "dan 60", "ada match", fmt.Sprint("eve ", decision.KindNotInSheet)}; !slices.Equal(got, want) {
+	want := []string{"ada 80", "dan 60", "ada match", fmt.Sprint("eve ", decision.KindNotInSheet)}
+	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
@@ -108,6 +113,8 @@ func TestAShardsCommandOfAnEarlyReleaseIsOverruledOnlyWhereItDisagrees(t *testin
 		{"and then the same", a, []string{b, a}, "program a.c", false},
 		{"and then points", a, []string{b, points}, "program a.c, score set to 85", true},
 		{"other points, and then a program", points, []string{`"points": 70`, b}, "program b.c, score set to 85", true},
+		{"only a program in the shard", points, []string{b}, "program b.c, score set to 85", false},
+		{"only points in the shard", a, []string{points}, "program a.c, score set to 85", false},
 		{"a note", points, []string{`"note": "oral"`}, `score set to 85 ("oral")`, false},
 		{"a second note", points + `, "note": "late"`, []string{`"note": "oral"`}, `score set to 85 ("late")`, false},
 	} {
@@ -117,7 +124,8 @@ func TestAShardsCommandOfAnEarlyReleaseIsOverruledOnlyWhereItDisagrees(t *testin
 			records = append(records, fmt.Sprintf(record, "1/2", set))
 		}
 		store := storeOf(t, `"log": [`+strings.Join(records, ",")+"]")
-		if got := store.Describe("ada", nil, ""); got != test.want || (len(store.Conflicts["ada"]) > 0) != test.isListed {
+		got := store.Describe("ada", nil, "", 0)
+		if got != test.want || (len(store.Conflicts["ada"]) > 0) != test.isListed {
 			t.Errorf("%s: the decision is %q, with the conflicts %v", test.name, got, store.Conflicts)
 		}
 	}
@@ -137,10 +145,34 @@ func TestAShardsCommandOfAnEarlyReleaseAddsToAnAcceptanceOfTheSameResult(t *test
 		{"2", "80", "", "copy", false},
 		{"1", "70", "", "copy", false},
 	} {
-		theirs := decision.Record{Facts: decision.Facts{Files: test.files, Score: test.score, Entries: []string{"copy"}}}
+		theirs := decision.Record{
+			Facts: decision.Facts{Files: test.files, Score: test.score, Entries: []string{"copy"}},
+		}
 		got := withShardFacts(ours, theirs, decision.Adjustment{Program: test.program}, ours.Adjustment, true)
 		if strings.Join(got.Facts.Entries, " ") != test.entries || got.Adjustment.Reviewed != test.isReviewed {
 			t.Errorf("%+v: got %+v", test, got)
+		}
+	}
+}
+
+func TestACommandOfAReleaseWithoutALogRemembersItsShard(t *testing.T) {
+	command := func(points int) string {
+		return fmt.Sprintf(`{"ada": {"student": {"id": "ada"}, "override": {"points": %d}}}`, points)
+	}
+	for _, test := range []struct {
+		name, merged      string
+		history, inShards int
+	}{
+		{"it was given here", "{}", 1, 0},
+		{"it came from a shard", command(85), 1, 1},
+		{"it has replaced that of a shard", command(70), 2, 1},
+	} {
+		store := storeOf(t, `"commands": `+command(85)+`, "merged_commands": `+test.merged)
+		merged := lists.Filter(store.Log, func(r decision.Record) bool { return r.Kind == decision.Merged })
+		got := store.Describe("ada", nil, "", 0)
+		if got != "score set to 85" || len(merged) != test.inShards ||
+			len(store.DescribeHistory("ada", 0)) != test.history {
+			t.Errorf("%s: the decision is %q, after %q", test.name, got, store.DescribeHistory("ada", 0))
 		}
 	}
 }

@@ -57,7 +57,8 @@ func TestAnOldFolderForgetsASettingsFileThatItsRunDidNotRead(t *testing.T) {
 		for unread, want := range map[string]string{"": "/grading.yaml", "not read": ""} {
 			run := runOf(t, schema, fmt.Sprintf(`"config": {"path": "/grading.yaml"}, "unread_config": %q`, unread))
 			if run.Config.Path != want {
-				t.Errorf("schema %d, with the warning %q: the file is %q, want %q", schema, unread, run.Config.Path, want)
+				t.Errorf("schema %d, with the warning %q: the file is %q, want %q", schema, unread, run.Config.Path,
+					want)
 			}
 		}
 	}

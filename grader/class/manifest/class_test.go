@@ -109,7 +109,9 @@ func TestAShardIsWrittenAsIndexAndCount(t *testing.T) {
 }
 
 func TestOnlyAnEditOfTheSameFileResetsTheOutputPenaltyWithoutAWarning(t *testing.T) {
-	last := Manifest{Values: map[string]string{result.OutputPenaltyKey: "5"}, Config: ConfigFile{Path: "a", Digest: "1"}}
+	last := Manifest{
+		Values: map[string]string{result.OutputPenaltyKey: "5"}, Config: ConfigFile{Path: "a", Digest: "1"},
+	}
 	for file, want := range map[ConfigFile]int{
 		{Path: "a", Digest: "2"}: 0, {Path: "b", Digest: "2"}: 1, {Path: "a", Digest: "1"}: 1,
 	} {

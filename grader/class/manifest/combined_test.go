@@ -34,7 +34,10 @@ func TestWhatACommandAndAnOverrideDecideTogether(t *testing.T) {
 		},
 		{name: "a chosen program", override: set{Program: "b.c"}, choice: "b.c", does: "graded b.c"},
 		{name: "it is gone", override: set{Program: "b.c"}, does: "the submission no longer has b.c"},
-		{name: "the key is one member", override: set{Deduct: five, Key: "Ada"}, does: "5 points deducted", warns: true},
+		{
+			name: "the key is one member", override: set{Deduct: five, Key: "Ada"}, does: "5 points deducted",
+			warns: true,
+		},
 		{
 			name: "and that is accepted", command: set{Reviewed: true}, override: set{Deduct: five, Key: "Ada"},
 			accepts: true, does: "5 points deducted", reviewed: true,

@@ -55,7 +55,9 @@ func TestShardsMustHaveUsedTheSameTools(t *testing.T) {
 	} {
 		gradedWith := func(grader, tools string) *Source {
 			key := journal.Key{Grader: grader, Versions: journal.Versions("").With("C", tools)}
-			s := &Source{Run: runOfTwo(), Journal: &journal.Journal{ByID: map[string]journal.Position{"ada": {Key: key}}}}
+			s := &Source{
+				Run: runOfTwo(), Journal: &journal.Journal{ByID: map[string]journal.Position{"ada": {Key: key}}},
+			}
 			s.Run.Shard = test.shard
 			return s
 		}
@@ -99,7 +101,8 @@ func TestWholeFoldersMustHaveTheSameClassAndExercise(t *testing.T) {
 		id, track string
 		isRefused bool
 	}{{"ada", "isr", false}, {"ben", "isr", true}, {"ada", "produce", true}} {
-		if _, err := Group([]*Source{folderOf("ada", "isr"), folderOf(test.id, test.track)}); (err != nil) != test.isRefused {
+		_, err := Group([]*Source{folderOf("ada", "isr"), folderOf(test.id, test.track)})
+		if (err != nil) != test.isRefused {
 			t.Errorf("%+v: got the error %v", test, err)
 		}
 	}
@@ -153,7 +156,8 @@ func TestWhatAMergeSaysOfTheOverridesOfACopy(t *testing.T) {
 				ours.Store.Shown = nil
 			}
 			m := Into(Target{Source: ours})
-			if err := m.Add(FolderSet{folderWith(test.theirs)}); (err != nil) != test.isRefused || len(m.Taken) != test.taken {
+			err := m.Add(FolderSet{folderWith(test.theirs)})
+			if (err != nil) != test.isRefused || len(m.Taken) != test.taken {
 				t.Errorf("got the error %v, and has taken %q", err, m.Taken)
 			}
 		})

@@ -58,10 +58,11 @@ func TestTheFeedbackOmitsWhoIsNotGradedOrHasNoIDOfThePlatform(t *testing.T) {
 	for platform, program := range map[Platform]string{Moodle: "A_ID_assignsubmission_file", Canvas: "a_ID_17_main.c"} {
 		var run manifest.Manifest
 		for _, id := range []string{"ann", "5", "6"} {
-			run.Submissions = append(run.Submissions, students.Student{ID: id, Program: strings.Replace(program, "ID", id, 1)})
+			run.Submissions = append(run.Submissions,
+				students.Student{ID: id, Program: strings.Replace(program, "ID", id, 1)})
 		}
 		out := folderWith(t, map[string]string{"students/5.html": "", "students/6.html": "", "students/ann.html": ""})
-		omitted, err := WriteFeedback(out, platform, run, func(id string) bool { return id != "5" })
+		omitted, err := WriteFeedback(Input{Out: out, Run: run}, platform, func(id string) bool { return id != "5" })
 		if err != nil || !slices.Equal(omitted, []string{"ann", "5"}) || StoredFeedback(out) != platform {
 			t.Errorf("%s: omitted %q (%v), in an archive for %q", platform, omitted, err, StoredFeedback(out))
 		}
@@ -74,7 +75,9 @@ func TestOnlyOurPagesOfStudentsWhoAreGoneAreRemoved(t *testing.T) {
 	if err := removeOldPages(out, map[string]string{"ada": "ada.html"}, []attention.Summary{{ID: "ada"}}); err != nil {
 		t.Fatal(err)
 	}
-	for name, want := range map[string]bool{"ada.html": true, "ben.html": false, "ben.html.sent": true, "notes.html": true} {
+	for name, want := range map[string]bool{
+		"ada.html": true, "ben.html": false, "ben.html.sent": true, "notes.html": true,
+	} {
 		if _, err := os.Stat(filepath.Join(out, name)); (err == nil) != want {
 			t.Errorf("%s: %v", name, err)
 		}

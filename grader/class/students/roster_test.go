@@ -79,7 +79,9 @@ func TestWhoIsExpectedToGetNoZero(t *testing.T) {
 }
 
 func TestWhichCellsMeanOnTime(t *testing.T) {
-	for cell, want := range map[string]string{"00:00:00": "", "No": "", "FALSE": "", "00:10:00": "00:10:00", "yes": "yes"} {
+	for cell, want := range map[string]string{
+		"00:00:00": "", "No": "", "FALSE": "", "00:10:00": "00:10:00", "yes": "yes",
+	} {
 		if got := lateText(cell); got != want {
 			t.Errorf("%s: got %q, want %q", cell, got, want)
 		}

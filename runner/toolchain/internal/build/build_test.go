@@ -31,7 +31,8 @@ func TestWhatIsCompiledInAStepOfItsOwn(t *testing.T) {
 		r.Sources = strings.Fields(test.sources)
 		r.Library = recipe.Crate{Name: test.library, Source: "lib.rs"}
 		c := replies(nil)
-		if _, err := c.builder().Compile(t.Context(), copyWith(t, nil), r, nil); err != nil || len(c.tried) != test.steps {
+		_, err := c.builder().Compile(t.Context(), copyWith(t, nil), r, nil)
+		if err != nil || len(c.tried) != test.steps {
 			t.Errorf("%s: ran %q (%v)", test.name, c.tried, err)
 		}
 	}
@@ -95,7 +96,8 @@ func TestEachMissingHeaderIsAdvisedOnce(t *testing.T) {
 
 func TestOnlyTheGoPackagesThatASourceNamesAreCompiledAhead(t *testing.T) {
 	w := copyWith(t, map[string]string{"a.go": `import "net/http"`, "b.go": `import "fmt"`, "notes.txt": `"regexp"`})
-	if got := mentionedPackages(w.Src, []string{"regexp", "net/http", "log"}); !slices.Equal(got, []string{"net/http"}) {
+	got := mentionedPackages(w.Src, []string{"regexp", "net/http", "log"})
+	if !slices.Equal(got, []string{"net/http"}) {
 		t.Errorf("got %q", got)
 	}
 }

@@ -18,7 +18,7 @@ func TestAFailedBuildBeginsWithAnErrorThatNoLenientBuildForgives(t *testing.T) {
 		{[]string{header + typo, "a.c:7:3: error: worded otherwise\n"}, typo},
 		{[]string{header, header, typo}, typo},
 		{[]string{header + typo, badFlag}, header + typo},
-		{[]string{header + typo, badFlag, typo}, typo},
+		{[]string{header + typo, typo, badFlag}, typo},
 		{[]string{linker, "a.c:(.text+0x2b): undefined reference to `f'\n"}, linker},
 		{[]string{"go: go.mod requires go >= 9\n", "./a.go:3:1: undefined: x\n"}, "./a.go:3:1: undefined: x\n"},
 		{[]string{"make: no rule\n", "make: other words\n"}, "make: no rule\n"},

@@ -37,9 +37,11 @@ func TestEveryLenientAndStrictBuildIsTriedWithAndWithoutAMakefile(t *testing.T) 
 				}}
 				r.Language.Standards.Newest = "" // the compiler's first error is reported
 				var built Result
-				_, err := c.builder().compileLeniently(t.Context(), copyWith(t, map[string]string{"a.c": ""}), r, nil, &built)
+				_, err := c.builder().compileLeniently(t.Context(), copyWith(t, map[string]string{"a.c": ""}), r, nil,
+					&built)
 				if err != nil || string(built.Rejection) != errorA {
-					t.Errorf("%s that needs %s: got %v, after the rejection %q", r.Language.Name, needed, err, built.Rejection)
+					t.Errorf("%s that needs %s: got %v, after the rejection %q", r.Language.Name, needed, err,
+						built.Rejection)
 				}
 			}
 		}
@@ -58,7 +60,8 @@ func TestOnlyALenientBuildForgivesAnError(t *testing.T) {
 			}
 			return errorA + errorB
 		}}
-		_, err := c.builder().compileLeniently(t.Context(), copyWith(t, map[string]string{"a.c": ""}), r, nil, new(Result))
+		_, err := c.builder().compileLeniently(t.Context(), copyWith(t, map[string]string{"a.c": ""}), r, nil,
+			new(Result))
 		if got := outputOf(err); got != errorB {
 			t.Errorf("%s: reported %q, want %q", r.Language.Name, got, errorB)
 		}
@@ -141,7 +144,8 @@ func TestAGoProjectIsTriedWithTheInstalledVersion(t *testing.T) {
 		{"no module", map[string]string{"app/main.go": ""}, nil},
 		{
 			"a workspace",
-			map[string]string{"go.work": newer + "use ./app\n", "app/go.mod": newer, "lib/go.mod": newer, "notes": newer},
+			map[string]string{"go.work": newer + "use ./app\n", "app/go.mod": newer, "lib/go.mod": newer,
+				"notes": newer},
 			[]string{"go.work", "app/go.mod", "lib/go.mod"},
 		},
 	} {

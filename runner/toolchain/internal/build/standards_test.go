@@ -26,7 +26,9 @@ func inventedRecipe() recipe.Recipe {
 		Lenient: []string{"lenient"}, Features: []lang.Feature{modules},
 		ScriptFlags: "script", HostedFlags: []string{"hosted"}, HostedStandardName: "Hosted",
 	}
-	return recipe.Recipe{Language: lang.Language{Build: "{cc} {standard}", Standards: standards}, Sources: []string{"a.c"}}
+	return recipe.Recipe{
+		Language: lang.Language{Build: "{cc} {standard}", Standards: standards}, Sources: []string{"a.c"},
+	}
 }
 
 func TestWhichStandardsAreTriedAndWhoseErrorIsReported(t *testing.T) {
@@ -102,7 +104,10 @@ func TestAProgramOfTheCourseNeedsOneOfItsTwoStandards(t *testing.T) {
 		{"a right program", nil, "script", accepted, ""},
 		{"a build that is too slow", byFlags{"script": tooSlow}, "script", tooSlow, ""},
 		{"a harmless warning", byFlags{"script": warning}, "script hosted", accepted, ""},
-		{"only the old one", byFlags{"script": warning, "hosted": errorA}, "script hosted", accepted, "hosted-standard"},
+		{
+			"only the old one", byFlags{"script": warning, "hosted": errorA}, "script hosted", accepted,
+			"hosted-standard",
+		},
 		{"only the new one", byFlags{"script": errorA}, "script hosted", accepted, "script-standard"},
 		{"neither", byFlags{"script": errorA, "hosted": errorB}, "script hosted", errorB, ""},
 	} {
@@ -116,7 +121,8 @@ func TestAProgramOfTheCourseNeedsOneOfItsTwoStandards(t *testing.T) {
 			for _, one := range built.Risks {
 				risk += one.ID
 			}
-			if tried := strings.Join(c.tried, " "); tried != test.tried || outputOf(err) != test.want || risk != test.risk {
+			tried := strings.Join(c.tried, " ")
+			if tried != test.tried || outputOf(err) != test.want || risk != test.risk {
 				t.Errorf("tried %q, and reported %q and the risk %q", tried, outputOf(err), risk)
 			}
 		})

@@ -121,7 +121,9 @@ func TestATypeScriptPackageIsAModuleOnlyIfItSaysSo(t *testing.T) {
 
 func TestImportMetaIsDefinedOnlyWhereItIsUsed(t *testing.T) {
 	const use = "console.log(import.meta.url)\n"
-	files := map[string]string{"main.ts": use, "log.ts": "let leo\n", "long.ts": use + strings.Repeat(" ", fileinfo.MaxSourceText)}
+	files := map[string]string{
+		"main.ts": use, "log.ts": "let leo\n", "long.ts": use + strings.Repeat(" ", fileinfo.MaxSourceText),
+	}
 	root := treeOf(t, files, "")
 	if err := defineImportMeta(workspace.Dir{Src: root}, ""); err != nil {
 		t.Fatal(err)

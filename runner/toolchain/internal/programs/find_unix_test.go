@@ -10,11 +10,12 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"isrgrade/internal/lists"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
-// folderOf makes a folder with a file for each word. A word is a name, or NAME=KIND for one of the kinds below. Without a
-// kind, the file is a program in the language of its extension.
+// folderOf makes a folder with a file for each word. A word is a name, or NAME=KIND for one of the kinds below.
+// Without a kind, the file is a program in the language of its extension.
 func folderOf(t *testing.T, words string) string {
 	t.Helper()
 	head, err := fileinfo.HeadOf(os.Args[0])
@@ -25,10 +26,12 @@ func folderOf(t *testing.T, words string) string {
 	texts := map[string]string{
 		".c": mainOfC, ".cpp": mainOfC, "main": mainOfC, "module": "int leo;\n", ".h": "int leo;\n",
 		".py": "print()\n", "importer": "import isr\n", ".js": "console.log()\n", ".ts": "console.log()\n",
-		".go": "package main\nfunc main() {}\n", ".mod": "module isr\n", ".json": "{}\n", "makefile": "all:\n\tcc *.c\n",
-		".java": "class A { public static void main(String[] a) {} }\n", ".sh": "echo\n", "text": "notes\n",
+		".go": "package main\nfunc main() {}\n", ".mod": "module isr\n", ".json": "{}\n",
+		"makefile": "all:\n\tcc *.c\n",
+		".java":    "class A { public static void main(String[] a) {} }\n", ".sh": "echo\n", "text": "notes\n",
 		"script": "#!/bin/sh\n", "unpermitted": "#!/bin/sh\n", "initials": "MZ wrote this\n",
 		"binary": string(head), "lists": "add_executable(a main.c)\n",
+		"tested": "#include <gtest/gtest.h>\n" + mainOfC, "macro": "ENTRY(main)\n", "windows": "MZ\x00", "data": "\x00",
 		"cmake": "project(a)\nadd_subdirectory(b)\n",
 	}
 	all := fstest.MapFS{}
@@ -73,7 +76,10 @@ func TestWhichProgramsAFolderHas(t *testing.T) {
 		{"hidden files and declarations", "isr.py .draft.py types.d.ts notes.txt=text", "isr.py"},
 		{"libraries", "isr.py .local/a.py vendor/b.py env/CACHEDIR.TAG env/c.py", "isr.py"},
 		{"a package from pip", "isr.py six/__init__.py=empty six/a.py six-1.dist-info/RECORD", "isr.py"},
-		{"an own package beside one", "isr.py log/__init__.py=empty log/a.py six-1.dist-info/RECORD", "isr.py log/a.py"},
+		{
+			"an own package beside one", "isr.py log/__init__.py=empty log/a.py six-1.dist-info/RECORD",
+			"isr.py log/a.py",
+		},
 		{"an own package beside its notes", "isr.py log/__init__.py=empty log/a.py log.txt", "isr.py log/a.py"},
 		{"a folder named like a library", "isr.py six/a.py six-1.dist-info/RECORD", "isr.py six/a.py"},
 		{"a library's executables", "vendor/tool=script run=script", "run"},
@@ -83,6 +89,11 @@ func TestWhichProgramsAFolderHas(t *testing.T) {
 		{"a module in C", "isr.c log.c=module", "isr.c"},
 		{"modules above the program", "log.c=module app/isr.c", "app/isr.c"},
 		{"two main functions", "a.c b.c", "a.c b.c"},
+		{"a test of a framework", "isr.c a.c=tested", "isr.c"},
+		{"a macro makes the main function", "isr.c=macro b/a.c", "isr.c b/a.c"},
+		{"only modules, and a test", "log.c=module tests/a.c", "log.c (tests/a.c)"},
+		{"only modules, and a backup", "log.c=module old/a.c", "log.c old/a.c"},
+		{"a .jar without a main class", "log.jar=text", ""},
 		{"a helper script", "isr.py run.sh", "isr.py (run.sh)"},
 		{"scripts and some output", "isr.sh a.sh out/a.py b/notes.txt", "a.sh isr.sh (out/a.py)"},
 		{"a script beside a project", "Makefile=makefile log.c=module run.sh", "Makefile (run.sh)"},
@@ -94,6 +105,24 @@ func TestWhichProgramsAFolderHas(t *testing.T) {
 	} {
 		if got := describe(Find(folderOf(t, test.files))); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
+		}
+	}
+}
+
+func TestWhichProgramIsTheDefault(t *testing.T) {
+	for _, test := range []struct{ name, files, want string }{
+		{"two main functions would be linked", "a.c b.c", ""},
+		{"a module", "isr.c log.c=module", "isr.c"},
+		{"its backup, and the original elsewhere", "isr.c log_old.c=module lib/log.c=module", ""},
+		{"only its backup", "isr.c log_old.c=module", "isr.c"},
+		{"modules in two folders", "isr.c log.c=module lib/mark.c=module", "isr.c"},
+		{"its backup, and a test elsewhere", "isr.c log_old.c=module tests/log.c=module", "isr.c"},
+		{"its backup, and a script elsewhere", "isr.c log_old.c=module tools/gen.py", "isr.c"},
+		{"the main file is named like a backup", "isr_old.c lib/log.c=module", "isr_old.c"},
+	} {
+		got := lists.Filter(Find(folderOf(t, test.files)), func(p Program) bool { return p.Default })
+		if describe(got) != test.want {
+			t.Errorf("%s: got %q, want %q", test.name, describe(got), test.want)
 		}
 	}
 }
@@ -114,6 +143,8 @@ func TestWhichBinaryIsLeftFromAnOldBuild(t *testing.T) {
 		"build/isr=binary isr.c":              true,
 		"x64/Debug/isr=binary isr.java":       true,
 		"a/isr=binary a/CMakeCache.txt isr.c": true,
+		"build/isr=windows isr.c":             true,
+		"build/isr=data isr.c":                false,
 		"isr=binary isr.c":                    false,
 		"build/isr=binary isr.py":             false,
 		"build/isr=script isr.c":              false,

@@ -67,7 +67,8 @@ func TestSanitizersAreRemovedOnlyUnderAMemoryLimit(t *testing.T) {
 		}
 		_, notes, err := Recipe{Language: lang.Language{Name: MakefileName}}.WithoutSanitizers(w, test.level)
 		got, _ := os.ReadFile(filepath.Join(w.Src, "Makefile"))
-		if err != nil || string(got) != want || strings.Contains(strings.Join(notes, ""), "=address") != test.isRemoved {
+		if err != nil || string(got) != want ||
+			strings.Contains(strings.Join(notes, ""), "=address") != test.isRemoved {
 			t.Errorf("%s: got %.50q, with the notes %q (%v)", test.name, got, notes, err)
 		}
 	}
@@ -110,7 +111,10 @@ func TestWhenRustcBuildsTheLibraryOfACargoPackage(t *testing.T) {
 		{"no package", "Rust", texts{"src/lib.rs": ""}, ""},
 		{"a program in C beside it", "C", texts{"Cargo.toml": manifest, "src/lib.rs": ""}, ""},
 		{"a package above the submission", "Rust", texts{"../Cargo.toml": manifest, "../src/lib.rs": ""}, ""},
-		{"a library outside it", "Rust", texts{"Cargo.toml": manifest + "[lib]\npath = \"../a.rs\"", "../a.rs": ""}, ""},
+		{
+			"a library outside it", "Rust", texts{"Cargo.toml": manifest + "[lib]\npath = \"../a.rs\"",
+				"../a.rs": ""}, "",
+		},
 		{"a name with a blank", "Rust", texts{"Cargo.toml": "[package]\nname = \"a b\"", "src/lib.rs": ""}, ""},
 		{"an invalid manifest", "Rust", texts{"Cargo.toml": "[lib]\nname = \"a\"\npath = 1", "src/lib.rs": ""}, ""},
 	} {

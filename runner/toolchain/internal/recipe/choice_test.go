@@ -25,10 +25,16 @@ func TestWhichFileOfAFolderIsItsProgram(t *testing.T) {
 		{"notes beside the only folder", texts{"notes.txt": "a", "hw/isr.py": code}, "isr.py"},
 		{"tests and docs beside it", texts{"docs/a": "", "hw/isr.py": code, "test/a": "", "tests/a": ""}, "isr.py"},
 		{"a package names its TypeScript", texts{"package.json": `{"main": "isr.ts"}`, "isr.ts": code}, "isr.ts"},
-		{"it names tsc's output", texts{"package.json": toDist, "tsconfig.json": "{}", "src/isr.ts": code}, "src/isr.ts"},
+		{
+			"it names tsc's output", texts{"package.json": toDist, "tsconfig.json": "{}", "src/isr.ts": code},
+			"src/isr.ts",
+		},
 		{"it does not use tsc", texts{"package.json": toDist, "dist/isr.js": code, "src/isr.ts": code}, "dist/isr.js"},
 		{"it names a text", texts{"package.json": `{"main": "a.txt"}`, "a.txt": "a", "index.js": code}, "index.js"},
-		{"a Go module", texts{"go.mod": "module a", "_old.go": "", "cmd/main.go": mainOfGo, "x/a.txt": mainOfGo}, "go.mod"},
+		{
+			"a Go module", texts{"go.mod": "module a", "_old.go": "", "cmd/main.go": mainOfGo, "x/a.txt": mainOfGo},
+			"go.mod",
+		},
 	} {
 		w := copyOf(t, test.files)
 		r, err := Recognize(&w, "")
@@ -57,7 +63,8 @@ func TestAShebangDecidesOnlyForAnUnknownOrSecondaryExtension(t *testing.T) {
 		single, err := RecognizeFile(w, "", test.name)
 		inFolder := FromUsedSources(filepath.Join(w.Src, test.name), w.Src)
 		for _, r := range []Recipe{single, inFolder} {
-			if err != nil || (r.Language.Name == want) != test.byShebang || !test.byShebang && !r.Language.MatchesFile(test.name) {
+			if err != nil || (r.Language.Name == want) != test.byShebang ||
+				!test.byShebang && !r.Language.MatchesFile(test.name) {
 				t.Errorf("%+v: got %s (%v)", test, r.Language.Name, err)
 			}
 		}
@@ -93,12 +100,14 @@ func TestWhichOtherVersionOfAScriptMayBeMeant(t *testing.T) {
 
 func TestAnotherVersionOfASourceIsListedUnlessSomethingHasChosen(t *testing.T) {
 	const log = "int leo(void) { return 0; }\n"
-	w := copyOf(t, texts{"main.c": "int leo(void);\nint main(void) { return leo(); }", "log.c": log, "log2.c": log + "\n"})
+	w := copyOf(t, texts{"main.c": "int leo(void);\nint main(void) { return leo(); }", "log.c": log,
+		"log2.c": log + "\n"})
 	plain := recipeIn("C", "main.c", "log.c")
 	byCMake, inCourse := plain, plain
 	byCMake.IsListedByCMake = true
 	inCourse.IsCourseEntryPoint = true
-	if a, b, c := plain.Alternatives(w), byCMake.Alternatives(w), inCourse.Alternatives(w); len(a) != 1 || b != nil || c != nil {
+	a, b, c := plain.Alternatives(w), byCMake.Alternatives(w), inCourse.Alternatives(w)
+	if len(a) != 1 || b != nil || c != nil {
 		t.Errorf("got %v, with CMake %v, and in the course %v; want only one in the first", a, b, c)
 	}
 }

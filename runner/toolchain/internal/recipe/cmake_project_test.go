@@ -54,7 +54,8 @@ func TestWhichProjectsAreBuiltWithoutAssertions(t *testing.T) {
 		{"an included file", "include(type.cmake)", release, "assert(0);", true, false},
 	} {
 		w := copyOf(t, texts{cmakeFile: test.lists, "type.cmake": test.included, "main.c": test.source})
-		if mayNeed, isPlain := MayNeedNDEBUG(w.Src), IsPlainRelease(w.Src); mayNeed != test.mayNeed || isPlain != test.isPlain {
+		mayNeed, isPlain := MayNeedNDEBUG(w.Src), IsPlainRelease(w.Src)
+		if mayNeed != test.mayNeed || isPlain != test.isPlain {
 			t.Errorf("%s: may need NDEBUG: %t; is a plain release: %t", test.name, mayNeed, isPlain)
 		}
 	}
@@ -99,7 +100,8 @@ func TestOnlyExecutablesWithPlainNamesAreBuilt(t *testing.T) {
 		`"name": "a --clean", "type": "EXECUTABLE", "artifacts": [{"path": "a"}]`,
 		`"name": "damaged", "type": "EXECUTABLE", "artifacts": [{"path": 1}]`,
 	} {
-		files[fmt.Sprintf("../out/.cmake/api/v1/reply/target-%d.json", i)] = `{"sources": [{"path": "main.c"}], ` + fields + "}"
+		files[fmt.Sprintf("../out/.cmake/api/v1/reply/target-%d.json", i)] = `{"sources": [{"path": "main.c"}], ` +
+			fields + "}"
 	}
 	w := copyOf(t, files)
 	if got := executablesOf(w, filepath.Join(w.Src, "main.c")); len(got) != 1 || got[0].Name != "isr" {

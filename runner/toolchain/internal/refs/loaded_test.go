@@ -16,8 +16,9 @@ func besideModules(t *testing.T, name, script string) (root, main string) {
 	t.Helper()
 	const imports = `{"imports": {"#log": "./log.js", "#lib/*.js": "./lib/*.js"}}`
 	all := fstest.MapFS{"app/" + name: {Data: []byte(script)}, "app/package.json": {Data: []byte(imports)}}
-	for file := range strings.FieldsSeq("up.js app/log.js app/log.py app/log.lua app/log.pl app/lib/a.js app/lib/a.txt.js " +
-		"app/data.json app/data.txt app/node_modules/pad/index.js") {
+	const files = "up.js app/log.js app/log.py app/log.lua app/log.pl app/lib/a.js app/lib/a.txt.js " +
+		"app/data.json app/data.txt app/node_modules/pad/index.js"
+	for file := range strings.FieldsSeq(files) {
 		all[file] = new(fstest.MapFile)
 	}
 	root = t.TempDir()
