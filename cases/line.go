@@ -99,16 +99,16 @@ func (r *Reader) checkCharacters(line []byte) bool {
 	return true
 }
 
-// checkComment reports whether a comment is acceptable, and records a problem if not. Any printable
-// Unicode text is allowed. Control characters are not, because comments are printed on terminals.
+// checkComment reports whether a comment is acceptable, and records a problem if not. Any Unicode text is allowed.
+// Control characters are not, because comments are printed on terminals.
 func (r *Reader) checkComment(comment []byte) bool {
 	if !utf8.Valid(comment) {
 		r.fail("save the file as UTF-8", "the comment is not valid UTF-8")
 		return false
 	}
 	for _, c := range string(comment) {
-		if !unicode.IsPrint(normalizeSpace(c)) {
-			r.fail("use printable characters and ordinary spaces", "the comment contains %q", c)
+		if unicode.IsControl(normalizeSpace(c)) {
+			r.fail("remove that control character", "the comment contains %q", c)
 			return false
 		}
 	}

@@ -83,7 +83,6 @@ var malformed = []struct {
 	{"a comment that rings the bell", "# \a\n" + head, 1, `the comment contains '\a'`},
 	{"a comment that colours the terminal", "# \x1b[31m\n" + head, 1, `the comment contains '\x1b'`},
 	{"a comment with an 8-bit escape", "# \u009b31m\n" + head, 1, `the comment contains '\u009b'`},
-	{"a comment with a right-to-left override", "# \u202e\n" + head, 1, `the comment contains '\u202e'`},
 	{"a comment in Latin-1", "# caf\xe9\n" + head, 1, "the comment is not valid UTF-8"},
 
 	{"a reply before any command", "> t=0\n" + head, 1, "put it directly under a STATUS"},
@@ -151,6 +150,9 @@ func TestParseAccepts(t *testing.T) {
 		{"no line end after the last command", head + "t=0 STATUS"},
 		{"STATUS without a reply", head + "t=0 STATUS\nt=1 STATUS\n"},
 		{"a comment in the student's language", "# Ça va? 元気 ✓\n" + head},
+		{"a comment in Persian, with a non-joiner", "# می\u200cخواهم\n" + head},
+		{"a comment with marks of direction", "# \u2067שלום\u200f\u2069\n" + head},
+		{"a comment with a soft hyphen and a joined emoji", "# Rep\u00adlik 👩\u200d💻\n" + head},
 		{"an empty comment", "#\n" + head},
 		{"Windows line ends", strings.ReplaceAll("# As an editor saves it.\n"+head+"t=0 STATUS\n", "\n", "\r\n")},
 		{"an editor's byte order mark", "\ufeff" + head + "t=0 STATUS\n"},
