@@ -36,7 +36,8 @@ type Experimenter struct {
 	expired  bool      // the deadline has passed
 	timeouts int       // the number of runs that hit the time limit
 
-	runsByInput map[string]*trial.Run // the latest run on each input, except hidden ones
+	runsByInput  map[string]*trial.Run // the latest run on each input, except hidden ones
+	keptCommands int                   // the sum of their [trial.Run.CostToKeep]
 }
 
 // The default budget for the experiments on one program.
@@ -77,7 +78,7 @@ func NewExperimenter(run RunFunc, limits runner.Limits, runs int, duration time.
 	}
 }
 
-// Latest returns the most recent run on the given input, or nil if there is none. Runs of hidden traces are not recorded.
+// Latest returns the most recent run on the given input, or nil if none was kept.
 func (e *Experimenter) Latest(input []byte) *trial.Run { return e.runsByInput[string(input)] }
 
 // visibleRuns returns the experiments so far that derive from no hidden case, sorted by input.
@@ -145,9 +146,21 @@ func (e *Experimenter) tryCases(ctx context.Context, all []trial.Case) ([]trial.
 		if runs[i].Verdict == result.TimeLimitExceeded {
 			e.timeouts++
 		}
-		if !runs[i].Hidden {
-			e.runsByInput[string(runs[i].Input)] = new(runs[i]) // store a copy, because the caller may modify the slice
-		}
+		e.keep(runs[i])
 	}
 	return runs, nil
+}
+
+// keep records a run for later analyses, unless it is hidden or takes too much memory.
+func (e *Experimenter) keep(run trial.Run) {
+	if run.Hidden {
+		return
+	}
+	if e.Latest(run.Input) == nil {
+		if e.keptCommands+run.CostToKeep() > trial.MaxKeptCommands {
+			return
+		}
+		e.keptCommands += run.CostToKeep()
+	}
+	e.runsByInput[string(run.Input)] = &run
 }

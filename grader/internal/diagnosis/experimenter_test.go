@@ -1,9 +1,11 @@
 package diagnosis
 
 import (
+	"slices"
 	"testing"
 	"time"
 
+	"isrgrade/cases"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/result"
 	"isrgrade/runner"
@@ -41,5 +43,20 @@ func TestExperimentsStopAfterThreeTimeouts(t *testing.T) {
 		if e.timeouts = row.hung; e.Spent() != row.spent {
 			t.Errorf("after %d timeouts: Spent() = %t", row.hung, e.Spent())
 		}
+	}
+}
+
+func TestLongRunsAreKeptOnlyUpToALimit(t *testing.T) {
+	t.Parallel()
+	e := NewExperimenter(nil, runner.Limits{}, 0, 0)
+	keep := func(input string, commands int) bool {
+		trace := &cases.Trace{Steps: make([]cases.Step, commands)}
+		e.keep(trial.Run{Trace: trace, Input: []byte(input)})
+		return e.Latest([]byte(input)) != nil
+	}
+	const half = trial.MaxKeptCommands / 2
+	got := []bool{keep("a", half), keep("a", half), keep("b", half), keep("c", half), keep("short", 10)}
+	if want := []bool{true, true, true, false, true}; !slices.Equal(got, want) {
+		t.Errorf("kept %v, want %v", got, want)
 	}
 }

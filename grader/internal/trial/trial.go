@@ -75,6 +75,19 @@ type Run struct {
 	isStrict bool // the comparison accepts no leniency
 }
 
+// MaxKeptCommands is how many commands the long runs that an analysis keeps may have together. A run takes some hundred
+// bytes for each command, and shrinking a long case makes hundreds of long runs.
+const MaxKeptCommands = 50_000
+
+// CostToKeep returns how much of [MaxKeptCommands] the run takes, which is nothing if it is short.
+func (r *Run) CostToKeep() int {
+	const maxShortCommands = 200
+	if len(r.Trace.Steps) <= maxShortCommands {
+		return 0
+	}
+	return len(r.Trace.Steps)
+}
+
 // Hang says where in its input a program hangs.
 type Hang struct {
 	// Step is the position, from 1, of the first command with which the program no longer ends. It is 0 if the program

@@ -5,6 +5,8 @@ package reduce
 
 import (
 	"context"
+	"crypto/sha256"
+	"errors"
 	"slices"
 
 	"isrgrade/cases"
@@ -26,27 +28,42 @@ type Reducer struct {
 	Sizes bool
 
 	best  trial.Run
-	tried map[string]bool // for each input tried, whether the program failed in any way
+	tried map[inputDigest]bool // for each input tried, whether the program failed in any way
 }
+
+// An inputDigest stands for an input, which may have megabytes.
+type inputDigest = [sha256.Size]byte
+
+// errSpent ends a reduction at once when the budget is used up, since even making the smaller traces takes long for a
+// long trace.
+var errSpent = errors.New("the budget is used up")
 
 // Reduce returns the run on the smallest failing trace that it finds. The boolean result reports that the
 // program was seen to pass whenever any one command of that trace is removed.
 func (r Reducer) Reduce(ctx context.Context, failing trial.Run) (smallest trial.Run, minimal bool, err error) {
-	r.best, r.tried = failing, map[string]bool{}
-	if err := r.cutAfterDifference(ctx); err != nil {
+	r.best, r.tried = failing, map[inputDigest]bool{}
+	err = r.shrink(ctx)
+	if errors.Is(err, errSpent) {
+		return r.best, false, nil
+	}
+	if err != nil || r.Experimenter.Spent() {
 		return r.best, false, err
+	}
+	minimal, err = r.isMinimal(ctx)
+	return r.best, minimal, err
+}
+
+// shrink repeats rounds of reductions until one makes no progress.
+func (r *Reducer) shrink(ctx context.Context) error {
+	if err := r.cutAfterDifference(ctx); err != nil {
+		return err
 	}
 	if err := r.shortenPrefix(ctx); err != nil {
-		return r.best, false, err
+		return err
 	}
 	for {
-		progress, err := r.runRound(ctx)
-		if err != nil || r.Experimenter.Spent() {
-			return r.best, false, err
-		}
-		if !progress {
-			minimal, err = r.isMinimal(ctx)
-			return r.best, minimal, err
+		if progress, err := r.runRound(ctx); err != nil || !progress {
+			return err
 		}
 	}
 }
@@ -66,7 +83,7 @@ func (r *Reducer) isMinimal(ctx context.Context) (bool, error) {
 		if smaller == nil {
 			continue
 		}
-		failed, known := r.tried[string(smaller.Input())]
+		failed, known := r.tried[sha256.Sum256(smaller.Input())]
 		if !known {
 			runs, err := r.Experimenter.Try(ctx, r.best.Hidden, smaller)
 			if err != nil {
@@ -103,18 +120,25 @@ func sameFailure(run, best *trial.Run) bool {
 // program if the trace is unchanged, already tried, not allowed, or not fair, which means that it depends on
 // something that the exercise leaves unspecified.
 func (r *Reducer) try(ctx context.Context, smaller *cases.Trace) (bool, error) {
-	if smaller == nil || r.Experimenter.Spent() || r.cannotFail(smaller) {
+	if r.Experimenter.Spent() {
+		return false, errSpent
+	}
+	if smaller == nil || r.cannotFail(smaller) {
 		return false, nil
 	}
-	input := string(smaller.Input())
-	if _, tried := r.tried[input]; tried || input == string(r.best.Input) || r.Allowed != nil && !r.Allowed(smaller) || !r.Exercise.Open.Fair(smaller) {
+	input := smaller.Input()
+	digest := sha256.Sum256(input)
+	if _, tried := r.tried[digest]; tried || slices.Equal(input, r.best.Input) {
+		return false, nil
+	}
+	if r.Allowed != nil && !r.Allowed(smaller) || !r.Exercise.Open.Fair(smaller) {
 		return false, nil
 	}
 	runs, err := r.Experimenter.Try(ctx, r.best.Hidden, smaller)
 	if err != nil {
 		return false, err
 	}
-	r.tried[input] = runs[0].Failed()
+	r.tried[digest] = runs[0].Failed()
 	if !r.Sizes && !sameFailure(&runs[0], &r.best) || r.Wanted != nil && !r.Wanted(&runs[0]) {
 		return false, nil
 	}
@@ -275,7 +299,7 @@ func (r *Reducer) lower(ctx context.Context, n Number) (bool, error) {
 			}
 		}
 		lowered, err := r.try(ctx, n.With(r.best.Trace, candidate))
-		if err != nil || r.Experimenter.Spent() {
+		if err != nil {
 			return progress, err
 		}
 		if !lowered {

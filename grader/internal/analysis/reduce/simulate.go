@@ -12,9 +12,10 @@ import (
 // ShrinkWhile shrinks a trace as a [Reducer] does, for as long as the function wanted accepts the result. It runs
 // no program: it uses a Reducer with a stand-in that fails on every trace.
 func ShrinkWhile(exercise *gen.Exercise, trace *cases.Trace, wanted func(*cases.Trace) bool) *cases.Trace {
-	r := Reducer{Exercise: exercise, Experimenter: &alwaysFailing{}, Allowed: wanted, best: failedRun(trace), tried: map[string]bool{}}
+	r := Reducer{Exercise: exercise, Experimenter: &alwaysFailing{}, Allowed: wanted}
+	r.best, r.tried = failedRun(trace), map[inputDigest]bool{}
 	for progress := true; progress; {
-		progress, _ = r.runRound(context.Background()) // alwaysFailing returns no error
+		progress, _ = r.runRound(context.Background()) // The only error is errSpent.
 	}
 	return r.best.Trace
 }

@@ -113,7 +113,7 @@ func (r *Reducer) lowerExactly(ctx context.Context, n Number) (bool, error) {
 	// Try one less than the failing value before bisecting. If that value is already the smallest, as it usually is after the
 	// first round of reductions, a single run shows it.
 	err := try(fails - 1)
-	for err == nil && fails-passes > 1 && !r.Experimenter.Spent() {
+	for err == nil && fails-passes > 1 {
 		err = try(passes + (fails-passes)/2)
 	}
 	return fails < start, err

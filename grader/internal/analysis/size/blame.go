@@ -18,6 +18,7 @@ import (
 // limit, the program was seen to pass a trace within it and to fail one just beyond it. The argument shrunk holds the runs that
 // Shrink made. Limits returns nil if the budget of runs ends before it is done.
 func (s *Search) Limits(ctx context.Context, example trial.Run, shrunk []trial.Run) ([]Limit, error) {
+	s.settled = len(s.Runs)
 	example, err := s.lowerEpochs(ctx, example)
 	if err != nil {
 		return nil, err

@@ -63,13 +63,28 @@ type Search struct {
 	Runs  []trial.Run // all runs so far, by which limits are judged; none may derive from a hidden case
 	cache map[*cases.Trace]sizes
 	shows func(*trial.Run) bool // reports whether a run shows the failure under study; set by Shrink
+	// settled is the number of runs before the present step, Shrink or Limits. Those stay in Runs.
+	settled int
 }
 
 // Try runs the program on the traces, and appends the runs to s.Runs. It implements [trial.Experimenter].
 func (s *Search) Try(ctx context.Context, hidden bool, traces ...*cases.Trace) ([]trial.Run, error) {
 	runs, err := s.Experimenter.Try(ctx, hidden, traces...)
+	s.forgetLongRuns()
 	s.Runs = append(s.Runs, runs...)
 	return runs, err
+}
+
+// forgetLongRuns bounds the memory of the present step. It keeps the latest long runs, which are nearest to the limit.
+func (s *Search) forgetLongRuns() {
+	kept := 0
+	for i := len(s.Runs) - 1; i >= s.settled; i-- {
+		cost := s.Runs[i].CostToKeep()
+		if kept += cost; cost > 0 && kept > trial.MaxKeptCommands && s.Runs[i].Stage == "" {
+			delete(s.cache, s.Runs[i].Trace)
+			s.Runs = slices.Delete(s.Runs, i, i+1)
+		}
+	}
 }
 
 // run runs the program on one trace. It returns nil if the trace is nil or depends on something that the exercise leaves
@@ -241,6 +256,7 @@ func (s *Search) FirstDueToValues(ctx context.Context, failures []trial.Run) (*t
 // many ways, so normally any wrong answer or crash counts as the same failure. If hasOtherFaults is set, a run must have the
 // same verdict, and a wrong answer the same wrong fields, so that shrinking does not drift to another fault.
 func (s *Search) Shrink(ctx context.Context, failing trial.Run, hasOtherFaults bool) (trial.Run, error) {
+	s.settled = len(s.Runs)
 	s.shows = func(r *trial.Run) bool {
 		if hasOtherFaults {
 			return r.Verdict == failing.Verdict && (r.EndedBadly() || slices.Equal(wrongFields(r), wrongFields(&failing)))
@@ -262,10 +278,15 @@ func wrongFields(r *trial.Run) []string {
 // lowered that far. The values keep their order; see [reduce.Greatest].
 func (s *Search) lowered(trace *cases.Trace, quantity limits.Quantity, limit uint64) *cases.Trace {
 	sizeOf := func(t *cases.Trace) uint64 { return sizesOf(s.Exercise.ID, t)[whole(quantity)] }
-	for trace != nil {
+	// Each step closes one gap and copies the trace, so a long trace would take quadratic time.
+	const maxCopiedCommands = 1_000_000
+	for copied := 0; trace != nil; {
 		size := sizeOf(trace)
 		if size <= limit {
 			break
+		}
+		if copied += len(trace.Steps); copied > maxCopiedCommands {
+			return nil
 		}
 		n := reduce.Greatest(&s.Exercise.Track, trace, quantity)
 		slack := uint64(n.Get(trace) - n.Min)

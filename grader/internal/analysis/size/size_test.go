@@ -47,3 +47,22 @@ func TestTheSearchKeepsToItsBudgetAndNeverGuesses(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSearchForgetsOnlyItsOlderLongRuns(t *testing.T) {
+	runOf := func(name, stage string, commands int) trial.Run {
+		return trial.Run{Name: name, Stage: stage, Trace: &cases.Trace{Steps: make([]cases.Step, commands)}}
+	}
+	const half = trial.MaxKeptCommands / 2
+	s := &Search{settled: 1, Runs: []trial.Run{
+		runOf("settled", "", half), runOf("case", "1-log", half), runOf("short", "", 10), runOf("older", "", half),
+		runOf("newer", "", half), runOf("newest", "", half),
+	}}
+	s.forgetLongRuns()
+	var got []string
+	for _, run := range s.Runs {
+		got = append(got, run.Name)
+	}
+	if want := []string{"settled", "case", "short", "newer", "newest"}; !slices.Equal(got, want) {
+		t.Errorf("kept %q, want %q", got, want)
+	}
+}
