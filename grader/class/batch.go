@@ -173,7 +173,7 @@ func (b *batch) grade(ctx context.Context) error {
 			return err
 		}
 	}
-	before, err := b.session.writer.Checkpoint()
+	before, err := b.checkpoint()
 	if err != nil {
 		return err
 	}
@@ -191,6 +191,9 @@ func (b *batch) grade(ctx context.Context) error {
 		return b.wrapInterrupt(ctx, err)
 	}
 	if err := b.checkExercise(before); err != nil {
+		return err
+	}
+	if err := b.session.writer.DropCheckpoint(); err != nil {
 		return err
 	}
 	b.session.store.Rows = b.session.store.Rows.WithDownload()

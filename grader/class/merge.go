@@ -103,6 +103,9 @@ func (u *update) commitMerge(merged *merge.Merger) (done Report, err error) {
 	if err := u.observe(); err != nil {
 		return Report{}, err
 	}
+	if err := s.writer.DropCheckpoint(); err != nil {
+		return Report{}, err
+	}
 	if err := errors.Join(s.writer.Set(folder.Deciding), s.writer.Set(folder.Unfinished)); err != nil {
 		return Report{}, err
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/folder"
+	"isrgrade/grader/class/journal"
 	"isrgrade/grader/internal/intake"
 	"isrgrade/grader/result"
 )
@@ -27,6 +28,15 @@ func (e *OtherExerciseError) Error() string {
 	return fmt.Sprintf(text, e.Count, e.Programs, e.Wants, e.Has)
 }
 
+// checkpoint returns the state to go back to if the run is for the wrong assignment. A run on whose track the
+// instructor insists is never undone.
+func (b *batch) checkpoint() (folder.Checkpoint, error) {
+	if b.session.plan.TrackIsChosen {
+		return folder.Checkpoint{}, b.session.writer.DropCheckpoint()
+	}
+	return b.session.writer.Checkpoint()
+}
+
 // checkExercise undoes a run of the whole class if most programs are for another exercise, unless the instructor has
 // insisted on the track. Only running the programs can tell, and their results are stored at once, so that an
 // interrupted run loses none.
@@ -44,7 +54,7 @@ func (b *batch) checkExercise(before folder.Checkpoint) error {
 		b.acceptedTrack = other.Wants
 		return nil
 	}
-	other.HasResults = before.HasResults()
+	other.HasResults = before.HasResults
 	other.IsTrackNamed = s.plan.Stated.KeepsLastRun && slices.Contains(s.previous.Named, "track")
 	if err := s.writer.Restore(before); err != nil {
 		return err
@@ -85,6 +95,47 @@ func (s *session) mostlyOtherExercise() (*OtherExerciseError, error) {
 		return nil, nil
 	}
 	return other, nil
+}
+
+// UndoMistakenRun undoes an interrupted run in the output folder out, unless its results show that it was for the right
+// assignment. Otherwise the files of another assignment would count as the students' newest work, and its flags would
+// be remembered. Call it before [Recall]. A run that has graded no program yet loses nothing by this.
+func UndoMistakenRun(out string) error {
+	if out == "" || !folder.Folder(out).HasCheckpoint() {
+		return nil
+	}
+	return folder.Folder(out).Change(func(w *folder.Writer) error {
+		before, found := w.StoredCheckpoint()
+		if !found {
+			return nil
+		}
+		isRight, err := isMostlyOwnExercise(w.Journal, before.JournalSize)
+		if err != nil || isRight {
+			return err
+		}
+		return w.Restore(before)
+	})
+}
+
+// isMostlyOwnExercise reports whether most of the programs that have run, among the results from an offset on, are for
+// the exercise that they were graded in.
+func isMostlyOwnExercise(results *journal.Journal, from int64) (bool, error) {
+	own, other := 0, 0
+	for _, at := range results.ByID {
+		if at.Offset < from || at.IsJudgeError {
+			continue
+		}
+		_, r, err := results.Read(at)
+		switch {
+		case err != nil:
+			return false, err
+		case r.IntendedTrack() != r.Track:
+			other++
+		case r.Verdict != result.CompileFailed:
+			own++
+		}
+	}
+	return own > other, nil
 }
 
 // HandedInSettings returns, for each submission of the plan, what the isrgrade.yaml beside its program says, or nil.
