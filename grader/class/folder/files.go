@@ -26,6 +26,12 @@ const (
 
 func currentSchema() string { return manifest.SchemaPrefix + strconv.Itoa(manifest.SchemaNumber) }
 
+// IsOlder reports whether the folder has the format of an older release, which the first change converts.
+func (f Folder) IsOlder() bool {
+	m, err := f.readRun()
+	return err == nil && m.Schema != currentSchema()
+}
+
 // WriteManifest stores the description of a run, with the schema of this release.
 func (w *Writer) WriteManifest(m manifest.Manifest) error { return w.writeRun(storedRun{Manifest: m}) }
 

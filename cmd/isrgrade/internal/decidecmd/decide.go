@@ -59,6 +59,7 @@ func run(c *console.Console, ctx *cli.Context) error {
 			suggest.Example("decide graded ada --accept"))
 	}
 	out := args[0]
+	defer setup.WatchConversion(c, out)()
 	defer c.DelayExit()() // Ctrl-C waits for this function to return
 	if len(ctx.LocalFlagNames()) == 0 {
 		return showDecisions(c, out, args[1:])

@@ -18,6 +18,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
 	"isrgrade/cmd/isrgrade/internal/outfile"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
@@ -27,6 +28,7 @@ import (
 )
 
 func fill(c *console.Console, ctx *cli.Context) error {
+	defer setup.WatchConversion(c, ctx.String("results"))()
 	if ctx.Bool("write") && ctx.Bool("write-changes") {
 		return usage.Errorf("give either --write-changes, for a file to upload, or --write, for the whole sheet")
 	}

@@ -11,6 +11,7 @@ import (
 	"isrgrade/cmd/isrgrade/internal/console"
 	"isrgrade/cmd/isrgrade/internal/display"
 	"isrgrade/cmd/isrgrade/internal/exit"
+	"isrgrade/cmd/isrgrade/internal/setup"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/gradebook"
@@ -19,6 +20,7 @@ import (
 )
 
 func verify(c *console.Console, ctx *cli.Context) error {
+	defer setup.WatchConversion(c, ctx.String("results"))()
 	j, err := newJob(c, ctx, 0, (*gradebook.Sheet).Verify)
 	if err != nil {
 		return err
