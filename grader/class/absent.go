@@ -31,8 +31,13 @@ func (p Plan) currentStudents() []students.Student {
 // points the instructor has set. The points come from an override, or from one of the given "isrgrade decide" commands.
 func (p Plan) withAbsent(given []Submission, commands map[string]decision.Record) []Submission {
 	submissions := slices.Clip(given)
+	isListed := map[string]bool{}
+	for _, submission := range given {
+		isListed[submission.ID] = true
+	}
 	add := func(submission Submission, points *result.Points) {
-		if points != nil && indexOfID(submissions, submission.ID) < 0 {
+		if points != nil && !isListed[submission.ID] {
+			isListed[submission.ID] = true
 			submissions = append(submissions, submission)
 		}
 	}

@@ -74,3 +74,30 @@ func BenchmarkDecide(b *testing.B) {
 	}
 	b.ReportMetric(float64(b.Elapsed())/float64(b.N)/float64(everyPage), "of-every-page")
 }
+
+// BenchmarkMissingStudents accepts all the missing students of a roster, and reports how much longer each takes in a
+// roster that is eight times as long. That is about 1 if the time is linear.
+func BenchmarkMissingStudents(b *testing.B) {
+	timeOfEach := func(count int) float64 {
+		s := newClassroom(b, map[string]string{"ada.sh": scriptWith()})
+		roster, request := []byte("id\nada\n"), Request{}
+		request.Adjustment.Reviewed = true
+		for i := range count {
+			request.IDs = append(request.IDs, fmt.Sprint("student", i))
+			roster = fmt.Appendln(roster, request.IDs[i])
+		}
+		found, err := Find(s.dir, nil)
+		if s.plan.Students, _ = parseRoster("roster.csv", roster); err != nil || s.plan.Students == nil {
+			b.Fatalf("no class or roster: %v", err)
+		}
+		s.plan.Roster = s.plan.Students.Join(found.Submissions)
+		s.run()
+		started := time.Now()
+		s.decide(request)
+		s.run()
+		return float64(time.Since(started)) / float64(count)
+	}
+	for b.Loop() {
+		b.ReportMetric(timeOfEach(4000)/timeOfEach(500), "times-as-long")
+	}
+}

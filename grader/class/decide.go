@@ -98,20 +98,22 @@ func RecordDecision(out string, request Request, tracks report.Tracks) ([]Effect
 // findStudents resolves names, such as ids or email addresses, to the students of a run, and omits duplicates. Both m and plan
 // describe that run, and facts holds its stored decisions.
 func findStudents(names []string, m manifest.Manifest, store decision.Store, plan Plan) ([]students.Student, error) {
-	known := m.Known(store, toStored(plan.Students.missingSubmissions(m.Roster)))
+	known := students.NewDirectory(m.Known(store, toStored(plan.Students.missingSubmissions(m.Roster))))
+	present := students.NewDirectory(store.Rows.WithKeys(plan.currentStudents()))
 	var found []students.Student
+	isFound := map[string]bool{}
 	for _, name := range names {
-		student, err := students.Resolve(name, known)
+		student, err := known.Resolve(name)
 		if err != nil {
 			return nil, err
 		}
 		if !store.Has(student.ID) {
-			present := store.Rows.WithKeys(plan.currentStudents())
-			student = known[students.Index(known, students.CurrentID(student, present))]
+			student, _ = known.Find(present.CurrentID(student))
 		}
-		if students.Index(found, student.ID) < 0 {
+		if !isFound[student.ID] {
 			found = append(found, student)
 		}
+		isFound[student.ID] = true
 	}
 	return found, nil
 }
@@ -168,7 +170,8 @@ func (s session) preview(request Request, found []students.Student, m manifest.M
 	if err != nil {
 		return decision.Store{}, err
 	}
-	named := slices.DeleteFunc(s.submissions, func(e Submission) bool { return students.Index(found, e.ID) < 0 })
+	directory := students.NewDirectory(found)
+	named := slices.DeleteFunc(s.submissions, func(e Submission) bool { return !directory.Has(e.ID) })
 	return s.factsAfter(m, named)
 }
 

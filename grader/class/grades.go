@@ -71,9 +71,10 @@ func (b Grades) BatchAdvice() string { return attention.BatchAdvice(b.run.Config
 // Decisions returns the students who have a decision, each with a note that describes it.
 func (b Grades) Decisions() []students.Person {
 	var all []students.Person
+	known := b.run.Directory(b.store)
 	for _, id := range decision.IDs(b.store.Combined(b.run.Overrides)) {
 		note := b.store.Describe(id, b.run.Overrides, b.Notices.ConfigFile, b.run.Total)
-		all = append(all, b.run.Person(id, b.store, note))
+		all = append(all, known.Person(id, note))
 	}
 	return all
 }

@@ -17,12 +17,13 @@ import (
 // absentIDFunc returns the function for [gradebook.Options.AbsentID], given the submissions of a run and the students
 // of the roster who have no submission.
 func absentIDFunc(all, missing []students.Student) func(students.Student) string {
-	submissions := slices.DeleteFunc(slices.Clone(all), students.Student.IsAbsent)
+	submissions := students.NewDirectory(slices.DeleteFunc(slices.Clone(all), students.Student.IsAbsent))
+	absent := students.NewDirectory(missing)
 	return func(student students.Student) string {
-		if students.Index(submissions, student.ID) >= 0 {
+		if submissions.Has(student.ID) {
 			student.ID = students.OtherID(student.ID)
 		}
-		return students.CurrentID(student, missing)
+		return absent.CurrentID(student)
 	}
 }
 

@@ -89,8 +89,9 @@ func inThisShard(m manifest.Manifest, all []students.PersonSubmissions) []studen
 // program which has not been graded yet or is not in the submission.
 func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.Entry {
 	var entries []decision.Entry
+	known := m.Directory(store)
 	add := func(entry decision.Entry, note string) {
-		message := decision.About(m.Person(entry.ID, store, note), "")
+		message := decision.About(known.Person(entry.ID, note), "")
 		entries = append(entries, entry.Saying(message))
 	}
 	for _, id := range decision.IDs(store.Removed) {
@@ -136,9 +137,10 @@ func inSeveralSections(m manifest.Manifest) []students.PersonSubmissions {
 func unusedOverrides(m manifest.Manifest, store decision.Store) []students.Person {
 	var unused []students.Person
 	joint := store.Combined(m.Overrides)
+	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
 	for _, id := range decision.IDs(joint) {
-		if joint[id].ChangesGrade() && students.Index(m.Submissions, id) < 0 {
-			unused = append(unused, m.Person(id, store, joint[id].In(m.Total).Describe()+", but there is no submission"))
+		if joint[id].ChangesGrade() && !submitted.Has(id) {
+			unused = append(unused, known.Person(id, joint[id].In(m.Total).Describe()+", but there is no submission"))
 		}
 	}
 	return unused

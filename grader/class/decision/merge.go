@@ -42,6 +42,7 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 			owners[r.Identity()] = id
 		}
 	}
+	directory := students.NewDirectory(present)
 	for _, id := range slices.Sorted(maps.Keys(source.Store.History)) {
 		theirs := recordsOf(source.Store.History[id], Commanded, Undone)
 		if len(theirs) == 0 {
@@ -49,7 +50,7 @@ func (s *Store) MergeCommands(source Source, present []students.Student, stamp S
 		}
 		student := theirs[len(theirs)-1].Student
 		student.ID = id
-		student.ID = cmp.Or(owners[theirs[0].Identity()], students.CurrentID(student, present))
+		student.ID = cmp.Or(owners[theirs[0].Identity()], directory.CurrentID(student))
 		if r := s.mergedCommand(student.ID, source, id); len(r.Copied) > 0 {
 			r.Kind, r.Student, r.Stamp = Merged, student, stamp
 			s.Add(r)

@@ -53,9 +53,10 @@ func (s *Store) Follow(last, present []students.Student, stamp Stamp) {
 	before := s.Rows
 	s.Rows = s.Rows.Follow(last, present)
 	hasHandedIn := map[string]bool{} // by the id that the student had without a submission
+	directory := students.NewDirectory(present)
 	for i, row := range s.Rows {
-		at := students.Index(present, row.ID)
-		hasHandedIn[before[i].ID] = row.ID != before[i].ID && at >= 0 && !present[at].IsAbsent()
+		student, found := directory.Find(row.ID)
+		hasHandedIn[before[i].ID] = row.ID != before[i].ID && found && !student.IsAbsent()
 	}
 	s.SheetEntries = slices.DeleteFunc(slices.Clone(s.SheetEntries), func(e Entry) bool {
 		return e.Kind == KindNoSubmission && hasHandedIn[e.ID]
@@ -156,11 +157,12 @@ func withoutKey(keys []string, key string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(other string) bool { return other == key })
 }
 
-// UpdateIDs moves each command to the id that its student has among present, the students of a new run. See [students.CurrentID]
+// UpdateIDs moves each command to the id that its student has among present, the students of a new run. See [students.Directory.CurrentID]
 // for why ids change. A command stays where it is if the new id already has a command.
 func (s *Store) UpdateIDs(present []students.Student, stamp Stamp) {
+	directory := students.NewDirectory(present)
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {
-		if next := students.CurrentID(s.Commands[id].Student, present); !s.Commands[next].Exists() {
+		if next := directory.CurrentID(s.Commands[id].Student); !s.Commands[next].Exists() {
 			s.Add(Record{Kind: Moved, Student: students.Student{ID: next}, FormerID: id, Stamp: stamp})
 		}
 	}

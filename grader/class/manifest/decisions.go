@@ -10,7 +10,8 @@ import (
 
 // Decisions combines each student's command and override into one [decision.Decision] for the reports, by student id.
 func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
-	all, inSheets := map[string]decision.Decision{}, store.Rows.Students()
+	all, inSheets := map[string]decision.Decision{}, store.Rows.StudentsByID()
+	submitted, known := students.NewDirectory(m.Submissions), m.Directory(store)
 	for id, joint := range store.Combined(m.Overrides) {
 		override, c := m.Overrides[id], store.Commands[id]
 		inForce := store.Overrides[id]
@@ -31,10 +32,10 @@ func (m Manifest) Decisions(store decision.Store) map[string]decision.Decision {
 		if override == (decision.Adjustment{}) && !joint.ChangesGrade() {
 			d.Does = c.Describe()
 		}
-		if at := students.Index(m.Submissions, id); at < 0 {
-			d.Name = m.Person(id, store, "").Name
+		if student, found := submitted.Find(id); !found {
+			d.Name = known.Person(id, "").Name
 		} else {
-			student := m.Submissions[at].WithSheet(inSheets)
+			student = student.WithSheet(inSheets[id])
 			d.Pending = m.IsPending(id, c.Adjustment.Program)
 			if joint.Program != "" && student.Choice == "" {
 				d.Does = joint.DescribeWithoutProgram()

@@ -118,9 +118,9 @@ type EarlierScore struct {
 // as missing, with their logins and email addresses. Otherwise missing is nil.
 func (m Manifest) Known(store decision.Store, missing []students.Student) []students.Student {
 	var known []students.Student
-	inSheets := store.Rows.Students()
+	inSheets := store.Rows.StudentsByID()
 	for _, student := range m.Submissions {
-		known = append(known, student.WithSheet(inSheets))
+		known = append(known, student.WithSheet(inSheets[student.ID]))
 	}
 	if missing == nil && m.Roster != nil {
 		for _, person := range m.Roster.Missing {
@@ -138,18 +138,9 @@ func (m Manifest) Known(store decision.Store, missing []students.Student) []stud
 	return known
 }
 
-// Person returns the id and name of a student together with the given note, for use in a message. The student need not have a
-// submission.
-func (m Manifest) Person(id string, store decision.Store, note string) students.Person {
-	person := students.Person{ID: id, Note: note}
-	known := m.Submissions
-	if students.Index(known, id) < 0 {
-		known = m.Known(store, nil)
-	}
-	if at := students.Index(known, id); at >= 0 {
-		person.Name = known[at].Name
-	}
-	return person
+// Directory returns the students of [Manifest.Known], for looking up their names.
+func (m Manifest) Directory(store decision.Store) students.Directory {
+	return students.NewDirectory(m.Known(store, nil))
 }
 
 // A student's id can change between runs: it is the platform's id while the student has a submission, and the roster's id

@@ -112,12 +112,13 @@ func (m *Merger) addDecisions(class FolderSet, ours manifest.Manifest) decision.
 			source.decisions(m.Run.Total), m.own.Stamp)
 	}
 	maps.DeleteFunc(overrides, func(_ string, o decision.Adjustment) bool { return o == decision.Adjustment{} })
+	known := m.Run.Directory(m.Store)
 	for _, id := range decision.IDs(before.Combined(ours.Overrides), m.Store.Combined(overrides)) {
 		was := before.Describe(id, ours.Overrides, "an override", m.Run.Total)
 		now := m.Store.Describe(id, overrides, "an override", m.Run.Total)
 		if was != now && !isNew {
 			change := cmp.Or(was, "no decision") + " -> " + cmp.Or(now, "no decision")
-			m.Taken = append(m.Taken, m.Run.Person(id, m.Store, change).Label())
+			m.Taken = append(m.Taken, known.Person(id, change).Label())
 		}
 	}
 	if len(overrides) == 0 {

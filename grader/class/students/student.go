@@ -120,22 +120,6 @@ func WithDistinctIDs(gaps *RosterGaps, all []Student) *RosterGaps {
 	return &distinct
 }
 
-// CurrentID returns the id that a student from an earlier run has among the present students. The id can change,
-// because a student has the roster's id until there is a submission, and the platform's id afterwards. If there is no
-// unique match, CurrentID returns the old id.
-func CurrentID(student Student, present []Student) string {
-	at := Index(present, student.ID)
-	takenByGroup := at >= 0 && len(present[at].Members) > 0 && len(student.Members) == 0 && len(student.Keys) > 0
-	if at >= 0 && !takenByGroup {
-		return student.ID
-	}
-	same := slices.DeleteFunc(slices.Clone(present), func(other Student) bool { return !isSameStudent(student, other) })
-	if len(same) != 1 {
-		return student.ID
-	}
-	return same[0].ID
-}
-
 // isSameStudent reports whether a and b share an id, login or email address. A group of several members never matches. A
 // numeric id counts only if it is the first of the Keys of both students, because numbers from different columns of a roster
 // can be equal by coincidence.

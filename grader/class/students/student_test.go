@@ -28,7 +28,7 @@ func TestAStudentIsRecognizedInALaterRun(t *testing.T) {
 		{"A student whose number a group now has gets the new id.", with("7", "7"), []Student{group("7"), with("student-7", "7")}, "student-7"},
 		{"A group keeps its id.", group("7", "al17"), []Student{with("501", "al17"), group("7")}, "7"},
 	} {
-		if got := CurrentID(test.earlier, test.present); got != test.want {
+		if got := NewDirectory(test.present).CurrentID(test.earlier); got != test.want {
 			t.Errorf("%s\ngot %q; want %q", test.rule, got, test.want)
 		}
 	}

@@ -99,12 +99,24 @@ func (rows Rows) Students() []students.Student {
 // WithKeys returns the students, among whom a clone that no roster has named gets the keys of its row.
 func (rows Rows) WithKeys(all []students.Student) []students.Student {
 	all = slices.Clone(all)
-	for _, row := range rows {
-		if at := students.Index(all, row.ID); at >= 0 && all[at].Keys == nil && all[at].Prefix() != "" {
-			all[at].Keys = row.Keys
+	byID := rows.StudentsByID()
+	for at, student := range all {
+		for _, row := range byID[student.ID] {
+			if all[at].Keys == nil && student.Prefix() != "" {
+				all[at].Keys = row.Keys
+			}
 		}
 	}
 	return all
+}
+
+// StudentsByID returns the students of the rows by their ids. The members of a group share one.
+func (rows Rows) StudentsByID() map[string][]students.Student {
+	byID := map[string][]students.Student{}
+	for _, row := range rows {
+		byID[row.ID] = append(byID[row.ID], row.Student)
+	}
+	return byID
 }
 
 // HasGrades reports whether any sheet was filled or verified.
@@ -215,24 +227,25 @@ func (rows Rows) Joined(other Rows) Rows {
 // A sheet may be newer than the roster, so a person moves to another group only if the roster itself has changed.
 func (rows Rows) Follow(last, present []students.Student) Rows {
 	groupBefore, groupNow := groupFinder(last), groupFinder(present)
+	directory := students.NewDirectory(present)
 	rows = slices.Clone(rows)
 	for i, row := range rows {
 		switch before, now := groupBefore(row), groupNow(row); {
 		case now != "" && now != before:
 			rows[i].ID = now
-		case now == "" && before == row.ID && hasMembers(present, before): // the person has left a group that still exists
+		case now == "" && before == row.ID && hasMembers(directory, before): // the person has left a group that still exists
 			row.ID = students.OtherID(row.person())
-			rows[i].ID = students.CurrentID(row.Student, present)
+			rows[i].ID = directory.CurrentID(row.Student)
 		case now == "":
-			rows[i].ID = students.CurrentID(row.Student, present)
+			rows[i].ID = directory.CurrentID(row.Student)
 		}
 	}
 	return rows
 }
 
-func hasMembers(all []students.Student, id string) bool {
-	at := students.Index(all, id)
-	return at >= 0 && len(all[at].Members) > 0
+func hasMembers(all students.Directory, id string) bool {
+	student, _ := all.Find(id)
+	return len(student.Members) > 0
 }
 
 // groupFinder returns a function that looks up the group of a row's person. That function returns the id of the group's
