@@ -86,7 +86,7 @@ func (t *Track) load(files fs.FS, root string) ([]Case, error) {
 			return err
 		}
 		if original := OriginalOf(files, name); original != "" {
-			leftovers[withoutExtension(original)] = append(leftovers[withoutExtension(original)], path.Join(root, name))
+			leftovers[WithoutExtension(original)] = append(leftovers[WithoutExtension(original)], path.Join(root, name))
 			return nil
 		}
 		if IsOutputFile(name) {
@@ -198,7 +198,7 @@ func (f *caseFile) wrongReplies() Problems {
 
 // caseOf converts a file to a Case. The caller must have checked the file's replies with wrongReplies.
 func (t *Track) caseOf(file *caseFile) Case {
-	trace, stem := file.trace, withoutExtension(file.name)
+	trace, stem := file.trace, WithoutExtension(file.name)
 	if len(file.outputs) > 0 {
 		trace = trace.WithReplies()
 	}
@@ -206,7 +206,8 @@ func (t *Track) caseOf(file *caseFile) Case {
 	return Case{Name: stem, Stage: t.stageOf(stem), Trace: trace, LacksOutput: path.Ext(file.name) == inputExtension && !hasReplies}
 }
 
-func withoutExtension(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
+// WithoutExtension returns the name of the case that a file belongs to.
+func WithoutExtension(name string) string { return strings.TrimSuffix(name, path.Ext(name)) }
 
 // stageOf returns the stage of the case with the given name, which is the first folder in that name, as in
 // "3-shrink/exactly-lag-max". If that is not the id of a stage, it returns OwnStage.

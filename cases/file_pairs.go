@@ -24,7 +24,7 @@ var outputExtensions = [...]string{".out", ".ans"}
 func IsOutputFile(name string) bool { return slices.Contains(outputExtensions[:], path.Ext(name)) }
 
 // inputOf returns NAME.in for the name of an output file, NAME.out or NAME.ans.
-func inputOf(output string) string { return withoutExtension(output) + inputExtension }
+func inputOf(output string) string { return WithoutExtension(output) + inputExtension }
 
 // checkHasInput returns an error if the output file with the given name, NAME.out or NAME.ans, has no NAME.in beside it.
 func checkHasInput(files fs.FS, name string) error {

@@ -55,6 +55,18 @@ func TryLock(file *os.File, mode LockMode) error {
 	return err
 }
 
+// TryLockFolder takes an exclusive advisory lock on a folder without waiting. Closing the result releases it.
+func TryLockFolder(path string) (io.Closer, error) {
+	folder, err := os.OpenFile(path, os.O_RDONLY|unix.O_DIRECTORY, 0)
+	if err != nil {
+		return nil, err
+	}
+	if err := TryLock(folder, Exclusive); err != nil {
+		return nil, errors.Join(err, folder.Close())
+	}
+	return folder, nil
+}
+
 // SyncFolder flushes a folder to disk, so that the names of new files in it survive a crash.
 func SyncFolder(path string) error {
 	folder, err := os.Open(path)

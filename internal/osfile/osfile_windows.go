@@ -66,6 +66,25 @@ func TryLock(file *os.File, mode LockMode) error {
 	return err
 }
 
+// TryLockFolder takes an exclusive advisory lock on a folder without waiting. Closing the result releases it. Windows
+// locks no folders, so the lock is a file that only one process can open, and that vanishes when it ends.
+func TryLockFolder(path string) (io.Closer, error) {
+	name, err := windows.UTF16PtrFromString(filepath.Join(path, ".isrgrade-lock"))
+	if err != nil {
+		return nil, err
+	}
+	const shareNothing = 0
+	handle, err := windows.CreateFile(name, windows.GENERIC_WRITE, shareNothing, nil, windows.OPEN_ALWAYS,
+		windows.FILE_FLAG_DELETE_ON_CLOSE, 0)
+	if errors.Is(err, windows.ERROR_SHARING_VIOLATION) {
+		return nil, ErrLocked
+	}
+	if err != nil {
+		return nil, err
+	}
+	return os.NewFile(uintptr(handle), path), nil
+}
+
 // SyncFolder does nothing: Windows cannot flush a folder that is open for reading.
 func SyncFolder(string) error { return nil }
 

@@ -83,6 +83,8 @@ type Suites struct {
 	Hidden Hidden `yaml:"hidden,omitempty"`
 
 	Store *CaseStore `yaml:"-"` // cases saved in the output folder of batch; nil for other commands
+
+	studentsFolder string // the folder of the isrgrade.yaml that these settings come from, or ""
 }
 
 // Random configures the random cases.

@@ -92,6 +92,7 @@ func LoadPublic(name, track string) (Config, error) {
 		return cfg, err
 	}
 	cfg.isPublic = true
+	cfg.Suites.studentsFolder = filepath.Dir(name)
 	err = cfg.checkInside("dialect", cfg.DialectFile())
 	for key, path := range cfg.CaseFolders() {
 		err = cmp.Or(err, cfg.checkInside(key.Name, *path))

@@ -72,18 +72,18 @@ func (s *Suites) parts(ctx context.Context, exercise *gen.Exercise) ([]grader.Pa
 
 // written returns the built-in cases or those of the folder, with the extra ones, in the order of their stages.
 func (s *Suites) written(track *cases.Track) ([]cases.Case, error) {
-	found, err := s.Store.load(track, s.Cases)
+	found, err := s.load(track, s.Cases)
 	if err != nil || s.Extra == "" {
 		return found, err
 	}
-	extra, err := s.Store.load(track, s.Extra)
+	extra, err := s.load(track, s.Extra)
 	if _, statErr := os.Stat(s.Extra); err != nil && errors.Is(statErr, os.ErrNotExist) {
 		return nil, usage.Errorf("suites.extra: there is no folder %s; put your cases there, or remove the key", s.Extra)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("suites.extra: %w", err)
 	}
-	if s.Cases != "" && osfile.SameFile(s.Cases, s.Extra) {
+	if len(extra) > 0 && s.Cases != "" && osfile.SameFile(s.Cases, s.Extra) {
 		return nil, usage.Errorf("suites.extra: there is already a case %q, because suites.cases names the same folder; "+
 			"remove one of the two keys", extra[0].Name)
 	}

@@ -16,9 +16,9 @@ import (
 	"isrgrade/internal/inputfile"
 )
 
-// RecordName is the file in which an export of an assignment lists what it has written, so that an update can tell those files
-// from others.
-const RecordName = ".isrgrade-export.json"
+// RecordName is the file in which an export of an assignment lists what it has written, so that an update can tell
+// those files from others.
+const RecordName = config.RecordName
 
 // A Kind is one of the exports of an assignment, under the name of its command.
 type Kind string
@@ -47,6 +47,7 @@ type record struct {
 	Files  map[string]recordedFile    `json:"files"`
 	// Cases keeps the edition for an update after the settings file was deleted. Releases before 1.18.0 wrote none.
 	Cases recordedCases `json:"cases,omitzero"`
+	config.Withdrawals
 }
 
 // recordedCases identifies built-in cases. The edition is 0 if other cases have replaced them.
@@ -94,15 +95,32 @@ func OpenDestination(path string, kind Kind) (Destination, error) {
 			d.files = archive
 		}
 	}
-	data, exists := d.read(RecordName)
-	if !exists {
-		return d, nil
+	if data, exists := d.read(RecordName); exists && !d.record.decode(data) {
+		const text = "%s in %s is damaged, or from a newer isrgrade; restore or delete it, or give a new destination"
+		return d, usage.Errorf(text, RecordName, path)
 	}
-	if err := json.Unmarshal(inputfile.Decode(data), &d.record); err != nil || d.record.Schema != recordSchema ||
-		d.record.Flags == nil || d.record.Files == nil {
-		return d, usage.Errorf("%s in %s is damaged, or from a newer isrgrade; restore or delete it, or give a new destination", RecordName, path)
-	}
+	d.adoptKilledUpdate()
 	return d, nil
+}
+
+// decode reads a record, and reports whether it is a valid one.
+func (r *record) decode(data []byte) bool {
+	err := json.Unmarshal(inputfile.Decode(data), r)
+	return err == nil && r.Schema == recordSchema && r.Flags != nil && r.Files != nil
+}
+
+// adoptKilledUpdate adds the files to the record that an update had written when it was killed. They would otherwise
+// count as somebody's edits. The record is put in place last, so that of such an update is still staged.
+func (d Destination) adoptKilledUpdate() {
+	var staged record
+	if data, exists := d.read(outfile.Staged(RecordName)); !exists || !staged.decode(data) {
+		return
+	}
+	for name, entry := range staged.Files {
+		if data, exists := d.read(name); exists && digest(data) == entry.SHA256 {
+			d.record.Files[name] = entry
+		}
+	}
 }
 
 // read returns the content of a file, and reports whether anything has that name. The content is nil unless that is a regular file.

@@ -11,6 +11,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
+	"isrgrade/cmd/isrgrade/internal/outfile"
 )
 
 // survey returns the state of each wanted file, and of each file that an earlier export of this kind may have written.
@@ -36,7 +37,7 @@ func (d Destination) survey(wanted []File) (states []fileState, others []string)
 	_ = fs.WalkDir(d.files, ".", func(name string, entry fs.DirEntry, err error) error {
 		last, isRecorded := d.record.Files[name]
 		switch {
-		case err != nil || entry.IsDir() && entry.Name() == ".git":
+		case err != nil || entry.IsDir() && (entry.Name() == ".git" || name == outfile.Scratch):
 			return fs.SkipDir
 		case entry.IsDir() || isWanted[name]:
 		case slices.Contains(starters, name):

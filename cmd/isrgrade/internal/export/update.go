@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"isrgrade/cases"
 	"isrgrade/cmd/isrgrade/internal/config"
 	"isrgrade/cmd/isrgrade/internal/usage"
 	"isrgrade/internal/lists"
@@ -39,12 +40,34 @@ func (d Destination) Write(files []File, flags map[string]string, update bool) (
 	if len(flags) == 0 && d.LastFlags() == nil && !changes.WasNew && len(changes.Plan[LeaveDifferent]) > 0 {
 		flags = nil
 	}
-	return changes, d.apply(changes.Plan, files, d.nextRecord(states, rules, flags))
+	next := d.nextRecord(states, rules, flags)
+	next.Withdrawn = d.withdrawnAfter(files)
+	return changes, d.apply(changes.Plan, files, next)
+}
+
+// withdrawnAfter returns the public cases that some earlier export had, and that are no longer among the wanted files.
+func (d Destination) withdrawnAfter(wanted []File) []string {
+	withdrawn := slices.Clone(d.record.Withdrawn)
+	if !slices.ContainsFunc(wanted, func(file File) bool { return file.owner == settingsOwner }) {
+		return withdrawn
+	}
+	for name, last := range d.record.Files {
+		if last.Owner == settingsOwner && CaseFolder(name) != "" {
+			withdrawn = append(withdrawn, cases.WithoutExtension(name))
+		}
+	}
+	isWanted := map[string]bool{}
+	for _, file := range wanted {
+		isWanted[cases.WithoutExtension(file.Name)] = true
+	}
+	slices.Sort(withdrawn)
+	return slices.DeleteFunc(slices.Compact(withdrawn), func(name string) bool { return isWanted[name] })
 }
 
 // nextRecord returns the record as it will be after the export.
 func (d Destination) nextRecord(states []fileState, rules policy, flags map[string]string) record {
-	next := record{recordSchema, maps.Clone(d.record.Flags), maps.Clone(d.record.Files), d.record.Cases}
+	next := d.record
+	next.Flags, next.Files = maps.Clone(next.Flags), maps.Clone(next.Files)
 	next.Flags[d.Kind] = flags
 	for _, state := range states {
 		delete(next.Files, state.name)

@@ -25,7 +25,7 @@ func exportGradescopeCommand(c *console.Console) *cli.Command {
 			"the cases or --config is \"\".\n\n" +
 			"Example: isrgrade export gradescope --config grading.yaml autograder.zip",
 		Flags:  append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline(), cmdflag.Visibility()),
-		Action: c.Action(exportGradescope),
+		Action: c.Action(locked(exportGradescope)),
 	}
 }
 
@@ -69,7 +69,7 @@ func exportGitHubCommand(c *console.Console) *cli.Command {
 			"replaces files. Students can read the repository, so the hidden cases of --config are left out.\n\n" +
 			"Example: isrgrade export github --config grading.yaml template-repository",
 		Flags:  []cli.Flag{cmdflag.Config(), updateFlag(), cmdflag.Track(), cmdflag.Dialect(), binaryFlag()},
-		Action: c.Action(exportGitHub),
+		Action: c.Action(locked(exportGitHub)),
 	}
 }
 
@@ -127,7 +127,7 @@ func exportClassroom50Command(c *console.Console) *cli.Command {
 		Description: "Classroom 50 publishes an autograder's files, so the hidden cases of --config are left out.\n\n" +
 			"Example: isrgrade export classroom50 --config grading.yaml autograder",
 		Flags:  append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline()),
-		Action: c.Action(exportClassroom50),
+		Action: c.Action(locked(exportClassroom50)),
 	}
 }
 

@@ -25,7 +25,7 @@ func exportStudentCommand(c *console.Console) *cli.Command {
 			&cli.StringFlag{Name: "language", Usage: "add the starter in this `LANGUAGE`: " + starter.Names()},
 		},
 		BashComplete: cmdflag.Completer(c, nil, map[string]func() []string{"language": starter.Languages}),
-		Action:       c.Action(exportStudent),
+		Action:       c.Action(locked(exportStudent)),
 	}
 }
 

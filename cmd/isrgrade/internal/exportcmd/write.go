@@ -26,14 +26,36 @@ func updateFlag() cli.Flag {
 	return cmdflag.Toggle("update", "update an earlier export; students' programs, and files that were added or edited, are kept")
 }
 
-// openDestination returns the destination of an export of an assignment. For an update, it also sets the flags that are kept.
-func openDestination(ctx *cli.Context) (export.Destination, error) {
+// destinationPath returns the folder or zip file of an export of an assignment.
+func destinationPath(ctx *cli.Context) (string, error) {
 	path, err := exportDestination(ctx, "isrgrade-"+ctx.Command.Name)
-	if err != nil {
-		return export.Destination{}, err
-	}
 	if _, err := os.Readlink(path); err == nil && filepath.Ext(path) == ".zip" {
 		path = osfile.RealPath(path) // update the zip file, and keep the link
+	}
+	return path, err
+}
+
+// locked returns an action that holds the lock of an export while it updates it.
+func locked(action func(*console.Console, *cli.Context) error) func(*console.Console, *cli.Context) error {
+	return func(c *console.Console, ctx *cli.Context) error {
+		path, err := destinationPath(ctx)
+		if err != nil || !ctx.Bool("update") {
+			return action(c, ctx)
+		}
+		unlock, err := export.Lock(path)
+		if err != nil {
+			return err
+		}
+		defer unlock()
+		return action(c, ctx)
+	}
+}
+
+// openDestination returns the destination of an export of an assignment. For an update, it also sets the flags that are kept.
+func openDestination(ctx *cli.Context) (export.Destination, error) {
+	path, err := destinationPath(ctx)
+	if err != nil {
+		return export.Destination{}, err
 	}
 	d, err := export.OpenDestination(path, export.Kind(ctx.Command.Name))
 	d.RestoreStarter = ctx.IsSet("language") // A language that is only remembered does not count.
@@ -69,7 +91,6 @@ func writeExport(
 	display.ExportChanges(c.Stderr, changes, isUpdate)
 	if isUpdate {
 		c.PrintNotes(updateNotes(ctx, d))
-		c.PrintNotes(removedCasesNote(d, changes.Plan[export.Remove]))
 	} else if ctx.Bool("update") && ctx.String("language") != "" {
 		c.PrintNotes([]string{"there was no export to update, so this one has a starter, which can replace a student's program."})
 	}
@@ -128,21 +149,6 @@ func updateNotes(ctx *cli.Context, d export.Destination) (notes []string) {
 		notes = append(notes, "this command does not look at README.md; "+suggest.Example("export student --update")+" does.")
 	}
 	return notes
-}
-
-// removedCasesNote says how students get rid of the cases that an update has removed, which unpacking does not do.
-func removedCasesNote(d export.Destination, removed []string) []string {
-	var folders []string
-	for _, name := range removed {
-		if folder := export.CaseFolder(name); folder != "" {
-			folders = lists.AppendNew(folders, folder)
-		}
-	}
-	if folders == nil || d.Kind != "student" || d.IsTemplate() {
-		return nil
-	}
-	const text = "tell students to delete their %s before they take the update, or check still runs the removed cases."
-	return []string{fmt.Sprintf(text, strings.Join(folders, " and "))}
 }
 
 // protectSecrets makes Git ignore an export that reveals the hidden cases, and the instructor's secret files in a

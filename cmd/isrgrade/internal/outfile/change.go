@@ -2,7 +2,6 @@ package outfile
 
 import (
 	"errors"
-	"fmt"
 	"io/fs"
 	"os"
 	"path"
@@ -19,8 +18,15 @@ type File struct {
 	Mode fs.FileMode
 }
 
+// Scratch is the subfolder in which [Inputs.ChangeFolder] prepares its changes. Only a killed process leaves it.
+const Scratch = ".isrgrade-update"
+
+// Staged returns the name under which a new file waits until [Inputs.ChangeFolder] puts it in place.
+func Staged(name string) string { return Scratch + "/new/" + name }
+
 // ChangeFolder writes and removes files of a folder, either all or none. The caller must know that the existing ones are
-// its own. It first writes the new files under other names, so that only renames remain, which it can undo.
+// its own. It first writes the new files under other names, so that only renames remain, which it can undo. These take
+// place in the given order, and a file that is replaced is never missing in between.
 func (in Inputs) ChangeFolder(dir string, written []File, removed []string) error {
 	names := slices.Clone(removed)
 	for _, file := range written {
@@ -39,34 +45,61 @@ func (in Inputs) ChangeFolder(dir string, written []File, removed []string) erro
 		return usage.CannotWrite(dir, err)
 	}
 	defer root.Close()
-	const scratch = ".isrgrade-update"
-	if err := errors.Join(root.RemoveAll(scratch), root.Mkdir(scratch, 0o700)); err != nil {
+	if err := errors.Join(root.RemoveAll(Scratch), root.Mkdir(Scratch, 0o700)); err != nil {
 		return usage.CannotWrite(dir, err)
 	}
-	defer func() { _ = root.RemoveAll(scratch) }() // if this fails, the next export removes it
-	var renames []rename
+	defer func() { _ = root.RemoveAll(Scratch) }() // if this fails, the next export removes it
+	var steps []step
 	for _, name := range removed {
-		renames = append(renames, rename{name, fmt.Sprint(scratch, "/old-", len(renames))})
+		steps = append(steps, step{do: rename{name, saved(name)}, undo: rename{saved(name), name}})
 	}
-	for i, file := range written {
-		staged := fmt.Sprint(scratch, "/new-", i)
-		if err := root.WriteFile(staged, file.Data, file.Mode); err != nil {
+	for _, file := range written {
+		next, err := stage(root, file)
+		if err != nil {
 			return usage.CannotWrite(filepath.Join(dir, file.Name), err)
 		}
-		if _, err := root.Lstat(file.Name); err == nil {
-			renames = append(renames, rename{file.Name, fmt.Sprint(scratch, "/old-", len(renames))})
-		}
-		renames = append(renames, rename{staged, file.Name})
+		steps = append(steps, next)
 	}
-	for i, r := range renames {
-		if err := r.apply(root); err != nil {
-			for _, done := range slices.Backward(renames[:i]) {
-				err = errors.Join(err, rename{done.to, done.from}.apply(root))
+	for i, next := range steps {
+		if err := next.do.apply(root); err != nil {
+			for _, done := range slices.Backward(steps[:i]) {
+				err = errors.Join(err, done.undo.apply(root))
 			}
 			return usage.Errorf("%s cannot be written, and stays as it was: %w", dir, err)
 		}
 	}
 	return nil
+}
+
+// saved returns the name under which the old content of a file is kept until all changes have succeeded.
+func saved(name string) string { return Scratch + "/old/" + name }
+
+// A step changes one file of a folder.
+type step struct{ do, undo rename }
+
+// stage writes a file to the scratch folder, with a copy of the one that it replaces, and returns the remaining step.
+func stage(root *os.Root, file File) (step, error) {
+	next := step{do: rename{Staged(file.Name), file.Name}, undo: rename{file.Name, Staged(file.Name)}}
+	if err := create(root, Staged(file.Name), file.Data, file.Mode); err != nil {
+		return next, err
+	}
+	info, err := root.Lstat(file.Name)
+	if err != nil || !info.Mode().IsRegular() {
+		return next, nil
+	}
+	old, err := root.ReadFile(file.Name)
+	if err != nil {
+		return next, err
+	}
+	next.undo = rename{saved(file.Name), file.Name}
+	return next, create(root, saved(file.Name), old, info.Mode().Perm())
+}
+
+func create(root *os.Root, name string, data []byte, mode fs.FileMode) error {
+	if err := root.MkdirAll(path.Dir(name), 0o755); err != nil {
+		return err
+	}
+	return root.WriteFile(name, data, mode)
 }
 
 type rename struct{ from, to string }

@@ -1,0 +1,69 @@
+package export
+
+import (
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"sync"
+	"testing"
+
+	"isrgrade/cmd/isrgrade/internal/outfile"
+)
+
+func TestTheNextUpdateCompletesOneThatWasKilled(t *testing.T) {
+	first := map[string]string{"README.md": "1", "cases/a.trace": "1", "isrgrade.yaml": "1"}
+	second := map[string]string{"README.md": "2", "cases/b.trace": "2", "isrgrade.yaml": "2"}
+	third := map[string]string{"README.md": "3", "cases/c.trace": "3", "isrgrade.yaml": "3"}
+	names := slices.Sorted(maps.Keys(second))
+	for placed := range len(names) + 1 {
+		killed, whole := t.TempDir(), t.TempDir()
+		_, err := update(killed, first)
+		_, wholeErr := update(whole, second)
+		record, readErr := os.ReadFile(filepath.Join(whole, RecordName))
+		err = errors.Join(err, wholeErr, readErr)
+		err = errors.Join(err, writeFile(filepath.Join(killed, outfile.Staged(RecordName)), plainFile("", record)))
+		for i, name := range names {
+			path := outfile.Staged(name)
+			if i < placed {
+				path = name
+			}
+			err = errors.Join(err, writeFile(filepath.Join(killed, path), plainFile("", []byte(second[name]))))
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+		changes, err := update(killed, third)
+		if got := contentOf(t, killed); err != nil || !changes.Plan.IsComplete() || !maps.Equal(got, third) {
+			t.Errorf("killed after %d files: got %v, %+v and %v, want %v", placed, got, changes, err, third)
+		}
+	}
+}
+
+func TestUpdatesAtTheSameTimeTakeTurns(t *testing.T) {
+	for _, name := range []string{"folder", "file.zip"} {
+		path := filepath.Join(t.TempDir(), name)
+		files := func(text string) map[string]string {
+			return map[string]string{"README.md": text, "isrgrade.yaml": text, "cases/" + text + ".trace": text}
+		}
+		if _, err := update(path, files("old")); err != nil {
+			t.Fatal(err)
+		}
+		var updates sync.WaitGroup
+		for _, text := range []string{"a", "b", "c", "d", "e", "f"} {
+			updates.Go(func() {
+				unlock, err := Lock(path)
+				if err != nil {
+					t.Error(err)
+					return
+				}
+				defer unlock()
+				if _, err := update(path, files(text)); err != nil || !maps.Equal(contentOf(t, path), files(text)) {
+					t.Errorf("%s: the update %s gives %v and %v", name, text, contentOf(t, path), err)
+				}
+			})
+		}
+		updates.Wait()
+	}
+}
