@@ -61,6 +61,15 @@ func TestHintsOfHiddenCasesQuoteNothingThatTheProgramChooses(t *testing.T) {
 	}
 }
 
+func TestTheRepliesOfALongCaseAreNoFlood(t *testing.T) {
+	for replies, want := range map[int]bool{10: true, 30_000: false} {
+		run := trial.Run{Expected: make([]string, replies), Outcome: runner.Outcome{StdoutBytes: 1_500_000}}
+		if _, got := printsTooMuch(&run); got != want {
+			t.Errorf("1.5 MB for %d replies are a flood: %t", replies, got)
+		}
+	}
+}
+
 func TestOtherReplyGetsNoMissingFieldHint(t *testing.T) {
 	grammar := kafka.Grammar()
 	var run trial.Run

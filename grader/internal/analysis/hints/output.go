@@ -122,11 +122,15 @@ func crashed(r *trial.Run) (string, bool) {
 	return fmt.Sprintf("the program crashed with %s (%s)", r.Outcome.Signal, meaning), known
 }
 
-// floodBytes is more output than any short trace requires.
-const floodBytes = 1 << 20
+// Output is a flood if it has floodBytes, and floodLineBytes more for each expected line.
+const (
+	floodBytes     = 1 << 20
+	floodLineBytes = 200
+)
 
 func printsTooMuch(r *trial.Run) (string, bool) {
-	return "the program prints without end", !r.Long && r.Outcome.StdoutBytes > floodBytes
+	isFlood := r.Outcome.StdoutBytes > floodBytes+floodLineBytes*int64(len(r.Expected))
+	return "the program prints without end", !r.Long && isFlood
 }
 
 func lacksLastLine(r *trial.Run) (string, bool) {
