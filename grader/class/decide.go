@@ -146,7 +146,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 			effect.KeptNote = ""
 		}
 		effect.Pending = effect.Pending && !s.hasResultOf(student, effect.Program)
-		effect.KeepsOldFiles = request.Adjustment.Reviewed && s.store.Rows.HasNewer(student.ID)
+		effect.KeepsOldFiles = request.Adjustment.Reviewed && !student.IsAbsent() && s.store.Rows.HasNewer(student.ID)
 		if effect.After != nil && request.Adjustment.ChangesGrade() {
 			effect.Scaled = s.store.Rows.DescribeScaled(*effect.After, m.Total.Max())
 		}
