@@ -9,7 +9,7 @@ import (
 )
 
 // Version is the release. The Makefile reads it from this line to name the archives.
-const Version = "2.0.0"
+const Version = "2.1.0"
 
 // A Console holds the standard streams and the state of one run of isrgrade.
 type Console struct {
