@@ -1,0 +1,170 @@
+package gradesheet
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"testing/fstest"
+)
+
+func TestWhichPlatformAListIsFrom(t *testing.T) {
+	for text, want := range map[string]string{
+		"Name,SIS Login ID\nAda,ada":   "Canvas",
+		"Student,ID\nAda,1":            "Canvas",
+		"LastName,FirstName,ID\nA,B,1": "Canvas",
+		"Student,Email\nAda,a@x.edu":   "",
+		"Name,ID\nAda,1":               "",
+		"Identifier,Maximum Grade\nParticipant 1,100\nParticipant 2,100": "worksheet",
+		"Identifier,Status\nParticipant 1,a\nParticipant 2,b":            "worksheet",
+		"Identifier,Status,Maximum Grade\n1,a,100":                       "worksheet",
+		"Identifier,Status\n1,a":                                         "",
+		"ID,Status\nstudent7,active":                                     "",
+		"ID,Maximum Grade\ns501,100":                                     "",
+		"ID,Maximum Grade\nalice,100":                                    "",
+		"ID,Maximum Grade\nalice1,100\nbobby2,100":                       "",
+		"Username,Maximum Grade\nstudent1,100\nstudent2,100":             "",
+		"ID,Downloaded\n1,1767225600\n2,1767225600":                      "gradebook",
+		"ID,Phone\n1,5551234567\n2,1767225600":                           "",
+		"ID,Grade\n1,100":                                                "",
+		"ID,Room\n1,1st floor.":                                          "",
+		"Name,ID\nAda,1767225600":                                        "",
+		"ID,Downloaded":                                                  "",
+	} {
+		l, got := read(t, text+"\n"), ""
+		for kind, is := range map[string]bool{
+			"Canvas": l.IsCanvas(), "worksheet": l.IsWorksheet(), "gradebook": l.IsMoodleGradebook(),
+		} {
+			if is {
+				got += kind
+			}
+		}
+		if got != want {
+			t.Errorf("%q: got %q, want %q", text, got, want)
+		}
+	}
+}
+
+func TestWhoMustHandIn(t *testing.T) {
+	for text, want := range map[string]bool{ // for the first row
+		"Student,ID\nAda Ash,1":                            true,
+		"Student,ID\nTest Student,1":                       false,
+		"Name,ID,SIS User ID\nTest Student,1,":             false,
+		"Name,ID,SIS User ID\nTest Student,1,s1":           true,
+		"Name,ID\nTest Student,1":                          true,
+		"Name,ID,Role\nAda Ash,1,Teacher\nBen B,2,Student": false,
+	} {
+		if l := read(t, text+"\n"); l.MustHandIn(l.Students[0]) != want {
+			t.Errorf("%q: got %t", text, !want)
+		}
+	}
+}
+
+func TestWhichRowsAreSkippedAndWhichOfThemAreNamed(t *testing.T) {
+	for text, want := range map[string]string{
+		"ID,Name\n,Ada\nID,Name\n2,Ben":             "[2]",
+		"ID,Name,Room\n,,total\n2,Ben,a":            "[]",
+		"ID,Name,Role\n,Ada,Teacher\n2,Ben,Student": "[]",
+		"Student,ID\nPoints Possible,\nBen Birch,2": "[]",
+	} {
+		l := read(t, text+"\n")
+		if got := fmt.Sprint(l.LinesWithoutID()); got != want || len(l.Students) != 1 {
+			t.Errorf("%q: got the lines %s, and %d students", text, got, len(l.Students))
+		}
+	}
+}
+
+func TestTheColumnsOfAWorksheetAreFoundInAnyLanguage(t *testing.T) {
+	const unknown = "A,B,C,D,E,F\n"
+	for _, test := range []struct {
+		name, text            string
+		grade, maximum, scale int
+	}{
+		{"by position", unknown + "Osallistuja 1,Ada,a,5,100,x\nOsallistuja 2,Ben,a,,100,y", 3, 4, -1},
+		{"all have the same grade", unknown + "Osallistuja 1,Ada,,5,100,x\nOsallistuja 2,Ben,,5,100,y", 3, 4, -1},
+		{"no grades yet", unknown + "Osallistuja 1,Ada,a,-,100,\nOsallistuja 2,Ben,a,-,100,", 3, 4, -1},
+		{"other numbers follow", unknown + "Osallistuja 1,Ada,5,100,1,2\nOsallistuja 2,Ben,5,100,3,4", 2, 3, -1},
+		{"a constant follows words", unknown + "Osallistuja 1,Ada,5,100,x,1\nOsallistuja 2,Ben,5,100,y,1", 2, 3, -1},
+		{"a scale", unknown + "Osallistuja 1,Ada,1,1,ok,\"no\nok\"\nOsallistuja 2,Ben,1,1,-,\"no\nok\"", 4, -1, 5},
+		{
+			"a text of lines", unknown + "Osallistuja 1,Ada,5,100,x,\"a\nb\"\nOsallistuja 2,Ben,5,100,y,\"a\nb\"", 2,
+			3, -1,
+		},
+		{"comments", unknown + "Osallistuja 1,Ada,5,100,-,\"a\nb\"\nOsallistuja 2,Ben,5,100,-,\"a\nc\"", 2, 3, -1},
+		{"French", "ID,Note,Note maximale\n1,5,100", 1, 2, -1},
+		{"a note in English", "ID,Note,Maximum Grade\n1,late,100", -1, 2, -1},
+		{"a note in a roster", "ID,Note\n1,late", -1, -1, -1},
+		{"both titles", "ID,Grade,Note,Note maximale\n1,5,late,100", 1, 3, -1},
+		{"a constant after the grade", "ID,Name,Grade,Max,Bonus,Term\nParticipant 1,Ada,5,100,2,2027", 2, 3, -1},
+	} {
+		w := read(t, test.text+"\n").Worksheet
+		if w.GradeColumn != test.grade || w.MaximumColumn != test.maximum || w.ScaleColumn != test.scale {
+			t.Errorf("%s: got %+v", test.name, w)
+		}
+	}
+}
+
+func TestWhatAStatusSaysOfLatenessAndOfAZero(t *testing.T) {
+	for _, test := range []struct{ status, late, whyNoZero string }{
+		{"No submission", "", ""},
+		{"No submission - Assignment is overdue by: 1 day", "", ""},
+		{"No submission - Extension granted until: Friday, 8 January 2027, 9:00", "", "the status is"},
+		{"Submitted for grading - Graded", "", "the status is"},
+		{"Submitted for grading - 2 days late", "2 days late", "the status is"},
+		{"Submitted for grading - Extension granted until: 8 January 2027", "", "the status is"},
+		{"Draft (not submitted) - 2 days late", "2 days late", "the status is"},
+		{"Reopened - 2 days late", "", "the status is"},
+		{"Pending - 2 days late", "", "does not know"},
+		{"", "", "no status"},
+	} {
+		const header = "Identifier,Status,Grade,Maximum Grade\n"
+		l := read(t, header+"Participant 1,\""+test.status+"\",,100\nParticipant 2,Submitted for grading,,100\n")
+		why, _ := l.WhyNoZero(l.Students[0])
+		if l.Students[0].Late != test.late || !strings.Contains(why, test.whyNoZero) ||
+			why != "" && test.whyNoZero == "" {
+			t.Errorf("%s: is late by %q, and gets no zero because %q", test.status, l.Students[0].Late, why)
+		}
+	}
+	if l := read(t, "ID,Status\n1,active\n"); fmt.Sprint(l.WhyNoZero(l.Students[0])) != "" {
+		t.Error("the status in a plain roster forbids a zero")
+	}
+}
+
+func TestPointsAreNeitherNegativeNorEndless(t *testing.T) {
+	for text, want := range map[string]bool{
+		"0": true, "7,5": true, "-1": false, "Inf": false, "NaN": false, "a": false,
+	} {
+		if _, got := ParseNumber(text); got != want {
+			t.Errorf("%s is a number: %t", text, got)
+		}
+	}
+}
+
+func TestWhatACellOfAWorkbookSays(t *testing.T) {
+	for _, test := range []struct{ kind, value, want string }{
+		{"n", "2.0260001E7", "20260001"}, {"n", "7.50", "7.50"}, {"n", "1E20", "1E20"}, {"", "ten", "ten"},
+		{"s", "-1", "error"}, {"s", "1", "error"}, {"s", "a", "error"},
+	} {
+		got, err := xlsxCell{Type: test.kind, Value: test.value}.text(make([]richText, 1))
+		if err != nil {
+			got = "error"
+		}
+		if got != test.want {
+			t.Errorf("%+v: got %q", test, got)
+		}
+	}
+}
+
+func TestTheFirstVisibleSheetOfAWorkbookIsRead(t *testing.T) {
+	for state, want := range map[string]string{"": "xl/a", "visible": "xl/a", "hidden": "xl/b"} {
+		got, err := firstSheet(fstest.MapFS{
+			"xl/workbook.xml": {Data: []byte(`<w><sheets><sheet id="1" state="` + state +
+				`"/><sheet id="2"/></sheets></w>`)},
+			"xl/_rels/workbook.xml.rels": {
+				Data: []byte(`<r><Relationship Id="2" Target="b"/><Relationship Id="1" Target="a"/></r>`),
+			},
+		})
+		if err != nil || got != want {
+			t.Errorf("%q: got %s (%v), want %s", state, got, err, want)
+		}
+	}
+}
