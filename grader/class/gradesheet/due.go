@@ -10,8 +10,8 @@ const noDueDate = "none"
 
 // markOwnDueDates sets [Student.OwnDueDate]. A worksheet has due dates only if some student or group has an override. The
 // teacher's time zone is unknown, so only a status that says "overdue" shows that a date has passed. With a marking workflow
-// no status says so, and the date of the majority counts as that of the class. A row without a date among rows with one may
-// have an override that Moodle does not show, and its status then counts from the date of the class.
+// no status says so, and the date of the majority counts as that of the class. A row without a date among rows
+// with one may have an override that Moodle does not show, and its status then counts from the date of the class.
 func (l *List) markOwnDueDates() {
 	counts, hasPassed := map[string]int{}, map[string]bool{}
 	for _, student := range l.Students {

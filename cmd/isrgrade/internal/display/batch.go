@@ -85,7 +85,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 			textfmt.Plural(summary.OtherSettings, "submission has", "submissions have"))
 	}
 	if summary.Copies > 0 {
-		const text = "%d submissions are identical to another, apart from comments and spaces; the class page names them\n"
+		const text = "%d submissions are identical to another, ignoring comments; the class page names them\n"
 		fmt.Fprintf(w, text, summary.Copies)
 	}
 	writeMistakes(w, summary.Mistakes)

@@ -85,7 +85,8 @@ func (j *job) describeDoubts() string {
 		all := j.confirmingCommand(slices.Concat(toConfirm, toOverwrite))
 		lines = append(lines, advice+", write them over the grades that are there:", "  "+all)
 		if toConfirm != nil {
-			lines = append(lines, "Or keep those grades, and fill only the other cells:", "  "+j.confirmingCommand(toConfirm))
+			rest := j.confirmingCommand(toConfirm)
+			lines = append(lines, "Or keep those grades, and fill only the other cells:", "  "+rest)
 		}
 	case toConfirm != nil:
 		lines = append(lines, advice+", confirm that with --replace:", "  "+j.confirmingCommand(toConfirm))

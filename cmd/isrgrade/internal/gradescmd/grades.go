@@ -37,8 +37,9 @@ func gradesFillCommand(c *console.Console) *cli.Command {
 		Flags: append(sheetFlags(),
 			cmdflag.Toggle("keep", "leave the cells that already have a grade"),
 			&cli.StringSliceFlag{
-				Name:  "replace",
-				Usage: "write the final score of the students `ID,...` or of all, even over a grade that isrgrade did not write",
+				Name: "replace",
+				Usage: "write the final score of the students `ID,...` or of all, " +
+					"even over a grade that isrgrade did not write",
 			},
 			cmdflag.Toggle("zero-missing", "give 0 to the students who handed in nothing"),
 			cmdflag.Toggle("write-changes", "write the rows that change to a new file, to upload to the platform"),
@@ -69,8 +70,9 @@ func sheetFlags() []cli.Flag {
 	return []cli.Flag{
 		&cli.StringFlag{Name: "results", Usage: "the output folder of isrgrade batch, or the results.json `FILE` in it"},
 		&cli.StringFlag{
-			Name:  "sheet",
-			Usage: "the CSV `FILE` downloaded from the platform, or a roster (default: the last one, or batch's --roster)",
+			Name: "sheet",
+			Usage: "the CSV `FILE` downloaded from the platform, or a roster " +
+				"(default: the last one, or batch's --roster)",
 		},
 		&cli.StringFlag{Name: "column", Usage: "the `NAME` of the column of points (needed if several columns could be meant)"},
 		cmdflag.Toggle("scale", "convert the points to the sheet's maximum"),

@@ -61,8 +61,8 @@ func newJob(c *console.Console, ctx *cli.Context, maxArgs int, process sheetProc
 	if j.filling, err = process(sheet, j.book.Results, j.options()); err != nil {
 		return nil, usage.Wrap(err)
 	}
-	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a row,
-	// the sheet is probably that of another assignment.
+	// Unknown lists the submissions without a row in the sheet, and Names has those with one. If no submission has a
+	// row, the sheet is probably that of another assignment.
 	if unknown := j.filling.Unknown; len(unknown) > 0 && len(j.filling.Names) == 0 {
 		const advice = "give the sheet of this assignment or, if the submissions have other ids such as GitHub's " +
 			"user names, run batch with a --roster that has both (the columns id and github_username)"
