@@ -148,7 +148,7 @@ func (s *session) addCommands(request Request, found []students.Student, m manif
 		effect.Pending = effect.Pending && !s.hasResultOf(student, effect.Program)
 		effect.KeepsOldFiles = request.Adjustment.Reviewed && !student.IsAbsent() && s.store.Rows.HasNewer(student.ID)
 		if effect.After != nil && request.Adjustment.ChangesGrade() {
-			effect.Scaled = s.store.Rows.DescribeScaled(*effect.After, m.Total.Max())
+			effect.Scaled = describeScaled(*effect.After, m.Total, s.store.Maximum())
 		}
 		lost := before.LostDeduction(student.ID, m.Total)
 		if request.Undo && !request.Adjustment.SetsScore() && lost != nil && *lost > 0 {

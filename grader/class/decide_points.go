@@ -25,7 +25,7 @@ type unit struct {
 
 func unitOf(m manifest.Manifest, store decision.Store) unit {
 	u := unit{total: m.Total}
-	if maximum := store.Rows.Maximum(); !m.StatesTotal() && maximum != m.Total.Max() {
+	if maximum := store.Maximum(); !m.StatesTotal() && maximum != m.Total.Max() {
 		u.sheetMax = maximum
 	}
 	return u
@@ -105,4 +105,13 @@ func (r Request) checkMaximum() error {
 	}
 	const problem = "%s points are more than the maximum of %s"
 	return requestError("add --bonus if you mean that", problem, wanted.Points, wanted.OutOf)
+}
+
+// describeScaled converts a score to a sheet's maximum, as in "8 of 10 in the sheet". It returns "" if that maximum is
+// unknown or is the total.
+func describeScaled(score result.Points, total result.Total, sheetMax result.Points) string {
+	if sheetMax == 0 || sheetMax == total.Max() {
+		return ""
+	}
+	return fmt.Sprintf("%s of %s in the sheet", result.Scale(score, total.Max(), sheetMax), sheetMax)
 }

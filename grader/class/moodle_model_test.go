@@ -2,6 +2,7 @@ package class
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"fmt"
 	"html"
@@ -59,7 +60,8 @@ type moodleRecord struct {
 type simulatedMoodle struct {
 	records  map[string]moodleRecord // by participant
 	decimals int
-	attempts int // more than 1 if attempts are granted automatically
+	maximum  string // "" for 100
+	attempts int    // more than 1 if attempts are granted automatically
 	now      time.Time
 }
 
@@ -74,7 +76,8 @@ func (m *simulatedMoodle) download(who teacher) []byte {
 			status = "Reopened - 1 day late -  - "
 		}
 		comment := html.UnescapeString(regexp.MustCompile(`<.*?>`).ReplaceAllString(record.comment, ""))
-		rows = append(rows, []string{"Participant " + id, status, m.display(record.grade), m.display("100"), "Yes", who.date(record.submitted), who.date(record.modified), comment})
+		maximum := m.display(cmp.Or(m.maximum, "100"))
+		rows = append(rows, []string{"Participant " + id, status, m.display(record.grade), maximum, "Yes", who.date(record.submitted), who.date(record.modified), comment})
 	}
 	var text bytes.Buffer
 	csv.NewWriter(&text).WriteAll(rows)

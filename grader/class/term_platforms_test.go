@@ -19,6 +19,7 @@ type termPlatform interface {
 	upload(filled []byte)
 	typeGrade(id, grade string)
 	gradeOf(id string) string
+	setMaximum(points string)
 	// noteRead and isException implement the platform's row of the exceptions in docs/reference/grade-sheets.md.
 	noteRead(snapshot)
 	isException(id string, newest int) bool
@@ -112,10 +113,11 @@ type canvasPlatform struct {
 	t          *testing.T
 	grades     map[string]string
 	downloaded map[string]int // the newest version in any download that was graded
+	maximum    string
 }
 
 func newCanvasPlatform(t *testing.T) termPlatform {
-	return &canvasPlatform{t, map[string]string{}, map[string]int{}}
+	return &canvasPlatform{t, map[string]string{}, map[string]int{}, "100.00"}
 }
 
 var termNames = map[string]string{"1": "Ada", "2": "Bo", "3": "Cy"}
@@ -127,7 +129,7 @@ func (p *canvasPlatform) unpack(into *classroom, id string, version int) {
 }
 
 func (p *canvasPlatform) export() []byte {
-	sheet := []byte("Student,ID,SIS Login ID,Section,Replication (1234)\n    Points Possible,,,,100.00\n")
+	sheet := []byte("Student,ID,SIS Login ID,Section,Replication (1234)\n    Points Possible,,,," + p.maximum + "\n")
 	for _, id := range enrolled {
 		sheet = fmt.Appendf(sheet, "\"Test, %s\",%s,user%[2]s,A,%s\n", termNames[id], id, p.grades[id])
 	}

@@ -123,6 +123,7 @@ func (m *termModel) fillAndUpload(d snapshot) {
 		filled = term.fill(d.sheet, gradebook.Options{ZeroMissing: true, Replace: filled.ToConfirm})
 	}
 	m.Log("fill of the sheet of", d.versions, filled.Changes)
+	m.checkSameNumbers(filled.Changes)
 	if filled.Text != nil {
 		m.platform.upload(filled.Text)
 		m.changed(m.fresh().versions)
@@ -204,12 +205,12 @@ func forEachTerm(t *testing.T, platforms termPlatforms, rounds int, play func(*t
 }
 
 func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
-	decisions := []decision.Adjustment{
-		{Reviewed: true}, {Deduct: new(result.Points(500))}, {Points: new(result.Points(8501))},
-	}
 	platforms := orderlyPlatforms()
 	platforms["branches"] = newGuidePlatform
 	forEachTerm(t, platforms, tier.Rounds(t, 1, 12), func(m *termModel) {
+		m.drawTotal()
+		total := m.class.plan.Total
+		decisions := []decision.Adjustment{{Reviewed: true}, {Deduct: new(total.Of(500))}, {Points: new(total.Of(8501))}}
 		for range 5 {
 			for _, id := range enrolled {
 				switch action := m.random.IntN(10); {
@@ -236,6 +237,7 @@ func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
 
 func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 	forEachTerm(t, orderlyPlatforms(), tier.Rounds(t, 1, 3), func(m *termModel) {
+		m.drawTotal()
 		for range 4 {
 			m.handIn(enrolled[m.random.IntN(len(enrolled))])
 			if m.random.IntN(2) == 0 {

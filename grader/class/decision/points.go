@@ -79,9 +79,9 @@ func (f Facts) scoreIn(total result.Total) string {
 }
 
 // IsReinterpreted reports whether an override has the same number as in the last run, but of another total, and has not
-// been confirmed since.
-func (a Adjustment) IsReinterpreted(last Adjustment) bool {
+// been confirmed since. The argument total is that of its file; a percentage means the same of every total.
+func (a Adjustment) IsReinterpreted(last Adjustment, total result.Total) bool {
 	isSameNumber := a.Number() == last.Number() && (a.Points == nil) == (last.Points == nil)
 	isConfirmed := a.Revision != last.Revision || a.Reviewed && !last.Reviewed
-	return isSameNumber && a.OutOf != last.OutOf && !isConfirmed
+	return isSameNumber && a.OutOf == total && a.OutOf != last.OutOf && !isConfirmed
 }

@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -20,6 +21,8 @@ type Sheets struct {
 	Outputs      []string          `json:"written_sheets,omitempty"`   // the digests of the files that "grades fill" wrote
 	// Read holds the digests of the sheets without dates, in the order in which they were first filled or verified.
 	Read []string `json:"read_sheets,omitempty"`
+	// PreviewMax is the maximum of the last sheet if that was a preview, whose grades Rows does not keep.
+	PreviewMax result.Points `json:"preview_max,omitzero"`
 	// LateWarnings holds, by id, the deduction for which the instructor was warned that Moodle may add its own penalty.
 	LateWarnings map[string]result.Points `json:"late_warnings,omitempty"`
 	Last         LastSheets               `json:"last_sheets,omitzero"`
@@ -75,7 +78,9 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 		}
 	}
 	next.SheetEntries = append(next.SheetEntries, sheet.notInSheetEntries(slices.Concat(next.Rows.Compare(scores)))...)
+	next.PreviewMax = 0
 	if sheet.IsPreview {
+		next.PreviewMax = uploaded.Rows(sheet.Rows).Maximum()
 		sheet.Rows = slices.Clone(sheet.Rows)
 		for i, row := range sheet.Rows {
 			sheet.Rows[i] = uploaded.Row{Student: row.Student, Submission: row.Submission, Snapshot: row.Snapshot}
@@ -90,6 +95,9 @@ func (s Sheets) With(sheet Sheet, scores []uploaded.Score) Sheets {
 	}
 	return next.WithFiles(sheet.Download, sheet.Output).WithFiles("", sheet.NamedOutput)
 }
+
+// Maximum returns the maximum points of the last sheet, or 0 if they are not known.
+func (s Sheets) Maximum() result.Points { return cmp.Or(s.PreviewMax, s.Rows.Maximum()) }
 
 // Joined is used in a merge. It returns s with the additions from another copy of the output folder: the grades that the copy
 // remembers from the platform, and the digests of the sheets that were filled in there.

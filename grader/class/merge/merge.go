@@ -54,7 +54,7 @@ func Into(own Target) *Merger {
 // Add merges one set of shards, or one folder with the whole class, into m.Run and m.Facts.
 func (m *Merger) Add(class FolderSet) error {
 	theirs, ours := class.run(), m.Run
-	if err := m.checkIDs(class); err != nil {
+	if err := cmp.Or(m.checkIDs(class), m.checkOverrides(class)); err != nil {
 		return err
 	}
 	m.addResults(class, theirs)
@@ -125,6 +125,21 @@ func (m *Merger) addDecisions(class FolderSet, ours manifest.Manifest) decision.
 		return nil // not an empty map, to match the manifest of a batch without overrides
 	}
 	return overrides
+}
+
+// checkOverrides refuses folders in which an override has the same number, but of another total. A new folder cannot
+// notice that the total has changed under an override, as batch does in the folder of the last run.
+func (m *Merger) checkOverrides(class FolderSet) error {
+	theirs := class[0].Run
+	for _, id := range decision.IDs(theirs.Overrides) {
+		own, other := m.Run.Overrides[id], theirs.Overrides[id]
+		if other.IsReinterpreted(own, theirs.Total) && theirs.Total != m.Run.Total {
+			const problem = "the override of %q has the same number in %s and %s, but of %s and of %s points"
+			return refusal.New("convert the number, or confirm it with a higher revision, and run batch there again",
+				problem, id, m.own.Source.Path, class.name(), own.OutOf, other.OutOf)
+		}
+	}
+	return nil
 }
 
 // checkIDs refuses folders in which an id stands for another submission. New folders do not know the permanent ids.

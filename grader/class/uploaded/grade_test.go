@@ -184,7 +184,7 @@ func TestWhenAScoreIsDescribedAsScaled(t *testing.T) {
 		t.Run(test.name, func(t *testing.T) {
 			stored, _ := filledAndRead()
 			stored.Grade = test.cell
-			if got := (Rows{stored}).DescribeScaled(5, 100) != ""; got != test.want {
+			if got := (Rows{stored}).Maximum() == 10; got != test.want {
 				t.Errorf("is scaled: got %t, want %t", got, test.want)
 			}
 		})

@@ -9,7 +9,6 @@ package uploaded
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -126,20 +125,15 @@ func (rows Rows) HasGrades() bool {
 
 // Maximum returns the maximum of the last grade sheet, or 0 if it is not known.
 func (rows Rows) Maximum() result.Points {
-	if len(rows) == 0 || rows[len(rows)-1].Grade == nil {
-		return 0
+	for _, row := range slices.Backward(rows) {
+		if row.Snapshot.Cell.Max > 0 { // A worksheet that was only a roster has no Grade.
+			return row.Snapshot.Cell.Max
+		}
+		if row.Grade != nil {
+			return row.Grade.Max
+		}
 	}
-	return rows[len(rows)-1].Grade.Max
-}
-
-// DescribeScaled converts a score to the maximum of the last grade sheet, and returns a text such as "8 of 10 in the
-// sheet". It returns "" if the sheet's maximum is unknown or equals outOf.
-func (rows Rows) DescribeScaled(score, outOf result.Points) string {
-	maximum := rows.Maximum()
-	if maximum == 0 || maximum == outOf {
-		return ""
-	}
-	return fmt.Sprintf("%s of %s in the sheet", result.Scale(score, outOf, maximum), maximum)
+	return 0
 }
 
 // finder returns a function that looks up what rows remembers about the person in a row of a new sheet.
