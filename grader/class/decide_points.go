@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"strings"
@@ -88,8 +89,9 @@ func (s *session) checkAmbiguity(request Request, found []students.Student, u un
 		}
 		lines = append(lines, fmt.Sprintf("for %s of %s: %s", number, total, textfmt.Visible(s.command(flags, ids...))))
 	}
-	const advice = `to use the sheet's points everywhere, put "points: %s" into %s, and run batch again`
-	lines = append(lines, fmt.Sprintf(advice, u.sheetMax, textfmt.Visible(configName(s.previous))))
+	file := cmp.Or(textfmt.Visible(s.previous.Config.Path), "grading.yaml, which isrgrade init writes")
+	const advice = "to use the sheet's points everywhere, set points: %s in %s, and run batch again"
+	lines = append(lines, fmt.Sprintf(advice, u.sheetMax, file))
 	what := fmt.Sprintf("the results are of %s points, and the sheet is of %s", u.total, u.sheetMax)
 	return &refusal.Error{What: what, Want: strings.Join(lines, "\n  ")}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/result"
 )
 
@@ -67,11 +68,21 @@ func (s *session) warnOfLostProgram(submission Submission, r *assessment.Assessm
 			return err
 		}
 		if earlier.Result.Score > 0 && at.Key.Content != s.journal.ByID[submission.ID].Key.Content {
-			problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", earlier.Result.Score)
-			advice := "to count it, decide with --points " + earlier.Result.Score.String()
-			r.Doubts = append(r.Doubts, result.NewDoubt(result.DoubtAttempt, problem, advice))
+			u := unitOf(manifest.Manifest{Total: s.plan.Total}, s.store)
+			doubt := lostProgramDoubt(earlier.Result.Score, u)
+			if key := lostProgramDoubt(earlier.Result.Score, unit{}).Text; key != doubt.Text {
+				doubt.Key = key
+			}
+			r.Doubts = append(r.Doubts, doubt)
 			break
 		}
 	}
 	return nil
+}
+
+// lostProgramDoubt says that an earlier attempt has earned some points of 100.
+func lostProgramDoubt(earned result.Points, u unit) result.Doubt {
+	points := u.total.Of(earned)
+	problem := fmt.Sprintf("an earlier attempt, which this download lacks, had a program with %s points", points)
+	return result.NewDoubt(result.DoubtAttempt, problem, "to count it, decide with --points "+u.argument(points))
 }

@@ -19,6 +19,9 @@ type Doubt struct {
 	Advice  string `json:"advice,omitempty"`
 	// Compared has the numbers in the Text of a DoubtChoice. Releases up to 2.0.0 did not store it.
 	Compared Comparison `json:"compared,omitzero"`
+	// Key identifies a doubt whose Text has been converted to the assignment's points. It is the Text of 100 points, so
+	// that a decision about the doubt outlasts a change of the total.
+	Key string `json:"key,omitempty"`
 }
 
 // A Comparison holds the points of the graded program and of another one.
@@ -46,8 +49,9 @@ func (t Total) doubts(all []Doubt) []Doubt {
 		if c := doubt.Compared; c != (Comparison{}) {
 			c.Score, c.Other = t.Of(c.Score), t.Of(c.Other)
 			all[i] = c.Doubt(doubt.Program)
+			all[i].Key = doubt.Text
 		} else if doubt.Kind == DoubtChoice && doubt.Program != "" { // An earlier release has stored only the text.
-			all[i].Text += " (of 100)"
+			all[i].Text, all[i].Key = doubt.Text+" (of 100)", doubt.Text
 		}
 	}
 	return all

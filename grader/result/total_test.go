@@ -109,4 +109,8 @@ func TestTheDoubtsOfAChoiceAreConverted(t *testing.T) {
 	if got := []string{r.ChoiceDoubts[0].Text, r.ChoiceDoubts[1].Text}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
+	const key = "graded a.py, with 80 points on the visible cases; b.py has 50"
+	if r.ChoiceDoubts[0].Key != key || r.ChoiceDoubts[1].Key != stored.Text {
+		t.Errorf("the keys of %+v are not the texts of 100 points", r.ChoiceDoubts)
+	}
 }

@@ -277,7 +277,7 @@ func askDoubts(r StudentRecord) (all []Question) {
 				advice = "to grade that one instead, add to the override: program: " + wording.YAMLString(doubt.Program)
 			}
 		}
-		key := "doubt" + decision.KeyDetail + doubt.Text
+		key := "doubt" + decision.KeyDetail + cmp.Or(doubt.Key, doubt.Text)
 		all = append(all, r.adviseIf(!isAboutOverride(doubt), key, cmp.Or(doubt.Problem, doubt.Text), advice)...)
 	}
 	return all

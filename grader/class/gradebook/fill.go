@@ -280,7 +280,7 @@ func (f *filler) score(result assessment.Assessment) (result.Points, error) {
 		return uploaded.Scale(result.Score(), resultMax, f.sheetMax.points), nil
 	default:
 		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.sheetMax.points, resultMax),
-			fmt.Sprintf(`put "points: %s" into grading.yaml and run batch again, which runs no program; `+
+			fmt.Sprintf("set points: %s in grading.yaml, which isrgrade init writes, and run batch again; "+
 				"or change the maximum on the platform, or convert with --scale", f.sheetMax.points)}
 	}
 }
