@@ -12,10 +12,9 @@ type Button struct {
 	// If Line contains {broker}, each broker gets its own button. Otherwise there is one button for
 	// the whole partition.
 	Line string
-	// ByItself means that the playground lets the button's broker send this command automatically as time passes.
+	// ByItself means that the playground's running cluster sends this command as time passes, whenever it is valid.
+	// The brokers' commands come first, and then those of the partition, in the order of their buttons.
 	ByItself bool
-	// Looks means that the command prints the partition's state.
-	Looks bool
 }
 
 // Shortcut is a button at the top of the playground that shows a mistake, or a scene with or without one.

@@ -20,9 +20,11 @@ type Metadata struct {
 	// VariantDoes holds a description for each element of Mistake.Variants, in the same order. Where an element is
 	// empty or missing, the description of the mistake's main form, in the field Does, applies.
 	VariantDoes []string
-	Tempting    string // why the mistake looks right to a student
-	LessonSays  string // the correct rule, in our own words
-	Shows       string // an example: a short trace, with the right output and the output under this mistake
+	// Simulated is a sentence that says which case of Does the simulator plays, if Does covers several; else "".
+	Simulated  string `json:"-"`
+	Tempting   string // why the mistake looks right to a student
+	LessonSays string // the correct rule, in our own words
+	Shows      string // an example: a short trace, with the right output and the output under this mistake
 	// Hint is a hint that does not reveal the solution. Every question in it is a yes/no question,
 	// and "yes" means that the student has found the fault.
 	Hint string

@@ -28,12 +28,10 @@ func shortcuts() []cases.Shortcut {
 }
 
 // buttons returns the playground's buttons. The words in braces are filled in from the current state.
-// Looks marks the command that prints the state, and ByItself the one that a follower sends
-// automatically as time passes.
 func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "produce a record", Line: "PRODUCE m{unused}"},
-		{Label: "STATUS: print", Line: "STATUS", Looks: true},
+		{Label: "STATUS: print", Line: "STATUS", ByItself: true},
 		{Label: "elect the preferred leader", Line: "ELECT preferred"},
 		{Label: "elect uncleanly", Line: "ELECT unclean"},
 		{Label: "fetch", Line: "FETCH {broker}", ByItself: true},

@@ -18,7 +18,7 @@ func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append {number}", Line: "APPEND {number}"},
 		{Label: "append 3", Line: "APPEND 3"},
-		{Label: "STATUS: check and print", Line: "STATUS", Looks: true},
+		{Label: "STATUS: check and print", Line: "STATUS", ByItself: true},
 		{Label: "fetch the next", Line: "FETCH {broker} offset {lastFetchLeaderLEO}", ByItself: true},
 		{Label: "fetch from the end", Line: "FETCH {broker} offset {end}"},
 		{Label: "fetch the same again", Line: "FETCH {broker} offset {LEO}"},

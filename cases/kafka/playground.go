@@ -22,9 +22,9 @@ func buttons() []cases.Button {
 	return []cases.Button{
 		{Label: "append {number}, acks all", Line: "APPEND {number} acks all"},
 		{Label: "append {number}, acks 1", Line: "APPEND {number} acks 1"},
-		{Label: "CHECK the ISR", Line: "CHECK"},
-		{Label: "STATUS: print", Line: "STATUS", Looks: true},
-		{Label: "the controller agrees", Line: "ANSWER OK"},
+		{Label: "CHECK the ISR", Line: "CHECK", ByItself: true},
+		{Label: "STATUS: print", Line: "STATUS", ByItself: true},
+		{Label: "the controller agrees", Line: "ANSWER OK", ByItself: true},
 		{Label: "the controller refuses", Line: "ANSWER INELIGIBLE_REPLICA"},
 		{Label: "the controller fails", Line: "ANSWER UNKNOWN_SERVER_ERROR"},
 		{Label: "fetch the next", Line: "FETCH {broker}@{broker epoch} offset {lastFetchLeaderLEO} epoch {leader epoch}", ByItself: true},

@@ -16,8 +16,8 @@ type Group struct {
 	Buttons []Press `json:"buttons"`
 	// Runs is the command that the broker sends automatically as time passes, or "".
 	Runs string `json:"runs"`
-	// Looks is the command that prints the state, or "" if the group has none.
-	Looks string `json:"looks"`
+	// Routine has the partition's automatic commands, which may follow each other in this order.
+	Routine []string `json:"routine,omitempty"`
 }
 
 // Press describes one button: its label, and the command (without a time) that it adds to the
@@ -40,6 +40,7 @@ func Buttons(track *cases.Track, text string, t int64, number string) []Group {
 	}
 	builder.number = number
 	groups := []Group{builder.group("partition", noBroker)}
+	groups[0].Routine = builder.routine()
 	for i, id := range builder.config.Brokers {
 		groups = append(groups, builder.group("broker "+strconv.FormatInt(id, 10), i))
 	}
@@ -89,14 +90,23 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 		if takesNumber || !slices.ContainsFunc(group.Buttons, func(p Press) bool { return p.Line == line }) {
 			group.Buttons = append(group.Buttons, Press{label, line})
 		}
-		if button.ByItself { // sent automatically
+		if button.ByItself && broker != noBroker {
 			group.Runs = line
-		}
-		if button.Looks {
-			group.Looks = line
 		}
 	}
 	return group
+}
+
+// routine returns the value of [Group.Routine]. One command can make the next valid, as a CHECK does an ANSWER.
+func (b *buttonBuilder) routine() (lines []string) {
+	after := *b
+	for _, button := range b.track.Buttons {
+		if button.ByItself && !strings.Contains(button.Line, "{broker}") && after.isValid(button.Line) {
+			lines = append(lines, button.Line)
+			after.text += b.time + button.Line + "\n"
+		}
+	}
+	return lines
 }
 
 // maxTries is the largest number that validLine tries for the placeholder {unused}, which stands for a number that the trace

@@ -32,7 +32,9 @@ type Session struct {
 	Causes []Cause `json:"causes"` // the mistakes at that step
 	// Refusal says why the mistakes cannot be played, or is "".
 	Refusal string `json:"refusal"`
-	// HeaderLines is the number of lines before the first command, if there is one.
+	// Remarks says how exactly the mistakes are played, where their descriptions leave that open.
+	Remarks []string `json:"remarks"`
+	// HeaderLines is the number of lines before the first command and its comments, if there is a command.
 	HeaderLines int `json:"headerLines"`
 }
 
@@ -63,10 +65,15 @@ type Other struct {
 // Play simulates a correct program on a trace file and, if names is not empty, a program
 // with all those mistakes. The names are those of [reference.Model.ParseMutations].
 func Play(track *cases.Track, text string, names []string) Session {
-	session := Session{Problems: []Problem{}, Steps: []Step{}, Parts: -1}
+	session := Session{Problems: []Problem{}, Steps: []Step{}, Parts: -1, Remarks: []string{}}
 	mutations, err := track.ParseMutations(names...)
 	if err != nil {
 		session.Refusal = err.Error()
+	}
+	for _, mutation := range mutations {
+		if remark := track.Metadata(mutation.Entry).Simulated; remark != "" {
+			session.Remarks = append(session.Remarks, remark)
+		}
 	}
 	reader := cases.NewReader(track.Model, "trace", strings.NewReader(text))
 	config, err := reader.Header()
@@ -74,11 +81,22 @@ func Play(track *cases.Track, text string, names []string) Session {
 		session.play(track, config, reader, mutations)
 		err = reader.Err()
 	}
+	session.HeaderLines = withoutLastComments(strings.Split(text, "\n")[:session.HeaderLines])
 	session.Problems = append(session.Problems, problemsOf(err)...)
 	if advice := reader.HeaderAdvice(); advice != "" {
 		session.Problems[len(session.Problems)-1].Text += "\n" + advice
 	}
 	return session
+}
+
+// withoutLastComments returns the number of lines without the comments and empty lines at their end.
+func withoutLastComments(lines []string) int {
+	for i, line := range slices.Backward(trimLines(lines)) {
+		if line != "" && !strings.HasPrefix(line, "#") {
+			return i + 1
+		}
+	}
+	return 0
 }
 
 func problemsOf(err error) []Problem {

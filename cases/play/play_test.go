@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
+	"isrgrade/cases/kafka"
 	"isrgrade/cases/play"
 	"isrgrade/cases/tracks"
 )
@@ -163,6 +164,38 @@ func TestEveryTrackHasScenesThatExist(t *testing.T) {
 			if !slices.ContainsFunc(builtIn, func(c cases.Case) bool { return c.Name == name }) {
 				t.Errorf("%s: the scene %s is not a built-in case", track.ID, name)
 			}
+		}
+	}
+}
+
+func TestASessionStatesTheMarginOfALenientShrink(t *testing.T) {
+	for name, want := range map[string]bool{"lenient-shrink": true, "shrink-at-limit": false} {
+		remarks := play.Play(lesson(), workedTrace, []string{name}).Remarks
+		if strings.Contains(strings.Join(remarks, " "), "a margin of 1 ms") != want {
+			t.Errorf("%s has the remarks %q", name, remarks)
+		}
+	}
+}
+
+func TestTheHeaderEndsBeforeTheCommentsOfTheFirstCommand(t *testing.T) {
+	const text = "# A title.\nLAG_MAX 5\nMIN_ISR 1\nREPLICAS 5 6\n# A note.\n\n# Another.\nt=0 APPEND 1\n"
+	if got := play.Play(lesson(), text, nil).HeaderLines; got != 4 {
+		t.Errorf("the header has %d lines, want 4", got)
+	}
+}
+
+func TestTheClusterOfKafkaChecksAndItsControllerAnswers(t *testing.T) {
+	track := kafka.Track()
+	builtIn, err := track.BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	at := slices.IndexFunc(builtIn, func(c cases.Case) bool { return c.Name == "4-shrink/silent-with-everything" })
+	start := strings.Join(append(builtIn[at].Trace.Header(), builtIn[at].Trace.Text(0)), "\n")
+	// Only after a long silence does the CHECK ask the controller to remove a follower.
+	for time, want := range map[int64][]string{1000: {"CHECK", "STATUS"}, 9000: {"CHECK", "STATUS", "ANSWER OK"}} {
+		if got := play.Buttons(&track, start, time, "1")[0].Routine; !slices.Equal(got, want) {
+			t.Errorf("at t=%d the cluster sends %q, want %q", time, got, want)
 		}
 	}
 }

@@ -100,11 +100,12 @@ func (q *Quiz) addTrace(trace *cases.Trace) {
 
 // normalize returns the lines of an answer in the form in which answers are compared. Like the grader, it ignores the
 // order within a list of brokers. Because a person types the answer, it also ignores spacing and case, and the time may
-// be omitted where it is that of the command.
+// be omitted where it is that of the command. A line may begin with ">", as the replies in the handouts do.
 func (item *quizItem) normalize(lines []string) string {
 	now := "T=" + strconv.FormatInt(item.trace.Steps[item.step].Command.Time, 10)
 	var kept []string
 	for _, line := range lines {
+		line = strings.TrimPrefix(strings.TrimSpace(line), ">")
 		words := strings.Fields(strings.ToUpper(spacedComma.ReplaceAllString(line, ",")))
 		if len(words) > 0 && words[0] == now {
 			words = words[1:]

@@ -82,36 +82,44 @@ func (q *Quiz) topicsToReview(given response, about []string) []string {
 // only that field wrong in this question.
 func (q *Quiz) topicsOfWrongFields(given response) []string {
 	var topics []string
-	for _, label := range given.wrongFields(given.text) {
-		topics = append(topics, q.track.TopicsByField[label]...)
-		topics = append(topics, q.topicsWhere(func(entry int) bool { return given.onlyWrongField(entry) == label })...)
+	for _, wrong := range given.wrongFields(given.text) {
+		own, found := q.track.TopicsByField[wrong.reply+" "+wrong.label]
+		if !found {
+			own = q.track.TopicsByField[wrong.label]
+		}
+		isOnlyWrong := func(entry int) bool {
+			return slices.Equal(given.wrongFields(given.mistakeAnswers[entry]), []field{wrong})
+		}
+		topics = slices.Concat(topics, own, q.topicsWhere(isOnlyWrong))
 	}
 	return topics
 }
 
-// onlyWrongField returns the label of the field that a mistake gets wrong, or "" unless there is exactly one.
-func (item *quizItem) onlyWrongField(entry int) string {
-	if labels := item.wrongFields(item.mistakeAnswers[entry]); len(labels) == 1 {
-		return labels[0]
-	}
-	return ""
+// A field is a value in one kind of reply.
+type field struct {
+	reply string // the label of the reply's first field after the time, such as "CONSUME"
+	label string // such as "OFFSET"
 }
 
-// wrongFields returns the labels, such as "HW", of the fields that a normalized answer lacks or has another value for.
-func (item *quizItem) wrongFields(answer string) []string {
+// wrongFields returns the fields that a normalized answer lacks or has another value for.
+func (item *quizItem) wrongFields(answer string) []field {
 	if answer == item.correctAnswer {
 		return nil
 	}
-	var labels []string
+	var fields []field
 	for line := range strings.Lines(item.correctAnswer) {
 		var given string
 		given, answer, _ = strings.Cut(answer, "\n")
-		words := strings.Fields(given)
+		words, reply := strings.Fields(given), ""
 		for word := range strings.FieldsSeq(line) {
-			if label, _, isField := strings.Cut(word, "="); isField && !slices.Contains(words, word) {
-				labels = lists.AppendNew(labels, label)
+			label, _, isField := strings.Cut(word, "=")
+			if reply == "" && label != "T" {
+				reply = label
+			}
+			if isField && !slices.Contains(words, word) {
+				fields = lists.AppendNew(fields, field{reply, label})
 			}
 		}
 	}
-	return labels
+	return fields
 }

@@ -11,6 +11,7 @@ import (
 	"isrgrade/cases"
 	"isrgrade/cases/isr"
 	"isrgrade/cases/play"
+	"isrgrade/cases/produce"
 	"isrgrade/cases/tracks"
 	"isrgrade/reference"
 )
@@ -164,5 +165,40 @@ func TestAMistakeThatExplainsAllAnswersLeavesOnlyItsTopicToReview(t *testing.T) 
 	summary := takeQuiz(t, track, quizOf(t, &exercise, 1), reference.Mutation{Entry: track.Find("shrink-at-limit")})
 	if !slices.Equal(summary.Review, []string{"Shrink"}) {
 		t.Errorf("the summary is %+v", summary)
+	}
+}
+
+func TestAWrongOffsetForAConsumerHasTheTopicOfConsumers(t *testing.T) {
+	track := produce.Track()
+	trace, err := track.Parse("test", []byte("LAG_MAX 500\nMIN_ISR 1\nREPLICAS 5 6\n"+
+		"t=0 PRODUCE 1 acks 1 records 2 timeout 100\nt=1 CONSUME 2 offset 0 min 1 wait 0\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	quiz := play.NewQuiz(&track, []*cases.Trace{trace}, 1)
+	var answers []play.Answered
+	for question, more := quiz.Next(nil); more; question, more = quiz.Next(answers) {
+		right := answerAs(t, &track, question)
+		wrong := play.Answered{Question: question.ID, Text: strings.Replace(right, "OFFSET=", "OFFSET=77", 1)}
+		review, isConsumer := quiz.Summarize([]play.Answered{wrong}).Review, strings.Contains(right, "CONSUME")
+		if slices.Contains(review, "Consumers") != isConsumer || slices.Contains(review, "Answers") == isConsumer {
+			t.Errorf("%q leaves %q to review", wrong.Text, review)
+		}
+		answers = append(answers, wrong)
+	}
+	if len(answers) != 2 {
+		t.Errorf("the quiz has %d questions, want one for each command", len(answers))
+	}
+}
+
+func TestAnAnswerMayBeWrittenAsInTheHandout(t *testing.T) {
+	exercise := isr.Exercise()
+	quiz := quizOf(t, &exercise, 1)
+	question, _ := quiz.Next(nil)
+	for _, prefix := range []string{"> ", " >"} {
+		answer := play.Answered{Question: question.ID, Text: prefix + answerAs(t, &exercise.Track, question)}
+		if judged, _ := quiz.Judge([]play.Answered{answer}); !judged.Right {
+			t.Errorf("%q is wrong", answer.Text)
+		}
 	}
 }

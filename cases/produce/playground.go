@@ -25,7 +25,7 @@ func buttons() []cases.Button {
 		{Label: "produce {number}, acks 0", Line: "PRODUCE {unused} acks 0 records {number} timeout 1000"},
 		{Label: "consume from the HW", Line: "CONSUME {unused} offset {HW} min 1 wait 500"},
 		{Label: "consume from 0", Line: "CONSUME {unused} offset 0 min 1 wait 500"},
-		{Label: "STATUS: check and print", Line: "STATUS", Looks: true},
+		{Label: "STATUS: check and print", Line: "STATUS", ByItself: true},
 		{Label: "resign", Line: "RESIGN"},
 		{Label: "fetch the next", Line: "FETCH {broker} offset {lastFetchLeaderLEO}", ByItself: true},
 		{Label: "fetch from the end", Line: "FETCH {broker} offset {end}"},

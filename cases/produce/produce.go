@@ -26,6 +26,7 @@ func Track() cases.Track {
 		TopicsByField: map[string][]string{
 			"OFFSET": {"Answers"}, "HW": {"Waiting for the high watermark"}, "ISR": {"Answers at STATUS"},
 			"WRITES": {"Refused before the append"}, "RECORDS": {"Consumers"},
+			"CONSUME OFFSET": {"Consumers"}, "CONSUME ERROR": {"Consumers"},
 		},
 		// The starter program lacks these stages or rules.
 		Starter: []string{"2-wait", "3-shrink", "4-min-isr", "no-timeout", "7-consume", "8-resign"},

@@ -31,8 +31,10 @@ const brokenWords = `(() => {
   return broken;
 })()`
 
-// cutOffCards lists the cards whose content is wider than they are. A card hides the rest, and does not scroll.
-const cutOffCards = `[...document.querySelectorAll(".card")].filter((card) => card.scrollWidth > card.clientWidth)
+// cutOffCards lists the cards whose content is wider than they are. A card hides the rest, and does not scroll. The
+// points of the stages must be in view too.
+const cutOffCards = `[...document.querySelectorAll(".card")].filter((card) => card.scrollWidth > card.clientWidth ||
+		card.querySelector("td.number")?.getBoundingClientRect().right > card.getBoundingClientRect().right)
 	.map((card) => card.textContent.slice(0, 30))`
 
 func fitsAPhone(t *testing.T, b browsertest.Tab, dir string) {
@@ -111,6 +113,10 @@ func fitsALaptop(t *testing.T, b browsertest.Tab, dir string) {
 		b.Capture(t, "laptop-"+track)
 		if bottom := browsertest.Value[float64](t, b, `byID("buttons").getBoundingClientRect().bottom`); bottom > 800 {
 			t.Errorf("in %s, the buttons end %.0f pixels down", track, bottom)
+		}
+		const reply = `press("t=100 STATUS").then(() => byID("reply").getBoundingClientRect().bottom)`
+		if bottom := browsertest.Value[float64](t, b, reply); bottom == 0 || bottom > 800 {
+			t.Errorf("in %s, the reply ends %.0f pixels down", track, bottom)
 		}
 	}
 }

@@ -66,17 +66,23 @@ func showsTheReport(t *testing.T, b browsertest.Tab, dir string) {
 	run := play.Link{
 		Input: twoFollowers + "t=900 STATUS\n", Printed: []string{printed}, Mistakes: []string{"lenient-shrink"},
 		Step: 1, Expected: []string{"t=900 LEO=0 HW=0 ISR=5 WRITES=OK"}, Actual: []string{printed},
+		OmitsExtraLines: true,
 	}
 	p := openPlayground(t, b, run.Address(address(dir, "play.html", ""), new(isr.Track())))
 	p.expectText("report", "yours: "+printed)
+	p.expectText("report", "They are left out here.")
 	p.expect(`byID("parts").hidden`, "true")
 	p.press("The classic mistakes", "lenient shrink")
+	p.expectText("parts", "a margin of 1 ms")
 	p.expectText("report", "lenient-shrink prints something else")
 	visit(t, b, browsertest.Value[string](t, b, `location.href`))
 	p.expectText("report", printed)
 	b.Capture(t, "play-report")
 	p.press("partition", "append 1")
 	p.expect(`byID("report").hidden`, "true")
+	p.do(`byID("trace").value += "t=2000 FETCH 9 offset 0"; replay()`)
+	p.expect(`[byID("problems"), byID("parts"), document.querySelector(".differ")].map((one) => one.hidden)`,
+		"false,true,true")
 	b.CheckQuiet(t)
 }
 
@@ -88,6 +94,11 @@ func shortcutsExplain(t *testing.T, b browsertest.Tab, dir string) {
 		p.expect(`byID("story").innerText + byID("notes").innerText === ""`, "true")
 	}
 	b.Capture(t, "play-classic")
+	visit(t, b, browsertest.Value[string](t, b, `location.href`))
+	for _, label := range []string{"strict shrink", "early rejoin"} {
+		p.press("The classic mistakes", label)
+		p.expect(`play.session.parts >= 0`, "true")
+	}
 	p.do(`for (const id of ["shrink-at-limit", "lenient-shrink"])
 		setTimeout(() => document.querySelector("[value=" + id + "]").click())`)
 	p.expect(`play.mistakes + "."`, "early-rejoin,lenient-shrink.")
@@ -99,6 +110,7 @@ func shortcutsExplain(t *testing.T, b browsertest.Tab, dir string) {
 	} {
 		p.press(story.group, "without: truncate-to-hw")
 		p.expectText("causes", "truncate-to-hw: ")
+		p.expectText("story", "Leader epochs decide whether") // true with and without them
 		p.expect(`play.session.steps.at(-1).other.replies`, story.without)
 		b.Capture(t, "play-story")
 		p.press(story.group, "with leader epochs")
@@ -126,6 +138,8 @@ func keepsTypedText(t *testing.T, b browsertest.Tab, dir string) {
 		browsertest.Value[bool](t, b, `history.back(), true`) // p.do would rewrite the address, and so cancel this
 		waitFor(t, b, `byID("trace").value === `+quoted(typed))
 	}
+	visit(t, b, address(dir, "play.html", "track=isr")) // the link at the top of the handout
+	p.expect(`byID("trace").value`, typed)
 	b.CheckQuiet(t)
 }
 
@@ -140,6 +154,10 @@ func keyboardKeepsTheState(t *testing.T, b browsertest.Tab, dir string) {
 	waitFor(t, b, `scrollY > 0`)
 	p.press("broker 6", "crash")
 	p.expect(`document.activeElement.title`, "START 6")
+	// Neither a button that is out of date nor the second click of a double click adds a command.
+	p.do(`press("t=200 CRASH 6 lost 0")`)
+	p.do(`document.activeElement.dispatchEvent(new MouseEvent("click", { detail: 2 }))`)
+	p.expect(`[play.session.problems.length, play.session.steps.at(-1).command]`, "0,t=100 CRASH 6")
 	b.CheckQuiet(t)
 }
 

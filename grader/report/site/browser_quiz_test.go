@@ -51,6 +51,15 @@ func quizWorks(t *testing.T, b browsertest.Tab, dir string) {
 		}
 		b.Capture(t, "quiz-end-"+track.ID)
 	}
+	const tryMore = `byID("end").querySelector(".primary").click(), true`
+	browsertest.Value[bool](t, b, tryMore)
+	waitFor(t, b, `document.activeElement.id === "answer"`)
+	b.Do(t, chromedp.KeyEvent("x"))
+	browsertest.Value[bool](t, b, `history.back(), true`)
+	waitFor(t, b, `!byID("end").hidden`)
+	browsertest.Value[bool](t, b, tryMore)
+	waitFor(t, b, `byID("end").hidden`)
+	expectQuiz(t, b, "the next quiz, a second time", "Question 1 of 10|x|")
 	b.CheckQuiet(t)
 }
 

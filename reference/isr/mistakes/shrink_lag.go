@@ -181,6 +181,8 @@ func lenientShrink() catalogueEntry {
 		CommonName: "lenient shrink", Form: "late-by-half-more", Topic: string(ShrinkRule), Stage: "3-shrink",
 		Does: "The program does remove followers, but keeps one that has been silent for longer than LAG_MAX, " +
 			"even if no other is late.",
+		Simulated: "Here, lenient-shrink has a margin of 1 ms: it keeps a follower only if the lag is exactly " +
+			"LAG_MAX + 1.",
 		Tempting: "Removing a follower seems harsh, so it gets a margin or a second chance. Rounding the times " +
 			"has the same effect.",
 		LessonSays: "A follower leaves in the first check at which its lag is above the limit, even by one " +

@@ -24,6 +24,26 @@ function trackIn(given) {
 
 const addressParameters = () => new URLSearchParams(location.hash.slice(1));
 
+// The tab's storage keeps a page's state, so that it survives a reload and a visit to another page. A browser that
+// blocks cookies refuses the storage, and the page then works without it.
+const storageKey = (...parts) => [location.pathname, ...parts].join(" ");
+
+function stored(...parts) {
+  try {
+    return JSON.parse(sessionStorage.getItem(storageKey(...parts)));
+  } catch {
+    return null;
+  }
+}
+
+function store(value, ...parts) {
+  try {
+    sessionStorage.setItem(storageKey(...parts), JSON.stringify(value));
+  } catch {
+    // See storageKey.
+  }
+}
+
 // linkToTrack makes the links at the top lead to the pages of a track.
 function linkToTrack(id) {
   for (const link of document.querySelectorAll("[data-pattern]")) link.href = link.dataset.pattern.replace("TRACK", id);

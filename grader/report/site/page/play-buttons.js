@@ -2,13 +2,16 @@
 "use strict";
 
 // press adds a command after the current step. The later commands may no longer be valid. Those of a scene are dropped,
-// and those of the user are kept as comments.
+// and those of the user are kept as comments. It ignores a command that is no longer valid, as that of a button which
+// is pressed again before the buttons are redrawn.
 async function press(line) {
   if (byID("trace").value !== play.text) await replay(); // the user has only just typed
   if (play.session.problems.length) return;
   const { before, after } = splitAt(play.at);
   const kept = currentScene() ? "" : after.replace(/^(?=[ \t]*[^#\s])/gm, "# ");
-  byID("trace").value = before + line + "\n" + kept;
+  const trace = before + line + "\n" + kept;
+  if ((await engine.ask({ op: "play", track: play.track.id, trace })).problems.length) return;
+  byID("trace").value = trace;
   await replay(play.at + 1);
 }
 
@@ -66,10 +69,13 @@ function restoreFocus({ group, label }) {
   next.focus();
 }
 
+// A double click adds one command. Its second click would hit whichever button has taken the place of the first.
+const isSecondClick = (event) => event.detail > 0 && event.detail % 2 === 0;
+
 function drawGroup(group, now) {
   const buttons = group.buttons.map((button) => element("button", {
     type: "button", title: `t=${now} ${button.line}`, "data-group": group.name, "data-label": button.label,
-    onclick: () => press(`t=${now} ${button.line}`),
+    onclick: (event) => isSecondClick(event) || press(`t=${now} ${button.line}`),
   }, button.label));
   return element("div", { class: "group", role: "group", "aria-label": group.name },
     element("span", { class: "group-name" }, group.name), ...buttons, ...modeButtons(group));
@@ -87,7 +93,7 @@ function modeButtons(group) {
 }
 
 // tick advances the running cluster by one step. Each live broker sends its automatic command, and each slow
-// one does so on every third tick. Then comes the command that prints the state (group.looks).
+// one does so on every third tick. Then come the commands that check and print the state (group.routine).
 async function tick() {
   const { session } = play;
   if (session.problems.length || play.busy) return;
@@ -97,7 +103,9 @@ async function tick() {
   const names = (await askButtons(timeShown())).groups.filter((group) => group.runs && actsInThisTick(group.name)).map((group) => group.name);
   const time = timeShown() + (pause() || 1n);
   for (const name of names) await pressIf((group) => group.name === name && group.runs, time);
-  await pressIf((group) => group.looks, time);
+  for (const line of (await askButtons(time)).groups.flatMap((group) => group.routine ?? [])) {
+    await press(`t=${time} ${line}`);
+  }
   play.busy = false;
 }
 

@@ -23,16 +23,25 @@ function draw() {
   byID("slider").value = at;
   byID("slider").setAttribute("aria-valuetext", at === 0 ? "before the first command" : session.steps[at - 1].command);
   byID("where").textContent = at === 0 ? "before the first command" : `${at} of ${session.steps.length}: ${session.steps[at - 1].command}`;
-  const now = at === 0 ? { view: session.start, other: session.otherStart && { view: session.otherStart }, because: [], replies: [] } : session.steps[at - 1];
+  const otherStart = session.otherStart && { view: session.otherStart, replies: [] };
+  const now = at === 0 ? { view: session.start, other: otherStart, because: [], replies: [] } : session.steps[at - 1];
   byID("right").replaceChildren(...(now.view ? [drawState(now.view, "the state of a right program")] : []));
   byID("wrong").replaceChildren(...(now.other ? [drawState(now.other.view, "the state of the program with mistakes")] : []));
   byID("leaders").classList.toggle("two", Boolean(now.other));
   byID("because").replaceChildren(...now.because.map((line) => element("li", {}, line)));
   byID("because-title").hidden = now.because.length === 0;
   byID("causes").hidden = session.parts < 0 || at <= session.parts;
+  drawReply(now);
   drawButtons();
   drawNotes(now.notes || []);
   markLines();
+}
+
+// drawReply shows the replies to the current command beside the buttons. Those at the first difference are in #causes.
+function drawReply(step) {
+  const lines = replyLines(step, false);
+  byID("reply").hidden = play.at === 0 || play.at === play.session.parts + 1;
+  byID("reply").replaceChildren(...(lines.length ? lines : [element("span", { class: "reply" }, "no reply")]));
 }
 
 function drawNotes(notes) {
@@ -50,20 +59,22 @@ function drawLines() {
 
 // drawDifference says where the outputs first differ, and what each mistake does there.
 function drawDifference() {
-  const { steps, parts, otherStart, refusal, causes } = play.session;
+  const { steps, parts, otherStart, refusal, causes, problems, remarks } = play.session;
+  const isCompared = otherStart && (parts >= 0 || !problems.length); // an error hides what follows it
   const summary = byID("parts"), names = play.mistakes.join(", ");
-  summary.hidden = !otherStart && !refusal;
+  summary.hidden = !isCompared && !refusal;
   byID("wrong-title").textContent = "with " + names;
-  for (const offer of document.querySelectorAll(".differ")) offer.hidden = !otherStart || parts >= 0;
+  for (const offer of document.querySelectorAll(".differ")) offer.hidden = !isCompared || parts >= 0;
   if (parts < 0) {
     summary.textContent = refusal ? `No mistake is on: ${refusal}.` :
-      `With ${names}, this trace gets the right output.`;
+      [`With ${names}, this trace gets the right output.`, ...remarks].join(" ");
     return;
   }
   const label = `command ${parts + 1}: ${steps[parts].command}`;
   const jump = element("button", { type: "button", onclick: () => go(parts + 1) }, label);
   summary.replaceChildren("The outputs first differ at ", jump);
-  byID("causes").replaceChildren(...replyLines(steps[parts], true), ...causes.flatMap(causeLines));
+  byID("causes").replaceChildren(...replyLines(steps[parts], true), ...causes.flatMap(causeLines),
+    ...remarks.map((text) => element("p", {}, text)));
 }
 
 function causeLines(cause) {

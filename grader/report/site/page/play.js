@@ -18,24 +18,32 @@ const sceneNamed = (name) => play.track.scenes.find((scene) => scene.name === na
 const currentScene = () => play.track.scenes.find((scene) => scene.trace === play.text);
 const currentReport = () => (play.report?.get("trace") === play.text ? play.report : null);
 
-// The address carries all that the page shows, so that it can be shared.
+// The address carries all that the page shows, so that it can be shared. One that names only a track opens what the
+// tab last showed of that track.
 async function openAddress() {
-  const given = new URLSearchParams(location.hash.slice(1));
+  let given = addressParameters();
   await loadTrack(trackIn(given));
+  if (!given.has("trace") && !given.has("mistakes")) given = new URLSearchParams(stored(play.track.id) ?? "");
+  play.offered = given.has("offered") ? given.get("trace") : null;
   play.mistakes = (given.get("mistakes") || "").split(",").filter(Boolean);
   play.report = given.has("verdict") ? given : null;
   const scene = play.track.scenes[0];
   await (given.has("trace") ? load(given.get("trace"), countIn(given, "step")) : load(scene.trace, scene.step));
 }
 
-function writeAddress() {
+// saveState stores what the page shows, and returns it as the fragment of an address.
+function saveState() {
   const parts = new URLSearchParams(currentReport() || {});
   parts.set("track", play.track.id);
   parts.set("mistakes", play.mistakes.join(","));
   parts.set("step", play.at);
+  if (byID("trace").value === play.offered) parts.set("offered", "");
   parts.set("trace", byID("trace").value);
-  history.replaceState(null, "", "#" + parts);
+  store(String(parts), play.track.id);
+  return "#" + parts;
 }
+
+const writeAddress = () => history.replaceState(null, "", saveState());
 
 // remember lets the browser's Back button restore the present trace.
 function remember() {
@@ -188,6 +196,7 @@ function listen() {
   document.addEventListener("keydown", onKey);
   // "hashchange" comes later, when writeAddress may have overwritten the address already.
   addEventListener("popstate", openAddress);
+  addEventListener("pagehide", saveState); // the user may have only just typed
 }
 
 openAddress().then(() => {

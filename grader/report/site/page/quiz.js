@@ -6,26 +6,10 @@
 // set while its verdict is shown.
 const quiz = { track: null, seed: 1, answers: [], draft: "", isAnswered: false, question: null, clickedButton: null };
 
-// The tab's storage keeps each quiz, so that it survives a reload and a visit to another page. A browser that blocks
-// cookies refuses the storage, and the quiz then works without it.
-const storageKey = (...parts) => [location.pathname, ...parts].join(" ");
-
-function stored(...parts) {
-  try {
-    return JSON.parse(sessionStorage.getItem(storageKey(...parts)));
-  } catch {
-    return null;
-  }
-}
-
 function save() {
   const { track, seed, answers, draft, isAnswered } = quiz;
-  try {
-    sessionStorage.setItem(storageKey(track), JSON.stringify(seed));
-    sessionStorage.setItem(storageKey(track, seed), JSON.stringify({ answers, draft, isAnswered }));
-  } catch {
-    // See storageKey.
-  }
+  store(seed, track);
+  store({ answers, draft, isAnswered }, track, seed);
 }
 
 // Each seed selects one of the generated suites, wrapping around after the last.
@@ -141,8 +125,7 @@ function showEnd(summary) {
     ...rules("Rules that you know", summary.known),
     ...rules("Not asked this time", summary.unasked),
     element("p", { class: "bar-of-controls" },
-      element("button", { type: "button", class: "primary", onclick: () => begin(quiz.seed + 1) },
-        "Try ten more questions"),
+      element("button", { type: "button", class: "primary", onclick: tryMore }, "Try ten more questions"),
       element("button", { type: "button", onclick: () => begin(quiz.seed) }, "Start this quiz again")));
   moveTo(byID("end"), byID("end"));
 }
@@ -159,6 +142,14 @@ function begin(seed, saved) {
   history.replaceState(null, "", `#track=${quiz.track}&seed=${seed}`);
   byID("seed").textContent = seed;
   return show();
+}
+
+// tryMore goes on with the next quiz that is not finished. The browser's Back button returns to the result.
+function tryMore() {
+  let seed = quiz.seed + 1;
+  while (stored(quiz.track, seed)?.answers.length >= quiz.answers.length) seed++;
+  history.pushState(null, "", location.href);
+  return resume(quiz.track, seed);
 }
 
 // resume shows a quiz as the reader left it. Without a seed, it takes the track's latest quiz.
