@@ -8,7 +8,7 @@ import (
 )
 
 // PrivateMode returns the mode with which to create a file in dir that holds secrets or grades. It is 0600, or 0660 if
-// dir belongs to a team; see [belongsToTeam]. The umask still applies, so with umask 022 the team can only read the file.
+// dir belongs to a team; see [belongsToTeam]. The umask still applies, so with 022 the team can only read the file.
 func PrivateMode(dir string) fs.FileMode {
 	if belongsToTeam(dir) {
 		return 0o660

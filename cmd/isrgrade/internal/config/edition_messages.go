@@ -69,7 +69,7 @@ func (c *Config) ChangeOfEdition(exported *Config) []string {
 }
 
 // CheckEditionOfExport returns an error if only the earlier export has chosen its old cases. A first run of batch does
-// not know that export, and so would grade with other cases than the students have. The argument place names the export.
+// not know that export, and so would grade with other cases than the students have. The argument place names it.
 func (c *Config) CheckEditionOfExport(place string) error {
 	if c.Origin(editionKey) != FromExport || !c.usesBuiltInCases() || c.HasNewestCases() {
 		return nil

@@ -21,8 +21,8 @@ const seeREADME = "see its README.md for the next steps"
 func exportGradescopeCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name: "gradescope", Usage: "write an autograder for Gradescope", ArgsUsage: "[DIR|FILE.zip]",
-		Description: "Without grading.yaml, a new autograder has the hidden cases of isrgrade init, unless a flag chooses " +
-			"the cases or --config is \"\".\n\n" +
+		Description: "Without grading.yaml, a new autograder has the hidden cases of isrgrade init, unless a flag " +
+			"chooses the cases or --config is \"\".\n\n" +
 			"Example: isrgrade export gradescope --config grading.yaml autograder.zip",
 		Flags:  append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline(), cmdflag.Visibility()),
 		Action: c.Action(locked(exportGradescope)),
