@@ -13,7 +13,6 @@ import (
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/folder"
-	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
@@ -38,7 +37,7 @@ type Grades struct {
 	store decision.Store
 
 	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
-	unseen   []gradebook.Unseen
+	unseen   []decision.Work
 	typedNow []students.Person
 }
 
@@ -46,9 +45,7 @@ type Grades struct {
 // [attention.NeedsAttention] takes.
 func (b Grades) Index() attention.Index {
 	index := attention.Index{Roster: cmp.Or(attention.IndexOf(b.run, b.store, nil).Roster, b.Roster), OtherCases: b.OtherCases, Notices: b.Notices}
-	for _, result := range b.Results {
-		index.Summaries = append(index.Summaries, attention.Summarize(result))
-	}
+	index.Summaries = attention.SummarizeAll(b.Results)
 	return index
 }
 

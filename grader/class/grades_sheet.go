@@ -8,8 +8,9 @@ import (
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/gradebook"
 	"isrgrade/grader/class/manifest"
-	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/report"
+	"isrgrade/internal/suggest"
+	"isrgrade/internal/textfmt"
 )
 
 // This file connects the results of a class to the grade sheets of a learning platform.
@@ -20,9 +21,9 @@ func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.Gone = b.Ungraded, b.Gone
 	options.InOtherShards = b.InOtherShards()
 	options.AbsentID = absentIDFunc(b.run.Submissions, Recall(b.out).storedRoster().listed().Missing(b.run.Roster))
-	options.Unseen = b.unseen
+	options.Unseen = b.ungradedWork()
 	options.NoProgram = slices.Concat(b.typedNow, b.HandedInNoProgram())
-	options.Conclude = b.conclude
+	options.Conclude = b.Index().ConcludeWith
 	options.ReadBefore = b.store.Read
 	options.Known, options.LateWarnings = b.store.Rows, b.store.LateWarnings
 	options.FindID = func(name string) (string, error) {
@@ -32,14 +33,18 @@ func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	return options
 }
 
-// conclude returns the conclusion about each student, by id, given the rows of a new sheet.
-func (b Grades) conclude(sheet []uploaded.Row) map[string]attention.Conclusion {
-	index, all := b.Index(), map[string]attention.Conclusion{}
-	index.Notices.Sheets.Rows = b.store.Rows.With(sheet)
-	for _, r := range attention.Records(index) {
-		all[r.ID] = attention.Conclude(*r)
+// HowToEnd returns the commands that end a hold. Any one of them suffices, unless the student is held for several reasons.
+func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
+	choices := hold.Choices(b.out)
+	if hold.Folder() == "" {
+		return choices
 	}
-	return all
+	args := []string{hold.Folder(), "-o", b.out}
+	if !b.run.Shard.IsWhole() {
+		args = append(args, "--shard", b.run.Shard.String())
+	}
+	batch := attention.Choice{Text: "to grade it:", Command: textfmt.Visible(suggest.Command("batch %s", args))}
+	return slices.Insert(choices, 0, batch)
 }
 
 // RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
@@ -76,6 +81,7 @@ func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	done, err := edit(b.out, tracks, func(s *session, m manifest.Manifest) (manifest.Manifest, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.
 		s.store.Observe(sheet, scores)
+		s.store.Refused = stillWaiting(s.store.Refused, s.store.Shown, b.ownFiles(nil))
 		if b.Notices.Rescored == nil && m.Time.Equal(b.run.Time) {
 			m.Rescored, m.EarlierScores = nil, nil
 		}

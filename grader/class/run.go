@@ -186,6 +186,7 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	if err := b.grade(ctx); err != nil {
 		return Report{}, err
 	}
+	u.session.forgetGradedWork()
 	m, err := u.complete(b.manifest())
 	if err != nil {
 		return Report{}, err

@@ -34,7 +34,7 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 	for _, d := range differences {
 		_, isWaiting := m.waiting[d.ID]
 		switch {
-		case d.CanAccept && !isWaiting: // the new download had no new files
+		case d.Hold != nil && d.Hold.CanAccept() && !isWaiting: // the new download had no new files
 			m.class.decide(Request{IDs: []string{d.ID}, Adjustment: decision.Adjustment{Reviewed: true}})
 		case strings.Contains(d.Why, "download the submissions again"), strings.Contains(d.Why, "run batch"):
 			m.batch(r)
@@ -65,4 +65,20 @@ func (m *platformModel) fillAsAdvised(r *rapid.T, section int, id string) {
 		options.Replace = []string{id}
 	}
 	m.upload(m.fill(r, file, options))
+}
+
+// checkNamed checks that a fill names a student whose cell is wrong, and one whose cell is right only for a reason.
+func (m *platformModel) checkNamed(r *rapid.T, filling gradebook.Filling, id, cell, scored string) {
+	score := strings.Trim(scored, "?")
+	isAccepted := m.isAccepted(id, cell, scored)
+	all := slices.Concat(filling.Differences, filling.Accepted, filling.Excused)
+	at := slices.IndexFunc(all, func(d gradebook.Difference) bool {
+		return strings.Contains(d.Student, platformStudents[id]) && d.Cell == cell && d.Score == score &&
+			(d.Why != "" || isAccepted)
+	})
+	isRight := cell == score || cell == "0" && scored == ""
+	hasReason := at >= 0 && all[at].Hold != nil || isAccepted || m.locked[id] || m.hasEmptyAttempt(id) || scored == "?"
+	if !isRight && at < 0 || isRight && at >= 0 && !hasReason {
+		r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, all)
+	}
 }

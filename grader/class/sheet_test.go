@@ -217,13 +217,7 @@ func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Option
 			m.ours[id] = append(m.ours[id], cell, before[id]) // the upload may be skipped
 		}
 		m.see(id, cell, scores[id])
-		score := strings.Trim(scores[id], "?")
-		isNamed := slices.ContainsFunc(slices.Concat(filling.Differences, filling.Accepted), func(d gradebook.Difference) bool {
-			return strings.Contains(d.Student, platformStudents[id]) && d.Cell == cell && d.Score == score && (d.Why != "" || m.isAccepted(id, cell, scores[id]))
-		})
-		if isRight := cell == score || cell == "0" && scores[id] == ""; isRight == isNamed && !(isRight && m.isAccepted(id, cell, scores[id])) {
-			r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, filling.Differences)
-		}
+		m.checkNamed(r, filling, id, cell, scores[id])
 	}
 	m.checkAcceptedBefore(r, filling.Differences, cells)
 	maps.Copy(m.remembered, cells)
@@ -282,8 +276,8 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		case m.locked[id] && cell != "EX" && at < 0:
 			r.Fatalf("%s is locked, and is not named", id)
 		case m.locked[id], m.hasEmptyAttempt(id) && scores[id] == "" && at >= 0:
-		case at >= 0 && differences[at].CanUndo && isSet(id): // term_test.go has the oracle for points of other files
-		case at >= 0 && differences[at].IsInDoubt && isListed(m.list(r), "--only", id):
+		case at >= 0 && differences[at].Hold != nil && isSet(id): // term_test.go has the oracle for points of other files
+		case at >= 0 && differences[at].Hold != nil && isListed(m.list(r), "--only", id):
 		case at >= 0 && differences[at].LacksZero && cell == "" && scores[id] == "" && slices.Contains(m.ours[id], "0"):
 		case at < 0 && !hasScore(cell, scores[id]):
 			r.Fatalf("%s has %q on the platform and %q in the results, and is not named", id, cell, scores[id])
@@ -334,7 +328,7 @@ func reminderOf(list attention.Attention) string {
 func isHeldBack(list attention.Attention, id string) bool {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
-			if entry.ID == id && entry.IsHeld {
+			if entry.ID == id && entry.WhyHeld != "" {
 				return true
 			}
 		}

@@ -84,16 +84,22 @@ func (m *termModel) typeGrade(id string) {
 	m.changed(m.fresh().versions)
 }
 
-// batch grades a download, which is unpacked into an empty folder or over the last one.
-func (m *termModel) batch(sheet, files snapshot, overLast bool) {
-	m.Log("batch of", files.versions, "with the sheet of", sheet.versions, "over the last:", overLast)
+// download unpacks the submissions into an empty folder or over the last ones.
+func (m *termModel) download(files snapshot, overLast bool) {
+	m.Log("download of", files.versions, "over the last:", overLast)
 	if !overLast {
 		m.must(os.RemoveAll(m.class.dir))
 	}
-	m.platform.noteRead(sheet)
 	for id, version := range files.versions {
 		m.platform.unpack(m.class, id, version)
 	}
+}
+
+// batch unpacks a download, and grades it.
+func (m *termModel) batch(sheet, files snapshot, overLast bool) {
+	m.platform.noteRead(sheet)
+	m.download(files, overLast)
+	m.Log("batch with the sheet of", sheet.versions)
 	found, err := Find(m.class.dir, nil)
 	roster, rosterErr := parseRoster("sheet.csv", sheet.sheet)
 	m.must(errors.Join(err, rosterErr))
@@ -109,6 +115,7 @@ func (m *termModel) batch(sheet, files snapshot, overLast bool) {
 func (m *termModel) open() *moodleTerm {
 	book, err := ReadGrades(m.class.plan.Out)
 	m.must(err)
+	m.must(book.FindUnseen(nil))
 	return &moodleTerm{m, book}
 }
 
@@ -124,9 +131,13 @@ func (m *termModel) fillAndUpload(d snapshot) {
 	}
 	m.Log("fill of the sheet of", d.versions, filled.Changes)
 	m.checkSameNumbers(filled.Changes)
+	isFresh := slices.Equal(d.sheet, m.fresh().sheet)
 	if filled.Text != nil {
 		m.platform.upload(filled.Text)
 		m.changed(m.fresh().versions)
+	}
+	if isFresh && !filled.MayBeOld {
+		m.checkFilled(filled)
 	}
 }
 
@@ -226,12 +237,17 @@ func TestSampledAVerifiedGradeBelongsToTheNewestSubmission(t *testing.T) {
 					m.handIn(id)
 				}
 			}
-			if m.random.IntN(5) > 0 {
+			switch m.random.IntN(6) {
+			case 0:
+			case 1: // batch is forgotten
+				m.download(m.anyDownload(), false)
+			default:
 				m.batch(m.anyDownload(), m.anyDownload(), m.random.IntN(3) == 0)
 			}
 			m.fillAndUpload(m.anyDownload())
 			m.verify()
 		}
+		m.acceptHolds()
 	})
 }
 
@@ -249,9 +265,8 @@ func TestSampledFreshDownloadsNeedNoDecision(t *testing.T) {
 				m.Fatalf("verify lists %d students", open)
 			}
 		}
-		book := m.open().book
-		if err := book.FindUnseen(nil); err != nil || book.unseen != nil {
-			m.Errorf("after a batch, this work is unseen: %+v (%v)", book.unseen, err)
+		if unseen := m.open().book.unseen; unseen != nil {
+			m.Errorf("after a batch, this work is unseen: %+v", unseen)
 		}
 	})
 }

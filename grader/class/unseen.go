@@ -8,20 +8,21 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/assessment"
-	"isrgrade/grader/class/gradebook"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
 	"isrgrade/grader/class/students"
 )
 
-// A batch that is refused, or never started, leaves no trace in the output folder. Before a sheet is filled or
-// verified, the folder of submissions is therefore compared with what the last run saw there.
+// A batch that is never started leaves no trace in the output folder. Before a sheet is filled or verified, the folder
+// of submissions is therefore compared with what the last run saw there.
 
-// FindUnseen looks for submissions that have arrived or changed since the last run, for [Grades.SheetOptions]. It
-// skips the paths in except, which are the instructor's own files. It finds nothing if the folder or archive is gone,
-// or is closed to this user.
+// FindUnseen looks for submissions that have arrived or changed since the last run, and checks whether those of refused
+// batches are still there, for [Grades.SheetOptions]. It skips the paths in except, which are the instructor's own
+// files. It finds nothing in a folder or archive that is gone, or is closed to this user.
 func (b *Grades) FindUnseen(except []string) error {
-	memory := Recall(b.out)
-	except = append(slices.Clip(except), b.out, b.run.Config.Path, memory.RosterFile())
+	except = b.ownFiles(except)
+	b.store.Refused = stillWaiting(b.store.Refused, b.store.Shown, except)
+	b.Notices.Refused = b.store.Refused
 	found, remove, err := findIn(b.run.Folder, except)
 	defer remove()
 	if errors.Is(err, fs.ErrNotExist) || errors.Is(err, fs.ErrPermission) {
@@ -30,20 +31,58 @@ func (b *Grades) FindUnseen(except []string) error {
 	if err != nil {
 		return fmt.Errorf("cannot tell whether %s has work that is not graded: %w", b.run.Folder, err)
 	}
-	memory.AssignIDs(found.Submissions)
-	roster := memory.storedRoster()
-	if roster != nil {
-		roster.Join(found.Submissions)
-	}
-	for _, submission := range found.Submissions {
-		if digest, isUnseen := b.digestIfUnseen(submission); isUnseen {
-			b.unseen = append(b.unseen, gradebook.Unseen{Author: submission.Student, Digest: digest})
-		}
-	}
-	if gaps := TellTyped(found.Typed, roster, nil); gaps != nil {
+	b.unseen = b.unseenAmong(found.Submissions, b.run.Folder)
+	if gaps := TellTyped(found.Typed, Recall(b.out).storedRoster(), nil); gaps != nil {
 		b.typedNow = gaps.Missing
 	}
 	return nil
+}
+
+// ownFiles returns the instructor's files that the output folder knows of, and the given ones.
+func (b Grades) ownFiles(others []string) []string {
+	return append(slices.Clip(others), b.out, b.run.Config.Path, Recall(b.out).RosterFile())
+}
+
+// ungradedWork returns the work that holds its authors.
+func (b Grades) ungradedWork() []decision.Work {
+	all := slices.DeleteFunc(slices.Concat(b.unseen, b.store.Refused), func(w decision.Work) bool {
+		return slices.ContainsFunc(b.store.Refused, func(refused decision.Work) bool {
+			return refused.IsOtherExercise && refused.Digest == w.Digest
+		})
+	})
+	isListed := map[[2]string]bool{} // a refused batch may have read the last folder too
+	return slices.DeleteFunc(all, func(w decision.Work) bool {
+		key := [2]string{w.Folder, w.Author.Program}
+		wasListed := isListed[key]
+		isListed[key] = true
+		return wasListed
+	})
+}
+
+// unseenAmong returns those submissions of a folder or archive that are new to the output folder.
+func (b Grades) unseenAmong(submissions []Submission, folder string) (unseen []decision.Work) {
+	memory := Recall(b.out)
+	memory.AssignIDs(submissions)
+	roster := memory.storedRoster()
+	if roster != nil {
+		roster.Join(submissions)
+	}
+	present := students.NewDirectory(Plan{Students: roster}.ofRun(b.run).currentStudents())
+	graded := students.NewDirectory(b.run.Submissions)
+	isLacking := func(s students.Student) bool { return !s.IsAbsent() && indexOfID(submissions, s.ID) < 0 }
+	isWithClass := folder == b.run.Folder || !slices.ContainsFunc(b.run.Submissions, isLacking)
+	for _, submission := range submissions {
+		last, _ := graded.Find(submission.ID)
+		submission.Choice = last.Choice
+		if digest, isUnseen := b.digestIfUnseen(submission, last); isUnseen {
+			author := toStored([]Submission{submission})[0]
+			unseen = append(unseen, decision.Work{
+				Author: author, Digest: digest, Folder: folder, IsWithClass: isWithClass,
+				IDs: roster.listed().AuthorIDs(author, present),
+			})
+		}
+	}
+	return unseen
 }
 
 // findIn finds the submissions in a folder or an archive. The function remove is never nil.
@@ -59,13 +98,9 @@ func findIn(path string, except []string) (found Listing, remove func(), err err
 	return found, found.Remove, err
 }
 
-// digestIfUnseen returns the digest of a submission's files, and reports whether they are new to the output folder.
-func (b *Grades) digestIfUnseen(submission Submission) (digest string, isUnseen bool) {
-	var last students.Student
-	if at := students.Index(b.run.Submissions, submission.ID); at >= 0 {
-		last = b.run.Submissions[at]
-	}
-	submission.Choice = last.Choice
+// digestIfUnseen returns the digest of a submission's files, and reports whether they are new to the output folder. The
+// argument last is the submission with the same id in the last run, or the zero value.
+func (b Grades) digestIfUnseen(submission Submission, last students.Student) (digest string, isUnseen bool) {
 	now := newJob(journal.Key{}, submission)
 	if last.IsAbsent() {
 		return now.key.Content, true

@@ -59,6 +59,7 @@ func (a Attention) ByStudent() Attention {
 				continue
 			}
 			main.HidesWork = main.HidesWork || e.HidesWork
+			main.IsOneOfSeveral = main.IsOneOfSeveral || e.IsOneOfSeveral
 			main.WithoutHidden = cmp.Or(main.WithoutHidden, e.WithoutHidden)
 			main.Also += wording.JoinWith(": ", "also", concern.Title, e.Reason) + "\n"
 			main.Stays = main.Stays && e.Stays

@@ -7,8 +7,14 @@ import "slices"
 func (a Attention) SplitForFill() (shown Attention, others int) {
 	var rest Attention
 	for _, concern := range a {
-		switch kind := concern.Entries[0].Kind; {
-		case kind == "unfilled": // fill has listed these cells itself
+		kind := concern.Entries[0].Kind
+		if kind == emptyRow {
+			concern.Entries = slices.DeleteFunc(slices.Clone(concern.Entries), func(e AttentionEntry) bool {
+				return e.IsOfHeld
+			})
+		}
+		switch {
+		case kind == "unfilled", len(concern.Entries) == 0: // fill has listed these cells itself, and the held students
 		case slices.Contains([]Kind{toUpload, notInSheet, emptyRow, ""}, kind): // a joined entry has no kind
 			shown = append(shown, concern)
 		default:

@@ -44,9 +44,17 @@ type AttentionEntry struct {
 	CanDeduct, CanZero bool
 	Score              string // the final score, which accepting keeps; "" if there is none
 	Offer              PointsOffer
-	IsHeld             bool   // see [Conclusion]
-	Reason             string // Text without the student
-	Also               string // the student's further entries, one on each line; see [Attention.ByStudent]
+	// WhyHeld is set if the entry is part of a [Hold]. It is Reason in a form that needs no title.
+	WhyHeld string
+	Folder  string // see [Hold.Folder]
+	// NeedsDownload is set if the score comes from files that the student has replaced.
+	NeedsDownload bool
+	// IsOneOfSeveral is set if accepting makes this submission count in place of the student's others.
+	IsOneOfSeveral bool
+	Reason         string // Text without the student
+	Also           string // the student's further entries, one on each line; see [Attention.ByStudent]
+
+	IsOfHeld bool // whether this entry or an earlier one holds the student
 }
 
 // A PointsOffer is the choice to set a student's points. The zero value means that it is not offered.
@@ -54,6 +62,7 @@ type PointsOffer struct {
 	Note string // a suggested note for the student
 	// ReplacesDeduction is set if the student is late or has a deduction, which the points must then include.
 	ReplacesDeduction bool
+	IsFirst           bool // whether the choice precedes that of accepting the score
 }
 
 // NeedsAttention returns what the instructor should check in a class.
@@ -115,6 +124,6 @@ func (a Attention) WithFreshSheet() Attention {
 // NeedsDownload reports whether some graded files have been replaced, so that the submissions should be downloaded
 // again.
 func (a Attention) NeedsDownload() bool {
-	isHeld := func(e AttentionEntry) bool { return e.IsHeld }
-	return slices.ContainsFunc(a, func(concern Concern) bool { return slices.ContainsFunc(concern.Entries, isHeld) })
+	isReplaced := func(e AttentionEntry) bool { return e.NeedsDownload }
+	return slices.ContainsFunc(a, func(c Concern) bool { return slices.ContainsFunc(c.Entries, isReplaced) })
 }

@@ -147,15 +147,23 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 func TestWhatIsListedAboutTheClass(t *testing.T) {
 	twice := []students.PersonSubmissions{{Person: personBen[0], Submissions: []string{"fri/501", "tue/501"}}}
 	inRoster := func(class *Index, _ *Summary) { class.Roster.Several = twice }
-	inSections := func(class *Index, _ *Summary) { class.Notices.InSeveralSections = twice }
+	inSections := func(class *Index, ada *Summary) {
+		class.Notices.InSeveralSections = twice
+		for _, id := range twice[0].Submissions {
+			ben := *ada
+			ben.ID, ben.Name = id, "Ben"
+			class.Summaries = append(class.Summaries, ben)
+		}
+	}
+	both := want("several submissions | Ben (fri/501): several", "several submissions | Ben (tue/501): several")
 	check(t, []rule{
 		{"A class needs no roster.", given(func(class *Index, _ *Summary) { class.Roster = nil }), nil},
 		{"A draft is listed.", given(draft), want("drafts | Ada")},
 		{"A submission that the roster lacks is listed.", given(func(class *Index, _ *Summary) { class.Roster.Unknown = personAda }), want("not in the roster | Ada")},
 		{"A student who is missing is listed.", given(benMissing), want("students without a submission | Ben (ben)")},
 		{"Typed text is not a submission, but is mentioned.", given(benTypedText), want("without a submission | Ben (ben): handed in text, no file")},
-		{"Different files in two sections are listed.", given(inSections), want("several submissions | Ben (ben): fri/501, tue/501")},
-		{"They are listed once if the roster shows them too.", given(inSections, inRoster), want("several submissions | fri/501, tue/501")},
+		{"Different files in two sections are listed.", given(inSections), both},
+		{"They are listed once if the roster shows them too.", given(inSections, inRoster), both},
 		{"A submission without a result cannot be accepted.", given(ungraded), want("without a current result | Ben | stays")},
 		{"Problems of the whole class come first, and cannot be accepted.", given(crashes, func(class *Index, _ *Summary) {
 			class.Notices.Settings, class.Notices.Warnings = []string{"no seed"}, []string{"no hidden cases"}

@@ -57,12 +57,19 @@ type Choice struct{ Text, Command string }
 // Choices returns what the instructor can do about the concern's entries, in the output folder out.
 func (c Concern) Choices(out string) (all []Choice) {
 	all = append(all, c.arrivedWorkChoices(out)...)
+	offersPointsFirst := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.IsFirst }) != nil
+	if offersPointsFirst {
+		all = append(all, c.pointsChoice(out, "to")...)
+	}
+	all = append(all, c.countChoices(out)...)
 	all = append(all, c.acceptChoices(out)...)
 	// Points or a deduction for an unmatched submission would reach no student.
 	if c.idsWhere(func(e AttentionEntry) bool { return e.Kind == mayBeStudents }) != nil {
 		return all
 	}
-	all = append(all, c.pointsChoice(out)...)
+	if !offersPointsFirst {
+		all = append(all, c.pointsChoice(out, "or, to")...)
+	}
 	if ids := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.Note != "" && e.IsOverridden }); ids != nil {
 		all = append(all, Choice{Text: "or, to give other points, change " + c.overridesOf(ids)})
 	}
@@ -86,9 +93,24 @@ func (c Concern) Choices(out string) (all []Choice) {
 	return all
 }
 
+// countChoices says how to make each of a student's submissions count. One command for all of them would choose none.
+func (c Concern) countChoices(out string) (all []Choice) {
+	for _, e := range c.Entries {
+		if e.IsOneOfSeveral && e.Score != "" {
+			text := fmt.Sprintf("to count only %s, with a score of %s:", textfmt.Visible(e.ID), e.Score)
+			all = lists.AppendNew(all, Choice{text, DecideCommand(out, "--accept", e.ID)})
+		}
+	}
+	return all
+}
+
 // acceptChoices says how to accept the entries. Students whose work is hidden by points are not named beside others,
 // so that accepting those does not also keep a zero.
 func (c Concern) acceptChoices(out string) []Choice {
+	several := c.idsWhere(func(e AttentionEntry) bool { return e.IsOneOfSeveral })
+	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool {
+		return slices.Contains(several, e.ID)
+	})
 	if c.idsWhere(func(e AttentionEntry) bool { return !e.HidesWork && !e.Stays }) != nil {
 		c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool { return e.HidesWork })
 	}
@@ -160,8 +182,8 @@ func (c Concern) effectOfNoGrade() string {
 	return "to leave the grades as they are (--zero-missing would still give 0 to " + strings.Join(zeroed, ", ") + "):"
 }
 
-// pointsChoice returns the choice to set points, if an entry offers it.
-func (c Concern) pointsChoice(out string) []Choice {
+// pointsChoice returns the choice to set points, if an entry offers it. Its text begins with lead.
+func (c Concern) pointsChoice(out, lead string) []Choice {
 	// "decide" refuses points for a student whose override changes the grade.
 	c.Entries = slices.DeleteFunc(slices.Clone(c.Entries), func(e AttentionEntry) bool {
 		return e.Offer.Note == "" || e.IsOverridden
@@ -175,9 +197,10 @@ func (c Concern) pointsChoice(out string) []Choice {
 	if slices.ContainsFunc(offered, func(e AttentionEntry) bool { return e.Problem != offered[0].Problem }) {
 		offer, ids = PointsOffer{Note: byHandNote}, []string{"ID"}
 	}
-	text := "or, to give N points instead:"
+	text := lead + " give N points instead:"
 	if late := c.idsWhere(func(e AttentionEntry) bool { return e.Offer.ReplacesDeduction }); late != nil {
-		text = "or, to give N points instead, which must include any deduction for " + strings.Join(late, ", ") + ":"
+		text = lead + " give N points instead, which must include any deduction for " +
+			strings.Join(late, ", ") + ":"
 	}
 	flags := suggest.ShellWords([]string{"--points", "N", "--note", offer.Note})
 	command := Decide{Out: out, IDs: ids, Flags: flags, IsExample: true}

@@ -7,7 +7,6 @@ import (
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
-	"isrgrade/grader/result"
 )
 
 func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
@@ -31,10 +30,6 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 			class.Notices.ConfigFile = configFile
 		}
 	}
-	displaced := func(class *Index, ada *Summary) {
-		class.Notices.Decisions["ada"] = decision.Decision{Points: new(result.Points), CanUndo: true}
-		class.Notices.Entries = []decision.Entry{{Kind: decision.KindMatch, ID: "ada", Displaces: true}}
-	}
 	lowAndUnmatched := func(class *Index, ada *Summary) {
 		ada.Score = 5 * point
 		class.Roster.Unknown = []students.Person{{ID: "ada", Note: "it may be from Ben"}}
@@ -46,7 +41,6 @@ func TestTheChoicesSuitWhereTheDecisionAndTheSettingsAre(t *testing.T) {
 	}{
 		{"work arrives after points", pointsFor("", true), "decide out ada --undo", "", "override"},
 		{"work arrives after an override", pointsFor("", false), "in the override of ada", "", "--undo"},
-		{"work arrives under another id", displaced, "decide out ada --undo", "", "whole decision"},
 		{"a resubmission after points", pointsFor("old", true), "", "decide out ada --undo", "has arrived"},
 		{"a low score with a deduction", lowWithDeduction(true), "", "--points N", "override"},
 		{"a low score with an override", lowWithDeduction(false), "", "change the override of ada", "--points"},
@@ -77,7 +71,8 @@ func TestWithoutARosterANumberedCopyIsListed(t *testing.T) {
 	noRoster := func(class *Index, _ *Summary) { class.Roster = nil }
 	const note = "it may be from ada; to make it count, save it in place of that submission, and run batch"
 	check(t, []rule{
-		{"It may replace Ada's file.", given(noRoster, copyOf("ada")), want("a student's | ada (1): " + note)},
+		{"It may replace Ada's file.", given(noRoster, copyOf("ada")),
+			want("a student's | ada (1): "+note, "names | Ada (ada): the unmatched submission ada (1) may be theirs")},
 		{"It may be Ben's only file.", given(noRoster, copyOf("ben")), nil},
 		{"A roster knows better.", given(copyOf("ada")), nil},
 	})

@@ -36,6 +36,7 @@ type Summary struct {
 	UnscoredHidden        int    // the hidden cases that were run and are worth no points
 	HiddenGap             string // a warning that the hidden cases score unlike the visible ones; see [HiddenGap]
 	EditedCases           string // a warning that the program fails slightly edited cases; see [wording.EditedCasesText]
+	FailedVariations      string // see [FailedVariations]
 	Confinement           string // the sandbox level
 	Note                  string // remarks for the column "note" of the results
 	Cause                 string // why the program scored zero; "" if it did not
@@ -57,6 +58,7 @@ type Summary struct {
 	GradedScore           *result.Points // the score before the instructor's override; nil without one
 	Override              string         // the instructor's note on the override
 	PointsSet             bool           // whether the override sets the score directly
+	IsDecided             bool           // whether the instructor has accepted this result, or set points for it
 	Starter               bool           // whether the program prints the same output as the starter code
 }
 
@@ -108,6 +110,11 @@ type Notices struct {
 	Entries           []decision.Entry             // entries that no result gives rise to, such as a removed override
 
 	AcceptedTrack string // the instructor knows that most programs are for this other exercise
+
+	Folder  string                    // the folder or archive of submissions
+	Refused []decision.Work           // see [decision.Store]
+	Shown   map[string]decision.Facts // see [decision.Store]
+	Arrived decision.Arrivals
 
 	SupersededBy       map[string]string             // by id; see [students.Student]
 	SecondRepositories map[string][]students.Student // see [students.SecondRepositories]

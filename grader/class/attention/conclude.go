@@ -5,18 +5,16 @@ import (
 	"slices"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
 
 // A Conclusion is what follows from a [StudentRecord].
 type Conclusion struct {
 	Score *result.Points // the final score; nil if there is none
-	// Stale says why the score may not be that of the student's newest submission, or is "". It stops "grades verify".
-	// IsHeld is set if the score is known to come from other files. It must then not be uploaded.
-	Stale  string
-	IsHeld bool
-	// Obstacle is the entry from which Stale comes.
-	Obstacle AttentionEntry
+	Hold  Hold           // nil if the score may be uploaded
+	// Displaces has the ids of all of the student's submissions, if the instructor has chosen this one among them.
+	Displaces []string
 	// Ungraded identifies the later work that was fetched or downloaded, but not graded.
 	Ungraded string
 	// Questions are those that no decision has settled, the most urgent first.
@@ -30,31 +28,70 @@ type Question struct {
 	// key distinguishes the question from the student's others, and a decision records the keys that it settles. No
 	// decision can settle an empty key. Output folders store keys, so their text must not change.
 	key string
+	// isUnlisted is set for a question that holds the student, but that another entry of the list already covers.
+	isUnlisted bool
 }
 
-// Conclude returns a student's final score, whether it may be uploaded, and the open questions.
+// Conclude returns a student's final score, whether it is held, and the open questions.
 func Conclude(r StudentRecord) Conclusion {
-	c := Conclusion{Ungraded: r.ungradedCommits() + r.SupersededBy}
+	c := Conclusion{Ungraded: r.ungradedWork(), Displaces: r.displaces}
 	if r.Result != nil && r.Result.hasScore() {
 		c.Score = new(r.Result.Score)
 	}
-	closed := r.outcome().Settled
+	if r.isDisplaced {
+		return c
+	}
+	// Which of several submissions counts depends on the decisions about all of them, so [Records] has settled that.
+	closed := slices.DeleteFunc(r.outcome().Settled, func(key string) bool {
+		return decision.KindOf(key) == decision.KindSeveral
+	})
 	for _, q := range ask(r, allTopics()) {
 		if q.key != "" && slices.Contains(closed, q.key) {
 			continue
 		}
 		closed = append(closed, q.key) // the members of a group, or a roster and a sheet, may raise the same question
 		q = r.withChoices(q)
-		stops := q.topic.passes == nil || !q.topic.passes(r)
-		if stops && c.Stale == "" {
-			c.Stale = cmp.Or(q.topic.lead+q.Reason, q.topic.title)
-			c.Obstacle = q.AttentionEntry
+		if q.topic.holds != nil && q.topic.holds(r) {
+			q.WhyHeld = cmp.Or(q.topic.lead+q.Reason, q.topic.title)
+			q.NeedsDownload = q.topic.needsDownload && c.Score != nil && !r.Result.PointsSet
+			c.Hold = append(c.Hold, q.AttentionEntry)
 		}
-		q.IsHeld = stops && q.topic.holds && c.Score != nil && !r.Result.PointsSet
-		c.IsHeld = c.IsHeld || q.IsHeld
-		c.Questions = append(c.Questions, q)
+		q.IsOfHeld = c.Hold != nil // the topics about a missing submission follow all that hold
+		q.CanZero = q.CanZero && !q.IsOfHeld
+		if !q.isUnlisted {
+			c.Questions = append(c.Questions, q)
+		}
 	}
 	return c
+}
+
+// ConcludeWith returns the conclusion about each student, by id, once a new sheet is read. The entries are all that the
+// sheet and the folders of submissions show of its students' other work.
+func (class Index) ConcludeWith(sheet []uploaded.Row, entries []decision.Entry) map[string]Conclusion {
+	inSheet := map[string]bool{}
+	for _, row := range sheet {
+		inSheet[row.ID] = true
+	}
+	known := &class.Notices.Sheets
+	known.Rows = known.Rows.With(sheet)
+	for i, row := range known.Rows {
+		if inSheet[row.ID] { // only the caller can tell whether an acceptance still covers the cell
+			known.Rows[i].Accepted = nil
+		}
+	}
+	earlier := slices.DeleteFunc(slices.Clone(known.SheetEntries), func(e decision.Entry) bool { return inSheet[e.ID] })
+	known.SheetEntries = append(earlier, entries...)
+	class.Notices.Refused = nil
+	all := map[string]Conclusion{}
+	for _, r := range Records(class) {
+		all[r.ID] = Conclude(*r)
+	}
+	return all
+}
+
+// decision returns the student's decision, or the zero value.
+func (r StudentRecord) decision() decision.Decision {
+	return *cmp.Or(r.Decision, new(decision.Decision))
 }
 
 func (r StudentRecord) outcome() decision.Outcome {
@@ -62,10 +99,6 @@ func (r StudentRecord) outcome() decision.Outcome {
 		return decision.Outcome{}
 	}
 	return r.Decision.Evaluate()
-}
-
-func (r StudentRecord) isRolledBack() bool {
-	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool { return e.Kind == decision.KindRollback && !e.IsReverted })
 }
 
 // isOverridden reports whether the settings file, and not a command, changes the student's grade.
@@ -84,7 +117,10 @@ func (r StudentRecord) withChoices(q Question) Question {
 		q.Score = r.Result.Score.String()
 	}
 	q.Reason = result.WithAdvice(q.Problem, q.Advice)
-	q.CanUndo = (isAboutDecision || q.HidesWork) && r.Decision != nil && r.Decision.CanUndo
+	q.CanUndo = isAboutDecision && r.Decision != nil && r.Decision.CanUndo
+	if q.topic.needsBatch {
+		q.Folder = r.folder
+	}
 	q.ConfigFile = r.configFile
 	q.IsOverridden = r.isOverridden()
 	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil

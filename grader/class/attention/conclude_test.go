@@ -10,7 +10,7 @@ import (
 	"isrgrade/grader/result"
 )
 
-func TestWhatStopsVerify(t *testing.T) {
+func TestWhatHoldsAScore(t *testing.T) {
 	wentBack := decision.Entry{Kind: decision.KindRollback}
 	reverted := decision.Entry{Kind: decision.KindRollback, IsReverted: true}
 	unused := result.Doubt{Kind: result.DoubtUnused}
@@ -81,14 +81,18 @@ func TestWhatStopsVerify(t *testing.T) {
 		},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := Conclude(test.ada.build()).Obstacle.Kind; got != test.want {
-				t.Errorf("obstacle: got %q, want %q", got, test.want)
+			var got Kind
+			if hold := Conclude(test.ada.build()).Hold; hold != nil {
+				got = hold[0].Kind
+			}
+			if got != test.want {
+				t.Errorf("the first reason: got %q, want %q", got, test.want)
 			}
 		})
 	}
 }
 
-func TestWhichScoreIsHeldBack(t *testing.T) {
+func TestWhichHoldNeedsANewDownload(t *testing.T) {
 	wentBack := decision.Entry{Kind: decision.KindRollback}
 	for _, test := range []struct {
 		name string
@@ -108,8 +112,8 @@ func TestWhichScoreIsHeldBack(t *testing.T) {
 		{"a mere doubt", adasRecord{doubts: []result.Doubt{{Kind: result.DoubtUnused}}}, false},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := Conclude(test.ada.build()).IsHeld; got != test.want {
-				t.Errorf("is held: got %t, want %t", got, test.want)
+			if got := (Attention{{Entries: Conclude(test.ada.build()).Hold}}).NeedsDownload(); got != test.want {
+				t.Errorf("needs a download: got %t, want %t", got, test.want)
 			}
 		})
 	}

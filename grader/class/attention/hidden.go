@@ -26,13 +26,9 @@ func (t *tally) add(c result.CaseResult) {
 	}
 }
 
-// HiddenGap returns a sentence about a program that does better or worse on the hidden cases than its visible cases predict.
-// For any other program it returns "". The sentence gives only the counts and no accusation, because memorized answers are just
-// one possible cause.
-func HiddenGap(r result.Result) string {
-	// A variation is a hidden case that repeats a visible one with other numbers. ofPassed counts the variations of the visible
-	// cases that the program passed, and ofFailed those of the cases that it failed.
-	var visible, hidden, ofPassed, ofFailed tally
+// tallies splits the cases of a result. A variation is a hidden case that repeats a visible one with other numbers.
+// ofPassed counts the variations of the visible cases that the program passed, and ofFailed those of the others.
+func tallies(r result.Result) (visible, hidden, ofPassed, ofFailed tally) {
 	passed := map[string]bool{}
 	for _, c := range r.Cases { // the visible cases come first, so passed is complete before any hidden case
 		if !c.Hidden {
@@ -47,6 +43,27 @@ func HiddenGap(r result.Result) string {
 			ofFailed.add(c)
 		}
 	}
+	return visible, hidden, ofPassed, ofFailed
+}
+
+// minVariations is the least number of variations that say anything. A program may fail fewer by chance.
+const minVariations = 3
+
+// FailedVariations returns a sentence about a program that fails at least nine tenths of the variations of the cases
+// that it passes. For any other program it returns "".
+func FailedVariations(r result.Result) string {
+	_, _, varied, _ := tallies(r)
+	if varied.cases < minVariations || 10*varied.passed > varied.cases || r.Verdict == result.JudgeError {
+		return ""
+	}
+	return fmt.Sprintf("fails %d of %d variations of the cases that it passes", varied.cases-varied.passed, varied.cases)
+}
+
+// HiddenGap returns a sentence about a program that does better or worse on the hidden cases than its visible cases predict.
+// For any other program it returns "". The sentence gives only the counts and no accusation, because memorized answers are just
+// one possible cause.
+func HiddenGap(r result.Result) string {
+	visible, hidden, ofPassed, ofFailed := tallies(r)
 	if hidden.cases == 0 || visible.cases == 0 || r.Verdict == result.JudgeError {
 		return ""
 	}

@@ -21,6 +21,10 @@ func IndexOf(m manifest.Manifest, store decision.Store, otherCases []string) Ind
 		Members:           map[string][]students.Member{},
 		UnusedOverrides:   unusedOverrides(m, store),
 		InSeveralSections: inThisShard(m, inSeveralSections(m)),
+		Folder:            m.Folder,
+		Refused:           store.Refused,
+		Shown:             store.Shown,
+		Arrived:           store.Arrived,
 	}
 	switch {
 	case m.Config.Path != "":

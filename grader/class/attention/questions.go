@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/decision"
@@ -66,9 +65,6 @@ func (r StudentRecord) warn(key, warning string) []Question {
 func askOtherTrack(r StudentRecord) []Question {
 	return r.warn("another exercise", r.program().OtherTrack)
 }
-func askEditedCases(r StudentRecord) []Question {
-	return r.warn("edited cases", r.program().EditedCases)
-}
 func askOtherDialect(r StudentRecord) []Question {
 	return r.warn("another dialect", r.program().OtherDialect)
 }
@@ -79,8 +75,10 @@ func askJudgeError(r StudentRecord) []Question {
 func askDraft(r StudentRecord) []Question       { return r.askIf(r.Status.Draft, decision.KeyDraft, "") }
 func askOtherCases(r StudentRecord) []Question  { return r.askIf(r.IsOnOtherCases, "other cases", "") }
 func askFlaky(r StudentRecord) []Question       { return r.askIf(r.program().Flaky, "flaky", "") }
-func askNotInRoster(r StudentRecord) []Question { return askAbout(r.NotInRoster, "not in the roster") }
+func askNotInRoster(r StudentRecord) []Question { return askAbout(r.NotInRoster, keyNotInRoster) }
 func askUngraded(r StudentRecord) []Question    { return askAbout(r.Ungraded, "") }
+
+const keyNotInRoster = "not in the roster"
 
 // askWhose takes the place of askNotInRoster, whose key it shares, if something hints at a student.
 func askWhose(r StudentRecord) []Question {
@@ -105,7 +103,23 @@ func (r StudentRecord) warnUnlessLow(key, warning string) []Question {
 // askHiddenGap leaves out a program whose cases fail by faults of output, if the output penalty covers those.
 func askHiddenGap(r StudentRecord) []Question {
 	s := r.program()
-	return r.askIf(s.HiddenGap != "" && !s.isCoveredByPenalty(), "hidden cases", s.HiddenGap)
+	return r.askIf(s.HiddenGap != "" && !s.isCoveredByPenalty(), decision.KeyHiddenCases, s.HiddenGap)
+}
+
+// askMemorized takes the place of askHiddenGap, whose key it then shares, if only the variations raise it.
+func askMemorized(r StudentRecord) []Question {
+	key, evidence := decision.KeyEditedCases, r.program().EditedCases
+	if evidence == "" {
+		key, evidence = decision.KeyHiddenCases, r.program().FailedVariations
+	}
+	if evidence == "" {
+		return nil
+	}
+	asked := r.askForPoints(key, evidence)
+	asked[0].Advice = "it may have memorized the answers, so read the program"
+	asked[0].Offer.Note = byHandNote
+	asked[0].Offer.IsFirst = true
+	return asked
 }
 
 func askSuperseded(r StudentRecord) []Question {
@@ -144,7 +158,6 @@ func ofKind(kind decision.EntryKind) func(StudentRecord) []Question {
 			if e.Kind == kind {
 				q := question(e.Key(), e.Message)
 				q.CanZero = e.CanZero
-				q.HidesWork = e.Displaces
 				all = append(all, q)
 			}
 		}
@@ -290,13 +303,4 @@ func askAboveMaximum(r StudentRecord) []Question {
 	}
 	problem := fmt.Sprintf("%s of %s points", s.Score, s.MaxScore)
 	return []Question{question(decision.KeyAboveMaximum, r.message(problem, ""))}
-}
-
-func askSeveral(r StudentRecord) (all []Question) {
-	for _, student := range r.Several {
-		ids := strings.Join(student.Submissions, ", ")
-		message := decision.Message{Student: student.Label(), Problem: ids}
-		all = append(all, question("several"+decision.KeyDetail+ids, message))
-	}
-	return all
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"time"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
@@ -28,11 +29,16 @@ type StudentRecord struct {
 	// Each of these is nil, or names the student as the corresponding list of the roster or the run does.
 	Missing, WithoutZero, NotInRoster, Ungraded, UnusedOverride *students.Person
 
-	Several            []students.PersonSubmissions // the sets of one person's submissions that begin with this one
 	IsOnOtherCases     bool
 	SupersededBy       string // see [students.Student]
 	SecondRepositories []students.Student
-	configFile         string // see [Notices]
+	configFile, folder string    // see [Notices]
+	members            int       // the number of a group's members, if known
+	files              string    // the digest of the graded files
+	arrived            time.Time // when those were downloaded
+
+	displaces   []string // see [Conclusion]
+	isDisplaced bool     // whether another submission of the student counts instead
 }
 
 // hasProgram reports whether the student has handed in something that has a result. A student who has not still has a
@@ -53,6 +59,9 @@ func (r StudentRecord) program() Summary {
 func (r StudentRecord) isHandedIn() bool {
 	return len(r.Rows) == 1 && r.Rows[0].Snapshot.IsHandedIn && !r.Rows[0].Snapshot.IsReopened
 }
+
+// isGroup reports whether the submission is known to have several authors.
+func (r StudentRecord) isGroup() bool { return len(r.Rows) > 1 || r.members > 1 }
 
 // message returns a message about the student.
 func (r StudentRecord) message(problem, advice string) decision.Message {
@@ -111,10 +120,7 @@ func recordsOfRun(class Index) *recordSet {
 	for _, id := range class.OtherCases {
 		set.of(id, "").IsOnOtherCases = true
 	}
-	for _, p := range slices.Concat(roster.Several, class.Notices.InSeveralSections) {
-		r := set.of(cmp.Or(p.Submissions...), "")
-		r.Several = append(r.Several, p)
-	}
+	set.addOtherWork(class)
 	set.addEntries(class.Notices.Entries)
 	return set
 }
@@ -125,6 +131,7 @@ func (s *recordSet) findCopies() {
 		if first := downloadname.WithoutCopyNumber(r.ID); first != r.ID && s.byID[first] != nil {
 			const note = "it may be from %s; to make it count, save it in place of that submission, and run batch"
 			r.NotInRoster = &students.Person{ID: r.ID, Note: fmt.Sprintf(note, first)}
+			s.addEntries([]decision.Entry{decision.NamedBy(first, r.ID)})
 		}
 	}
 }
@@ -151,7 +158,11 @@ func Records(class Index) []*StudentRecord {
 	// A sheet's status is at least as new as the run's. Its name is better, because Canvas's file names omit spaces.
 	for _, r := range set.all {
 		r.configFile = class.Notices.ConfigFile
-		if len(r.Rows) == 1 && len(class.Notices.Members[r.ID]) == 0 {
+		r.folder = class.Notices.Folder
+		r.files = class.Notices.Shown[r.ID].Files
+		r.arrived = class.Notices.Arrived[r.ID]
+		r.members = len(class.Notices.Members[r.ID])
+		if len(r.Rows) == 1 && r.members == 0 {
 			r.Name = cmp.Or(r.Rows[0].Name, r.Name)
 		}
 		status, inSheet := sheets.Statuses[r.ID]
@@ -162,6 +173,7 @@ func Records(class Index) []*StudentRecord {
 			r.Decision = new(r.Decision.InSheet(status))
 		}
 	}
+	set.resolveOtherWork(class.Notices.WithoutResult)
 	return set.all
 }
 

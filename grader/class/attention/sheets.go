@@ -16,11 +16,15 @@ const UploadTitle = "grades to upload or verify"
 
 // Scores returns the final scores of the class.
 func (class Index) Scores() []uploaded.Score {
+	counts := map[string]bool{}
+	for _, r := range Records(class) {
+		counts[r.ID] = r.displaces != nil || r.Result != nil && r.Result.PointsSet && !r.isDisplaced
+	}
 	var scores []uploaded.Score
 	for _, s := range class.Summaries {
 		scores = append(scores, uploaded.Score{
 			ID: s.ID, Name: s.Name, Members: class.Notices.Members[s.ID], Points: s.Score, Max: s.MaxScore,
-			IsSet: s.PointsSet, IsUnknown: !s.hasScore(),
+			IsSet: counts[s.ID], IsUnknown: !s.hasScore(),
 		})
 	}
 	for _, id := range class.Notices.WithoutResult {
@@ -48,10 +52,7 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 	for _, e := range sheets.SheetEntries {
 		isLacking[e.ID] = isLacking[e.ID] || e.Kind == decision.KindNotInSheet
 	}
-	isHeld := map[string]bool{}
-	for _, r := range Records(class) {
-		isHeld[r.ID] = Conclude(*r).IsHeld
-	}
+	holds := Holds(class)
 	var labels []string
 	anyLacking := false
 	advice := "download the sheet again, and run isrgrade grades fill"
@@ -59,7 +60,7 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 		advice = "that needs a sheet with their rows"
 	}
 	for _, person := range slices.Concat(sheets.Rows.Compare(class.Scores())) {
-		if isHeld[person.ID] || onlyWithoutRow && !isLacking[person.ID] {
+		if holds[person.ID] != nil || onlyWithoutRow && !isLacking[person.ID] {
 			continue
 		}
 		if isLacking[person.ID] && class.isSettled(person.ID, decision.KeyNotInSheet) {
@@ -152,5 +153,5 @@ func askUndated(r StudentRecord) []Question {
 	isDecided := r.Decision != nil && r.Decision.Seen.Files == r.Decision.Now.Files
 	const problem = "the files or the worksheet may be from an old download"
 	const advice = "accept the score if these files count, and otherwise " + uploaded.DownloadAgain
-	return r.adviseIf(isUndated && !isDecided && !r.isRolledBack(), "undated", problem, advice)
+	return r.adviseIf(isUndated && !isDecided && !isRolledBack(r), "undated", problem, advice)
 }

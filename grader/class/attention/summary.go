@@ -31,6 +31,8 @@ func Summarize(a assessment.Assessment) Summary {
 	if a.FinalScore != nil {
 		summary.GradedScore = new(r.Score)
 	}
+	summary.IsDecided = a.Reviewed || a.PointsSet && !slices.ContainsFunc(a.Doubts, isAboutOverride)
+	summary.FailedVariations = FailedVariations(r)
 	summary.UnscoredHidden = wording.UnscoredHidden(r)
 	summary.Faults = tagsOf(r, shown)
 	summary.FirstFinding = firstFinding(r, shown)
@@ -55,6 +57,14 @@ func Summarize(a assessment.Assessment) Summary {
 		summary.Mistakes = append(summary.Mistakes, ClaimedMistake{ID: f.ID, Title: f.Label, Certain: !f.Likely})
 	}
 	return summary
+}
+
+// SummarizeAll applies [Summarize] to each assessment.
+func SummarizeAll(all []assessment.Assessment) (summaries []Summary) {
+	for _, a := range all {
+		summaries = append(summaries, Summarize(a))
+	}
+	return summaries
 }
 
 // Note returns the remarks about an assessment in one line, for the column "note" of results.csv.

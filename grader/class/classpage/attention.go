@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
 )
 
@@ -62,4 +63,14 @@ func newEntryView(entry attention.AttentionEntry, href string) entryView {
 	}
 	view.Also = slices.Collect(strings.Lines(entry.Also))
 	return view
+}
+
+// markHeld adds a remark to the score of each held student. The rows are in the order of index.Summaries.
+func markHeld(rows []rowView, index attention.Index) {
+	holds := attention.Holds(index)
+	for i, summary := range index.Summaries {
+		if holds[summary.ID] != nil {
+			rows[i].Adjusted = wording.JoinWith(", ", "held", rows[i].Adjusted)
+		}
+	}
 }

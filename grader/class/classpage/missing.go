@@ -20,6 +20,9 @@ func missingViews(index attention.Index) (views []missingView) {
 		isMissing := r.Missing != nil || r.GradeOnPlatform() != nil && !slices.Contains(index.Notices.WithoutResult, r.ID)
 		if r.Result == nil && isMissing {
 			name := students.Person{ID: r.ID, Name: r.Name}.Label()
+			if attention.Conclude(*r).Hold != nil {
+				name += ", held"
+			}
 			views = append(views, missingView{textfmt.Visible(name), r.GradeOnPlatform()})
 		}
 	}

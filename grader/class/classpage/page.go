@@ -126,7 +126,7 @@ type rowView struct {
 	Verdict  string
 	Passed   bool
 	Score    result.Points
-	Adjusted string // a remark below a score that the instructor changed; see adjustment
+	Adjusted string // a remark below the score; see adjustment and markHeld
 	IsLate   bool
 	Cells    []stageCell
 	Mistakes []tag
@@ -175,6 +175,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	view.Median, view.MaxScore, view.Hidden = totals(class)
 	view.Confinement = strings.Join(confinements(class), ", ")
 	rows := rowViews(class, people, view.Stages)
+	markHeld(rows, index)
 	byName := downloadname.IDOrder()
 	slices.SortStableFunc(rows, func(a, b rowView) int { return byName(a.Name, b.Name) })
 	first := min(len(rows), chunkRows)

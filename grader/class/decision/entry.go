@@ -18,8 +18,11 @@ type Entry struct {
 	CanZero bool `json:"can_zero,omitempty"`
 	// DependsOn is the id of a submission that keeps the student from getting a zero, because it may be theirs.
 	DependsOn string `json:"depends_on,omitempty"`
-	// Displaces is set if points for a student without a submission count in place of one that has arrived.
-	Displaces bool `json:"displaces,omitempty"`
+	// Submissions has the ids of all of a student's submissions for [KindSeveral], and of the unmatched one for
+	// [KindNamed].
+	Submissions []string `json:"submissions,omitempty"`
+	// Folder is the folder or archive that batch must grade to end an entry of [KindUngraded], or "" if none suffices.
+	Folder string `json:"folder,omitempty"`
 	// IsReverted is set for a return to replaced files that a merge has undone.
 	IsReverted bool `json:"-"`
 }
@@ -62,6 +65,11 @@ const (
 	KindPendingProgram  EntryKind = "pending program"
 	KindMissingProgram  EntryKind = "missing program"
 
+	KindUngraded      EntryKind = "ungraded work"
+	KindNotDownloaded EntryKind = "not downloaded"
+	KindSeveral       EntryKind = "several"
+	KindNamed         EntryKind = "named by"
+
 	KindRollback     EntryKind = "return"
 	KindConflict     EntryKind = "conflict"
 	KindOutdated     EntryKind = "outdated"
@@ -85,6 +93,8 @@ const (
 	KeyCostlyFault     = "costly" + KeyDetail + "one fault"
 	KeyUnreadable      = "costly" + KeyDetail + "unreadable replies"
 	KeyZeroByDeduction = KeyZero + KeyDetail + "by deduction"
+	KeyEditedCases     = "edited cases"
+	KeyHiddenCases     = "hidden cases"
 	KeyCrashes         = "crashes"
 	KeyHangs           = "hangs"
 	KeyLate            = "late"

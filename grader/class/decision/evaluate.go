@@ -3,6 +3,7 @@ package decision
 import (
 	"slices"
 	"strings"
+	"time"
 
 	"isrgrade/grader/result"
 )
@@ -28,9 +29,10 @@ type Facts struct {
 
 // A Decision is what holds for a student now: the command and the override together, with the facts of this run.
 type Decision struct {
-	Name      string // the student's name; needed only if there is no result
-	Seen, Now Facts  // the facts that the decision was made for, and the facts of this run
-	Does      string // the decision's effect in words, such as "10 points deducted"
+	Name      string    // the student's name; needed only if there is no result
+	Seen, Now Facts     // the facts that the decision was made for, and the facts of this run
+	Time      time.Time // when the instructor last decided
+	Does      string    // the decision's effect in words, such as "10 points deducted"
 	// OneMember is the text of a warning if the override's key names one member of a group, and otherwise "".
 	OneMember string
 

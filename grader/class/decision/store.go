@@ -21,6 +21,8 @@ type Store struct {
 	Shown   map[string]Facts `json:"shown"`
 	Arrived Arrivals         `json:"arrived,omitempty"`
 	Log     []Record         `json:"log,omitempty"`
+	// Refused holds the work that refused batches have seen, until it is graded or gone.
+	Refused []Work `json:"refused,omitempty"`
 	// State is the result of replaying Log with [Fold]. It is not stored.
 	State `json:"-"`
 
@@ -85,6 +87,14 @@ func (s Store) Students() []students.Student {
 	return append(all, s.Rows.Students()...)
 }
 
+// DecidedAt returns the time of the instructor's last decision about a student, or the zero value.
+func (s Store) DecidedAt(id string) time.Time {
+	if history := s.History[id]; len(history) > 0 {
+		return history[len(history)-1].Time
+	}
+	return time.Time{}
+}
+
 // Describe describes a student's command and override in words, with their notes. The argument file is the name to print for
 // the configuration file that contains the override.
 func (s Store) Describe(id string, overrides Overrides, file string, total result.Total) string {
@@ -110,8 +120,8 @@ func (s Store) Describe(id string, overrides Overrides, file string, total resul
 // reminder to upload that student's grade.
 func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool) Facts {
 	old, facts, accepts := s.Commands[id].Facts, s.WithSheet(id, shown), set.Reviewed
-	// A deduction or a choice of program does not answer the question whether a low score is fair.
-	for _, key := range []string{KeyZero, KeyCostlyFault} {
+	// A deduction or a choice of program does not answer the question whether a score is fair.
+	for _, key := range []string{KeyZero, KeyCostlyFault, KeyEditedCases, KeyHiddenCases} {
 		wasSettled := old.Files == facts.Files && slices.Contains(old.Entries, key)
 		if !accepts && set.Points == nil && !wasSettled {
 			facts.Entries = withoutKey(facts.Entries, key)
@@ -119,10 +129,14 @@ func (s Store) CommandFacts(id string, shown Facts, set Adjustment, undoes bool)
 	}
 	// Points have answered that question, so it is open again if they are undone.
 	if !accepts && undoes && set.Points == nil && s.Commands[id].Adjustment.Points != nil {
-		for _, key := range []string{KeyZero, KeyZeroByDeduction, KeyCostlyFault, KeyCrashes, KeyHangs} {
+		for _, key := range []string{
+			KeyZero, KeyZeroByDeduction, KeyCostlyFault, KeyCrashes, KeyHangs, KeyEditedCases, KeyHiddenCases,
+		} {
 			facts.Entries = withoutKey(facts.Entries, key)
 		}
 	}
+	facts.Entries = withoutUnanswered(facts.Entries, old.Entries, set)
+	facts.SheetEntries = withoutUnanswered(facts.SheetEntries, nil, set)
 	isOther := func(key string) bool {
 		return !strings.HasPrefix(key, KeyNotInSheet) && !slices.Contains(old.Entries, key) && !slices.Contains(old.SheetEntries, key)
 	}

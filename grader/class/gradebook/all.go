@@ -34,7 +34,7 @@ func (f *filler) applyAll(r *row) {
 // isPartOfAll reports whether "all" writes a student's score. It leaves out each cell about which somebody has decided
 // on purpose, and each score that cannot or must not be written.
 func (f *filler) isPartOfAll(r *row) bool {
-	if len(r.results) != 1 || !r.results[0].HasScore() || f.whyHeld(r) != "" {
+	if len(r.results) != 1 || !r.results[0].HasScore() || r.hold != nil {
 		return false
 	}
 	if r.isAccepted || f.grade(r.cell).Text != "" || f.laterGrade(r) != "" || r.hasScoreInEarlierAttempt() {

@@ -27,6 +27,7 @@ func (f *filler) assign(results []assessment.Assessment) {
 			whose := ""
 			if len(match.Students) == 0 {
 				whose = matcher.Whose(person, func(at int) []string { return submissions[at] })
+				f.noteNamed(r, person)
 			}
 			f.assignTo(r, person.ID, match, whose)
 			f.exemptFromZero(r.Person(), person, match, "the unmatched submission")

@@ -1,10 +1,10 @@
 package gradebook
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
@@ -16,12 +16,11 @@ type Difference struct {
 	Cell, Score string // the cell's text and the final score; "" for an empty cell, or for no score
 	Why         string
 
-	ID        string // the id that names the student in "isrgrade decide"
-	NoRow     bool   // the sheet does not have the student
-	CanFill   bool   // filling the sheet corrects the cell
-	CanAccept bool   // the score may not be that of the newest submission, and "isrgrade decide --accept" keeps it
-	CanUndo   bool   // it comes from a decision, which "isrgrade decide --undo" removes
-	IsInDoubt bool   // the cell may equal the score, but an open question says that the score may be wrong
+	ID      string // the id that names the student in "isrgrade decide"
+	NoRow   bool   // the sheet does not have the student
+	CanFill bool   // filling the sheet corrects the cell
+	// Hold is set if the student is held. The cell may then equal the score.
+	Hold attention.Hold
 
 	SheetID string // the id that names the student in Options.Accept and Options.Replace
 	// IsChanged is set if the cell was changed on the platform, and Known is then what it held before.
@@ -69,58 +68,47 @@ func (f *filler) compare(r *row) error {
 	}
 	r.state = f.stateOf(r, agrees && r.written == "")
 	d.LateDeduction = f.lateDeduction(r, grade)
-	resubmission := f.remember(r, grade)
-	f.classify(r, &d, agrees, resubmission)
+	f.remember(r, grade)
+	f.classify(r, &d, agrees)
 	f.noteForMoodle(r, &d)
 	return nil
 }
 
-// classify puts the advice for a row into d, and adds d to the list of the [Filling] to which it belongs, if any.
-func (f *filler) classify(r *row, d *Difference, agrees bool, resubmission string) {
-	cell := r.cellAfterFilling()
-	grade := f.grade(cell)
-	isWaiting := r.awaitsGrading()
+// classify puts the advice for a row into d, and adds d to the list of the [Filling] to which it belongs, if any. It is
+// the same for Fill and Verify, so that both name the same students.
+func (f *filler) classify(r *row, d *Difference, agrees bool) {
+	grade := f.grade(r.cellAfterFilling())
 	switch {
 	case r.isAccepted:
 		d.IsNewlyAccepted, d.AgreeingScore = f.accepted[r.at], f.agreeingScore(r, grade)
-		f.addAccepted(*d, agrees && !r.Locked, resubmission != "" || len(r.results) > 0 && r.person.Submission.IsNewer ||
-			f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student) || f.unseen[r.at] != "")
+		f.addAccepted(*d, agrees && !r.Locked, r.hold != nil)
 		return
-	case f.verifies && f.unseen[r.at] != "" && !grade.IsExcused():
-		d.Why = "the folder of submissions has work that the last batch did not see; run batch"
-		d.IsInDoubt, d.PlatformMayBeRight = true, true
-	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown() && resubmission == "":
-		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
-		d.PlatformMayBeRight, d.CanReplace = true, true
-	case r.hasScoreInEarlierAttempt() && !isWaiting && (resubmission == "" || !f.verifies):
-		f.filling.Reopened = append(f.filling.Reopened, *d)
-		return
-	case grade.IsExcused() && f.verifies:
+	case grade.IsExcused():
 		f.filling.Excused = append(f.filling.Excused, *d)
 		return
-	case grade.IsExcused(), isWaiting && (f.verifies || !agrees):
-	case f.verifies && f.hasNoFiles(r) && f.isNotDownloaded(r.at, r.Student),
-		f.verifies && len(r.results) == 0 && needsGrading.MatchString(cell) && !f.withoutProgram[r.at]:
-		d.Why = "the platform has a submission that was not graded; " + uploaded.DownloadAgain + "; if the new download lacks it too, verify with --accept " + d.SheetID
-	case f.verifies && len(r.results) == 0 && r.Reopened:
+	case r.hold != nil:
+		d.Hold = r.hold
+		d.Why = r.whyHeld()
+		d.PlatformMayBeRight = d.Score == "" && !r.hold.CanAccept()
+	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown():
+		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
+		d.PlatformMayBeRight, d.CanReplace = true, true
+	case r.awaitsGrading():
+	case r.hasScoreInEarlierAttempt():
+		f.filling.Reopened = append(f.filling.Reopened, *d)
+		return
+	case len(r.results) == 0 && r.Reopened:
 		d.Why, d.PlatformMayBeRight = "the attempt is reopened and empty; to count an earlier attempt, give its score with decide --points", true
-	case f.verifies && len(r.results) > 0 && resubmission != "":
-		d.ID = cmp.Or(r.obstacle.ID, d.ID)
-		d.Why = resubmission
-		d.IsInDoubt = true
-		d.CanAccept = !r.obstacle.Stays
-		d.CanUndo = r.obstacle.CanUndo
-	case f.verifies && f.hasZeroOfLostSubmission(r):
+	case f.hasZeroOfLostSubmission(r):
 		d.Why = "a submission was graded, but the last download lacks it; " + uploaded.DownloadAgain
 		d.PlatformMayBeRight = true
 	case d.LacksZero:
 		d.Why = "there is no submission, and the 0 that was written did not arrive"
 		d.CanFill, d.PlatformMayBeRight = true, true
-	case agrees && f.verifies && r.Locked:
+	case agrees && r.Locked:
 		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
 		return
-	case r.why == heldBack:
 	default:
 		f.advise(d, r)
 		if d.IsChanged && !d.WasAccepted {

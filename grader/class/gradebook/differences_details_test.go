@@ -1,13 +1,17 @@
 package gradebook
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"testing"
 )
 
-func first(f Filling) Difference { return cmp.Or(slices.Concat(f.Differences, f.Accepted)...) }
+func first(f Filling) Difference {
+	if all := slices.Concat(f.Differences, f.Accepted); len(all) > 0 {
+		return all[0]
+	}
+	return Difference{}
+}
 
 func TestWhenADifferenceOffersToSetPoints(t *testing.T) {
 	for _, test := range []struct {
@@ -24,7 +28,7 @@ func TestWhenADifferenceOffersToSetPoints(t *testing.T) {
 		{"an old grade", situation{cell: "70", base: []string{"70"}, verify: true}, false},
 		{"a grade in the first sheet", situation{cell: "70", verify: true}, true},
 		{"an accepted word", situation{cell: "ill", accept: true}, false},
-		{"the cell has the stale score", situation{cell: "80", stale: true, accept: true}, false},
+		{"the cell has the stale score", situation{cell: "80", held: true, accept: true}, false},
 		{"two submissions", situation{cell: "95", others: byEmail(7000), accept: true}, false},
 		{"a typed grade in a group", situation{cell: "95", base: []string{"80"}, members: []string{"5", "6"}}, false},
 	} {

@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"testing"
@@ -9,10 +8,10 @@ import (
 
 // remedies returns what the instructor is offered for Ann's cell, or else the list that has her.
 func remedies(f Filling) string {
-	d := cmp.Or(f.Differences...)
+	d := first(Filling{Differences: f.Differences})
 	var words []string
 	for word, applies := range map[string]bool{
-		"fill": d.CanFill, "accept": d.PlatformMayBeRight, "replace": d.CanReplace, "decide": d.IsInDoubt,
+		"fill": d.CanFill, "accept": d.PlatformMayBeRight, "replace": d.CanReplace, "decide": d.Hold != nil,
 		"excused": f.Excused != nil, "reopened": f.Reopened != nil, "accepted": f.Accepted != nil,
 	} {
 		if applies {
@@ -66,7 +65,7 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 			situation{cell: "70", base: []string{"75", "70"}, repeated: true}, "fill",
 		},
 		{"the cell is empty after two uploads", situation{base: []string{"80", "70"}, repeated: true}, "fill"},
-		{"the score of one of two submissions", situation{others: byEmail(7000), cell: "70"}, "batch"},
+		{"the score of one of two submissions", situation{others: byEmail(7000), cell: "70"}, "decide"},
 		{"an excused student", situation{cell: "EX"}, "excused"},
 		{"a locked cell with the score", situation{cell: "80", locked: true}, "accept"},
 		{"accepting a locked cell with the score", situation{cell: "80", locked: true, accept: true}, "accepted"},
@@ -74,7 +73,7 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 		{"accepting a cell that agrees", situation{cell: "80", handedIn: true, accept: true}, ""},
 		{"accepting an empty cell without a submission", situation{absent: true, accept: true, newerFiles: true}, ""},
 		{"accepting a grade other than the score", situation{cell: "95", accept: true}, "accepted"},
-		{"accepting a stale score", situation{cell: "80", stale: true, accept: true}, "accepted"},
+		{"accepting a stale score", situation{cell: "80", held: true, accept: true}, "accepted"},
 		{"accepting the score of older files", situation{cell: "80", accept: true, newerFiles: true}, "accepted"},
 		{
 			"accepting an empty cell for ungraded files",
@@ -91,99 +90,85 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 	}
 }
 
-func TestWhatFillOffersForACell(t *testing.T) {
+func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 	for _, test := range []struct {
 		name  string
 		given situation
 		want  string
 	}{
-		{"a locked cell with the score", situation{cell: "80", locked: true}, ""},
-		{"an excused student", situation{cell: "EX"}, "batch"},
-	} {
-		t.Run(test.name, func(t *testing.T) {
-			if got := remedies(test.given.run(t)); got != test.want {
-				t.Errorf("remedies: got %q, want %q", got, test.want)
-			}
-		})
-	}
-}
-
-func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
-	type offers struct{ fill, verify string }
-	for _, test := range []struct {
-		name  string
-		given situation
-		want  offers
-	}{
-		{"a resubmission", situation{cell: "80", stale: true}, offers{verify: "decide"}},
-		{"a 0 without a submission", situation{absent: true, cell: "0", stale: true}, offers{}},
-		{"a grade without a submission", situation{absent: true, cell: "70"}, offers{fill: "accept", verify: "accept"}},
-		{"a submission was not downloaded", situation{absent: true, handedIn: true}, offers{verify: "batch"}},
+		{"a resubmission", situation{cell: "80", held: true}, "decide"},
+		{"a 0 without a submission", situation{absent: true, cell: "0", held: true}, "decide"},
+		{"a grade without a submission", situation{absent: true, cell: "70"}, "accept"},
+		{"a submission was not downloaded", situation{absent: true, handedIn: true}, "accept decide"},
 		{
 			"a submission on Canvas was not downloaded",
-			situation{absent: true, cell: "Needs Grading"}, offers{verify: "batch"},
+			situation{absent: true, cell: "Needs Grading"}, "accept decide",
 		},
 		{
 			"the submission is typed text",
-			situation{absent: true, handedIn: true, cell: "Needs Grading", typedText: true}, offers{},
+			situation{absent: true, handedIn: true, cell: "Needs Grading", typedText: true}, "",
 		},
-		{"the grader failed", situation{graderFails: true}, offers{verify: "batch"}},
+		{"points, and a submission that was not downloaded", situation{noPath: true, pointsSet: true, handedIn: true}, "decide"},
+		{"a locked cell with the score", situation{cell: "80", locked: true}, "accept"},
+		{"an excused student who is held", situation{cell: "EX", held: true}, "excused"},
+		{"the grader failed", situation{graderFails: true}, "batch"},
 		{
 			"the grader failed and the cell has 0",
-			situation{graderFails: true, cell: "0"}, offers{fill: "batch", verify: "batch"},
+			situation{graderFails: true, cell: "0"}, "batch",
 		},
 		{
 			"the grader failed and the cell has the decided score",
-			situation{graderFails: true, deducted: true, cell: "80"}, offers{},
+			situation{graderFails: true, deducted: true, cell: "80"}, "",
 		},
-		{"an ungraded submission", situation{ungraded: true}, offers{verify: "batch"}},
+		{"an ungraded submission", situation{ungraded: true}, "batch"},
 		{
 			"an ungraded submission after a 0 in the last attempt",
-			situation{ungraded: true, reopened: true, base: []string{"0"}}, offers{verify: "batch"},
+			situation{ungraded: true, reopened: true, base: []string{"0"}}, "batch",
 		},
-		{"an empty attempt without a submission", situation{absent: true, reopened: true}, offers{verify: "accept"}},
-		{"an empty attempt after a graded one", situation{reopened: true}, offers{verify: "fill"}},
+		{"an empty attempt without a submission", situation{absent: true, reopened: true}, "accept"},
+		{"an empty attempt after a graded one", situation{reopened: true}, "fill"},
 		{
 			"an empty attempt after one that has the score",
-			situation{reopened: true, base: []string{"80"}}, offers{fill: "reopened", verify: "reopened"},
+			situation{reopened: true, base: []string{"80"}}, "reopened",
 		},
 		{
 			"a new attempt with the same files",
-			situation{wasReopened: true, base: []string{"80"}}, offers{fill: "reopened", verify: "reopened"},
+			situation{wasReopened: true, base: []string{"80"}}, "reopened",
 		},
 		{
 			"the score may not have reached the last attempt",
 			situation{reopened: true, base: []string{"80"}, writtenInto: "6 March 2026, 20:07"},
-			offers{fill: "accept replace", verify: "accept replace"},
+			"accept replace",
 		},
 		{
 			"an old score may not have reached the last attempt",
-			situation{wasReopened: true, base: []string{"70"}, writtenInto: monday}, offers{verify: "fill"},
+			situation{wasReopened: true, base: []string{"70"}, writtenInto: monday}, "fill",
 		},
 		{
 			"other files came after a reopened attempt was filled",
-			situation{wasReopened: true, base: []string{"80"}, writtenInto: monday, stale: true},
-			offers{fill: "reopened", verify: "decide"},
+			situation{wasReopened: true, base: []string{"80"}, writtenInto: monday, held: true},
+			"decide",
 		},
 		{
 			"fill wrote 0 for a lost submission",
-			situation{gone: true, absent: true, cell: "0", base: []string{"0"}}, offers{verify: "accept"},
+			situation{gone: true, absent: true, cell: "0", base: []string{"0"}}, "accept",
 		},
 		{
 			"fill wrote 0 for a submission that Moodle lacks too",
-			situation{sheet: inMoodle, gone: true, absent: true, cell: "0", base: []string{"0"}}, offers{},
+			situation{sheet: inMoodle, gone: true, absent: true, cell: "0", base: []string{"0"}}, "",
 		},
-		{"a typed 0 for a lost submission", situation{gone: true, absent: true, cell: "0"}, offers{}},
-		{"no grade for a lost submission", situation{gone: true, absent: true, base: []string{""}}, offers{}},
-		{"a lost submission is back", situation{gone: true, cell: "0", base: []string{"0"}}, offers{verify: "fill"}},
+		{"a typed 0 for a lost submission", situation{gone: true, absent: true, cell: "0"}, ""},
+		{"no grade for a lost submission", situation{gone: true, absent: true, base: []string{""}}, ""},
+		{"a lost submission is back", situation{gone: true, cell: "0", base: []string{"0"}}, "fill"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
-			if got := remedies(test.given.run(t)); got != test.want.fill {
-				t.Errorf("remedies of fill: got %q, want %q", got, test.want.fill)
+			// Fill offers the same, except that it need not advise what it has just done.
+			if got, want := remedies(test.given.run(t)), strings.TrimPrefix(test.want, "fill"); got != want {
+				t.Errorf("remedies of fill: got %q, want %q", got, want)
 			}
 			test.given.verify = true
-			if got := remedies(test.given.run(t)); got != test.want.verify {
-				t.Errorf("remedies of verify: got %q, want %q", got, test.want.verify)
+			if got := remedies(test.given.run(t)); got != test.want {
+				t.Errorf("remedies of verify: got %q, want %q", got, test.want)
 			}
 		})
 	}

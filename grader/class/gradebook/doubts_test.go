@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/class/assessment"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
 )
@@ -139,7 +140,7 @@ func TestUnseenWorkStopsVerifyUnlessTheStudentIsExcused(t *testing.T) {
 		}
 		ann := resultOf("5", 8000)
 		got, err := sheet.Verify([]assessment.Assessment{ann},
-			Options{Unseen: []Unseen{{studentsOf(ann)[0], "new files"}}})
+			Options{Unseen: []decision.Work{{Author: studentsOf(ann)[0], Digest: "new files"}}})
 		if err != nil || len(got.Differences) != want {
 			t.Errorf("%s: got %+v (%v); want %d differences", cell, got.Differences, err, want)
 		}

@@ -3,8 +3,6 @@ package gradebook
 import (
 	"cmp"
 	"fmt"
-	"slices"
-	"strings"
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
@@ -28,7 +26,8 @@ type filler struct {
 	column             int                             // the index of the column to fill
 	columnID           string                          // see idOfColumn
 	platform           platform                        // where that column comes from
-	unseen             map[int]string                  // for each student, the digests of what Options.Unseen has
+	otherWork          map[int][]decision.Entry        // what may count in place of each student's graded files
+	rowCounts          map[string]int                  // the number of rows that have each id
 	sheetMax           maximum                         // the column's maximum points and decimal separator
 	step               result.Points                   // the unit to which Moodle rounds grades; 0 for other sheets
 	known              func(uploaded.Row) uploaded.Row // completes a row with what earlier sheets have shown
@@ -150,12 +149,6 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		change.New = f.cellOfMissing(r, person)
 		return change, noSubmission, nil
 	}
-	if f.hasNoFiles(r) && f.isNotDownloaded(at, student) && !r.isAccepted {
-		person.Note = fmt.Sprintf("you set %s points, but the status is %q", results[0].Score(), student.Status)
-		entry := decision.Entry{Kind: decision.KindNoSubmission, ID: results[0].ID, Stays: true}
-		f.addEntry(entry, person, uploaded.DownloadAgain)
-		person.Note = ""
-	}
 	// Prefer the name in the result, except for a group: its name lists the members at the time of grading, so the student's
 	// name in the sheet is better.
 	if len(results[0].Members) == 0 || change.Name == "" {
@@ -169,15 +162,15 @@ func (f *filler) changeFor(r *row) (Change, string, error) {
 		}
 		change.New = f.formatPoints(score)
 		if !f.hasPoints(student.Row, change.New) {
-			why = cmp.Or(f.whySkipped(student, score), f.whyHeld(r))
+			why = f.whySkipped(student, score)
 		}
 	}
 	if why != "" {
 		change.New = ""
 		f.filling.Unsure = append(f.filling.Unsure, Unsure{person.Label(), why})
 	}
-	// The class's reports already list a failure of the grader, and replaced files.
-	if why != "" && why != heldBack && why != graderFailed && !r.isAccepted {
+	// The class's reports already list a failure of the grader, and what holds a student.
+	if why != "" && r.hold == nil && why != graderFailed && !r.isAccepted {
 		person.Note = why
 		f.addEntry(decision.Entry{Kind: decision.KindUnfilled, ID: results[0].ID, Detail: person.Label()}, person, "")
 	}
@@ -219,26 +212,6 @@ func (f *filler) addEntry(entry decision.Entry, person students.Person, advice s
 
 // identify records that the sheet's student with the index at has the given id in the results.
 func (f *filler) identify(at int, id string) { f.ids[at] = append(f.ids[at], id) }
-
-// preferDecided chooses among the results of a student who has several submissions. If the instructor has set the points of
-// exactly one, it returns only that result. Otherwise it returns them all.
-func (f *filler) preferDecided(results []assessment.Assessment, person students.Person) []assessment.Assessment {
-	isDecided := func(r assessment.Assessment) bool { return r.PointsSet }
-	at := slices.IndexFunc(results, isDecided)
-	others := slices.DeleteFunc(slices.Clone(results), isDecided)
-	if at < 0 || len(others) == 0 || len(others) < len(results)-1 {
-		return results
-	}
-	// If the points were set for a real submission, the instructor chose it over the others, so no warning is needed.
-	// Otherwise they were set for a student without a submission, and the instructor may not know that one has arrived.
-	if results[at].Program != "" {
-		return results[at : at+1]
-	}
-	person.Note = fmt.Sprintf("the %s points that you set for %s count, and not the %s of the submission %s", results[at].Score(), results[at].ID, others[0].Score(), others[0].ID)
-	entry := decision.Entry{Kind: decision.KindMatch, ID: results[at].ID, Detail: person.Note, Displaces: true}
-	f.addEntry(entry, person, "")
-	return results[at : at+1]
-}
 
 // listMissing records a student without a submission.
 func (f *filler) listMissing(r *row, person students.Person, reason noZero) {
@@ -290,7 +263,6 @@ const noSubmission = "there is no submission"
 // These are reasons for leaving a cell unchanged. Unlike the other reasons, their texts also tell the user what to do.
 const (
 	graderFailed    = "the grader failed, not the program: grade it again"
-	heldBack        = "that score is held back, because it comes from files that were replaced"
 	noCurrentResult = "the submission has no current result; run batch"
 	inOtherShard    = "the submission is in another shard; merge the shards"
 )
@@ -298,14 +270,10 @@ const (
 // whyNotFilled returns the reason why a student's cell must not be filled, or "" if there is none. One such
 // reason is text in the cell, such as EX for "excused", which the instructor entered on purpose.
 func (f *filler) whyNotFilled(r *row) string {
-	switch results := r.results; {
-	case len(results) > 1:
-		var ids []string
-		for _, submission := range results {
-			ids = append(ids, submission.ID)
-		}
-		return "several submissions: " + strings.Join(ids, ", ")
-	case !results[0].HasScore():
+	switch {
+	case r.hold != nil:
+		return r.whyHeld()
+	case !r.results[0].HasScore():
 		return graderFailed
 	case f.grade(r.cell).Text != "" && !r.isReplaced:
 		return fmt.Sprintf("the sheet says %q", r.cell)
@@ -313,12 +281,7 @@ func (f *filler) whyNotFilled(r *row) string {
 	return ""
 }
 
-func (f *filler) whyHeld(r *row) string {
-	if f.conclusions[r.results[0].ID].IsHeld {
-		return heldBack
-	}
-	return ""
-}
+func (r *row) whyHeld() string { return "held: " + r.hold.Reason() }
 
 // whySkipped returns why Moodle's import would silently ignore a score, or "". See
 // process_import_grades in mod/assign/feedback/offline/locallib.php.
@@ -353,8 +316,8 @@ func (f *filler) whyNoZero(r *row) noZero {
 		return noZero{why: why, advice: advice}
 	}
 	reason := f.noZeroReason[r.at]
-	if f.unseen[r.at] != "" {
-		return noZero{"the folder of submissions has work that is not graded yet", "run batch", reason.submission}
+	if r.hold != nil {
+		return noZero{why: r.hold[0].Problem, advice: r.hold[0].Advice, submission: reason.submission}
 	}
 	if f.keepsZero(r) { // a submission that may be anybody's does not take back the zeros of the whole class
 		return reason

@@ -5,12 +5,15 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/grader/class/assessment"
+
 	"isrgrade/grader/class/decision"
 )
 
 func TestWhatFillWrites(t *testing.T) {
-	withSetPoints := byEmail(7000)
+	withSetPoints := []assessment.Assessment{resultOf("ANN@x.org", 7000)}
 	withSetPoints[0].PointsSet = true
+	withSetPoints[0].Program = "ann.c"
 	for _, test := range []struct {
 		name  string
 		given situation
@@ -45,7 +48,7 @@ func TestWhatFillWrites(t *testing.T) {
 			"two of three submissions have set points",
 			situation{others: slices.Concat(withSetPoints, byEmail(7000)), pointsSet: true}, "",
 		},
-		{"one of two submissions is not graded", situation{ungradedOthers: byEmail(7000)}, "80"},
+		{"one of two submissions is not graded", situation{ungradedOthers: byEmail(7000)}, ""},
 		{"the test student has handed in", situation{testStudent: true}, "80"},
 		{"the last attempt has the score", situation{reopened: true, base: []string{"80"}}, ""},
 		{

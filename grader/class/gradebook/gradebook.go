@@ -7,14 +7,14 @@
 //     a zero on request. In a plain roster, later fills repeat that zero.
 //   - A student is matched by id, login or email address, unless the name contradicts the
 //     match. A name alone suffices only for a Moodle group and for Brightspace.
-//   - Uncertain scores are reported instead of filled in: two submissions of one student, a
-//     failure of the grader, a different maximum, or a cell that Moodle's import would skip.
-//   - A score that is known to come from replaced files is held back.
+//   - Uncertain scores are reported instead of filled in: a failure of the grader, a different
+//     maximum, or a cell that Moodle's import would skip.
+//   - The cell of a held student (see [attention.Hold]) stays as it is, and is among the Differences.
 //   - A grade that the package did not write is replaced only on request.
 //   - Nothing is written while there is a [SheetDoubt] about the sheet.
 //   - A worksheet whose dates show that it is older than one in Options.Known is refused.
 //   - In the filled sheet, each student's cell equals the final score, or is among the
-//     Differences, the Accepted rows or the Reopened rows.
+//     Differences, or the Accepted, Excused or Reopened rows.
 package gradebook
 
 import (
@@ -125,8 +125,7 @@ type Filling struct {
 	Entries []decision.Entry
 	// Rows lists the same students as Students, each with the grade that the student's cell has in Text.
 	Rows []uploaded.Row
-	// Excused lists the students whose cell has EX, Canvas's mark for an excused student. Only [Sheet.Verify] sets it; after
-	// filling, these students are among Differences.
+	// Excused lists the students whose cell has EX, Canvas's mark for an excused student.
 	Excused []Difference
 	// Accepted lists the rows that differ from the results, but about which the user has said that the platform is right (see
 	// Options.Accept).
@@ -172,16 +171,15 @@ type Options struct {
 	NoProgram []students.Person
 	// InOtherShards has the ids of those in Ungraded whom another shard grades.
 	InOtherShards map[string]bool
-	// Unseen lists the work in the class's folder that the last run did not see. Its authors get no zero, and
-	// [Sheet.Verify] names them.
-	Unseen []Unseen
+	// Unseen lists the work that no run has graded. Its authors are held.
+	Unseen []decision.Work
 	// Gone lists the students whose submission was graded earlier, and has left the class's folder. They get no zero either.
 	Gone []students.Person
 	// AbsentID returns the id that the class's reports use for a student of the sheet who has no submission. If it is nil, the
 	// student's first id in the sheet is used.
 	AbsentID func(students.Student) string
-	// Conclude returns what follows for each student, by id, once the given rows of this sheet are known. It may be nil.
-	Conclude func([]uploaded.Row) map[string]attention.Conclusion
+	// Conclude is the [attention.Index.ConcludeWith] of the class. If it is nil, only the results and Known count.
+	Conclude func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion
 	// Known holds the rows remembered from earlier sheets. They show which cells have since been changed on the platform.
 	Known []uploaded.Row
 	// WasFilled is set if a sheet with exactly this content was filled before, so that it may be an outdated download.
@@ -259,9 +257,7 @@ func (f *filler) prepare(results []assessment.Assessment) (err error) {
 		return err
 	}
 	f.checkOrder()
-	if f.Conclude != nil {
-		f.conclusions = f.Conclude(f.observed)
-	}
+	f.conclude(results)
 	if f.accepted, err = f.rowsNamed("--accept", f.Accept); err != nil {
 		return err
 	}
@@ -280,7 +276,7 @@ func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
 	f := &filler{Options: options, sheet: s, column: at, sheetMax: sheetMax, results: map[int][]assessment.Assessment{},
 		noZeroReason: map[int]noZero{},
 		ids:          map[int][]string{}, ungraded: map[int]students.Student{}, withoutProgram: map[int]bool{}}
-	f.unseen = map[int]string{}
+	f.otherWork = map[int][]decision.Entry{}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{},
 		HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
 	f.known = uploaded.Rows(options.Known).Updater()

@@ -96,7 +96,7 @@ func (f *filler) warnOfNewAttempts(rows []*row) {
 func (f *filler) warnOfUnknownVersions(rows []*row) {
 	count := 0
 	for _, r := range rows {
-		if r.person.Submission.IsUnconfirmed && !r.isAccepted && !f.hasNoFiles(r) {
+		if r.person.Submission.IsUnconfirmed && !r.isAccepted && !f.hasNoFiles(r.at) {
 			count++
 		}
 	}

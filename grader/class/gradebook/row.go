@@ -18,13 +18,13 @@ import (
 type row struct {
 	gradesheet.Student
 	at      int                     // the index among the sheet's students
-	results []assessment.Assessment // the student's results; see preferDecided
+	results []assessment.Assessment // the student's results that count
 	person  uploaded.Row            // what earlier sheets have shown of the student, with this sheet's status
 
 	cell, written string // the cell's text in the downloaded sheet, and its new text ("" if it is not written)
 	why           string // why the cell cannot take a score, or ""
 	state         state
-	obstacle      attention.AttentionEntry // the open question that stops a verification, if any
+	hold          attention.Hold
 	isAccepted    bool
 	isReplaced    bool // the user asked to write the score, whatever the cell has
 }
@@ -33,7 +33,11 @@ type row struct {
 func (f *filler) newRow(at int) *row {
 	student := f.sheet.list.Students[at]
 	r := &row{Student: student, at: at, cell: student.Row.Text(f.column), isReplaced: f.replaced[at]}
-	r.results = f.preferDecided(f.results[at], students.Person{ID: student.DisplayID, Name: student.Name})
+	ids := f.countingIDs(at)
+	r.results = slices.DeleteFunc(slices.Clone(f.results[at]), func(graded assessment.Assessment) bool {
+		return !slices.Contains(ids, graded.ID)
+	})
+	r.hold = f.holdOf(ids)
 	r.person = f.people[at]
 	if len(r.results) > 0 {
 		r.person.ID = r.results[0].ID
@@ -64,20 +68,22 @@ func (f *filler) readPeople() (people uploaded.Rows) {
 // acceptance returns what is stored when the user accepts a row: its cell, final scores and status. The acceptance lasts only
 // while these stay the same.
 func (f *filler) acceptance(r *row) uploaded.Acceptance {
-	a := uploaded.Acceptance{Cell: f.grade(r.cell), Ungraded: f.unseen[r.at]}
+	a := uploaded.Acceptance{Cell: f.grade(r.cell)}
 	for _, scored := range r.scored() {
-		a.Scores, a.OutOf = append(a.Scores, scored.Score()), result.NewTotal(scored.MaxScore)
-		a.Ungraded += f.conclusions[scored.ID].Ungraded
+		a.Scores = append(a.Scores, scored.Score())
+		a.OutOf = result.NewTotal(scored.MaxScore)
+	}
+	for _, id := range f.countingIDs(r.at) {
+		a.Ungraded += f.conclusions[id].Ungraded
 	}
 	a.Status = fmt.Sprintf("locked %t, handed in %t", r.Locked, r.HandedIn)
 	return a
 }
 
 // hasNoFiles reports whether nothing of the student was graded. The instructor may still have set points.
-func (f *filler) hasNoFiles(r *row) bool {
-	hasFiles := func(graded assessment.Assessment) bool { return graded.Program != "" || !graded.PointsSet }
-	return !slices.ContainsFunc(f.results[r.at], hasFiles)
-}
+func (f *filler) hasNoFiles(at int) bool { return !slices.ContainsFunc(f.results[at], hasFiles) }
+
+func hasFiles(graded assessment.Assessment) bool { return graded.Program != "" || !graded.PointsSet }
 
 // scored returns the results that have a final score.
 func (r *row) scored() []assessment.Assessment {
@@ -85,8 +91,8 @@ func (r *row) scored() []assessment.Assessment {
 }
 
 // remember adds a student's row, with the given grade, to Filling.Rows, once for each id that the student has in the results.
-// It returns a warning if the submission has changed on the platform since it was graded, and otherwise "".
-func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
+// It also adds the entries about the student's other work, so that a decision can settle them.
+func (f *filler) remember(r *row, grade uploaded.Grade) {
 	person := f.people[r.at]
 	if r.hasScoreInEarlierAttempt() && !r.isAccepted {
 		grade = *r.gradeOfEarlierAttempt()
@@ -102,12 +108,10 @@ func (f *filler) remember(r *row, grade uploaded.Grade) (resubmission string) {
 	}
 	for _, person.ID = range f.ids[r.at] {
 		f.filling.Rows = append(f.filling.Rows, person)
-		if concluded := f.conclusions[person.ID]; resubmission == "" {
-			resubmission = concluded.Stale
-			r.obstacle = concluded.Obstacle
-		}
 	}
-	return resubmission
+	if !r.isAccepted {
+		f.filling.Entries = append(f.filling.Entries, f.otherWork[r.at]...)
+	}
 }
 
 func (r *row) scoreIs(base uploaded.Base) bool {

@@ -9,6 +9,7 @@ import (
 
 	"isrgrade/grader/class/assessment"
 	"isrgrade/grader/class/attention"
+	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradesheet"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
@@ -40,7 +41,7 @@ type situation struct {
 	others, ungradedOthers                         []assessment.Assessment // These are her further submissions.
 	members                                        []string
 	absent, gone, typedText, ungraded, graderFails bool
-	pointsSet, noPath, late, stale, held           bool
+	pointsSet, noPath, late, held                  bool
 	deducted                                       bool // Her program had earned 90 points.
 
 	// These fields are what the output folder remembers of earlier sheets.
@@ -122,12 +123,11 @@ func (s situation) options() Options {
 		Column: "Grade", Keep: s.keep, ZeroMissing: s.zeroMissing, WasFilled: s.wasFilled,
 		Ungraded: studentsOf(s.ungradedOthers...),
 	}
-	conclusion := attention.Conclusion{IsHeld: s.held}
-	if s.stale {
-		conclusion.Stale = "handed in again"
-	}
-	o.Conclude = func([]uploaded.Row) map[string]attention.Conclusion {
-		return map[string]attention.Conclusion{"5": conclusion}
+	if s.held {
+		hold := attention.Hold{{Problem: "handed in again", WhyHeld: "handed in again"}}
+		o.Conclude = func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion {
+			return map[string]attention.Conclusion{"5": {Hold: hold}}
+		}
 	}
 	if s.accept {
 		o.Accept = []string{"Ann Ash"}

@@ -137,8 +137,6 @@ func (f *filler) advise(d *Difference, r *row) {
 	}
 	d.Why = cmp.Or(r.why, rule.why)
 	switch {
-	case len(r.results) > 1:
-		d.Why += "; decide the one that counts with --points"
 	case rule.remedy == replaceIt && canWrite:
 		d.IsConflict, d.CanReplace = true, true
 	case rule.remedy == fillIt && r.why == "":

@@ -38,14 +38,22 @@ func (l *List) LikelyAuthors(s Author) []int {
 	return slices.Compact(found)
 }
 
+// Named is like [List.LikelyAuthors], but returns nobody for a group's member. The platform has said who that is.
+func (l *List) Named(s Author) []int {
+	if s.IsGroupMember {
+		return nil
+	}
+	return l.LikelyAuthors(s)
+}
+
 // maxNamedAuthors is the number of students up to which [Matcher.Whose] names them.
 const maxNamedAuthors = 5
 
 // Whose says which students may have handed in an unmatched submission, and how to make it count. It returns "" if
 // there are none. The function submissionsOf returns the ids of the submissions that the student with an index has.
 func (m Matcher) Whose(s Author, submissionsOf func(int) []string) string {
-	authors := m.list.LikelyAuthors(s)
-	if len(authors) == 0 || s.IsGroupMember {
+	authors := m.list.Named(s)
+	if len(authors) == 0 {
 		return ""
 	}
 	var labels []string

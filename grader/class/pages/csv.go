@@ -17,24 +17,43 @@ import (
 )
 
 // WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns an error if a
-// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB.
+// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB. Nobody is held in it.
 func WriteCSV(w io.Writer, stages []string, results resultSeq) error {
-	out := csv.NewWriter(w)
-	_ = out.Write(csvHeader(stages)) // out.Error reports write errors below
+	table, err := newCSVTable(stages, results)
+	if err != nil {
+		return err
+	}
+	return table.write(w, nil)
+}
+
+// A csvTable is a gradebook without its last column, "held", which is known only once all results are read.
+type csvTable struct {
+	stages, ids []string
+	rows        [][]string
+}
+
+func newCSVTable(stages []string, results resultSeq) (csvTable, error) {
+	table := csvTable{stages: stages}
 	for a, err := range results {
 		if err != nil {
-			return fmt.Errorf("read the results: %w", err)
+			return csvTable{}, fmt.Errorf("read the results: %w", err)
 		}
 		row, err := csvRow(stages, a)
 		if err != nil {
-			return err
+			return csvTable{}, err
 		}
-		if out.Write(row) != nil {
-			break
-		}
+		table.ids = append(table.ids, a.ID)
+		table.rows = append(table.rows, row)
 	}
-	out.Flush()
-	if err := out.Error(); err != nil {
+	return table, nil
+}
+
+func (t csvTable) write(w io.Writer, holds map[string]attention.Hold) error {
+	rows := [][]string{csvHeader(t.stages)}
+	for i, row := range t.rows {
+		rows = append(rows, append(row, csvText(holds[t.ids[i]].Reason())))
+	}
+	if err := csv.NewWriter(w).WriteAll(rows); err != nil {
 		return fmt.Errorf("write the results as CSV: %w", err)
 	}
 	return nil
@@ -45,7 +64,7 @@ func csvHeader(stages []string) []string {
 		[]string{"id", "name", "program", "language", "verdict", "score", "max_score"},
 		csvTexts(stages),
 		[]string{"mistakes", "hidden_cases", "confinement", "cpu_ms", "wall_ms", "peak_rss_kb", "sha256", "note", "late", "members"},
-		[]string{"behavior", "graded_file", "graded_score", "override", "score_if_fixed", "findings"},
+		[]string{"behavior", "graded_file", "graded_score", "override", "score_if_fixed", "findings", "held"},
 	)
 }
 

@@ -69,12 +69,16 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 		}
 	}
 	index := class.Index
+	var table csvTable
 	err = broadcast(concealed, // passes each result to all of these writers
 		toFile(folder.JSONFile, func(w io.Writer, results resultSeq) error {
 			return assessment.WriteClass(w, class.Run.Roster, results)
 		}),
 		toFile(folder.JUnitFile, WriteJUnit),
-		toFile(folder.CSVFile, func(w io.Writer, results resultSeq) error { return WriteCSV(w, stages, results) }),
+		func(results resultSeq) (err error) {
+			table, err = newCSVTable(stages, results)
+			return err
+		},
 		func(results resultSeq) (err error) {
 			index.Summaries, err = w.writePages(results)
 			return err
@@ -83,17 +87,26 @@ func Write(class Input, last ReportRecord) (ReportRecord, error) {
 	if err != nil {
 		return ReportRecord{}, err
 	}
-	if err := removeOldPages(filepath.Join(class.Out, folder.PageFolder), w.names, index.Summaries); err != nil {
-		return ReportRecord{}, err
-	}
 	for i, summary := range index.Summaries {
 		index.Summaries[i].Fingerprint = fingerprints[summary.ID]
 	}
-	if err := w.writeClassPage(index); err != nil {
+	if err := w.finish(index, table); err != nil {
 		return ReportRecord{}, err
 	}
 	sizes, err := fileSizes(class.Out)
 	return ReportRecord{Files: sizes, Pages: w.digests, Summary: summarize(index), CSV: CSVDigest(class.Out)}, err
+}
+
+// finish writes the reports that need the whole class, and removes the pages that it no longer has.
+func (w writer) finish(index attention.Index, table csvTable) error {
+	writeTable := func(file io.Writer) error { return table.write(file, attention.Holds(index)) }
+	if err := replaceFile(w.Out, folder.CSVFile, writeTable); err != nil {
+		return err
+	}
+	if err := removeOldPages(filepath.Join(w.Out, folder.PageFolder), w.names, index.Summaries); err != nil {
+		return err
+	}
+	return w.writeClassPage(index)
 }
 
 func (w writer) writeClassPage(index attention.Index) error {

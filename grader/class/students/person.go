@@ -12,6 +12,15 @@ type RosterGaps struct {
 	Drafts []Person `json:"drafts,omitempty"`
 	// WithoutZero lists those of Missing to whom "grades fill" would give no zero, as because of an extension.
 	WithoutZero []Person `json:"without_zero,omitempty"`
+	// Named lists the submissions of Unknown that name students of the roster.
+	Named []Naming `json:"named,omitempty"`
+}
+
+// A Naming says whose an unmatched submission may be.
+type Naming struct {
+	Submission string `json:"submission"`
+	// IDs has the ids of those students' submissions, or the roster's id of a student without one.
+	IDs []string `json:"ids"`
 }
 
 // Person identifies a student or a submission. For a submission, Name is the name of the submitter or, for

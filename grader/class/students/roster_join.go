@@ -39,6 +39,9 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 	for i, submission := range unmatched {
 		whose := matcher.Whose(submission, func(at int) []string { return submissionIDs[at] })
 		gaps.Unknown[i].Note = wording.JoinWith("; ", gaps.Unknown[i].Note, whose)
+		if ids := r.namedBy(submission, submissionIDs); ids != nil {
+			gaps.Named = append(gaps.Named, Naming{gaps.Unknown[i].ID, ids})
+		}
 	}
 	for i, ids := range submissionIDs {
 		switch len(ids) {
@@ -53,6 +56,34 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 	}
 	gaps.WithoutZero = r.withoutZero(matcher, class, submissionIDs)
 	return gaps
+}
+
+// namedBy returns the value of [Naming.IDs], given the ids of each student's submissions.
+func (r *Roster) namedBy(unmatched gradesheet.Author, submissionIDs [][]string) (ids []string) {
+	for _, at := range r.list.Named(unmatched) {
+		if submissionIDs[at] == nil {
+			ids = append(ids, r.person(at).ID)
+		}
+		ids = append(ids, submissionIDs[at]...)
+	}
+	return ids
+}
+
+// AuthorIDs returns the ids that the likely authors of a further submission have among the present students. The
+// submission must have been joined with the roster, which may be nil.
+func (r *Roster) AuthorIDs(submission Student, present Directory) (ids []string) {
+	if id := present.CurrentID(submission); present.Has(id) {
+		return []string{id}
+	}
+	if r == nil {
+		return nil
+	}
+	for _, at := range r.list.Named(rosterQuery(submission, authors(submission)[0])) {
+		if id := present.CurrentID(Student{Keys: r.list.Students[at].Keys}); id != "" {
+			ids = append(ids, id)
+		}
+	}
+	return ids
 }
 
 // FindIDColumn lets the roster also read the column that has the ids of the submissions, if its heading is unknown.

@@ -14,7 +14,7 @@ type Score struct {
 	ID, Name    string
 	Members     []students.Member // the members of a group, if they are known
 	Points, Max result.Points
-	IsSet       bool // whether the instructor has set the points
+	IsSet       bool // whether the instructor has set the points, or chosen this among several submissions
 	IsUnknown   bool // whether there is no score, because there is no current result or the grader failed
 }
 

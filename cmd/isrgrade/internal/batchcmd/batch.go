@@ -46,7 +46,7 @@ func New(c *console.Console) *cli.Command {
 			"Exit status: 0 if every submission passed, 1 if some failed, 2 for wrong usage, 3 if the " +
 			"grader itself failed on some submissions (the others are still graded).",
 		Flags:  batchFlags(),
-		Action: c.Action(run),
+		Action: c.Action(runOrRemember),
 	}
 }
 

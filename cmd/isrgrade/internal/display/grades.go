@@ -47,10 +47,13 @@ func GradeChanges(out io.Writer, filling gradebook.Filling, book class.Grades, c
 		}
 	}
 	differences, withoutRow := splitByRow(filling.Differences)
-	if len(differences) > 0 {
+	if filling.HoldsAnybody() { // such a cell may equal the score
+		fmt.Fprintf(out, "leaves %s:\n", textfmt.Plural(len(differences), "cell", "cells"))
+	} else if len(differences) > 0 {
 		fmt.Fprintf(out, "%s from the results:\n", textfmt.Plural(len(differences), "cell differs", "cells differ"))
 	}
 	writeDifferences(out, differences, book, command)
+	writeExcused(out, filling.Excused)
 	writeAccepted(out, filling.Accepted, book)
 	writeWithoutRow(out, withoutRow)
 	writeChoice(out, differences, filling, command)
@@ -159,13 +162,8 @@ func writeDifference(out io.Writer, d gradebook.Difference, book class.Grades) {
 		line += " from " + d.Known
 	}
 	fmt.Fprintf(out, "  %s\n", textfmt.Visible(line))
-	if d.CanUndo {
-		undo := attention.DecideCommand(book.Folder(), "--undo", d.ID)
-		fmt.Fprintf(out, "    to remove your decision, so that the new files count: %s\n", undo)
-	}
-	if d.CanAccept {
-		accept := attention.DecideCommand(book.Folder(), "--accept", d.ID)
-		fmt.Fprintf(out, "    or, to keep the score of %s: %s\n", d.Score, accept)
+	for _, choice := range book.HowToEnd(d.Hold) {
+		fmt.Fprintln(out, "   ", textfmt.Visible(strings.TrimSpace(choice.Text+" "+choice.Command)))
 	}
 	if d.AgreeingScore != nil {
 		fmt.Fprintf(out, "    if that grade is right, make it the final score: %s\n", howToSetPoints(book, d.ID, *d.AgreeingScore))
@@ -195,6 +193,13 @@ func howToRemoveDeduction(book class.Grades, id string) string {
 		return "delete it from the overrides in your settings file, and " + book.BatchAdvice()
 	}
 	return attention.DecideCommand(book.Folder(), "--deduct 0", id)
+}
+
+func writeExcused(out io.Writer, all []gradebook.Difference) {
+	for _, d := range all {
+		const text = "Not compared: %s has %s in the sheet, and %s in the results."
+		fmt.Fprintln(out, textfmt.Visible(fmt.Sprintf(text, d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
+	}
 }
 
 func writeAccepted(out io.Writer, all []gradebook.Difference, book class.Grades) {
@@ -257,7 +262,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, 
 	differences, withoutRow := splitByRow(verified.Differences)
 	students := textfmt.Plural(verified.Count, "student", "students")
 	switch {
-	case slices.ContainsFunc(differences, func(d gradebook.Difference) bool { return d.IsInDoubt }):
+	case verified.HoldsAnybody():
 		// Such a cell may equal the score. The doubt is whether the right files were graded.
 		fmt.Fprintf(out, "The sheet may have a wrong grade for %d of its %s:\n", len(differences), students)
 	case len(differences) > 0:
@@ -270,9 +275,7 @@ func Verification(out io.Writer, verified gradebook.Filling, book class.Grades, 
 		fmt.Fprintf(out, "The sheet agrees with the final scores for its %s.\n", students)
 	}
 	writeDifferences(out, differences, book, command)
-	for _, d := range verified.Excused {
-		fmt.Fprintln(out, textfmt.Visible(fmt.Sprintf("Not compared: %s has %s in the sheet, and %s in the results.", d.Student, d.Cell, cmp.Or(d.Score, "no score"))))
-	}
+	writeExcused(out, verified.Excused)
 	writeAccepted(out, verified.Accepted, book)
 	writeWithoutRow(out, withoutRow)
 	for _, d := range withoutRow {

@@ -121,7 +121,8 @@ func (j *job) adviseUpload() {
 		fmt.Fprintf(w, "%s\nNext, upload it, %s\n", done, j.howToVerify())
 	case attention.NeedsAttention(j.book.Index()).NeedsDownload():
 		fmt.Fprintf(w, "%s\n%s\n", done, display.NextDownload)
-	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }):
+	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }),
+		filling.HoldsAnybody():
 		fmt.Fprintf(w, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n", done)
 	default:
 		fmt.Fprintf(w, "%s No cell changes, so there is nothing to upload. To be sure, %s\n", done, j.howToVerify())

@@ -1,0 +1,83 @@
+package attention
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
+)
+
+// A Hold is the open entries because of which a score may not be that of the student's newest work. A held score is not
+// uploaded, and fails "grades verify". [Conclude] finds the hold, which is nil for a student who is not held.
+type Hold []AttentionEntry
+
+// Reason says why the student is held, and what to do about it. It is "" for a nil Hold.
+func (h Hold) Reason() string {
+	var reasons []string
+	for _, e := range h {
+		reasons = lists.AppendNew(reasons, e.WhyHeld)
+	}
+	return strings.Join(reasons, "; also: ")
+}
+
+// Folder returns the folder or archive that batch must grade to end the hold, or "".
+func (h Hold) Folder() (folder string) {
+	for _, e := range h {
+		folder = cmp.Or(folder, e.Folder)
+	}
+	return folder
+}
+
+// Choices returns the decisions that end the hold, in the output folder out.
+func (h Hold) Choices(out string) []Choice { return Concern{Entries: h}.Choices(out) }
+
+// CanAccept reports whether "decide --accept" ends the hold.
+func (h Hold) CanAccept() bool {
+	return !slices.ContainsFunc(h, func(e AttentionEntry) bool { return e.Stays })
+}
+
+// Holds returns the hold of each student who has one, by id.
+func Holds(class Index) map[string]Hold {
+	all := map[string]Hold{}
+	for _, r := range Records(class) {
+		if hold := Conclude(*r).Hold; hold != nil {
+			all[r.ID] = hold
+		}
+	}
+	return all
+}
+
+// The functions below are the values of [topic.holds].
+
+func always(StudentRecord) bool { return true }
+
+// unlessDecided is for a question about a result. Results that were copied out of their folder have no record of the
+// decisions, and only say whether there is a current one.
+func unlessDecided(r StudentRecord) bool { return r.Decision != nil || !r.program().IsDecided }
+
+// isForOtherFiles reports whether files have arrived since the instructor set points or chose a program. A deduction
+// suits any files.
+func isForOtherFiles(r StudentRecord) bool {
+	d := r.Decision
+	hasOtherFiles := d.Now.Files != "" && d.Now.Files != d.Seen.Files
+	return hasOtherFiles && (r.Result != nil && r.Result.PointsSet || d.ChoosesProgram)
+}
+
+// isRolledBack reports whether the graded files are older than those of an earlier run, and no merge has undone that.
+func isRolledBack(r StudentRecord) bool {
+	return slices.ContainsFunc(r.Entries, func(e decision.Entry) bool {
+		return e.Kind == decision.KindRollback && !e.IsReverted
+	})
+}
+
+// hasUnclearProgram leaves out the doubt that releases up to 1.13.0 stored for a submission of just one executable.
+func hasUnclearProgram(r StudentRecord) bool {
+	s := r.program()
+	doubts := slices.DeleteFunc(slices.Clone(s.Doubts), isAboutOverride)
+	isOfOldRelease := s.Language == "executable" && !s.Prebuilt
+	isLoneExecutable := isOfOldRelease && len(doubts) == 1 && doubts[0].Kind == result.DoubtUnused
+	return !isLoneExecutable && unlessDecided(r)
+}

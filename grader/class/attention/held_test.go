@@ -1,0 +1,67 @@
+package attention
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"isrgrade/grader/result"
+)
+
+func TestWhenFailedVariationsSuggestMemorizedAnswers(t *testing.T) {
+	for _, test := range []struct {
+		name             string
+		passes, failures int // of the variations of passed cases
+		verdict          result.Verdict
+		want             bool
+	}{
+		{"all fail", 0, 3, result.WrongAnswer, true},
+		{"nine of ten fail", 1, 9, result.WrongAnswer, true},
+		{"eight of ten fail", 2, 8, result.WrongAnswer, false},
+		{"too few to tell", 0, 2, result.WrongAnswer, false},
+		{"the grader failed", 0, 3, result.JudgeError, false},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			var r result.Result
+			r.Verdict = test.verdict
+			for i := range test.passes + test.failures {
+				name := fmt.Sprint(i)
+				varied := result.CaseResult{Hidden: true, VariationOf: name, Verdict: result.WrongAnswer}
+				if i < test.passes {
+					varied.Verdict = result.Accepted
+				}
+				r.Cases = append(r.Cases, result.CaseResult{Name: name, Verdict: result.Accepted}, varied)
+			}
+			if got := FailedVariations(r); (got != "") != test.want {
+				t.Errorf("got %q; want a sentence: %t", got, test.want)
+			}
+		})
+	}
+}
+
+func TestAProgramThatMayHaveMemorizedIsHeldAndOfferedPointsFirst(t *testing.T) {
+	for _, test := range []struct {
+		name, edited, varied string
+		isDecided, want      bool
+	}{
+		{name: "edited cases", edited: "fails them", want: true},
+		{name: "variations", varied: "fails them", want: true},
+		{name: "a mere gap"},
+		{name: "a decision in results that were copied", edited: "fails them", isDecided: true},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			r := adasRecord{}.build()
+			r.Result.HiddenGap = "a gap"
+			r.Result.EditedCases = test.edited
+			r.Result.FailedVariations = test.varied
+			r.Result.IsDecided = test.isDecided
+			hold := Conclude(r).Hold
+			if got := strings.Contains(hold.Reason(), "memorized"); got != test.want || got != (hold != nil) {
+				t.Fatalf("the hold is %q; want one: %t", hold.Reason(), test.want)
+			}
+			if choices := hold.Choices("out"); test.want && !strings.Contains(choices[0].Command, "--points") {
+				t.Errorf("the choices are %q", choices)
+			}
+		})
+	}
+}

@@ -1,0 +1,80 @@
+package decision
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"isrgrade/grader/class/students"
+)
+
+// This file describes work that may have to count in place of a student's graded files.
+
+// Work is a submission that a command has seen, but that no run has graded.
+type Work struct {
+	Author students.Student `json:"author"`
+	Digest string           `json:"digest"` // of the files
+	Folder string           `json:"folder"` // the absolute path of the folder or archive that has it
+	// IDs are the students of the class who may be its authors, as far as that is known without a sheet.
+	IDs []string `json:"ids,omitempty"`
+	// IsWithClass is set if Folder also has the rest of the class, so that batch can grade it as it is.
+	IsWithClass bool `json:"with_class,omitempty"`
+	// IsOtherExercise is set if batch has refused it as the work of another exercise. It then holds nobody.
+	IsOtherExercise bool `json:"other_exercise,omitempty"`
+	// IsPassedOver is set once a later batch has graded the class without it. It then concerns only the students whom
+	// it names. Otherwise one batch on a wrong folder would prevent all zeros for good.
+	IsPassedOver bool `json:"passed_over,omitempty"`
+}
+
+// Entry returns the entry that the work raises for the student with the given id.
+func (w Work) Entry(id string) Entry {
+	entry := Entry{Kind: KindUngraded, ID: id, Detail: w.Digest}
+	if w.IsWithClass {
+		entry.Folder = w.Folder
+	}
+	return entry.Saying(w.Message())
+}
+
+// Message says where the work is, and what to do about it.
+func (w Work) Message() Message {
+	problem := fmt.Sprintf("%q in %s is not graded yet", w.Author.Program, filepath.Base(w.Folder))
+	if w.IsWithClass {
+		return Message{Problem: problem, Advice: "run batch"}
+	}
+	return Message{Problem: problem, Advice: "put it with the other submissions and run batch, or remove it"}
+}
+
+// OneOfSeveral returns the entry for one of a student's submissions, given the ids of all.
+func OneOfSeveral(id string, all []string) Entry {
+	entry := Entry{Kind: KindSeveral, ID: id, Detail: strings.Join(all, ", "), Submissions: all}
+	return entry.Saying(Message{Problem: "several submissions: " + entry.Detail})
+}
+
+// NamedBy returns the entry for a student whom an unmatched submission names.
+func NamedBy(id, unmatched string) Entry {
+	entry := Entry{Kind: KindNamed, ID: id, Detail: unmatched, Submissions: []string{unmatched}}
+	return entry.Saying(Message{Problem: "the unmatched submission " + unmatched + " may be theirs"})
+}
+
+// IsAboutOtherWork reports whether the kind is one of this file's, or [KindNotDownloaded].
+func (k EntryKind) IsAboutOtherWork() bool {
+	return k == KindUngraded || k == KindNotDownloaded || k == KindSeveral || k == KindNamed
+}
+
+// KindOf returns the kind of the entry with the given key.
+func KindOf(key string) EntryKind {
+	kind, _, _ := strings.Cut(key, KeyDetail)
+	return EntryKind(kind)
+}
+
+// withoutUnanswered removes the keys about other work that a command does not answer, unless they are among settled.
+// Accepting answers all of them, and points also say which submission counts. A deduction for lateness must not decide
+// that by the way.
+func withoutUnanswered(keys, settled []string, set Adjustment) []string {
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
+		kind := KindOf(key)
+		isAnswered := set.Reviewed || set.Points != nil && (kind == KindSeveral || kind == KindNamed)
+		return kind.IsAboutOtherWork() && !isAnswered && !slices.Contains(settled, key)
+	})
+}
