@@ -31,8 +31,9 @@ func (r Result) StagesIfFixed() []StageResult {
 		rest -= stages[i].Score
 	}
 	// A concealed case does not say whether it would pass. The hidden cases form one stage, so the total tells.
+	// After [Result.In], the rest also has the rounding of the other stages, which must not push it out of range.
 	if hidden >= 0 {
-		stages[hidden].Score += rest
+		stages[hidden].Score = min(stages[hidden].Score+max(0, rest), stages[hidden].MaxScore)
 	}
 	return stages
 }
