@@ -29,7 +29,7 @@ func TestWhenAnOverridesNumberHasGotAnotherMeaning(t *testing.T) {
 			Adjustment{Deduct: five, OutOf: twenty, Reviewed: true}, true,
 		},
 	} {
-		if got := test.now.IsReinterpreted(test.last); got != test.want {
+		if got := test.now.IsReinterpreted(test.last, test.now.OutOf); got != test.want {
 			t.Errorf("%s: got %t", test.name, got)
 		}
 	}

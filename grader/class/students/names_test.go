@@ -106,7 +106,7 @@ func TestAnIDThatAGroupHasTakenIsFollowedOnlyForOneStudentOfTheRoster(t *testing
 	} {
 		test.earlier.ID = "7"
 		test.hers.ID = cmp.Or(test.hers.ID, "7")
-		got := CurrentID(test.earlier, []Student{test.hers, {ID: "501", Keys: keys}, {ID: "502"}})
+		got := NewDirectory([]Student{test.hers, {ID: "501", Keys: keys}, {ID: "502"}}).CurrentID(test.earlier)
 		if got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
 		}
