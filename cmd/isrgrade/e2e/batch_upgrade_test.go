@@ -27,6 +27,7 @@ import (
 // and the same with --shard 1/2 -o shard-1 and --shard 2/2 -o shard-2. Both programs print
 // fixed replies. Ann's also knows that release's hidden cases of seed 8, so it loses
 // points on any others. From release 1.2.0 on, graded also has the title and the override of remembered.txtar.
+// From 2.0.0 on, that override is in agreed.yaml, since fill compares the scores with their settings file.
 // log.txtar, sheets.txtar, accepted.txtar and varied.txtar say how the folders with decisions, with filled sheets
 // and with hidden variations were made, penalty.txtar those with faults of output, and exports.txtar,
 // edition.txtar, edition2.txtar, edition3.txtar and tracks.txtar the exports.
