@@ -9,6 +9,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/internal/osfile"
 	"isrgrade/internal/textfmt"
 )
 
@@ -26,6 +27,10 @@ func CheckSettingsApplied(out string) error {
 	last.Relocate(memory.Relocate)
 	flags, read := LastFlags(memory), config.Recheck(read)
 	near := FileNear(filepath.Join(out, ".."), ".")
+	// The folder of an older release does not know where it was, so its file is sought by name after a move.
+	if moved := filepath.Join(out, "..", filepath.Base(read.Path)); read.IsGone && osfile.IsFile(moved) {
+		near = moved
+	}
 	// An older release may not have stored which file it read, and took other files for cases.
 	isOld := flags == nil
 	hasDefaults := read.Path == "" && !slices.ContainsFunc(config.Keys(), func(key config.Key) bool {
