@@ -29,7 +29,7 @@ func PythonStack(stderr string) []Frame {
 func JavaStack(stderr string) []Frame {
 	var frames []Frame
 	for _, exception := range slices.Backward(strings.SplitN(stderr, "\nCaused by: ", maxFrames)) {
-		frames = append(frames, framesMatching(`(?m)^\tat ([^\s/(]+\([^\s/():]+\.java):(\d+)\)`, exception)...)
+		frames = append(frames, framesMatching(`(?m)^\tat ([^\s/(]+\([^\n/:]+\.java):(\d+)\)`, exception)...)
 	}
 	for i, frame := range frames {
 		method, base, _ := strings.Cut(frame.File, "(") // frame.File has the form "pkg.Class.method(Class.java" here
@@ -49,7 +49,7 @@ func GoStack(stderr string) []Frame {
 // ES modules by file URL, and NodeStack converts those to paths.
 func NodeStack(stderr string) []Frame {
 	frames := slices.Concat(
-		framesMatching(`(?m)^    at (?:[^(\n]*\(|async )?(.+\.[cm]?[jt]s):(\d+):\d+\)?(?: \{)?$`, stderr),
+		framesMatching(`(?m)^    at (?:[^(\n/\\]*\(|async )?(.+\.[cm]?[jt]s):(\d+):\d+\)?(?: \{)?$`, stderr),
 		framesMatching(`(?m)^(\S.*\.[cm]?[jt]s):(\d+)$`, stderr))
 	for i, frame := range frames {
 		if address, err := url.Parse(frame.File); err == nil && address.Scheme == "file" {
@@ -69,9 +69,21 @@ func RustStack(stderr string) []Frame {
 	return framesMatching(`(?m)^thread .* panicked at (?:'.*', )?(.+\.rs):(\d+):\d+:?$`, stderr)
 }
 
-// Mentions returns every FILE:LINE in text, in order. Most compilers and interpreters use
-// that form.
+// Mentions returns every FILE:LINE in text, in order. Most compilers and interpreters use that form.
+//
+// A name may have spaces and parentheses where it is clear where it begins: at the start of a line, or after one of
+// the prefixes of gcc, rustc, Maven and interpreters, as in "ruby: my leader.rb:3".
 func Mentions(text string) []Frame {
-	// The optional prefix skips the "*** [" with which make begins a location, as in "*** [Makefile:4: all]".
-	return framesMatching(`(?:\*\*\* \[)?([^\s"():]+):(\d+)`, text)
+	const (
+		prefix = `^[ \t]*(?:In file included from |from |--> |at |\[\w+\] |[\w.]+: )?`
+		whole  = `[^\s":()*](?:[^\n":()]|\([^\n":()]*\))*\.\w+`
+		// The optional start skips the "*** [" with which make begins a location, as in "*** [Makefile:4: all]".
+		anywhere = `(?:\*\*\* \[)?([^\s"():]+):(\d+)`
+	)
+	pattern := regexp.MustCompile(`(?m)` + prefix + `(` + whole + `):(\d+)(?:[:,\r]|$)|` + anywhere)
+	var frames []Frame
+	for _, match := range pattern.FindAllStringSubmatch(text, -1) {
+		frames = append(frames, Frame{match[1] + match[3], lineNumber(match[2] + match[4])})
+	}
+	return frames
 }

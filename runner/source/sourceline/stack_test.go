@@ -94,3 +94,27 @@ func TestMentionsLeavesOutTheBracketOfMake(t *testing.T) {
 		t.Errorf("got %v, want Makefile:4", got)
 	}
 }
+
+func TestAFileNameIsReadWhole(t *testing.T) {
+	for _, test := range []struct {
+		parse      StackFormat
+		text, file string
+	}{
+		{Mentions, "leader (1).c: In function 'main':\nleader (1).c:7:2: error: expected ';'", "leader (1).c"},
+		{Mentions, "In file included from my leader.c:7:\nisr.h:2:1: error: x", "my leader.c"},
+		{Mentions, "My Leader.java:7: error: ';' expected", "My Leader.java"},
+		{Mentions, "# leader\n./my leader.go:7:2: undefined: x", "./my leader.go"},
+		{Mentions, "error: expected `;`\n --> my leader.rs:7:2\n", "my leader.rs"},
+		{Mentions, "luac5.4: my leader.lua:7: unexpected symbol", "my leader.lua"},
+		{Mentions, "my leader.js:7\r\nlet let\r\n", "my leader.js"},
+		{Mentions, "    at main (/src/leader.js:7:2)", "/src/leader.js"},
+		{Mentions, "make: *** [rules.mk:7: all] Error 1", "rules.mk"},
+		{JavaStack, "\tat Main.main(Leader (1).java:7)", "Leader (1).java"},
+		{NodeStack, "    at /src/leader (1).js:7:2", "/src/leader (1).js"},
+		{NodeStack, "    at main (/src/leader (1).js:7:2)", "/src/leader (1).js"},
+	} {
+		if got := test.parse(test.text); len(got) == 0 || got[0] != (Frame{test.file, 7}) {
+			t.Errorf("%q gives %v, want %s:7", test.text, got, test.file)
+		}
+	}
+}
