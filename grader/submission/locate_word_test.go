@@ -22,6 +22,12 @@ func TestAMisspelledWordThatOccursOnceGetsItsLine(t *testing.T) {
 	}{
 		{"a missing letter", "WRITES", "WRITE", "a = 1\nb = 'WRITE=OK'", 2},
 		{"a comment has it too", "LEO", "LOE", "# LOE\nb = '\\nLOE='", 2},
+		{"a docstring has it too", "LEO", "LOE", "'''Prints\n\nLOE\n'''\nb = 'LOE='", 5},
+		{"only a docstring has it", "LEO", "LOE", "def f():\n    'the LOE'\n    pass", 0},
+		{"an argument has its own line", "LEO", "LOE", "b = str(\n    'LOE='\n)", 2},
+		{"a string has several lines", "LEO", "LOE", "b = '''\nLOE=\n'''", 2},
+		{"a short word is part of other text", "OK", "<method writes of Leader>", "a = 'list of ids'", 0},
+		{"a short word is in its place", "OK", "KO", "a = 'KO'", 1},
 		{"a variable has that name", "LEO", "leo", "leo = 1\nb = f'leo={leo}'", 2},
 		{"it is a name in the code", "OK", "OKAY", "OKAY = 1", 1},
 		{"two strings have it", "LEO", "LOE", "a = 'LOE'\nb = 'LOE'", 0},

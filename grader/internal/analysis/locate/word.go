@@ -1,6 +1,7 @@
 package locate
 
 import (
+	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,21 +20,66 @@ import (
 // maxTypos is the most letters that a misspelling adds, omits or changes. Two exchanged letters count as two.
 const maxTypos = 2
 
-var outputWord = regexp.MustCompile(`[A-Za-z_]{2,}`)
+// maxShortWord is the length up to which a word resembles many others by chance, as "of" resembles "OK".
+const maxShortWord = 3
 
-// MisspelledWords returns the words of a wrong line that resemble a word that the line lacks. It leaves out the words
-// of the text known.
-func MisspelledWords(d result.Difference, known string) []string {
+var outputWord = regexp.MustCompile(`[A-Za-z_]+`)
+
+// MisspelledWords returns the words of a wrong line that resemble a word that the line lacks. A short word must also
+// stand between the same words as that one. It leaves out the words of the text known.
+func MisspelledWords(d result.Difference, known string) (misspelled []string) {
 	wordsOf := func(lines ...string) []string { return outputWord.FindAllString(strings.Join(lines, "\n"), -1) }
-	printed := wordsOf(d.Actual...)
-	lacking := lists.Filter(wordsOf(d.Expected...), func(word string) bool { return !slices.Contains(printed, word) })
-	knownWords := wordsOf(known)
-	return lists.Filter(printed, func(word string) bool {
-		resembles := func(right string) bool {
-			return smetrics.WagnerFischer(strings.ToLower(word), strings.ToLower(right), 1, 1, 1) <= maxTypos
+	printed, expected, knownWords := wordsOf(d.Actual...), wordsOf(d.Expected...), wordsOf(known)
+	for i, word := range printed {
+		if len(word) == 1 || slices.Contains(knownWords, word) {
+			continue
 		}
-		return !slices.Contains(knownWords, word) && slices.ContainsFunc(lacking, resembles)
-	})
+		for j, right := range expected {
+			neighborResembles := func(step int) bool { return resembles(wordAt(printed, i+step), wordAt(expected, j+step)) }
+			isInPlace := len(word) > maxShortWord || neighborResembles(-1) && neighborResembles(+1)
+			if isInPlace && len(right) > 1 && !slices.Contains(printed, right) && resembles(word, right) {
+				misspelled = lists.AppendNew(misspelled, word)
+			}
+		}
+	}
+	return misspelled
+}
+
+func resembles(a, b string) bool {
+	return smetrics.WagnerFischer(strings.ToLower(a), strings.ToLower(b), 1, 1, 1) <= maxTypos
+}
+
+// wordAt returns "" for a position beyond either end.
+func wordAt(words []string, at int) string {
+	if at < 0 || at >= len(words) {
+		return ""
+	}
+	return words[at]
+}
+
+// docstring matches the masked text of a string that is a whole statement of Python, if no bracket is open before it.
+// A later line of a string that is assigned looks the same, so the pattern includes the end of the code before it.
+var docstring = regexp.MustCompile(`(?:\A|[^#\s\\])\s*?(?m:^)[ \t]*([rRuU]?#[#\s]*(?m:$))`)
+
+// withoutDocstrings blanks the docstrings in a masked source, since a program cannot print them any more than comments.
+func withoutDocstrings(file, masked string) string {
+	if path.Ext(file) != ".py" {
+		return masked
+	}
+	blanked := []byte(masked)
+	depth, counted := 0, 0
+	for _, match := range docstring.FindAllStringSubmatchIndex(masked, -1) {
+		start, end := match[2], match[3]
+		before := masked[counted:start]
+		for _, pair := range []string{"()", "[]", "{}"} {
+			depth += strings.Count(before, pair[:1]) - strings.Count(before, pair[1:])
+		}
+		counted = start
+		if depth == 0 {
+			copy(blanked[start:], strings.Repeat(" ", end-start))
+		}
+	}
+	return string(blanked)
 }
 
 // Word returns the line of a word that occurs once in the program's strings, or else once in its code. Strings come
@@ -44,7 +90,7 @@ func Word(program toolchain.Prepared, word string) (result.Location, bool) {
 	var inStrings, inCode []result.Location
 	texts, _ := program.UsedSources()
 	for file, text := range texts {
-		masked := toolchain.Masked(file, text)
+		masked := withoutDocstrings(file, toolchain.Masked(file, text))
 		for _, match := range pattern.FindAllStringSubmatchIndex(text, -1) {
 			at := match[2]
 			switch masked[at] {
