@@ -23,8 +23,8 @@ func matrixCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "matrix",
 		Usage: "show how good the cases are: what each mistake costs",
-		Description: "Shows the points that the seven main mistakes would get: the classic ones, the lesson's, " +
-			"and then the most frequent. It also shows the mistakes that cost least, and what " +
+		Description: "Shows the points that the seven main mistakes would get, which isrgrade mistakes marks " +
+			"with a star. It also shows the mistakes that cost least, and what " +
 			"your own cases add. CSV and JSON have the whole table of which visible case exposes which mistake.\n\n" +
 			"The exit status is 1 if a mistake passes every visible case, or if no case tells two mistakes " +
 			"apart. With --stage, it is also 1 if a case needs a later rule, and two mistakes that no trace of that " +

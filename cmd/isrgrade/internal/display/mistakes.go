@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"isrgrade/cases"
 	"isrgrade/cases/gen"
+	"isrgrade/cases/ranking"
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/internal/suggest"
@@ -19,7 +21,9 @@ const minIDWidth = 32
 
 // Mistakes lists the mistakes of a track by topic.
 func Mistakes(out io.Writer, track *cases.Track) {
-	topic, anyMarked, idWidth := "", false, minIDWidth
+	topic, idWidth := "", minIDWidth
+	ranked := ranking.Of(track)
+	main := ranked[:min(len(ranked), ranking.Main)]
 	for _, mistake := range track.Names() {
 		idWidth = max(idWidth, len(mistake.ID))
 	}
@@ -29,16 +33,13 @@ func Mistakes(out io.Writer, track *cases.Track) {
 			fmt.Fprintln(out, bold(topic))
 		}
 		mark := " "
-		if mistake.Lesson { // the course lesson that the exercise is based on mentions this mistake
-			mark, anyMarked = "*", true
+		if slices.ContainsFunc(main, func(m reference.Metadata) bool { return m.ID == mistake.ID }) {
+			mark = "*"
 		}
 		fmt.Fprint(out, textfmt.Hanging(fmt.Sprintf("%s %-*s ", mark, idWidth, mistake.ID), mistake.Title))
 	}
 	writeCommonNames(out, track)
-	fmt.Fprintln(out)
-	if anyMarked {
-		fmt.Fprint(out, "* named by the lesson itself. ")
-	}
+	fmt.Fprint(out, "\n* a main mistake. ")
 	var flags []string
 	if !track.Usual {
 		flags = []string{"--track", track.ID}
