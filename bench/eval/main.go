@@ -2,7 +2,7 @@
 
 // Eval measures how accurately the diagnosis names mistakes. It simulates programs with random mistakes,
 // grades them as `isrgrade check` and `isrgrade batch` do, and prints a table. The exit
-// status is 1 if a count fails its gate; see package gate.
+// status is 1 if a count fails its gate; see package gate. It is also 1 if the example of a mistake does not show it.
 //
 //	go run ./bench/eval [-track isr] [-seed 1] [-runs 150] [-parts mistakes,tuning,heldout]
 package main
@@ -57,6 +57,7 @@ func main() {
 			log.Fatal(err)
 		}
 		fmt.Fprintf(table, "%s\t%s\n", part, row)
+		failures = append(failures, row.badExamples...)
 		name := *track + "/" + part
 		if !strings.HasPrefix(part, "lesson") {
 			failures = append(failures, sample.Check(name+"/exact", row.exact, row.programs))

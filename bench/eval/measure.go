@@ -38,6 +38,7 @@ type tally struct {
 	// falseCertain counts the programs for which the diagnosis named a mistake that the program does not
 	// make, and called it "certain".
 	falseCertain int
+	badExamples  []error // for each program with a mistake whose example does not show it
 	cpu          []time.Duration
 }
 
@@ -142,6 +143,9 @@ func (ev *evaluator) grade(
 	}
 	row.programs++
 	row.cpu = append(row.cpu, cpuTime()-before-program.used)
+	if err := faults.CheckExamples(&ev.exercise.Track, r, simulated.Simulator); err != nil {
+		row.badExamples = append(row.badExamples, fmt.Errorf("%s: %w", name, err))
+	}
 	return r, nil
 }
 

@@ -33,6 +33,8 @@ type Effect struct {
 	Traces func(track *cases.Track) []*cases.Trace
 	// Reply returns the index of the first reply that shows the mistake in the lines printed for any trace, or -1.
 	Reply func(trace *cases.Trace, lines []string) int
+	// Evident, unless it is nil, is like Reply, but asks less. It suffices for an example once the mistake is named.
+	Evident func(trace *cases.Trace, lines []string) int
 	// Precondition, unless it is nil, must hold for at least one run of the program.
 	Precondition func(trace *cases.Trace, lines []string) bool
 	// Refutation, unless it is nil, is like Reply, but finds a reply which shows that the effect has another cause.

@@ -109,14 +109,20 @@ func (t tester) noSecondBranch() outcome {
 	return outcome{isRefuted: t.trail(8, 0, 0).last.in && !t.afterLeaving().previous.in}
 }
 
-// creditsAFetchBehind reports whether a follower stays longer because of a fetch that any second branch would accept.
-// It is the follower's second one, just below the leader's LEO, at the HW and level with the others.
+// creditsAFetchBehind reports whether a follower that is always behind stays or leaves depending on its offsets. Its
+// second fetch is either one that any second branch would accept, just below the leader's LEO, at the HW and level
+// with the others, or one that none should. The long log is for a branch that compares an offset with a time.
 func (t tester) creditsAFetchBehind() bool {
-	fetchAt := func(first, second int64) experiment {
-		return t.tryExactly(add(0, 20), fetch(395, others, 19), fetch(400, subject, first), add(410, 2),
-			fetch(415, others, 21), fetch(420, subject, second), add(430, 2), fetch(600, others, 24), wait(610))
+	fetchAt := func(leo, first, second int64) observation {
+		return t.tryExactly(add(0, leo), fetch(395, others, leo-1), fetch(400, subject, first), add(410, 2),
+			fetch(415, others, leo+1), fetch(420, subject, second), add(430, 2), fetch(600, others, leo+4),
+			wait(610)).last
 	}
-	return fetchAt(19, 21).last.in && fetchAt(0, 0).last.out
+	differs := func(leo int64) bool {
+		near, far := fetchAt(leo, leo-1, leo+1), fetchAt(leo, 0, 0)
+		return near.in && far.out || near.out && far.in
+	}
+	return differs(20) || !t.singleRecords && differs(2000)
 }
 
 // trail runs rounds in which the log grows, and the subject fetches at the previous round's LEO plus ahead. In the

@@ -23,37 +23,34 @@ func (s *Session) WithoutUnseen(v Verdict) Verdict {
 func (s *Session) isUnseen(h Hypothesis, mistake Mutation) bool {
 	alone := Hypothesis{mistake}
 	var omitted []string
+	predictsWrongLine, printsOwnLine := false, false
 	for _, run := range s.search.Runs {
+		right, own := s.engine.Lines(nil, run.Trace), s.engine.Lines(alone, run.Trace)
 		with, without := s.engine.Lines(h, run.Trace), s.engine.Lines(h.Except(alone), run.Trace)
-		wrong := linesNotIn(run.Printed, s.engine.Lines(nil, run.Trace))
+		wrong := linesNotIn(run.Printed, right)
 		isPrinted := func(line string) bool { return slices.Contains(wrong, line) }
-		// Another mistake may print the same line, so the mistake's own output counts too.
-		if slices.ContainsFunc(slices.Concat(linesNotIn(with, without), s.engine.Lines(alone, run.Trace)), isPrinted) {
+		if slices.ContainsFunc(linesNotIn(with, without), isPrinted) {
 			return false
 		}
+		predictsWrongLine = predictsWrongLine || len(linesNotIn(own, right)) > 0
+		// Another mistake may print the same line, so the mistake's own output counts too.
+		printsOwnLine = printsOwnLine || slices.ContainsFunc(own, isPrinted)
 		if len(with) < len(without) {
 			omitted = append(omitted, linesNotIn(without, with)...)
 		}
 	}
-	return omitted != nil && s.predictsMore(alone, omitted[0])
+	return omitted != nil && (predictsWrongLine && !printsOwnLine || s.predictsUnprintedKind(alone, omitted[0]))
 }
 
-// predictsMore reports whether a mistake prints a wrong line in some run. It also does so if the mistake prints lines
-// of the same kind as the omitted one, and the program never does.
-func (s *Session) predictsMore(mistake Hypothesis, omitted string) bool {
+// predictsUnprintedKind reports whether a mistake prints lines of the same kind as the omitted one, and the program
+// never does.
+func (s *Session) predictsUnprintedKind(mistake Hypothesis, omitted string) bool {
 	model := s.engine.exercise.Model
 	kind := trial.KindOfReply(model, omitted)
 	isOfKind := func(line string) bool { return trial.KindOfReply(model, line) == kind }
-	predictsKind, printsKind := false, false
-	for _, run := range s.search.Runs {
-		predicted := s.engine.Lines(mistake, run.Trace)
-		if len(linesNotIn(predicted, s.engine.Lines(nil, run.Trace))) > 0 {
-			return true
-		}
-		predictsKind = predictsKind || slices.ContainsFunc(predicted, isOfKind)
-		printsKind = printsKind || slices.ContainsFunc(run.Printed, isOfKind)
-	}
-	return predictsKind && !printsKind
+	prints := func(run Observation) bool { return slices.ContainsFunc(run.Printed, isOfKind) }
+	predicts := func(run Observation) bool { return slices.ContainsFunc(s.engine.Lines(mistake, run.Trace), isOfKind) }
+	return !slices.ContainsFunc(s.search.Runs, prints) && slices.ContainsFunc(s.search.Runs, predicts)
 }
 
 // linesNotIn returns the lines that are left after removing one for each of the others.

@@ -11,6 +11,9 @@ type Difference struct {
 	Title string `json:"title,omitempty"`
 	// IsNeverPrinted is set for a missing line if no run has a line of its kind. Title then says so.
 	IsNeverPrinted bool `json:"never_printed,omitempty"`
+	// EarlierLine is set in the example of a mistake if another fault spoils an earlier reply. It is the number of the
+	// first such line, from 1.
+	EarlierLine int `json:"earlier_line,omitempty"`
 	// Field names the wrong value that Text is about, as the handout does. It is "" unless both lines are replies.
 	Field string `json:"-"`
 	Step  int    `json:"step"` // the position of the command in the trace, from 1

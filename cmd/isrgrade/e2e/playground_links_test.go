@@ -14,6 +14,7 @@ import (
 	"isrgrade/cases/tracks"
 	"isrgrade/grader/report"
 	"isrgrade/grader/result"
+	"isrgrade/internal/testing/faults"
 )
 
 // playgroundLinks returns the parameters of each link to the playground on a result's page.
@@ -38,11 +39,15 @@ func playgroundLinks(t *testing.T, r result.Result) []url.Values {
 	return links
 }
 
-// checkPlaygroundLinks plays each link on the page of a wrong program, as the playground does.
+// checkPlaygroundLinks checks the examples on the page of a wrong program. Each must show its mistake, and each link is
+// played as the playground does.
 func checkPlaygroundLinks(t *testing.T, r result.Result) {
 	t.Helper()
 	links := playgroundLinks(t, r)
 	exercise, _ := tracks.Find(r.Track)
+	if err := faults.CheckExamples(&exercise.Track, r, nil); err != nil {
+		t.Error(err)
+	}
 	isAnyOn := false
 	for _, link := range links {
 		names := strings.FieldsFunc(link.Get("mistakes"), func(r rune) bool { return r == ',' })

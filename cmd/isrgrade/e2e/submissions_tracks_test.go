@@ -77,8 +77,10 @@ func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *
 					t.Errorf("named %+v, want %s alone, certain", r.Mistakes, want)
 				}
 				// With a single broker, which the search for shortest traces does not try, this mistake takes one command less.
+				// The shortest trace of a variant may show only a side effect, and is then not its example.
 				c := r.Counterexample
-				if c == nil || c.Minimal != result.Shortest && (want != "hw-above-log" || c.Commands != 3) {
+				isVariant := len(r.Mistakes) == 1 && r.Mistakes[0].Variant > 0
+				if c == nil || c.Minimal != result.Shortest && !isVariant && (want != "hw-above-log" || c.Commands != 3) {
 					t.Errorf("counterexample %+v, want one of shortest length", r.Counterexample)
 				}
 				if track.ID != tracks.Default && len(r.Hints) > 0 {

@@ -20,6 +20,6 @@ func BenchmarkDiagnosisOverhead(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		gradeProgram(b, &testSuite{Suite: suite}, gradertest.ProgramOf(rules))
+		gradeProgram(b, &testSuite{Suite: suite, exercise: gradertest.Exercise()}, gradertest.ProgramOf(rules))
 	}
 }

@@ -63,7 +63,7 @@ func TestTheListSaysWhatRuns(t *testing.T) {
 	want := map[string]string{
 		"right": "unscored traces",
 		"mistaken": "faults of output, absent header, certain mistakes, exact hints, traces of faults, " +
-			"next stage, distinct numbers",
+			"check of examples, next stage, unprinted line, distinct numbers, check of examples",
 		"crashing": "faults of output, absent header, varying output, size limits, next stage, smallest trace, " +
 			"crash, distinct numbers",
 		"chatty": "faults of output, smallest trace, distinct numbers",

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"isrgrade/cases"
+	"isrgrade/grader/internal/analysis/reduce"
 	"isrgrade/grader/internal/analysis/stored"
 	"isrgrade/grader/internal/trial"
 	"isrgrade/grader/mistakesearch"
@@ -11,7 +12,7 @@ import (
 	"isrgrade/reference"
 )
 
-// A MistakeExample is the shortest trace of a mistake, with the replies that the mistake gives.
+// A MistakeExample is a short trace of a mistake, with the replies that the mistake gives.
 type MistakeExample struct {
 	trial.Case
 	right, wrong []string // in the handout's format
@@ -19,8 +20,8 @@ type MistakeExample struct {
 	Hides func(*cases.Trace) bool
 }
 
-// OtherMistakes returns the stored example of each mistake that a result does not name. It leaves out the missing rules
-// of the stages after the first failed one, which a fix of an earlier stage may well bring to light.
+// OtherMistakes returns examples of each mistake that a result does not name. It leaves out the missing rules of the
+// stages after the first failed one, which a fix of an earlier stage may well bring to light.
 func (x *Exercise) OtherMistakes(r result.Result) (all []MistakeExample) {
 	for entry, mistake := range x.exercise.Catalogue {
 		isNamed := slices.ContainsFunc(r.Mistakes, func(claim result.Claim) bool { return claim.ID == mistake.ID })
@@ -32,14 +33,47 @@ func (x *Exercise) OtherMistakes(r result.Result) (all []MistakeExample) {
 		if trace == nil {
 			continue
 		}
-		all = append(all, MistakeExample{
-			Case:  newExperimentCase(trace, trial.Visible),
-			right: x.Engine().Lines(nil, trace),
-			wrong: x.Engine().Lines(mistakesearch.Hypothesis{{Entry: entry}}, trace),
-			Hides: x.hides(entry, r.SimulatedMistakes()),
-		})
+		for _, trace := range append(x.tracesBeside(r, entry, trace), trace) {
+			all = append(all, MistakeExample{
+				Case:  newExperimentCase(trace, trial.Visible),
+				right: x.Engine().Lines(nil, trace),
+				wrong: x.Engine().Lines(mistakesearch.Hypothesis{{Entry: entry}}, trace),
+				Hides: x.hides(entry, r.SimulatedMistakes()),
+			})
+		}
 	}
 	return all
+}
+
+// tracesBeside returns further traces for a mistake that would make the example of a named one pass, and so is likely
+// to be taken for a fix. The program's faults may mask it on its shortest trace. The named ones do not on these, and
+// there are several because of the others. The program can read them, so they must not depend on a hidden case.
+func (x *Exercise) tracesBeside(r result.Result, entry int, shortest *cases.Trace) (traces []*cases.Trace) {
+	const maxTraces = 4
+	engine, mistake := x.Engine(), mistakesearch.Mutation{Entry: entry}
+	var named mistakesearch.Hypothesis
+	isTempting := false
+	for _, claim := range r.SimulatedMistakes() {
+		if !engine.Compatible(entry, x.mutationOf(claim).Entry) {
+			continue
+		}
+		named = named.With(x.mutationOf(claim))
+		if isTempting || claim.Counterexample == nil {
+			continue
+		}
+		c, err := x.CounterexampleCase(claim.Counterexample)
+		isTempting = err == nil && x.hides(entry, []result.Claim{claim})(c.Trace)
+	}
+	if !isTempting || r.FailedHiddenCase() {
+		return nil
+	}
+	isolation := engine.Isolate(mistakesearch.Hypothesis{mistake}, named.With(mistake), named)
+	for trace := range isolation.Search(nil, []*cases.Trace{shortest}, true /* thorough */) {
+		if traces = append(traces, reduce.ShrinkWhile(x.exercise, trace, isolation.Holds)); len(traces) == maxTraces {
+			break
+		}
+	}
+	return traces
 }
 
 func (x *Exercise) hides(entry int, named []result.Claim) func(*cases.Trace) bool {

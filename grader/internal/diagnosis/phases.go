@@ -30,12 +30,16 @@ func (s *subject) diagnose(ctx context.Context, d *Diagnosis) error {
 	if err := s.nameFaults(ctx, search, d); err != nil {
 		return err
 	}
-	// 3. Describe what is left: a hang, the stage to write next, the unexplained failures, and a crash.
+	// 3. Describe what is left: a hang, the stage to write next, the unexplained failures, a crash, and a kind of line
+	// that is never printed.
 	if err := s.describeUnexplained(ctx, d); err != nil {
 		return err
 	}
-	// 4. Make the traces easy to read, name the mistakes that their effect defines, and rerun the trace of the
-	// previous check. Coming last, these runs affect no search.
+	if err := s.addUnprinted(ctx, d); err != nil {
+		return err
+	}
+	// 4. Make the traces easy to read, name the mistakes that their effect defines, check each mistake's example, and
+	// rerun the trace of the previous check. Coming last, these runs affect no search.
 	return s.finishExamples(ctx, d)
 }
 
@@ -91,6 +95,10 @@ func (s *subject) nameFaults(ctx context.Context, search mistakeSearch, d *Diagn
 		return err
 	}
 	if err := s.testMistakes(ctx, d); err != nil {
+		return err
+	}
+	// Check the examples now, so that the next phase counts no failure as explained by a mistake that is left out.
+	if err := s.checkExamples(ctx, d); err != nil {
 		return err
 	}
 	return s.addCauses(ctx, d)
@@ -150,6 +158,9 @@ func (s *subject) finishExamples(ctx context.Context, d *Diagnosis) (err error) 
 		return err
 	}
 	if err := s.nameEffects(ctx, d); err != nil {
+		return err
+	}
+	if err := s.checkExamples(ctx, d); err != nil { // no later analysis may name a mistake or replace its example
 		return err
 	}
 	if err := s.markDecidingNotes(d); err != nil {

@@ -16,6 +16,7 @@ import (
 	"isrgrade/grader/mistakesearch"
 	"isrgrade/grader/result"
 	"isrgrade/grader/submission"
+	"isrgrade/internal/testing/faults"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
 )
@@ -107,7 +108,28 @@ func gradeWith(t testing.TB, suite *testSuite, program runner.Runner, options gr
 		t.Fatal(err)
 	}
 	checkFirstFinding(t, r)
+	checkNoFaultTwice(t, r)
+	if err := faults.CheckExamples(&suite.exercise.Track, r, nil); err != nil {
+		t.Error(err)
+	}
 	return r
+}
+
+// checkNoFaultTwice checks that a report which names the stage to write next does not list a missing rule of that
+// stage, or the mistake in its heading, as a further fault.
+func checkNoFaultTwice(t testing.TB, r result.Result) {
+	t.Helper()
+	all := findings.Of(r, false /* detailed */).Findings
+	for _, next := range findings.OfKind(all, findings.NextStage) {
+		for _, claim := range r.Mistakes {
+			isListed := slices.ContainsFunc(all, func(f findings.Finding) bool {
+				return f.Kind == findings.Mistake && f.ID == claim.ID
+			})
+			if isListed && (claim.NotBegun == next.Stage || claim.ID == next.Covers) {
+				t.Errorf("%s is listed beside %q", claim.ID, next.Heading())
+			}
+		}
+	}
 }
 
 // checkFirstFinding checks what holds for every wrong program: its first finding has an input, from which a report

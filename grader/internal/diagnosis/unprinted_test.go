@@ -77,6 +77,30 @@ func TestSampledAKindOfLineThatIsNeverPrintedIsTheFirstFinding(t *testing.T) {
 	})
 }
 
+// With further faults, several mistakes together can reproduce all output of a program that never answers.
+func TestAKindOfLineThatIsNeverPrintedComesBeforeOtherFaults(t *testing.T) {
+	t.Parallel()
+	suite := suiteOfTrack(t, "produce")
+	var others mistakesearch.Hypothesis
+	for _, id := range []string{"min-isr-unchecked", "no-timeout"} {
+		others = others.With(mistakesearch.Mutation{Entry: suite.engine().Find(id)})
+	}
+	program := scriptedProgram{simulatedProgram(suite), func(trace *cases.Trace) []string {
+		isAnswer := func(line string) bool { return !strings.Contains(line, " LEO=") }
+		return slices.DeleteFunc(slices.Clone(suite.engine().Lines(others, trace)), isAnswer)
+	}}
+	r := gradeProgram(t, suite, program)
+	all := findings.Of(r, true /* detailed */).Findings
+	if all[0].Title != "the program never prints the answer to PRODUCE" || claimed(r, "acks-one-waits") {
+		t.Errorf("the first finding is %q, and the mistakes are %v", all[0].Heading(), ids(r))
+	}
+	for _, f := range findings.Named(all) {
+		if strings.Contains(strings.Join(f.Example.Difference.Expected, ""), "PRODUCE=") {
+			t.Errorf("%s is named for a missing answer", f.ID)
+		}
+	}
+}
+
 func checkNeverPrinted(t *testing.T, suite *testSuite, name string) {
 	grammar := &suite.exercise.Grammar
 	isOfKind := func(line string) bool {

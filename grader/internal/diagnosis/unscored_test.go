@@ -38,7 +38,8 @@ func TestAWrongProgramThatPassesEveryCaseGetsACounterexampleAndItsPoints(t *test
 		if c := r.Counterexample; r.Verdict != result.Accepted || r.Score != totalPoints || c == nil || c.Commands > 10 {
 			t.Errorf("%s: %s, %s points, counterexample %+v", name, r.Verdict, r.Score, c)
 		}
-		first := &testSuite{Suite: builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "1-log" })}
+		first := &testSuite{exercise: builtInSuite(t).exercise}
+		first.Suite = builtInSuite(t).Only(func(c cases.Case) bool { return c.Stage == "1-log" })
 		if c := gradeProgram(t, first, gradertest.ProgramOf(rules)).Counterexample; c != nil {
 			t.Errorf("%s: a check of one stage shows %+v", name, c)
 		}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 
 	"isrgrade/grader/internal/trial"
@@ -70,6 +71,20 @@ func (e *Example) InputText() string { return strings.Join(e.Input, "\n") + "\n"
 // Sentence returns the capitalized sentence that says how the output differs from the expected one, or "" if the example's
 // Difference has no Text.
 func (e *Example) Sentence() string { return wording.Capitalized(e.Text) }
+
+// earlierFault returns a sentence on a wrong reply before the one that the example is about. It returns "" if there is
+// none, or if e is nil.
+func (e *Example) earlierFault() string {
+	if e == nil || e.Trace == nil || e.EarlierLine == 0 {
+		return ""
+	}
+	return "Another fault shows earlier on this input: the program prints `" +
+		wording.LineAt(e.Trace.Actual, e.EarlierLine) + "` instead of `" +
+		wording.LineAt(e.Trace.Expected, e.EarlierLine) + "` in line " + strconv.Itoa(e.EarlierLine)
+}
+
+// lacksUnprintedLine reports whether the finding is about a kind of line that the program never prints.
+func (f Finding) lacksUnprintedLine() bool { return f.Example != nil && f.Example.IsNeverPrinted }
 
 // exampleOfTrace converts a counterexample to an Example. It returns nil if c is nil.
 func exampleOfTrace(c *result.Counterexample) *Example {

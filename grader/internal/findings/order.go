@@ -26,13 +26,14 @@ const (
 )
 
 // inOrder puts the findings into the order in which the student should fix them. It sorts them by rank, and then each
-// of four rules may move one to the front. A later rule overrides an earlier one.
+// of five rules may move one to the front. A later rule overrides an earlier one.
 func (b builder) inOrder(all []Finding) []Finding {
 	if len(all) == 0 {
 		return all
 	}
 	slices.SortStableFunc(all, compare)
 	all = withFirst(all, b.earliestFailure(all))
+	all = withFirst(all, unprintedLine(all))
 	all = withFirst(all, b.blockingOutput(all))
 	b.assignLocations(all) // it needs the order so far, and the remaining rules need the lines
 	all = withFirst(all, b.fixedByOneEdit(all))
@@ -63,6 +64,17 @@ func (b builder) earliestFailure(all []Finding) int {
 		return at
 	}
 	return slices.IndexFunc(all, func(f Finding) bool { return !f.IsMinor && mayFail(f) })
+}
+
+// unprintedLine returns the position of a finding on a kind of line that the program never prints, or -1. That is
+// certain and easy to find, and the other findings may follow from it. Lines of an unwritten stage can wait.
+func unprintedLine(all []Finding) int {
+	if !all[0].Is(Mistake, Unexplained, Analysis) {
+		return -1
+	}
+	return slices.IndexFunc(all, func(f Finding) bool {
+		return f.Is(Mistake, Analysis) && f.lacksUnprintedLine() && !f.IsMinor && !f.isUnwritten
+	})
 }
 
 // blockingOutput returns the position of a fault of output that fails most cases and comes after a wrong rule, or -1.

@@ -53,7 +53,7 @@ func withDescription(mistake, behavior Finding) Finding {
 	mistake.Key = behavior.Key
 	mistake.Does = wording.Capitalized(behavior.Title) + "."
 	mistake.Advice = behavior.Should
-	mistake.Text = slices.Concat(NoteLabel.of(mistake.Does), behavior.Text)
+	mistake.Text = slices.Concat(NoteLabel.of(mistake.Does, mistake.Example.earlierFault()), behavior.Text)
 	mistake.failsFrom = behavior.failsFrom
 	mistake.Items = behavior.Items
 	return mistake
@@ -112,6 +112,7 @@ func (b builder) mistake(claim result.Claim) Finding {
 		f.details = append(f.details, f.Text...)
 		f.Text = nil
 	}
+	f.Text = slices.Concat(NoteLabel.of(f.Example.earlierFault()), f.Text)
 	return f
 }
 

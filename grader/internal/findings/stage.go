@@ -38,6 +38,10 @@ func (b builder) withNextStage(all []Finding) []Finding {
 	if own := slices.IndexFunc(all, isOwn); own >= 0 && (same < 0 || all[same].Kind != Crash) {
 		same, isWritten = own, true
 	}
+	// The stage may fail because of a fault that has another example. It is still one fault.
+	if same < 0 && !next.lacksUnprintedLine() {
+		same = slices.IndexFunc(all, b.failsNextStage)
+	}
 	switch {
 	case same >= 0 && all[same].Kind == Crash:
 		all[same].rank = nextStage
@@ -66,16 +70,31 @@ func (b builder) withNextStage(all []Finding) []Finding {
 		next.Title = "the program fails cases of stage " + stage
 	}
 	next = b.withUnprintedLine(next)
+	for i, f := range all {
+		all[i].IsMinor = f.IsMinor || next.Kind == NextStage && f.Kind == Mistake && b.failsNextStage(f)
+	}
 	// A program that prints nothing fails the first stage for that reason alone.
 	next.IsMinor = slices.ContainsFunc(all, func(f Finding) bool { return f.Kind == Hint && f.ID == result.HintNoOutput })
 	return append(all, next)
+}
+
+// failsNextStage reports whether a finding only says more closely why the stage to write next is missing or not
+// working.
+func (b builder) failsNextStage(f Finding) bool {
+	if !f.Is(Mistake, Behavior) || f.Stage != b.Step.Stage || f.Example == nil {
+		return false
+	}
+	if slices.Contains(b.NotBegun, f.Stage) {
+		return f.isUnwritten
+	}
+	return f.failsFrom == f.Stage && !b.mayComeFromUnwrittenCode(f)
 }
 
 // withUnprintedLine returns the finding of the next stage with the fact that the program never prints the kind of line
 // that its example lacks. That is the heading, unless the program behaves as if the whole stage were not written.
 func (b builder) withUnprintedLine(next Finding) Finding {
 	switch {
-	case next.Example == nil || !next.Example.IsNeverPrinted:
+	case !next.lacksUnprintedLine():
 	case next.Kind == NextStage && slices.Contains(b.NotBegun, next.Stage):
 		next.Text = slices.Concat(NoteLabel.of(next.Example.Title), next.Text)
 	default:

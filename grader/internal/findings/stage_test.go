@@ -63,3 +63,22 @@ func TestWhichProgramLacksTheRemainingStages(t *testing.T) {
 		})
 	}
 }
+
+func TestAFaultOfTheNextStageIsNotListedAgain(t *testing.T) {
+	example := func(time string) *result.Counterexample {
+		return &result.Counterexample{Trace: "t=" + time + " STATUS\n", Commands: 1, Verdict: result.WrongAnswer}
+	}
+	for situation, notBegun := range map[string][]string{"the stage is not begun": {"3-shrink"}, "it is begun": nil} {
+		var r result.Result
+		r.Verdict, r.NextStage, r.NotBegun = result.WrongAnswer, "3-shrink", notBegun
+		r.Step = &result.Step{Stage: "3-shrink", Counterexample: example("600")}
+		r.Mistakes = []result.Claim{{
+			ID: "never-shrinks", Stage: "3-shrink", NotBegun: "3-shrink", FailsFrom: "3-shrink",
+			Counterexample: example("700"),
+		}}
+		all := Of(r, false /* detailed */).Findings
+		if later := Summarize(r, all, "").Later; later != nil || len(Named(all)) != 1 {
+			t.Errorf("%s: the findings are %q", situation, headings(all))
+		}
+	}
+}

@@ -51,7 +51,8 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	case len(others) > 0 && others[0].Example == nil && others[0].rank == blocking && len(OfKind(others, Mistake)) == 0:
 		others[0].Example = f.Example // a hint that names no case explains the failures
 		return others
-	case b.resemblesProven(f.Example) && f.Stage == "":
+	case b.resemblesProven(f.Example) && f.Stage == "",
+		f.lacksUnprintedLine() && slices.ContainsFunc(OfKind(others, Analysis), Finding.lacksUnprintedLine):
 		return others
 	case f.Example != nil && f.Example.Text != "":
 		f.Title = cmp.Or(f.Example.Title, f.Example.Text)
