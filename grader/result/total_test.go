@@ -104,7 +104,8 @@ func TestTheOutputPenaltyStaysAShare(t *testing.T) {
 
 func TestTheDoubtsOfAChoiceAreConverted(t *testing.T) {
 	stored := Doubt{Kind: DoubtChoice, Program: "b.py", Text: "graded a.py, with 80 points"}
-	r := Result{ChoiceDoubts: []Doubt{Comparison{Graded: "a.py", Score: 8000, Other: 5000}.Doubt("b.py"), stored}}.In(2000)
+	compared := Comparison{Graded: "a.py", Score: 8000, Other: 5000}
+	r := Result{ChoiceDoubts: []Doubt{compared.Doubt("b.py"), stored}}.In(2000)
 	want := []string{"graded a.py, with 16 points on the visible cases; b.py has 10", stored.Text + " (of 100)"}
 	if got := []string{r.ChoiceDoubts[0].Text, r.ChoiceDoubts[1].Text}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

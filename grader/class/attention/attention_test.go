@@ -107,19 +107,19 @@ func pointsSet(points result.Points) change {
 func TestWhatIsListedAboutAProgram(t *testing.T) {
 	check(t, []rule{
 		{"Lost points alone need no attention.", nil, nil},
-		{"A zero is listed with its cause.", given(crashes), want("under 30 | Ada (ada): it crashes")},
+		{"A zero is listed with its cause.", given(crashes), want("under 30% | Ada (ada): it crashes")},
 		{"A compile error is a zero even without a known cause.",
 			given(func(_ *Index, ada *Summary) {
 				ada.Verdict, ada.Score = result.CompileFailed,
 					0
-			}), want("under 30 | Ada (ada)")},
-		{"A score under 30 is listed with its first finding.", given(scores(29)), want("under 30 | 29 points: it is slow")},
+			}), want("under 30% | Ada (ada)")},
+		{"A score under 30% is listed with its first finding.", given(scores(29)), want("under 30% | 29 points: it is slow")},
 		{"A score of 30 is not.", given(scores(30)), nil},
 		{"A late student's low score is listed too.", given(scores(2), late),
-			want("under 30 | 2 points", "late work | Ada")},
+			want("under 30% | 2 points", "late work | Ada")},
 		{"So is one that a deduction has taken.",
 			given(scores(2), func(_ *Index, ada *Summary) { ada.GradedScore, ada.Score = new(ada.Score), 0 }),
-			want("under 30 | 2 points: it is slow")},
+			want("under 30% | 2 points: it is slow")},
 		{"A failure of the grader is not a zero, and cannot be accepted.", given(graderFails), want("the grader failed | Ada (ada): no compiler | stays")},
 		{"Setting points ends a failure of the grader.", given(graderFails, pointsSet(85)), nil},
 		{"The starter is listed with its points.", given(starter), want("no work | has 80 points")},
@@ -138,9 +138,9 @@ func TestWhatIsListedAboutAProgram(t *testing.T) {
 		},
 		{"A score that depends on chance is listed.", given(flaky), want("depends on chance | Ada")},
 		{"A student is listed once for each reason.", given(late, crashes),
-			want("under 30 | Ada", "late work | Ada (ada): 2 days late")},
+			want("under 30% | Ada", "late work | Ada (ada): 2 days late")},
 		{"Control characters in a name are made visible.",
-			given(crashes, func(_ *Index, ada *Summary) { ada.Name = "A\x1b\nB" }), want("under 30 | A␛␊B (ada)")},
+			given(crashes, func(_ *Index, ada *Summary) { ada.Name = "A\x1b\nB" }), want("under 30% | A␛␊B (ada)")},
 	})
 }
 
@@ -167,7 +167,7 @@ func TestWhatIsListedAboutTheClass(t *testing.T) {
 		{"A submission without a result cannot be accepted.", given(ungraded), want("without a current result | Ben | stays")},
 		{"Problems of the whole class come first, and cannot be accepted.", given(crashes, func(class *Index, _ *Summary) {
 			class.Notices.Settings, class.Notices.Warnings = []string{"no seed"}, []string{"no hidden cases"}
-		}), want("settings | no seed | stays", "cases | no hidden cases | stays", "under 30 | Ada")},
+		}), want("settings | no seed | stays", "cases | no hidden cases | stays", "under 30% | Ada")},
 	})
 }
 

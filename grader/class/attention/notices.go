@@ -99,7 +99,8 @@ func entriesWithoutEffect(m manifest.Manifest, store decision.Store) []decision.
 		entries = append(entries, entry.Saying(message))
 	}
 	for _, id := range decision.IDs(store.Removed) {
-		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+store.Removed[id].In(m.Total).Describe())
+		was := store.Removed[id].In(m.Total).Describe()
+		add(decision.Entry{Kind: decision.KindRemovedOverride, ID: id}, "it was: "+was)
 	}
 	for _, id := range slices.Sorted(maps.Keys(store.Conflicts)) {
 		if conflict := store.DescribeConflicts(id, m.Overrides[id], m.Total); conflict != "" {

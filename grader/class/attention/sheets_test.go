@@ -80,7 +80,7 @@ func TestWhatAGradeSheetAddsToTheList(t *testing.T) {
 		{"A status that is newer than a decision lists the student again.",
 			given(accept("ada"), status(decision.Status{Draft: true})), want("they still apply | draft", "drafts | Ada")},
 		{"The list uses the name in the sheet.", given(crashes, row("ada", "Lovelace, Ada", nil)),
-			want("under 30 | Lovelace, Ada (ada)")},
+			want("under 30% | Lovelace, Ada (ada)")},
 		{"A student whom both the roster and the sheet show as missing is listed once.", given(benMissing, benInSheet), want("of the sheet without a submission | ben")},
 		{"A missing student with a zero on the platform is not listed.", given(benMissing, filled, benZero), nil},
 		{"A zero does not hide that the student handed in text.", given(benTypedText, filled, benZero), want("without a submission | handed in text")},

@@ -116,7 +116,7 @@ func resultTopics() []topic {
 			title: "programs that fail their cases after a small change"},
 		// The next two share their keys, so a student is listed under only the first that applies.
 		{kind: "low-score", ask: askLowScore,
-			title: "scores under " + strconv.Itoa(lowPercent)},
+			title: "scores under " + strconv.Itoa(lowPercent) + "%"},
 		{kind: "one-fault", ask: askCostlyFault,
 			title: "programs that lose at least 40% of the points to one fault"},
 		{kind: "unreadable-replies", ask: askUnreadableReplies,

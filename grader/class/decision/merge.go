@@ -86,7 +86,8 @@ func (s *Store) mergedCommand(id string, source Source, theirID string) Record {
 		r = own.As(Merged, Stamp{})
 		r.Replaces = true
 	case !own.Adjustment.hasSameParts(other.Adjustment):
-		conflicts = append(conflicts, Conflict{theirs[len(theirs)-1].Identity(), source.Name, other.inWords(source.Total)})
+		last := theirs[len(theirs)-1]
+		conflicts = append(conflicts, Conflict{last.Identity(), source.Name, other.inWords(source.Total)})
 	case own.Exists() && own.Facts.Files == other.Facts.Files && own.Facts.Score == other.Facts.Score:
 		// Both folders made the same decision about the same files and score. Each command settled the entries that its own
 		// folder showed, so the merged command settles both sets.
@@ -122,7 +123,8 @@ func (s *Store) MergeOverride(id string, ours, theirs, lastMerged Adjustment, so
 	case theirs.Equal(ours) && theirs.Key != base.Key, !theirs.Equal(base) && ours.Equal(base):
 		ours = theirs
 	case !theirs.Equal(base) && !theirs.Equal(ours):
-		merged.Conflicts = append(slices.Clip(merged.Conflicts), Conflict{From: source.Name, Does: theirs.asOverride(source.Total)})
+		conflict := Conflict{From: source.Name, Does: theirs.asOverride(source.Total)}
+		merged.Conflicts = append(slices.Clip(merged.Conflicts), conflict)
 	}
 	if len(merged.Copied) > 0 || len(merged.Conflicts) > len(s.Conflicts[id]) {
 		s.Add(merged)

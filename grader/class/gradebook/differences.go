@@ -204,5 +204,5 @@ func (f *filler) agreeingScore(r *row, cell uploaded.Grade) *result.Points {
 	if len(authors) > 1 || len(scored[0].Members) > 1 {
 		return nil
 	}
-	return new(uploaded.Scale(*cell.Points, cell.Max, scored[0].MaxScore))
+	return new(result.Scale(*cell.Points, cell.Max, scored[0].MaxScore))
 }

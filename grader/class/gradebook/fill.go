@@ -245,12 +245,12 @@ func (f *filler) listMissing(r *row, person students.Person, reason noZero) {
 }
 
 // score returns the final score of a result, scaled to the sheet's maximum if Options.Scale is set.
-func (f *filler) score(result assessment.Assessment) (result.Points, error) {
-	switch resultMax := result.MaxScore; {
+func (f *filler) score(a assessment.Assessment) (result.Points, error) {
+	switch resultMax := a.MaxScore; {
 	case f.sheetMax.points == 0 || f.sheetMax.points == resultMax:
-		return result.Score(), nil
+		return a.Score(), nil
 	case f.Options.Scale && resultMax > 0:
-		return uploaded.Scale(result.Score(), resultMax, f.sheetMax.points), nil
+		return result.Scale(a.Score(), resultMax, f.sheetMax.points), nil
 	default:
 		return 0, &Error{f.sheet.file, 0, fmt.Sprintf("the sheet gives at most %s points and the results at most %s", f.sheetMax.points, resultMax),
 			fmt.Sprintf("set points: %s in grading.yaml, which isrgrade init writes, and run batch again; "+

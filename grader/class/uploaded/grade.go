@@ -59,9 +59,6 @@ func (g Grade) AgreesWithNoScore() bool {
 	return g.IsExcused() || g.IsZero() || g.Points == nil && g.Text == ""
 }
 
-// Scale is [result.Scale].
-func Scale(score, from, to result.Points) result.Points { return result.Scale(score, from, to) }
-
 // A Base lists the grades that a person's cell may hold if nobody has changed it on the platform. Like the base of a three-way
 // merge, it tells which side has changed when the cell and the final score differ. It is empty for a person of whom nothing is
 // known.

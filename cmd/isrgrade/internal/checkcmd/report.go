@@ -167,8 +167,9 @@ func replayCommand(c *console.Console, ctx *cli.Context, settings checkSettings)
 	}
 }
 
-// sinceLastCheck records a result of 100 points in the program's history, and returns the text that tells the user what has changed since
-// the last check, or "". The argument complete is false if the check was interrupted.
+// sinceLastCheck records a result of 100 points in the program's history, and returns the text that tells the
+// user what has changed since the last check, or "". The argument complete is false if the check
+// was interrupted.
 func sinceLastCheck(settings checkSettings, r result.Result, complete bool) string {
 	past := historyOf(settings, r)
 	before := past.Load()

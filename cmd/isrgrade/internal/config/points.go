@@ -49,7 +49,8 @@ func (c *Config) weightNotes(suite *grader.Suite) (notes []string) {
 		}
 		if hasUsual && !isChosen && c.Weights[stage.ID] == defaults[stage.ID] && 2*max(want, stage.MaxScore) > 3*min(want, stage.MaxScore) {
 			notes = append(notes, fmt.Sprintf(
-				"weights.%s is %s%s, which gives %s of the %s points to its %s; set that weight if you want another share.",
+				"weights.%s is %s%s, which gives %s of the %s points to its %s; "+
+					"set that weight if you want another share.",
 				stage.ID, defaults[stage.ID], origin, c.Total().Of(stage.MaxScore), c.Total(),
 				textfmt.Plural(stage.Cases, "case", "cases")))
 		}
