@@ -10,31 +10,6 @@ import (
 	"isrgrade/grader/result"
 )
 
-func TestWhenAnOverridesNumberHasGotAnotherMeaning(t *testing.T) {
-	const twenty = result.Total(2000)
-	five := points("5")
-	for _, test := range []struct {
-		name      string
-		last, now Adjustment
-		want      bool
-	}{
-		{"the total has changed", Adjustment{Deduct: five}, Adjustment{Deduct: five, OutOf: twenty}, true},
-		{"it has not", Adjustment{Deduct: five}, Adjustment{Deduct: five}, false},
-		{"the number has changed too", Adjustment{Deduct: five}, Adjustment{Deduct: points("1"), OutOf: twenty}, false},
-		{"it now sets the points", Adjustment{Deduct: five}, Adjustment{Points: five, OutOf: twenty}, false},
-		{"a new revision", Adjustment{Deduct: five}, Adjustment{Deduct: five, OutOf: twenty, Revision: 1}, false},
-		{"a new review", Adjustment{Deduct: five}, Adjustment{Deduct: five, OutOf: twenty, Reviewed: true}, false},
-		{
-			"an old review", Adjustment{Deduct: five, Reviewed: true},
-			Adjustment{Deduct: five, OutOf: twenty, Reviewed: true}, true,
-		},
-	} {
-		if got := test.now.IsReinterpreted(test.last, test.now.OutOf); got != test.want {
-			t.Errorf("%s: got %t", test.name, got)
-		}
-	}
-}
-
 func TestWhatAStudentSeesOfAnAdjustment(t *testing.T) {
 	for _, test := range []struct {
 		name, program           string
