@@ -67,6 +67,9 @@ type Grade struct {
 	ScoreIfFixed *Points `json:"score_if_fixed,omitempty"`
 	// VisibleScoreIfFixed is the same for the visible cases alone. No hidden case affects it.
 	VisibleScoreIfFixed *Points `json:"-"`
+	// ConvertedStagesIfFixed is set by [Result.In], and read by [Result.StagesIfFixed]. The converted cases would not
+	// give these points, because each is rounded.
+	ConvertedStagesIfFixed []StageResult `json:"-"`
 	// NoGainIfFixed reports that the program has faults of output, and is known to fail the same cases without them.
 	NoGainIfFixed bool `json:"no_gain_if_fixed,omitempty"`
 	// OutputPenalty is the most that faults of output cost, as a percentage. It is nil if there is no limit.

@@ -72,7 +72,7 @@ func TestAFailedHiddenCaseLeavesOnlyThePublicFields(t *testing.T) {
 	const public = `Schema Grader Track Edition Dialect DialectFile Compile Run Sources Program Chosen OtherPrograms
 		ByHand GradedFile GradedUpload FolderSettings Duplicates SHA256 SourceSHA256 Language Seed Confinement
 		Build Prebuilt Verdict Score MaxScore ScoreIfFixed VisibleScoreIfFixed
-		NoGainIfFixed OutputPenalty SoleFault ChoiceDoubts Stages NextStage
+		ConvertedStagesIfFixed NoGainIfFixed OutputPenalty SoleFault ChoiceDoubts Stages NextStage
 		Exam HiddenCases Edited NotRun NotRunBecause IsSelection OtherDialect OtherTrack
 		OnlyCase Notes Starter Risks RunRisks Leniencies Locations SearchNote
 		SearchTimedOut LastFindingIsGone DiagnosedVisibleOnly Cases Error`

@@ -16,6 +16,9 @@ func (r Result) StagesIfFixed() []StageResult {
 	if r.ScoreIfFixed == nil {
 		return r.Stages
 	}
+	if len(r.ConvertedStagesIfFixed) > 0 {
+		return r.ConvertedStagesIfFixed
+	}
 	stages := slices.Clone(r.Stages)
 	rest, hidden := *r.ScoreIfFixed, -1
 	for i := range stages {

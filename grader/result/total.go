@@ -64,6 +64,9 @@ func (r Result) In(total Total) Result {
 	if total == 0 {
 		return r
 	}
+	if r.ScoreIfFixed != nil {
+		r.ConvertedStagesIfFixed = total.stages(r.StagesIfFixed(), r.countVisibleStages())
+	}
 	stages := total.stages(r.Stages, r.countVisibleStages())
 	r.Cases = slices.Clone(r.Cases)
 	for i, stage := range stages {

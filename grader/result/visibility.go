@@ -132,6 +132,7 @@ func WithoutHiddenCases(r Result) Result {
 		r.MaxScore, r.NotRun = r.MaxScore+stage.MaxScore, r.NotRun+stage.NotRun
 	}
 	r.ScoreIfFixed, r.NoGainIfFixed = r.VisibleScoreIfFixed, false
+	r.ConvertedStagesIfFixed = nil
 	r = r.WithOutputPenalty(r.OutputPenalty)
 	failed := slices.IndexFunc(r.Cases, func(c CaseResult) bool { return c.Verdict != Accepted })
 	switch {
