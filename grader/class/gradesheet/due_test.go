@@ -2,35 +2,60 @@ package gradesheet
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 )
 
-func TestARowWithoutADueDateGetsAZeroOnlyIfNoRowHasOne(t *testing.T) {
-	const overdue, silent = "No submission - Assignment is overdue by: 3 days", "No submission"
+func TestWhoseDueDateIsNotKnownToHavePassed(t *testing.T) {
+	const (
+		none, overdue = "No submission", "No submission - Assignment is overdue by: 1 day"
+		extended      = "No submission - Extension granted until: 9 January 2027, in 2 days"
+		usual, later  = "1 January 2027, 9:00", "8 January 2027, 9:00"
+	)
 	for _, test := range []struct {
-		status string
-		dates  [3]string
-		want   string // whether each student may get a zero
+		name string
+		rows [3][2]string
+		want string // the rows with a date of their own
 	}{
-		{overdue, [3]string{"5 January", "", "5 January"}, "[true false true]"},
-		{overdue, [3]string{"", "", ""}, "[true true true]"},
-		{silent, [3]string{"", "5 January", ""}, "[false false false]"},
+		{"the usual date has passed", [3][2]string{{none, later}, {overdue, usual}, {none, usual}}, "0"},
+		{"no status says so", [3][2]string{{none, later}, {none, usual}, {none, usual}}, "0"},
+		{"only an early date has passed", [3][2]string{{overdue, usual}, {none, later}, {none, later}}, "12"},
+		{"late work", [3][2]string{{"Submitted for grading - 1 day late", later}, {none, usual}, {none, usual}}, "0"},
+		{"an extension", [3][2]string{{extended, later}, {none, usual}, {none, usual}}, "0"},
+		{"a grade", [3][2]string{{none + " - Graded", later}, {none, usual}, {none, usual}}, "0"},
 	} {
-		text := "Identifier,Full name,Status,Due date,Grade,Maximum grade\n"
-		for i, date := range test.dates {
-			text += fmt.Sprintf("Participant %d,Ann Ash,%s,%s,,20.00\n", i+1, test.status, date)
+		text := "Identifier,Status,Due date,Grade,Maximum Grade\n"
+		for i, row := range test.rows {
+			text += fmt.Sprintf("Participant %d,%q,%q,,100\n", i+1, row[0], row[1])
 		}
-		list, problem := FromCSV([]byte(text))
-		if problem != nil {
-			t.Fatal(problem)
+		var got strings.Builder
+		for i, student := range read(t, text).Students {
+			if student.OwnDueDate != "" {
+				fmt.Fprint(&got, i)
+			}
 		}
-		var got []bool
-		for _, student := range list.Students {
-			why, _ := list.WhyNoZero(student)
-			got = append(got, why == "")
+		if got.String() != test.want {
+			t.Errorf("%s: got the rows %q, want %q", test.name, &got, test.want)
 		}
-		if fmt.Sprint(got) != test.want {
-			t.Errorf("%q: got %v, want %s", test.dates, got, test.want)
+	}
+}
+
+func TestTheDatesAndNamesOfAWorksheetAreFoundInAnUnknownLanguage(t *testing.T) {
+	const date = `"1 tammikuuta 2027, 9:00"`
+	for _, test := range []struct{ second, other, name string }{
+		{"Ada Ash", "Ben Birch", "Ada Ash"},
+		{"a@x.edu", "b@x.edu", ""},
+		{"Ei palautusta", "Ei palautusta", ""},
+	} {
+		l := read(t, "A,B,C,D,E,F,G,H,I\n"+
+			"Osallistuja 1,"+test.second+",5,100,Kylla,"+date+",text,"+date+",good\n"+
+			"Osallistuja 2,"+test.other+",,100,Kylla,-,,-,\n")
+		w := l.Worksheet
+		if l.Students[0].Name != test.name || w.DateColumn != 5 || w.gradeDateColumn != 7 {
+			t.Errorf("%s: got the name %q, and %+v", test.second, l.Students[0].Name, w)
+		}
+		if l.IsFeedbackColumn(6) || !l.IsFeedbackColumn(8) {
+			t.Errorf("%s: want only the last column to have feedback", test.second)
 		}
 	}
 }

@@ -9,15 +9,15 @@ import (
 
 func TestWhichValuesAreRefused(t *testing.T) {
 	for text, want := range map[string]string{ // a part of the error
-		"output-penalty: 100":        "",
-		"output-penalty: 100.01":     "a percentage",
-		"output-penalty: much":       "a percentage",
-		"points: 10000":              "",
-		"points: 0":                  "points",
-		"points: 10000.01":           "points",
-		"weights: {own: 1000000}":    "",
-		"weights: {own: 1000000.01}": "the weight is",
-		"weights: {own: much}":       "the weight is",
+		"output-penalty: 100":     "",
+		"output-penalty: 100.01":  "a percentage",
+		"output-penalty: much":    "a percentage",
+		"points: 10000":           "",
+		"points: 0":               "points",
+		"points: 10000.01":        "points",
+		"weights: {own: 1000000}": "",
+		"weights: {own: 1000001}": "the weight is",
+		"weights: {own: much}":    "the weight is",
 
 		"overrides: {ada: {revision: 1}}":             "",
 		"overrides: {ada: {revision: 0}}":             "has revision",
