@@ -53,8 +53,7 @@ func TestWhichChoicesAnEntryHas(t *testing.T) {
 }
 
 func TestWhatAcceptingIsSaidToDo(t *testing.T) {
-	advised := AttentionEntry{Kind: notInSheet, Score: "80"}
-	advised.Advice = "rename it"
+	advised := AttentionEntry{Kind: notInSheet, Score: "80", Advice: "rename it"}
 	scored := advised
 	scored.Kind = outdated
 	for _, test := range []struct {

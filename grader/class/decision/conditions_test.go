@@ -49,7 +49,7 @@ func TestAnAcceptedZeroDoesNotSettleLatenessAfterNewSettings(t *testing.T) {
 		{"0", Adjustment{Reviewed: true}, "0"},
 		{"0", Adjustment{Deduct: points("5")}, "50"},
 	} {
-		seen := Facts{Score: test.earlier, Status: Status{Late: "1 day"}}
+		seen := Facts{Score: test.earlier, Late: "1 day"}
 		if got := seen.withNewSettings(test.decided, test.earlier, Facts{Score: "50"}).Score; got != test.want {
 			t.Errorf("%+v: the decision is for the score %s", test, got)
 		}
@@ -107,7 +107,7 @@ func TestTheEntryForAMissingSubmissionEndsWhenWorkArrivesUnderAnotherID(t *testi
 		{"the id stays", students.Student{ID: "ada", Keys: keys, Program: "a.c"}, 2},
 	} {
 		store := Store{}.Clone()
-		store.Rows = uploaded.Rows{{Student: students.Student{ID: "ada", Keys: keys}}}
+		store.Rows = uploaded.Rows{{ID: "ada", Keys: keys}}
 		store.SheetEntries = []Entry{{Kind: KindNoSubmission, ID: "ada"}, {Kind: KindNotInSheet, ID: "ada"}}
 		store.Follow(nil, []students.Student{test.ada, {ID: "502", Program: "b.c"}}, Stamp{})
 		if len(store.SheetEntries) != test.want {
@@ -125,8 +125,8 @@ func TestANewDigestAddsNoRecordForAStudentWithoutDecisions(t *testing.T) {
 
 func TestAPreviewRemembersAZeroOnlyIfItWasWrittenToAFile(t *testing.T) {
 	rows := uploaded.Rows{
-		{Student: students.Student{ID: "ada", Keys: []string{"ada"}}, HasRosterZero: true},
-		{Student: students.Student{ID: "ben", Keys: []string{"ben"}}},
+		{ID: "ada", Keys: []string{"ada"}, HasRosterZero: true},
+		{ID: "ben", Keys: []string{"ben"}},
 	}
 	for output, want := range map[string]bool{"": false, "digest": true} {
 		got := Sheets{}.With(Sheet{Rows: slices.Clone(rows), IsPreview: true, Output: output}, nil).Rows

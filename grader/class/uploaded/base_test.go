@@ -92,7 +92,7 @@ func TestTheLastChangeOfTheClocks(t *testing.T) {
 }
 
 func TestOnlyACloneWithoutKeysGetsThoseOfItsRow(t *testing.T) {
-	rows := Rows{{Student: students.Student{ID: "ada", Keys: []string{"sheet"}}}}
+	rows := Rows{{ID: "ada", Keys: []string{"sheet"}}}
 	for _, test := range []struct {
 		student students.Student
 		want    string
@@ -108,7 +108,7 @@ func TestOnlyACloneWithoutKeysGetsThoseOfItsRow(t *testing.T) {
 }
 
 func TestAZeroInARosterIsRememberedAcrossSheetsAndMerges(t *testing.T) {
-	ada := Row{Student: students.Student{ID: "ada", Keys: []string{"ada"}}}
+	ada := Row{ID: "ada", Keys: []string{"ada"}}
 	zero := ada
 	zero.HasRosterZero = true
 	for name, rows := range map[string]Rows{
