@@ -25,8 +25,8 @@ type Track struct {
 	// stages. The reference, changed in all these ways, prints the same as that program. Starter may be nil.
 	Starter []string
 	// TopicsByField has, for the label of a reply's field, the topics of the catalogue whose rules set its value.
-	// The quiz asks a user who gets the field wrong to review them. A key such as "CONSUME OFFSET" takes precedence
-	// in the replies whose first field has the first of its labels.
+	// The quiz asks a user who gets the field wrong to review them. A key of two labels takes precedence in the replies
+	// whose first field has the first of them.
 	TopicsByField map[string][]string
 	// RulesByTopic has, for a topic of the catalogue, the ids of the rules that reports mention and that belong to it.
 	RulesByTopic map[string][]string

@@ -97,7 +97,7 @@ func (b *buttonBuilder) group(name string, broker int) Group {
 	return group
 }
 
-// routine returns the value of [Group.Routine]. One command can make the next valid, as a CHECK does an ANSWER.
+// routine returns the value of [Group.Routine]. One command can make the next valid, as a request does its answer.
 func (b *buttonBuilder) routine() (lines []string) {
 	after := *b
 	for _, button := range b.track.Buttons {

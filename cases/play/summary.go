@@ -97,7 +97,7 @@ func (q *Quiz) topicsOfWrongFields(given response) []string {
 
 // A field is a value in one kind of reply.
 type field struct {
-	reply string // the label of the reply's first field after the time, such as "CONSUME"
+	reply string // the label of the reply's first field after the time
 	label string // such as "OFFSET"
 }
 
