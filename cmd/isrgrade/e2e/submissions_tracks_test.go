@@ -80,7 +80,8 @@ func TestIntegrationWrongSubmissionsAreNamedByTheirMistakeWithAShortestTrace(t *
 				// The shortest trace of a variant may show only a side effect, and is then not its example.
 				c := r.Counterexample
 				isVariant := len(r.Mistakes) == 1 && r.Mistakes[0].Variant > 0
-				if c == nil || c.Minimal != result.Shortest && !isVariant && (want != "hw-above-log" || c.Commands != 3) {
+				mayDiffer := isVariant || c != nil && want == "hw-above-log" && c.Commands == 3
+				if c == nil || c.Minimal != result.Shortest && !mayDiffer {
 					t.Errorf("counterexample %+v, want one of shortest length", r.Counterexample)
 				}
 				if track.ID != tracks.Default && len(r.Hints) > 0 {

@@ -49,11 +49,7 @@ type outputs struct {
 }
 
 func (c exampleCheck) outputsOf(run trial.Run) outputs {
-	o := outputs{right: c.Engine().Lines(nil, run.Trace), printed: run.ReadReplies(), effectReply: -1}
-	// Unlike the replies as they were read, the normalized ones have their lists in the reference's order.
-	if normalized := run.AsRead().Replies; len(normalized) == len(o.printed) {
-		o.printed = normalized
-	}
+	o := outputs{right: c.Engine().Lines(nil, run.Trace), printed: repliesOf(run), effectReply: -1}
 	for _, form := range c.forms {
 		o.predicted = append(o.predicted, c.Engine().Lines(mistakesearch.Hypothesis{form}, run.Trace))
 	}
@@ -65,6 +61,19 @@ func (c exampleCheck) outputsOf(run trial.Run) outputs {
 		o.effectReply = c.effect.Reply(run.Trace, run.Lines)
 	}
 	return o
+}
+
+// repliesOf returns the replies of a run. It reads them tolerantly only if some line is no valid reply, because that
+// drops a repeated reply, which may be just what a mistake prints.
+func repliesOf(run trial.Run) []string {
+	if len(run.Replies) == len(run.NormalizedLines) {
+		return run.Replies
+	}
+	// Unlike the replies as they were read, the normalized ones have their lists in the reference's order.
+	if normalized := run.AsRead().Replies; len(normalized) == len(run.ReadReplies()) {
+		return normalized
+	}
+	return run.ReadReplies()
 }
 
 // valueIn returns the marked part of some replies, or "" if they lack it.

@@ -48,7 +48,8 @@ func TestAMistakeIsLeftOutIfNoInputShowsIt(t *testing.T) {
 		{"the HW is wrong in another way", "hw-is-leader-leo", "hw-over-all-replicas", "HW",
 			"t=0 APPEND 4; t=10 FETCH 6 offset 2; t=20 STATUS"},
 	} {
-		claim := checkedClaim(t, programOf(rulesWith(test.made)), result.Claim{ID: test.named}, test.field, test.commands)
+		p := programOf(rulesWith(test.made))
+		claim := checkedClaim(t, p, result.Claim{ID: test.named}, test.field, test.commands)
 		if claim.IsShown() {
 			t.Errorf("%s, but %s has the example\n%s", test.situation, test.named, claim.Counterexample.Trace)
 		}

@@ -132,8 +132,11 @@ func (e exampleSearch) checked(ctx context.Context, example *result.Counterexamp
 	case err != nil || max(given, best.clarity) < afterOtherField:
 		return nil, err
 	case best.clarity > given:
-		example = exampleAt(new(best.run.AsRead()), best.reply, e.exercise.Word(best.label))
 		o = e.outputsOf(best.run)
+		if !slices.Equal(o.printed, best.run.Replies) {
+			best.run = best.run.AsRead()
+		}
+		example = exampleAt(&best.run, best.reply, e.exercise.Word(best.label))
 	}
 	if first := o.firstWrong(""); first < example.Line-1 && example.Difference != nil {
 		example.Difference.EarlierLine = first + 1

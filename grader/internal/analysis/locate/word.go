@@ -35,7 +35,9 @@ func MisspelledWords(d result.Difference, known string) (misspelled []string) {
 			continue
 		}
 		for j, right := range expected {
-			neighborResembles := func(step int) bool { return resembles(wordAt(printed, i+step), wordAt(expected, j+step)) }
+			neighborResembles := func(step int) bool {
+				return resembles(wordAt(printed, i+step), wordAt(expected, j+step))
+			}
 			isInPlace := len(word) > maxShortWord || neighborResembles(-1) && neighborResembles(+1)
 			if isInPlace && len(right) > 1 && !slices.Contains(printed, right) && resembles(word, right) {
 				misspelled = lists.AppendNew(misspelled, word)
