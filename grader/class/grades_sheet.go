@@ -33,7 +33,7 @@ func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	return options
 }
 
-// HowToEnd returns the commands that end a hold. Any one of them suffices, unless the student is held for several reasons.
+// HowToEnd returns the commands that end a hold. Any one suffices, unless it has several reasons.
 func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
 	choices := hold.Choices(b.out)
 	if hold.Folder() == "" {

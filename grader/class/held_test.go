@@ -73,7 +73,9 @@ func (c heldClass) outcome() string {
 	if !slices.Equal(held, heldIn(verified)) {
 		c.t.Errorf("fill holds %q, and verify %q", held, heldIn(verified))
 	}
-	hasScore := slices.ContainsFunc(filled.Differences, func(d gradebook.Difference) bool { return d.Hold != nil && d.Score != "" })
+	hasScore := slices.ContainsFunc(filled.Differences, func(d gradebook.Difference) bool {
+		return d.Hold != nil && d.Score != ""
+	})
 	if table := c.file(folder.CSVFile); hasScore != (strings.Count(table, ",\n") < len(book.Results)) {
 		c.t.Errorf("the held students are %q, and the table is:\n%s", held, table)
 	}
@@ -134,7 +136,9 @@ func heldStories() map[string][]heldStep {
 			{grade("1.sh", crashing), ada}, {deduct, ada}, {accept("1"), "0 0 100"}, {accept("ada"), "90 0 100"},
 			{grade("1.sh", other), ada},
 		},
-		"the named student is accepted":      {{grade("Ada Ash 2nd.sh", other), ada}, {deduct, ada}, {accept("ada"), "90 0 100"}},
+		"the named student is accepted": {
+			{grade("Ada Ash 2nd.sh", other), ada}, {deduct, ada}, {accept("ada"), "90 0 100"},
+		},
 		"the unmatched file is accepted":     {{grade("Ada Ash 2nd.sh", other), ada}, {accept("Ada Ash 2nd"), free}},
 		"an unmatched file may be anybody's": {{grade("homework.sh", other), "100 - 100"}},
 	}

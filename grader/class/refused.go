@@ -42,6 +42,9 @@ func RememberRefusal(out string, refusal Refusal, tracks report.Tracks) (Report,
 			work.IsOtherExercise = isOther
 			s.addRefused(work)
 		}
+		if isOther {
+			s.forgetSheetsWork()
+		}
 		return m, nil
 	})
 }
@@ -93,11 +96,17 @@ func (s *session) isOld(work decision.Work) bool {
 	})
 }
 
+// forgetSheetsWork removes the entries about ungraded work that sheets have raised. The next sheet brings back those
+// that still apply.
+func (s *session) forgetSheetsWork() {
+	s.store.SheetEntries = slices.DeleteFunc(slices.Clone(s.store.SheetEntries), func(e decision.Entry) bool {
+		return e.Kind == decision.KindUngraded
+	})
+}
+
 // forgetGradedWork updates what is known of ungraded work, after a batch has graded the plan's folder.
 func (s *session) forgetGradedWork() {
-	s.store.SheetEntries = slices.DeleteFunc(slices.Clone(s.store.SheetEntries), func(e decision.Entry) bool {
-		return e.Kind == decision.KindUngraded // the next sheet brings back those that still apply
-	})
+	s.forgetSheetsWork()
 	elsewhere := slices.DeleteFunc(slices.Clone(s.store.Refused), func(w decision.Work) bool {
 		return w.Folder == s.plan.Folder
 	})

@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
 )
@@ -81,4 +82,15 @@ func (m *platformModel) checkNamed(r *rapid.T, filling gradebook.Filling, id, ce
 	if !isRight && at < 0 || isRight && at >= 0 && !hasReason {
 		r.Fatalf("%s has %q in the file and %q in the results; the differences are %v", id, cell, score, all)
 	}
+}
+
+func isHeldBack(list attention.Attention, id string) bool {
+	for _, concern := range list {
+		for _, entry := range concern.Entries {
+			if entry.ID == id && entry.WhyHeld != "" {
+				return true
+			}
+		}
+	}
+	return false
 }

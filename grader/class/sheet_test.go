@@ -276,7 +276,7 @@ func (m *platformModel) verify(r *rapid.T, section int, accept ...string) []grad
 		case m.locked[id] && cell != "EX" && at < 0:
 			r.Fatalf("%s is locked, and is not named", id)
 		case m.locked[id], m.hasEmptyAttempt(id) && scores[id] == "" && at >= 0:
-		case at >= 0 && differences[at].Hold != nil && isSet(id): // term_test.go has the oracle for points of other files
+		case at >= 0 && differences[at].Hold != nil && isSet(id): // term_test.go checks points for other files
 		case at >= 0 && differences[at].Hold != nil && isListed(m.list(r), "--only", id):
 		case at >= 0 && differences[at].LacksZero && cell == "" && scores[id] == "" && slices.Contains(m.ours[id], "0"):
 		case at < 0 && !hasScore(cell, scores[id]):
@@ -325,17 +325,6 @@ func reminderOf(list attention.Attention) string {
 	return list[0].Entries[0].Text
 }
 
-func isHeldBack(list attention.Attention, id string) bool {
-	for _, concern := range list {
-		for _, entry := range concern.Entries {
-			if entry.ID == id && entry.WhyHeld != "" {
-				return true
-			}
-		}
-	}
-	return false
-}
-
 // checkList checks the list that a step has shown.
 func (m *platformModel) checkList(r *rapid.T, list attention.Attention) {
 	if stored := m.list(r); fmt.Sprint(stored) != fmt.Sprint(list) {
@@ -350,7 +339,8 @@ func (m *platformModel) checkList(r *rapid.T, list attention.Attention) {
 		want := len(m.remembered) > 0 && scores[id] != "?" && (!isKnown && scores[id] != "" || isKnown && !hasScore(cell, scores[id]))
 		if isHeldBack(list, id) { // the list asks for the new files instead
 			const firstSubmissions = 2
-			if !m.isMoodle && !isListed(list, "--only", id) || m.handedAt[id] <= firstSubmissions {
+			hasReason := m.isMoodle || isListed(list, "--only", id) || isListed(list, "older than the submission", id)
+			if !hasReason || m.handedAt[id] <= firstSubmissions {
 				r.Fatalf("%s has not handed in again, but the list is %v", id, list)
 			}
 			want = false

@@ -3,6 +3,7 @@ package class
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/gradebook"
@@ -22,7 +23,8 @@ func namedIn(filling gradebook.Filling) (ids []string) {
 // that verify now fails for exactly those whom fill has named.
 func (m *termModel) checkFilled(filled gradebook.Filling) {
 	for _, d := range filled.Differences {
-		if d.Hold != nil && slices.ContainsFunc(filled.Changes, func(c gradebook.Change) bool { return c.Student == d.SheetID }) {
+		isOwn := func(c gradebook.Change) bool { return strings.HasSuffix(c.Student, d.SheetID) }
+		if d.Hold != nil && slices.ContainsFunc(filled.Changes, isOwn) {
 			m.Fatalf("the cell of a held student is written: %+v", d)
 		}
 	}

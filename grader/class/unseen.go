@@ -110,6 +110,12 @@ func (b Grades) digestIfUnseen(submission Submission, last students.Student) (di
 	if at < 0 || graded == "" || now.readErr != nil { // there is nothing to compare
 		return "", false
 	}
+	// A clone can fetch new work without a change to its files.
+	for _, commit := range submission.Version.LaterCommits() {
+		if !slices.Contains(last.Version.LaterCommits(), commit) {
+			return now.key.Content + " " + commit, true
+		}
+	}
 	// The reports already list the files that a run with --only, or a merge, has seen and left ungraded.
 	known := []string{graded, last.SupersededBy, b.run.LostByFileTime[submission.ID]}
 	return now.key.Content,

@@ -22,10 +22,7 @@ func (r StudentRecord) fetched() students.Fetched {
 // ungradedCommits identifies the later work that a student's clones have, or returns "" if there is none.
 func (r StudentRecord) ungradedCommits() string {
 	var commits strings.Builder
-	commits.WriteString(r.Version.Upstream)
-	for _, branch := range r.fetched().Later {
-		commits.WriteString(branch.Commit)
-	}
+	commits.WriteString(strings.Join(r.Version.LaterCommits(), ""))
 	for _, second := range r.SecondRepositories {
 		commits.WriteString(second.Version.Commit)
 	}

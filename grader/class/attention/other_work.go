@@ -63,8 +63,11 @@ func (r *StudentRecord) isSomebodyElses() bool {
 	if r == nil {
 		return false
 	}
-	return len(r.Rows) > 0 || r.Decision != nil && r.Decision.Reviewed && slices.ContainsFunc(r.outcome().Settled,
-		func(key string) bool { return key == keyNotInRoster || decision.KindOf(key) == decision.KindNotInSheet })
+	isUnmatched := func(key string) bool {
+		return key == keyNotInRoster || decision.KindOf(key) == decision.KindNotInSheet
+	}
+	isLeft := r.decision().Reviewed && slices.ContainsFunc(r.outcome().Settled, isUnmatched)
+	return len(r.Rows) > 0 || isLeft || !unlessDecided(*r)
 }
 
 // choose reports whether the instructor has said which of several submissions counts, and notes in r what follows.
@@ -123,7 +126,7 @@ func aboutOtherWork(kind decision.EntryKind) func(StudentRecord) []Question {
 	}
 }
 
-// hasSeen reports whether the files with a digest are the graded ones, or the instructor has accepted a row despite them.
+// hasSeen reports whether the files with a digest are the graded ones, or a row was accepted despite them.
 func (r StudentRecord) hasSeen(digest string) bool {
 	return digest == r.files || slices.ContainsFunc(r.Rows, func(row uploaded.Row) bool {
 		return row.Accepted != nil && strings.Contains(row.Accepted.Ungraded, digest)

@@ -108,7 +108,7 @@ func resultTopics() []topic {
 		// This precedes the questions about the score, because accepting that would leave the student without it.
 		{kind: mayBeStudents, ask: askWhose,
 			title: "unmatched submissions that may be a student's"},
-		{kind: "named", ask: aboutOtherWork(decision.KindNamed), holds: always,
+		{kind: "named", ask: aboutOtherWork(decision.KindNamed), holds: unlessDecided,
 			title: "students whom an unmatched submission names"},
 		{kind: "judge-error", ask: askJudgeError,
 			title: "not graded until you run batch again or set points, because the grader failed"},

@@ -120,14 +120,18 @@ func (sheet Sheet) notInSheetEntries(people []students.Person) []Entry {
 	for _, row := range sheet.Rows {
 		hasRow[students.Person{ID: row.ID, Name: row.Name}] = true
 	}
+	advice := map[string]string{} // it says whose the submission may be
 	for _, entry := range sheet.Entries {
-		hasReason[entry.ID] = hasReason[entry.ID] || entry.Kind == KindNotInSheet && entry.Detail != ""
+		if entry.Kind == KindNotInSheet {
+			hasReason[entry.ID] = hasReason[entry.ID] || entry.Detail != ""
+			advice[entry.ID] = entry.Advice
+		}
 	}
 	var entries []Entry
 	for _, person := range people {
 		isInSheet := hasRow[person] || hasRow[students.Person{ID: person.ID}]
 		if len(sheet.Rows) > 0 && !isInSheet && !hasReason[person.ID] {
-			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID}.Saying(About(person, "")))
+			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID}.Saying(About(person, advice[person.ID])))
 		}
 	}
 	return entries

@@ -108,7 +108,10 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 			"the submission is typed text",
 			situation{absent: true, handedIn: true, cell: "Needs Grading", typedText: true}, "",
 		},
-		{"points, and a submission that was not downloaded", situation{noPath: true, pointsSet: true, handedIn: true}, "decide"},
+		{
+			"points, and a submission that was not downloaded",
+			situation{noPath: true, pointsSet: true, handedIn: true}, "decide",
+		},
 		{"a locked cell with the score", situation{cell: "80", locked: true}, "accept"},
 		{"an excused student who is held", situation{cell: "EX", held: true}, "excused"},
 		{"the grader failed", situation{graderFails: true}, "batch"},

@@ -17,7 +17,8 @@ import (
 )
 
 // WriteCSV writes a gradebook with one row per result and one column for each id in stages. It returns an error if a
-// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB. Nobody is held in it.
+// result has another stage. Times are sums over the cases in ms, and memory is the maximum in KiB.
+// The column "held" stays empty, since that takes an output folder.
 func WriteCSV(w io.Writer, stages []string, results resultSeq) error {
 	table, err := newCSVTable(stages, results)
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 
 // Join adds the roster's names to the submissions, matching by id or email address, and returns the
 // students and submissions that do not pair up. A group's submission belongs to each member. If a
-// student has several submissions, all keep their grades and the instructor decides which counts.
+// student has several submissions, all are graded, and the instructor decides which counts.
 func (r *Roster) Join(submissions []Student) *RosterGaps {
 	r.FindIDColumn(submissions)
 	class := rosterQueries(submissions)

@@ -46,6 +46,17 @@ func (v Version) HasProgramOf(other Version) bool {
 	return v.Program != "" && v.Program == other.Program
 }
 
+// LaterCommits returns the commits with later work that a clone has fetched, but not checked out.
+func (v Version) LaterCommits() (commits []string) {
+	if v.Upstream != "" {
+		commits = append(commits, v.Upstream)
+	}
+	for _, branch := range cmp.Or(v.Fetched, new(Fetched)).Later {
+		commits = append(commits, branch.Commit)
+	}
+	return commits
+}
+
 // IsOfClone reports whether the submission is a clone.
 func (v Version) IsOfClone() bool { return v.Commit != "" || v.Unreadable != "" }
 
