@@ -44,7 +44,10 @@ func (m *platformModel) follow(r *rapid.T, section int, differences []gradebook.
 		case d.IsConflict && !d.WasAccepted, d.CanReplace && replace:
 			m.upload(m.fill(r, m.download(section), gradebook.Options{Replace: []string{d.SheetID}}))
 		case d.PlatformMayBeRight:
-			if d.IsChanged && d.CanReplace && !d.WasAccepted && !slices.Contains(m.ours[d.SheetID], d.Score) {
+			// A grade that was typed before any upload does not come from an old score.
+			ours := m.ours[d.SheetID]
+			isOutdated := strings.Join(ours, "") != "" && !slices.Contains(ours, d.Score)
+			if d.IsChanged && d.CanReplace && !d.WasAccepted && isOutdated {
 				r.Fatalf("the advice is to accept a cell, but the score was never uploaded: %+v", d)
 			}
 			m.verify(r, section, d.SheetID)
@@ -87,7 +90,7 @@ func (m *platformModel) checkNamed(r *rapid.T, filling gradebook.Filling, id, ce
 func isHeldBack(list attention.Attention, id string) bool {
 	for _, concern := range list {
 		for _, entry := range concern.Entries {
-			if entry.ID == id && entry.WhyHeld != "" {
+			if entry.ID == id && entry.IsOfHeld {
 				return true
 			}
 		}
