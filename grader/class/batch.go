@@ -181,7 +181,7 @@ func (b *batch) grade(ctx context.Context) error {
 		return err
 	}
 	toExecute := jobsToExecute(jobs, b.work.tasks)
-	b.announce(toExecute)
+	b.announce(jobs, toExecute)
 	for i, t := range b.work.tasks {
 		if err := b.copyStoredResult(jobs[i].submissions[0], t); err != nil {
 			return err
@@ -201,7 +201,7 @@ func (b *batch) grade(ctx context.Context) error {
 }
 
 // announce tells the caller how many submissions are graded, and which changed tools are among the reasons.
-func (b *batch) announce(toExecute []job) {
+func (b *batch) announce(jobs, toExecute []job) {
 	s := b.session
 	if tell := s.plan.Watch.ToolChanged; tell != nil {
 		for _, change := range b.work.toolChanges {
@@ -212,11 +212,19 @@ func (b *batch) announce(toExecute []job) {
 	for _, j := range toExecute {
 		toGrade += len(j.submissions)
 	}
+	all, graded := 0, 0
+	for i, t := range b.work.tasks {
+		submission := jobs[i].submissions[0]
+		if submission.isAbsent() || !b.isSelected(submission.ID) && !s.hasResult(submission.ID) {
+			continue
+		}
+		all++
+		if t.action != execute && t.action != reuse {
+			graded++
+		}
+	}
 	if s.plan.Watch.Begin != nil {
-		skipped := slices.DeleteFunc(ids(s.submissions), func(id string) bool {
-			return b.isSelected(id) || s.hasResult(id)
-		})
-		s.plan.Watch.Begin(len(s.submissions)-len(skipped), toGrade)
+		s.plan.Watch.Begin(all, graded, toGrade)
 	}
 }
 

@@ -105,8 +105,12 @@ func (r Request) checkMaximum() error {
 	case r.IsPercent:
 		return requestError("add --bonus if you mean that", "%s%% is more than all points", wanted.Points)
 	}
+	advice := "add --bonus if you mean that"
+	if *wanted.Points <= result.Hundred {
+		advice = fmt.Sprintf("for a percentage, give --points %s%%; or add --bonus if you mean points", wanted.Points)
+	}
 	const problem = "%s points are more than the maximum of %s"
-	return requestError("add --bonus if you mean that", problem, wanted.Points, wanted.OutOf)
+	return requestError(advice, problem, wanted.Points, wanted.OutOf)
 }
 
 // describeScaled converts a score to a sheet's maximum, as in "8 of 10 in the sheet". It returns "" if that maximum is

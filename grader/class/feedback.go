@@ -1,15 +1,38 @@
 package class
 
 import (
+	"slices"
+
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
 )
 
-// writeFeedback writes the archive of the run m, if one is wanted. It returns the ids of the submissions that have no
-// page in it.
-func (s *session) writeFeedback(m manifest.Manifest) (omitted []string, err error) {
+// writeFeedback writes the archive of the run m, if one is wanted. It returns the students who have no page in it.
+func (s *session) writeFeedback(m manifest.Manifest) (omitted []students.Person, err error) {
 	if s.plan.Feedback == "" {
 		return nil, nil
 	}
-	return pages.WriteFeedback(s.forReports(m), s.plan.Feedback, s.isGraded)
+	class := s.forReports(m)
+	class.Participants = participantNumbers(s.store.Rows, m.Submissions)
+	return pages.WriteFeedback(class, s.plan.Feedback, s.isGraded)
+}
+
+// participantNumbers returns the value of [pages.Input.Participants]. If students hand in as groups, Moodle reads the
+// number in a file's name as that of a group, and would show the page to other students.
+func participantNumbers(rows uploaded.Rows, submissions []students.Student) map[string]string {
+	if slices.ContainsFunc(submissions, func(s students.Student) bool { return len(s.Members) > 0 }) {
+		return nil
+	}
+	numbers := map[string]string{}
+	for _, row := range rows {
+		if row.Snapshot.Group != "" {
+			return nil
+		}
+		if row.ID != students.OtherID(row.Snapshot.Participant) { // otherwise a submission has that number
+			numbers[row.ID] = row.Snapshot.Participant
+		}
+	}
+	return numbers
 }

@@ -39,6 +39,8 @@ type Grades struct {
 	// [Grades.FindUnseen] sets these: the work that the last run did not see, and who has typed text by now.
 	unseen   []decision.Work
 	typedNow []students.Person
+
+	newerRoster string // the sheet that was just read, if it is a newer copy of the roster
 }
 
 // Index returns the summaries of the results and the notices about the class, in the form that

@@ -36,15 +36,31 @@ func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 // HowToEnd returns the commands that end a hold. Any one suffices, unless it has several reasons.
 func (b Grades) HowToEnd(hold attention.Hold) []attention.Choice {
 	choices := hold.Choices(b.out)
-	if hold.Folder() == "" {
+	var batch attention.Choice
+	switch {
+	case hold.Folder() != "":
+		batch.Text = "to grade it:"
+		batch.Command = suggest.Command("batch %s", b.batchArgs(hold.Folder()))
+	case hold.AwaitsDownload() && b.out != "" && b.run.Folder != "":
+		download := shortPath(b.run.Folder)
+		batch.Text = "to grade it, save the new download in place of " + download + ", and run:"
+		batch.Command = suggest.Example("batch %s", b.batchArgs(download))
+	default:
 		return choices
 	}
-	args := []string{hold.Folder(), "-o", b.out}
+	return slices.Insert(choices, 0, textfmt.MapStrings(batch, textfmt.Visible))
+}
+
+// batchArgs returns the arguments with which batch grades the given submissions into the output folder.
+func (b Grades) batchArgs(submissions string) (args []string) {
+	if b.newerRoster != "" {
+		args = append(args, "--roster", b.newerRoster)
+	}
+	args = append(args, submissions, "-o", b.out)
 	if !b.run.Shard.IsWhole() {
 		args = append(args, "--shard", b.run.Shard.String())
 	}
-	batch := attention.Choice{Text: "to grade it:", Command: textfmt.Visible(suggest.Command("batch %s", args))}
-	return slices.Insert(choices, 0, batch)
+	return args
 }
 
 // RememberPreview is for a sheet that was filled only as a preview. It stores in the output folder what the sheet says about
@@ -77,6 +93,9 @@ func (b *Grades) remember(sheet decision.Sheet, tracks report.Tracks) error {
 	b.Notices.Sheets = b.store.Sheets
 	if b.out == "" {
 		return nil
+	}
+	if sheet.Last != nil && len(sheet.Last.Files) == 1 {
+		b.newerRoster = Recall(b.out).ifNewerRoster(lastSheets(b.out, *sheet.Last)[0])
 	}
 	done, err := edit(b.out, tracks, func(s *session, m manifest.Manifest) (manifest.Manifest, error) {
 		// Apply the sheet to the stored state again, because another command may have changed that state since b was read.

@@ -17,7 +17,7 @@ func TestResultsAreRefusedUntilAnInterruptedRunFinishes(t *testing.T) {
 	plan := s.plan
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
-	plan.Regrade, plan.Watch.Begin = true, func(int, int) { stop() }
+	plan.Regrade, plan.Watch.Begin = true, func(int, int, int) { stop() }
 	var interrupted *InterruptedError
 	if _, err := Run(ctx, plan); !errors.As(err, &interrupted) {
 		t.Fatalf("the error is %v; want an interruption", err)

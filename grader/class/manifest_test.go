@@ -72,7 +72,7 @@ func TestAnOutputFolderWithoutResultsAcceptsAnyClass(t *testing.T) {
 	t.Parallel()
 	wrong := newClassroom(t, map[string]string{"photo.sh": scriptWith()})
 	ctx, cancel := context.WithCancel(context.Background())
-	wrong.plan.Watch.Begin = func(int, int) { cancel() }
+	wrong.plan.Watch.Begin = func(int, int, int) { cancel() }
 	if _, err := wrong.tryRun(ctx); err == nil {
 		t.Fatal("the run was not stopped")
 	}

@@ -103,6 +103,32 @@ func (m *Memory) storedRoster() *Roster {
 	return roster
 }
 
+// ifNewerRoster returns the path of a sheet if it is another download of the stored roster, and otherwise "". Under
+// another name, that must be a worksheet with all of the roster's students, since a section's would drop the others.
+func (m *Memory) ifNewerRoster(sheet string) string {
+	now, err := ReadRoster(sheet)
+	if err != nil || m.roster.File == "" || bytes.Equal(now.source.Content, m.roster.Content) {
+		return ""
+	}
+	if osfile.SameFile(sheet, m.roster.File) {
+		return sheet
+	}
+	stored := m.storedRoster()
+	if !stored.IsWorksheet() || !now.IsWorksheet() {
+		return ""
+	}
+	hasRow := map[string]bool{}
+	for _, student := range now.list.List().Students {
+		hasRow[student.ParticipantNumber()] = true
+	}
+	for _, student := range stored.list.List().Students {
+		if !hasRow[student.ParticipantNumber()] {
+			return ""
+		}
+	}
+	return sheet
+}
+
 // RestoreNames takes the place of [Roster.Join] for an output folder written by an older release. Such a
 // folder has no copy of the roster, only the names that the roster gave to each submission. RestoreNames
 // copies those names into the given submissions. Like Join, it returns the students and submissions that do

@@ -133,7 +133,7 @@ func TestAShardWithStaleResultsIsNotMerged(t *testing.T) {
 	for i := range folders {
 		s.plan.Shard, s.plan.Out = manifest.Shard{Index: i + 1, Count: 2}, folders[i]
 		ctx, cancel := context.WithCancel(t.Context())
-		s.plan.Watch.Begin = func(int, int) { cancel() }
+		s.plan.Watch.Begin = func(int, int, int) { cancel() }
 		if _, err := s.tryRun(ctx); err == nil {
 			t.Fatal("the run was not stopped")
 		}

@@ -31,7 +31,7 @@ func (s *classroom) interruptAfter(graded int) {
 			cancel()
 		}
 	}
-	s.plan.Watch.Begin = func(int, int) { stopAt(graded) }
+	s.plan.Watch.Begin = func(int, int, int) { stopAt(graded) }
 	s.plan.Watch.Graded = func(assessment.Assessment) {
 		graded--
 		stopAt(graded)

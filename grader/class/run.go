@@ -81,8 +81,9 @@ type Watch struct {
 	Doubted func(lines []journal.InvalidLine)
 	// ToolChanged is called with the old and the new version of a tool, because of which submissions are graded again.
 	ToolChanged func(change string)
-	// Begin is called once, with the number of submissions that will have a result, and how many need grading.
-	Begin func(all, toGrade int)
+	// Begin is called once, with the number of submissions that will have a result, how many of them have theirs
+	// already, and how many must be run. Any others get the result of identical files.
+	Begin func(all, graded, toRun int)
 	// Graded is called for each submission that is graded now, in the order in
 	// which they finish.
 	Graded func(r assessment.Assessment)
@@ -120,8 +121,8 @@ type Report struct {
 	ChangedPages int
 	// EditedCSV is the path under which a CSVFile that somebody had edited was kept, or "".
 	EditedCSV string
-	// NoFeedback are the ids of the submissions that FeedbackFile leaves out.
-	NoFeedback []string
+	// NoFeedback are the students whom FeedbackFile leaves out, each with the reason as the note.
+	NoFeedback []students.Person
 	// RemovedFeedback is the platform of a FeedbackFile that was deleted because this run writes none, or "".
 	RemovedFeedback pages.Platform
 	// Only [Merge] sets these two lists of messages. KeptByMerge describes each result or setting that the output folder kept,

@@ -41,7 +41,7 @@ func verifiedSheet(filling gradebook.Filling) decision.Sheet {
 	}
 	for id := range filling.Names {
 		isDraft := slices.ContainsFunc(filling.Drafts, func(p students.Person) bool { return p.ID == id })
-		sheet.Statuses[id] = decision.Status{Late: filling.Late[id], Draft: isDraft}
+		sheet.Statuses[id] = decision.Status{Late: filling.Late[id], Draft: isDraft, MayBeLate: filling.MayBeLate[id]}
 	}
 	// The status of a reopened attempt says nothing about the graded one, so what earlier sheets have said stays.
 	for _, row := range filling.Rows {

@@ -113,7 +113,7 @@ func (a Attention) WithFreshSheet() Attention {
 	a = slices.Clone(a)
 	for i, concern := range a {
 		if reminder := concern.Entries[0]; reminder.Kind == toUpload {
-			reminder.Advice = "run isrgrade grades fill"
+			reminder.Advice = "fill the sheet, and upload the result"
 			reminder.Text = reminder.Line()
 			a[i].Entries = []AttentionEntry{reminder}
 		}

@@ -123,7 +123,7 @@ func (r StudentRecord) withChoices(q Question) Question {
 	}
 	q.ConfigFile = r.configFile
 	q.IsOverridden = r.isOverridden()
-	q.CanDeduct = q.key == decision.KeyLate && r.Result.Score > 0 && r.Result.GradedScore == nil
+	q.CanDeduct = q.Kind == lateWork && r.Result.Score > 0 && r.Result.GradedScore == nil
 	q.CanZero = q.CanZero || q.Kind == missing && r.Missing.Note == "" && r.WithoutZero == nil &&
 		r.Result == nil && r.GradeOnPlatform() == nil && !r.isHandedIn()
 	return q

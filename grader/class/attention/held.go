@@ -31,6 +31,11 @@ func (h Hold) Folder() (folder string) {
 	return folder
 }
 
+// AwaitsDownload reports whether the platform has work that the downloaded submissions lack.
+func (h Hold) AwaitsDownload() bool {
+	return slices.ContainsFunc(h, func(e AttentionEntry) bool { return e.Kind == newer || e.Kind == notDownloaded })
+}
+
 // Choices returns the decisions that end the hold, in the output folder out.
 func (h Hold) Choices(out string) []Choice { return Concern{Entries: h}.Choices(out) }
 

@@ -111,6 +111,9 @@ func recordsOfRun(class Index) *recordSet {
 	for _, p := range roster.Drafts {
 		set.of(p.ID, "").Status.Draft = true
 	}
+	for _, p := range roster.MayBeLate {
+		set.of(p.ID, "").Status.MayBeLate = p.Note
+	}
 	for _, p := range class.Notices.Ungraded {
 		set.of(p.ID, p.Name).Ungraded = &p
 	}

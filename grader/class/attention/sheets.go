@@ -3,6 +3,7 @@ package attention
 import (
 	"cmp"
 	"slices"
+	"strconv"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/uploaded"
@@ -55,7 +56,7 @@ func (class Index) uploadReminder(onlyWithoutRow bool) []AttentionEntry {
 	holds := Holds(class)
 	var labels []string
 	anyLacking := false
-	advice := "download the sheet again, and run isrgrade grades fill"
+	advice := "download the sheet again, fill it, and upload the result"
 	if onlyWithoutRow {
 		advice = "that needs a sheet with their rows"
 	}
@@ -145,6 +146,13 @@ func askNewer(r StudentRecord) []Question {
 		return r.adviseIf(true, key, problem, advice) // a group has a row for each member, but is asked about only once
 	}
 	return nil
+}
+
+// askMayBeLate asks about work that Moodle calls late by the due date of the class, which may not be the student's.
+func askMayBeLate(r StudentRecord) []Question {
+	problem := "Moodle says " + strconv.Quote(r.Status.MayBeLate) + ", but an override may switch the due date off"
+	const advice = "look at the override in Moodle before you deduct points"
+	return r.adviseIf(r.Status.MayBeLate != "" && r.Status.Late == "", decision.KeyLate, problem, advice)
 }
 
 // askUndated asks about files that no date of a worksheet accounts for, unless the instructor has decided about them.

@@ -22,6 +22,9 @@ const (
 	mayBeStudents  Kind = "may-be-students"
 	notInSheet     Kind = "not-in-sheet"
 	emptyRow       Kind = "empty-row"
+	lateWork       Kind = "late"
+	newer          Kind = "newer"
+	notDownloaded  Kind = "not-downloaded"
 )
 
 // A topic is a heading of the list, with the function that finds a student's questions for it. That function is nil if
@@ -43,7 +46,7 @@ func allTopics() []topic {
 	first := []topic{
 		{kind: toUpload,
 			title: UploadTitle},
-		{kind: "newer", ask: askNewer, holds: always, needsDownload: true,
+		{kind: newer, ask: askNewer, holds: always, needsDownload: true,
 			title: "submissions that are newer in Moodle than the graded files"},
 		{kind: "undated", ask: askUndated, holds: always,
 			title: "files that have changed, although their date in Moodle has not"},
@@ -83,7 +86,7 @@ func versionTopics() []topic {
 	return []topic{
 		{kind: "ungraded-work", ask: aboutOtherWork(decision.KindUngraded), holds: always,
 			title: "work that is not graded yet"},
-		{kind: "not-downloaded", ask: aboutOtherWork(decision.KindNotDownloaded), holds: always,
+		{kind: notDownloaded, ask: aboutOtherWork(decision.KindNotDownloaded), holds: always,
 			title: "students with points whose submission is not in the download"},
 		{kind: "several", ask: aboutOtherWork(decision.KindSeveral), holds: always,
 			title: "students with several submissions; remove those that do not count"},
@@ -154,8 +157,10 @@ func resultTopics() []topic {
 			title: "chosen programs that are not in the submission, so that isrgrade chose another"},
 		{kind: unusedOverride, ask: askUnusedOverride,
 			title: "overrides of students without a submission"},
-		{kind: "late", ask: askLate,
+		{kind: lateWork, ask: askLate,
 			title: "late work; lateness itself costs no points"},
+		{kind: "may-be-late", ask: askMayBeLate,
+			title: "work whose due date the worksheet does not show"},
 		{kind: "not-in-roster", ask: askNotInRoster,
 			title: "submissions that are not in the roster"},
 		{kind: missing, ask: askMissing,

@@ -12,6 +12,8 @@ import (
 type Status struct {
 	Late  string `json:"late,omitempty"` // the platform's note; "" if the work is on time
 	Draft bool   `json:"draft,omitempty"`
+	// MayBeLate takes the place of Late if the student's due date may be switched off.
+	MayBeLate string `json:"may_be_late,omitempty"`
 }
 
 // Facts are what the instructor can see of one student after a run. Each decision is stored with the facts at the time it was

@@ -118,6 +118,9 @@ func (f *filler) assignTo(r assessment.Assessment, id string, match gradesheet.M
 		if student.Late != "" && f.sheet.list.ParticipantPrefix() != "" { // the sheet is Moodle's
 			f.filling.Late[r.ID] = student.Late
 		}
+		if student.MayBeLate != "" {
+			f.filling.MayBeLate[r.ID] = student.MayBeLate
+		}
 		if student.Draft { // uploaded, but never submitted
 			f.filling.Drafts = append(f.filling.Drafts, r.Person())
 		}

@@ -69,7 +69,11 @@ func (f *filler) compare(r *row) error {
 	r.state = f.stateOf(r, agrees && r.written == "")
 	d.LateDeduction = f.lateDeduction(r, grade)
 	f.remember(r, grade)
+	listed := len(f.filling.Differences)
 	f.classify(r, &d, agrees)
+	if r.hasItsPoints && len(f.filling.Differences) == listed { // no row is counted twice
+		f.filling.Same++
+	}
 	f.noteForMoodle(r, &d)
 	return nil
 }
@@ -89,7 +93,6 @@ func (f *filler) classify(r *row, d *Difference, agrees bool) {
 	case r.hold != nil:
 		d.Hold = r.hold
 		d.Why = r.whyHeld()
-		d.PlatformMayBeRight = d.Score == "" && !r.hold.CanAccept()
 	case r.hasScoreInEarlierAttempt() && r.isArrivalUnknown():
 		d.Why = "the score was written into a reopened attempt, and only Moodle's gradebook shows whether it arrived; look there before you choose"
 		d.PlatformMayBeRight, d.CanReplace = true, true

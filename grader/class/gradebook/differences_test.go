@@ -99,10 +99,10 @@ func TestWhatFillAndVerifyOfferForASubmission(t *testing.T) {
 		{"a resubmission", situation{cell: "80", held: true}, "decide"},
 		{"a 0 without a submission", situation{absent: true, cell: "0", held: true}, "decide"},
 		{"a grade without a submission", situation{absent: true, cell: "70"}, "accept"},
-		{"a submission was not downloaded", situation{absent: true, handedIn: true}, "accept decide"},
+		{"a submission was not downloaded", situation{absent: true, handedIn: true}, "decide"},
 		{
 			"a submission on Canvas was not downloaded",
-			situation{absent: true, cell: "Needs Grading"}, "accept decide",
+			situation{absent: true, cell: "Needs Grading"}, "decide",
 		},
 		{
 			"the submission is typed text",

@@ -109,7 +109,7 @@ func (f *filler) decide(r *row) error {
 		return &Error{f.sheet.file, r.Row.Line, "--replace: " + r.label() + ": " + why, "leave this student out"}
 	case change.New == "":
 	case f.hasPoints(r.Row, change.New):
-		f.filling.Same++
+		r.hasItsPoints = true
 	case r.isAccepted, r.hasScoreInEarlierAttempt():
 	case !r.isReplaced && rules[f.stateOf(r, false /* agrees */)].isProtected:
 	case f.verifies:
@@ -240,6 +240,9 @@ func (f *filler) listMissing(r *row, person students.Person, reason noZero) {
 	if f.isNotDownloaded(at, student) {
 		entry.Stays = true
 		advice = cmp.Or(advice, uploaded.DownloadAgain)
+	}
+	if student.Extension != "" && f.hasPoints(student.Row, "0") && r.hold == nil {
+		advice = cmp.Or(advice, "if the student still has time, empty the grade on the platform")
 	}
 	f.addEntry(entry, person, advice)
 }

@@ -120,6 +120,8 @@ type Filling struct {
 	// Late maps the id of each submission that Moodle's worksheet marks as late to the text, such as
 	// "2 hours late".
 	Late map[string]string
+	// MayBeLate takes the place of Late for a row whose due date may be switched off.
+	MayBeLate map[string]string
 	// Entries holds Unknown, Missing, Unsure and the doubtful matches as entries for the list "Needs your attention".
 	// Each has the id that names its student in "isrgrade decide".
 	Entries []decision.Entry
@@ -279,6 +281,7 @@ func (s *Sheet) newFiller(at int, sheetMax maximum, options Options) *filler {
 	f.otherWork = map[int][]decision.Entry{}
 	f.filling = Filling{Column: s.list.Header.Text(at), Names: map[string]string{}, Late: map[string]string{},
 		HasStatus: s.list.Worksheet.HasStatus(), Count: len(s.list.Students)}
+	f.filling.MayBeLate = map[string]string{}
 	f.known = uploaded.Rows(options.Known).Updater()
 	f.filling.IsRoster = s.isRoster
 	f.filling.IsPlain = s.isRoster || s.isPlain()

@@ -25,6 +25,7 @@ type row struct {
 	why           string // why the cell cannot take a score, or ""
 	state         state
 	hold          attention.Hold
+	hasItsPoints  bool // the downloaded cell has what would be written
 	isAccepted    bool
 	isReplaced    bool // the user asked to write the score, whatever the cell has
 }

@@ -11,7 +11,8 @@ const noDueDate = "none"
 // markOwnDueDates sets [Student.OwnDueDate]. A worksheet has due dates only if some student or group has an override. The
 // teacher's time zone is unknown, so only a status that says "overdue" shows that a date has passed. With a marking workflow
 // no status says so, and the date of the majority counts as that of the class. A row without a date among rows
-// with one may have an override that Moodle does not show, and its status then counts from the date of the class.
+// with one may have an override that Moodle does not show, and its status then counts from the date of the class. That
+// override may switch the due date off, or set only a cut-off date, so the row does not show whether the work is late.
 func (l *List) markOwnDueDates() {
 	counts, hasPassed := map[string]int{}, map[string]bool{}
 	for _, student := range l.Students {
@@ -30,6 +31,9 @@ func (l *List) markOwnDueDates() {
 			continue
 		}
 		l.Students[i].OwnDueDate = cmp.Or(due, noDueDate)
+		if due == "" && l.IsWorksheet() {
+			l.Students[i].Late, l.Students[i].MayBeLate = "", student.Late
+		}
 	}
 }
 

@@ -49,6 +49,7 @@ type Student struct {
 	GradeDate    string // the date of the last change to the grade or feedback; "-" without one
 	HasGradeDate bool   // somebody has saved a grade or feedback
 	OwnDueDate   string // the student's due date or "none", if it is not that of the class and may not have passed
+	MayBeLate    string // takes the place of Late if OwnDueDate is "none"
 
 	parsedName personName // Name, parsed
 }

@@ -70,7 +70,7 @@ func FeedbackName(p Platform, id, program string) string {
 		if match == nil || !slices.Contains(students.Words(id), match[1]) || strings.Contains(id, "_assignsubmission_") {
 			return ""
 		}
-		return "participant_" + match[1] + "_assignsubmission_file_feedback.html"
+		return moodleFeedbackName(match[1])
 	}
 	// In a Canvas download, the numeric user id is followed by the id of the attachment.
 	if id == "" || strings.Trim(id, "0123456789") != "" {
@@ -83,9 +83,29 @@ func FeedbackName(p Platform, id, program string) string {
 	return "student_" + id + "_" + match[1] + "_feedback.html"
 }
 
-// WriteFeedback replaces folder.FeedbackFile. It returns the ids of the submissions in the run's shard that it
-// left out because they have no grade, or because [FeedbackName] has no name for them.
-func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omitted []string, err error) {
+func moodleFeedbackName(participant string) string {
+	return "participant_" + participant + "_assignsubmission_file_feedback.html"
+}
+
+// feedbackFile returns the name of a student's page in the archive, or else why the platform cannot take that page.
+func (class Input) feedbackFile(p Platform, student students.Student) (name, whyNot string) {
+	switch participant := class.Participants[student.ID]; {
+	case student.IsAbsent() && p == Moodle && participant != "":
+		return moodleFeedbackName(participant), ""
+	case student.IsAbsent():
+		return "", "there is no submission to attach the page to"
+	case student.SharedID != "":
+		return "", "the student has submissions in several sections"
+	}
+	if name = FeedbackName(p, student.ID, student.Program); name == "" {
+		return "", "the submission's name lacks the platform's ids"
+	}
+	return name, ""
+}
+
+// WriteFeedback replaces folder.FeedbackFile. It returns the students of the run's shard whom it left out, each with
+// the reason as the note.
+func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omitted []students.Person, err error) {
 	w := writer{Input: class, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks)}
 	old := zippedPages(class.Out)
 	err = replaceFile(class.Out, folder.FeedbackFile, func(file io.Writer) error {
@@ -94,8 +114,12 @@ func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omit
 			if !class.Run.Shard.Has(student.ID) {
 				continue
 			}
-			if name := FeedbackName(p, student.ID, student.Program); name == "" || !isGraded(student.ID) {
-				omitted = append(omitted, student.ID)
+			name, whyNot := class.feedbackFile(p, student)
+			if whyNot == "" && !isGraded(student.ID) {
+				whyNot = "there is no grade"
+			}
+			if whyNot != "" {
+				omitted = append(omitted, students.Person{ID: student.ID, Name: student.Name, Note: whyNot})
 			} else if err := w.addPage(zipped, name, student.ID, old[name]); err != nil {
 				return err
 			}

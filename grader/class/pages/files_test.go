@@ -63,7 +63,10 @@ func TestTheFeedbackOmitsWhoIsNotGradedOrHasNoIDOfThePlatform(t *testing.T) {
 		}
 		out := folderWith(t, map[string]string{"students/5.html": "", "students/6.html": "", "students/ann.html": ""})
 		omitted, err := WriteFeedback(Input{Out: out, Run: run}, platform, func(id string) bool { return id != "5" })
-		if err != nil || !slices.Equal(omitted, []string{"ann", "5"}) || StoredFeedback(out) != platform {
+		want := []students.Person{
+			{ID: "ann", Note: "the submission's name lacks the platform's ids"}, {ID: "5", Note: "there is no grade"},
+		}
+		if err != nil || !slices.Equal(omitted, want) || StoredFeedback(out) != platform {
 			t.Errorf("%s: omitted %q (%v), in an archive for %q", platform, omitted, err, StoredFeedback(out))
 		}
 	}

@@ -35,6 +35,8 @@ type Input struct {
 	// Inputs returns a string that changes whenever the submission's result or source code changes. Write uses it to skip the
 	// pages that are up to date.
 	Inputs func(id string) string
+	// Participants has, by id, the number under which Moodle takes the page of a student without a submission.
+	Participants map[string]string
 }
 
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes

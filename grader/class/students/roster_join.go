@@ -24,6 +24,9 @@ func (r *Roster) Join(submissions []Student) *RosterGaps {
 		known, unknown, why := r.fillNames(matcher, &submissions[i])
 		for _, at := range known {
 			submissionIDs[at] = append(submissionIDs[at], submissions[i].ID)
+			if note := r.list.Students[at].MayBeLate; note != "" {
+				gaps.MayBeLate = append(gaps.MayBeLate, Person{ID: submissions[i].ID, Note: note})
+			}
 		}
 		// A draft is work that the student uploaded to Moodle, but never submitted.
 		if slices.ContainsFunc(known, func(at int) bool { return r.list.Students[at].Draft }) {

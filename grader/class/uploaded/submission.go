@@ -125,7 +125,8 @@ func (s SubmissionState) withFiles(last, now string) SubmissionState {
 	s.IsExpected = isExtra && !mayBeSkipped
 	s.IsUndated = isExtra && mayBeSkipped || version == undated && len(s.Dates) > 0
 	s.IsNewer = isKnown && version != undated && version < s.Changes
-	s.Files, s.IsReopened, s.HadSameFiles = files, s.IsReopened && last == "", false
+	s.HadSameFiles = s.IsNewer // the download may be an old one, or the student has returned to these files
+	s.Files, s.IsReopened = files, s.IsReopened && last == ""
 	return s
 }
 
@@ -165,7 +166,7 @@ func (s SubmissionState) Problem() (problem, advice string) {
 		what = "the submission was removed"
 	}
 	if s.HadSameFiles {
-		return what, "the last run had the same files, so accept the score if its download was new, " +
+		return what, "the last run found no new files, so accept the score if its download was new, " +
 			"and otherwise download the submissions again"
 	}
 	return what, DownloadAgain

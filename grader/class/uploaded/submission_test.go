@@ -81,7 +81,9 @@ func TestWhatDatesSayAboutTheGradedFiles(t *testing.T) {
 }
 
 func TestANewerSubmissionWaitsForOneDownload(t *testing.T) {
-	for history, want := range map[string]bool{"A 1": false, "A 1 5": true, "A 1 5 A": false} {
+	for history, want := range map[string]bool{
+		"A 1": false, "A 1 5": true, "A 1 5 A": false, "1 A 5 B 9 A": false, "1 A 5 B 9 A 12": true,
+	} {
 		if rows := after(history); rows.HasNewer("ada") != want || rows.HasNewer("ben") {
 			t.Errorf("after %s: %+v", history, rows)
 		}

@@ -12,6 +12,7 @@ import (
 	"isrgrade/grader/class"
 	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/pages"
+	"isrgrade/grader/class/students"
 	"isrgrade/grader/result"
 	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
@@ -162,13 +163,13 @@ func writeKept(w io.Writer, result class.Report) {
 }
 
 // writeFeedback writes the path of the feedback archive and lists the submissions that were left out of it.
-func writeFeedback(w io.Writer, outDir string, platform pages.Platform, omitted []string) {
+func writeFeedback(w io.Writer, outDir string, platform pages.Platform, omitted []students.Person) {
 	fmt.Fprintf(w, "feedback for %s: %s\n", platform, filepath.Join(outDir, folder.FeedbackFile))
 	if len(omitted) > 0 {
-		fmt.Fprintf(w, "left out, because they have no grade or no platform id: %d\n", len(omitted))
+		fmt.Fprintf(w, "left out of it: %d\n", len(omitted))
 	}
-	for _, name := range omitted {
-		fmt.Fprintf(w, "  %s\n", textfmt.Visible(name))
+	for _, student := range omitted {
+		fmt.Fprintf(w, "  %s\n", textfmt.Visible(student.Label()))
 	}
 }
 

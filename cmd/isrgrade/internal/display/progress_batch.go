@@ -59,10 +59,10 @@ func (p *BatchProgress) printDamagedLines(lines []journal.InvalidLine) {
 	}
 }
 
-func (p *BatchProgress) start(total, toGrade int) {
+func (p *BatchProgress) start(total, graded, toGrade int) {
 	p.toGrade = toGrade
-	if toGrade < total {
-		fmt.Fprintf(p.out, "%d of %d are graded already\n", total-toGrade, total)
+	if graded > 0 {
+		fmt.Fprintf(p.out, "%d of %d are graded already\n", graded, total)
 	}
 	if canRedraw(p.out) && toGrade > 0 {
 		p.bar = progressbar.NewOptions(toGrade,

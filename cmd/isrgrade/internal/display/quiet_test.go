@@ -15,7 +15,7 @@ func TestOnlyALargeClassLogsItsProgress(t *testing.T) {
 	for size, want := range map[int]string{6: "", 250: "graded 100 of 250\ngraded 200 of 250\n"} {
 		var out strings.Builder
 		watch := NewBatchProgress(&out).Callbacks()
-		watch.Begin(size, size)
+		watch.Begin(size, 0, size)
 		for range size {
 			watch.Graded(assessment.Assessment{})
 		}
