@@ -107,6 +107,10 @@ func (r *Reader) checkComment(comment []byte) bool {
 		return false
 	}
 	for _, c := range string(comment) {
+		if c == '\r' {
+			r.fail("save the file with the line ends of Unix or Windows", "a line ends with a carriage return alone")
+			return false
+		}
 		if unicode.IsControl(normalizeSpace(c)) {
 			r.fail("remove that control character", "the comment contains %q", c)
 			return false

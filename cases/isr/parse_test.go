@@ -83,6 +83,7 @@ var malformed = []struct {
 	{"a comment that rings the bell", "# \a\n" + head, 1, `the comment contains '\a'`},
 	{"a comment that colours the terminal", "# \x1b[31m\n" + head, 1, `the comment contains '\x1b'`},
 	{"a comment with an 8-bit escape", "# \u009b31m\n" + head, 1, `the comment contains '\u009b'`},
+	{"a comment with the line end of an old Mac", "# A title\r# More.\n" + head, 1, "a carriage return alone"},
 	{"a comment in Latin-1", "# caf\xe9\n" + head, 1, "the comment is not valid UTF-8"},
 
 	{"a reply before any command", "> t=0\n" + head, 1, "put it directly under a STATUS"},
