@@ -86,6 +86,7 @@ func (c Config) publicDigests() map[string]string {
 	for key, path := range c.CaseFolders() {
 		delete(digests, key.Name)
 		if found, err := LoadCases(&exercise.Track, *path); err == nil && key.Has(Public) {
+			found = c.Suites.withoutWithdrawn(found, *path)
 			add(key.Name, digestOfCases(found))
 		}
 	}

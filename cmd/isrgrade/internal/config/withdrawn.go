@@ -20,7 +20,7 @@ type Withdrawals struct {
 	Withdrawn []string `json:"withdrawn,omitempty"`
 }
 
-// withdrawnIn returns the paths of the withdrawn cases of a students' folder.
+// withdrawnIn returns the absolute paths of the withdrawn cases of a students' folder.
 func withdrawnIn(folder string) map[string]bool {
 	const maxRecordSize = 16 * inputfile.MiB
 	name := filepath.Join(folder, RecordName)
@@ -32,7 +32,7 @@ func withdrawnIn(folder string) map[string]bool {
 	_ = json.Unmarshal(text, &record) // Without a record, every case counts.
 	paths := map[string]bool{}
 	for _, path := range record.Withdrawn {
-		paths[filepath.Join(folder, path)] = true
+		paths[Absolute(filepath.Join(folder, path))] = true
 	}
 	return paths
 }
@@ -40,9 +40,14 @@ func withdrawnIn(folder string) map[string]bool {
 // load returns the cases in dir that are not withdrawn, or the built-in ones if dir is empty.
 func (s *Suites) load(track *cases.Track, dir string) ([]cases.Case, error) {
 	found, err := s.Store.load(track, dir)
+	return s.withoutWithdrawn(found, dir), err
+}
+
+// withoutWithdrawn removes the withdrawn cases from those that were loaded from dir.
+func (s *Suites) withoutWithdrawn(found []cases.Case, dir string) []cases.Case {
 	if s.studentsFolder == "" || dir == "" {
-		return found, err
+		return found
 	}
 	isWithdrawn := withdrawnIn(s.studentsFolder)
-	return slices.DeleteFunc(found, func(c cases.Case) bool { return isWithdrawn[filepath.Join(dir, c.Name)] }), err
+	return slices.DeleteFunc(found, func(c cases.Case) bool { return isWithdrawn[Absolute(filepath.Join(dir, c.Name))] })
 }

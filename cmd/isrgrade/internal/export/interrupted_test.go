@@ -24,6 +24,9 @@ func TestTheNextUpdateCompletesOneThatWasKilled(t *testing.T) {
 		record, readErr := os.ReadFile(filepath.Join(whole, RecordName))
 		err = errors.Join(err, wholeErr, readErr)
 		err = errors.Join(err, writeFile(filepath.Join(killed, outfile.Staged(RecordName)), plainFile("", record)))
+		if placed > 0 { // Files are removed first.
+			err = errors.Join(err, os.Remove(filepath.Join(killed, "cases", "a.trace")))
+		}
 		for i, name := range names {
 			path := outfile.Staged(name)
 			if i < placed {
@@ -37,6 +40,9 @@ func TestTheNextUpdateCompletesOneThatWasKilled(t *testing.T) {
 		changes, err := update(killed, third)
 		if got := contentOf(t, killed); err != nil || !changes.Plan.IsComplete() || !maps.Equal(got, third) {
 			t.Errorf("killed after %d files: got %v, %+v and %v, want %v", placed, got, changes, err, third)
+		}
+		if d, _ := OpenDestination(killed, "student"); len(d.record.Files) != len(third) {
+			t.Errorf("killed after %d files: the record has %v", placed, d.record.Files)
 		}
 	}
 }

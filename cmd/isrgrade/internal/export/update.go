@@ -69,6 +69,11 @@ func (d Destination) nextRecord(states []fileState, rules policy, flags map[stri
 	next := d.record
 	next.Flags, next.Files = maps.Clone(next.Flags), maps.Clone(next.Files)
 	next.Flags[d.Kind] = flags
+	// A case that is gone and not wanted has no state. A killed update may have removed it.
+	maps.DeleteFunc(next.Files, func(name string, _ recordedFile) bool {
+		_, exists := d.read(name)
+		return CaseFolder(name) != "" && !exists
+	})
 	for _, state := range states {
 		delete(next.Files, state.name)
 		if entry, isRecorded := state.recordAfter(rules.action(state)); isRecorded {
