@@ -68,6 +68,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
+	if !request.IsPercent && request.Adjustment.Number() != 0 {
+		if err := setup.CheckTotalApplied(out); err != nil {
+			return err
+		}
+	}
 	effects, done, err := class.RecordDecision(out, request, config.FindTrack)
 	if err != nil {
 		return exit.ClassError(err)

@@ -16,10 +16,51 @@ import (
 // CheckSettingsApplied returns an error if the scores in an output folder are not those that the assignment now gives,
 // because its settings file or its cases were written or edited after the last batch.
 func CheckSettingsApplied(out string) error {
+	e, err := findEdits(out)
+	if err != nil {
+		return err
+	}
+	if len(e.keys) > 0 {
+		const text = `%s has settings that the scores in %s do not have yet (%s); ` +
+			`to apply them, %s; to keep the scores, run batch with --config ""`
+		advice := attention.BatchAdvice(e.file)
+		return usage.Errorf(text, textfmt.Visible(e.file.Path), out, config.KeyNames(e.keys), advice)
+	}
+	if e.isOld {
+		return nil
+	}
+	if folder := config.ChangedCases(out, e.stored, e.relocated); folder != "" {
+		const text = "the cases in %s have changed since %s was graded; run batch again"
+		return usage.Errorf(text, textfmt.Visible(folder), out)
+	}
+	return nil
+}
+
+// CheckTotalApplied returns an error if the assignment's points were edited after the last batch. A number of points
+// could then be of the old total or of the new one.
+func CheckTotalApplied(out string) error {
+	e, err := findEdits(out)
+	if err != nil || !slices.ContainsFunc(e.keys, func(key config.Key) bool { return key.Name == manifest.TotalKey }) {
+		return err
+	}
+	const text = "%s sets another total, but the scores in %s are still of %s points, so nothing is decided; " +
+		"first %s, or give a percentage, such as 10%%"
+	return usage.Errorf(text, textfmt.Visible(e.file.Path), out, e.stored.Total(), attention.BatchAdvice(e.file))
+}
+
+// edits holds what has happened to the settings of an output folder since its last batch.
+type edits struct {
+	file              manifest.ConfigFile // the assignment's settings file, where it is now
+	keys              []config.Key        // see editedKeys
+	stored, relocated config.Config       // the settings of that batch, with their old paths and their present ones
+	isOld             bool                // the folder is of a release that stored too little to compare the cases
+}
+
+func findEdits(out string) (edits, error) {
 	memory := class.Recall(out)
 	last, err := LastConfig(out, memory)
 	if err != nil { // The first releases stored no settings.
-		return nil
+		return edits{isOld: true}, nil
 	}
 	stored, read := last, memory.ConfigFile()
 	// A copy of the assignment's folder is judged by its own files.
@@ -42,19 +83,7 @@ func CheckSettingsApplied(out string) error {
 	}
 	last.Overrides = memory.Overrides()
 	keys, err := editedKeys(read, last, flags)
-	if err != nil {
-		return err
-	}
-	if len(keys) > 0 {
-		const text = `%s has settings that the scores in %s do not have yet (%s); ` +
-			`%s, or with --config "" to keep the scores`
-		return usage.Errorf(text, textfmt.Visible(read.Path), out, config.KeyNames(keys), attention.BatchAdvice(read))
-	}
-	if folder := config.ChangedCases(out, stored, last); folder != "" && !isOld {
-		const text = "the cases in %s have changed since %s was graded; run batch again"
-		return usage.Errorf(text, textfmt.Visible(folder), out)
-	}
-	return nil
+	return edits{file: read, keys: keys, stored: stored, relocated: last, isOld: isOld}, err
 }
 
 // editedKeys returns the keys on which a score depends, and that a file now sets differently from a run with the
