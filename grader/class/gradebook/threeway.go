@@ -105,7 +105,8 @@ func (f *filler) nextBase(r *row) uploaded.Base {
 	}
 	// A sheet that is being filled may be an old download. Its cell therefore becomes the new base only if there is no base
 	// yet, or if the cell has a grade that the base lacks. A sheet that is being verified is taken to be current.
-	isNews := f.verifies || len(base) == 0 || base.IsChanged(cell)
+	// A grade that the platform has converted to a new maximum is news too: its old number would now be a typed grade.
+	isNews := f.verifies || len(base) == 0 || base.IsChanged(cell) || cell.HasOtherMaximum(base[0])
 	switch {
 	case r.state == neitherChanged && isNews && cell.Text == "":
 		cell.IsForeign = cell.Points != nil && !base.MayReplace(cell)
@@ -150,7 +151,10 @@ func (f *filler) advise(d *Difference, r *row) {
 		d.Why = strings.TrimPrefix(r.why+"; "+earlier, "; ")
 	} else if d.IsChanged && r.state != foreign && r.person.Base[0].Points != nil {
 		known := r.person.Base[0]
-		d.Known = f.formatPoints(result.Scale(*known.Points, known.Max, f.sheetMax.points))
+		d.Known = f.formatPoints(*known.Points)
+		if known.HasOtherMaximum(f.grade(r.cell)) { // The platform may or may not have converted it.
+			d.Known += " of " + f.formatPoints(known.Max)
+		}
 	}
 }
 

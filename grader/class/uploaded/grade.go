@@ -51,6 +51,19 @@ func (g Grade) shows(earlier Grade) bool {
 	return g.Agrees(*earlier.Points, earlier.Max)
 }
 
+// keeps reports whether g is an earlier grade that nobody has edited. When a column gets another maximum, a platform
+// either converts its grades or leaves their numbers as they are.
+func (g Grade) keeps(earlier Grade) bool {
+	unconverted := earlier
+	unconverted.Max = g.Max
+	return g.shows(earlier) || g.shows(unconverted)
+}
+
+// HasOtherMaximum reports whether the maxima of both grades are known, and differ.
+func (g Grade) HasOtherMaximum(other Grade) bool {
+	return g.Max > 0 && other.Max > 0 && g.Max != other.Max
+}
+
 // IsZero reports whether the cell has 0 points.
 func (g *Grade) IsZero() bool { return g != nil && g.Points != nil && *g.Points == 0 }
 
@@ -75,11 +88,11 @@ func (b Base) IsChanged(cell Grade) bool {
 }
 
 // Has reports whether the cell holds one of the grades in the base.
-func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.shows) }
+func (b Base) Has(cell Grade) bool { return slices.ContainsFunc(b, cell.keeps) }
 
 // MayReplace reports whether "grades fill" wrote the cell's grade, or was told to replace it.
 func (b Base) MayReplace(cell Grade) bool {
-	return slices.ContainsFunc(b, func(known Grade) bool { return !known.IsForeign && cell.shows(known) })
+	return slices.ContainsFunc(b, func(known Grade) bool { return !known.IsForeign && cell.keeps(known) })
 }
 
 // HasWritten reports whether the base has any grade that "grades fill" wrote.
@@ -90,7 +103,7 @@ func (b Base) HasWritten() bool {
 // HasSurvived reports whether the cell still has the old grade that "grades fill" last replaced. Then either the filled sheet
 // was not uploaded, or the platform has undone the change, as a late policy does.
 func (b Base) HasSurvived(cell Grade) bool {
-	return len(b) > 1 && cell.Points != nil && cell.shows(b[1])
+	return len(b) > 1 && cell.Points != nil && cell.keeps(b[1])
 }
 
 // HasUnseenZero reports whether "grades fill" last wrote a zero, which no sheet has shown since.
@@ -100,7 +113,7 @@ func (b Base) HasUnseenZero() bool { return len(b) > 1 && b[0].IsZero() }
 // "grades fill" does not overwrite it. If nothing else remains, the result holds one empty grade, because an empty base would
 // mean that nothing is known.
 func (b Base) Protected(cell Grade) Base {
-	others := slices.DeleteFunc(slices.Clone(b), cell.shows)
+	others := slices.DeleteFunc(slices.Clone(b), cell.keeps)
 	if len(others) == 0 {
 		return Base{{}}
 	}
