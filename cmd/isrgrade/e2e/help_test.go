@@ -73,7 +73,7 @@ func TestHelpAndTheManualHaveTheSameFlags(t *testing.T) {
 		manual += string(text)
 	}
 	app := rootcmd.New(&console.Console{})
-	known := map[string]bool{"help": true, "version": true, "array": true, "git-dir": true} // two are Slurm's and Git's
+	known := map[string]bool{"help": true, "version": true, "git-dir": true} // The last one is Git's.
 	for commands := []*cli.Command{{Flags: app.Flags, Subcommands: app.Commands}}; len(commands) > 0; commands = commands[1:] {
 		commands = append(commands, commands[0].Subcommands...)
 		for _, flag := range commands[0].VisibleFlags() {
