@@ -169,3 +169,35 @@ func TestAScriptPrintsTheSameInTheSandboxAsByHand(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyTheScriptOfAnInterpreterGetsAnAbsolutePath(t *testing.T) {
+	root := folder(t, files{"leader": "#!/bin/sh\n", "data": ""})
+	t.Chdir(root)
+	for _, test := range []struct{ situation, command, last string }{
+		{"a script", "sh -e leader", filepath.Join(root, "leader")},
+		{"only flags", "sh -e", "-e"},
+		{"code on the command line", "sh -c true", "true"},
+		{"a module with the name of a file", "sh -m leader", "leader"},
+		{"the argument of the user's program", "./leader data", "data"},
+	} {
+		argv := prepare(t, noRunRunner{t}, toolchain.Submission{Command: strings.Fields(test.command)}).Spec.Argv
+		if argv[len(argv)-1] != test.last {
+			t.Errorf("%s: got %q, want %q at the end", test.situation, argv, test.last)
+		}
+	}
+}
+
+func TestOnlyAShellScriptInTheCurrentFolderMayReadWhatItNames(t *testing.T) {
+	const script = "cat ./private/key.txt\n"
+	root := folder(t, files{
+		"lab/private/key.txt": "", "lab/bin/run.sh": script, "other/run.sh": script,
+		"lab/bin/run.py": `open("../private/key.txt")`,
+	})
+	t.Chdir(filepath.Join(root, "lab"))
+	for file, want := range map[string]bool{"bin/run.sh": true, "../other/run.sh": false, "bin/run.py": false} {
+		read := prepare(t, noRunRunner{t}, toolchain.Submission{Command: []string{"sh", file}}).Spec.Read
+		if slices.ContainsFunc(read, func(path string) bool { return strings.HasSuffix(path, "key.txt") }) != want {
+			t.Errorf("%s may read %q", file, read)
+		}
+	}
+}

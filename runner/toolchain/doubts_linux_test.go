@@ -63,6 +63,8 @@ func TestWhenCMakeBuildsAProgram(t *testing.T) {
 		{"both fail, and the sources are listed", plain + "#UNBUILDABLE", "TYPO", with, "direct typo", ""},
 		{"a typo in an invalid project", other + "#INVALID", "TYPO", with, "direct typo", "CMake could not build"},
 		{"a generated header in one", other + "#INVALID", "GENERATED", with, "cmake configure", ""},
+		{"CMake is missing, and would add nothing", plain, "TYPO", without, "direct typo", ""},
+		{"CMake is missing, and has macros", defines, "TYPO", without, "direct typo", "CMake is not installed"},
 		{"a typo, and CMake is missing", other, "TYPO", without, "direct typo", "CMake is not installed"},
 	} {
 		t.Run(test.name, func(t *testing.T) {

@@ -40,6 +40,23 @@ func TestCompileErrorNotesTheMissingNetwork(t *testing.T) {
 	}
 }
 
+func TestCompileErrorAdvisesRenamingOnlyIfACapitalCIsLinkedAsC(t *testing.T) {
+	for language, want := range map[string]bool{"C": true, "C++": false} {
+		failure := toolchain.CompileError{Language: language, Command: []string{"cc", "main.C"}}
+		if got := failure.Note(); strings.Contains(got, "Rename") != want {
+			t.Errorf("%s: got the note %q", language, got)
+		}
+	}
+}
+
+func TestABuildThatTakesTooLongIsNotBlamedOnAnOldVersion(t *testing.T) {
+	failure := toolchain.CompileError{Language: "Java", Version: "javac 17.0.11"}
+	failure.Outcome.Ending = runner.WallLimit
+	if got := failure.CourseNote(); got != "" {
+		t.Errorf("got the note %q", got)
+	}
+}
+
 func TestCompileErrorNotesANewerVersionInTheCourse(t *testing.T) {
 	for _, test := range []struct{ language, version, want string }{
 		{"Python", "Python 3.9.2", "Python 3.14"},

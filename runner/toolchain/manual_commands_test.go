@@ -3,8 +3,10 @@ package toolchain
 import (
 	"errors"
 	"os"
+	"strings"
 	"testing"
 
+	"isrgrade/runner"
 	"isrgrade/runner/toolchain/internal/fileinfo"
 )
 
@@ -29,6 +31,37 @@ func TestAPrintedBuildReplacesOnlyAnExecutable(t *testing.T) {
 	for stem, want := range wants {
 		if got := outputName(stem); got != want {
 			t.Errorf("outputName(%q) = %q, want %q", stem, got, want)
+		}
+	}
+}
+
+func TestWhichCommandRunsAProgramByHand(t *testing.T) {
+	files := map[string]string{"main.py": "", "isr/main.py": "", "main.go": "", "cmd/main.go": ""}
+	for _, test := range []struct {
+		situation, language, main, argv string
+		hasPath, callsScript            bool
+		want                            string
+	}{
+		{"a script", "Python", "main.py", "python3 main.py", false, false, "main.py"},
+		{"one with a search path", "Python", "main.py", "python3 main.py", true, false, "main.py"},
+		{"one with the argument -m", "Python", "main.py", "python3 main.py -m", false, false, "main.py"},
+		{"a module", "Python", "isr/main.py", "python3 -m isr.main", true, false, "-m isr.main"},
+		{"a module whose copy was moved", "Python", "hw/main.py", "python3 -m hw.main", true, false, ""},
+		{"a project's script", "Python", "main.py", "python3 main.py", false, true, "import main as m; m.run()"},
+		{"a file of Go", "Go", "main.go", "main", false, false, "go run main.go"},
+		{"a package of Go", "Go", "cmd", "main", false, false, "run ./cmd"},
+	} {
+		b := builtFrom(t, test.language, test.main, files).build
+		t.Chdir(b.dir.Src)
+		b.recipe.OriginalDir, b.recipe.Language.ScriptFunction = ".", "run"
+		b.callsScript = test.callsScript
+		spec := runner.Spec{Argv: strings.Fields(test.argv)}
+		if test.hasPath {
+			spec.Env = []string{"PYTHONPATH=" + b.dir.Src}
+		}
+		got := strings.Join(b.manualCommands(spec).Run, " ")
+		if !strings.HasSuffix(got, test.want) || test.want == "" && got != "" {
+			t.Errorf("%s: got %q, want %q at the end", test.situation, got, test.want)
 		}
 	}
 }

@@ -100,6 +100,9 @@ func TestAVariantIsTriedOnlyIfItCanChangeTheOutput(t *testing.T) {
 			t.Errorf("%s: got %q", source, got)
 		}
 	}
+	if got := builtFrom(t, "TypeScript", "main.ts", nil).Variants(); len(got) != 1 {
+		t.Errorf("TypeScript has the variants %q, want tsx", got)
+	}
 	if command := (Prepared{}); command.Variants() != nil || command.NeedsVariant("", nil) || command.HasDebugBuild() {
 		t.Error("a command has another build")
 	}
@@ -153,5 +156,70 @@ func TestAnInstalledCopyOfALibraryIsNotTheStudentsOwnModule(t *testing.T) {
 		if got := libraryNote(p.Root, p.Root, filepath.Join(p.Root, "main.py")); len(got) != want {
 			t.Errorf("with %s: got %q", file, got)
 		}
+	}
+}
+
+func TestWhichLibrariesAScriptOfNodeLoads(t *testing.T) {
+	p := builtFrom(t, "JavaScript", "", map[string]string{
+		"main.js":                      "require('lodash')\nrequire('./node_modules/lodash/index.js')\n",
+		"node_modules/lodash/index.js": "require('inner')\n", "node_modules/lodash/lodash.js": "",
+	})
+	got := libraryNote(p.Root, p.Root, filepath.Join(p.Root, "main.js"))
+	if len(got) != 1 || !strings.Contains(got[0], `"lodash"`) || strings.Contains(got[0], "inner") {
+		t.Errorf("got %q, want a note on lodash alone", got)
+	}
+}
+
+func TestWhichScriptIsGradedOnAMachineWithoutTypeScript(t *testing.T) {
+	p := preparer{tools: NewTools("")}
+	p.Finder = p.tools.finder
+	built := builtFrom(t, "JavaScript", "isr.js", map[string]string{"isr.js": "a", "isr.ts": "a"}).build
+	built.recipe.TypeScriptRecipe = &recipe.Recipe{Language: lang.TypeScript(), Sources: []string{"isr.ts"}}
+	chosen, doubt, _ := p.chooseScript(t.Context(), built.dir, built.recipe)
+	if chosen.Sources[0] != "isr.js" || !strings.Contains(doubt, "needs tsx") {
+		t.Errorf("with tsc's output: got %q, with the doubt %q", chosen.Sources, doubt)
+	}
+	if _, doubt, _ := p.chooseScript(t.Context(), built.dir, *built.recipe.TypeScriptRecipe); doubt != "" {
+		t.Errorf("JavaScript was left out: got the doubt %q", doubt)
+	}
+}
+
+func TestAGoModuleAboveTheCopyAddsNoSources(t *testing.T) {
+	p := builtFrom(t, "Go", "hw/main.go", map[string]string{
+		"go.mod": "module isr\n", "hw/main.go": "package main\nimport \"isr/log\"\n", "log/a.go": "",
+	})
+	p.Root = filepath.Join(p.Root, "hw")
+	p.Folder = p.Root
+	if files, packages := p.goSources(); len(files) != 1 || packages != nil {
+		t.Errorf("got %q and %q", files, packages)
+	}
+}
+
+func TestOnlyAScriptOfPythonsProjectCanBeCalled(t *testing.T) {
+	plain, project := builtFrom(t, "Python", "", nil).build, builtFrom(t, "Python", "", nil).build
+	project.recipe.Language.ScriptFunction = "main"
+	for build, want := range map[*buildState]bool{nil: false, plain: false, project: true} {
+		if (Compiled{build: build}).HasScript() != want {
+			t.Errorf("%+v has a script: %t", build, !want)
+		}
+	}
+}
+
+func TestOnlyTheRequestedOneOfSeveralProductsIsListed(t *testing.T) {
+	for requested, want := range map[string]string{"": "Main Leader", "leader": "Leader", "other": "Main Leader"} {
+		b := builtFrom(t, "Java", "", nil).build
+		b.recipe.RequestedProduct = requested
+		b.recipe.Language.FindProducts = func(workspace.Dir) ([]string, error) { return []string{"Main", "Leader"}, nil }
+		if got, err := b.findProducts(); err != nil || strings.Join(got.names, " ") != want {
+			t.Errorf("%q: got %q (%v), want %s", requested, got.names, err, want)
+		}
+	}
+}
+
+func TestAProgramThatCargoBuildsIsNotRebuiltByItself(t *testing.T) {
+	p := builtFrom(t, "Rust", "main.rs", nil)
+	p.build.recipe.Language.Build = "{cargo} build"
+	if syntax, _ := p.EditableSources(); syntax != nil || p.HasDebugBuild() {
+		t.Errorf("it can be edited: %t; it has a debug build: %t", syntax != nil, p.HasDebugBuild())
 	}
 }

@@ -1,6 +1,8 @@
 package classpage
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,6 +61,77 @@ func TestOnlyStudentsOfTheSameNameShowTheirID(t *testing.T) {
 	for id, want := range map[string]bool{"1": true, "2": true, "3": false, "bo": false, "5": true} {
 		if got := strings.Contains(page, "(<bdi>"+id+"</bdi>)"); got != want {
 			t.Errorf("the id %s is shown: %t", id, got)
+		}
+	}
+}
+
+func TestWhichScoresAreMarkedAsChanged(t *testing.T) {
+	type summary = attention.Summary
+	measured := new(result.Points(8000))
+	for _, test := range []struct {
+		situation string
+		summary   summary
+		want      string
+	}{
+		{"nobody has decided", summary{Program: "a.c", Score: 8000}, ""},
+		{"points for an oral exam", summary{PointsSet: true}, "set by hand"},
+		{"the grader has failed", summary{Program: "a.c", Verdict: result.JudgeError}, ""},
+		{"points after that", summary{Program: "a.c", Verdict: result.JudgeError, PointsSet: true}, "set by hand"},
+		{"other points", summary{Program: "a.c", PointsSet: true, GradedScore: measured}, "measured 80"},
+		{"the same points", summary{Program: "a.c", PointsSet: true, GradedScore: measured, Score: 8000}, ""},
+	} {
+		if got := adjustment(test.summary); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+	}
+}
+
+func TestTheFirstFindingStandsInOnlyForAnUnnamedMistake(t *testing.T) {
+	named := []attention.ClaimedMistake{{ID: "no-shrink", Certain: true}}
+	for _, test := range []struct {
+		summary attention.Summary
+		want    []tag
+	}{
+		{attention.Summary{}, nil},
+		{attention.Summary{FirstFinding: "crashes"}, []tag{"crashes"}},
+		{attention.Summary{FirstFinding: "crashes", Mistakes: named}, []tag{"no-shrink"}},
+	} {
+		if got := faultIDs(test.summary); !slices.Equal(got, test.want) {
+			t.Errorf("got %q, want %q", got, test.want)
+		}
+	}
+}
+
+func TestOnlyAStudentWithoutASubmissionIsShownAsMissing(t *testing.T) {
+	got := missingViews(attention.Index{
+		Summaries: []attention.Summary{{ID: "ada", Program: "a.c"}, {ID: "cy", PointsSet: true}},
+		Roster: &students.RosterGaps{
+			Missing: []students.Person{{ID: "ben"}, {ID: "cy"}}, Unknown: []students.Person{{ID: "stranger"}},
+		},
+	})
+	if len(got) != 1 || !strings.HasPrefix(got[0].Name, "ben") {
+		t.Errorf("got %+v, want only ben", got)
+	}
+}
+
+func TestOnlyALongConcernOfALongListIsFolded(t *testing.T) {
+	for _, test := range []struct{ unbuilt, unjudged, want int }{{3, 0, 0}, {9, 0, 1}, {9, 2, 1}} {
+		var index attention.Index
+		for i := range test.unbuilt + test.unjudged {
+			summary := attention.Summary{ID: fmt.Sprint("s", i), Program: "a.c", Verdict: result.CompileFailed}
+			if i >= test.unbuilt {
+				summary.Verdict = result.JudgeError
+			}
+			index.Summaries = append(index.Summaries, summary)
+		}
+		folded := 0
+		for _, view := range concernViews(attention.NeedsAttention(index), nil) {
+			if view.IsFolded {
+				folded++
+			}
+		}
+		if folded != test.want {
+			t.Errorf("%+v: %d concerns are folded", test, folded)
 		}
 	}
 }

@@ -19,9 +19,13 @@ func TestClassClustersOnlyUnexplainedFailures(t *testing.T) {
 	certain, likely := attention.ClaimedMistake{ID: "m", Certain: true}, attention.ClaimedMistake{ID: "m"}
 	accepted := attention.Summary{Verdict: result.Accepted, Fingerprint: "ok"}
 	broken := attention.Summary{Verdict: result.CompileFailed}
+	described, misprinted := wrongSummary("e"), wrongSummary("f")
+	described.Behavior = make([]result.Behavior, 1)
+	misprinted.IfFixed = "100 without the prompt"
 	clusters := unexplainedClusters([]attention.Summary{
 		wrongSummary("a"), wrongSummary("b"), wrongSummary("a", likely), wrongSummary("c", certain), wrongSummary("c", certain),
 		accepted, accepted, broken, broken, wrongSummary("d"), wrongSummary("d"), wrongSummary("d"),
+		described, described, misprinted, misprinted,
 	})
 	if len(clusters) != 2 {
 		t.Fatalf("want the clusters d and a, got %+v", clusters)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"isrgrade/grader/class/decision"
 	"isrgrade/grader/class/journal"
@@ -85,6 +86,46 @@ func TestNobodyWaitsForABatch(t *testing.T) {
 	})
 	if !errors.As(err, new(*BusyError)) {
 		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestACommandWaitsForADecisionThatWritesTheReports(t *testing.T) {
+	f, second := folderWith(t, nil), make(chan error)
+	err := f.Change(func(w *Writer) error {
+		if err := errors.Join(w.Set(Deciding), w.Set(Unfinished)); err != nil {
+			t.Fatal(err)
+		}
+		go func() { second <- f.Change(decide("ada")) }()
+		time.Sleep(20 * time.Millisecond) // The second command should meet the lock, but must succeed in any case.
+		return nil
+	})
+	if err := errors.Join(err, <-second); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestOnlyAnIntactCheckpointCanUndoARun(t *testing.T) {
+	for _, test := range []struct {
+		situation string
+		stored    *Checkpoint
+		want      bool
+	}{
+		{"a run was interrupted", &Checkpoint{}, true},
+		{"none was", nil, false},
+		{"the journal has lost results since", &Checkpoint{JournalSize: 100}, false},
+	} {
+		err := folderWith(t, nil).Change(func(w *Writer) (err error) {
+			if test.stored != nil {
+				err = writeJSON(w.path(checkpointFile), test.stored)
+			}
+			if _, found := w.StoredCheckpoint(); found != test.want {
+				t.Errorf("%s: a checkpoint is found: %t", test.situation, found)
+			}
+			return err
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
 	}
 }
 

@@ -21,6 +21,7 @@ func TestWhichFoldersAreOutputFolders(t *testing.T) {
 	}{
 		{"an empty folder", nil, false, false, false},
 		{"a run", files{"state/run.json": aRun, "results.csv": "", ".DS_Store": ""}, true, false, true},
+		{"one with a rescued edit", files{"state/run.json": aRun, "results-edited-1.csv": ""}, true, false, true},
 		{"a run that was killed at once", files{"state/journal.jsonl": ""}, true, false, true},
 		{"a journal of something else", files{"state/journal.jsonl": "{}\n"}, false, true, false},
 		{"a folder with the journal's name", files{"state/journal.jsonl/a": ""}, false, true, false},
@@ -113,5 +114,13 @@ func TestThePagesArePrivateInAFolderThatOthersCanRead(t *testing.T) {
 	info, err := os.Stat(filepath.Join(string(f), PageFolder))
 	if err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o700 {
 		t.Errorf("got %v, %v", info, err)
+	}
+}
+
+func TestOnlyTheRunOfAnEarlierReleaseIsConverted(t *testing.T) {
+	for text, want := range map[string]bool{aRun: true, `{"schema": "` + currentSchema() + `"}`: false, "{": false} {
+		if folderWith(t, files{"state/run.json": text}).IsOlder() != want {
+			t.Errorf("%s is older: %t", text, !want)
+		}
 	}
 }

@@ -11,6 +11,8 @@ const (
 	canvasRoster = "Name,ID,SIS Login ID\nAda Ash,1,ada\nBen Birch,2,ben\n"
 	groupsSheet  = "Identifier,Full name,Group,Maximum Grade\nParticipant 1,Ada Ash,Red,100\nParticipant 2,B,Blue,100\n"
 	blindSheet   = "Identifier,Group,Maximum Grade\nParticipant 1,Red,100\nParticipant 2,Blue,100\n"
+	numberLogins = "Student ID,Username,Name\n7,ada,Ada Ash\n8,7,Ben Birch\n"
+	attempt      = "_attempt_2026-03-01-10-00-00_main.c"
 )
 
 func TestWhichRowASubmissionBelongsTo(t *testing.T) {
@@ -42,6 +44,13 @@ func TestWhichRowASubmissionBelongsTo(t *testing.T) {
 		{"a member of its group", canvasRoster, member("ben", "red_1_17_main.c"), "[1]"},
 		{"Canvas, and another numbering", plainRoster, named("1", "zinnzoe_1_17_main.c"), "[]"},
 		{"a group in such a list", plainRoster, named("1", "red_team_1_17_main.c"), "[0]"},
+		{"a group whose name ends in a number", canvasRoster, named("x", "team_7_2_17_main.c"), "[1]"},
+		{"a member of such a group", canvasRoster, member("ben", "team_2_1_17_main.c"), "[1]"},
+		{"a file that is named like Canvas's", canvasRoster, named("ben", "notes_1_17_main.c"), "[1]"},
+		{"one with more numbers", plainRoster, named("ada", "week_2_1_17_main.c"), "[0]"},
+
+		{"Blackboard, with a login like another's id", numberLogins, named("7", "Lab_7"+attempt), "[1]"},
+		{"a member of its group", numberLogins, member("8", "Lab_Red"+attempt), "[1]"},
 
 		{"Moodle's group", groupsSheet, named("1", "Blue_1_assignsubmission_file"), "[1]"},
 		{"a member of it", groupsSheet, member("1", "Blue_1_assignsubmission_file"), "[0]"},
@@ -50,6 +59,16 @@ func TestWhichRowASubmissionBelongsTo(t *testing.T) {
 		{"an unknown number", groupsSheet, named("9", "Zoe Zinn_9_assignsubmission_file"), "[]"},
 		{"blind marking", blindSheet, named("1", "Participant_1_assignsubmission_file"), "[0]"},
 		{"an unknown group there", blindSheet, named("1", "Green_1_assignsubmission_file"), "[]"},
+		{"a roster without names", "ID,Group\n1,Red\n2,Red\n", named("1", "Ada Ash_1_assignsubmission_file"), "[0]"},
+		{
+			"a worksheet without names or groups", strings.Replace(blindSheet, "Group", "Status,Grade", 1),
+			named("1", "Ada Ash_1_assignsubmission_file"), "[0]",
+		},
+		{
+			"a group that is named after her", strings.Replace(groupsSheet, "Blue", "Ada Ash", 1),
+			named("1", "Ada Ash_1_assignsubmission_file"), "[0]",
+		},
+		{"a first name like a whole name", plainRoster, named("2", "Janli Smith_2_assignsubmission_file"), "[]"},
 		{
 			"blind marking in German", strings.ReplaceAll(blindSheet, "Participant", "Teilnehmer"),
 			named("1", "Teilnehmer_1_assignsubmission_file"), "[0]",
@@ -63,6 +82,93 @@ func TestWhichRowASubmissionBelongsTo(t *testing.T) {
 		if got := fmt.Sprint(match.Students); got != test.want {
 			t.Errorf("%s: got %+v, want the rows %s", test.name, match, test.want)
 		}
+	}
+}
+
+func TestALateCloneIsReadLikeThoseOfTheClass(t *testing.T) {
+	clone := func(id, name string) Author { return Author{ID: id, DownloadName: name} }
+	for _, test := range []struct {
+		name          string
+		earlier, late Author
+		want          string
+	}{
+		{"another clone has its short id", clone("li", "hw-jan-li"), clone("hw-li", "hw-li"), "[2]"},
+		{"another clone has its prefix", clone("ada", "hw-ada"), clone("hw-li", "hw-li"), "[2]"},
+		{"the others have another prefix", clone("ada", "lab-ada"), clone("hw-li", "hw-li"), "[]"},
+		{"it has a longer prefix and login", clone("ada", "hw-ada"), clone("li", "hw-2-jan-li"), "[1]"},
+	} {
+		match := read(t, plainRoster).Matcher([]Author{test.earlier}).Match(test.late)
+		if got := fmt.Sprint(match.Students); got != test.want {
+			t.Errorf("%s: got %+v, want the rows %s", test.name, match, test.want)
+		}
+	}
+}
+
+func TestTheWorksheetIsAdvisedOnlyIfAGroupMayBeMissing(t *testing.T) {
+	for _, test := range []struct {
+		situation, list, name string
+		want                  bool
+	}{
+		{"an unknown name in a roster", plainRoster, "Red Team", true},
+		{"a middle name in a roster", plainRoster, "Ada May Ash", false},
+		{"the list has the groups already", groupsSheet, "Green Team", false},
+	} {
+		author := Author{ID: "1", DownloadName: test.name + "_1_assignsubmission_file"}
+		if note := read(t, test.list).Matcher(nil).Match(author).Note; strings.Contains(note, "Group") != test.want {
+			t.Errorf("%s: got the note %q", test.situation, note)
+		}
+	}
+}
+
+func TestHowToMakeAnUnmatchedSubmissionCount(t *testing.T) {
+	const list = "ID,Username,Name\n1,ada,Ada Ash\n2,,Ben Birch\n3,cy,Cy Cedar\n"
+	const ofSakai = "Ash, Ada(9)"
+	for _, test := range []struct {
+		situation, classID string
+		author             Author
+		want               string
+	}{
+		{"the class uses logins", "cy", Author{ID: "ada_v2", DownloadName: "ada_v2.c"}, "rename it to ada.c"},
+		{"the class uses numbers", "3", Author{ID: "ada_v2", DownloadName: "ada_v2.c"}, "rename it to 1.c"},
+		{"he has no login", "cy", Author{ID: "ben_birch", DownloadName: "ben_birch.c"}, "rename it to 2.c"},
+		{"a file with a name inside", "cy", Author{ID: "x", Name: "Ada Ash", DownloadName: "x.c"}, "to ada.c"},
+		{"a platform has named it", "cy", Author{ID: "9", Name: "Ada Ash", DownloadName: ofSakai}, "a roster"},
+		{
+			"a platform has put its id first", "cy",
+			Author{ID: "41", Name: "Ada Ash", DownloadName: "41-62 - Ada Ash - Mar 1, 2026 930 AM"}, "a roster",
+		},
+	} {
+		matcher := read(t, list).Matcher([]Author{{ID: test.classID}})
+		if got := matcher.Whose(test.author, func(int) []string { return nil }); !strings.Contains(got, test.want) {
+			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+	}
+}
+
+func TestWhichUnknownColumnsMayHoldIDs(t *testing.T) {
+	for _, test := range []struct {
+		situation, cells string
+		want             bool
+	}{
+		{"everybody has a code", "a1,b2,c3,d4", true},
+		{"some have none yet", "a1,,,d4", true},
+		{"sections were pasted together with their headers", "a1,Code,Code,Code", true},
+		{"many have the same", "a1,a1,b2,b2", false},
+	} {
+		text := "ID,Code\n"
+		for i, cell := range strings.Split(test.cells, ",") {
+			text += fmt.Sprintf("%d,%s\n", i+1, cell)
+		}
+		if got := read(t, text).possibleIDs(1); (got != nil) != test.want {
+			t.Errorf("%s: got the ids %q", test.situation, got)
+		}
+	}
+}
+
+func TestOnlyAnUnknownHeadingIsListedAsUnread(t *testing.T) {
+	got := read(t, "ID,Name,Group,,Room\n1,Ada,Red,x,a\n2,Ben,Red,y,b\n").Headings().Others
+	if fmt.Sprintf("%q", got) != `["Room"]` {
+		t.Errorf("got %q", got)
 	}
 }
 
@@ -112,6 +218,7 @@ func TestAColumnWithAnUnknownHeadingHasIDsOnlyIfItExplainsMoreOfTheClass(t *test
 		{"Name,ID,Group", "aa1 bb2", 0},
 		{"Name,ID,Code", "Ada Ben", 0},
 		{"Student,ID,Code", "aa1 bb2", 0},
+		{"Maximum Grade,Identifier,Code,Status", "aa1 bb2", 0},
 	} {
 		var class []Author
 		for id := range strings.FieldsSeq(test.ids) {

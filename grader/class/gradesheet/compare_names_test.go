@@ -12,6 +12,8 @@ func TestHowANameOnASubmissionComparesWithThatInAList(t *testing.T) {
 		{"Zoë O'Neil", "Zoe May Oneil", nameExtends, true},
 		{"Team 1", "Team 2", nameDiffers, true},
 		{"annaann", "Ann Anna", nameEqual, true},
+		{"annaann", "Anna May Ann", nameExtends, true},
+		{"Zoe Müller", "Zoe May Muller", nameExtends, true},
 		{"Ada King Lovelace", "Ada Lovelace", nameExtends, true},
 		{"lovelaceada", "Ada King Lovelace", nameExtends, true},
 		{"Love Lace Ada", "Ada King Lovelace", nameDiffers, true},

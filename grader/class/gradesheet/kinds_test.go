@@ -91,6 +91,11 @@ func TestTheColumnsOfAWorksheetAreFoundInAnyLanguage(t *testing.T) {
 		},
 		{"comments", unknown + "Osallistuja 1,Ada,5,100,-,\"a\nb\"\nOsallistuja 2,Ben,5,100,-,\"a\nc\"", 2, 3, -1},
 		{"French", "ID,Note,Note maximale\n1,5,100", 1, 2, -1},
+		{"a repeated header", unknown + "Osallistuja 1,Ada,a,5,100,x\n" + unknown, 3, 4, -1},
+		{"a row of averages", unknown + "Osallistuja 1,Ada,a,5,100,x\n,,,5,,", 3, 4, -1},
+		{"logins with numbers", "ID,B,C,D\nadaash 1,Ada,5,100\nbenbirch 2,Ben,5,100", -1, -1, -1},
+		{"a scale beside a maximum", "ID,Grade,Maximum Grade,Scale\nParticipant 1,5,100,x", 1, 2, -1},
+		{"a scale without a grade", "ID,Name,Scale\nParticipant 1,Ada,x", -1, -1, -1},
 		{"a note in English", "ID,Note,Maximum Grade\n1,late,100", -1, 2, -1},
 		{"a note in a roster", "ID,Note\n1,late", -1, -1, -1},
 		{"both titles", "ID,Grade,Note,Note maximale\n1,5,late,100", 1, 3, -1},
@@ -100,6 +105,49 @@ func TestTheColumnsOfAWorksheetAreFoundInAnyLanguage(t *testing.T) {
 		if w.GradeColumn != test.grade || w.MaximumColumn != test.maximum || w.ScaleColumn != test.scale {
 			t.Errorf("%s: got %+v", test.name, w)
 		}
+	}
+}
+
+func TestWhichColumnsOfAWorksheetDecideAZeroOrALock(t *testing.T) {
+	titles := strings.NewReplacer("#", "Grade,Maximum Grade")
+	cells := strings.NewReplacer("#", "5,100", "@", `"1 May 2027, 9:00"`)
+	for _, test := range []struct{ situation, header, row, want string }{
+		{"a remark like a status", "Status,Remark,#", "No submission,Reopened,#", "status 1"},
+		{"a group like a status", "Group,Tila,#", "Reopened,No submission,#", "status 2"},
+		{"the teacher's own column", "Tila,#,Status", "No submission,#,done", "status 1"},
+		{"a lock and a flag", "#,Grade can be changed,Flag", "#,Yes,No", "lock 3"},
+		{"translated due dates", "Status,A,B,C,#", "No submission,@,@,@,#", "due 3"},
+		{"a due date with its title", "Status,Due date,B,C,#", "No submission,@,@,@,#", "due 2"},
+		{"too few columns for due dates", "Status,A,B,#", "No submission,@,@,#", "due -1"},
+		{"a date without a status", "Start,A,B,#", "@,x,y,#", "due -1"},
+		{"only the grade has a date", "#,A,Last modified (grade)", "#,Yes,@", "submitted -1"},
+		{"no date follows the grade", "Start,#", "@,#", "graded -1"},
+		{
+			"an online text that is a dash", "#,A,Last modified (submission),Text,Last modified (grade)",
+			"#,Yes,@,-,@", "graded 6",
+		},
+	} {
+		header, row := titles.Replace(test.header), cells.Replace(test.row)
+		w := read(t, "Identifier,"+header+"\nParticipant 1,"+row+"\nParticipant 2,"+row+"\n").Worksheet
+		got := fmt.Sprintf("status %d, lock %d, due %d, submitted %d, graded %d,",
+			w.statusColumn, w.editableColumn, w.dueColumn, w.DateColumn, w.gradeDateColumn)
+		if !strings.Contains(got, test.want+",") {
+			t.Errorf("%s: got the columns %s want %s", test.situation, got, test.want)
+		}
+	}
+}
+
+func TestFeedbackIsFoundInAWorksheetWhoseColumnsWereMoved(t *testing.T) {
+	l := read(t, "Identifier,Feedback comments,Grade,Maximum Grade,Email address\nParticipant 1,ok,5,100,a@x.edu\n")
+	if !l.IsFeedbackColumn(1) || l.IsFeedbackColumn(4) {
+		t.Error("want the comments to be feedback, and the address not to be")
+	}
+}
+
+func TestTheNamesOfAFrenchWorksheetAreFoundByTheirPosition(t *testing.T) {
+	l := read(t, "ID,Qui,Note,Note maximale\nParticipant 1,Ada Ash,5,100\nParticipant 2,Ben Birch,,100\n")
+	if got := l.Students[0].Name; got != "Ada Ash" {
+		t.Errorf("got the name %q", got)
 	}
 }
 
@@ -124,8 +172,10 @@ func TestWhatAStatusSaysOfLatenessAndOfAZero(t *testing.T) {
 			t.Errorf("%s: is late by %q, and gets no zero because %q", test.status, l.Students[0].Late, why)
 		}
 	}
-	if l := read(t, "ID,Status\n1,active\n"); fmt.Sprint(l.WhyNoZero(l.Students[0])) != "" {
-		t.Error("the status in a plain roster forbids a zero")
+	for _, roster := range []string{"ID,Status\n1,active\n", "ID,Due date\n1,\n2,1 May 2027\n"} {
+		if l := read(t, roster); fmt.Sprint(l.WhyNoZero(l.Students[0])) != "" {
+			t.Errorf("the plain roster %q forbids a zero", roster)
+		}
 	}
 }
 

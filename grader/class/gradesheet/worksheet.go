@@ -73,7 +73,7 @@ func (l *List) findWorksheet() {
 	}
 	// Look for translations of "Grade" only if the maximum's title is translated too. "Note" means a grade in French, but not
 	// in an English sheet.
-	if w.GradeColumn < 0 && w.MaximumColumn >= 0 && w.MaximumColumn != find("maximum grade") {
+	if w.GradeColumn < 0 && w.MaximumColumn != find("maximum grade") {
 		w.GradeColumn = find("bewertung", "note", "calificación", "valutazione", "nota", "cijfer")
 	}
 	if rows := l.participantRows(); len(rows) > 0 {

@@ -78,3 +78,9 @@ func TestAnUpdateSaysIfItLosesTheHiddenSeed(t *testing.T) {
 		})
 	}
 }
+
+func TestACommandThatDrawsNoSeedHasNoHiddenCases(t *testing.T) {
+	if cfg := Resolve(Inputs{Defaults: *parsed(t, "")}); cfg.HasNewSeed() || cfg.Suites.Hidden.Vary {
+		t.Errorf("got %+v, from %v", cfg.Suites.Hidden, cfg.Origin("suites.hidden.seed"))
+	}
+}

@@ -260,3 +260,12 @@ func TestHandedInSettingsDifferExactlyIfTheirCasesDo(t *testing.T) {
 		}
 	}
 }
+
+func TestStoredCasesCloseTheChoiceOfTheEdition(t *testing.T) {
+	if cfg := (editionInputs{stored: 1}).resolve(t); cfg.IsEditionOpen() {
+		t.Error("the edition of an output folder is open")
+	}
+	if open := settingsFile(t, noKey); open.HasOtherEditionThan(settingsFile(t, second)) {
+		t.Error("a file without the key disagrees with one that has it")
+	}
+}

@@ -153,3 +153,63 @@ func TestCheckGivesPointsEvenIfOnlyHiddenCasesHaveAWeight(t *testing.T) {
 		}
 	}
 }
+
+func TestACaseIsWithdrawnOnlyFromTheStudentsFolder(t *testing.T) {
+	track := &defaultTrack().Track
+	builtIn, err := track.BuiltIn()
+	if err != nil {
+		t.Fatal(err)
+	}
+	record := `{"withdrawn": ["cases/a", "` + builtIn[0].Name + `"]}`
+	enterAssignment(t, map[string]string{RecordName: record, "cases/b.trace": caseOfOneStatus})
+	for _, test := range []struct {
+		situation, studentsFolder, dir string
+		want                           int
+	}{
+		{"a student has unpacked an update", ".", "cases", 1},
+		{"the instructor grades beside the record", "", "cases", 2},
+		{"the update has the built-in cases", ".", "", len(builtIn)},
+	} {
+		got, err := (&Suites{studentsFolder: test.studentsFolder}).load(track, test.dir)
+		if err != nil || len(got) != test.want {
+			t.Errorf("%s: got %d cases (%v), want %d", test.situation, len(got), err, test.want)
+		}
+	}
+}
+
+func TestOnlyAStrayFileAmongCasesShouldBeMovedOut(t *testing.T) {
+	const notes = "Remember to add more cases.\n"
+	enterAssignment(t, map[string]string{"cases/notes.txt": notes, "typo/a.trace": caseOfOneStatus + "t=1 STATS\n"})
+	for dir, want := range map[string]bool{"cases": true, "cases/notes.txt": false, "typo": false} {
+		_, _, err := LoadAsWritten(&defaultTrack().Track, dir)
+		if err == nil || strings.Contains(err.Error(), "move it out") != want {
+			t.Errorf("%s: got %v", dir, err)
+		}
+	}
+}
+
+func TestOnlyStudentsSeeTheOwnCasesAsThoseOfTheAssignment(t *testing.T) {
+	cfg := foundSettings(t, "suites: {extra: cases}", "")
+	for _, isPublic := range []bool{false, true} {
+		cfg.isPublic = isPublic
+		parts, err := cfg.Parts(t.Context(), defaultTrack())
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, part := range parts {
+			if (part.Title == InstructorsCases) != (isPublic && part.ID == cases.OwnStage) {
+				t.Errorf("public: %t; the part %s has the title %q", isPublic, part.ID, part.Title)
+			}
+		}
+	}
+}
+
+func TestTooFewEditedCasesMatterOnlyWithAHiddenSeed(t *testing.T) {
+	for hidden, want := range map[string]bool{"": false, ", hidden: {seed: 5, vary: true}": true} {
+		cfg := foundSettings(t, "suites: {cases: cases"+hidden+"}", "")
+		settings, err := cfg.Settings(t.Context())
+		if err != nil || strings.Contains(strings.Join(settings.Notes, " "), "can be edited") != want {
+			t.Errorf("%q: got the notes %q (%v)", hidden, settings.Notes, err)
+		}
+	}
+}

@@ -1,7 +1,10 @@
 package config
 
 import (
+	"errors"
+	"slices"
 	"strconv"
+	"strings"
 	"testing"
 	"time"
 
@@ -46,6 +49,7 @@ func TestPrecedence(t *testing.T) {
 		{Inputs{Last: last, Flags: flags{"strict": true}}, "limits.cpu", "7s", FromLastRun},
 		{Inputs{Last: unchanged, File: file}, "limits.cpu", "7s", FromLastRun},
 		{Inputs{Last: unchanged, File: file}, "overrides", "2", FromLastRun},
+		{Inputs{Last: LastRun{Settings: file, HasReadFile: true}, File: file}, "roster", "", FromDefault},
 		{
 			Inputs{Last: LastRun{Settings: parsed(t, "show: full"), HasReadFile: true}, File: file}, "show", "hint",
 			FromLastRun,
@@ -140,6 +144,39 @@ func TestWhichRosterAndTitleApply(t *testing.T) {
 			if got != test.want || (c.Origin(key) == FromLastRun) != test.isOfLastRun {
 				t.Errorf("%s: the %s is %q, from %v", test.situation, key, got, c.Origin(key))
 			}
+		}
+	}
+}
+
+func TestOnlyWhatThisCommandWasToldIsExplicit(t *testing.T) {
+	const text = "{strict: true, suites: {edition: 1}}"
+	for _, test := range []struct {
+		situation string
+		in        Inputs
+		want      string
+	}{
+		{"a file", Inputs{File: parsed(t, text)}, "strict suites.edition"},
+		{"the last run", Inputs{Last: LastRun{Settings: parsed(t, text)}}, ""},
+	} {
+		got := slices.DeleteFunc(Resolve(test.in).Explicit(), func(path string) bool { return path == "suites" })
+		if strings.Join(got, " ") != test.want {
+			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+	}
+}
+
+func TestAnErrorPointsToTheFileOnlyIfTheValueIsFromThere(t *testing.T) {
+	for _, test := range []struct {
+		situation, file, value string
+		want                   bool
+	}{
+		{"the key is wrong", "track: isr", "isr", true},
+		{"a flag has replaced it", "track: isr", "produce", false},
+		{"the file has no such key", "strict: true", "", false},
+	} {
+		err := parsed(t, test.file).valueError("track", test.value, errors.New("unknown"))
+		if strings.Contains(err.Error(), FileName) != test.want {
+			t.Errorf("%s: got %v", test.situation, err)
 		}
 	}
 }

@@ -6,8 +6,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"isrgrade/grader/class/manifest"
+	"isrgrade/runner"
 )
 
 func TestWhichSettingsDifferFromTheDefaults(t *testing.T) {
@@ -15,6 +17,7 @@ func TestWhichSettingsDifferFromTheDefaults(t *testing.T) {
 		{"title: Replication", "", ""},
 		{"strict: true", "strict, output-penalty", "--strict"},
 		{"output-penalty: 10", "", ""},
+		{"limits: {cpu: 7s, wall: " + runner.WallFor(7*time.Second).String() + "}", "limits", "--timeout"},
 		{"output-penalty: 100", "output-penalty", "--"},
 		{"strict: true\nlimits: {memory: 1GiB}", "strict, limits, output-penalty", "-- --strict"},
 	} {

@@ -5,6 +5,7 @@ import (
 
 	"isrgrade/cases"
 	"isrgrade/cases/dialect"
+	"isrgrade/cases/tracks"
 )
 
 func TestTheOtherDialectHasTheCasesThatItsOwnSettingsGive(t *testing.T) {
@@ -26,6 +27,16 @@ func TestTheOtherDialectHasTheCasesThatItsOwnSettingsGive(t *testing.T) {
 		}
 		if other, _ := InOtherDialect(&handout); textOf(&other.Track) != textOf(&course) {
 			t.Errorf("edition %d: the other dialect has other cases than the dialect course", edition)
+		}
+	}
+}
+
+func TestEveryTrackCanBeCheckedInACourseFolder(t *testing.T) {
+	for _, id := range tracks.IDs() {
+		cfg := parsed(t, "track: "+id)
+		cfg.DefaultDialect = dialect.Course
+		if _, err := cfg.Exercise(); err != nil {
+			t.Errorf("%s: %v", id, err)
 		}
 	}
 }

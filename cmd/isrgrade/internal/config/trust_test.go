@@ -153,3 +153,47 @@ func TestWhichHandedInFileShowsTheStudentsAssignment(t *testing.T) {
 		}
 	}
 }
+
+func TestWhichSettingsAndDialectApplyToAProgram(t *testing.T) {
+	const manifest = "/.shipthatcode.json"
+	enterAssignment(t, map[string]string{
+		PublicName: "", "../second/" + PublicName: "", "../second/main.py": "",
+		"../kafka" + manifest: `{"course": "build-kafka", "entrypoint": "main.py"}`, "../kafka/main.py": "",
+		"../redis" + manifest: `{"course": "build-redis", "entrypoint": "main.py"}`, "../redis/main.py": "",
+	})
+	for _, test := range []struct{ folder, file, dialect string }{
+		{"../outside", PublicName, "handout"},
+		{"../second", "../second/" + PublicName, "handout"},
+		{"../kafka", "", "course"},
+		{"../redis", "", "handout"},
+	} {
+		file, dialect := filepath.ToSlash(PublicFileFor(test.folder)), DialectOfFolder(test.folder)
+		if file != test.file || dialect != test.dialect {
+			t.Errorf("%+v: got the file %q and the dialect %q", test, file, dialect)
+		}
+	}
+}
+
+func TestTheFlagTrackSaysWhatItLeavesOutOfAnUnnamedFile(t *testing.T) {
+	const weighted = "weights: {own: 5}"
+	enterAssignment(t, map[string]string{PublicName: "track: isr", "named.yaml": weighted})
+	handedOut, err := LoadPublic(PublicName, "produce")
+	named, errOfNamed := Load("named.yaml", "produce")
+	if err != nil || errOfNamed != nil {
+		t.Fatal(err, errOfNamed)
+	}
+	for _, test := range []struct {
+		situation string
+		cfg       Config
+		want      bool
+	}{
+		{"a students' folder", handedOut, true},
+		{"a file that --config names", named, false},
+		{"a found file with weights", foundSettings(t, weighted, "produce"), true},
+		{"one that has nothing of a track", foundSettings(t, "strict: true", "produce"), false},
+	} {
+		if note := test.cfg.OtherTrackNote(); (note != "") != test.want {
+			t.Errorf("%s: got %q", test.situation, note)
+		}
+	}
+}

@@ -13,6 +13,7 @@ import (
 	"isrgrade/runner/toolchain/internal/installed"
 	"isrgrade/runner/toolchain/internal/lang"
 	"isrgrade/runner/toolchain/internal/recipe"
+	"isrgrade/runner/toolchain/internal/workspace"
 )
 
 func TestWhatIsCompiledInAStepOfItsOwn(t *testing.T) {
@@ -129,4 +130,23 @@ type endingRunner struct {
 
 func (r endingRunner) Run(context.Context, runner.Spec, []byte, runner.Limits) (runner.Outcome, error) {
 	return r.outcome, nil
+}
+
+func TestDotnetIsRefusedOnlyAtTheLevelThatItCannotRunAt(t *testing.T) {
+	r := recipe.Recipe{Language: lang.Language{Name: "C#", FailsIfRestricted: true}}
+	if _, err := replies(nil).builder().Build(t.Context(), copyWith(t, nil), r, "main.cs"); err != nil {
+		t.Errorf("at the level full: %v", err)
+	}
+}
+
+func TestOnlyTheEntryPointOfACourseMustSuitItsScript(t *testing.T) {
+	problems := func(workspace.Dir, string) []string { return []string{"the class has another name"} }
+	for isEntryPoint, want := range map[bool]int{true: 1, false: 0} {
+		r := recipe.Recipe{Language: lang.Language{CourseProblems: problems}, Sources: []string{"Main.java"}}
+		r.IsCourseEntryPoint = isEntryPoint
+		built, err := replies(nil).builder().Build(t.Context(), copyWith(t, nil), r, "Main.java")
+		if err != nil || len(built.Risks) != want {
+			t.Errorf("got the risks %v (%v), want %d", built.Risks, err, want)
+		}
+	}
 }

@@ -3,6 +3,7 @@ package course
 import (
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"testing/fstest"
 
@@ -113,6 +114,25 @@ func TestAnotherFileIsARiskUnlessTheProgramBuildsWithoutIt(t *testing.T) {
 		check.ConfirmOtherFiles(r, func(string) bool { return test.buildsAlone })
 		if len(check.otherFiles) != test.want {
 			t.Errorf("%+v: the other files are %q", test, check.otherFiles)
+		}
+	}
+}
+
+func TestAKnownExtensionOutweighsAnUnknownLanguageInTheManifest(t *testing.T) {
+	root := folderWith(t, "", texts{ManifestName: `{"language": "zig", "entrypoint": "main.py"}`, "main.py": "a"})
+	w := workspace.Dir{Src: root, ProgramDir: root}
+	if _, _, err := RecognizeEntryPoint(w, filepath.Join(root, "main.py")); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestAGoEntryPointIsInItsModuleOnlyIfItImportsFromIt(t *testing.T) {
+	for source, want := range map[string]bool{"package main\nimport \"isr/log\"\n": true, "package main\n": false} {
+		root := folderWith(t, "main.go", texts{"go.mod": "module isr\n", "main.go": source, "log/a.go": "package log\n"})
+		src := t.TempDir()
+		r, _, err := Copy(workspace.Dir{Src: src, ProgramDir: src}, root)
+		if got := !slices.Contains(r.Language.BuildEnv, "GO111MODULE=off"); err != nil || got != want {
+			t.Errorf("%q is in a module: %t (%v)", source, got, err)
 		}
 	}
 }

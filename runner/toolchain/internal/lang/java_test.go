@@ -15,6 +15,7 @@ func TestACompactSourceGetsAFileNameThatJavacAccepts(t *testing.T) {
 		{"Replica.java", "record Replica(int id) {}\n" + compact, "Main.java"},
 		{"Isr.java", "public record Replica(int id) {}\n" + compact, "Isr.java"},
 		{"Main.java", "class Main {}\n" + compact, "MainProgram.java"},
+		{"log.java", "class log {}\n" + compact, "Main.java"},
 		{"hw-3.java", "class Isr { " + compact + "}", "hw-3.java"},
 		{"hw-3.java", "// void main()\npublic class Isr { " + compact + "}", "Isr.java"},
 	} {

@@ -32,6 +32,7 @@ func folderOf(t *testing.T, words string) string {
 		"script": "#!/bin/sh\n", "unpermitted": "#!/bin/sh\n", "initials": "MZ wrote this\n",
 		"binary": string(head), "lists": "add_executable(a main.c)\n",
 		"tested": "#include <gtest/gtest.h>\n" + mainOfC, "macro": "ENTRY(main)\n", "windows": "MZ\x00", "data": "\x00",
+		"rust":  "fn main() {}\n",
 		"cmake": "project(a)\nadd_subdirectory(b)\n",
 	}
 	all := fstest.MapFS{}
@@ -102,6 +103,8 @@ func TestWhichProgramsAFolderHas(t *testing.T) {
 		{"what tsc has generated", "isr.ts isr.js tsconfig.json", "isr.ts"},
 		{"what it may have generated", "a/isr.ts a/isr.js b/c.py", "a/isr.ts b/c.py (a/isr.js)"},
 		{"an old build of a lost main file", "src/log.c=module bin/isr=binary", ""},
+		{"a folder that is named like an archive", "isr.jar/isr.py", "isr.jar/isr.py"},
+		{"an archive beside a program in Rust", "isr.rs=rust lib.jar", "isr.rs"},
 	} {
 		if got := describe(Find(folderOf(t, test.files))); got != test.want {
 			t.Errorf("%s: got %s, want %s", test.name, got, test.want)
@@ -232,5 +235,18 @@ func TestTheSourcesOfAFolderIncludeHeadersAndNoFolders(t *testing.T) {
 	folder := folderOf(t, "isr.h isr.c notes.txt old.c/notes.txt .idea/a.c")
 	if got := strings.Join(Sources(folder, "C", nil), " "); got != "isr.c isr.h" {
 		t.Errorf("got %s", got)
+	}
+}
+
+func TestAFileOutsideTheSubmissionIsNeverItsProgram(t *testing.T) {
+	folder := folderOf(t, "hw/a/isr.ts hw/a/isr.js hw/b/c.py tsconfig.json other.py other.jar")
+	hw := filepath.Join(folder, "hw")
+	for _, name := range []string{"other.py", "other.jar"} {
+		if err := os.Symlink(filepath.Join(folder, name), filepath.Join(hw, "b", name)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, want := describe(Find(hw)), "a/isr.ts b/c.py (a/isr.js)"; got != want {
+		t.Errorf("got %s, want %s", got, want)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"isrgrade/runner/toolchain/internal/fileinfo"
 	"isrgrade/runner/toolchain/internal/lang"
 )
 
@@ -30,6 +31,8 @@ func TestWhichFileOfAFolderIsItsProgram(t *testing.T) {
 			"src/isr.ts",
 		},
 		{"it does not use tsc", texts{"package.json": toDist, "dist/isr.js": code, "src/isr.ts": code}, "dist/isr.js"},
+		{"its source is not in src", texts{"package.json": toDist, "tsconfig.json": "{}", "isr.ts": code}, "isr.ts"},
+		{"a module with its main package at the top", texts{"go.mod": "module a", "a.go": mainOfGo}, "go.mod"},
 		{"it names a text", texts{"package.json": `{"main": "a.txt"}`, "a.txt": "a", "index.js": code}, "index.js"},
 		{
 			"a Go module", texts{"go.mod": "module a", "_old.go": "", "cmd/main.go": mainOfGo, "x/a.txt": mainOfGo},
@@ -147,5 +150,53 @@ func TestAFileIsBuiltWithItsProjectOnlyIfItIsAmongTheProjectsSources(t *testing.
 		if _, got := WithSiblings(filepath.Join(w.Src, test.file), l); got != test.want {
 			t.Errorf("%+v: got %t", test, got)
 		}
+	}
+}
+
+func TestACMakeProjectAboveTheSubmissionCountsOnlyForTheUsersOwnFile(t *testing.T) {
+	w := copyOf(t, texts{"../CMakeLists.txt": "project(a)\n", "main.c": mainOfC})
+	for root, want := range map[string]bool{"": true, w.Src: false} {
+		if _, got := CMakeProject(filepath.Join(w.Src, "main.c"), root); got != want {
+			t.Errorf("below %q, the file is in a project: %t", root, got)
+		}
+	}
+}
+
+func TestOnlyAClassHasASourceThatDeclaresIt(t *testing.T) {
+	w := copyOf(t, texts{"Main.java": "class Main { public static void main(String[] a) {} }"})
+	for product, want := range map[string]string{"Main": "Main.java", "": "", "bin/Main": "", "out/a.Main": ""} {
+		if got := recipeIn("Java", "Main.java").SourceOfClass(w, product); got != want {
+			t.Errorf("%q: got %q, want %q", product, got, want)
+		}
+	}
+}
+
+func TestAPackageInTheHomeFolderAppliesOnlyToAScriptThatLoadsOthers(t *testing.T) {
+	for _, test := range []struct {
+		situation, source string
+		isHome, want      bool
+	}{
+		{"a project's script", "a", false, true},
+		{"a script in the home folder", "a", true, false},
+		{"it loads another", "import './log.js'", true, true},
+	} {
+		own := copyOf(t, texts{"package.json": `{"type": "module"}`, "main.js": test.source, "log.js": "a"}).Src
+		if test.isHome {
+			t.Setenv("HOME", own)
+			t.Setenv("USERPROFILE", own)
+		}
+		w := copyOf(t, texts{"main.js": test.source})
+		_, _, err := WithReferences(&w, recipeIn("JavaScript", "main.js"), "", filepath.Join(own, "main.js"), nil)
+		if err != nil || fileinfo.IsFile(filepath.Join(w.Src, "package.json")) != test.want {
+			t.Errorf("%s: package.json is copied: %t (%v)", test.situation, !test.want, err)
+		}
+	}
+}
+
+func TestTheCopyOfAFileKeepsTheLayoutOfWhatItLoadsFromAbove(t *testing.T) {
+	own, w := copyOf(t, texts{"hw/main.js": "require('../log.js')", "log.js": "a"}).Src, copyOf(t, texts{"main.js": ""})
+	_, _, err := WithReferences(&w, recipeIn("JavaScript", "main.js"), "", filepath.Join(own, "hw", "main.js"), nil)
+	if got := fileinfo.Relative(w.Src, w.ProgramDir); err != nil || got != "hw" {
+		t.Errorf("the program is in %q (%v), want hw", got, err)
 	}
 }

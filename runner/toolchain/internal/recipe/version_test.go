@@ -30,6 +30,7 @@ func TestOneVersionIsKeptAndTheOthersAreListed(t *testing.T) {
 		{"two main files", map[string]string{"main.py": "leader = 1  # from leader to follower\n", "leader.py": ""}, []string{"main.py"}, []string{"leader.py"}},
 		{"an imported module is not a version", map[string]string{"main.py": "import sys\nfrom leader import Log\n", "leader.py": "import log", "log.py": ""}, []string{"main.py"}, nil},
 		{"a module of JavaScript", map[string]string{"main.js": "const { Log } = require('./log.js')\n", "log.js": ""}, []string{"main.js"}, nil},
+		{"nor is the mark of a package", map[string]string{"main.py": "", "__init__.py": ""}, []string{"main.py"}, nil},
 		{"a test is not a version", map[string]string{"leader.py": "", "test_leader.py": ""}, []string{"leader.py"}, nil},
 		{"two programs in C", map[string]string{"leader.c": c, "leader_old.c": oldC}, []string{"leader.c"}, []string{"leader_old.c"}},
 		{"copies of a project in C", map[string]string{"a.c": partC, "a (1).c": partC, "main.c": c, "main (1).c": c}, []string{"main.c", "a.c"}, []string{"a (1).c", "main (1).c"}},
