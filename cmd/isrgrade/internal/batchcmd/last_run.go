@@ -50,6 +50,9 @@ func settingsNotes(ctx *cli.Context, cfg config.Config, memory *class.Memory, st
 		notes = append(notes, fmt.Sprintf("the hidden seed differs from that of the last run in %s, so the hidden cases differ, and scores may change",
 			suggest.ShellWord(out)))
 	}
+	if last, err := setup.LastConfig(out, memory); err == nil {
+		notes = append(notes, cfg.ChangeOfTotal(&last, "and the old scores are converted before they are compared")...)
+	}
 	return notes
 }
 

@@ -58,10 +58,11 @@ type Config struct {
 	isFound  bool // whether file is the grading.yaml of the current folder, and --config does not name it
 
 	// [Resolve] sets the rest.
-	base      Origin  // of the settings to which the flags were applied
-	asWritten *Config // see [Config.AsWritten]
-	origins   map[string]Origin
-	baseShow  string // the value of show before the flags were applied
+	base       Origin  // of the settings to which the flags were applied
+	asWritten  *Config // see [Config.AsWritten]
+	origins    map[string]Origin
+	baseShow   string // the value of show before the flags were applied
+	seedSource string // see [Inputs.SeedSource]
 }
 
 // weight is the relative weight of a part of the suite, or a number of points, as the file spells it.

@@ -13,7 +13,7 @@ import (
 
 // Without hidden cases, a table of the visible answers gets all points. So a new output folder or autograder for
 // Gradescope has the hidden variations of "isrgrade init" even without a settings file. It then gets a random seed,
-// the default seed, and is the only place that stores it.
+// the default seed, which no file stores. Later outputs in the same folder take that seed, so that their grades agree.
 
 // NewSeed returns a secret seed for hidden cases. It fits into a signed integer, which every reader of YAML has.
 func NewSeed() uint64 {
@@ -37,21 +37,26 @@ func (c *Config) applyDefaultSeed(in Inputs) {
 	}
 	c.Suites.Hidden = Hidden{Seed: in.DefaultSeed, Vary: true}
 	c.origins[manifest.HiddenSeed] = FromNewSeed
+	c.seedSource = in.SeedSource
 	if in.Exported != nil {
 		c.origins[manifest.HiddenSeed] = FromExport
 	}
 }
 
-// HasNewSeed reports whether this command has drawn the hidden seed.
+// HasNewSeed reports whether this command has drawn the hidden seed, or taken it from another output.
 func (c *Config) HasNewSeed() bool { return c.Origin(manifest.HiddenSeed) == FromNewSeed }
 
-// NewSeedNotes returns a note if this command has drawn the hidden seed. The argument place names its output.
+// NewSeedNotes returns a note if [Config.HasNewSeed]. The argument place names the output of the command.
 func (c *Config) NewSeedNotes(place string) []string {
 	if !c.HasNewSeed() {
 		return nil
 	}
-	const text = "there is no %s, so each case gets a hidden variation, from a new secret seed that is kept in %s"
-	return []string{fmt.Sprintf(text, FileName, textfmt.Visible(place))}
+	seed := "a new secret seed that is kept in " + place
+	if c.seedSource != "" {
+		seed = "the secret seed of " + c.seedSource
+	}
+	const text = "there is no %s, so each case gets a hidden variation, from %s"
+	return []string{fmt.Sprintf(text, FileName, textfmt.Visible(seed))}
 }
 
 // ChangeOfSeed returns a note if the settings give an autograder another hidden seed than it had, or none.

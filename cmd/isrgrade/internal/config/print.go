@@ -11,7 +11,8 @@ import (
 	"isrgrade/grader/result"
 )
 
-// The output of --print-config can replace a lost settings file, so it must react to an edit as that file would.
+// The output of --print-config, or the file in an autograder, can replace a lost settings file. So it must react to an
+// edit as that file would.
 
 // OwnWeightKey is the weight of the cases outside the stages.
 const OwnWeightKey = "weights." + cases.OwnStage

@@ -46,6 +46,16 @@ func (c Config) WithoutDefaultTotal() Config {
 	return c
 }
 
+// ChangeOfTotal returns a note if the assignment was worth other points in the earlier settings of an output folder or
+// export. Those may be nil, or lack their file, and then tell nothing. The argument effect continues the sentence.
+func (c Config) ChangeOfTotal(earlier *Config, effect string) []string {
+	if earlier == nil || earlier.IsEmpty() || earlier.Total() == c.Total() {
+		return nil
+	}
+	const text = `the points change from %s to %s, %s; to undo that, write "%s: %[1]s" in the settings file`
+	return []string{fmt.Sprintf(text, earlier.Total(), c.Total(), effect, manifest.TotalKey)}
+}
+
 // ParseAmount is like [ParsePoints], but also takes a percentage, such as "10%".
 func ParseAmount(text string) (points *result.Points, isPercent bool, err error) {
 	number, isPercent := strings.CutSuffix(text, "%")

@@ -146,8 +146,8 @@ func (a Assignment) GradingFiles() ([]File, error) {
 		return nil, err
 	}
 	var text bytes.Buffer
-	cfg = cfg.WithOutputPenalty().WithoutDefaultTotal()
-	err = cfg.Print(&text)
+	// An instructor may edit the file, or use it in place of a lost one.
+	err = cfg.WithoutDefaultTotal().PrintEditable(&text, slices.Contains(cfg.Explicit(), config.OwnWeightKey))
 	file := plainFile(exportedConfig, text.Bytes())
 	if cfg.Suites.Hidden.Seed != nil {
 		file.Mode = SecretMode

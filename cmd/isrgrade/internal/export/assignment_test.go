@@ -30,3 +30,24 @@ func TestAnExportHasNothingAboutTheClass(t *testing.T) {
 		t.Errorf("the exported configuration has %q:\n%s", found, files[0].Data)
 	}
 }
+
+func TestAnAutogradersFileFixesOnlyTheDependentDefaultsThatWereChosen(t *testing.T) {
+	for text, want := range map[string]int{"strict: false": 0, "weights: {own: 100}\noutput-penalty: 10": 2} {
+		file := config.LoadExported([]byte(text))
+		assignment, err := NewAssignment(t.Context(), config.Resolve(config.Inputs{File: file}))
+		if err != nil {
+			t.Fatal(err)
+		}
+		files, err := assignment.GradingFiles()
+		if err != nil {
+			t.Fatal(err)
+		}
+		written := files[0].Data
+		if got := regexp.MustCompile(`(?m)^ *(own|output-penalty):`).FindAll(written, -1); len(got) != want {
+			t.Errorf("%q is exported as:\n%s", text, written)
+		}
+		if keys := config.DifferentKeys(*file, *config.LoadExported(written), config.AffectsGrades); len(keys) > 0 {
+			t.Errorf("%q is exported with other settings: %s", text, config.KeyNames(keys))
+		}
+	}
+}

@@ -128,7 +128,7 @@ var ErrOtherFiles = errors.New("give a new folder")
 // UnusedName returns the name of a folder or zip file, with a number added if that name is taken.
 func UnusedName(name string) string {
 	stem, extension := filepath.Clean(name), ""
-	if isZip(name) {
+	if isZip(name) || filepath.Ext(name) == ".yaml" {
 		extension = filepath.Ext(name)
 		stem = strings.TrimSuffix(stem, extension)
 	}

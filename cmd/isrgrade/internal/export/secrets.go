@@ -40,14 +40,19 @@ func IgnoreInGit(secret string) ([]string, error) {
 
 // IgnoreSecretsInGit is like [IgnoreInGit], for an export with secret files that has been written.
 func (d Destination) IgnoreSecretsInGit(files []File) ([]string, error) {
-	if isZip(d.Path) {
-		return IgnoreInGit(d.Path)
-	}
 	var names []string
 	for _, file := range files {
 		if top, _, _ := strings.Cut(file.Name, "/"); file.IsSecret() {
 			names = lists.AppendNew(names, top)
 		}
+	}
+	if isZip(d.Path) {
+		dir, ignored := filepath.Dir(d.Path), []string{filepath.Base(d.Path)}
+		// An instructor without a settings file is told to unpack that of the autograder.
+		if slices.Contains(names, exportedConfig) && !osfile.Exists(filepath.Join(dir, exportedConfig)) {
+			ignored = append(ignored, exportedConfig)
+		}
+		return ignoreInGit(dir, ignored)
 	}
 	// The record names the hidden cases, and the export's README.md has the user pack the folder into autograder.zip.
 	return ignoreInGit(d.Path, slices.Concat(names, []string{RecordName, "autograder.zip"}))

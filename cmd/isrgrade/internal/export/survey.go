@@ -77,7 +77,8 @@ func (d Destination) NamedStarter() string {
 	return ""
 }
 
-func (d Destination) settingsName() string {
+// SettingsName returns the path of the settings file inside the export.
+func (d Destination) SettingsName() string {
 	name := map[Kind]string{"gradescope": exportedConfig, "classroom50": "autograder/" + exportedConfig}[d.Kind]
 	return cmp.Or(name, config.PublicName)
 }
@@ -85,14 +86,14 @@ func (d Destination) settingsName() string {
 // Settings returns the settings with which the destination grades, or nil if they are not known. If its settings file
 // is lost, they have only the track and the edition. A workflow that never had one has the defaults of its executable.
 func (d Destination) Settings() *config.Config {
-	text, exists := d.read(d.settingsName())
+	text, exists := d.read(d.SettingsName())
 	if settings := config.LoadExported(text); exists && settings != nil {
 		return settings
 	}
 	if recorded := d.record.Cases; recorded.Edition != 0 {
 		return config.OfEdition(recorded.Track, recorded.Edition)
 	}
-	if _, isLost := d.record.Files[d.settingsName()]; isLost || exists {
+	if _, isLost := d.record.Files[d.SettingsName()]; isLost || exists {
 		return nil
 	}
 	if release, found := d.workflowRelease(); found {
@@ -116,7 +117,7 @@ func (d Destination) LastSettings() ([]config.Key, bool) {
 	if d.Kind == "github" && d.LastFlags() != nil {
 		return nil, false // The isrgrade.yaml beside a workflow need not be from the same export.
 	}
-	name := d.settingsName()
+	name := d.SettingsName()
 	text, exists := d.read(name)
 	if last, isRecorded := d.record.Files[name]; !exists || isRecorded && last.SHA256 != digest(text) {
 		return nil, false

@@ -25,6 +25,10 @@ func readAssignment(ctx *cli.Context, d export.Destination) (export.Assignment, 
 	assignment, err := export.NewAssignment(ctx.Context, cfg)
 	assignment.Notes = slices.Concat(assignment.Notes, cfg.NewSeedNotes(d.Path), cfg.ChangeOfSeed(exported),
 		cfg.ChangeOfEdition(exported))
+	if d.Kind != "github" || assignment.HasConfigFile() { // Otherwise the workflow leaves an isrgrade.yaml as it is.
+		const effect = "so your platform needs the new maximum"
+		assignment.Notes = append(assignment.Notes, cfg.ChangeOfTotal(exported, effect)...)
+	}
 	switch {
 	case exported == nil && !d.Exists():
 		assignment.Notes = append(assignment.Notes, cfg.NewAssignmentAdvice()...)
@@ -49,7 +53,7 @@ func readSettings(ctx *cli.Context, d export.Destination, exported *config.Confi
 	}
 	in.DefaultSeed = d.DefaultSeed()
 	if d.Kind == export.GradescopeKind && !d.Exists() && setup.NeedsDefaultSeed(ctx, in) {
-		in.DefaultSeed = new(config.NewSeed())
+		in.DefaultSeed, in.SeedSource = setup.ChooseSeed(setup.Outputs(), config.Resolve(in).Track)
 	}
 	cfg, err := setup.Resolve(in, from)
 	if err = cmp.Or(err, checkTrusted(cfg), checkNoFileAbove(ctx, cfg, d.Path)); err != nil {

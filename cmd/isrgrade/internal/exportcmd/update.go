@@ -68,7 +68,7 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	if err := cmp.Or(checkTrusted(config.Resolve(in)), checkFileIsMeant(ctx, d, config.Resolve(in))); err != nil {
 		return err
 	}
-	if err := checkLastFileExists(d, in); err != nil {
+	if err := cmp.Or(checkLastFileNotNear(ctx, d, in), checkLastFileExists(d, in)); err != nil {
 		return err
 	}
 	if forgotten := forgottenFlags(d, in); len(forgotten) > 0 {
@@ -96,6 +96,23 @@ func checkNothingForgotten(ctx *cli.Context, d export.Destination) error {
 	}
 	return usage.Errorf("%s has settings that this update would lose (%s); give the flags or the file that they came from, as in: %s",
 		d.Path, strings.Join(lost, ", "), updateCommand(ctx, d, []string{"config"}))
+}
+
+// checkLastFileNotNear refuses an update without settings if the export was made with a file that may be the
+// grading.yaml beside it, or one above the current folder. The record has no name for a file in another folder.
+func checkLastFileNotNear(ctx *cli.Context, d export.Destination, in config.Inputs) error {
+	last, hadFile := d.LastFlags()["config"]
+	if !hadFile || !hasNoSettings(ctx, config.Resolve(in)) || last != "" && filepath.Clean(last) != config.FileName {
+		return nil
+	}
+	file := cmp.Or(setup.FileNear(filepath.Join(d.Path, "..")), setup.FileAbove())
+	if file == "" {
+		return nil
+	}
+	const text = "%s was exported with a settings file, and %s is not in the current folder, " +
+		"so it is used only if you name it\n  to use it: %s"
+	use := withFlags(ctx, d.Path, map[string]string{"config": file}, true)
+	return usage.Errorf(text, d.Path, textfmt.Visible(file), use)
 }
 
 // checkLastFileExists refuses an update without settings if the file that the export was made with is gone. A command

@@ -91,8 +91,8 @@ func writeExport(
 	display.ExportChanges(c.Stderr, changes, isUpdate)
 	if isUpdate {
 		c.PrintNotes(updateNotes(ctx, d))
-	} else if ctx.Bool("update") && ctx.String("language") != "" {
-		c.PrintNotes([]string{"there was no export to update, so this one has a starter, which can replace a student's program."})
+	} else if ctx.Bool("update") {
+		c.PrintNotes([]string{nothingToUpdateNote(ctx, d)})
 	}
 	plan, place := changes.Plan, d.Path
 	changed := slices.Concat(plan[export.Add], plan[export.Replace], plan[export.Remove], plan[export.RenameStarter])
@@ -128,6 +128,15 @@ func namesToCommit(changed []string, files []export.File) []string {
 		}
 	}
 	return append(names, export.RecordName)
+}
+
+// nothingToUpdateNote says that --update has written a new export, since the name may be mistyped.
+func nothingToUpdateNote(ctx *cli.Context, d export.Destination) string {
+	note := "there was no export to update at " + textfmt.Visible(d.Path) + ", so this one is new"
+	if ctx.String("language") != "" {
+		note += " and has a starter, which can replace a student's program"
+	}
+	return note + "."
 }
 
 // updateNotes names what an update has not carried over from the earlier export.

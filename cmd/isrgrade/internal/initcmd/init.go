@@ -49,9 +49,10 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return err
 	}
-	seed, seedNotes := chooseSeed(track.ID)
+	outputs := setup.Outputs()
+	seed, seedSource := setup.ChooseSeed(outputs, track.ID)
 	text := fmt.Appendf(nil, configTemplate, track.Title, track.ID, dialectLine(ctx.String("dialect")), points,
-		weightLines(&track.Track), cfg.Edition(), seed)
+		weightLines(&track.Track), cfg.Edition(), *seed)
 	defer c.DelayExit()()
 	const advice = "for another assignment, run isrgrade init in a new folder"
 	if err := outfile.Create(config.FileName, text, osfile.PrivateMode("."), advice); err != nil {
@@ -61,7 +62,11 @@ func run(c *console.Console, ctx *cli.Context) error {
 	if err != nil {
 		return errors.Join(err, os.Remove(config.FileName))
 	}
-	c.PrintNotes(append(notes, seedNotes...))
+	further, err := outputNotes(ctx, outputs, seedSource)
+	if err != nil {
+		return errors.Join(err, os.Remove(config.FileName))
+	}
+	c.PrintNotes(append(notes, further...))
 	return c.Print(func(out io.Writer) {
 		fmt.Fprintf(out, "%s is written, for the exercise %s (%s). Keep it secret.\n",
 			config.FileName, track.ID, track.Title)
