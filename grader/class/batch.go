@@ -27,9 +27,10 @@ type batch struct {
 	graded        int // the number of submissions that this run graded
 	cleanupErrors []error
 	rollbacks     map[string]manifest.Rollback // the submissions that went back to older files, by id
-	seen          map[string]manifest.Seen     // the version of each submission, by id
-	contents      map[string]string            // see [manifest.Manifest.Contents]
-	versions      journal.Versions             // of all tools of this machine
+	lastChoices
+	seen          map[string]manifest.Seen // the version of each submission, by id
+	contents      map[string]string        // see [manifest.Manifest.Contents]
+	versions      journal.Versions         // of all tools of this machine
 	work          work
 	outdated      []string // see [manifest.Manifest.Outdated]
 	acceptedTrack string   // see [manifest.Manifest.AcceptedTrack]

@@ -3,6 +3,7 @@ package class
 import (
 	"slices"
 
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
@@ -16,6 +17,7 @@ func (s *session) writeFeedback(m manifest.Manifest) (omitted []students.Person,
 	}
 	class := s.forReports(m)
 	class.Participants = participantNumbers(s.store.Rows, m.Submissions)
+	class.Displaced = attention.Displaced(m, s.store)
 	return pages.WriteFeedback(class, s.plan.Feedback, s.isGraded)
 }
 

@@ -1,10 +1,13 @@
 package class
 
 import (
+	"hash/crc32"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/folder"
 	"isrgrade/grader/class/pages"
 	"isrgrade/grader/class/students"
 	"isrgrade/grader/class/uploaded"
@@ -45,6 +48,24 @@ func TestNoPageIsAddressedToANumberThatMayBeAGroups(t *testing.T) {
 		got := participantNumbers(rows, []students.Student{{ID: "7", Members: test.members}})[test.id]
 		if got != test.want {
 			t.Errorf("%s: got %q, want %q", name, got, test.want)
+		}
+	}
+}
+
+func TestTheFeedbackHasThePageOfTheSubmissionThatCounts(t *testing.T) {
+	t.Parallel()
+	files := map[string]string{"ashada_1_17_main.sh": script(crashDirective), "ada.sh": scriptWith()}
+	files["dalecy_3_18_main.sh"] = scriptWith()
+	c := heldClass{newClassroom(t, files), true, t.TempDir()}
+	c.plan.Grading.Options.ScoreOnly = true
+	c.plan.Feedback = pages.Canvas
+	c.batch()
+	for _, id := range []string{"ada", "1"} {
+		c.decide(Request{IDs: []string{id}, Adjustment: decision.Adjustment{Reviewed: true}})
+		page := c.file(filepath.Join(folder.PageFolder, id+".html"))
+		zipped := pages.FeedbackChecksums(c.plan.Out)
+		if len(zipped) != 2 || zipped["student_1_17_feedback.html"] != crc32.ChecksumIEEE([]byte(page)) {
+			t.Errorf("the archive lacks the page of %s: %v", id, zipped)
 		}
 	}
 }

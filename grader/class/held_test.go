@@ -114,8 +114,13 @@ func heldStories() map[string][]heldStep {
 	deduct := decide("ada", decision.Adjustment{Deduct: new(result.Points(1000))})
 	zero := decide("2", decision.Adjustment{Points: new(result.Points)})
 	removeLate := func(c heldClass) { c.must(os.RemoveAll(c.late)) }
-	otherExercise := func(c heldClass) { c.refuse(c.dir, "ada.sh", other, new(OtherExerciseError)) }
+	remove := func(name string) func(heldClass) {
+		return func(c heldClass) { c.must(os.Remove(filepath.Join(c.dir, name))); c.batch() }
+	}
 	const free, ada, bo = "100 0 100", "held 0 100", "100 held 100"
+	chosen := []heldStep{{grade("1.sh", crashing), ada}, {accept("1"), "0 0 100"}, {remove("1.sh"), ada}}
+	afterChosen := func(steps ...heldStep) []heldStep { return slices.Concat(chosen, steps) }
+	otherExercise := func(c heldClass) { c.refuse(c.dir, "ada.sh", other, new(OtherExerciseError)) }
 	return map[string][]heldStep{
 		"new files are graded": {{save("ada.sh", crashing), ada}, {heldClass.batch, "0 0 100"}},
 		"new files are left ungraded": {
@@ -136,6 +141,22 @@ func heldStories() map[string][]heldStep {
 			{grade("1.sh", crashing), ada}, {deduct, ada}, {accept("1"), "0 0 100"}, {accept("ada"), "90 0 100"},
 			{grade("1.sh", other), ada},
 		},
+		"the chosen one leaves": afterChosen(
+			heldStep{heldClass.batch, ada}, heldStep{deduct, ada}, heldStep{accept("ada"), "90 0 100"},
+			heldStep{heldClass.batch, "90 0 100"},
+		),
+		"the chosen one returns": slices.Concat(
+			[]heldStep{{accept("ada"), free}}, afterChosen(heldStep{grade("1.sh", crashing), "0 0 100"}),
+		),
+		"new work follows a lost choice": afterChosen(heldStep{grade("ada.sh", other), free}),
+		"the chosen one leaves twice": {
+			{accept("ada"), free}, {grade("1.sh", crashing), ada}, {accept("1"), "0 0 100"},
+			{func(c heldClass) { remove("1.sh")(c); grade("1.sh", crashing)(c); remove("1.sh")(c) }, ada},
+		},
+		"the one that was not chosen leaves": {
+			{grade("1.sh", crashing), ada}, {accept("ada"), free}, {remove("1.sh"), free},
+		},
+		"one of two is removed": {{grade("1.sh", crashing), ada}, {remove("1.sh"), free}},
 		"the named student is accepted": {
 			{grade("Ada Ash 2nd.sh", other), ada}, {deduct, ada}, {accept("ada"), "90 0 100"},
 		},

@@ -1,8 +1,20 @@
 package class
 
 import (
+	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/manifest"
+	"isrgrade/grader/class/students"
 )
+
+// lastChoices has what a batch needs to notice that a submission which the instructor had chosen is gone.
+type lastChoices struct {
+	chosen  map[string]string  // the [attention.Displaced] of the last run
+	present students.Directory // the class of this run
+}
+
+func (s *session) lastChoices() lastChoices {
+	return lastChoices{attention.Displaced(s.previous, s.store), students.NewDirectory(toStored(s.class))}
+}
 
 // recordRollback adds a submission to b.rollbacks if it has gone back to files that newer ones had replaced, which usually
 // means that an old download is being graded. The argument content is the digest of the submission's present files.
@@ -29,7 +41,9 @@ func (b *batch) recordRollback(submission Submission, content string) {
 			change.From = at.Key.Content
 		}
 	}
-	if r, found := s.previous.RollbackAfter(change, s.store, s.journal); found {
+	if r, found := s.previous.RollbackFromChoice(change, b.chosen[submission.ID], b.present, s.store); found {
+		b.rollbacks[submission.ID] = r
+	} else if r, found := s.previous.RollbackAfter(change, s.store, s.journal); found {
 		b.rollbacks[submission.ID] = r
 	}
 }

@@ -178,11 +178,13 @@ func runBatch(ctx context.Context, plan Plan, w *folder.Writer) (Report, error) 
 	if err != nil {
 		return Report{}, err
 	}
+	choices := u.session.lastChoices() // observe moves the facts to the ids of this run
 	if err := u.observe(); err != nil {
 		return Report{}, err
 	}
 	b := &batch{session: u.session, update: u, rollbacks: map[string]manifest.Rollback{}}
 	b.seen = map[string]manifest.Seen{}
+	b.lastChoices = choices
 	defer b.close()
 	if err := b.grade(ctx); err != nil {
 		return Report{}, err

@@ -38,7 +38,7 @@ func Conclude(r StudentRecord) Conclusion {
 	if r.Result != nil && r.Result.hasScore() {
 		c.Score = new(r.Result.Score)
 	}
-	if r.isDisplaced {
+	if r.displacedBy != "" {
 		return c
 	}
 	// Which of several submissions counts depends on the decisions about all of them, so [Records] has settled that.

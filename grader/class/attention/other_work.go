@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"isrgrade/grader/class/decision"
+	"isrgrade/grader/class/manifest"
 	"isrgrade/grader/class/uploaded"
 )
 
@@ -57,6 +58,27 @@ func (s *recordSet) resolveOtherWork(withoutResult []string) {
 	}
 }
 
+// Displaced maps the id of each submission of the run m that does not count to the id of the one that the instructor
+// has chosen in its place. No score bears on that, so it reads no result.
+func Displaced(m manifest.Manifest, store decision.Store) map[string]string {
+	class := IndexOf(m, store, nil)
+	class.Notices.Decisions = m.Decisions(store)
+	for _, student := range m.Submissions {
+		if m.Shard.Has(student.ID) && !slices.Contains(m.Ungraded, student.ID) {
+			pointsSet := class.Notices.Decisions[student.ID].Points != nil
+			summary := Summary{ID: student.ID, Program: student.Program, PointsSet: pointsSet}
+			class.Summaries = append(class.Summaries, summary)
+		}
+	}
+	chosen := map[string]string{}
+	for _, r := range Records(class) {
+		if r.displacedBy != "" {
+			chosen[r.ID] = r.displacedBy
+		}
+	}
+	return chosen
+}
+
 // isSomebodyElses reports whether a submission that named a student has its own row in a sheet, or the instructor has
 // left it unmatched. The receiver may be nil.
 func (r *StudentRecord) isSomebodyElses() bool {
@@ -86,7 +108,7 @@ func (s *recordSet) choose(r *StudentRecord, several decision.Entry) bool {
 	if chosen[0] == r {
 		r.displaces = append(r.displaces, several.Submissions...)
 	} else if !r.isGroup() { // a group's submission still counts for the other members
-		r.isDisplaced = true
+		r.displacedBy = chosen[0].ID
 	}
 	return true
 }

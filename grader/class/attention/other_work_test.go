@@ -102,7 +102,7 @@ func TestAGroupsSubmissionStillCountsIfAMembersOwnIsChosen(t *testing.T) {
 		acceptsAt("ada", 2)(&class)
 		group(&class)
 		for _, r := range Records(class) {
-			if r.isDisplaced {
+			if r.displacedBy != "" {
 				t.Errorf("%s: %s does not count", name, r.ID)
 			}
 		}

@@ -38,7 +38,7 @@ type StudentRecord struct {
 	arrived            time.Time // when those were downloaded
 
 	displaces   []string // see [Conclusion]
-	isDisplaced bool     // whether another submission of the student counts instead
+	displacedBy string   // the id of another submission of the student, if that counts instead
 }
 
 // hasProgram reports whether the student has handed in something that has a result. A student who has not still has a
@@ -61,7 +61,11 @@ func (r StudentRecord) isHandedIn() bool {
 }
 
 // isGroup reports whether the submission is known to have several authors.
-func (r StudentRecord) isGroup() bool { return len(r.Rows) > 1 || r.members > 1 }
+// A student whose second submission has left the folder has two rows too, until the next sheet is read.
+func (r StudentRecord) isGroup() bool {
+	isAnothers := func(row uploaded.Row) bool { return row.Keys == nil || !slices.Equal(row.Keys, r.Rows[0].Keys) }
+	return r.members > 1 || len(r.Rows) > 1 && slices.ContainsFunc(r.Rows, isAnothers)
+}
 
 // message returns a message about the student.
 func (r StudentRecord) message(problem, advice string) decision.Message {

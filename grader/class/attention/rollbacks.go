@@ -36,6 +36,10 @@ func rollbackEntries(m manifest.Manifest) []decision.Entry {
 		if student.IsAbsent() {
 			message.Problem = "the points that you set count, and this download lacks a submission that arrived since"
 		}
+		if r.LostChoice != "" {
+			message.Problem = "you chose the submission " + r.LostChoice + " instead, and it has left the folder"
+			message.Advice = "if it still counts, put it back with the other submissions, and run batch"
+		}
 		if r.Reverted {
 			message.Problem = "one of the merged folders went back to older files, and the newer ones are graded"
 			message.Advice = ""

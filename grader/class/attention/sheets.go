@@ -19,7 +19,7 @@ const UploadTitle = "grades to upload or verify"
 func (class Index) Scores() []uploaded.Score {
 	counts := map[string]bool{}
 	for _, r := range Records(class) {
-		counts[r.ID] = r.displaces != nil || r.Result != nil && r.Result.PointsSet && !r.isDisplaced
+		counts[r.ID] = r.displaces != nil || r.Result != nil && r.Result.PointsSet && r.displacedBy == ""
 	}
 	var scores []uploaded.Score
 	for _, s := range class.Summaries {

@@ -92,6 +92,8 @@ func versionTopics() []topic {
 			title: "students with several submissions; remove those that do not count"},
 		{kind: "rollback", ask: ofKind(decision.KindRollback), holds: isRolledBack, needsDownload: true,
 			title: "returns to files that were replaced"},
+		{kind: "lost-choice", ask: aboutOtherWork(decision.KindLostChoice), holds: always,
+			title: "returns to a submission that another had replaced"},
 		{kind: "upstream", ask: askUpstream, holds: always, needsDownload: true,
 			title: "clones that differ from the branch that was fetched"},
 		{kind: "superseded", ask: askSuperseded, holds: always, needsDownload: true, needsBatch: true,

@@ -69,6 +69,7 @@ const (
 	KindNotDownloaded EntryKind = "not downloaded"
 	KindSeveral       EntryKind = "several"
 	KindNamed         EntryKind = "named by"
+	KindLostChoice    EntryKind = "lost choice"
 
 	KindRollback     EntryKind = "return"
 	KindConflict     EntryKind = "conflict"

@@ -57,9 +57,9 @@ func NamedBy(id, unmatched string) Entry {
 	return entry.Saying(Message{Problem: "the unmatched submission " + unmatched + " may be theirs"})
 }
 
-// IsAboutOtherWork reports whether the kind is one of this file's, or [KindNotDownloaded].
+// IsAboutOtherWork reports whether the kind is one of this file's, [KindNotDownloaded] or [KindLostChoice].
 func (k EntryKind) IsAboutOtherWork() bool {
-	return k == KindUngraded || k == KindNotDownloaded || k == KindSeveral || k == KindNamed
+	return k == KindUngraded || k == KindNotDownloaded || k == KindSeveral || k == KindNamed || k == KindLostChoice
 }
 
 // KindOf returns the kind of the entry with the given key.
@@ -74,7 +74,8 @@ func KindOf(key string) EntryKind {
 func withoutUnanswered(keys, settled []string, set Adjustment) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool {
 		kind := KindOf(key)
-		isAnswered := set.Reviewed || set.Points != nil && (kind == KindSeveral || kind == KindNamed)
+		isAboutChoice := kind == KindSeveral || kind == KindNamed || kind == KindLostChoice
+		isAnswered := set.Reviewed || set.Points != nil && isAboutChoice
 		return kind.IsAboutOtherWork() && !isAnswered && !slices.Contains(settled, key)
 	})
 }

@@ -23,11 +23,18 @@ type Rollback struct {
 	Reverted bool `json:"reverted,omitempty"`
 	// ByFileTime is set if a merge had replaced the files only because of their times; see [Manifest.LostByFileTime].
 	ByFileTime bool `json:"by_file_time,omitempty"`
+	// LostChoice is the id of another submission of the student, which the instructor had chosen in place of this one,
+	// and which has left the folder.
+	LostChoice string `json:"lost_choice,omitempty"`
 }
 
 // Entry returns the rollback's entry in the list "Needs your attention", without its message.
 func (r Rollback) Entry(id string) decision.Entry {
-	return decision.Entry{Kind: decision.KindRollback, ID: id, Detail: r.Time.Format(time.RFC3339Nano), IsReverted: r.Reverted}
+	kind := decision.KindRollback
+	if r.LostChoice != "" {
+		kind = decision.KindLostChoice
+	}
+	return decision.Entry{Kind: kind, ID: id, Detail: r.Time.Format(time.RFC3339Nano), IsReverted: r.Reverted}
 }
 
 // HasOpenRollback reports whether a student's submission has gone back to older files, and the rollback has been neither
@@ -60,6 +67,9 @@ type FileChange struct {
 // that the current files are older than those that they replace.
 func (m Manifest) RollbackAfter(change FileChange, store decision.Store, results *journal.Journal) (Rollback, bool) {
 	last, found := m.Rollbacks[change.ID]
+	if last.LostChoice != "" { // [Manifest.RollbackFromChoice] carries that one over
+		last, found = Rollback{}, false
+	}
 	newest := m.Newest[change.ID]
 	order, isOrdered := change.Version.Compare(newest.Version)
 	isNewest := order > 0 || isOrdered && newest.Files == change.To || change.Version.HasProgramOf(newest.Version)
@@ -78,7 +88,7 @@ func (m Manifest) RollbackAfter(change FileChange, store decision.Store, results
 		return next, true
 		// The last run had an open rollback. Compare the current files with the newer files that were rolled back, so that grading
 	// those again ends the rollback.
-	case m.HasOpenRollback(change.ID, store):
+	case found && m.HasOpenRollback(change.ID, store):
 		next.Newer = last.Newer
 	case change.SameFiles:
 		return Rollback{}, false
@@ -88,6 +98,20 @@ func (m Manifest) RollbackAfter(change FileChange, store decision.Store, results
 		return next, true
 	}
 	return next, results.Precedes(change.ID, change.To, next.Newer)
+}
+
+// RollbackFromChoice is like [Manifest.RollbackAfter] for a submission that counts again, because the one that the
+// instructor had chosen in its place is not in the class any more. That one had the id chosen in the run m, or "".
+func (m Manifest) RollbackFromChoice(
+	change FileChange, chosen string, class students.Directory, store decision.Store,
+) (Rollback, bool) {
+	if last := m.Rollbacks[change.ID]; last.LostChoice != "" && !class.Has(last.LostChoice) {
+		isUnchanged := last.Files == change.To || change.SameFiles
+		last.Files = change.To
+		return last, isUnchanged
+	}
+	next := Rollback{Files: change.To, Newer: store.Shown[chosen].Files, Time: change.Time, LostChoice: chosen}
+	return next, next.Newer != "" && change.SameFiles && !class.Has(chosen)
 }
 
 // RollbackToNothing is like [Manifest.RollbackAfter] for a student who now has points, but no submission. There is a

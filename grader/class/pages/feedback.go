@@ -103,11 +103,23 @@ func (class Input) feedbackFile(p Platform, student students.Student) (name, why
 	return name, ""
 }
 
+// inheritedFiles returns, by id, the name that a chosen submission can take over from one that it displaces. A file
+// that came by email has no ids of the platform, but the student's upload has.
+func (class Input) inheritedFiles(p Platform) map[string]string {
+	names := map[string]string{}
+	for _, student := range class.Run.Submissions {
+		if chosen := class.Displaced[student.ID]; chosen != "" && names[chosen] == "" {
+			names[chosen], _ = class.feedbackFile(p, student)
+		}
+	}
+	return names
+}
+
 // WriteFeedback replaces folder.FeedbackFile. It returns the students of the run's shard whom it left out, each with
 // the reason as the note.
 func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omitted []students.Person, err error) {
 	w := writer{Input: class, names: pageNames(class.Run.Submissions), page: report.NewPageWriter(class.Tracks)}
-	old := zippedPages(class.Out)
+	old, inherited := zippedPages(class.Out), class.inheritedFiles(p)
 	err = replaceFile(class.Out, folder.FeedbackFile, func(file io.Writer) error {
 		zipped := zip.NewWriter(file)
 		for _, student := range class.Run.Submissions {
@@ -115,6 +127,11 @@ func WriteFeedback(class Input, p Platform, isGraded func(id string) bool) (omit
 				continue
 			}
 			name, whyNot := class.feedbackFile(p, student)
+			if chosen := class.Displaced[student.ID]; chosen != "" {
+				whyNot = "the submission " + chosen + " counts instead"
+			} else if whyNot != "" && inherited[student.ID] != "" {
+				name, whyNot = inherited[student.ID], ""
+			}
 			if whyNot == "" && !isGraded(student.ID) {
 				whyNot = "there is no grade"
 			}

@@ -37,6 +37,8 @@ type Input struct {
 	Inputs func(id string) string
 	// Participants has, by id, the number under which Moodle takes the page of a student without a submission.
 	Participants map[string]string
+	// Displaced is the result of [attention.Displaced]. Only WriteFeedback needs it.
+	Displaced map[string]string
 }
 
 // Write writes all reports in one pass over the results, and replaces each file atomically. The argument last describes
