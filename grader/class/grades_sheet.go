@@ -20,7 +20,9 @@ import (
 func (b Grades) SheetOptions(options gradebook.Options) gradebook.Options {
 	options.Ungraded, options.Gone = b.Ungraded, b.Gone
 	options.InOtherShards = b.InOtherShards()
-	options.AbsentID = absentIDFunc(b.run.Submissions, Recall(b.out).storedRoster().listed().Missing(b.run.Roster))
+	options.Missing = Recall(b.out).storedRoster().listed().Missing(b.run.Roster)
+	options.AbsentID = absentIDFunc(b.run.Submissions, options.Missing)
+	options.HadPoints = b.store.HadPoints()
 	options.Unseen = b.ungradedWork()
 	options.NoProgram = slices.Concat(b.typedNow, b.HandedInNoProgram())
 	options.Conclude = b.Index().ConcludeWith

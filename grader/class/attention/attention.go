@@ -75,7 +75,8 @@ func AfterFilling(class Index) Attention { return needsAttention(class, true /* 
 func needsAttention(class Index, isFilling bool) Attention {
 	byKind := map[Kind][]AttentionEntry{}
 	var withoutRow []AttentionEntry
-	for _, r := range Records(class) {
+	records := Records(class)
+	for _, r := range records {
 		for _, q := range Conclude(*r).Questions {
 			if q.key == decision.KeyNotInSheet {
 				withoutRow = append(withoutRow, q.AttentionEntry)
@@ -84,6 +85,7 @@ func needsAttention(class Index, isFilling bool) Attention {
 			}
 		}
 	}
+	doubtZeros(byKind, records, len(class.Notices.WithoutResult))
 	byKind[notInSheet] = append(byKind[notInSheet], class.joinNotInSheet(withoutRow)...)
 	byKind[toUpload] = class.uploadReminder(isFilling)
 	ofClass := classEntries(class)

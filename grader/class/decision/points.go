@@ -85,3 +85,14 @@ func (a Adjustment) IsReinterpreted(last Adjustment, total result.Total) bool {
 	isConfirmed := a.Revision != last.Revision || a.Reviewed && !last.Reviewed
 	return isSameNumber && a.OutOf == total && a.OutOf != last.OutOf && !isConfirmed
 }
+
+// HadPoints returns the ids of the students whose points any command or override has ever set.
+func (s Store) HadPoints() map[string]bool {
+	ids := map[string]bool{}
+	for _, r := range s.Log {
+		if r.Adjustment.Points != nil {
+			ids[r.Student.ID] = true
+		}
+	}
+	return ids
+}

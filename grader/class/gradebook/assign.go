@@ -14,6 +14,7 @@ import (
 // notes which students may have handed in something that has no result, so that they get no zero.
 func (f *filler) assign(results []assessment.Assessment) {
 	matcher := f.sheet.list.Matcher(allAuthors(results, f.Ungraded))
+	f.others = f.findOthers(matcher)
 	submissions := map[int][]string{} // the ids of each student's submissions, by index in the sheet
 	for _, r := range results {
 		for _, match := range authorsOfResult(r).matches(matcher) {
@@ -67,6 +68,10 @@ func (f *filler) exemptFromZero(
 	label := students.Person{ID: person.ID, Name: owner.Name}.Label()
 	person.Name = owner.Name
 	rows, anybody := f.sheet.list.Claimants(person, match)
+	if len(match.Students) == 0 {
+		rows = f.others.without(rows, person)
+		anybody = anybody && !f.others.inOtherSheet[person.ID]
+	}
 	switch {
 	case match.MayHaveOtherAuthors:
 		f.noZeroForAll = noZero{why: "may be in a group with " + label, submission: owner.ID}

@@ -48,7 +48,8 @@ type Difference struct {
 	Mismatch string
 	// IsLocked is set if the grade is locked or overridden in Moodle's gradebook. Cell then need not be that grade.
 	IsLocked bool
-	// LacksZero is set if Options.ZeroMissing has written a zero that has not arrived.
+	// LacksZero is set if Options.ZeroMissing has written a zero that has not arrived, or would replace points that were
+	// undone.
 	LacksZero bool
 }
 
@@ -112,6 +113,8 @@ func (f *filler) classify(r *row, d *Difference, agrees bool) {
 		d.Why, d.PlatformMayBeRight = "the grade is locked or overridden in Moodle's gradebook, which may show another one", true
 	case agrees:
 		return
+	case f.hasUndonePoints(r):
+		f.adviseOnUndonePoints(d, r)
 	default:
 		f.advise(d, r)
 		if d.IsChanged && !d.WasAccepted {

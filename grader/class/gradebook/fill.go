@@ -36,6 +36,7 @@ type filler struct {
 	results            map[int][]assessment.Assessment // the submissions of each student
 	ungraded           map[int]students.Student        // the submission of each student who has no current result
 	withoutProgram     map[int]bool                    // the students who may be in Options.NoProgram
+	others             others                          // who cannot be the author of a submission without a row
 	noZeroReason       map[int]noZero                  // why each student's zero for no submission might be wrong
 	noZeroForAll       noZero                          // if set, why such a zero might be wrong for every student
 	filling            Filling                         // the result of the call so far
@@ -68,8 +69,12 @@ func (f *filler) fill() (Filling, error) {
 	f.doubtFirstFill(rows)
 	f.doubtAge(rows)
 	f.doubtEmptySections(rows)
+	f.doubtMostZeros(rows)
 	f.warnOfUnknownVersions(rows)
 	f.warnOfNewAttempts(rows)
+	if f.filling.Doubts == nil && f.filling.Changes != nil {
+		f.warnOfEarlierColumns(rows)
+	}
 	if f.verifies || f.filling.Doubts == nil {
 		return f.withText(append(text, f.sheet.text[copied:]...), rows)
 	}
@@ -106,7 +111,7 @@ func (f *filler) decide(r *row) error {
 	case err != nil:
 		return err
 	case change.New == "" && r.isReplaced:
-		return &Error{f.sheet.file, r.Row.Line, "--replace: " + r.label() + ": " + why, "leave this student out"}
+		return &Error{f.sheet.file, r.Row.Line, "--replace: " + r.label() + ": " + why, f.insteadOfReplacing(r)}
 	case change.New == "":
 	case f.hasPoints(r.Row, change.New):
 		r.hasItsPoints = true
@@ -312,7 +317,7 @@ func (f *filler) whyNoZero(r *row) noZero {
 	switch {
 	case f.hasPoints(r.Row, "0"):
 		return noZero{}
-	case !isBlank(r.cell):
+	case !isBlank(r.cell) && !f.hasUndonePoints(r):
 		return noZero{why: fmt.Sprintf("the sheet says %q", r.cell)}
 	}
 	if why, advice := f.sheet.list.WhyNoZero(r.Student); why != "" {

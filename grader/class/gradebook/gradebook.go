@@ -180,6 +180,10 @@ type Options struct {
 	// AbsentID returns the id that the class's reports use for a student of the sheet who has no submission. If it is nil, the
 	// student's first id in the sheet is used.
 	AbsentID func(students.Student) string
+	// HadPoints has the ids of the students whose points the instructor has ever set.
+	HadPoints map[string]bool
+	// Missing lists the students of the roster who have no submission.
+	Missing []students.Student
 	// Conclude is the [attention.Index.ConcludeWith] of the class. If it is nil, only the results and Known count.
 	Conclude func([]uploaded.Row, []decision.Entry) map[string]attention.Conclusion
 	// Known holds the rows remembered from earlier sheets. They show which cells have since been changed on the platform.

@@ -63,7 +63,7 @@ func (f *filler) noteNamed(r assessment.Assessment, author gradesheet.Author) {
 // named returns the students whom an unmatched submission names, given its author and the name on it.
 func (f *filler) named(author gradesheet.Author, name string) []int {
 	author.Name = name
-	return f.sheet.list.Named(author)
+	return f.others.without(f.sheet.list.Named(author), author)
 }
 
 // conclude sets f.conclusions, once all work is assigned to its rows.
