@@ -65,3 +65,14 @@ func TestAProgramThatMayHaveMemorizedIsHeldAndOfferedPointsFirst(t *testing.T) {
 		})
 	}
 }
+
+func TestOnlyWorkOnThePlatformAwaitsADownload(t *testing.T) {
+	for _, test := range []struct {
+		entry AttentionEntry
+		want  bool
+	}{{AttentionEntry{Kind: newer}, true}, {AttentionEntry{Kind: notDownloaded}, true}, {AttentionEntry{}, false}} {
+		if (Hold{test.entry}).AwaitsDownload() != test.want {
+			t.Errorf("%v awaits a download: %t", test.entry.Kind, !test.want)
+		}
+	}
+}

@@ -3,6 +3,7 @@ package attention
 import (
 	"math"
 	"strconv"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -35,4 +36,40 @@ func TestAGradeIsNearTheVisibleScoreOrListed(t *testing.T) {
 			t.Fatalf("the grade is %v, the visible score %v, and the entry %q", grade, visible, got)
 		}
 	})
+}
+
+// casesWorth returns cases that share some points. Each letter is one, with P if it passes.
+func casesWorth(total result.Points, letters string) (all []result.CaseResult) {
+	for i, letter := range letters {
+		c := result.CaseResult{Name: strconv.Itoa(i), Verdict: result.WrongAnswer}
+		c.MaxScore = total / result.Points(len(letters))
+		if letter == 'P' {
+			c.Score, c.Verdict = c.MaxScore, result.Accepted
+		}
+		all = append(all, c)
+	}
+	return all
+}
+
+func TestAGapIsBlamedOnOtherNumbersOnlyIfTheVariationsShowIt(t *testing.T) {
+	// The first hidden cases are the variations of the visible ones, and the others are the instructor's.
+	for _, test := range []struct{ situation, visible, hidden, want string }{
+		{"memorized answers", "PP", "FF", "but fails 2 of them"},
+		{"luck with other numbers", "FF", "PP", "but passes 2 of them"},
+		{"the instructor's cases are harder", "PP", "PPFF", "hidden ones"},
+		{"they are easier", "FP", "FPPP", "hidden ones"},
+		{"they are harder, despite some luck", "FP", "PPFFFFFF", "hidden ones"},
+	} {
+		r := result.Result{Cases: casesWorth(6000, test.visible)}
+		for i, c := range casesWorth(4000, test.hidden) {
+			c.Hidden = true
+			if i < len(test.visible) {
+				c.VariationOf = c.Name
+			}
+			r.Cases = append(r.Cases, c)
+		}
+		if got := HiddenGap(r); !strings.Contains(got, test.want) {
+			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+	}
 }

@@ -159,3 +159,43 @@ func TestWhenFilesThatNoRunHasGradedAreAskedAbout(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyItsOwnKindOfAnswerRemovesAnEntryAboutOtherWork(t *testing.T) {
+	for _, test := range []struct {
+		name  string
+		entry decision.Entry
+	}{
+		{"a choice among submissions", decision.Entry{Kind: decision.KindMatch, Submissions: []string{"ada", "ada-2"}}},
+		{"a row of the submission's own", decision.Entry{Kind: decision.KindMatch, Detail: "ben"}},
+	} {
+		class := classWithTwoOfAda()
+		class.Summaries[0].PointsSet = true
+		test.entry.ID = "ada"
+		class.Notices.Sheets.SheetEntries = []decision.Entry{test.entry}
+		class.Notices.Sheets.Rows = uploaded.Rows{{ID: "ben"}}
+		for _, r := range Records(class) {
+			if r.ID == "ada" && len(r.Entries) != 1 {
+				t.Errorf("%s has removed a doubtful match", test.name)
+			}
+		}
+	}
+}
+
+func TestAChoiceStandsIfTheOtherSubmissionHasLeftNoRecord(t *testing.T) {
+	class := classWithTwoOfAda()
+	acceptsAt("ada", 2)(&class)
+	class.Summaries = class.Summaries[:1]
+	class.Notices.Sheets.SheetEntries = []decision.Entry{adasSubmissions("ada")}
+	if got := Conclude(*Records(class)[0]); got.Hold != nil {
+		t.Errorf("ada is held: %s", got.Hold.Reason())
+	}
+}
+
+func TestAGroupDoesNotTakeTheNameOfTheOnlyMemberInASheet(t *testing.T) {
+	class := Index{Summaries: []Summary{{ID: "red", Name: "Team Red", Program: "red.c"}}}
+	class.Notices.Members = map[string][]students.Member{"red": make([]students.Member, 2)}
+	class.Notices.Sheets.Rows = uploaded.Rows{{ID: "red", Name: "Ada Ash"}}
+	if got := Records(class)[0].Name; got != "Team Red" {
+		t.Errorf("got the name %q", got)
+	}
+}

@@ -121,3 +121,49 @@ func TestOnlyAStudentWithPointsAndNoProgramIsAbsent(t *testing.T) {
 		}
 	}
 }
+
+func TestMoodlesDoubtfulLatenessIsAskedAboutOnlyIfNothingSettlesIt(t *testing.T) {
+	for _, test := range []struct {
+		name, mayBeLate, late string
+		ada                   adasRecord
+		want                  int
+	}{
+		{"an override may apply", "1 day late", "", adasRecord{}, 1},
+		{"the work is in time", "", "", adasRecord{}, 0},
+		{"it is late in any case", "1 day late", "1 day late", adasRecord{}, 0},
+		{"there is no program", "1 day late", "", adasRecord{noResult: true}, 0},
+	} {
+		r := test.ada.build()
+		r.Status.MayBeLate, r.Status.Late = test.mayBeLate, test.late
+		if got := askMayBeLate(r); len(got) != test.want {
+			t.Errorf("%s: asks %+v", test.name, got)
+		}
+	}
+}
+
+func TestWhichQuestionOffersADeductionOrAZero(t *testing.T) {
+	if (adasRecord{flaky: true}).hasQuestion(func(q Question) bool { return q.CanDeduct }) {
+		t.Error("a deduction is offered for work that is in time")
+	}
+	for withoutZero, want := range map[*students.Person]bool{nil: true, {Note: "has an extension"}: false} {
+		r := StudentRecord{ID: "ada", Missing: new(students.Person), WithoutZero: withoutZero}
+		if got := Conclude(r).Questions; len(got) != 1 || got[0].CanZero != want {
+			t.Errorf("with %v: asks %+v", withoutZero, got)
+		}
+	}
+}
+
+func TestOnlyAKnownCauseIsNamedForANewProgram(t *testing.T) {
+	for _, test := range []struct {
+		summary Summary
+		want    string
+	}{
+		{Summary{MaxScore: 10000, Cause: "it crashes"}, "the cause: it crashes"},
+		{Summary{MaxScore: 10000}, ""},
+		{Summary{MaxScore: 10000, Cause: "the disk is full", Verdict: result.JudgeError}, ""},
+	} {
+		if got := test.summary.newFaults(); got != test.want {
+			t.Errorf("got %q, want %q", got, test.want)
+		}
+	}
+}

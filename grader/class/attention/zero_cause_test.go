@@ -1,6 +1,7 @@
 package attention
 
 import (
+	"strings"
 	"testing"
 
 	"isrgrade/grader/result"
@@ -15,5 +16,22 @@ func TestAnExitStatusThatThePenaltyCoversIsNoCrash(t *testing.T) {
 	r.Cases[0].PassesIfFixed = false
 	if warning := frequentEnding(r, result.RunTimeError, "crashes"); warning != "" {
 		t.Errorf("one crash gives the warning %q", warning)
+	}
+}
+
+func TestAFailedCaseIsQuotedOnlyIfAValueOnAKnownLineIsWrong(t *testing.T) {
+	wrongValue := &result.Difference{Kind: result.DifferenceValue, Text: "another value"}
+	for _, test := range []struct {
+		name string
+		c    result.CaseResult
+		want bool
+	}{
+		{"a wrong value", result.CaseResult{Verdict: result.WrongAnswer, Line: 2, Difference: wrongValue}, true},
+		{"the line is concealed", result.CaseResult{Verdict: result.WrongAnswer}, false},
+		{"a crash", result.CaseResult{Verdict: result.RunTimeError, Line: 2}, false},
+	} {
+		if got := caseCause(test.c); strings.HasPrefix(got, "line ") != test.want {
+			t.Errorf("%s: got %q", test.name, got)
+		}
 	}
 }

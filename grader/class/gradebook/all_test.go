@@ -119,3 +119,18 @@ func TestAPlatformsColumnNeedsAMaximum(t *testing.T) {
 		}
 	}
 }
+
+func TestAllLeavesOutAnAttemptThatHasItsScore(t *testing.T) {
+	for earlier, want := range map[string]bool{"70": true, "80": false} {
+		got := situation{reopened: true, base: []string{earlier}}.run(t)
+		if got.partOfAll["5"] != want {
+			t.Errorf("the last attempt has %s, and all covers %v", earlier, got.partOfAll)
+		}
+	}
+}
+
+func TestASectionWithoutSubmissionsIsNoDoubtUnlessItGetsZeros(t *testing.T) {
+	if got := fillWith(t, labSheet(",,,")+"S5,5,B,,\n", Options{Column: "Lab"}, fourWith80()...); got.Doubts != nil {
+		t.Errorf("got the doubts %+v", got.Doubts)
+	}
+}

@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -64,6 +65,10 @@ func TestWhatFillRemembers(t *testing.T) {
 			situation{wasReopened: true, base: []string{"80"}, writtenInto: monday}, "80" + monday,
 		},
 		{
+			"that work has a date of its own",
+			situation{wasReopened: true, base: []string{"80"}, writtenInto: monday, modified: friday}, "80" + monday,
+		},
+		{
 			"accepting work that came after a reopened attempt was filled",
 			situation{wasReopened: true, base: []string{"80"}, writtenInto: monday, accept: true}, "80",
 		},
@@ -83,6 +88,7 @@ func TestWhenAWriteIsRememberedAsRepeated(t *testing.T) {
 		want  bool
 	}{
 		{"a first write", situation{}, false},
+		{"a deleted grade is written again", situation{base: []string{"80"}}, false},
 		{"fill sees that the old grade survived", situation{base: []string{"80", "70"}, cell: "70"}, true},
 		{
 			"verify sees that the old grade survived",
@@ -118,6 +124,7 @@ func TestWhenACellIsRememberedAsTyped(t *testing.T) {
 			situation{readBefore: []string{plainSheet, "another"}, replace: true, typedBefore: "95"}, false,
 		},
 		{"an accepted grade", situation{cell: "95", accept: true}, true},
+		{"an accepted deletion", situation{base: []string{"80"}, accept: true}, true},
 		{"an excused student", situation{cell: "EX"}, true},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -142,5 +149,36 @@ func TestWhenAReopenedRowIsRememberedAsGraded(t *testing.T) {
 				t.Errorf("has a grade: got %t, want %t", got, test.want)
 			}
 		})
+	}
+}
+
+func TestOnlyTheDateOfHandedInWorkIsRemembered(t *testing.T) {
+	for _, test := range []struct {
+		name  string
+		given situation
+		want  int
+	}{
+		{"work was handed in", situation{sheet: inMoodle, handedIn: true, modified: monday}, 1},
+		{"the row has no date", situation{sheet: inMoodle, handedIn: true}, 0},
+		{"an attempt was reopened", situation{sheet: inMoodle, reopened: true}, 0},
+	} {
+		if got := test.given.run(t).Rows[0].Submission.Dates; len(got) != test.want {
+			t.Errorf("%s: remembers the dates %q", test.name, got)
+		}
+	}
+}
+
+func TestGradesAreRememberedUnderTheSameColumnAfterItsTitleChanges(t *testing.T) {
+	const canvas = "Student,ID,%s\nPoints Possible,,100\nAnn Ash,5,\n"
+	for name, sheets := range map[string][2]string{
+		"a renamed assignment": {fmt.Sprintf(canvas, "Lab (1)"), fmt.Sprintf(canvas, "Leader (1)")},
+		"another language": {
+			"ID,Grade,Maximum Grade\nParticipant 5,,100\n", "ID,Bewertung,Bestwertung\nTeilnehmer/in5,,100\n",
+		},
+	} {
+		before := fillWith(t, sheets[0], Options{}, resultOf("5", 8000)).Rows[0].Column
+		if after := fillWith(t, sheets[1], Options{}, resultOf("5", 8000)).Rows[0].Column; after != before {
+			t.Errorf("%s: the column is %q, and then %q", name, before, after)
+		}
 	}
 }

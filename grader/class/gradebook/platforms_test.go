@@ -106,3 +106,64 @@ func TestTheStatusIsFoundByItsTitleAfterTheColumnsWereMoved(t *testing.T) {
 		t.Errorf("the sheet is %q; want %q", got, want)
 	}
 }
+
+func TestOnlyMoodlesWorksheetIsRefusedForItsLanguage(t *testing.T) {
+	download := fromMoodle("Ann Ash", "5", 100)
+	for _, test := range []struct {
+		situation, id string
+		result        assessment.Assessment
+		want          bool
+	}{
+		{"an unknown language", "Osallistuja 5", download, true},
+		{"English", "Participant 5", download, false},
+		{"the instructor's own list", "5", download, false},
+		{"a class that is not from Moodle", "Osallistuja 5", resultOf("5", 100), false},
+	} {
+		sheet, err := Read("sheet.csv", []byte("ID,Lab\n"+test.id+",\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := sheet.checkLanguage([]assessment.Assessment{test.result}); (err != nil) != test.want {
+			t.Errorf("%s: got the error %v", test.situation, err)
+		}
+	}
+}
+
+func TestOnlyCanvasHasAMaximumInARowWithoutAnID(t *testing.T) {
+	graded := []assessment.Assessment{resultOf("5", 100)}
+	for _, test := range []struct {
+		situation, first string
+		results          []assessment.Assessment
+		want             bool
+	}{
+		{"a new assignment in Canvas", "Student", graded, true},
+		{"nobody has been graded", "Student", nil, false},
+		{"the instructor's own list has averages there", "Name", graded, false},
+	} {
+		sheet, err := Read("sheet.csv", []byte(test.first+",ID,Lab (1)\nPoints Possible,,0\nAnn Ash,5,\n"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if err := sheet.checkPointsPossible(2, test.results); (err != nil) != test.want {
+			t.Errorf("%s: got the error %v", test.situation, err)
+		}
+	}
+}
+
+func TestASheetWithMoodlesMaximumIsMoodlesWhateverItsIDs(t *testing.T) {
+	sheet, err := Read("sheet.csv", []byte("Email address,Name,Grade,Maximum Grade,Room\nann@x.org,Ann,,100,a\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if sheet.platformOf(2) != moodle || !sheet.isDownloaded(2) || sheet.isDownloaded(4) {
+		t.Error("want the grade to be Moodle's column for points, and the room not to be")
+	}
+}
+
+func TestAGroupsSubmissionGetsNoMembersName(t *testing.T) {
+	sheet := englishHeader + "Participant 5,Ann Ash,,Team A,,100\nParticipant 6,Bo Birch,,Team A,,100\n"
+	got := fillWith(t, sheet, Options{}, fromMoodle("Team A", "9", 100))
+	if len(got.Changes) != 2 || got.Names["9"] != "" {
+		t.Errorf("changed %+v, and found the names %q", got.Changes, got.Names)
+	}
+}
