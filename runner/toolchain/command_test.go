@@ -201,3 +201,11 @@ func TestOnlyAShellScriptInTheCurrentFolderMayReadWhatItNames(t *testing.T) {
 		}
 	}
 }
+
+func TestTheFileOfATsxCommandDoesNotReplaceANamedProgram(t *testing.T) {
+	t.Chdir(folder(t, files{"main.ts": "a", "main.py": "a"}))
+	both := toolchain.Submission{Path: "main.py", Command: []string{"tsx", "main.ts"}}
+	if got := mustRefuse(t, noRunRunner{t}, both); !strings.Contains(got.What, "a program and a command") {
+		t.Errorf("got %v", got)
+	}
+}

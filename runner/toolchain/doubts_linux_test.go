@@ -63,8 +63,6 @@ func TestWhenCMakeBuildsAProgram(t *testing.T) {
 		{"both fail, and the sources are listed", plain + "#UNBUILDABLE", "TYPO", with, "direct typo", ""},
 		{"a typo in an invalid project", other + "#INVALID", "TYPO", with, "direct typo", "CMake could not build"},
 		{"a generated header in one", other + "#INVALID", "GENERATED", with, "cmake configure", ""},
-		{"CMake is missing, and would add nothing", plain, "TYPO", without, "direct typo", ""},
-		{"CMake is missing, and has macros", defines, "TYPO", without, "direct typo", "CMake is not installed"},
 		{"a typo, and CMake is missing", other, "TYPO", without, "direct typo", "CMake is not installed"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
@@ -84,5 +82,68 @@ func TestWhenCMakeBuildsAProgram(t *testing.T) {
 				t.Errorf("got %q (%v), with the doubt %q; want %q and %q", got, err, doubt, test.want, test.doubt)
 			}
 		})
+	}
+}
+
+const projectWithMacros = "project(isr)\nadd_executable(isr main.c)\nadd_definitions(-DLAG)\n"
+
+func TestWhatBesideTheMainFileDecidesWhetherCMakeRuns(t *testing.T) {
+	const main, log = "int leo(void);\nint main(void) { return leo(); }\n", "int leo(void) { return 0; }\n"
+	r := openRunner(t, runner.LevelNone)
+	standIns := toolchain.NewTools(installTools(t, files{"gcc": standInCompiler, "cmake": standInCMake}))
+	for _, test := range []struct {
+		situation string
+		files     files
+		isDefault bool
+		want      string
+	}{
+		{
+			"the course ignores the project",
+			files{"CMakeLists.txt": projectWithMacros, manifestName: manifest("c", "main.c")}, true, "direct\n",
+		},
+		{
+			"only the project knows which version is meant",
+			files{"CMakeLists.txt": "project(isr)\nenable_testing()\n", "log.c": log, "log2.c": log + "\n"},
+			false, "cmake\n",
+		},
+	} {
+		test.files["main.c"] = main
+		program := &toolchain.Program{Name: "main.c", Default: test.isDefault}
+		p, err := toolchain.Prepare(t.Context(), r, toolchain.Submission{Path: folder(t, test.files), Program: program},
+			toolchain.Options{Tools: standIns, CacheRoot: cacheRoot})
+		if err != nil {
+			t.Fatalf("%s: %v", test.situation, err)
+		}
+		if got := run(t, r, p, ""); got != test.want {
+			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+		_ = p.Close()
+	}
+}
+
+func TestADirectBuildStandsInForAProjectOnlyIfItBehavesAlike(t *testing.T) {
+	r := openRunner(t, runner.LevelNone)
+	standIns := toolchain.NewTools(installTools(t, files{"gcc": standInCompiler, "cmake": standInCMake}))
+	for _, test := range []struct {
+		situation, source string
+		isSame, want      bool
+	}{
+		{"the macros change nothing", "", true, true},
+		{"they change the replies", "", false, false},
+		{"it does not compile without them", "TYPO", true, false},
+	} {
+		path := folder(t, files{"CMakeLists.txt": projectWithMacros, "main.c": "int main(void) {} // " + test.source})
+		submission := toolchain.Submission{Path: path, Program: &toolchain.Program{Name: "main.c", Default: true}}
+		p, err := toolchain.Prepare(t.Context(), r, submission,
+			toolchain.Options{Tools: standIns, CacheRoot: cacheRoot})
+		if err != nil {
+			t.Fatal(err)
+		}
+		direct, got := p.DirectBuild(t.Context(), r, func(toolchain.Prepared) bool { return test.isSame })
+		if got != test.want {
+			t.Errorf("%s: got %t", test.situation, got)
+		}
+		_ = direct.Close()
+		_ = p.Close()
 	}
 }

@@ -1,6 +1,7 @@
 package toolchain_test
 
 import (
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -84,5 +85,21 @@ func TestOnlyTheAuthorIsToldThatALibraryMayBeMissing(t *testing.T) {
 				t.Errorf("%s, %+v: got the notes %q (%v)", test.situation, submission, p.Notes, err)
 			}
 		}
+	}
+}
+
+func TestAChosenBinaryIsNotRemovedAsAnOldBuild(t *testing.T) {
+	binary, err := os.ReadFile("/bin/true")
+	if err != nil {
+		t.Fatal(err)
+	}
+	root := folder(t, files{"isr.c": "int main(void) { typo }\n"})
+	if err := os.WriteFile(filepath.Join(root, "a.out"), binary, 0o755); err != nil {
+		t.Fatal(err)
+	}
+	r := openRunner(t, runner.LevelNone)
+	program := &toolchain.Program{Name: "a.out", Prebuilt: true}
+	if got := run(t, r, prepare(t, r, toolchain.Submission{Path: root, Program: program}), ""); got != "" {
+		t.Errorf("printed %q", got)
 	}
 }

@@ -223,3 +223,24 @@ func TestAProgramThatCargoBuildsIsNotRebuiltByItself(t *testing.T) {
 		t.Errorf("it can be edited: %t; it has a debug build: %t", syntax != nil, p.HasDebugBuild())
 	}
 }
+
+func TestOnlyTheUsersOwnFileTakesTheStandardOfTheProjectAroundIt(t *testing.T) {
+	const manifest = "[package]\nedition = \"2024\"\n"
+	own := builtFrom(t, "Rust", "", map[string]string{"Cargo.toml": manifest, "hw/main.rs": ""}).Root
+	copied := builtFrom(t, "Rust", "main.rs", map[string]string{"main.rs": ""}).build
+	for _, test := range []struct {
+		situation, path string
+		isLocal         bool
+		want            string
+	}{
+		{"the user's file", "hw/main.rs", true, "--edition 2024"},
+		{"a graded file", "hw/main.rs", false, ""},
+		{"the user's folder, which is built as it is handed in", "hw", true, ""},
+	} {
+		p := preparer{Local: test.isLocal}
+		r := p.withStatedStandard(copied.dir, copied.recipe, filepath.Join(own, test.path))
+		if got := r.Language.Standards.Stated; got != test.want {
+			t.Errorf("%s: got %q, want %q", test.situation, got, test.want)
+		}
+	}
+}

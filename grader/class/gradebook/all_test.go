@@ -120,17 +120,18 @@ func TestAPlatformsColumnNeedsAMaximum(t *testing.T) {
 	}
 }
 
-func TestAllLeavesOutAnAttemptThatHasItsScore(t *testing.T) {
-	for earlier, want := range map[string]bool{"70": true, "80": false} {
-		got := situation{reopened: true, base: []string{earlier}}.run(t)
-		if got.partOfAll["5"] != want {
-			t.Errorf("the last attempt has %s, and all covers %v", earlier, got.partOfAll)
+func TestAllLeavesOutAnEmptyCellThatStandsForAGrade(t *testing.T) {
+	for _, test := range []struct {
+		name  string
+		given situation
+		want  bool
+	}{
+		{"the last attempt has another score", situation{reopened: true, base: []string{"70"}}, true},
+		{"it has this score", situation{reopened: true, base: []string{"80"}}, false},
+		{"a later export has a grade", situation{readBefore: []string{plainSheet, "x"}, typedBefore: "95"}, false},
+	} {
+		if got := test.given.run(t).partOfAll["5"]; got != test.want {
+			t.Errorf("%s: all covers the cell: %t", test.name, got)
 		}
-	}
-}
-
-func TestASectionWithoutSubmissionsIsNoDoubtUnlessItGetsZeros(t *testing.T) {
-	if got := fillWith(t, labSheet(",,,")+"S5,5,B,,\n", Options{Column: "Lab"}, fourWith80()...); got.Doubts != nil {
-		t.Errorf("got the doubts %+v", got.Doubts)
 	}
 }

@@ -182,6 +182,7 @@ func TestWhoMayHaveHandedInAnUnmatchedSubmission(t *testing.T) {
 		{Author{ID: "ada_final"}, "[0]", false},
 		{Author{ID: "x", Name: "Ash, Ada"}, "[0]", false},
 		{Author{ID: "wang"}, "[2]", false},
+		{Author{ID: "ada_wang"}, "[0]", false},
 		{Author{ID: "x", Name: "Zoe Wang"}, "[]", false},
 		{Author{ID: "x", Name: "Zoe Zinn"}, "[]", false},
 		{Author{ID: "x"}, "[]", true},

@@ -59,6 +59,17 @@ func TestWhoMustHandIn(t *testing.T) {
 	}
 }
 
+func TestTheHeaderOfUnknownHeadingsIsFoundBelowATitle(t *testing.T) {
+	for situation, text := range map[string]string{
+		"the header is wider":       "Lab 3\nKoodi,Nimi\nab12,Ada Ash\ncd34,Ben Birch\n",
+		"it has a heading of names": "Lab 3,Spring term\nKoodi,Name\nab12,Ada Ash\ncd34,Ben Birch\n",
+	} {
+		if l := read(t, text); l.Header.Line != 2 || len(l.Students) != 2 {
+			t.Errorf("%s: the header is in line %d, above %d students", situation, l.Header.Line, len(l.Students))
+		}
+	}
+}
+
 func TestWhichRowsAreSkippedAndWhichOfThemAreNamed(t *testing.T) {
 	for text, want := range map[string]string{
 		"ID,Name\n,Ada\nID,Name\n2,Ben":             "[2]",

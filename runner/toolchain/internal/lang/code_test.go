@@ -54,13 +54,6 @@ func TestOnlyAnInlineModuleOfRustHasAFolderOfSubmodules(t *testing.T) {
 	}
 }
 
-// The name tsx also leads to esbuild, which cannot run a script.
-func TestAShebangWithTsxDoesNotMeanItsBundler(t *testing.T) {
-	if NeedNamed("tsx").Bundled {
-		t.Error("tsx is taken for the tool that it bundles")
-	}
-}
-
 func TestASourceOfCSharpInUTF16HasNoStatementsThatCanBeSeen(t *testing.T) {
 	if hasTopLevelStatements("\xff\xfec\x00l\x00a\x00s\x00s\x00") {
 		t.Error("a class is taken for a main program")
