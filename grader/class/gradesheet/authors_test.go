@@ -15,15 +15,31 @@ const (
 	attempt      = "_attempt_2026-03-01-10-00-00_main.c"
 )
 
+func named(id, download string) Author { return Author{ID: id, DownloadName: download} }
+
+func member(id, download string) Author {
+	return Author{ID: id, DownloadName: download, IsGroupMember: true}
+}
+
+type matchTest struct {
+	name, list string
+	author     Author
+	want       string
+}
+
+func checkMatches(t *testing.T, tests []matchTest) {
+	t.Helper()
+	for _, test := range tests {
+		match := read(t, test.list).Matcher(nil).Match(test.author)
+		if got := fmt.Sprint(match.Students); got != test.want {
+			t.Errorf("%s: got %+v, want the rows %s", test.name, match, test.want)
+		}
+	}
+}
+
 func TestWhichRowASubmissionBelongsTo(t *testing.T) {
-	named := func(id, download string) Author { return Author{ID: id, DownloadName: download} }
-	member := func(id, download string) Author { return Author{ID: id, DownloadName: download, IsGroupMember: true} }
 	fromRoster := func(name string, keys ...string) Author { return Author{ID: "x", Name: name, RosterKeys: keys} }
-	for _, test := range []struct {
-		name, list string
-		author     Author
-		want       string
-	}{
+	checkMatches(t, []matchTest{
 		{"a number from another roster", plainRoster, fromRoster("Zoe Zinn", "1"), "[]"},
 		{"and a login too", plainRoster, fromRoster("Zoe Zinn", "1", "ada"), "[0]"},
 		{"it has only a first name", plainRoster, fromRoster("Zoe", "1"), "[0]"},
@@ -51,7 +67,11 @@ func TestWhichRowASubmissionBelongsTo(t *testing.T) {
 
 		{"Blackboard, with a login like another's id", numberLogins, named("7", "Lab_7"+attempt), "[1]"},
 		{"a member of its group", numberLogins, member("8", "Lab_Red"+attempt), "[1]"},
+	})
+}
 
+func TestWhichRowADownloadFromMoodleBelongsTo(t *testing.T) {
+	checkMatches(t, []matchTest{
 		{"Moodle's group", groupsSheet, named("1", "Blue_1_assignsubmission_file"), "[1]"},
 		{"a member of it", groupsSheet, member("1", "Blue_1_assignsubmission_file"), "[0]"},
 		{"an unknown name", groupsSheet, named("1", "Zoe Zinn_1_assignsubmission_file"), "[]"},
@@ -77,25 +97,19 @@ func TestWhichRowASubmissionBelongsTo(t *testing.T) {
 			"only the worksheet is in German", strings.ReplaceAll(blindSheet, "Participant", "Teilnehmer"),
 			named("1", "Participant_1_assignsubmission_file"), "[0]",
 		},
-	} {
-		match := read(t, test.list).Matcher(nil).Match(test.author)
-		if got := fmt.Sprint(match.Students); got != test.want {
-			t.Errorf("%s: got %+v, want the rows %s", test.name, match, test.want)
-		}
-	}
+	})
 }
 
 func TestALateCloneIsReadLikeThoseOfTheClass(t *testing.T) {
-	clone := func(id, name string) Author { return Author{ID: id, DownloadName: name} }
 	for _, test := range []struct {
 		name          string
 		earlier, late Author
 		want          string
 	}{
-		{"another clone has its short id", clone("li", "hw-jan-li"), clone("hw-li", "hw-li"), "[2]"},
-		{"another clone has its prefix", clone("ada", "hw-ada"), clone("hw-li", "hw-li"), "[2]"},
-		{"the others have another prefix", clone("ada", "lab-ada"), clone("hw-li", "hw-li"), "[]"},
-		{"it has a longer prefix and login", clone("ada", "hw-ada"), clone("li", "hw-2-jan-li"), "[1]"},
+		{"another clone has its short id", named("li", "hw-jan-li"), named("hw-li", "hw-li"), "[2]"},
+		{"another clone has its prefix", named("ada", "hw-ada"), named("hw-li", "hw-li"), "[2]"},
+		{"the others have another prefix", named("ada", "lab-ada"), named("hw-li", "hw-li"), "[]"},
+		{"it has a longer prefix and login", named("ada", "hw-ada"), named("li", "hw-2-jan-li"), "[1]"},
 	} {
 		match := read(t, plainRoster).Matcher([]Author{test.earlier}).Match(test.late)
 		if got := fmt.Sprint(match.Students); got != test.want {
