@@ -81,7 +81,7 @@ func TestCasesThatWereNotRunCountAsFailed(t *testing.T) {
 	options := batchOptions
 	options.FailFast = true
 	few, all := gradeWith(t, options, unfinishedProgram()), gradeUnfinished(t).result
-	if few.MaxScore != totalPoints || few.Score > all.Score {
+	if few.MaxScore != result.Hundred || few.Score > all.Score {
 		t.Errorf("%s of %s points; want 100 in all and no more than the %s when every case is run", few.Score, few.MaxScore, all.Score)
 	}
 	notRun := 0

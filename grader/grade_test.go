@@ -20,7 +20,7 @@ import (
 
 func TestARightProgramGetsAHundredPoints(t *testing.T) {
 	r := gradeProgram(t, builtInSuite(t), gradertest.ProgramOf(isr.CorrectRules()))
-	if r.Verdict != result.Accepted || r.Score != totalPoints || r.MaxScore != totalPoints {
+	if r.Verdict != result.Accepted || r.Score != result.Hundred || r.MaxScore != result.Hundred {
 		t.Errorf("%s, %s of %s points; want accepted, 100 of 100", r.Verdict, r.Score, r.MaxScore)
 	}
 	if len(r.Mistakes)+len(r.Hints)+len(r.Leniencies) > 0 || r.Counterexample != nil {
@@ -40,7 +40,7 @@ func TestPointsOfCasesStagesAndTotalAgree(t *testing.T) {
 		byStages += stage.Score
 		maxScore += stage.MaxScore
 	}
-	if byCases != r.Score || byStages != r.Score || maxScore != totalPoints {
+	if byCases != r.Score || byStages != r.Score || maxScore != result.Hundred {
 		t.Errorf("cases %s, stages %s of %s, total %s", byCases, byStages, maxScore, r.Score)
 	}
 }

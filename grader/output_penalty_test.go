@@ -13,7 +13,7 @@ import (
 )
 
 func drawPenalty(t *rapid.T) *result.Points {
-	return new(result.Points(rapid.Int64Range(0, int64(totalPoints)).Draw(t, "penalty")))
+	return new(result.Points(rapid.Int64Range(0, int64(result.Hundred)).Draw(t, "penalty")))
 }
 
 func TestTheOutputPenaltyLimitsWhatADebugPrintCosts(t *testing.T) {

@@ -43,8 +43,12 @@ func TestARosterWithoutGapsHasEmptyLists(t *testing.T) {
 }
 
 func TestIndexListsRosterMismatches(t *testing.T) {
-	summary := attention.Summarize(assessed(accepted()))
-	index := attention.Index{Title: "A class", Summaries: []attention.Summary{summary}}
+	index := attention.Index{Title: "A class"}
+	for _, id := range rosterGaps().Several[0].Submissions {
+		submission := assessed(accepted())
+		submission.ID, submission.Name = id, "Kurt Gödel"
+		index.Summaries = append(index.Summaries, attention.Summarize(submission))
+	}
 	page := func() string {
 		return render(t, func(w *strings.Builder) error { return classpage.Write(w, index) })
 	}
