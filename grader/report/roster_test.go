@@ -55,7 +55,7 @@ func TestIndexListsRosterMismatches(t *testing.T) {
 	index.Roster = rosterGaps()
 	for _, words := range []string{
 		"not in the roster: 1</h3>", "Mal Lory (s009)", "without a submission: 2</h3>", "Alan Turing (s004)", "<bdi>s005",
-		"do not count: 1</h3>", "Kurt Gödel (7)", "<bdi>kurt, s007",
+		"do not count: 2</h3>", "Kurt Gödel (kurt)", "Kurt Gödel (s007)", "kurt, s007",
 	} {
 		if !strings.Contains(page(), words) {
 			t.Errorf("the page lacks %q", words)

@@ -89,7 +89,7 @@ func versionTopics() []topic {
 		{kind: notDownloaded, ask: aboutOtherWork(decision.KindNotDownloaded), holds: always,
 			title: "students with points whose submission is not in the download"},
 		{kind: "several", ask: aboutOtherWork(decision.KindSeveral), holds: always,
-			title: "students with several submissions; remove those that do not count"},
+			title: "submissions of students who have several; remove those that do not count"},
 		{kind: "rollback", ask: ofKind(decision.KindRollback), holds: isRolledBack, needsDownload: true,
 			title: "returns to files that were replaced"},
 		{kind: "lost-choice", ask: aboutOtherWork(decision.KindLostChoice), holds: always,
