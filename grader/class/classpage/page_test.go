@@ -8,6 +8,7 @@ import (
 
 	"isrgrade/grader/class/attention"
 	"isrgrade/grader/class/students"
+	"isrgrade/grader/class/uploaded"
 	"isrgrade/grader/result"
 )
 
@@ -103,14 +104,17 @@ func TestTheFirstFindingStandsInOnlyForAnUnnamedMistake(t *testing.T) {
 }
 
 func TestOnlyAStudentWithoutASubmissionIsShownAsMissing(t *testing.T) {
-	got := missingViews(attention.Index{
+	index := attention.Index{
 		Summaries: []attention.Summary{{ID: "ada", Program: "a.c"}, {ID: "cy", PointsSet: true}},
 		Roster: &students.RosterGaps{
 			Missing: []students.Person{{ID: "ben"}, {ID: "cy"}}, Unknown: []students.Person{{ID: "stranger"}},
 		},
-	})
-	if len(got) != 1 || !strings.HasPrefix(got[0].Name, "ben") {
-		t.Errorf("got %+v, want only ben", got)
+	}
+	zero := &uploaded.Grade{Points: new(result.Points)}
+	index.Notices.Sheets.Rows = uploaded.Rows{{ID: "dee", Grade: zero}, {ID: "waiting", Grade: zero}}
+	index.Notices.WithoutResult = []string{"waiting"}
+	if got := missingViews(index); len(got) != 2 || got[0].Name != "ben" || got[1].Name != "dee" {
+		t.Errorf("got %+v, want ben from the roster and dee from the sheet", got)
 	}
 }
 

@@ -165,6 +165,10 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 	}{
 		{"a shard's command applies", log(inShard), `score set to 70 ("oral")`, 1, false},
 		{"and its undo", log(inShard, record("undo", "1/2", "")), "", 2, false},
+		{
+			"also of an acceptance", log(record("command", "1/2", `"reviewed": true`), record("undo", "1/2", "")),
+			"", 2, false,
+		},
 		{"the merged folder wins", log(local, inShard), "score set to 85", 2, true},
 		{"until the shard agrees", log(local, inShard, record("command", "1/2", `"points": 85`)), "score set to 85", 3, false},
 		{"a shard cannot undo its command", log(local, inShard, record("undo", "1/2", "")), "score set to 85", 3, false},

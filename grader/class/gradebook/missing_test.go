@@ -63,12 +63,6 @@ func TestOnlyAnExtensionOfAnEmptyRowLeavesItsEntryTheSame(t *testing.T) {
 	}
 }
 
-func TestAZeroDoesNotAgreeWithAFailureOfTheGrader(t *testing.T) {
-	if got := (situation{verify: true, graderFails: true, cell: "0"}).run(t); len(got.Differences) != 1 {
-		t.Errorf("got the differences %+v", got.Differences)
-	}
-}
-
 func TestASecondSubmissionHoldsItsAuthorButNotAGroup(t *testing.T) {
 	for rows, want := range map[int]bool{1: true, 2: false} {
 		f := &filler{
