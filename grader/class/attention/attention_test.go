@@ -155,7 +155,7 @@ func TestWhatIsListedAboutTheClass(t *testing.T) {
 			class.Summaries = append(class.Summaries, ben)
 		}
 	}
-	both := want("several submissions | Ben (fri/501): several", "several submissions | Ben (tue/501): several")
+	both := want("who have several | Ben (fri/501): several", "who have several | Ben (tue/501): several")
 	check(t, []rule{
 		{"A class needs no roster.", given(func(class *Index, _ *Summary) { class.Roster = nil }), nil},
 		{"A draft is listed.", given(draft), want("drafts | Ada")},
