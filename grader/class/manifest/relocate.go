@@ -10,10 +10,8 @@ import (
 // around both has been copied or moved, that is the file in the new folder. Otherwise it returns path.
 func (m Manifest) Relocate(path, out string) string {
 	before, now := m.Out, osfile.RealPath(out)
-	// Releases up to 2.0.0 did not store Out. An output folder of this name beside the settings file is the original,
-	// or was before both were moved.
-	guess := filepath.Join(filepath.Dir(m.Config.Path), filepath.Base(now))
-	if before == "" && (osfile.Exists(guess) || !osfile.Exists(m.Config.Path)) {
+	// Releases up to 2.0.0 did not store Out. An output folder of this name beside the settings file is the original.
+	if guess := filepath.Join(filepath.Dir(m.Config.Path), filepath.Base(now)); before == "" && osfile.Exists(guess) {
 		before = osfile.RealPath(guess)
 	}
 	from, to := filepath.Dir(before), filepath.Dir(now)
