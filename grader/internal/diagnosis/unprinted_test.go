@@ -122,3 +122,24 @@ func checkNeverPrinted(t *testing.T, suite *testSuite, name string) {
 		t.Errorf("%s is named", f.ID)
 	}
 }
+
+func TestAKindOfLineThatIsNeverPrintedHidesNoOtherFault(t *testing.T) {
+	t.Parallel()
+	suite := suiteOfTrack(t, "produce")
+	program := scriptedProgram{simulatedProgram(suite), func(trace *cases.Trace) []string {
+		return slices.DeleteFunc(slices.Concat(trace.Expected()...), func(line string) bool {
+			return strings.Contains(line, " CLOSED=") || strings.Contains(line, "=REQUEST_TIMED_OUT ")
+		})
+	}}
+	want := []string{"the program never prints the line CLOSED", "the program leaves out the answer to PRODUCE"}
+	if got := titlesOf(gradeProgram(t, suite, program)); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func titlesOf(r result.Result) (titles []string) {
+	for _, f := range findings.Of(r, false /* detailed */).Findings {
+		titles = append(titles, f.Title)
+	}
+	return titles
+}

@@ -7,6 +7,7 @@ import (
 
 	"isrgrade/grader/internal/wording"
 	"isrgrade/grader/result"
+	"isrgrade/internal/lists"
 )
 
 const (
@@ -18,6 +19,8 @@ const (
 // say about them.
 func (b builder) withUnexplained(others []Finding) []Finding {
 	f := Finding{Kind: Unexplained, Key: result.FaultUnexplained, Title: wrongLine, rank: unexplained}
+	// A kind of line that is never printed explains only the failures that lack it.
+	explaining := lists.Filter(others, func(f Finding) bool { return !f.isUnprintedKind() })
 	switch {
 	case b.failsOnlyBySize():
 		return others
@@ -36,14 +39,14 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 			f.Title = "in an unscored trace, " + cmp.Or(f.Example.Title, f.Example.Text)
 		}
 		return append(others, f)
-	case !b.hasUnexplained(others):
+	case !b.hasUnexplained(explaining):
 		return others
 	}
 	f.Example = b.unexplainedExample(len(OfKind(others, Mistake, Behavior)) > 0)
 	if b.Remaining != nil {
 		f.details = NoteLabel.of(b.Remaining.Words() + ".")
 	}
-	if b.precedesAll(others) {
+	if b.precedesAll(explaining) {
 		f.rank = wrongRule
 		f.Stage = b.NextStage
 	}
@@ -52,7 +55,7 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 		others[0].Example = f.Example // a hint that names no case explains the failures
 		return others
 	case b.resemblesProven(f.Example) && f.Stage == "",
-		f.lacksUnprintedLine() && slices.ContainsFunc(OfKind(others, Analysis), Finding.lacksUnprintedLine):
+		f.lacksUnprintedLine() && slices.ContainsFunc(others, Finding.isUnprintedKind):
 		return others
 	case f.Example != nil && f.Example.Text != "":
 		f.Title = cmp.Or(f.Example.Title, f.Example.Text)
@@ -68,6 +71,9 @@ func (b builder) withUnexplained(others []Finding) []Finding {
 	}
 	return append(others, f)
 }
+
+// isUnprintedKind reports whether the finding says only that the program never prints a kind of line.
+func (f Finding) isUnprintedKind() bool { return f.Kind == Analysis && f.lacksUnprintedLine() }
 
 // hasUnexplained reports whether the program may have a fault besides the given ones.
 func (b builder) hasUnexplained(others []Finding) bool {
