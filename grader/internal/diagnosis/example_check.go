@@ -39,6 +39,8 @@ type exampleCheck struct {
 	// forms are the mutations that must all predict the reply. There are none if only its effect defines the mistake.
 	forms  []mistakesearch.Mutation
 	effect *gen.Effect // nil unless the mistake has one
+	// withheld has the kinds of replies whose absence says nothing; see [subject.withheldByAnotherFault].
+	withheld map[string]bool
 }
 
 // outputs holds the replies to one trace, in the handout's format.
@@ -100,7 +102,7 @@ func (o outputs) firstWrong(label string) int {
 // clarityAt returns how well the marked reply shows the mistake.
 func (c exampleCheck) clarityAt(o outputs, m mark) clarity {
 	switch {
-	case !c.isPredicted(o, m) || c.onlyOmits(o, m):
+	case !c.isPredicted(o, m) || c.onlyOmits(o, m) || c.isShifted(o, m):
 		return unrelated
 	case o.firstWrong("") == m.reply:
 		return firstWrongReply
@@ -132,6 +134,17 @@ func (c exampleCheck) onlyOmits(o outputs, m mark) bool {
 	kind := trial.KindOfReply(c.exercise.Model, o.right[m.reply])
 	predictsKind := func(r trial.Run) bool { return c.hasKind(c.Engine().Lines(c.forms[:1], r.Trace), kind) }
 	return !c.hasKind(o.printed, kind) && c.neverPrints(kind) && slices.ContainsFunc(c.runs, predictsKind)
+}
+
+// isShifted reports whether another fault withholds the marked reply, or an earlier one. The replies from there on are
+// out of place, so they match a prediction only by chance.
+func (c exampleCheck) isShifted(o outputs, m mark) bool {
+	for reply := o.firstWrong(""); reply <= m.reply && reply < len(o.right); reply++ {
+		if c.withheld[trial.KindOfReply(c.exercise.Model, o.right[reply])] && c.withholds(o.printed, o.right, reply) {
+			return true
+		}
+	}
+	return false
 }
 
 // markOf returns the place that an example is about.

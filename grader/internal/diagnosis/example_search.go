@@ -94,6 +94,9 @@ func (s *subject) newExampleSearch(ctx context.Context, d *Diagnosis, claim resu
 	own := s.mutationOf(claim)
 	search.forms = []mistakesearch.Mutation{own}
 	search.others = search.others.Except(search.forms)
+	if !d.coverage.isExact() && !claim.Proven {
+		search.withheld = s.withheldByAnotherFault(d.named)
+	}
 	plain := mistakesearch.Mutation{Entry: own.Entry}
 	usual, err := s.Engine().Example(ctx, plain)
 	if err != nil || usual.Trace == nil {
