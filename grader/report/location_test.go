@@ -158,7 +158,7 @@ func TestTheFixOfAFurtherFindingIsShownIfItWasAskedFor(t *testing.T) {
 }
 
 func TestAReportUsesNoNameThatItDoesNotShow(t *testing.T) {
-	used := regexp.MustCompile(`(?:the example of |a different fault \()([\w-]*)`)
+	used := regexp.MustCompile(`the example of ([\w-]*)`)
 	rapid.Check(t, func(rt *rapid.T) {
 		r := wrongAnswer()
 		faults := []string{"", "shrink-at-limit", "early-rejoin", "behavior-1", result.FaultUnexplained, result.FaultStep}

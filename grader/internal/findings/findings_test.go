@@ -105,7 +105,8 @@ func TestACrashIsNotBlamedOnTheLineOfAnotherFault(t *testing.T) {
 	r.Cases = []result.CaseResult{{Stage: "1-log", Verdict: result.RunTimeError, Evidence: &result.Evidence{}}}
 	r.Locations = []result.Location{{File: "f", Line: 43, Evidence: result.EvidenceEdit, Fault: "rule-a", Scope: &result.FixScope{}}}
 	all := wantHeadings(t, r, false, "crashes", "(a)")
-	if got := LaterPlace(all); len(all[0].Lines) > 0 || got != "Fix later: a different fault (a), perhaps at f:43" {
+	want := "Fix later: " + all[1].Title + " (a), perhaps at f:43"
+	if got := LaterPlace(all); len(all[0].Lines) > 0 || got != want {
 		t.Errorf("the crash has the lines %v, and the summary %q", all[0].Lines, got)
 	}
 	r.Locations = append(r.Locations, result.Location{File: "f", Line: 50, Evidence: result.EvidenceCrash, Fault: result.FaultCrash})

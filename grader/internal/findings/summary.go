@@ -109,5 +109,5 @@ func LaterPlace(all []Finding) string {
 	if at <= 0 {
 		return ""
 	}
-	return "Fix later: " + all[at].withName("a different fault") + ", " + all[at].Places[0].inSentence()
+	return "Fix later: " + laterEntry(all[at])
 }
