@@ -137,3 +137,12 @@ func TestAWrongWordOfADialectIsNoRightValue(t *testing.T) {
 		t.Errorf("NO instead of yes: the hint is %q; want one about the format alone", hint)
 	}
 }
+
+// The output does not tell whether such text is printed before a command is read, or after.
+func TestTextBeforeAReplyIsNotTakenForAPromptOfPython(t *testing.T) {
+	run := runOf(isr.Track().Model, "fetch 6 t=0 LEO=0 HW=0 ISR=5 WRITES=OK\n", "", 0)
+	got := fmt.Sprint(For([]trial.Run{run}, ""))
+	if !strings.Contains(got, `"fetch 6 " on standard output without a line end`) || strings.Contains(got, "Python") {
+		t.Errorf("the hints are %s", got)
+	}
+}

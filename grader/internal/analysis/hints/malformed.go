@@ -51,11 +51,11 @@ func printsPrompt(r *trial.Run) (string, bool) {
 	if r.Hidden {
 		return "the program prints text before a reply on the same line", found
 	}
-	return fmt.Sprintf("the program prints %q on standard output before it reads or answers", fault.Text), found
+	return fmt.Sprintf("the program prints %q on standard output without a line end", fault.Text), found
 }
 
-const promptAdvice = `A prompt, as in Python's input("…"), and a print without a line end count as output. ` +
-	"Read without a prompt, and send debug text to standard error"
+const promptAdvice = "Debug text and prompts count as output. " +
+	"Send debug text to standard error, and read without a prompt"
 
 func repliesOnStderr(r *trial.Run) (string, bool) {
 	return "the program prints its replies on standard error, which is not graded", r.Output.Has(tolerant.WrongStream)
