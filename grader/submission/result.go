@@ -11,6 +11,7 @@ import (
 	"isrgrade/cases/dialect"
 	"isrgrade/grader"
 	"isrgrade/grader/result"
+	"isrgrade/internal/suggest"
 	"isrgrade/internal/textfmt"
 	"isrgrade/runner"
 	"isrgrade/runner/toolchain"
@@ -83,8 +84,9 @@ func (g Grader) withVersionAndSeed(r result.Result) result.Result {
 }
 
 func failedBuild(err *toolchain.CompileError, inCourse bool) result.Build {
+	command := strings.Join(suggest.ShellWords(err.Command), " ")
 	if err.UTF16Source != "" { // the tool's output would only complain about each zero byte
-		return result.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason()}
+		return result.Build{Command: command, Reason: err.Reason()}
 	}
 	note := err.Note()
 	if inCourse {
@@ -93,7 +95,7 @@ func failedBuild(err *toolchain.CompileError, inCourse bool) result.Build {
 	if err.Version != "" {
 		note = strings.TrimSpace("The tool was " + err.Version + ". " + note)
 	}
-	return result.Build{Command: strings.Join(err.Command, " "), Reason: err.Reason(), Output: string(err.Output), Note: note}
+	return result.Build{Command: command, Reason: err.Reason(), Output: string(err.Output), Note: note}
 }
 
 // courseRisks returns the risks of a program that is in a folder of the course "Build Kafka". A risk is a reason

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"isrgrade/grader/result"
+	"isrgrade/runner/toolchain"
 )
 
 // fillStderr gives every pointer and list below v one element, and every list of standard error the line.
@@ -37,5 +38,12 @@ func TestNoStandardErrorInAResultNamesTheBuildFolder(t *testing.T) {
 	text, err := json.Marshal(withoutFolder(result, folder))
 	if err != nil || strings.Contains(string(text), "build-4458") || !strings.Contains(string(text), `"at leader.js"`) {
 		t.Errorf("want only relative paths, got %v in:\n%s", err, text)
+	}
+}
+
+func TestTheCommandOfAFailedBuildCanBePasted(t *testing.T) {
+	failed := &toolchain.CompileError{Command: []string{"gcc", "-o", "program", "leader (1).c", "-lm"}}
+	if got, want := failedBuild(failed, false).Command, "gcc -o program 'leader (1).c' -lm"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }
