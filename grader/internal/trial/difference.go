@@ -34,11 +34,12 @@ func (r *Run) DifferenceAt(expected, printed int, field string) *result.Differen
 	}
 	d := &result.Difference{Kind: firstDifferenceKind(want, got)}
 	command := r.CommandOf(expected)
-	var what string
+	var what, when string
 	switch d.Kind {
 	case result.DifferenceMissing:
 		what = format.nameOf(want[0]) + " is missing"
 		d.Title = "the program leaves out " + format.kindOf(want[0])
+		when = r.beforeOwnReply(expected, want)
 		want, got = want[:1], nil
 	case result.DifferenceExtra:
 		what, command = "there is an extra line", r.commandOfExtra(expected, got[0])
@@ -57,7 +58,7 @@ func (r *Run) DifferenceAt(expected, printed int, field string) *result.Differen
 		d.Title, d.Field = format.titleOfValues(want[0], got[0], field)
 		want, got = want[:1], got[:1]
 	}
-	d.Step, d.Text = command+1, r.when(command, slices.Concat(want, got)[0])+what
+	d.Step, d.Text = command+1, cmp.Or(when, r.when(command, slices.Concat(want, got)[0]))+what
 	if d.Kind == result.DifferenceExtra && expected < len(r.Expected) {
 		d.Text = cmp.Or(r.describeUnplaced(expected, command, got[0]), d.Text)
 	}
@@ -156,6 +157,22 @@ func (r *Run) when(command int, line outputLine) string {
 		return "before " + name + ", "
 	}
 	return "after " + name + ", "
+}
+
+// beforeOwnReply is like [Run.when] for a line that is due at the time of a command, but before that command's own
+// reply. It returns "" for any other line. The argument want has the expected lines from the index expected on.
+func (r *Run) beforeOwnReply(expected int, want []outputLine) string {
+	command := r.CommandOf(expected)
+	if command < 0 {
+		return ""
+	}
+	this := r.Trace.Steps[command].Command
+	verb := r.Trace.Model.Grammar.Verbs[this.Verb].Name
+	own := slices.IndexFunc(want, func(line outputLine) bool { return line.name == verb })
+	if own < 1 || r.CommandOf(expected+own) != command || want[0].time() != this.Time {
+		return ""
+	}
+	return "before the reply to " + r.commandName(command) + ", "
 }
 
 // commandName returns the name of a command for use in a sentence. That is its verb, if no other command of the trace has the

@@ -124,6 +124,7 @@ t=600 STATUS
 	for want, lines := range map[string][]string{
 		"after the 2nd STATUS at t=10, the answer to PRODUCE 1 should not be printed yet; it is due at t=600": {first, "t=10" + answer[5:], "t=10" + last[5:], last},
 		"after the 2nd STATUS at t=10, the answer to STATUS is missing":                                       {first, answer, last},
+		"before the reply to STATUS at t=600, the answer to PRODUCE 1 is missing":                             {first, second, last},
 		"after the 1st STATUS at t=10, the answer to STATUS is missing":                                       {second, answer, last},
 		"after STATUS at t=600, the lines are in the wrong order":                                             {first, second, "t=600 LEO=1 HW=0 ISR=5 WRITES=OK", answer},
 	} {
