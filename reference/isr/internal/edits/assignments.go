@@ -229,7 +229,7 @@ func swapEdit() edit {
 	description := reference.Edit{
 		Rule:   ruleLastFetch,
 		Does:   "after a FETCH it stored the current time in lastFetchLeaderLEO, and the leader's LEO in lastFetchTime",
-		Should: "It should swap the two values.",
+		Should: "It should store the leader's LEO in lastFetchLeaderLEO, and the current time in lastFetchTime.",
 		Prior:  priorPlausible,
 	}
 	return explicitEdit{rulesField: "Remember", description: description, change: func(r *isr.Rules) {

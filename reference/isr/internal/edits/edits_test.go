@@ -85,3 +85,12 @@ func TestEveryEditRunsAndHasADescription(t *testing.T) {
 		}
 	}
 }
+
+func TestTheRuleOfSwappedValuesSaysWhereEachBelongs(t *testing.T) {
+	should := swapEdit().describe().Should
+	for _, want := range []string{"LEO in lastFetchLeaderLEO", "time in lastFetchTime"} {
+		if !strings.Contains(should, want) {
+			t.Errorf("%q lacks %q", should, want)
+		}
+	}
+}
