@@ -46,7 +46,9 @@ func withTraces(step *result.Step, traces ...string) func(*Grader, *result.Resul
 	return func(_ *Grader, r *result.Result) {
 		r.Step, r.Stages = step, []result.StageResult{{ID: "1-log"}, {ID: "2-fetch"}, {ID: "3-shrink"}, {ID: "4-caught-up"}}
 		for _, trace := range traces {
-			r.Mistakes = append(r.Mistakes, result.Claim{ID: trace, Counterexample: &result.Counterexample{Trace: trace}})
+			// Only a mistake of the catalogue can be simulated, and this id is not one.
+			claim := result.Claim{ID: trace, ByEffect: true, Counterexample: &result.Counterexample{Trace: trace}}
+			r.Mistakes = append(r.Mistakes, claim)
 		}
 	}
 }
