@@ -102,6 +102,14 @@ func TestTheOutputPenaltyStaysAShare(t *testing.T) {
 	}
 }
 
+func TestTheScoresWithoutFaultsOfOutputAreConverted(t *testing.T) {
+	r := Result{MaxScore: Hundred, Stages: []StageResult{{MaxScore: Hundred}}}
+	r.ScoreIfFixed, r.VisibleScoreIfFixed = new(Points(9000)), new(Points(6000))
+	if r = r.In(2000); *r.ScoreIfFixed != 1800 || *r.VisibleScoreIfFixed != 1200 {
+		t.Errorf("got %s and %s of 20, want 18 and 12", r.ScoreIfFixed, r.VisibleScoreIfFixed)
+	}
+}
+
 func TestTheDoubtsOfAChoiceAreConverted(t *testing.T) {
 	stored := Doubt{Kind: DoubtChoice, Program: "b.py", Text: "graded a.py, with 80 points"}
 	compared := Comparison{Graded: "a.py", Score: 8000, Other: 5000}

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"isrgrade/grader/result"
 )
 
 // remedies returns what the instructor is offered for Ann's cell, or else the list that has her.
@@ -28,6 +30,8 @@ func remedies(f Filling) string {
 func TestWhatVerifyOffersForACell(t *testing.T) {
 	earlier := acceptance("95", 8000)
 	earlier.Status = "locked false, handed in false"
+	undeducted := *earlier
+	undeducted.Scores = []result.Points{9000}
 	for _, test := range []struct {
 		name  string
 		given situation
@@ -45,6 +49,14 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 		{
 			"a typed grade was once accepted for the new score",
 			situation{cell: "95", base: []string{"70"}, lastAccepted: acceptance("95", 8000)}, "replace",
+		},
+		{
+			"a typed grade is accepted for the score after a deduction",
+			situation{cell: "95", deducted: true, base: []string{"80"}, accepted: earlier}, "accepted",
+		},
+		{
+			"a deduction ends an acceptance",
+			situation{cell: "95", deducted: true, base: []string{"80"}, accepted: &undeducted}, "accept replace",
 		},
 		{
 			"an accepted grade that fill had written",

@@ -70,6 +70,17 @@ func TestSettingsWithoutEffectGetANote(t *testing.T) {
 	}
 }
 
+func TestAnOverrideIsOfTheTotalUnlessItIsAPercentage(t *testing.T) {
+	for override, want := range map[string]result.Points{
+		"points: 10": 2000, "points: 10%": result.Hundred, "deduct: 10": 2000, "deduct: 10%": result.Hundred,
+	} {
+		cfg, err := parseConfig("points: 20\noverrides:\n  ada: {" + override + "}")
+		if err != nil || cfg.Overrides[0].OutOf.Max() != want {
+			t.Errorf("%s: got %+v and %v, want points of %s", override, cfg.Overrides, err, want)
+		}
+	}
+}
+
 func TestKeysOfOverridesKeepTheirText(t *testing.T) {
 	for _, key := range []string{"102", "007", "1.10", "0x1F", "1e3", "1_000", "true", "null", "12345678901234567890123", "a.b@c.edu", "Ada Lovelace"} {
 		cfg, err := parseConfig(fmt.Sprintf("overrides:\n  %s: {points: 085}\n  7: {deduct: 1}", key))

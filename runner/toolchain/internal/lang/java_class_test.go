@@ -16,17 +16,18 @@ func classFile(major, access uint16, name, descriptor string) []byte {
 	text := func(s string) { out = append(out, 1); number(uint16(len(s))); out = append(out, s...) }
 	number(0)
 	number(major)
-	number(5) // constants 1 to 4: two strings, and a long, which takes two slots
+	number(7) // a long and a double, which take two slots each, and two strings
+	out = append(out, 5, 0, 0, 0, 0, 0, 0, 0, 7)
+	out = append(out, 6, 0x3F, 0xE8, 0, 0, 0, 0, 0, 0)
 	text(name)
 	text(descriptor)
-	out = append(out, 5, 0, 0, 0, 0, 0, 0, 0, 7)
 	for range 5 { // access, this, super, interfaces, fields
 		number(0)
 	}
 	number(1)
 	number(access)
-	number(1)
-	number(2)
+	number(5)
+	number(6)
 	number(1) // an attribute of three bytes
 	number(1)
 	out = binary.BigEndian.AppendUint32(out, 3)

@@ -30,3 +30,20 @@ func TestRustModulesAreFoundWhereverTheyAreDeclared(t *testing.T) {
 		}
 	}
 }
+
+func TestHeadersAreFollowedThroughOtherHeaders(t *testing.T) {
+	root := t.TempDir()
+	if err := os.CopyFS(root, fstest.MapFS{
+		"src/main.c":       {Data: []byte(`#include "leader.h"`)},
+		"include/leader.h": {Data: []byte(`#include "list.h"`)},
+		"util/list.h":      {},
+		"util/unused.h":    {},
+	}); err != nil {
+		t.Fatal(err)
+	}
+	headers, folders := Headers(root, []string{filepath.Join(root, "src", "main.c")})
+	want := []string{filepath.Join(root, "include", "leader.h"), filepath.Join(root, "util", "list.h")}
+	if !slices.Equal(headers, want) || len(folders) != 2 {
+		t.Errorf("got %q in the folders %v, want %q in two", headers, folders, want)
+	}
+}
