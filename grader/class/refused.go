@@ -32,7 +32,8 @@ func RememberRefusal(out string, refusal Refusal, tracks report.Tracks) (Report,
 	}
 	folder, seen := book.workOf(refusal)
 	isKnown := slices.ContainsFunc(book.store.Refused, func(w decision.Work) bool { return w.Folder == folder })
-	isOther := errors.As(refusal.Err, new(*OtherExerciseError)) || errors.As(refusal.Err, new(*manifest.OtherTrackError))
+	isOther := errors.As(refusal.Err, new(*OtherExerciseError)) ||
+		errors.As(refusal.Err, new(*manifest.OtherTrackError))
 	// The work of another exercise matters only where it would otherwise hold somebody.
 	if seen == nil || isOther && !isKnown && folder != book.run.Folder {
 		return Report{}, nil
@@ -144,7 +145,9 @@ func stillIn(folder string, all []decision.Work, except []string) (waiting []dec
 		return all
 	}
 	for _, work := range all {
-		at := slices.IndexFunc(found.Submissions, func(e Submission) bool { return isSuccessor(e.Student, work.Author) })
+		at := slices.IndexFunc(found.Submissions, func(e Submission) bool {
+			return isSuccessor(e.Student, work.Author)
+		})
 		if at < 0 {
 			continue
 		}

@@ -88,15 +88,15 @@ func TestThePageOfAHandedInProgramHasACommandToTry(t *testing.T) {
 // withDebugPrint returns the concealed result of a program that has only a debug print in its visible stage. It also
 // breaks a rule in one of two hidden cases.
 func withDebugPrint(penalty *result.Points) result.Result {
-	r := result.Result{Track: "isr", Verdict: result.WrongAnswer, MaxScore: 10000, HiddenCases: 2}
-	r.ScoreIfFixed = new(result.Points(8000))
-	r.Stages = []result.StageResult{{ID: "1-log", MaxScore: 6000, Cases: 2}, {ID: "hidden", MaxScore: 4000, Cases: 2}}
-	r.Cases = []result.CaseResult{
-		{Name: "1-log/a", Stage: "1-log", MaxScore: 3000, PassesIfFixed: true},
-		{Name: "1-log/all-rules-1", Stage: "1-log", MaxScore: 3000, PassesIfFixed: true},
-		{Stage: "hidden", Hidden: true, MaxScore: 2000, PassesIfFixed: true},
-		{Stage: "hidden", Hidden: true, MaxScore: 2000},
-	}
+	r := result.Result{Track: "isr", Verdict: result.WrongAnswer, MaxScore: 10000, HiddenCases: 2,
+		ScoreIfFixed: new(result.Points(8000)),
+		Stages:       []result.StageResult{{ID: "1-log", MaxScore: 6000, Cases: 2}, {ID: "hidden", MaxScore: 4000, Cases: 2}},
+		Cases: []result.CaseResult{
+			{Name: "1-log/a", Stage: "1-log", MaxScore: 3000, PassesIfFixed: true},
+			{Name: "1-log/all-rules-1", Stage: "1-log", MaxScore: 3000, PassesIfFixed: true},
+			{Stage: "hidden", Hidden: true, MaxScore: 2000, PassesIfFixed: true},
+			{Stage: "hidden", Hidden: true, MaxScore: 2000},
+		}}
 	for i := range r.Cases {
 		r.Cases[i].Verdict = result.WrongAnswer
 	}

@@ -28,7 +28,8 @@ func RenameFile(result result.Result, old, name string) result.Result {
 		}
 	}
 	if result.Build != nil && hasExtension {
-		renamed.Build.Command = strings.ReplaceAll(result.Build.Command, suggest.ShellWord(old), suggest.ShellWord(name))
+		renamed.Build.Command = strings.ReplaceAll(result.Build.Command,
+			suggest.ShellWord(old), suggest.ShellWord(name))
 	}
 	return renamed
 }

@@ -3,8 +3,8 @@ package result
 import "testing"
 
 func TestRoundingGivesAFailedStageNoPointsIfFixed(t *testing.T) {
-	r := Result{MaxScore: Hundred, ScoreIfFixed: new(Points(1336))}
-	r.Stages = []StageResult{{ID: "1-log", MaxScore: 6667}, {ID: "hidden", MaxScore: 3333}}
+	r := Result{MaxScore: Hundred, ScoreIfFixed: new(Points(1336)),
+		Stages: []StageResult{{ID: "1-log", MaxScore: 6667}, {ID: "hidden", MaxScore: 3333}}}
 	for i, points := range []Points{667, 667, 669, 4664} {
 		r.Cases = append(r.Cases, CaseResult{Stage: "1-log", MaxScore: points, PassesIfFixed: i%2 == 0})
 	}

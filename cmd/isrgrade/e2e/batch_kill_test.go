@@ -137,7 +137,8 @@ func TestIntegrationAKilledBatchResumesWithTheSameResults(t *testing.T) {
 		t.Fatalf("status %d\n%s", done.status, done.errOut)
 	}
 	random := rand.New(rand.NewPCG(7, 0))
-	runKilled(t, randomKillPoints(sizeOf(journalOf(single)), 5, random), random, killed, "batch", noSettings, c.dir, "-o", killed)
+	killPoints := randomKillPoints(sizeOf(journalOf(single)), 5, random)
+	runKilled(t, killPoints, random, killed, "batch", noSettings, c.dir, "-o", killed)
 	want := classResults(t, single)
 	c.check(t, want)
 	sameResults(t, classResults(t, killed), want)

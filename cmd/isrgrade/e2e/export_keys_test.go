@@ -87,7 +87,8 @@ func TestIntegrationEveryKeySurvivesEveryExportThatMayHaveIt(t *testing.T) {
 		source := writeFile(t, dir, "grading.yaml", strings.NewReplacer("TRACK", track+"\ndialect: "+values[0], "HIDDEN", values[1]).Replace(everyKey))
 		given := loadRelative(t, source)
 		for _, e := range exports {
-			checkContains(t, call(t, "export", e.kind, "--config", source, filepath.Join(dir, e.kind)).errOut, "Written to", "the 12.5 points: ")
+			checkContains(t, call(t, "export", e.kind, "--config", source, filepath.Join(dir, e.kind)).errOut,
+				"Written to", "the 12.5 points: ")
 			if found := secretsIn(t, filepath.Join(dir, e.kind)); (found != nil) != (e.kind == "gradescope") {
 				t.Errorf("%s has the secrets %q, but only Gradescope keeps files from students", e.kind, found)
 			}

@@ -122,7 +122,8 @@ func TestSampledEachPrintedNextStepWorks(t *testing.T) {
 		t.Run(strconv.Itoa(round), func(t *testing.T) {
 			t.Parallel()
 			m := &printedTerm{isMoodle: round%2 == 1, grades: make([]string, 4), sheet: "grades.csv"}
-			m.carelessTerm = carelessTerm{T: t, random: rand.New(rand.NewPCG(tier.SeedFrom(round), 0)), dir: t.TempDir()}
+			random := rand.New(rand.NewPCG(tier.SeedFrom(round), 0))
+			m.carelessTerm = carelessTerm{T: t, random: random, dir: t.TempDir()}
 			m.maximum = []int{20, 100}[m.random.IntN(2)]
 			m.write("cases/one.trace", "LAG_MAX 1000\nMIN_ISR 1\nREPLICAS 1 2\nt=0 STATUS\n")
 			m.write("grading.yaml", "suites: {cases: cases}\n")

@@ -56,12 +56,13 @@ func FailedVariations(r result.Result) string {
 	if varied.cases < minVariations || 10*varied.passed > varied.cases || r.Verdict == result.JudgeError {
 		return ""
 	}
-	return fmt.Sprintf("fails %d of %d variations of the cases that it passes", varied.cases-varied.passed, varied.cases)
+	return fmt.Sprintf("fails %d of %d variations of the cases that it passes",
+		varied.cases-varied.passed, varied.cases)
 }
 
-// HiddenGap returns a sentence about a program that does better or worse on the hidden cases than its visible cases predict.
-// For any other program it returns "". The sentence gives only the counts and no accusation, because memorized answers are just
-// one possible cause.
+// HiddenGap returns a sentence about a program that does better or worse on the hidden cases than its visible cases
+// predict. For any other program it returns "". The sentence gives only the counts and no accusation, because memorized
+// answers are just one possible cause.
 func HiddenGap(r result.Result) string {
 	visible, hidden, ofPassed, ofFailed := tallies(r)
 	if hidden.cases == 0 || visible.cases == 0 || r.Verdict == result.JudgeError {

@@ -79,7 +79,7 @@ func allTopics() []topic {
 }
 
 // runTopics returns the topics that need neither a sheet nor a decision.
-func runTopics() []topic { return slices.Concat(versionTopics(), resultTopics()) }
+func runTopics() []topic { return slices.Concat(versionTopics(), resultTopics(), recordTopics()) }
 
 // versionTopics returns the topics that ask whether the graded files are a student's newest.
 func versionTopics() []topic {
@@ -150,6 +150,12 @@ func resultTopics() []topic {
 			title: "programs that have all points, but are wrong on a trace that gives none"},
 		{kind: "flaky", ask: askFlaky,
 			title: "programs that crash or answer differently from run to run, so that the score depends on chance"},
+	}
+}
+
+// recordTopics returns the topics about a student's decisions, lateness and place in the roster.
+func recordTopics() []topic {
+	return []topic{
 		{kind: "conflict", ask: ofKind(decision.KindConflict),
 			title: "decisions that differ between the merged folder and a shard or copy; that of the merged folder applies"},
 		{kind: "above-maximum", ask: askAboveMaximum,

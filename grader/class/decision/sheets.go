@@ -131,7 +131,8 @@ func (sheet Sheet) notInSheetEntries(people []students.Person) []Entry {
 	for _, person := range people {
 		isInSheet := hasRow[person] || hasRow[students.Person{ID: person.ID}]
 		if len(sheet.Rows) > 0 && !isInSheet && !hasReason[person.ID] {
-			entries = append(entries, Entry{Kind: KindNotInSheet, ID: person.ID}.Saying(About(person, advice[person.ID])))
+			entry := Entry{Kind: KindNotInSheet, ID: person.ID}
+			entries = append(entries, entry.Saying(About(person, advice[person.ID])))
 		}
 	}
 	return entries

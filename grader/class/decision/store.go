@@ -171,8 +171,8 @@ func withoutKey(keys []string, key string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(other string) bool { return other == key })
 }
 
-// UpdateIDs moves each command to the id that its student has among present, the students of a new run. See [students.Directory.CurrentID]
-// for why ids change. A command stays where it is if the new id already has a command.
+// UpdateIDs moves each command to the id that its student has among present, the students of a new run. See
+// [students.Directory.CurrentID] for why ids change. A command stays where it is if the new id already has a command.
 func (s *Store) UpdateIDs(present []students.Student, stamp Stamp) {
 	directory := students.NewDirectory(present)
 	for _, id := range slices.Sorted(maps.Keys(s.Commands)) {

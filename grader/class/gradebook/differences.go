@@ -48,8 +48,8 @@ type Difference struct {
 	Mismatch string
 	// IsLocked is set if the grade is locked or overridden in Moodle's gradebook. Cell then need not be that grade.
 	IsLocked bool
-	// LacksZero is set if Options.ZeroMissing has written a zero that has not arrived, or would replace points that were
-	// undone.
+	// LacksZero is set if Options.ZeroMissing has written a zero that has not arrived, or would replace points that
+	// were undone.
 	LacksZero bool
 }
 

@@ -131,7 +131,8 @@ func (f *filler) isRepeated(r *row) bool {
 // advise fills in the fields of d that tell the user why a cell differs from the final score, and what can be done about it.
 func (f *filler) advise(d *Difference, r *row) {
 	rule, scored := rules[r.state], r.scored()
-	canWrite := len(scored) == 1 && f.whySkipped(r.Student, result.Scale(scored[0].Score(), scored[0].MaxScore, f.sheetMax.points)) == ""
+	canWrite := len(scored) == 1 &&
+		f.whySkipped(r.Student, result.Scale(scored[0].Score(), scored[0].MaxScore, f.sheetMax.points)) == ""
 	// Moodle's penalty is not in the worksheet, so it cannot be the reason why an old grade is still there.
 	if f.filling.IsMoodle && r.scoreIs(r.person.Base) && r.person.Base.HasSurvived(f.grade(r.cell)) {
 		rule.why = "the correction was written, but did not arrive"
@@ -180,7 +181,8 @@ func (f *filler) lateDeduction(r *row, cell uploaded.Grade) result.Points {
 		return 0
 	}
 	one := scored[0]
-	if *cell.Points >= result.Scale(one.Score(), one.MaxScore, f.sheetMax.points) || cell.Agrees(one.Score(), one.MaxScore) {
+	if *cell.Points >= result.Scale(one.Score(), one.MaxScore, f.sheetMax.points) ||
+		cell.Agrees(one.Score(), one.MaxScore) {
 		return 0
 	}
 	return f.deductionIfLate(r)

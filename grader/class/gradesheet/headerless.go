@@ -32,7 +32,8 @@ func shapeOf(text string) shape {
 // beginsWithStudent reports whether the header looks like the rows below it, given the index of their column of ids.
 func (l *List) beginsWithStudent(idColumn int) bool {
 	id := l.Header.Text(idColumn)
-	if slices.Contains([]string{"netid", "uid", "user", "userid", "account"}, NormalizeTitle(id)) || l.hasNameHeading() {
+	headings := []string{"netid", "uid", "user", "userid", "account"}
+	if slices.Contains(headings, NormalizeTitle(id)) || l.hasNameHeading() {
 		return false
 	}
 	allResemble := true

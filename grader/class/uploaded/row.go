@@ -227,7 +227,7 @@ func (rows Rows) Follow(last, present []students.Student) Rows {
 		switch before, now := groupBefore(row), groupNow(row); {
 		case now != "" && now != before:
 			rows[i].ID = now
-		case now == "" && before == row.ID && hasMembers(directory, before): // the person has left a group that still exists
+		case now == "" && before == row.ID && hasMembers(directory, before): // the person has left a remaining group
 			row.ID = students.OtherID(row.person())
 			rows[i].ID = directory.CurrentID(row.Student)
 		case now == "":

@@ -29,19 +29,7 @@ func (b builder) withNextStage(all []Finding) []Finding {
 	next.Example = cmp.Or(exampleOfTrace(b.Step.Counterexample),
 		ExampleOfCase(b.failedCase(func(c result.CaseResult) bool { return c.Stage == stage })))
 
-	isWritten := slices.ContainsFunc(b.Locations, func(l result.Location) bool {
-		return l.IsEdit() && l.Fault == result.FaultStep || l.FixesAll()
-	})
-	same := slices.IndexFunc(all, func(f Finding) bool { return f.Is(Mistake, Behavior, Crash) && showSame(f, next) })
-	// A classic mistake in the stage's own rule shows that the stage is written.
-	isOwn := func(f Finding) bool { return f.isClassic && f.Stage == stage && !f.isUnwritten }
-	if own := slices.IndexFunc(all, isOwn); own >= 0 && (same < 0 || all[same].Kind != Crash) {
-		same, isWritten = own, true
-	}
-	// The stage may fail because of a fault that has another example. It is still one fault.
-	if same < 0 && !next.lacksUnprintedLine() {
-		same = slices.IndexFunc(all, b.failsNextStage)
-	}
+	same, isWritten := b.faultOfNextStage(all, next)
 	switch {
 	case same >= 0 && all[same].Kind == Crash:
 		all[same].rank = nextStage
@@ -76,6 +64,25 @@ func (b builder) withNextStage(all []Finding) []Finding {
 	// A program that prints nothing fails the first stage for that reason alone.
 	next.IsMinor = slices.ContainsFunc(all, func(f Finding) bool { return f.Kind == Hint && f.ID == result.HintNoOutput })
 	return append(all, next)
+}
+
+// faultOfNextStage returns the index of the finding that is the same fault as next, or -1. It also reports whether the
+// stage is known to be written.
+func (b builder) faultOfNextStage(all []Finding, next Finding) (same int, isWritten bool) {
+	isWritten = slices.ContainsFunc(b.Locations, func(l result.Location) bool {
+		return l.IsEdit() && l.Fault == result.FaultStep || l.FixesAll()
+	})
+	same = slices.IndexFunc(all, func(f Finding) bool { return f.Is(Mistake, Behavior, Crash) && showSame(f, next) })
+	// A classic mistake in the stage's own rule shows that the stage is written.
+	isOwn := func(f Finding) bool { return f.isClassic && f.Stage == next.Stage && !f.isUnwritten }
+	if own := slices.IndexFunc(all, isOwn); own >= 0 && (same < 0 || all[same].Kind != Crash) {
+		same, isWritten = own, true
+	}
+	// The stage may fail because of a fault that has another example. It is still one fault.
+	if same < 0 && !next.lacksUnprintedLine() {
+		same = slices.IndexFunc(all, b.failsNextStage)
+	}
+	return same, isWritten
 }
 
 // failsNextStage reports whether a finding only says more closely why the stage to write next is missing or not

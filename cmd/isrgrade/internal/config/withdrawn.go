@@ -49,5 +49,7 @@ func (s *Suites) withoutWithdrawn(found []cases.Case, dir string) []cases.Case {
 		return found
 	}
 	isWithdrawn := withdrawnIn(s.studentsFolder)
-	return slices.DeleteFunc(found, func(c cases.Case) bool { return isWithdrawn[Absolute(filepath.Join(dir, c.Name))] })
+	return slices.DeleteFunc(found, func(c cases.Case) bool {
+		return isWithdrawn[Absolute(filepath.Join(dir, c.Name))]
+	})
 }

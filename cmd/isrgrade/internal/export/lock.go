@@ -23,7 +23,7 @@ func Lock(path string) (unlock func(), err error) {
 			return func() { _ = lock.Close() }, nil // Nothing was written to it.
 		}
 		if !errors.Is(err, osfile.ErrLocked) {
-			// The folder is missing or cannot be used, which the export itself reports, or its file system has no locks.
+			// The folder is missing or cannot be used, which the export reports, or its file system has no locks.
 			return func() {}, nil
 		}
 	}

@@ -24,7 +24,8 @@ func exportGradescopeCommand(c *console.Console) *cli.Command {
 		Description: "Without grading.yaml, a new autograder has the hidden cases of isrgrade init, unless a flag " +
 			"chooses the cases or --config is \"\".\n\n" +
 			"Example: isrgrade export gradescope --config grading.yaml autograder.zip",
-		Flags:  append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(), cmdflag.Deadline(), cmdflag.Visibility()),
+		Flags: append(cmdflag.Suite(), cmdflag.Config(), updateFlag(), binaryFlag(),
+			cmdflag.Deadline(), cmdflag.Visibility()),
 		Action: c.Action(locked(exportGradescope)),
 	}
 }

@@ -47,8 +47,8 @@ func fill(c *console.Console, ctx *cli.Context) error {
 		j.filling.Source = "" // the next command must not take it for a download
 	}
 	if isOwnFile && len(j.filling.Changes) == 0 {
-		c.PrintNotes([]string{j.sheet + " is a file that grades fill wrote, so it does not show what the platform has. " +
-			"Upload it if you have not, and give a new download."})
+		c.PrintNotes([]string{j.sheet + " is a file that grades fill wrote, " +
+			"so it does not show what the platform has. Upload it if you have not, and give a new download."})
 		if ctx.Bool("write-changes") { // a file that is still to be uploaded must not be removed as outdated
 			return nil
 		}
@@ -110,7 +110,8 @@ func (j *job) adviseUpload() {
 		if filling.AllowsOnlyChanges {
 			remedy = "For a file without that risk, give --write-changes instead of --write"
 		}
-		fmt.Fprintf(w, "warning: an upload of the whole sheet can %s. %s.\n", strings.Join(filling.Risks, ", and "), remedy)
+		fmt.Fprintf(w, "warning: an upload of the whole sheet can %s. %s.\n",
+			strings.Join(filling.Risks, ", and "), remedy)
 	}
 	done := "Written to " + textfmt.Visible(filling.File) + "."
 	if filling.Text == nil {
@@ -123,7 +124,8 @@ func (j *job) adviseUpload() {
 		fmt.Fprintf(w, "%s\n%s\n", done, display.NextDownload)
 	case slices.ContainsFunc(filling.Differences, func(d gradebook.Difference) bool { return d.CanReplace }),
 		filling.HoldsAnybody():
-		fmt.Fprintf(w, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n", done)
+		fmt.Fprintf(w, "%s No cell changes, so there is nothing to upload yet; choose among the commands above.\n",
+			done)
 	default:
 		fmt.Fprintf(w, "%s No cell changes, so there is nothing to upload. To be sure, %s\n", done, j.howToVerify())
 	}

@@ -53,8 +53,8 @@ func gradesVerifyCommand(c *console.Console) *cli.Command {
 	return &cli.Command{
 		Name:  "verify",
 		Usage: "compare a fresh download with the final scores",
-		Description: "After you have uploaded a filled sheet, download the sheet again and save it over the last one, " +
-			"or give it as --sheet. The command names " +
+		Description: "After you have uploaded a filled sheet, download the sheet again " +
+			"and save it over the last one, or give it as --sheet. The command names " +
 			"each student whose cell is not the final score and, with Moodle, who has handed in again. It writes no sheet.\n\n" +
 			"No sheet shows work that was handed in to Canvas after you downloaded the submissions, or whether students can see their grades.\n\n" +
 			"Example: isrgrade grades verify --results graded\n\n" +

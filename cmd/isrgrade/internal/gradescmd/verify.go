@@ -53,7 +53,8 @@ func (j *job) checkVerifiable() error {
 		return usage.Errorf("%s is a list of scores that grades fill wrote, and verify checks only a platform's "+
 			"download; to bring the list up to date, run the same grades fill again", j.sheet)
 	case isOwnFile:
-		const text = "%s is a file that grades fill wrote; upload it, download the sheet again, and verify that download"
+		const text = "%s is a file that grades fill wrote; " +
+			"upload it, download the sheet again, and verify that download"
 		return usage.Errorf(text, j.sheet)
 	case j.ctx.IsSet("accept") && j.book.Folder() == "":
 		const text = "--accept is stored in the output folder, and %s is not in one; give that folder as --results"

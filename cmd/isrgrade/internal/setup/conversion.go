@@ -19,7 +19,8 @@ func WatchConversion(c *console.Console, out string) (done func()) {
 	wasOlder := folder.Folder(out).IsOlder()
 	return func() {
 		if wasOlder && !folder.Folder(out).IsOlder() {
-			c.PrintNotes([]string{textfmt.Visible(out) + " is converted to this release's format; older releases now refuse it."})
+			const text = " is converted to this release's format; older releases now refuse it."
+			c.PrintNotes([]string{textfmt.Visible(out) + text})
 		}
 	}
 }
