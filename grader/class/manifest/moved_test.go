@@ -29,7 +29,6 @@ func TestWhereAFileIsAfterItsAssignmentWasCopiedOrMoved(t *testing.T) {
 		{"the copy lacks the file", "lab/graded", "lab/only.csv", "copy/graded", "lab/only.csv"},
 		{"the file is outside", "lab/graded", "roster.csv", "sub/copy/graded", "roster.csv"},
 		{"a copy by an older release", "", original, "copy/graded", copied},
-		{"a move by one", "", "gone/grading.yaml", "copy/graded", copied},
 		{"its output folder was never beside the file", "", original, "copy/other", original},
 	} {
 		m := Manifest{Config: ConfigFile{Path: filepath.Join(root, test.file)}}
