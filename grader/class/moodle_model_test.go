@@ -77,7 +77,10 @@ func (m *simulatedMoodle) download(who teacher) []byte {
 		}
 		comment := html.UnescapeString(regexp.MustCompile(`<.*?>`).ReplaceAllString(record.comment, ""))
 		maximum := m.display(cmp.Or(m.maximum, "100"))
-		rows = append(rows, []string{"Participant " + id, status, m.display(record.grade), maximum, "Yes", who.date(record.submitted), who.date(record.modified), comment})
+		rows = append(rows, []string{
+			"Participant " + id, status, m.display(record.grade), maximum, "Yes",
+			who.date(record.submitted), who.date(record.modified), comment,
+		})
 	}
 	var text bytes.Buffer
 	csv.NewWriter(&text).WriteAll(rows)

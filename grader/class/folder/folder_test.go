@@ -180,8 +180,11 @@ func TestDecisionsOfEarlierReleasesOpenWhole(t *testing.T) {
 		f := folderWith(t, map[string]string{"state/facts.json": string(journal.WithChecksum([]byte(`{"shown": {}, ` + test.facts + "}")))})
 		for _, when := range []string{"as it was", "after it was written again"} {
 			store, err := f.decisions()
-			if got := store.Describe("ada", nil, "", 0); err != nil || got != test.want || len(store.DescribeHistory("ada", 0)) != test.history || (len(store.Conflicts["ada"]) > 0) != test.isListed {
-				t.Errorf("%s, %s: the decision is %q (%v), with %q and %v", test.rule, when, got, err, store.DescribeHistory("ada", 0), store.Conflicts)
+			got, history := store.Describe("ada", nil, "", 0), store.DescribeHistory("ada", 0)
+			isListed := len(store.Conflicts["ada"]) > 0
+			if err != nil || got != test.want || len(history) != test.history || isListed != test.isListed {
+				t.Errorf("%s, %s: the decision is %q (%v), with %q and %v",
+					test.rule, when, got, err, history, store.Conflicts)
 			}
 			if err := f.Change(func(w *Writer) error { return w.WriteDecisions(store) }); err != nil {
 				t.Fatal(err)
