@@ -177,8 +177,9 @@ func (m *platformModel) fillOld(r *rapid.T, file download, options gradebook.Opt
 func (m *platformModel) fill(r *rapid.T, file download, options gradebook.Options) download {
 	book, sheet := m.read(r, file)
 	filling, err := sheet.Fill(book.Results, book.SheetOptions(options))
-	options.OnlyChanges = true
-	changes, changesErr := sheet.Fill(book.Results, book.SheetOptions(options))
+	onlyChanges := options
+	onlyChanges.OnlyChanges = true
+	changes, changesErr := sheet.Fill(book.Results, book.SheetOptions(onlyChanges))
 	if filling.Doubts != nil {
 		return m.confirm(r, file, options, filling)
 	}

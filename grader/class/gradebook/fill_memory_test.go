@@ -45,6 +45,20 @@ func TestWhatFillRemembers(t *testing.T) {
 		{"the first sheet is verified", situation{cell: "70", verify: true}, "-"},
 		{"a grade in the first sheet is accepted", situation{cell: "70", verify: true, accept: true}, "-"},
 		{"the first sheet has a grade without a submission", situation{cell: "70", verify: true, absent: true}, "-"},
+		{"a zero has not arrived", situation{base: []string{"0", ""}, verify: true, absent: true}, "0 -"},
+		{
+			"its empty cell is accepted",
+			situation{base: []string{"0", ""}, verify: true, absent: true, accept: true}, "0 -",
+		},
+		{
+			"the student has got an extension since",
+			situation{base: []string{"0", ""}, verify: true, absent: true, extension: "extension"}, "- - 0",
+		},
+		{
+			"it arrives later",
+			situation{base: []string{"", "", "0"}, cell: "0", verify: true, absent: true}, "0",
+		},
+		{"a zero was seen and removed", situation{base: []string{"0"}, verify: true, absent: true}, "-"},
 		{"the old grade is still there", situation{base: []string{"80", "70"}, cell: "70", verify: true}, "80 70"},
 		{
 			"the old grade is accepted",

@@ -109,8 +109,7 @@ func (f *filler) nextBase(r *row) uploaded.Base {
 	isNews := f.verifies || len(base) == 0 || base.IsChanged(cell) || cell.HasOtherMaximum(base[0])
 	switch {
 	case r.state == neitherChanged && isNews && cell.Text == "":
-		cell.IsForeign = cell.Points != nil && !base.MayReplace(cell)
-		return uploaded.Base{cell}
+		return base.Seen(cell)
 	case r.state != neitherChanged && r.isAccepted, len(base) == 0:
 		return base.Protected(cell)
 	}

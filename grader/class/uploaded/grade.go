@@ -109,10 +109,24 @@ func (b Base) HasSurvived(cell Grade) bool {
 // HasUnseenZero reports whether "grades fill" last wrote a zero, which no sheet has shown since.
 func (b Base) HasUnseenZero() bool { return len(b) > 1 && b[0].IsZero() }
 
+// Seen returns the base after a sheet has shown a cell that agrees with the results. If that cell is empty, the base
+// keeps a zero that was written but not seen, because its file may still be uploaded.
+func (b Base) Seen(cell Grade) Base {
+	zero := slices.IndexFunc(b, func(known Grade) bool { return known.IsZero() && !known.IsForeign })
+	if cell.Points == nil && len(b) > 1 && zero >= 0 {
+		return Base{cell, cell, b[zero]}
+	}
+	cell.IsForeign = cell.Points != nil && !b.MayReplace(cell)
+	return Base{cell}
+}
+
 // Protected returns the base without the cell's grade. [Base.IsChanged] then treats that grade as set on the platform, so that
 // "grades fill" does not overwrite it. If nothing else remains, the result holds one empty grade, because an empty base would
 // mean that nothing is known.
 func (b Base) Protected(cell Grade) Base {
+	if cell.Points == nil && cell.Text == "" && b.HasUnseenZero() { // its file may still be uploaded
+		return b
+	}
 	others := slices.DeleteFunc(slices.Clone(b), cell.keeps)
 	if len(others) == 0 {
 		return Base{{}}
