@@ -17,6 +17,9 @@ var (
 	noCause = regexp.MustCompile(`(?i)^\s|^\d+ \||^# |:$|(^|: )(warning|note)\b|ld returned \d+ exit|linker command failed|linking with .* failed|` +
 		`\*\*\* \[.*\] Error|aborting due to|could not compile|had compilation errors`)
 
+	// continuedError matches an error whose cause follows on an indented line, as Cargo prints some.
+	continuedError = regexp.MustCompile(`(?m)^(error: .*:)\r?\n[ \t]+`)
+
 	errorMessage = regexp.MustCompile(`(?i)error(\[\w+\]| \w+\d)?[:\]]|syntax error`)
 	filePosition = regexp.MustCompile(`^\S+:\d+:| line \d+`)
 	toolMessage  = regexp.MustCompile(`^\S+: `) // a message that begins with a tool's name, such as "make: ..."
@@ -54,6 +57,7 @@ func BuildNote(build *result.Build) string {
 // causeIn returns the line of a build's output that best says why it failed. It prefers a compiler's error,
 // then a linker's, then any line with a position, and then a message from a tool.
 func causeIn(output string) string {
+	output = continuedError.ReplaceAllString(output, "$1 ")
 	lines := slices.DeleteFunc(strings.Split(output, "\n"), func(line string) bool { return strings.TrimSpace(line) == "" })
 	useful := slices.DeleteFunc(slices.Clone(lines), noCause.MatchString)
 	if at := slices.IndexFunc(useful, errorMessage.MatchString); at >= 0 {

@@ -33,3 +33,14 @@ func TestBuildNoteQuotesTheCause(t *testing.T) {
 		}
 	}
 }
+
+func TestBuildNoteDoesNotEndAtTheColonOfAnError(t *testing.T) {
+	const first = "error: rustc 1.80.0 is not supported by the following package:"
+	const second = "leader@0.1.0 requires rustc 1.100"
+	for _, before := range []string{"", "     Locking 1 package\n"} {
+		build := &result.Build{Command: "cargo build", Output: before + first + "\n  " + second + "\n\n"}
+		if got, want := BuildNote(build), "does not build: "+first+" "+second; got != want {
+			t.Errorf("got %q; want %q", got, want)
+		}
+	}
+}
