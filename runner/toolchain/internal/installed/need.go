@@ -28,6 +28,8 @@ type Need struct {
 	// IsCCompiler is set if the tool is a compiler of C or C++. If it is found as a wrapper script, the script is asked
 	// which compiler it starts.
 	IsCCompiler bool
+	// OnlyFor says what the tool is needed for, if most programs of the language run without it.
+	OnlyFor string
 	// Alternative is optional advice on what the user can do instead of installing the tool.
 	Alternative string
 
@@ -52,7 +54,11 @@ func withoutVersion(name string) string { return strings.TrimRight(name, "012345
 
 // MissingMessage returns the message for a tool that was not found.
 func (n Need) MissingMessage(language string) string {
-	return fmt.Sprintf("no %s found, which %s needs", strings.Join(n.Candidates, " or "), language)
+	message := fmt.Sprintf("no %s found, which %s needs", strings.Join(n.Candidates, " or "), language)
+	if n.OnlyFor != "" {
+		message += " for " + n.OnlyFor
+	}
+	return message
 }
 
 // Remedy returns the advice for a tool that was not found.

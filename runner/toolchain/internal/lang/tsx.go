@@ -137,6 +137,7 @@ console.log(from(from(own).resolve("esbuild")).resolve("@esbuild/" + process.pla
 func EsbuildNeed() installed.Need {
 	return installed.Need{
 		Role: "esbuild", Candidates: []string{"tsx"}, Bundled: true, Install: "tsx (npm install -g tsx)", Version: []string{"--version"},
+		OnlyFor:       "what Node.js cannot run by itself, such as an enum or an import without its file extension",
 		Probe:         installed.Probe{Args: []string{"-e", esbuildProbe}, Parse: installed.ParseToolAndFolders},
 		FindInProject: esbuildOfProject, FindFallback: esbuildOfNpx, FindFromCandidate: esbuildOfLink,
 	}

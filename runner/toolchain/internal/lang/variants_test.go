@@ -3,6 +3,7 @@ package lang
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -66,5 +67,13 @@ func TestANewerStandardIsTriedOnlyIfItCanChangeTheProgram(t *testing.T) {
 		if got := Named(test.language).Variants[0].MayDiffer(test.code, test.standard); got != test.want {
 			t.Errorf("%s with %s: got %v, want %v", test.code, test.standard, got, test.want)
 		}
+	}
+}
+
+// Node.js runs most TypeScript by itself, so the message must not say that all of it needs tsx.
+func TestAMissingTsxIsSaidToMatterOnlyForSomePrograms(t *testing.T) {
+	const want = "no tsx found, which TypeScript needs for what Node.js cannot run by itself, such as an enum"
+	if got := EsbuildNeed().MissingMessage("TypeScript"); !strings.HasPrefix(got, want) {
+		t.Errorf("got %q; want it to begin with %q", got, want)
 	}
 }
