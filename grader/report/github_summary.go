@@ -47,6 +47,7 @@ type gitHubSummary struct {
 	Name, Verdict string
 	Exercise      string
 	Result        result.Result
+	Stages        []result.StageResult
 	Notes         []string
 	Claims        []gitHubClaim // the named mistakes
 	Behavior      []string      // the faults that are described but have no name
@@ -66,7 +67,9 @@ func newSummary(result result.Result, options Options) gitHubSummary {
 	summary := gitHubSummary{Name: result.Program, Verdict: wording.VerdictText(result.Verdict), Exercise: wording.Exercise(result), Result: result}
 	withoutBuild := result
 	withoutBuild.Build = nil // a failed build has its own section in the summary, so keep it out of the notes
-	summary.Notes = runNotes(withoutBuild)
+	stages, note := wording.ShownStages(result)
+	summary.Stages = stages
+	summary.Notes = append(wording.NonEmpty(note), runNotes(withoutBuild)...)
 	for _, d := range diagnoses(result) {
 		if d.Kind == findings.Mistake {
 			claim := gitHubClaim{d.Finding, certaintyOf(d.Finding), explainedCases(result, d.Finding), d.example}

@@ -111,9 +111,37 @@ func TestAFaultOfOutputDoesNotEmptyTheStages(t *testing.T) {
 	if none := regexp.MustCompile(`<title>none: [^0]`); none.MatchString(page) {
 		t.Error("the chart counts a stage as empty")
 	}
-	wantParts(t, htmlOf(t, limited), "<strong>60</strong> of 60", "<strong>20</strong> of 40", "= 70 points")
-	// A student is shown the points without faults of output only if the score follows from them.
-	wantParts(t, htmlOf(t, unlimited), "<strong>0</strong> of 60")
+	wantParts(t, page, "In results.csv, a stage has only the points of its passed cases")
+}
+
+// A student is shown the points without faults of output only if the score follows from them.
+func TestEveryTableOfAStudentHasTheSamePoints(t *testing.T) {
+	for situation, row := range map[string]struct {
+		penalty         *result.Points
+		visible, hidden string
+		hasNote         bool
+	}{
+		"the limit raises the score": {new(result.Points(1000)), "60", "20", true},
+		"the faults cost less":       {new(result.Points(9000)), "0", "0", false},
+		"there is no limit":          {nil, "0", "0", false},
+	} {
+		r := withDebugPrint(row.penalty)
+		summary := render(t, func(w *strings.Builder) error { return report.WriteGitHubSummary(w, r, optionsOf(r)) })
+		for format, written := range map[string]string{
+			"terminal": textOf(t, r, report.TextOptions{}), "page": htmlOf(t, r), "GitHub summary": summary,
+		} {
+			text := regexp.MustCompile(`<[^>]*>`).ReplaceAllString(written, " ")
+			table := regexp.MustCompile(`(?s) ` + row.visible + ` +(of )?60 .* ` + row.hidden + ` +(of )?40 `)
+			if !table.MatchString(text) {
+				t.Errorf("%s: the %s lacks %s of 60 and %s of 40", situation, format, row.visible, row.hidden)
+			}
+			for _, part := range []string{"points ignore faults of output", "= 70 points"} {
+				if strings.Contains(text, part) != row.hasNote {
+					t.Errorf("%s: the %s has %q: %v", situation, format, part, !row.hasNote)
+				}
+			}
+		}
+	}
 }
 
 func TestASummaryShowsQuotedTextAsCode(t *testing.T) {

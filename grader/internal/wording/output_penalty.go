@@ -19,6 +19,16 @@ func PenaltyText(r result.Result) string {
 	return fmt.Sprintf(text, ScoreIfFixedText(r), *r.ScoreIfFixed-r.Score, r.Score)
 }
 
+// ShownStages returns the stages for a student's table. If the output penalty has raised the score, they have their
+// points without the faults of output, from which the score follows, and the note says so. Otherwise they add up to the
+// score, and the note is "".
+func ShownStages(r result.Result) (stages []result.StageResult, note string) {
+	if r.RestoredPoints() == 0 {
+		return r.Stages, ""
+	}
+	return r.StagesIfFixed(), "the stages' points ignore faults of output, but a case with one still fails"
+}
+
 // ScoreIfFixedText returns Result.ScoreIfFixed, which must be set, and says if that is only a lower bound.
 func ScoreIfFixedText(r result.Result) string {
 	if r.UnreadablePoints() > 0 {

@@ -34,6 +34,7 @@ type studentPage struct {
 	NotRun       string // a sentence on the skipped cases, or ""
 	Penalty      string // see [wording.PenaltyText]
 	StageBars    []stageBar
+	StagesNote   string
 	Summary      findings.Summary
 	Findings     []findingView
 	Remarks      []string
@@ -124,7 +125,7 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 			page.Failures = append(page.Failures, *newExampleView(r, findings.ExampleOfCase(&c), options.Options))
 		}
 	}
-	page.StageBars = stageBars(r)
+	page.StageBars, page.StagesNote = stageBars(r)
 	if track, found := tracks.Tracks(r.Track); found {
 		page.Exercise = result.WithEdition(track.Title, r.Edition)
 	}
@@ -145,17 +146,13 @@ func newStudentPage(frame webpage.Frame, raw result.Result, tracks *Dialects, op
 	return page
 }
 
-// stageBars returns the stages of a result. If the output penalty applies, they have their points without the faults
-// of output, from which the score follows.
-func stageBars(r result.Result) (bars []stageBar) {
-	stages := r.Stages
-	if r.RestoredPoints() > 0 {
-		stages = r.StagesIfFixed()
-	}
+// stageBars returns the bars and the note of [wording.ShownStages].
+func stageBars(r result.Result) (bars []stageBar, note string) {
+	stages, note := wording.ShownStages(r)
 	for _, stage := range stages {
 		bars = append(bars, stageBar{stage, webpage.Percent(wording.StageProgress(stage)), passedText(stage)})
 	}
-	return bars
+	return bars, note
 }
 
 // namelessRow sums up the hidden cases that a student cannot tell apart.

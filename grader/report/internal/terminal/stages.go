@@ -53,14 +53,14 @@ const minIDWidth = 17
 
 // tableRows returns the rows of the table of stages. It merges consecutive stages into one row if they
 // all passed or were all skipped.
-func (p *printer) tableRows(r result.Result) []result.StageResult {
-	if p.options.Verbose || r.Verdict == result.Accepted {
-		return r.Stages
+func (p *printer) tableRows(stages []result.StageResult, verdict result.Verdict) []result.StageResult {
+	if p.options.Verbose || verdict == result.Accepted {
+		return stages
 	}
 	var rows []result.StageResult
 	first := ""
-	for i, stage := range r.Stages {
-		if i == 0 || !canShareRow(r.Stages[i-1], stage) {
+	for i, stage := range stages {
+		if i == 0 || !canShareRow(stages[i-1], stage) {
 			rows, first = append(rows, stage), stage.ID
 			continue
 		}
@@ -81,7 +81,8 @@ func canShareRow(a, b result.StageResult) bool {
 
 func (p *printer) stages(result result.Result) {
 	p.line("")
-	rows := p.tableRows(result)
+	stages, note := wording.ShownStages(result)
+	rows := p.tableRows(stages, result.Verdict)
 	idWidth, barWidth := p.columnWidths(rows)
 	for _, stage := range rows {
 		paint := green
@@ -110,7 +111,7 @@ func (p *printer) stages(result result.Result) {
 	if result.HiddenCases > 0 {
 		p.indented(textfmt.Plural(result.HiddenCases, "hidden case", "hidden cases") + " among them")
 	}
-	for _, text := range wording.NonEmpty(wording.PenaltyText(result), wording.UnreadableText(result),
+	for _, text := range wording.NonEmpty(note, wording.PenaltyText(result), wording.UnreadableText(result),
 		wording.NotRunText(result)) {
 		p.indented(text)
 	}
