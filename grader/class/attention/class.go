@@ -22,6 +22,9 @@ type Summary struct {
 	Faults                      []ClaimedMistake  // the faults that the student's page shows
 	Fingerprint                 string            // hash of the program's output
 	SHA256, SourceSHA256        string            // hashes of the submission, and of its code without comments and whitespace
+	// Unfinished is the first stage that the student's page calls missing or not working, or the zero value. Its ID is
+	// that of the mistake that gives the same output, if there is one.
+	Unfinished ClaimedMistake
 	// FailsUnscored reports whether the program passes every case, but fails on a further trace that the
 	// grader tried and that does not count toward the score.
 	FailsUnscored         bool

@@ -35,6 +35,7 @@ func Summarize(a assessment.Assessment) Summary {
 	summary.FailedVariations = FailedVariations(r)
 	summary.UnscoredHidden = wording.UnscoredHidden(r)
 	summary.Faults = tagsOf(r, shown)
+	summary.Unfinished = firstUnfinished(shown)
 	summary.FirstFinding = firstFinding(r, shown)
 	summary.CostlyFault = findings.CostlyFaultOf(r)
 	summary.IfFixed = findings.IfFixedText(r)
@@ -87,28 +88,37 @@ func firstFinding(r result.Result, shown []findings.Finding) string {
 	return ""
 }
 
-// tagsOf returns the faults that a student's page shows, in words that are the same for every student. It never
-// returns nil.
+// firstUnfinished returns the value of [Summary.Unfinished].
+func firstUnfinished(shown []findings.Finding) ClaimedMistake {
+	at := slices.IndexFunc(shown, findings.Finding.IsUnfinishedStage)
+	if at < 0 {
+		return ClaimedMistake{}
+	}
+	f := shown[at]
+	tag := ClaimedMistake{Title: "stage " + f.Stage + " is missing or not working", Stage: f.Stage}
+	if f.Covered != nil {
+		tag.ID, tag.Certain = f.Covered.ID, !f.Covered.Likely
+	}
+	return tag
+}
+
+// tagsOf returns the faults that a student's page shows, in words that are the same for every student. An unfinished
+// stage is no fault. It never returns nil.
 func tagsOf(r result.Result, shown []findings.Finding) []ClaimedMistake {
 	faults := []ClaimedMistake{}
 	for i, f := range shown {
-		if f.Covered != nil {
-			f = *f.Covered
-		}
 		tag := ClaimedMistake{Title: f.Label, Certain: !f.Likely}
 		switch {
+		case f.IsUnfinishedStage(), f.Is(findings.Build, findings.JudgeError):
+			continue
 		case f.Kind == findings.Mistake:
 			tag.ID, tag.Stage = f.ID, f.Stage
 		case f.Is(findings.Behavior, findings.Rule):
 			tag.Rule, tag.Stage = f.ID, f.Stage
-		case f.Kind == findings.NextStage:
-			tag.Title, tag.Stage = "stage "+f.Brief(), f.Stage
 		case f.Kind == findings.Unexplained && i == 0 && r.NextStage != "":
 			tag.Title, tag.Stage = firstFailure(r)
 		case f.Kind == findings.Unexplained:
 			tag.Title = "the program prints a wrong reply of unknown cause"
-		case f.Is(findings.Build, findings.JudgeError, findings.Unwritten):
-			continue
 		}
 		tag.Title = cmp.Or(tag.Title, f.Title)
 		if !slices.Contains(faults, tag) {

@@ -53,6 +53,7 @@ type indexView struct {
 	Stages           []attention.StageScore // the columns of the table of submissions
 	Distributions    []distributionView
 	Topics           []topicView
+	Unfinished       []countView
 	Clusters         []countView // groups of submissions with the same wrong output, which the diagnosis cannot explain
 	Copies           []duplicatesView
 	Date             string
@@ -168,6 +169,7 @@ func newIndexView(frame webpage.Frame, index attention.Index) indexView {
 	submitted := slices.DeleteFunc(slices.Clone(class), attention.Summary.IsAbsent)
 	view.Distributions = distributionViews(stageDistributions(submitted, view.Stages), len(submitted))
 	view.HasOutputFaults = slices.ContainsFunc(class, func(s attention.Summary) bool { return s.LostToOutput > 0 })
+	view.Unfinished = countViews(byUnfinishedStage(class), people)
 	view.Missing = missingViews(index)
 	view.Remarks = index.Remarks()
 	list := attention.NeedsAttention(index).ByStudent()
@@ -337,6 +339,12 @@ func faultIDs(s attention.Summary) []tag {
 	var ids []tag
 	for _, mistake := range faultsOf(s) {
 		ids = append(ids, tag(wording.MistakeID(cmp.Or(mistake.ID, mistake.Title), mistake.Certain)))
+	}
+	if s.Unfinished.Title != "" {
+		ids = append(ids, tag(s.Unfinished.Title))
+	}
+	if s.Unfinished.ID != "" { // The column "mistakes" of results.csv has it too.
+		ids = append(ids, tag(wording.MistakeID(s.Unfinished.ID, s.Unfinished.Certain)))
 	}
 	if ids == nil && s.FirstFinding != "" {
 		return []tag{tag(s.FirstFinding)}

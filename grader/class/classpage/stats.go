@@ -73,6 +73,17 @@ func byTopic(class []attention.Summary, topicOf func(id, stage string) string) (
 	return byFrequency(groups), faults
 }
 
+// byUnfinishedStage groups the unfinished programs by the first stage that each lacks.
+func byUnfinishedStage(class []attention.Summary) []group {
+	groups := groupsByKey{}
+	for i, submission := range class {
+		if title := submission.Unfinished.Title; title != "" {
+			groups.add(title, "", title, i, true)
+		}
+	}
+	return byFrequency(groups)
+}
+
 // unexplainedClusters returns the groups of two or more submissions that print the same wrong output and
 // whose failures the diagnosis could not explain.
 func unexplainedClusters(class []attention.Summary) []group {

@@ -18,8 +18,9 @@ type Summary struct {
 	Mean           result.Points // rounded to a hundredth
 	Median         result.Points // the lower middle value if Count is even
 	Mistakes       []MistakeCount
-	Hidden         int // the number of hidden cases
-	UnscoredHidden int `json:",omitempty"` // those of them that are worth no points
+	Unfinished     map[string]int `json:",omitempty"` // counts by the title of [attention.Summary.Unfinished]
+	Hidden         int            // the number of hidden cases
+	UnscoredHidden int            `json:",omitempty"` // those of them that are worth no points
 	// Dialect is the input and output format in which the class was graded. OtherDialect lists the ids
 	// of the submissions that seem to use a different format.
 	Dialect       string
@@ -71,6 +72,7 @@ func summarize(class attention.Index) Summary {
 	}
 	summary.Mean, summary.Median = meanAndMedian(scores)
 	summary.Mistakes = countMistakes(all)
+	summary.Unfinished = countUnfinished(all)
 	return summary
 }
 
@@ -109,5 +111,19 @@ func countMistakes(all []attention.Summary) []MistakeCount {
 	slices.SortFunc(counts, func(a, b MistakeCount) int {
 		return cmp.Or(b.Certain+b.Likely-a.Certain-a.Likely, strings.Compare(a.ID, b.ID), strings.Compare(a.Title, b.Title))
 	})
+	return counts
+}
+
+// countUnfinished returns the value of [Summary.Unfinished]. It is nil if empty, as it is after being stored.
+func countUnfinished(all []attention.Summary) map[string]int {
+	counts := map[string]int{}
+	for _, student := range all {
+		if title := student.Unfinished.Title; title != "" {
+			counts[title]++
+		}
+	}
+	if len(counts) == 0 {
+		return nil
+	}
 	return counts
 }

@@ -136,6 +136,11 @@ type Quote struct {
 // Is reports whether the finding has one of the kinds.
 func (f Finding) Is(kinds ...Kind) bool { return slices.Contains(kinds, f.Kind) }
 
+// IsUnfinishedStage reports whether the finding only says that its stage is missing or not working yet.
+func (f Finding) IsUnfinishedStage() bool {
+	return f.Is(NextStage, Unwritten) || f.Kind == Crash && f.isUnwritten
+}
+
 // Alarm reports whether a format should highlight the finding.
 func (f Finding) Alarm() bool { return f.Is(JudgeError, Flaky) || f.Kind == Build && f.Quotes != nil }
 

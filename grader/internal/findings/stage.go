@@ -159,7 +159,7 @@ func (b builder) withUnwrittenJoined(all []Finding) []Finding {
 	if len(stages) == 0 || len(b.completeFix()) > 0 || all[0].Kind == NextStage && !b.passesLaterStage() {
 		return kept
 	}
-	joined := Finding{Kind: Unwritten, Title: "stage " + stages[0] + " is missing or not working yet"}
+	joined := Finding{Kind: Unwritten, Stage: stages[0], Title: "stage " + stages[0] + " is missing or not working yet"}
 	joined.Text = HintLabel.of("Write the stages in their order.")
 	if len(stages) > 1 {
 		joined.Title = "stages " + strings.Join(stages, ", ") + " are missing or not working yet"

@@ -5,6 +5,7 @@ package display
 import (
 	"fmt"
 	"io"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -90,6 +91,7 @@ func BatchSummary(w io.Writer, outDir string, r class.Report) {
 		fmt.Fprintf(w, text, summary.Copies)
 	}
 	writeMistakes(w, summary.Mistakes)
+	writeUnfinished(w, summary.Unfinished)
 	writeRemarks(w, summary.Remarks)
 	writeAttention(w, summary.Attention, outDir)
 	if len(summary.Attention) > 0 {
@@ -192,6 +194,17 @@ func writeMistakes(w io.Writer, mistakes []pages.MistakeCount) {
 			label = mistake.ID + ": " + label
 		}
 		fmt.Fprintf(w, "  %6d %s%s\n", mistake.Certain+mistake.Likely, label, likely)
+	}
+}
+
+// writeUnfinished writes how many programs stop at each stage, in the order of the stages.
+func writeUnfinished(w io.Writer, counts map[string]int) {
+	if len(counts) == 0 {
+		return
+	}
+	fmt.Fprintln(w, "unfinished programs")
+	for _, title := range slices.Sorted(maps.Keys(counts)) {
+		fmt.Fprintf(w, "  %6d %s\n", counts[title], textfmt.Visible(title))
 	}
 }
 

@@ -39,3 +39,17 @@ func TestOneHiddenCaseIsSingular(t *testing.T) {
 		t.Errorf("got %q", out.String())
 	}
 }
+
+func TestUnfinishedProgramsHaveAListOfTheirOwn(t *testing.T) {
+	var out strings.Builder
+	BatchSummary(&out, "graded", class.Report{Summary: pages.Summary{
+		Count:      4,
+		Mistakes:   []pages.MistakeCount{{Title: "a debug print", Certain: 1}},
+		Unfinished: map[string]int{"stage 3 is missing": 2, "stage 2 is missing": 1},
+	}})
+	const want = "most frequent mistakes\n       1 a debug print\n" +
+		"unfinished programs\n       1 stage 2 is missing\n       2 stage 3 is missing\n"
+	if !strings.Contains(out.String(), want) {
+		t.Errorf("got:\n%swant:\n%s", out.String(), want)
+	}
+}
