@@ -65,7 +65,7 @@ func (f *filler) compare(r *row) error {
 	}
 	if d.Score == "" {
 		d.LacksZero = f.lacksWrittenZero(r)
-		agrees = grade.AgreesWithNoScore() && !(r.awaitsGrading() && grade.IsZero()) && !d.LacksZero
+		agrees = grade.AgreesWithNoScore() && !r.awaitsGrading() && !d.LacksZero
 	}
 	r.state = f.stateOf(r, agrees && r.written == "")
 	d.LateDeduction = f.lateDeduction(r, grade)

@@ -91,6 +91,8 @@ func TestWhatVerifyOffersForACell(t *testing.T) {
 			"accepting an empty cell for ungraded files",
 			situation{absent: true, handedIn: true, accept: true}, "accepted",
 		},
+		{"accepting an empty cell before the grading", situation{ungraded: true, accept: true}, "accepted"},
+		{"accepting a 0 after the grader failed", situation{graderFails: true, cell: "0", accept: true}, "accepted"},
 		{"an earlier acceptance still applies", situation{cell: "95", accepted: earlier}, "accepted"},
 	} {
 		t.Run(test.name, func(t *testing.T) {
