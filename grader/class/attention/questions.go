@@ -244,7 +244,7 @@ func (s Summary) isLow() bool { return 100*s.measured() < lowPercent*s.MaxScore 
 func askLowScore(r StudentRecord) []Question {
 	s := r.program()
 	switch {
-	case !r.hasProgram() || s.Verdict == result.JudgeError || s.Starter:
+	case s.Verdict == result.JudgeError || s.Starter:
 		return nil
 	case s.measured() == 0 && (s.Cause != "" || s.Verdict == result.CompileFailed):
 		return r.withLateWork(r.askForPoints(decision.KeyZero, cmp.Or(s.CostlyFault.Evidence, s.IfFixed, s.Cause)))

@@ -80,13 +80,13 @@ func (u logUpgrade) merged(r decision.Record) decision.Record {
 // ones.
 func splitParts(set, local decision.Adjustment) (applied, overruled decision.Adjustment) {
 	applied = set
-	if local.SetsScore() && set.SetsScore() {
+	if local.SetsScore() {
 		applied.Points, applied.Deduct = nil, nil
 		if score := (decision.Adjustment{Points: set.Points, Deduct: set.Deduct}); !local.With(score).Equal(local) {
 			overruled = score
 		}
 	}
-	if local.Program != "" && set.Program != "" {
+	if local.Program != "" {
 		if applied.Program = ""; set.Program != local.Program {
 			overruled.Program = set.Program
 		}

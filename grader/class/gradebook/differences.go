@@ -67,7 +67,7 @@ func (f *filler) compare(r *row) error {
 		d.LacksZero = f.lacksWrittenZero(r)
 		agrees = grade.AgreesWithNoScore() && !r.awaitsGrading() && !d.LacksZero
 	}
-	r.state = f.stateOf(r, agrees && r.written == "")
+	r.state = f.stateOf(r, agrees)
 	d.LateDeduction = f.lateDeduction(r, grade)
 	f.remember(r, grade)
 	listed := len(f.filling.Differences)
@@ -199,8 +199,7 @@ func (f *filler) addAccepted(d Difference, agrees, hasUngradedFiles bool) {
 // agreeingScore returns the value of [Difference.AgreeingScore].
 func (f *filler) agreeingScore(r *row, cell uploaded.Grade) *result.Points {
 	scored := r.scored()
-	if len(scored) != 1 || cell.Points == nil || *cell.Points < 0 ||
-		cell.Agrees(scored[0].Score(), scored[0].MaxScore) {
+	if len(scored) != 1 || cell.Points == nil || cell.Agrees(scored[0].Score(), scored[0].MaxScore) {
 		return nil
 	}
 	if r.Locked { // the cell need not be the platform's grade

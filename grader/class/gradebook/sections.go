@@ -31,7 +31,7 @@ func (f *filler) findOthers(matcher gradesheet.Matcher) others {
 		}
 	}
 	for _, student := range f.Missing {
-		if match := matcher.Match(authorsOfStudent(student).whole); len(match.Students) == 1 && match.Note == "" {
+		if match := matcher.Match(authorsOfStudent(student).whole); len(match.Students) == 1 {
 			o.areMissing[match.Students[0]] = true
 		}
 	}

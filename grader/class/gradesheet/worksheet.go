@@ -119,7 +119,7 @@ func (l *List) findByPosition(w *Worksheet, rows []table.Row) {
 	if limitColumn < 0 {
 		return
 	}
-	translated := w.GradeColumn < 0 || NormalizeTitle(l.Header.Text(w.GradeColumn)) != "grade"
+	translated := NormalizeTitle(l.Header.Text(w.GradeColumn)) != "grade"
 	if w.GradeColumn < 0 {
 		w.GradeColumn = limitColumn - 1
 	}

@@ -27,7 +27,7 @@ func (g Grade) IsExcused() bool { return strings.EqualFold(g.Text, "EX") }
 
 // Agrees reports whether the cell is right for a score out of outOf points, at the sheet's maximum and precision.
 func (g Grade) Agrees(score, outOf result.Points) bool {
-	if g.IsExcused() || g.Points == nil {
+	if g.Points == nil {
 		return g.IsExcused()
 	}
 	// A score that is not of 100 has been rounded already, so the cell may be closer to the exact share than it is.
